@@ -27,6 +27,24 @@ test("a toast's Undo of a rename shows the preview if a child has changed since"
   await waitFor(() => harness.ensemble.node('/old/a'));
 });
 
+test("a toast's Undo of a deletion creates a missing parent only after the preview has named it", async () => {
+  const { harness, connectionId, create, show } = await openWindow();
+  for (const path of ['/p', '/p/a']) create(path, 'world:anyone:cdrwa');
+  const history = useHistoryStore();
+  await show();
+  const target = { connectionId, path: '/p/a', jobId: 'j' };
+  const { token } = await harness.call('node.deletePreview', { ...target, limit: 10 });
+  await harness.call('node.delete', { ...target, token });
+  await waitFor(() => expect(history.newest).not.toBeNull());
+  harness.ensemble.remove('/p');
+  useUndoToastAction()(connectionId, '/p/a')?.run();
+  await waitForText('The parent /p has been deleted since');
+  expect(() => harness.ensemble.node('/p')).toThrow();
+  expect(await harness.call('jobs.list', {})).toEqual([]);
+  await click(/^Undo 1/);
+  await waitFor(() => harness.ensemble.node('/p/a'));
+});
+
 test.each([
   ['parent', 'exists afterwards'],
   ['leaf', 'deleted afterwards'],

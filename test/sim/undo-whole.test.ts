@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
+import { CreateMode } from '#core/model/create-mode.ts';
 import { ALICE_DIGEST_ID, OPEN_ACL_TEXT as OPEN } from './undo/choices.ts';
 import { setUp } from './undo/set-up.ts';
 
@@ -68,10 +69,37 @@ test.each([
   for (const path of ['/t/p/q', '/t/p']) await world.run(world.other.delete(path, -1));
   const operationId = await newest();
   const request = { connectionId: world.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
-  expect((await world.call('history.previewUndo', request)).parents).toEqual(['/t/p', '/t/p/q']);
+  expect((await world.call('history.previewUndo', request)).parents).toEqual(
+    ['/t/p', '/t/p/q'].map((path) => ({ path, acl: parent })),
+  );
+  await world.awaitJob(await world.call('history.undo', { ...request, isStrict: true }));
+  expect(world.tree.has('/t/p')).toBe(false);
   expect(await undo(operationId)).toEqual([]);
   expect(world.tree.get('/t/p/q/a')).toMatchObject({ data: 'old /t/p/q/a', acl: child });
   expect(world.tree.get('/t/p/q')).toMatchObject({ data: null, acl: parent });
+});
+
+test('the console names a missing parent and its ACL, and asks before it creates it', async () => {
+  const { world, newest, paths } = await setUp({ '/t': OPEN, '/t/p': OPEN, '/t/p/a': PRIVATE });
+  await world.runConsole('delete /t/p/a');
+  await world.run(world.other.delete('/t/p', -1));
+  const { output } = await world.runConsole(`undo ${(await newest()).slice(0, 8)}`);
+  expect(output).toMatch(/parent \/t\/p has been deleted.* ACL digest:alice[^]*\[y\/N\][^]*Created the missing/);
+  expect(paths()).toContain('/t/p/a');
+});
+
+test('a transaction whose undo exceeds jute.maxbuffer is undone in steps only after that was announced', async () => {
+  const { world, create, newest } = await setUp({ '/t': OPEN });
+  const large = 'x'.repeat(600_000);
+  for (const path of ['/t/a', '/t/b']) await create(path, OPEN, CreateMode.PERSISTENT, large);
+  expect(await world.runConsole('txn "set /t/a 1" "set /t/b 2"')).toMatchObject({ failed: false });
+  const operationId = await newest();
+  const request = { connectionId: world.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
+  expect((await world.call('history.previewUndo', request)).isStepwise).toBe(true);
+  await world.awaitJob(await world.call('history.undo', { ...request, isStrict: true }));
+  expect(world.tree.get('/t/a')?.data).toBe('1');
+  expect((await world.runConsole(`undo --yes ${operationId.slice(0, 8)}`)).output).toMatch(/needs several[^]*Undoing/);
+  expect(['/t/a', '/t/b'].map((path) => world.tree.get(path)?.data === large)).toEqual([true, true]);
 });
 
 test('no empty parent takes the place of one that the history can restore', async () => {

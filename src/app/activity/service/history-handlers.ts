@@ -69,9 +69,9 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
     'history.undo': (params) => startUndo(deps, params),
     'history.previewUndo': async (request, { signal }) => {
       const { connection } = await resolveUndoRequest(deps, request);
-      const { identities } = await createJobSessionProvider(deps, connection);
+      const { identities, requestBytesMax } = await createJobSessionProvider(deps, connection);
       const { tools } = deps.ports.transfer;
-      return previewUndo({ journal, client: connection.client, tools, identities }, request, signal);
+      return previewUndo({ journal, client: connection.client, tools, identities, requestBytesMax }, request, signal);
     },
     'history.forecast': ({ bytes, undoes }) => journal.forecast(bytes, undoes),
     'history.forget': async ({ operationIds }) => {
@@ -109,11 +109,11 @@ async function resolveUndoRequest(
 
 async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<JobService['startCustomJob']> {
   const { writer, transfers } = deps;
-  const { connectionId, operationId, indexes, conflicts, allowsPartial = false } = request;
+  const { connectionId, operationId, indexes, conflicts, allowsPartial = false, isStrict = false } = request;
   const { operation, connection } = await resolveUndoRequest(deps, request);
   const source = await createJobSessionProvider(deps, connection);
   const path = findCommonRootOfOperation(operation);
-  const selection = { indexes: indexes === null ? null : new Set(indexes), conflicts, allowsPartial, source };
+  const selection = { indexes: indexes === null ? null : new Set(indexes), conflicts, allowsPartial, isStrict, source };
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners, jobId) =>
     writer.prepareUndo({ ...connection.origin, jobId }, operation, selection, listeners),
   );

@@ -6,7 +6,7 @@ import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { getProductionConfirmation, useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { hasSkippedEntries, type UndoRequest } from '../../history/contract/history.ts';
+import { hasSkippedEntries, isStrictUndo, type UndoRequest } from '../../history/contract/history.ts';
 import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../history/view/stores/history.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
@@ -21,7 +21,7 @@ import JobRoute from '../../jobs/view/JobRoute.vue';
 import { useJobOutcomeReporter } from '../../jobs/view/use-job-outcome-reporter.ts';
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
 import UndoPreviewList from './UndoPreviewList.vue';
-import { countUndoChanges, describeUndo, mayHaveConflicts } from './undo-summary.ts';
+import { countUndoChanges, describeUndo, listUndoWarnings, mayHaveConflicts } from './undo-summary.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
@@ -100,7 +100,8 @@ watch([conflicts, confirmTarget, () => connections.liveSessions.get(connectionId
 
 async function undo(): Promise<void> {
   const allowsPartial = preview.value !== null && hasSkippedEntries(preview.value);
-  await reportJobOutcome(await history.undo({ ...toRequest(), allowsPartial }));
+  const isStrict = preview.value === null || isStrictUndo(preview.value);
+  await reportJobOutcome(await history.undo({ ...toRequest(), allowsPartial, isStrict }));
 }
 </script>
 
@@ -121,6 +122,9 @@ async function undo(): Promise<void> {
     <template v-if="!moveJob && !workbench.isMixed" #header><ConnectionBadge :connection-id="connectionId" /></template>
     <JobRoute v-if="moveJob" :job="moveJob" />
     <div v-if="preview">
+      <p v-for="warning in listUndoWarnings(operation, preview)" :key="warning" class="warning text-warning">
+        {{ warning }}
+      </p>
       <p v-for="sentence in describeUndo(operation, preview)" :key="sentence">{{ sentence }}</p>
     </div>
     <template v-if="targetMismatch">
@@ -147,6 +151,10 @@ async function undo(): Promise<void> {
 </template>
 
 <style scoped>
+.warning {
+  overflow-wrap: anywhere;
+}
+
 .loading {
   height: 64px;
 }

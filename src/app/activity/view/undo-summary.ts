@@ -9,6 +9,8 @@ import type { HistoryOperation, UndoPreview } from '../../history/view/stores/hi
 /** The reasons for skipping a znode that the user can override. */
 const CONFLICT_REASONS: readonly (string | null)[] = ['changed', 'exists', 'unconfirmed'];
 
+const MAX_NAMED_PARENTS = 3;
+
 const isComplete = ({ items, total }: UndoPreview): boolean => items.length === total;
 
 /** Returns the number of changes to revert, without those that the preview found to be skipped. */
@@ -29,11 +31,24 @@ export function describeUndo(operation: HistoryOperation, preview: UndoPreview):
         .filter((action) => countItems(action) > 0)
         .map((action) => count(`history.outcome.${action}`, countItems(action)))
     : [formatUndoSummary(operation, countUndoChanges(preview))];
-  if (isAtomicOperation(operation) && hasSkippedEntries(preview)) effects.unshift(t('history.outcome.partial'));
-  if (preview.parents !== undefined)
-    effects.push(t('history.outcome.parents', { paths: formatPathsInText(preview.parents.join(t('common.list'))) }));
   const mayHaveDeleted = ['delete', 'transfer', 'undo'].includes(operation.kind) && operation.job !== 'setAcl';
   // Servers do not report containers and TTLs, so the caveat applies to every recreated znode.
   const mayRecreate = countItems('create') > 0 || (!isComplete(preview) && mayHaveDeleted);
   return mayRecreate ? [...effects, t('history.outcome.recreated')] : effects;
+}
+
+/** Returns the effects that the user would not expect of an undo, and accepts by confirming it. */
+export function listUndoWarnings(operation: HistoryOperation, preview: UndoPreview): string[] {
+  const { t, count } = useText();
+  if (countUndoChanges(preview) === 0) return [];
+  const { parents = [] } = preview;
+  const unnamed = parents.length - MAX_NAMED_PARENTS;
+  return [
+    ...(isAtomicOperation(operation) && hasSkippedEntries(preview) ? [t('history.outcome.partial')] : []),
+    ...(preview.isStepwise ? [t('history.outcome.stepwise')] : []),
+    ...parents
+      .slice(0, MAX_NAMED_PARENTS)
+      .map(({ path, acl }) => t('history.outcome.parent', { path: formatPathsInText(path), acl })),
+    ...(unnamed > 0 ? [count('history.outcome.moreParents', unnamed)] : []),
+  ];
 }

@@ -74,14 +74,19 @@ export const UndoPreview = v.object({
   ),
   /** The number of entries that are not undone yet, including those that are not in `items`. */
   total: CountSchema,
-  /** The parents that no longer exist, and that the undo creates without data. */
-  parents: v.optional(v.array(NodePathSchema)),
+  /** The parents that no longer exist, and that the undo creates without data. `acl` is inferred, and for display. */
+  parents: v.optional(v.array(v.object({ path: NodePathSchema, acl: v.string() }))),
+  /** Set if the operation was one transaction, but its undo cannot be. */
+  isStepwise: v.optional(v.literal(true)),
   /** The estimated size of the undo's own record. */
   undoBytes: CountSchema,
 });
 export type UndoPreview = v.InferOutput<typeof UndoPreview>;
 
 export const hasSkippedEntries = ({ items }: UndoPreview): boolean => items.some(({ reason }) => reason !== null);
+
+/** Whether the undo does nothing that `UndoRequest.isStrict` forbids. */
+export const isStrictUndo = ({ parents, isStepwise }: UndoPreview): boolean => (parents ?? isStepwise) === undefined;
 
 const UndoRequestSchema = v.object({
   connectionId: v.string(),
@@ -92,6 +97,8 @@ const UndoRequestSchema = v.object({
   confirmTarget: v.optional(v.boolean()),
   /** Whether the user accepts that only a part of an atomic operation is undone. */
   allowsPartial: v.optional(v.boolean()),
+  /** Forbids creating missing parents and undoing a transaction in steps, because no preview has announced either. */
+  isStrict: v.optional(v.boolean()),
 });
 export type UndoRequest = v.InferOutput<typeof UndoRequestSchema>;
 

@@ -39,6 +39,8 @@ export interface UndoJobRequest {
   readonly conflicts: 'leave' | 'overwrite';
   /** Whether the user accepts that only a part of an atomic operation is undone. */
   readonly allowsPartial: boolean;
+  /** Forbids creating missing parents and undoing a transaction in steps. */
+  readonly isStrict?: boolean;
   /** The undo is itself recorded in the journal. This journal operation stores the values that the undo overwrites. */
   readonly own: InProgressJournalOperation;
   readonly source: JobSessionProvider;
@@ -189,6 +191,7 @@ class UndoJob extends ControllableJob {
     const steps = await undoInTransaction(context, {
       entries: entries.filter(({ index }) => !this.#undoneEarlier.has(index)),
       allowsPartial: this.#request.allowsPartial,
+      isStrict: this.#request.isStrict === true,
       createParents: (parents) => this.#createParents(context, parents),
     });
     if (steps === null) return false;
@@ -208,7 +211,7 @@ class UndoJob extends ControllableJob {
 
   async #undoWithParents(context: UndoContext, entry: JournalEntry): Promise<UndoOutcome | 'defer'> {
     const outcome = await undoJournalEntry(context, entry);
-    if (outcome === 'defer' || outcome.reason !== 'parentMissing') return outcome;
+    if (outcome === 'defer' || outcome.reason !== 'parentMissing' || this.#request.isStrict === true) return outcome;
     const createAll = async (): Promise<boolean> => {
       const missing = await this.#endpoint.read((client) => context.parents.find(client, entry, this.#endpoint.signal));
       await this.#createParents(context, missing ?? []);

@@ -10,6 +10,8 @@ import { createRestoredByUndoPredicate } from './restored-znodes.ts';
 import { findCommonRootOfOperation, isMove } from './undo-job.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry } from './undo-plan.ts';
 import type { UndoDecisionInput } from './undo-rules.ts';
+import { toMultiOps } from './undo-transaction.ts';
+import { formatAcl } from '#core/model/acl.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
 const MAX_PREVIEW_ENTRIES = 100;
@@ -17,6 +19,7 @@ const MAX_PREVIEW_ENTRIES = 100;
 export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'identities'> {
   readonly journal: UndoJournal;
   readonly client: ZooKeeper;
+  readonly requestBytesMax: number;
 }
 
 /**
@@ -25,7 +28,7 @@ export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'iden
  * @throws UsageError UnknownOperation or FileFailed, a transient error, or CancelledError.
  */
 export async function previewUndo(
-  { journal, client, tools, identities }: UndoPreviewDeps,
+  { journal, client, tools, identities, requestBytesMax }: UndoPreviewDeps,
   { operationId, indexes, conflicts }: Omit<UndoRequest, 'connectionId'>,
   signal: CancelSignal,
 ): Promise<UndoPreview> {
@@ -49,6 +52,7 @@ export async function previewUndo(
   const replacedBytes = steps
     .filter((step) => isUndoWrite(step) && step.entry.action !== 'setAcl')
     .reduce((sum, { current }) => sum + (current?.stat.dataLength ?? 0), 0);
+  const isStepwise = indexes === null && isAtomicOperation(operation) && toMultiOps(steps, requestBytesMax) === null;
   return {
     items: steps.map(({ planned: { index }, entry: { path }, outcome: { action, reason } }) => ({
       index,
@@ -57,7 +61,10 @@ export async function previewUndo(
       reason,
     })),
     total: pending.length,
-    ...(parents.length > 0 && { parents: parents.map(({ path }) => path) }),
+    ...(parents.length > 0 && {
+      parents: parents.map(({ path, acl }) => ({ path, acl: acl.map(formatAcl).join(',') })),
+    }),
+    ...(isStepwise && { isStepwise }),
     undoBytes: estimateUndoBytes(pending.length, (replacedBytes * pending.length) / Math.max(1, steps.length)),
   };
 }

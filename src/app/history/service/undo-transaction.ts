@@ -1,5 +1,6 @@
 /** Undoes an atomic operation in one multi, so that no client sees half of it, and a conflict changes nothing. */
 
+import { encodeUtf8 } from '#core/base/utf8.ts';
 import type { MultiOp } from '#core/client/api.ts';
 import { Op } from '#core/client/op.ts';
 import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
@@ -20,16 +21,20 @@ import {
 import type { PlannedUndoEntry } from './undo-plan.ts';
 import { createUndoSkippedOutcome, type UndoOutcome } from './undo-rules.ts';
 
+/** The fixed fields of an operation in a multi, with room for a chroot. */
+const OPERATION_OVERHEAD_BYTES = 128;
+
 export interface UndoTransactionRequest {
   /** The entries, with their images. */
   readonly entries: readonly PlannedUndoEntry[];
   readonly allowsPartial: boolean;
+  readonly isStrict: boolean;
   createParents(parents: readonly ParentAcl[]): Promise<void>;
 }
 
 /**
  * @returns The outcomes, or null if the caller must undo each entry separately. That is the case if the user accepts a
- *   partial result, or if there is no conflict but a multi cannot hold the writes.
+ *   partial result, or if there is no conflict but a multi cannot hold the writes and the undo is not strict.
  * @throws ZooError if the ensemble stays unreachable or the journal cannot be written.
  */
 export async function undoInTransaction(
@@ -50,8 +55,10 @@ export async function undoInTransaction(
     const applied = sender.resolveLostReply(steps);
     if (applied !== null) return applied;
     if (steps.some(isUndoObstacle)) return giveUp(steps, createUndoSkippedOutcome('allOrNothing'));
-    const operations = steps.filter(isUndoWrite).map(toMultiOp);
-    if (!operations.every((each) => each !== null)) return null;
+    const operations = toMultiOps(steps, endpoint.requestBytesMax);
+    if (request.isStrict && (operations === null || parents.length > 0))
+      return giveUp(steps, createUndoSkippedOutcome(operations === null ? 'allOrNothing' : 'parentMissing'));
+    if (operations === null) return null;
     await request.createParents(parents);
     try {
       if (operations.length > 0) await sender.send(steps, operations);
@@ -67,6 +74,19 @@ export async function undoInTransaction(
       } else throw error;
     }
   }
+}
+
+/** Returns the writes of an undo, or null if one multi cannot hold them. */
+export function toMultiOps(steps: readonly UndoStep[], requestBytesMax: number): MultiOp[] | null {
+  const writes = steps.filter(isUndoWrite);
+  const operations = writes.map(toMultiOp);
+  const bytes = writes.reduce((sum, step) => sum + estimateRequestBytes(step), 0);
+  return bytes <= requestBytesMax && operations.every((each) => each !== null) ? operations : null;
+}
+
+function estimateRequestBytes({ entry: { action, path, data, acl }, current }: UndoStep): number {
+  const aclText = current === null ? JSON.stringify(acl) : '';
+  return OPERATION_OVERHEAD_BYTES + encodeUtf8(path + aclText).length + (action === 'create' ? 0 : (data?.length ?? 0));
 }
 
 /** Returns null for a write that needs setACL, a container or a TTL. */

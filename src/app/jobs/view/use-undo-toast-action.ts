@@ -6,21 +6,25 @@
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
-import { hasSkippedEntries } from '../../history/contract/history.ts';
 import { useHistoryStore } from '../../history/view/stores/history.ts';
 import { useToastsStore, type Toast } from '../../shared/view/stores/toasts.ts';
-import { useJobOutcomeReporter } from './use-job-outcome-reporter.ts';
+import { useJobsStore, type TransferJob } from './stores/jobs.ts';
+import { useJobOutcomeReporter, waitForQuickJob } from './use-job-outcome-reporter.ts';
+
+const hasOnlySkipped = ({ counts: { create, change, remove, fail, leave } }: TransferJob): boolean =>
+  leave > 0 && create + change + remove + fail === 0;
 
 /**
  * Returns a function that builds the toast's Undo action for the latest operation on a znode. That function returns
  * undefined if the history has no such operation. `isSmall` marks a copy, move or rename in one transaction, which is
- * undone immediately unless its preview finds a conflict.
+ * undone immediately like a single znode. If that undo can write nothing without a decision, the preview opens.
  */
 export function useUndoToastAction(): (connectionId: string, path: string, isSmall?: boolean) => Toast['action'] {
   const { t } = useText();
   const dialogs = useDialogsStore();
   const history = useHistoryStore();
   const connections = useConnectionsStore();
+  const jobs = useJobsStore();
   const toasts = useToastsStore();
   const reportJobOutcome = useJobOutcomeReporter();
   return (connectionId, path, isSmall = false) => {
@@ -38,9 +42,15 @@ export function useUndoToastAction(): (connectionId: string, path: string, isSma
       return { label: t('history.undoAsks'), run: openPreview };
     const undo = async (): Promise<void> => {
       const request = { connectionId, operationId: operation.operationId, indexes: null, conflicts: 'leave' } as const;
-      const preview = operation.nodes > 1 || operation.kind === 'delete' ? await history.previewUndo(request) : null;
-      if (preview !== null && (hasSkippedEntries(preview) || preview.parents !== undefined)) openPreview();
-      else await reportJobOutcome(await history.undo(request));
+      const job = await waitForQuickJob(await history.undo({ ...request, isStrict: true }));
+      const needsDecision = (each: TransferJob | undefined): boolean =>
+        (operation.nodes > 1 || operation.kind === 'delete') && each?.state === 'done' && hasOnlySkipped(each);
+      if (needsDecision(job)) {
+        openPreview();
+        return jobs.control(job.jobId, 'forget');
+      }
+      await reportJobOutcome(job, true);
+      if (needsDecision(await jobs.waitForEnd(job.jobId))) openPreview();
     };
     return {
       label: t('history.undo'),

@@ -3,6 +3,10 @@
 export const CONSOLE_UNDO_TEXTS_EN = {
   notRestored: 'Not undone: {path} ({reason})',
   willNotRestore: 'Cannot be undone: {path} ({reason})',
+  undoWillCreateParent:
+    'Warning: the parent {path} has been deleted since. The undo creates it without data and with the ACL {acl}, which may differ from its old one.',
+  undoStepwise:
+    'Warning: the change was one transaction, but its undo needs several. Other clients can see a part of it.',
   undoCreatedParent: 'Created the missing parent {path} without data.',
   undoAllOrNothing:
     'Nothing was undone, because the change was one transaction. Run "undo --partial {id}" to undo the other znodes, or "undo --overwrite {id}" to discard the later changes.',

@@ -10,7 +10,7 @@ import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { previewUndo } from '#app/history/service/undo-preview.ts';
-import { isAtomicOperation, operationAffectsPath } from '#app/history/contract/history.ts';
+import { isAtomicOperation, isStrictUndo, operationAffectsPath } from '#app/history/contract/history.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
 import { findCommonRootOfOperation } from '#app/history/service/undo-job.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
@@ -76,22 +76,18 @@ async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleUndoRe
 const getConflictChoice = (call: CommandInvocation): 'leave' | 'overwrite' =>
   call.args.isEnabled('--overwrite') ? 'overwrite' : 'leave';
 
-/** Returns the znodes of an atomic operation that cannot be undone, if the user will see them before the undo. */
-async function previewSkippedZnodes(
-  call: CommandInvocation,
-  operation: HistoryOperation | null,
-): Promise<UndoPreview['items']> {
-  const { yes, dryRun } = call.scope.flags;
-  if (operation === null || !isAtomicOperation(operation) || !(dryRun || (call.output.canAsk && !yes))) return [];
+/** Previews an undo that may create parents or split a transaction, and warns if it will. */
+async function announceUndo(call: CommandInvocation, operation: HistoryOperation | null): Promise<UndoPreview | null> {
+  if (operation === null || !(isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind)))
+    return null;
   const { journal, tools } = call.host;
-  const { identities } = toLiveSubtreeRef(call, operation.path).source;
+  const { identities, requestBytesMax } = toLiveSubtreeRef(call, operation.path).source;
   const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };
-  const { items } = await previewUndo(
-    { journal, tools, identities, client: call.session.client },
-    request,
-    call.signal,
-  );
-  return items.filter(({ reason }) => reason !== null);
+  const deps = { journal, tools, identities, requestBytesMax, client: call.session.client };
+  const preview = await previewUndo(deps, request, call.signal);
+  for (const parent of preview.parents ?? []) call.warn('undoWillCreateParent', parent);
+  if (preview.isStepwise) call.warn('undoStepwise', {});
+  return preview;
 }
 
 /**
@@ -104,7 +100,7 @@ async function restoreOperation(
   call: CommandInvocation,
   operation: HistoryOperation,
   isOwnWrite: boolean,
-  allowsPartial: boolean,
+  consent: { readonly allowsPartial: boolean; readonly isStrict: boolean },
 ): Promise<void> {
   const { writer } = call.host;
   const session = toConsoleWriteSession(call.session);
@@ -126,7 +122,7 @@ async function restoreOperation(
   const job = await writer.prepareUndo(
     session.origin,
     operation,
-    { indexes: null, conflicts: getConflictChoice(call), allowsPartial, source },
+    { indexes: null, conflicts: getConflictChoice(call), ...consent, source },
     { onItems, onProgress: ({ nodes }) => call.reportProgress(nodes), ...(isOwnWrite && { observer: results }) },
   );
   const {
@@ -181,13 +177,15 @@ async function undo(call: CommandInvocation): Promise<void> {
     else if (mismatch !== null) throw createCommandError('undoOtherTarget', { reason: mismatch.text });
   }
   const nodes = (operation?.nodes ?? 0) + created.length;
-  const skipped = await previewSkippedZnodes(call, operation);
-  await confirmWrite(call, {
+  const preview = await announceUndo(call, operation);
+  const isStrict = preview === null || isStrictUndo(preview);
+  const skipped = preview?.items.filter(({ reason }) => reason !== null) ?? [];
+  const wasAsked = await confirmWrite(call, {
     preview() {
       for (const { path, reason } of skipped)
         call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
     },
-    riskLevel: nodes > 1 ? 'risky' : 'one',
+    riskLevel: nodes > 1 || !isStrict ? 'risky' : 'one',
     what: call.text('willUndo', { command, nodes }),
     record: {
       bytes: estimateUndoBytes(nodes, operation?.kind === 'delete' ? 0 : operation?.bytes),
@@ -199,8 +197,8 @@ async function undo(call: CommandInvocation): Promise<void> {
   if (isOwnWrite) writes.splice(writes.indexOf(write), 1);
   if (nodes === 0) throw createCommandError('notUndoable', { command });
   call.note('undoing', { command });
-  if (operation !== null)
-    return restoreOperation(call, operation, isOwnWrite, skipped.length > 0 || call.args.isEnabled('--partial'));
+  const allowsPartial = (wasAsked && skipped.length > 0) || call.args.isEnabled('--partial');
+  if (operation !== null) return restoreOperation(call, operation, isOwnWrite, { allowsPartial, isStrict });
   // History has no operation for this write, which only created znodes. Delete each of them, but only if its czxid and
   // version are unchanged.
   const label = { kind: 'undo', path: findCommonAncestor(created.map(({ path }) => path)) } as const;

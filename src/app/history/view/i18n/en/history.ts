@@ -49,7 +49,10 @@ export const historyMessages = {
     same: '{n} {n|znode needs|znodes need} no change.',
     nothing: 'This change cannot be undone as it is.',
     partial: 'This change was one transaction, but only a part of it can be undone now.',
-    parents: 'Missing parents are created without data, and with the ACL of their child or ancestor: {paths}',
+    stepwise: 'This change was one transaction, but its undo needs several. Other clients can see a part of it.',
+    parent:
+      'The parent {path} has been deleted since. It is created without data and with the ACL {acl}, which may differ from its old one.',
+    moreParents: '{n} more {n|parent is|parents are} created in the same way.',
     recreated: 'A recreated znode gets new versions and timestamps, and may lose its container or TTL mode.',
   },
   skip: 'Skip to earlier write',

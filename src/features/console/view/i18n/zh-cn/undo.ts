@@ -8,6 +8,9 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
   messages: {
     notRestored: '未撤销：{path}（{reason}）',
     willNotRestore: '无法撤销：{path}（{reason}）',
+    undoWillCreateParent:
+      '警告：父节点 {path} 此后已被删除。撤销将以空数据和 ACL {acl} 创建它，该 ACL 可能与原来的不同。',
+    undoStepwise: '警告：此变更是一个事务，但撤销需要多个事务。其他客户端可能看到中间状态。',
     undoCreatedParent: '已以空数据创建缺失的父节点 {path}。',
     undoAllOrNothing:
       '此变更是一个事务，因此未撤销任何内容。运行“undo --partial {id}”可撤销其余节点，运行“undo --overwrite {id}”可丢弃之后的变更。',
