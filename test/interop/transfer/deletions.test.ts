@@ -119,8 +119,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
 
   test('set and create refuse a bare dash after a pipe, and store it after --', async () => {
     await create('/dash');
-    for (const command of ['set $ZK /dash -', 'create $ZK /dash/new -'])
-      await expect(runShell(`printf new | zooscope ${command}`)).rejects.toMatchObject({
+    for (const script of [
+      '(sleep 5; printf new) | zooscope set $ZK /dash -',
+      'printf new | zooscope create $ZK /dash/new -',
+    ])
+      await expect(runShell(script)).rejects.toMatchObject({
         code: 2,
         stderr: expect.stringContaining('@-'),
       });
@@ -136,7 +139,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
 
   test.each([
     ['closed', 'true | zooscope set $ZK /closed -'],
-    ['open', 'sleep 5 | zooscope set $ZK /open -'],
+    ['open', 'sleep 2 | zooscope set $ZK /open -'],
   ])('set stores a bare dash if its pipe is empty and %s', async (name, script) => {
     await create(`/${name}`);
     await runShell(script);
