@@ -20,7 +20,8 @@ import TransferFormFields from './TransferFormFields.vue';
 import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
 import { createTransferForm, buildTransferJobSpec, type TransferForm, type TransferFormKind } from './transfer-form.ts';
-import { useJobOutcomeReporter } from '#app/jobs/view/use-job-outcome-reporter.ts';
+import { ApiError } from '#app/shared/view/api/api-client.ts';
+import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
 
 const {
   what: kind,
@@ -95,8 +96,13 @@ function review(work: ReviewableJobSpec): void {
 async function submit(): Promise<void> {
   const work = spec.value;
   if (work === null) return;
-  if (work.kind === 'write' || work.kind === 'move') review(work);
-  else await showJobResult(await jobs.startReadJob(work, false, parseJobRateLimit(form.value.rate)));
+  if (work.kind === 'write' || work.kind === 'move') return review(work);
+  const started = await jobs.startReadJob(work, false, parseJobRateLimit(form.value.rate));
+  const job = work.kind === 'export' ? await waitForQuickJob(started) : started;
+  if (job.failure?.code !== 'BadOptions') return showJobResult(job, true);
+  // The form stays open, so that the user can correct a misspelled exclusion.
+  await jobs.control(job.jobId, 'forget');
+  throw new ApiError(job.failure);
 }
 
 if (kind === 'export') {
