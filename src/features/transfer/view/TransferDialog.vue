@@ -20,7 +20,6 @@ import TransferFormFields from './TransferFormFields.vue';
 import ConnectionBadge from '#app/connections/view/ConnectionBadge.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
 import { createTransferForm, buildTransferJobSpec, type TransferForm, type TransferFormKind } from './transfer-form.ts';
-import { ApiError } from '#app/shared/view/api/api-client.ts';
 import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
 
 const {
@@ -99,10 +98,9 @@ async function submit(): Promise<void> {
   if (work.kind === 'write' || work.kind === 'move') return review(work);
   const started = await jobs.startReadJob(work, false, parseJobRateLimit(form.value.rate));
   const job = work.kind === 'export' ? await waitForQuickJob(started) : started;
-  if (job.failure?.code !== 'BadOptions') return showJobResult(job, true);
   // The form stays open, so that the user can correct a misspelled exclusion.
-  await jobs.control(job.jobId, 'forget');
-  throw new ApiError(job.failure);
+  await jobs.throwIfRefused(job);
+  await showJobResult(job, true);
 }
 
 if (kind === 'export') {

@@ -14,6 +14,7 @@ import type {
   TransferJobSpec,
 } from '../../contract/jobs.ts';
 import { downloadFile, uploadFile } from '#app/shared/view/api/host-files.ts';
+import { ApiError } from '#app/shared/view/api/api-client.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 import type { ReviewSelection } from '../../contract/review.ts';
@@ -75,6 +76,17 @@ const difference = (
  */
 const control = async (jobId: string, action: JobControlAction, confirmTarget?: true): Promise<void> =>
   void (await getBackend().call('jobs.control', { jobId, action, ...(confirmTarget && { confirmTarget }) }));
+
+/**
+ * Removes a job that was refused because of its options.
+ *
+ * @throws ApiError with the job's failure.
+ */
+async function throwIfRefused({ jobId, failure }: TransferJob): Promise<void> {
+  if (failure?.code !== 'BadOptions') return;
+  await control(jobId, 'forget');
+  throw new ApiError(failure);
+}
 
 /**
  * Sets a job's rate limit, or removes the limit with null.
@@ -224,6 +236,7 @@ export const useJobsStore = defineStore('transfers', () => {
     items,
     difference,
     control,
+    throwIfRefused,
     setRate,
     suggestFile,
     files,
