@@ -96,6 +96,8 @@ export interface ExportTrailer {
   readonly left: SkippedNodeCounts;
   /** The last zxid after the export finished. */
   readonly zxid: bigint | null;
+  /** Set if a server in read-only mode supplied some of the data. It is in the trailer, because a server can change. */
+  readonly mayBeOutdated?: true;
 }
 
 /**

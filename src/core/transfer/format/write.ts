@@ -59,10 +59,10 @@ export function formatExportNodeLine(record: NodeRecord, base64: Base64Codec): s
  *   the checksum.
  */
 export function formatExportTrailerLine(
-  { nodes, bytes, changed, left, zxid }: ExportTrailer,
+  { nodes, bytes, changed, left, zxid, mayBeOutdated }: ExportTrailer,
   hash: Sha256Hasher,
 ): string {
-  const fields = JSON.stringify({ nodes, bytes, changed, left, zxid: formatNullableId(zxid) });
+  const fields = JSON.stringify({ nodes, bytes, changed, left, zxid: formatNullableId(zxid), mayBeOutdated });
   const covered = `${EXPORT_TRAILER_PREFIX},${fields.slice(1, -1)}${TRAILER_CHECKSUM_PREFIX}`;
   hash.update(encodeUtf8(covered));
   return `${covered}${hash.hex()}"}\n`;

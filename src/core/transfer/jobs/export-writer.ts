@@ -159,10 +159,9 @@ export class ExportWriter {
     const { meter, report, zxidAfter } = this.#run;
     const { ephemeral = 0, system = 0, unreadable = 0, vanished = 0 } = report.leftOut;
     const left = { ephemeral, system, unreadable, vanished };
-    const trailer = formatExportTrailerLine(
-      { nodes: report.counts.create, bytes: meter.bytes, changed: report.changed, left, zxid: zxidAfter },
-      this.#hash,
-    );
+    const totals = { nodes: report.counts.create, bytes: meter.bytes, changed: report.changed, left, zxid: zxidAfter };
+    const mayBeOutdated = report.warnings.some(({ kind }) => kind === 'readOnlyServer');
+    const trailer = formatExportTrailerLine({ ...totals, ...(mayBeOutdated && { mayBeOutdated }) }, this.#hash);
     await this.#spec.to.write(encodeUtf8(trailer));
     await this.#spec.to.finish(this.#run.control.signal, this.#run.deps.confirmLocalDeletion);
     meter.nodesTotal = meter.nodes;

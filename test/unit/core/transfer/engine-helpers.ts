@@ -3,6 +3,7 @@
  * job runners.
  */
 
+import type { ZooKeeper } from '#core/client/api.ts';
 import { concatBytes } from '#core/base/bytes.ts';
 import { randomIntBelow, createSeededRandom, type Random } from '#core/base/random.ts';
 import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
@@ -266,3 +267,13 @@ export function listJobOutcomesForPath(items: readonly JobNodeResult[], path: st
     .filter((item) => item.path === path)
     .map(({ action, reason }) => (reason === null ? action : `${action} ${reason}`));
 }
+
+/** The fake session answers requests only in the state `connected`, so only its callers may see another state. */
+export const asReadOnly = (client: ZooKeeper): ZooKeeper =>
+  new Proxy(client, {
+    get(target, key, proxy): unknown {
+      if (key === 'bulk') return proxy;
+      const value: unknown = key === 'state' ? 'connectedReadOnly' : Reflect.get(target, key);
+      return typeof value === 'function' ? value.bind(target) : value;
+    },
+  });

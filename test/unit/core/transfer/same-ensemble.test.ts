@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import type { ZooKeeper } from '#core/client/api.ts';
 import {
+  asReadOnly,
   createLiveEnsembleSubtreeRef,
   createSeededRandom,
   FakeTransferEnsemble,
@@ -46,13 +47,3 @@ test.each(Object.keys(SERVERS))('a move onto itself is refused if the target ser
   });
   expect([end.failure?.code, ensemble.nodes.has('/app')]).toEqual(['IntoItself', true]);
 });
-
-/** The fake session answers requests only in the state `connected`, so only its callers may see another state. */
-const asReadOnly = (client: ZooKeeper): ZooKeeper =>
-  new Proxy(client, {
-    get(target, key, proxy): unknown {
-      if (key === 'bulk') return proxy;
-      const value: unknown = key === 'state' ? 'connectedReadOnly' : Reflect.get(target, key);
-      return typeof value === 'function' ? value.bind(target) : value;
-    },
-  });
