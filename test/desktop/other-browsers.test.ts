@@ -78,6 +78,7 @@ for (const name of ['firefox', 'webkit'] as const)
       expect(await browser.run('return isSecureContext')).toBe(false);
       await browser.click('table button', 'orders');
       await browser.waitFor('[aria-label="Connection status"]', 'Connected');
+      await browser.waitFor('.view', 'Outstanding requests');
       // Only a real click moves the keyboard from the address bar to the page. This one lands below the tree's rows.
       await browser.waitFor('[data-key="/text"]');
       await session.clickAt(250, 600);

@@ -35,7 +35,7 @@ export const DESKTOP_TEXTS = {
   losesJobs: '{jobs} {jobs|job|jobs} will be stopped.',
   losesBoth: '{first} {second}',
   noSandbox:
-    'Zooscope is running without Chromium’s sandbox, which isolates the window from your files. Start it without --no-sandbox. An AppImage adds that option where user namespaces are restricted; install the deb or rpm package instead.',
+    'Zooscope is running without Chromium’s sandbox. Start it without --no-sandbox, or replace an AppImage with the deb or rpm package.',
   jobDone: 'Job completed',
   jobStopped: 'Job stopped early',
   file: 'File',

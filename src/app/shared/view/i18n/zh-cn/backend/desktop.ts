@@ -34,7 +34,7 @@ export const desktop: TemplateTranslations<'desktop', typeof DESKTOP_TEXTS> = {
     losesJobs: '{jobs} 个任务将会停止。',
     losesBoth: '{first}{second}',
     noSandbox:
-      'Zooscope 正在没有 Chromium 沙箱的情况下运行，该沙箱用于将窗口与你的文件隔离。启动时请不要使用 --no-sandbox。在限制用户命名空间的系统上，AppImage 会自动添加此选项；请改为安装 deb 或 rpm 软件包。',
+      'Zooscope 未启用 Chromium 沙箱。请在启动时去掉 --no-sandbox；如果使用的是 AppImage，请改用 deb 或 rpm 软件包。',
     jobDone: '任务已完成',
     jobStopped: '任务已提前停止',
     file: '文件',
