@@ -70,7 +70,8 @@ describe('the main window', () => {
 
 test('a file dialog starts at the given path, or else in the folder that was last used for such files', async () => {
   const dialogs = createFileDialogs(getMainProcessTexts);
-  const [exports, keys] = [resolve('/missing/exports'), resolve('/missing/keys')];
+  const exports = resolve('/missing/exports');
+  const keys = resolve('/missing/keys');
   const chooseKey = (current = '') => dialogs.choosePath({ kind: 'file', title: '', current });
   system.choice = join(exports, 'a.jsonl');
   await dialogs.chooseExportFile('save', undefined);

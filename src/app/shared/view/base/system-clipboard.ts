@@ -3,11 +3,16 @@
 /** Browsers provide the Clipboard API only over HTTPS and on localhost. */
 const getClipboardApi = (): Clipboard | undefined => navigator.clipboard;
 
-/** Rejects if the browser refuses, which it may do unless the user has just clicked or pressed a key. */
-export async function writeClipboardText(text: string): Promise<void> {
+/** Returns false if the browser refuses, which it may do unless the user has just clicked or pressed a key. */
+export async function writeClipboardText(text: string): Promise<boolean> {
   const api = getClipboardApi();
-  if (api !== undefined) await api.writeText(text);
-  else if (!writeInCopyEvent(text)) throw new Error('The browser refused to write to the clipboard.');
+  if (api === undefined) return writeInCopyEvent(text);
+  try {
+    await api.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Returns null if the browser refuses. */

@@ -23,10 +23,7 @@ export const forgetCopiedZnodes = (): void => void (znodeClipboard.value = null)
 export function copyZnodes(source: PasteSource): void {
   const text = [...source.paths].join('\n');
   // Write first, because that can cause a copy event, on which the window forgets the znodes.
-  writtenText = writeClipboardText(text).then(
-    () => text,
-    () => null,
-  );
+  writtenText = writeClipboardText(text).then((isWritten) => (isWritten ? text : null));
   znodeClipboard.value = source;
 }
 

@@ -14,9 +14,7 @@ export function useCopyToClipboard(): (text: string, successMessage?: string | n
   const toasts = useToastsStore();
   const copy = async (text: string, successMessage: string | null = t('common.copied')): Promise<boolean> => {
     forgetCopiedZnodes();
-    try {
-      await writeClipboardText(text);
-    } catch {
+    if (!(await writeClipboardText(text))) {
       // A text that had to be read first can arrive too long after the user's click. The button provides a new click.
       toasts.show(t('common.notCopied'), 'info', { label: t('common.copy'), run: () => void copy(text) });
       return false;
