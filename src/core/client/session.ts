@@ -14,6 +14,7 @@ import { SERVER_TRAITS, type ServerProduct } from '../model/capabilities.ts';
 import { SESSION_PASSWORD_BYTES, type ConnectRequest, type ConnectResponse } from '../wire/records/connect.ts';
 import type { ClientState } from './api.ts';
 import { HostProvider } from './host-provider.ts';
+import { ReadOnlyRefusals } from './read-only-refusals.ts';
 import {
   assertPhaseTransition,
   isFinalPhase,
@@ -78,6 +79,7 @@ const NO_EFFECTS: SessionStateMachineActions = {};
 export class SessionStateMachine {
   readonly #settings: SessionSettings;
   readonly #hosts: HostProvider;
+  readonly #refusals = new ReadOnlyRefusals();
   #phase: SessionPhase = 'resting';
   #state: ClientState = 'connecting';
   #next: ServerAddress;
@@ -180,6 +182,9 @@ export class SessionStateMachine {
         invariant(this.#phase === 'loggingIn', `a login ended while ${this.#phase}`);
         return this.#enterConnectedPhase(nowMs);
       case 'lost':
+        if (this.#phase === 'greeting')
+          return this.#onLoss(this.#refusals.recordFailure(this.#next, input.reason, nowMs), nowMs, false);
+        this.#refusals.forget(this.#next);
         return this.#onLoss(input.reason, nowMs, false);
       case 'leaveReadOnly':
         return this.#leaveReadOnly(input.to, nowMs);
@@ -243,7 +248,7 @@ export class SessionStateMachine {
         // Do not resume a session that a read-only server created, because no other server knows it.
         sessionId: this.#confirmed ? this.#sessionId : 0n,
         password: this.#confirmed ? this.#password : new Uint8Array(SESSION_PASSWORD_BYTES),
-        readOnly: this.#settings.canBeReadOnly,
+        readOnly: this.#settings.canBeReadOnly && !this.#refusals.isPaused(this.#next, nowMs),
       },
     };
   }

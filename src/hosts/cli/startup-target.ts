@@ -8,7 +8,8 @@ import { createProcessTerminal } from '#app/shared/cli/terminal.ts';
 import type { ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 
-interface TargetOptions extends Pick<StartupTarget, 'connect' | 'environment' | 'logins'> {
+interface TargetOptions extends Pick<StartupTarget, 'connect' | 'environment'> {
+  readonly logins?: StartupTarget['logins'];
   readonly access?: ConnectionAccessArguments;
   readonly env?: EnvironmentVariables;
   readonly stderr: (line: string) => void;

@@ -1,14 +1,13 @@
 /** Tells a command's user about servers in read-only mode, which the command uses only with `--allow-read-only`. */
 
 import type { Clock } from '#core/base/clock.ts';
-import type { MessageParam } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { StateChange, ZooKeeper } from '#core/client/api.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import { isReadOnlyReply, sendFourLetterCommand } from '#core/client/four-letter.ts';
+import { isReadOnlyRefusal } from '#core/client/read-only-refusals.ts';
 import type { ServerAddress, Transport } from '#core/client/transport.ts';
 import { isConnectionDropped } from '#core/messages/network.ts';
-import { serverErrorMessages } from '#core/messages/server-errors.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { Terminal } from '#app/shared/cli/terminal.ts';
 
@@ -21,13 +20,9 @@ interface ReadOnlyServerNotices {
   describeRefusal(): string | null;
 }
 
-const containsKey = (message: MessageParam | undefined, key: string): boolean =>
-  typeof message === 'object' &&
-  (message.key === key || Object.values(message.params).some((param) => containsKey(param, key)));
-
 /** Such a server closes the connection without a reason, or replies with NotReadOnly if it has no local sessions. */
 const isRefusal = ({ reason, reasonKeyed }: StateChange): boolean =>
-  isConnectionDropped(`: ${reason}`) || containsKey(reasonKeyed, serverErrorMessages.NotReadOnly().key);
+  isConnectionDropped(`: ${reason}`) || isReadOnlyRefusal(reasonKeyed);
 
 /** Asks each server that refuses a session for its mode. */
 export function createReadOnlyServerNotices(
