@@ -96,6 +96,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     await captureScreenshotVariants(app, page, 'mask-copy');
     await click(page, 'Copy without secrets');
     await expectClipboard(page, masked);
+    await press(page, 'Mod+Home ArrowDown Shift+End Mod+f');
+    await page.getByRole('textbox', { name: 'Find' }).press('ControlOrMeta+c');
+    await click(page, 'Copy without secrets');
+    await expectClipboard(page, 'password=••••••');
+    await getValueEditor(page, '/from').focus();
+    await press(page, 'Escape Mod+a Mod+c');
+    await click(page, 'Copy without secrets');
     await edit(page, '/to');
     await press(page, 'Mod+a Mod+v Mod+s');
     await page.getByRole('alertdialog', { name: 'Save •••••• as text?' }).waitFor();
@@ -185,6 +192,27 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     expect(await wasShown()).toBe(false);
   });
 
+  test('a typed secret is hidden when its line is left or saved, and lines keep their real numbers', async () => {
+    const stored = 'password: |\n  one\n  two\nmax: 20';
+    await suite.other.create('/typed', stored);
+    const { page } = await suite.openShared(undefined, {}, LAPTOP);
+    const pane = getZnodeDetailPane(page, '/typed');
+    await edit(page, '/typed');
+    await pane.getByText('Line 1 has a hidden secret.').waitFor({ state: 'attached' });
+    await press(page, 'Mod+End');
+    await pane.getByText('Ln 4, Col 8').waitFor();
+    expect(await pane.locator('.line-numbers').allInnerTexts()).toEqual(['1', '4']);
+    await page.keyboard.type('\ntoken: ab');
+    await waitForEditorText(page, '/typed', /token: ab$/);
+    await press(page, 'ArrowUp');
+    await waitForEditorText(page, '/typed', /token: ••••••$/);
+    await press(page, 'Mod+End c');
+    await waitForEditorText(page, '/typed', /token: ••••••c$/);
+    await press(page, 'Mod+s');
+    await waitForEditorText(page, '/typed', /token: ••••••$/);
+    await expectStored('/typed', `${stored}\ntoken: abc`);
+  });
+
   test('a selection moves with its text when a live or a cached value is replaced', async () => {
     for (const path of ['/live', '/cached']) await suite.other.create(path, 'min=10\nmax=20');
     const proxy = await startFaultProxy({ port: suite.server.clientPort });
@@ -229,6 +257,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     await getValueEditor(page, '/right').press('Space');
     await getEditedBadge(page, '/right').waitFor();
     expect(await measureTops()).toEqual(before);
+    const status = getZnodeDetailPane(page, '/right').locator('.status-line');
+    await page.setViewportSize({ ...LAPTOP, width: 1024 });
+    await retryUntilPasses(async () =>
+      expect(await status.evaluate((line) => line.scrollHeight - line.clientHeight)).toBe(0),
+    );
+    await page.setViewportSize(LAPTOP);
     await captureScreenshotVariants(app, page, 'mask-split');
     await getZnodeDetailPane(page, '/right').locator('.tools [aria-haspopup=menu]').click();
     await page.getByRole('menuitem', { name: 'Revert' }).click();

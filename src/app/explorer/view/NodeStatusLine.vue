@@ -53,18 +53,22 @@ const summary = computed((): string[] => {
 
 <template>
   <div class="status-line">
-    <ConnectionBadge v-if="showsConnection" :connection-id="doc.connectionId" />
-    <StaleBadge v-if="isStale" :read-at-ms="getServerValue(doc)?.read.atMs" />
-    <ProvisionalBadge v-else-if="doc.isProvisional && access.capabilities.watch" :key="doc.path" />
-    <strong v-if="editedTabs.length > 0" class="edited">{{ t('node.status.unsaved') }}</strong>
-    <template v-for="tab in editedTabs" :key="tab">
-      <button v-if="tab !== activeTab" type="button" class="link" @click="emit('showTab', tab)">
-        {{ t('node.status.showEdits', { tab: t(`node.tabs.${tab}`) }) }}
-      </button>
-    </template>
-    <Badge v-if="doc.theirs && doc.theirsSeen && doc.base" variant="warning">{{
-      t('node.status.editBase', { version: doc.base.stat.version })
-    }}</Badge>
+    <div class="marks">
+      <ConnectionBadge v-if="showsConnection" :connection-id="doc.connectionId" />
+      <StaleBadge v-if="isStale" :read-at-ms="getServerValue(doc)?.read.atMs" />
+      <strong v-if="editedTabs.length > 0" class="edited"
+        ><span class="truncate">{{ t('node.status.unsaved') }}</span></strong
+      >
+      <template v-for="tab in editedTabs" :key="tab">
+        <button v-if="tab !== activeTab" type="button" class="link truncate" @click="emit('showTab', tab)">
+          {{ t('node.status.showEdits', { tab: t(`node.tabs.${tab}`) }) }}
+        </button>
+      </template>
+      <Badge v-if="doc.theirs && doc.theirsSeen && doc.base" variant="warning"
+        ><span class="truncate">{{ t('node.status.editBase', { version: doc.base.stat.version }) }}</span></Badge
+      >
+    </div>
+    <ProvisionalBadge v-if="!isStale && doc.isProvisional && access.capabilities.watch" :key="doc.path" />
     <p v-if="doc.gone" class="summary">{{ t('tree.marks.gone') }}</p>
     <p v-else-if="doc.base" class="summary numeric">
       <span v-if="owner !== 0n"
@@ -92,12 +96,28 @@ const summary = computed((): string[] => {
   flex-wrap: wrap;
   align-items: center;
   gap: 0 var(--s-3);
-  /* The first edit adds a label, which must not move the editor. The inspector has what does not fit in two lines. */
+  /* The first edit adds a label, which must not move the editor. What exceeds two lines ends in an ellipsis. */
   align-content: safe center;
   height: 38px;
   overflow-y: clip;
   line-height: 19px;
   font-size: var(--text-sm);
+}
+
+.marks {
+  display: flex;
+  align-items: center;
+  gap: var(--s-3);
+  min-width: 0;
+}
+
+.marks:not(:has(*)) {
+  display: none;
+}
+
+.marks > * {
+  flex: 0 1 auto;
+  min-width: 0;
 }
 
 .edited {
@@ -108,6 +128,7 @@ const summary = computed((): string[] => {
 }
 
 .edited::before {
+  flex: none;
   width: 8px;
   height: 8px;
   border-radius: 50%;
@@ -116,9 +137,23 @@ const summary = computed((): string[] => {
 }
 
 .summary {
-  display: flex;
-  flex-wrap: wrap;
+  display: -webkit-box;
+  overflow: hidden;
   color: var(--text-muted);
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+}
+
+.marks:has(*) ~ .summary {
+  -webkit-line-clamp: 1;
+}
+
+.summary > * {
+  display: inline-block;
+}
+
+.summary :deep(:focus-visible) {
+  outline-offset: -2px;
 }
 
 .summary > :not(:last-child)::after {

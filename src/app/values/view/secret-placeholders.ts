@@ -65,16 +65,11 @@ function mergeSpans(spans: readonly SecretSpan[]): SecretSpan[] {
   return merged;
 }
 
-/** Finds the secrets that were typed or pasted into a text that already has placeholders. */
-export const findExposedSecrets = (shown: string, isWholeValue: boolean): SecretSpan[] =>
-  mergeSpans(
-    findRealSecrets(shown, isWholeValue).filter(({ start, end }) => shown.slice(start, end).search(PLACEHOLDERS) < 0),
-  );
-
 /** The secrets of one editor. Equal secrets get the same placeholder, so a diff shows which ones have changed. */
 export class SecretPlaceholders {
   readonly #bySecret = new Map<string, string>();
   readonly #secrets = new Map<string, string>();
+  #hasLineBreaks = false;
 
   get size(): number {
     return this.#secrets.size;
@@ -85,6 +80,7 @@ export class SecretPlaceholders {
     const placeholder = this.#bySecret.get(secret) ?? String.fromCodePoint(FIRST_PLACEHOLDER + this.size);
     this.#bySecret.set(secret, placeholder);
     this.#secrets.set(placeholder, secret);
+    this.#hasLineBreaks ||= secret.includes('\n');
     return placeholder;
   }
 
@@ -106,6 +102,38 @@ export class SecretPlaceholders {
   restore(shown: string, lineEnding: string): string {
     if (this.size === 0) return shown;
     return shown.replace(PLACEHOLDERS, (each) => this.#secrets.get(each)?.replace(/\r?\n/g, lineEnding) ?? each);
+  }
+
+  /**
+   * Finds the secrets of a shown text that are wholly or partly readable, because they were typed or pasted. They are
+   * recognised in the real text, so a span includes the placeholders that belong to the same secret.
+   */
+  findExposed(shown: string, lineEnding: string, isWholeValue: boolean): SecretSpan[] {
+    const placeholders = findPlaceholders(shown);
+    let next = 0;
+    /** How much longer the real text is before the next placeholder. The offsets arrive in ascending order. */
+    let shift = 0;
+    const toShown = (offset: number, edge: keyof SecretSpan): number => {
+      for (let span = placeholders[next]; span && span.start + shift < offset; span = placeholders[++next]) {
+        const extra = this.restore(shown.slice(span.start, span.end), lineEnding).length - PLACEHOLDER_LENGTH;
+        if (offset < span.end + shift + extra) return span[edge];
+        shift += extra;
+      }
+      return offset - shift;
+    };
+    const spans = findRealSecrets(this.restore(shown, lineEnding), isWholeValue).map(({ start, end }) => ({
+      start: toShown(start, 'start'),
+      end: toShown(end, 'end'),
+    }));
+    return mergeSpans(spans.filter(({ start, end }) => shown.slice(start, end).replace(PLACEHOLDERS, '') !== ''));
+  }
+
+  /** Lists the shown lines that stand for several real ones, with the number of line breaks that each hides. */
+  listHiddenLineBreaks(getLines: () => readonly string[]): { line: number; count: number }[] {
+    if (!this.#hasLineBreaks) return [];
+    return getLines()
+      .map((text, at) => ({ line: at + 1, count: this.restore(text, '\n').split('\n').length - 1 }))
+      .filter(({ count }) => count > 0);
   }
 
   /** Converts an offset in the real text. One within a secret becomes the offset of its placeholder. */

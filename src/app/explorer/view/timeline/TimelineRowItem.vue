@@ -138,8 +138,10 @@ const change = computed(() => {
   }
 }
 
+/* The gap below the row already names the versions that were not seen. */
 @container timeline (max-width: 600px) {
-  .author {
+  .author,
+  .since {
     display: none;
   }
 }

@@ -17,7 +17,7 @@ import { useMonaco } from './load-monaco.ts';
 import { preserveLeadingByteOrderMark, restoreLineEndings } from './monaco-text.ts';
 import { SecretPlaceholders, maskHiddenSecrets, type HiddenSecrets } from '../secret-placeholders.ts';
 import { setLineEnding } from './model-text.ts';
-import { copyHiddenText, drawMasks } from './secret-masks.ts';
+import { copyHiddenText, drawMasks, showRealLineNumbers } from './secret-masks.ts';
 
 const {
   original,
@@ -131,6 +131,8 @@ function create(): void {
     if (!inline && (host.value?.clientWidth ?? 0) > MAX_INLINE_WIDTH_PX)
       diffEditor.getOriginalEditor().updateOptions({ wordWrapOverride2: 'inherit' });
   });
+  for (const side of [diffEditor.getOriginalEditor(), diffEditor.getModifiedEditor()])
+    showRealLineNumbers(side, () => secrets);
   lastEmitted = modified.value;
   comparison = diffEditor.createViewModel(models);
   diffEditor.onDidUpdateDiff(() => revealFirstChange(diffEditor));

@@ -28,7 +28,8 @@ import {
   toShownPosition,
 } from './model-text.ts';
 import { restoreLineEndings } from './monaco-text.ts';
-import { copyHiddenText, hideExposedSecrets } from './secret-masks.ts';
+import { toRealLine } from './secret-masks.ts';
+import { useEditorSecrets, type Masking } from './use-editor-secrets.ts';
 import { enableTabFocusEscape, type EditorKeyboardState } from './tab-focus-escape.ts';
 import {
   borrowModel,
@@ -105,9 +106,7 @@ const plainText = computed({
 let attached: { readonly document: EditorDocument; readonly state: DocumentModel } | null = null;
 /** The features that are fast enough for the text. They are determined when it is replaced, not on every keystroke. */
 let allowedFeatures = getAllowedEditorFeatures('');
-let attachedMasking: (typeof masking)['value'] = 'none';
-/** Whether the user has edited the text since its secrets were last hidden. */
-let mayExposeSecrets = false;
+let attachedMasking: Masking = 'none';
 let timer: ReturnType<typeof setTimeout> | undefined;
 let isReplacing = false;
 let wasHidden = false;
@@ -119,13 +118,29 @@ function cancelEmit(): void {
   timer = undefined;
 }
 
-const restoreSecrets = (shown: string): string =>
-  attached?.state.secrets.restore(shown, attached.state.model.getEOL()) ?? shown;
+/** Null data is shown as empty text, so emitting a replacement as an edit would change the data from null to empty. */
+function changeSilently(change: () => void): void {
+  isReplacing = true;
+  change();
+  isReplacing = false;
+}
+
+const secrets = useEditorSecrets({
+  host,
+  getAttached: () => attached && { state: attached.state, masking: attachedMasking },
+  getHidden: () => hiddenSecrets,
+  changeSilently,
+});
+
+const maskHint = computed(() => {
+  const line = secrets.maskedLine.value;
+  return line === null ? '' : t('value.secrets.onLine', { line });
+});
 
 function emitText(): void {
   cancelEmit();
   if (attached === null) return;
-  attached.state.text = restoreSecrets(attached.state.model.getValue());
+  attached.state.text = secrets.restore(attached.state.model.getValue());
   attached.document.onEdit(attached.state.text);
 }
 
@@ -135,28 +150,15 @@ function flush(): void {
 
 function onContentChange(): void {
   if (readOnly || isReplacing) return;
-  mayExposeSecrets = true;
+  secrets.onEdit();
   if ((attached?.state.model.getValueLength() ?? 0) <= LARGE_TEXT_LENGTH) emitText();
   else timer ??= setTimeout(emitText, EMIT_THROTTLE_MS);
-}
-
-/** A typed secret stays readable until the user leaves the editor. A pasted one is hidden before it is painted. */
-function hideNewSecrets(): void {
-  if (attached === null || attachedMasking === 'none' || !mayExposeSecrets) return;
-  mayExposeSecrets = false;
-  isReplacing = true;
-  hideExposedSecrets(attached.state.model, attached.state.secrets, attachedMasking === 'whole');
-  isReplacing = false;
 }
 
 const getContent = () => ({ text: text.value, revision, hidden: hiddenSecrets });
 
 function replaceText(api: Monaco, codeEditor: editor.ICodeEditor, state: DocumentModel): void {
-  // Do not emit the replacement as a user edit. Null data is shown as empty text, so emitting that text would change
-  // the data from null to empty.
-  isReplacing = true;
-  replaceModelText(api, codeEditor, state, getContent());
-  isReplacing = false;
+  changeSilently(() => replaceModelText(api, codeEditor, state, getContent()));
   cancelEmit();
 }
 
@@ -176,7 +178,7 @@ const getOptions = (): editor.IEditorOptions => ({
 function detach(): void {
   if (attached === null) return;
   flush();
-  hideNewSecrets();
+  secrets.hide();
   const { state } = attached;
   attached = null;
   state.viewState = instance.value?.saveViewState() ?? null;
@@ -189,7 +191,6 @@ function attach(api: Monaco, codeEditor: editor.ICodeEditor, next: EditorDocumen
   const slot = `${next.slot} ${masking.value}`;
   const state = borrowModel({ ...next, slot }, () => createDocumentModel(api, getContent(), getLanguage()), detach);
   attachedMasking = masking.value;
-  mayExposeSecrets = false;
   attached = { document: next, state };
   // Monaco's own resize observer would report the size one frame too late.
   if (wasHidden) codeEditor.layout();
@@ -259,10 +260,9 @@ function create(): void {
   codeEditor.onDidChangeModelContent(onContentChange);
   // The click that takes the focus may replace a preview tab, unless an edit has already pinned that tab.
   codeEditor.onDidBlurEditorText(flush);
-  codeEditor.onDidBlurEditorWidget(hideNewSecrets);
-  codeEditor.onDidPaste(hideNewSecrets);
-  codeEditor.onDidChangeCursorPosition(({ position }) =>
-    emit('cursor', { line: position.lineNumber, column: position.column }),
+  secrets.observe(codeEditor);
+  codeEditor.onDidChangeCursorPosition(({ position: { lineNumber, column } }) =>
+    emit('cursor', { line: attached ? toRealLine(attached.state, lineNumber) : lineNumber, column }),
   );
   enableTabFocusEscape(codeEditor, host.value, (state) => {
     tabMovesFocus.value = state === 'leaving';
@@ -280,8 +280,6 @@ watch(() => [shownDocument.value, text.value, masking.value, revision, problem, 
 
 // Once the user has moved on, a late text must not take the focus.
 useEventListener(['pointerdown', 'keydown'], () => (isFindRequested = false), { capture: true });
-
-useEventListener(host, ['copy', 'cut'], (event: ClipboardEvent) => void copyHiddenText(event, restoreSecrets));
 
 const unregisterFlush = onFlushPendingEdits(flush);
 onBeforeUnmount(() => {
@@ -334,6 +332,7 @@ defineExpose({
       }}</pre>
       <p :id="tabHintId" hidden>{{ readOnly ? '' : t('node.data.exitHint') }}</p>
       <p class="sr-only" role="status">{{ tabMovesFocus && !readOnly ? t('node.data.leaving') : '' }}</p>
+      <p class="sr-only" aria-live="polite">{{ maskHint }}</p>
     </template>
   </div>
 </template>

@@ -4,15 +4,15 @@ import type { editor, IRange } from 'monaco-editor/editor';
 import type { SecretSpan } from '#core/values/secrets.ts';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { confirmCopyingSecrets } from '../mask-questions.ts';
-import {
-  findExposedSecrets,
-  findPlaceholders,
-  replacePlaceholdersWithMasks,
-  type SecretPlaceholders,
-} from '../secret-placeholders.ts';
+import { findPlaceholders, replacePlaceholdersWithMasks, type SecretPlaceholders } from '../secret-placeholders.ts';
 import './secret-masks.css';
 
 const MASK_DECORATION = { inlineClassName: 'secret-mask', inlineClassNameAffectsLetterSpacing: true };
+
+interface MaskedModel {
+  readonly model: editor.ITextModel;
+  readonly secrets: SecretPlaceholders;
+}
 
 function toRange(model: editor.ITextModel, { start, end }: SecretSpan): IRange {
   const { lineNumber: startLineNumber, column: startColumn } = model.getPositionAt(start);
@@ -35,27 +35,73 @@ export function drawMasks(model: editor.ITextModel, hasSecrets: () => boolean): 
   draw();
 }
 
-/** Hides the secrets that the user has typed or pasted. This joins the last edit, so it adds no undo step. */
-export function hideExposedSecrets(model: editor.ITextModel, secrets: SecretPlaceholders, isWholeValue: boolean): void {
+/**
+ * Hides the secrets that the user has typed or pasted. This joins the last edit, so it adds no undo step.
+ *
+ * @param cursors A secret on one of their lines stays readable, because the user may still be typing it.
+ * @returns Whether a secret is still readable.
+ */
+export function hideExposedSecrets(
+  { model, secrets }: MaskedModel,
+  isWholeValue: boolean,
+  cursors: readonly IRange[],
+): boolean {
   const shown = model.getValue();
-  const edits = findExposedSecrets(shown, isWholeValue).map((span) => ({
-    range: toRange(model, span),
-    text: secrets.add(secrets.restore(shown.slice(span.start, span.end), model.getEOL())),
-  }));
-  if (edits.length === 0) return;
-  model.popStackElement();
-  model.pushEditOperations(null, edits, () => null);
-  model.pushStackElement();
+  const exposed = secrets.findExposed(shown, model.getEOL(), isWholeValue);
+  const edits = exposed.flatMap((span) => {
+    const range = toRange(model, span);
+    if (cursors.some((at) => at.startLineNumber <= range.endLineNumber && at.endLineNumber >= range.startLineNumber))
+      return [];
+    return { range, text: secrets.add(secrets.restore(shown.slice(span.start, span.end), model.getEOL())) };
+  });
+  if (edits.length > 0) {
+    model.popStackElement();
+    model.pushEditOperations(null, edits, () => null);
+    model.pushStackElement();
+  }
+  return edits.length < exposed.length;
+}
+
+const hiddenLineBreaks = new WeakMap<
+  editor.ITextModel,
+  { version: number; lines: { line: number; count: number }[] }
+>();
+
+/** Returns the number that a line has in the real text, where a secret may take several lines. */
+export function toRealLine({ model, secrets }: MaskedModel, line: number): number {
+  const version = model.getVersionId();
+  let known = hiddenLineBreaks.get(model);
+  if (known?.version !== version) {
+    known = { version, lines: secrets.listHiddenLineBreaks(() => model.getLinesContent()) };
+    hiddenLineBreaks.set(model, known);
+  }
+  return known.lines.reduce((real, hidden) => (hidden.line < line ? real + hidden.count : real), line);
+}
+
+/** Numbers the lines of an editor as they are in the real text. */
+export function showRealLineNumbers(codeEditor: editor.ICodeEditor, getSecrets: () => SecretPlaceholders | undefined) {
+  codeEditor.updateOptions({
+    lineNumbers(line) {
+      const [model, secrets] = [codeEditor.getModel(), getSecrets()];
+      return String(model && secrets ? toRealLine({ model, secrets }, line) : line);
+    },
+  });
 }
 
 /**
  * Handles a copy or cut event after Monaco has filled it. The clipboard gets the masks immediately, and the secrets
  * only if the user then asks for them.
  */
-export async function copyHiddenText({ clipboardData }: ClipboardEvent, restore: (shown: string) => string) {
-  const shown = clipboardData?.getData('text/plain') ?? '';
+export async function copyHiddenText(event: ClipboardEvent, restore: (shown: string) => string) {
+  const { clipboardData, target } = event;
+  // The browser copies from the fields of Find by itself. In another editor, their placeholder would be another secret.
+  const field = !event.defaultPrevented && target instanceof HTMLTextAreaElement ? target : null;
+  const shown =
+    field?.value.slice(field.selectionStart, field.selectionEnd) ?? clipboardData?.getData('text/plain') ?? '';
   const real = restore(shown);
   if (clipboardData === null || real === shown) return;
+  event.preventDefault();
+  if (field !== null && event.type === 'cut') document.execCommand('delete');
   clipboardData.clearData();
   clipboardData.setData('text/plain', replacePlaceholdersWithMasks(shown));
   if (await confirmCopyingSecrets()) await useCopyToClipboard()(real, null);

@@ -54,3 +54,20 @@ test.each([
   useDialogsStore().close();
   expect(await maySave).toBe(!asks);
 });
+
+test.each([
+  ['nothing', '', []],
+  ['a new secret', '\ntoken: new', ['new']],
+  ['the end of a hidden secret', 'more', ['hunter3more']],
+])('after typing %s, the exposed secrets are those of the real text', (_name, typed, expected) => {
+  const secrets = new SecretPlaceholders();
+  const shown = secrets.hide(`${BLOCK}\npwd: x\npassword: hunter3`, PARTS) + typed;
+  const exposed = secrets.findExposed(shown, '\r\n', false);
+  expect(exposed.map(({ start, end }) => secrets.restore(shown.slice(start, end), '\n'))).toEqual(expected);
+});
+
+test('a line that is added to a hidden block belongs to its secret', () => {
+  const secrets = new SecretPlaceholders();
+  const shown = secrets.hide(BLOCK, PARTS).replace('\nmax', '\n  three\nmax');
+  expect(secrets.findExposed(shown, '\n', false)).toEqual([{ start: 'secret: '.length, end: shown.indexOf('\nmax') }]);
+});

@@ -71,6 +71,7 @@ export const valueMessages = {
   secrets: {
     hidden: 'Possible secrets are hidden.',
     hiddenLocked: 'To edit the bytes, click “Show secrets”.',
+    onLine: 'Line {line} has a hidden secret.',
     shown: 'Secrets are shown.',
     show: 'Show secrets',
     hide: 'Hide secrets',

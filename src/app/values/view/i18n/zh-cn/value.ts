@@ -67,6 +67,7 @@ export const valueMessages: TranslationOf<typeof en> = {
   secrets: {
     hidden: '疑似敏感信息已隐藏。',
     hiddenLocked: '要编辑字节，请点击“显示敏感信息”。',
+    onLine: '第 {line} 行包含已隐藏的敏感信息。',
     shown: '敏感信息已显示。',
     show: '显示敏感信息',
     hide: '隐藏敏感信息',
