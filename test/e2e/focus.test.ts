@@ -75,7 +75,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await expectValues({ a: '26a', b: '1345b' });
     await type(page, '{Mod+k}/\n');
     await page.locator('.node-view [role=listbox]:focus').waitFor();
-    await type(page, '{Mod+Shift+e}');
+    await page.reload();
+    await page.locator('.node-view').first().waitFor();
+    expect(await page.getByRole('tree').count()).toBe(0);
+    await page.locator('.rail [title$="B"]').click();
+    await page.locator('[role=tree]:focus').waitFor();
+    await type(page, '{Mod+b}{Mod+Shift+e}');
     await page.locator('[role=tree]:focus').waitFor();
   });
 
@@ -88,10 +93,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await captureScreenshotVariants(app, page, 'focus-waiting');
     await link.heal();
     await getToast(page, 'Nothing was copied').waitFor();
-    await type(page, 'more{F9}');
+    await type(page, ' and more{Mod+s}');
+    await page.getByText('what you type is not entered').waitFor();
+    await captureScreenshotVariants(app, page, 'focus-failed');
+    await type(page, '{F9}');
     await page.getByRole('dialog').getByRole('button', { name: 'Copy typed text' }).click();
-    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine');
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine and more');
     await type(page, '{Escape}');
+    await page.locator('.editor-group:focus').waitFor();
     await waitForEditorText(page, '/a', /^a$/);
     await expectValues({ a: 'a', b: 'b' });
   });

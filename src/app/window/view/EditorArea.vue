@@ -59,8 +59,10 @@ const editorFocus = useEditorFocus({
   },
 });
 
+const isHoldingInput = computed(() => ['waiting', 'failed'].includes(editorFocus.state.value));
+
 function stopWaiting(): void {
-  if (editorFocus.state.value === 'waiting') editorFocus.cancel();
+  if (isHoldingInput.value) editorFocus.cancel();
 }
 
 /** Focuses the tab itself, because the user has not asked to type into it. */
@@ -124,7 +126,8 @@ useCommandHandler(
       </template>
     </Splitter>
     <TypeAheadField
-      v-if="editorFocus.state.value === 'waiting'"
+      v-if="isHoldingInput"
+      :has-failed="editorFocus.state.value === 'failed'"
       :has-input="editorFocus.held.length > 0"
       @hold="editorFocus.held.push($event)"
       @leave="stopWaiting"

@@ -9,7 +9,7 @@ import type { HeldInput } from './editor-input.ts';
 const EDITING_KEY = /^(Enter|Tab|Backspace|Delete|Home|End|Arrow.+|Page.+|F\d+)$/;
 const PASTE_SHORTCUTS = ['Mod+V', 'Mod+Shift+V', 'Shift+Insert'];
 
-const { hasInput } = defineProps<{ hasInput: boolean }>();
+const { hasInput, hasFailed } = defineProps<{ hasInput: boolean; hasFailed: boolean }>();
 const emit = defineEmits<{ hold: [input: HeldInput]; leave: []; escape: [] }>();
 const { t } = useText();
 const commands = useCommandsStore();
@@ -21,8 +21,9 @@ function onKey(event: KeyboardEvent): void {
   const isCommand = /(Mod|Ctrl|Alt)\+(Shift\+)?.$/.test(shortcut) && !PASTE_SHORTCUTS.includes(shortcut);
   if ((!isCommand && !EDITING_KEY.test(event.key)) || (!hasInput && /^(Shift\+)?Tab$/.test(shortcut))) return;
   event.preventDefault();
-  // A command such as Save must not overtake the input before it.
-  if (hasInput || !commands.handleKeyPress(event, ['global'])) emit('hold', event);
+  // A command such as Save must not overtake the input before it. After a failure, Save would reach the previous znode.
+  const isHeld = hasFailed ? shortcut === 'Mod+S' : hasInput;
+  if (isHeld || !commands.handleKeyPress(event, ['global'])) emit('hold', event);
 }
 
 function takeText(): void {
@@ -45,7 +46,8 @@ onMounted(() => field.value?.focus({ preventScroll: true }));
 
 <template>
   <div class="type-ahead" role="status">
-    <p v-if="hasInput" class="hstack text-sm"><Spinner :size="12" />{{ t('workbench.typeAhead.waiting') }}</p>
+    <p v-if="hasInput && hasFailed" class="text-sm text-warning">{{ t('workbench.typeAhead.failed') }}</p>
+    <p v-else-if="hasInput" class="hstack text-sm"><Spinner :size="12" />{{ t('workbench.typeAhead.waiting') }}</p>
     <textarea
       ref="field"
       class="sr-only"

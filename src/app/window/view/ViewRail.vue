@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** The rail beside the tree: one button for each view of a connection, and a menu of its detected applications. */
-import { Share2 } from '@lucide/vue';
+import { PanelLeftOpen, Share2 } from '@lucide/vue';
 import { computed } from 'vue';
 import type { ConnectionState } from '../../connections/contract/connections.ts';
 import { createStableComputed } from '../../shared/view/base/stable-computed.ts';
@@ -66,6 +66,13 @@ const active = computed(() => workbench.activeTab(connection.connectionId));
         :active="applications.some(({ id }) => id === active)"
       />
     </DropdownMenu>
+    <ViewRailButton
+      v-if="workbench.isTreeHidden"
+      :icon="PanelLeftOpen"
+      :name="t('tree.title')"
+      :keys="commands.getShortcutLabel('toggleTree')"
+      @click="commands.run('focusTree')"
+    />
   </nav>
 </template>
 

@@ -20,8 +20,11 @@ interface EditorFocusDeps {
 }
 
 class EditorFocus {
-  /** While `waiting`, `TypeAheadField` has the focus. While `onPanel`, a sub-tab has it until its list has loaded. */
-  readonly state = shallowRef<'idle' | 'requested' | 'waiting' | 'onPanel'>('idle');
+  /**
+   * While `waiting`, `TypeAheadField` has the focus. It keeps it if the znode has `failed` to open, because the user may
+   * still be typing. While `onPanel`, a sub-tab has the focus until its list has loaded.
+   */
+  readonly state = shallowRef<'idle' | 'requested' | 'waiting' | 'failed' | 'onPanel'>('idle');
   readonly held = shallowReactive<HeldInput[]>([]);
   /** False while the page still shows the editor of the previous tab. */
   isTabRendered = true;
@@ -36,6 +39,7 @@ class EditorFocus {
     const { area, getGroup } = this.#deps;
     const { activeElement, body } = document;
     if (isOnlyKept && activeElement !== body && !area.value?.contains(activeElement)) return;
+    if (this.state.value === 'failed') this.cancel();
     const viewState = isRenamed ? findMonacoEditor(getGroup())?.saveViewState() : null;
     if (viewState) this.#restoreCursor = () => findMonacoEditor(getGroup())?.restoreViewState(viewState);
     if (this.state.value !== 'waiting') this.state.value = 'requested';
@@ -44,7 +48,7 @@ class EditorFocus {
 
   update(): void {
     const { state } = this;
-    if (state.value === 'idle' || !this.isTabRendered) return;
+    if (state.value === 'idle' || state.value === 'failed' || !this.isTabRendered) return;
     const group = this.#deps.getGroup();
     const hasLeftPanel = state.value === 'onPanel' && document.activeElement?.role !== 'tabpanel';
     if (!group?.isConnected || hasLeftPanel || useDialogsStore().isAnyOpen) return this.cancel();
@@ -102,8 +106,8 @@ export function useEditorFocus(deps: EditorFocusDeps): EditorFocus {
   function onTabChange(): void {
     focus.isTabRendered = false;
     tabChanges.value++;
-    if (pendingNavigation.value === null) focus.cancel();
-    else pendingNavigation.value = null;
+    if (pendingNavigation.value === null || focus.state.value === 'failed') focus.cancel();
+    pendingNavigation.value = null;
   }
 
   /** A command that opened nothing has failed. The rest of the user's typing must not go to the previous znode either. */
@@ -111,10 +115,16 @@ export function useEditorFocus(deps: EditorFocusDeps): EditorFocus {
     if (navigation !== null) return void (keyBeforeNavigation = activeKey.value);
     if (focus.state.value === 'idle' || focus.state.value === 'onPanel') return;
     if (activeKey.value !== keyBeforeNavigation) return;
-    focus.cancel();
-    if (!useDialogsStore().isAnyOpen) deps.getGroup()?.focus();
+    if (useDialogsStore().isAnyOpen) focus.cancel();
+    else focus.state.value = 'failed';
   }
 
+  // A dialog returns the focus to where it was, and `TypeAheadField` would be gone by then.
+  watch(
+    () => useDialogsStore().isAnyOpen,
+    (isOpen) => isOpen && focus.state.value === 'failed' && deps.getGroup()?.focus(),
+    { flush: 'sync' },
+  );
   watch(editorFocusRequest, (request) => focus.request(request), { flush: 'sync' });
   watch(activeKey, onTabChange, { flush: 'sync' });
   watch(tabChanges, onTabRendered, { flush: 'post' });

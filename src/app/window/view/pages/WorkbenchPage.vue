@@ -59,7 +59,7 @@ watch(
         class="grow"
         direction="horizontal"
         unit="px"
-        :hides-first="workbench.isTreeHidden"
+        :hides-first="workspace.isTreeHidden"
         :label="t('workbench.resize.sidebar')"
         :min="TREE_WIDTH_LIMITS_PX.min"
         :max="TREE_WIDTH_LIMITS_PX.max"

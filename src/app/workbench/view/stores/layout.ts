@@ -19,6 +19,7 @@ export interface WorkbenchLayout {
   readonly rightShare: number;
   /** The width of the sidebar, in pixels. */
   readonly treePx: number;
+  readonly isTreeHidden: boolean;
   /** The height of the bottom panel, as a percentage. */
   readonly panelShare: number;
   readonly panelOpen: boolean;
@@ -48,6 +49,7 @@ export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
   previewTabs: [],
   rightShare: 45,
   treePx: 340,
+  isTreeHidden: false,
   panelShare: 32,
   panelOpen: false,
   panel: null,
@@ -129,6 +131,7 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
     previewTabs: tabList(stored['previewTabs']),
     rightShare: share(stored['rightShare'], DEFAULT_WORKBENCH_LAYOUT.rightShare),
     treePx: parseTreeWidth(stored),
+    isTreeHidden: stored['isTreeHidden'] === true,
     panelShare: share(stored['panelShare'], DEFAULT_WORKBENCH_LAYOUT.panelShare),
     panelOpen: typeof stored['panelOpen'] === 'boolean' ? stored['panelOpen'] : DEFAULT_WORKBENCH_LAYOUT.panelOpen,
     panel: panel?.location === 'panel' ? panel.name : null,

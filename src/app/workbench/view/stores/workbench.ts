@@ -90,8 +90,8 @@ function createWorkspaces(groups: Ref<EditorGroups>) {
       const to = getFocusedConnectionId(now);
       const previous = getWorkspace(from ?? '');
       if (to === null || to === from || now.leftId !== before.leftId || previous === undefined) return;
-      const { treePx, panelOpen, panelShare, panel, rightShare } = previous;
-      update(to, { treePx, panelOpen, panelShare, panel, rightShare });
+      const { treePx, isTreeHidden, panelOpen, panelShare, panel, rightShare } = previous;
+      update(to, { treePx, isTreeHidden, panelOpen, panelShare, panel, rightShare });
     },
     { flush: 'sync' },
   );
@@ -179,7 +179,10 @@ export const useWorkbenchStore = defineStore('workbench', () => {
 
   return {
     groups: computed(() => groups.value),
-    isTreeHidden: shallowRef<boolean>(false),
+    isTreeHidden: computed({
+      get: () => getWorkspace(shownId.value ?? '')?.isTreeHidden === true,
+      set: (isTreeHidden) => update(shownId.value ?? '', { isTreeHidden }),
+    }),
     shownId,
     shown: computed(() => connections.byId.get(shownId.value ?? '')),
     leftId,

@@ -292,6 +292,7 @@ describe('the stored layout', () => {
       tabs: ['/a', '/b'],
       active: '/b',
       treePx: 333,
+      isTreeHidden: true,
       rightTabs: ['/c', 'search'],
       rightActive: 'search',
       panel: 'feed' as const,
@@ -357,6 +358,7 @@ describe('the stored layout', () => {
     expect(loadWorkbenchLayout('p1', createStorage(JSON.stringify({ version: 2, ...layout })))).toEqual({
       ...layout,
       previewTabs: [],
+      isTreeHidden: false,
       favourites: undefined,
     });
   });
