@@ -82,7 +82,8 @@ export function toRealLine({ model, secrets }: MaskedModel, line: number): numbe
 export function showRealLineNumbers(codeEditor: editor.ICodeEditor, getSecrets: () => SecretPlaceholders | undefined) {
   codeEditor.updateOptions({
     lineNumbers(line) {
-      const [model, secrets] = [codeEditor.getModel(), getSecrets()];
+      const model = codeEditor.getModel();
+      const secrets = getSecrets();
       return String(model && secrets ? toRealLine({ model, secrets }, line) : line);
     },
   });
