@@ -15,7 +15,7 @@ export interface KeyringCall {
 }
 
 /** The call runs in a thread, so that the main thread notices when the parent exits. */
-const WORKER_SOURCE = `const { workerData: { folder, entry, method, password }, parentPort } = require('node:worker_threads');
+const WORKER_SOURCE = `const { workerData: { folder, entry, method, password }, parentPort } = require('worker_threads');
 const load = () => require(require.resolve('@napi-rs/keyring', { paths: [folder] }));
 (async () => new (load().AsyncEntry)(...entry)[method](...(password === undefined ? [] : [password])))().then(
   (value) => parentPort.postMessage({ value }),
@@ -23,7 +23,7 @@ const load = () => require(require.resolve('@napi-rs/keyring', { paths: [folder]
 );`;
 const PROCESS_SOURCE = `const end = () => process.kill(process.pid, 'SIGKILL');
 process.once('disconnect', end).once('message', ({ source, ...workerData }) =>
-  new (require('node:worker_threads').Worker)(source, { eval: true, workerData }).once('message', (reply) => process.send(reply)));`;
+  new (require('worker_threads').Worker)(source, { eval: true, workerData }).once('message', (reply) => process.send(reply)));`;
 
 /** Returns the result of the call. Rejects with the library's error, or if the signal is aborted. */
 export async function callKeyringInChildProcess(call: KeyringCall, signal: CancelSignal | undefined): Promise<unknown> {
