@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { useNodeStore } from '#app/znodes/view/stores/node.ts';
 import { READ_ACL } from '#core/model/acl.ts';
@@ -9,13 +10,13 @@ import { toConfigTableId } from '#features/configuration/view/configuration-stat
 import { useConfigurationStore } from '#features/configuration/view/store.ts';
 import { mount } from '../unit/app/shared/view/connected-stores.ts';
 import { toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
-import { click, isDisabled, waitForText } from './support/controls.ts';
+import { click, findControl, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 /** Edits the data and the ACL of /a, and one value in its key/value table. */
-async function review(text: string, tablePath = '/a/b') {
-  const { harness, connectionId, showDialog } = await openWindow();
-  for (const path of ['/a', '/a/b']) harness.ensemble.put(path, 'old');
+async function review(text: string, tablePath = '/a/b', oldText = 'old') {
+  const { harness, connectionId, showDialog, holdCalls } = await openWindow();
+  for (const path of ['/a', '/a/b']) harness.ensemble.put(path, oldText);
   useWorkbenchStore().openNode(connectionId, '/a', true);
   for (const store of [useNodeStore(), useAclStore()]) {
     mount(() => store.use(connectionId, '/a', () => false));
@@ -27,11 +28,21 @@ async function review(text: string, tablePath = '/a/b') {
   useConfigurationStore().edit(toConfigTableId(connectionId, '/a'), tablePath, shown, toUtf8Bytes('new'));
   await showDialog({ kind: 'saveAll', connectionId });
   const query = { profileId: null, path: null, below: true, from: 0, count: 10 };
-  return async () => (await harness.call('history.list', query)).operations.map(({ nodes }) => nodes);
+  return {
+    holdCalls,
+    listHistory: async () => (await harness.call('history.list', query)).operations.map(({ nodes }) => nodes),
+    /** Changes /a after the review has checked it. */
+    async writeTheirs(theirs: string): Promise<void> {
+      await waitFor(async () =>
+        expect((await findControl('Change 2 values')).attributes('aria-busy')).not.toBe('true'),
+      );
+      harness.ensemble.put('/a', theirs);
+    },
+  };
 }
 
 test('Data and Key/value edits are one undo entry, and the ACL is named as left out', async () => {
-  const listHistory = await review('new');
+  const { listHistory } = await review('new');
   await waitForText('The ACL of /a is not included');
   await click('Change 2 values');
   await waitForText('Changed 2 values');
@@ -48,16 +59,46 @@ test.each([
   ['edited in two places', 1, '/a'],
   ['exceeds jute.maxbuffer', 270_000, '/a/b'],
 ])('a value that is marked "%s" prevents the save', async (message, repeats, tablePath) => {
-  const listHistory = await review('a b '.repeat(repeats), tablePath);
+  const { listHistory } = await review('a b '.repeat(repeats), tablePath);
   await waitForText(message);
   expect([await isDisabled('Change 2 values'), await listHistory()]).toEqual([true, []]);
 });
 
 test('a pasted mask is written only after a question', async () => {
-  const listHistory = await review('password=••••••');
+  const { listHistory } = await review('password=••••••');
   await click('Change 2 values');
   await waitForText('Save anyway');
   expect(await listHistory()).toEqual([]);
   await click('Save anyway');
   await waitForText('Changed 2 values');
+});
+
+test('a value that another client has already written is not reported as changed by Save all', async () => {
+  const { listHistory, writeTheirs } = await review('new');
+  await writeTheirs('new');
+  await click('Change 2 values');
+  await waitForText('Zooscope did not overwrite');
+  expect([useToastsStore().toasts, await listHistory()]).toEqual([[], []]);
+  await click('Change 1 value');
+  await waitForText('Changed 1 value');
+});
+
+test('a conflict shows the lines that the other client has changed, also in a long value', async () => {
+  const lines = 'line\n'.repeat(30);
+  const { writeTheirs } = await review(`${lines}max=2`, '/a/b', `${lines}max=1`);
+  await writeTheirs(`${lines}max=3`);
+  await click('Change 2 values');
+  await findControl('Keep mine');
+  expect(document.querySelector('.theirs')?.textContent).toMatch(/- max=1\s*\+ max=3/);
+});
+
+test('Cancel tries to withdraw the running save', async () => {
+  const { holdCalls } = await review('new');
+  const { release, count } = holdCalls('node.writeValues');
+  await click('Change 2 values');
+  await waitFor(() => expect(count()).toBe(1));
+  await click('Cancel');
+  // A held call misses the cancellation, like a write that was already sent.
+  release();
+  await waitForText('It was too late to withdraw the save of 2 values');
 });

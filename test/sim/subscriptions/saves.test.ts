@@ -4,9 +4,12 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
 import { listValueEditors, saveValues } from '#app/explorer/view/stores/save-all.ts';
 import { useUnsavedEditsStore } from '#app/explorer/view/stores/unsaved.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { toEditRef } from '#app/znodes/core/save-state.ts';
 import { useNodeStore } from '#app/znodes/view/stores/node.ts';
+import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 import { OPEN_ACL, Perms, READ_ACL } from '#core/model/acl.ts';
 import { toConfigTableId } from '#features/configuration/view/configuration-state.ts';
 import { useConfigurationStore } from '#features/configuration/view/store.ts';
@@ -110,6 +113,41 @@ describe.each(KINDS)('a save in %s', (kind) => {
     expect([getStatus(), listToasts()]).toEqual([undefined, []]);
   });
 
+  test('without a connection fails at once, and is not written later', async () => {
+    const { world, save, getStatus, readServer } = await startEditing(kind);
+    world.network.setDown(true);
+    await world.advance(1_000);
+    save();
+    await world.advance(20);
+    expect([getStatus(), listToasts()]).toEqual(['failed', [expect.stringContaining('Could not save')]]);
+    world.network.setDown(false);
+    await world.advance(5_000);
+    expect([await readServer(), getStatus()]).toEqual([{ text: 'one', writes: 0 }, 'failed']);
+  });
+
+  test('that was sent is still reported after its connection was closed', async () => {
+    const { world, saveUntil } = await startEditing(kind);
+    const endStall = await saveUntil('sent');
+    const closing = useConnectionsStore().close(world.connectionId);
+    await world.advance(20);
+    await endStall();
+    await world.run(closing);
+    await world.advance(16_000);
+    // The window hides the other notifications of a connection that it does not show.
+    const shown = useToastsStore().toasts.filter(({ connectionId, failure }) => !connectionId || failure);
+    expect(shown.map(({ text, action }) => [text, action])).toEqual([
+      [expect.stringMatching(/It was too late|may have been applied/), undefined],
+    ]);
+  });
+
+  test('removes the mark of a tab that has no view', async () => {
+    const { world, save } = await startEditing(kind);
+    expect(useUnsavedEditsStore().isUnsaved(world.connectionId, '/a')).toBe(true);
+    save();
+    await world.advance(300);
+    expect(useUnsavedEditsStore().count).toBe(0);
+  });
+
   test('leaves an undo during the save as an unsaved edit', async () => {
     const { saveUntil, edit, getStatus } = await startEditing(kind);
     const endStall = await saveUntil('sent');
@@ -169,4 +207,18 @@ test('the undo of Take theirs does not replace a newer edit', async () => {
   edit('newer');
   useToastsStore().toasts[0]!.action!.run();
   expect(editor.getText()).toBe('newer');
+});
+
+test('a dismissed unknown save leaves no edit that changes nothing', async () => {
+  const { world, saveUntil, edit, editor, getStatus } = await startEditing('Data');
+  const endStall = await saveUntil('sent');
+  editor.close();
+  world.network.setDown(true);
+  await endStall();
+  await world.advance(16_000);
+  edit('one');
+  expect(getStatus()).toBe('unknown');
+  useSavesStore().dismiss(toEditRef('data', world.connectionId, '/a'));
+  await world.advance(20);
+  expect(getStatus()).toBeUndefined();
 });

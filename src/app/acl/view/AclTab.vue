@@ -143,7 +143,10 @@ async function write(): Promise<void> {
 }
 
 function save(overwrite: boolean): void {
-  if (!canSave.value || step.value !== 'editing') return;
+  if (step.value !== 'editing') return;
+  // The store refuses this request and says why. It also withdraws an older save that has not been sent.
+  if (!access.canWrite) return void acls.save(connectionId, path, false, () => isShown);
+  if (!canSave.value) return;
   overwriting = overwrite;
   if (access.production) step.value = 'reviewing';
   else checkLockout();

@@ -48,7 +48,8 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
   const { connectionId, path } = doc.value;
   const isSaving = computed(() => saves.isSaving(toEditRef('data', connectionId, path)));
 
-  const canSave = computed(() => hasWritableDraft(doc.value) && !tooLarge.value && access().canWrite);
+  const isValid = computed(() => hasWritableDraft(doc.value) && !tooLarge.value);
+  const canSave = computed(() => isValid.value && access().canWrite);
 
   /** Counts the requests to save, and the discarded edits. Either makes a request that is being checked obsolete. */
   let requestCount = 0;
@@ -74,8 +75,12 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
     const { draft, theirs } = doc.value;
     if (reviewing.value || draft === null) return;
     const request = ++requestCount;
+    // The store refuses this request and says why. It also withdraws an older save that has not been sent.
+    if (!access().canWrite) return void nodes.save(connectionId, path, { isShown: () => isShown.value });
     busyCount.value++;
-    const needsReview = theirs === null && (access().production || (await syntax.isBrokenNow()));
+    // A running save may be about to overwrite the other client's change.
+    const willConflict = theirs !== null && !isSaving.value;
+    const needsReview = !willConflict && (access().production || (await syntax.isBrokenNow()));
     if (request === requestCount) await (needsReview ? review() : write(draft));
     busyCount.value--;
   }
@@ -86,11 +91,11 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
     await until(isSaving).toBe(false);
     flushPendingEdits();
     await syntax.checkNow();
-    reviewing.value = canSave.value && doc.value.conflict === null;
+    reviewing.value = isValid.value && doc.value.conflict === null;
   }
 
   async function write(draft = doc.value.draft): Promise<void> {
-    const isConfirmed = draft !== null && canSave.value && (await confirmMask(doc.value, draft));
+    const isConfirmed = draft !== null && isValid.value && (await confirmMask(doc.value, draft));
     reviewing.value = false;
     if (isConfirmed && (await nodes.save(connectionId, path, { draft, isShown: () => isShown.value }))) {
       // After saving, detect the value's format again. Skip this if the editor shows JSON that it has formatted, or if

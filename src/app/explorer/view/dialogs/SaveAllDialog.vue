@@ -67,7 +67,8 @@ const transactionCount = computed(() => {
 });
 const { busy, failure, load } = useRequest();
 const hadConcurrentChange = ref<boolean>(false);
-let isApplying = false;
+/** One edit of this dialog's running save. */
+let applying: ValueEdit | undefined;
 
 /** Returns why an edit prevents the save. */
 function findObstacle(edit: ValueEdit): string | undefined {
@@ -88,9 +89,9 @@ async function apply(closed: AbortSignal): Promise<boolean> {
   }));
   if (!(await confirmIntroducedMask(changes))) return false;
   failure.value = null;
-  isApplying = true;
+  applying = reviewed[0]?.edit;
   const { written, path } = await saveValues(connectionId, reviewed, () => !closed.aborted);
-  isApplying = false;
+  applying = undefined;
   const isComplete = written === reviewed.length;
   if (written > 0) {
     const text = count(isComplete ? 'edits.all.done' : 'edits.all.partlyDone', written, { all: reviewed.length });
@@ -102,8 +103,7 @@ async function apply(closed: AbortSignal): Promise<boolean> {
 
 /** Cancel withdraws this dialog's save, or says that it is too late. */
 function close(): void {
-  const [first] = edits.value;
-  if (isApplying && first) saves.withdraw(first);
+  if (applying) saves.withdraw(applying);
   emit('close');
 }
 

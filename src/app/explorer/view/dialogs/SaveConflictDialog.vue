@@ -142,7 +142,11 @@ const note = computed(() => {
   return editable.value ? t('node.conflict.editable') : '';
 });
 
+let isOverwriting = false;
+
+/** Withdraws this dialog's save, or says that it is too late. */
 function cancel(): void {
+  if (isOverwriting) saves.withdraw(editRef);
   nodes.keepEditing(doc.connectionId, doc.path);
 }
 
@@ -151,7 +155,10 @@ async function overwrite(closed: AbortSignal): Promise<false> {
   flushPendingEdits();
   const draft = nodes.doc(doc.connectionId, doc.path)?.draft;
   if (!draft || !(await confirmMask(doc, draft))) return false;
-  if (await nodes.overwrite(doc.connectionId, doc.path, { isShown: () => !closed.aborted })) {
+  isOverwriting = true;
+  const isSaved = await nodes.overwrite(doc.connectionId, doc.path, { isShown: () => !closed.aborted });
+  isOverwriting = false;
+  if (isSaved) {
     const version = nodes.doc(doc.connectionId, doc.path)?.base?.stat.version ?? '';
     toasts.show(t('node.data.saved', { path: doc.path, version }), 'success', undefined, doc.connectionId);
   }

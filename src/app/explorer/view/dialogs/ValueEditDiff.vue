@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Shows one pending edit as a line diff. If another client has modified the znode since it was read, that client's
- * value is shown too.
+ * change is shown too.
  */
 import { X } from '@lucide/vue';
 import { computed, watch } from 'vue';
@@ -16,17 +16,14 @@ import { toTextForSyntaxCheck, useSyntaxCheck } from '#app/values/view/use-synta
 import { buildValueDiffSides, getLayerNames } from '#app/values/view/layered-value.ts';
 import { isProblemStatus, type EditStatus } from '#app/znodes/core/save-state.ts';
 import type { ValueEdit } from '../stores/value-edits.ts';
+import ChangedLines from './ChangedLines.vue';
 import MergeOffer from './MergeOffer.vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
-import { findChangedLines } from '#core/model/line-diff.ts';
 import { isSecretZnode } from '#app/znodes/view/extensions.ts';
 import { SecretPlaceholders, replacePlaceholdersWithMasks } from '#app/values/view/secret-placeholders.ts';
 import { useSecretMasking } from '#app/values/view/use-secret-masking.ts';
 import type { MergeSides } from '#app/values/view/merge-values.ts';
-
-/** The maximum number of lines shown on each side of the diff. */
-const MAX_LINES_SHOWN = 12;
 
 const { edit, root } = defineProps<{
   edit: ValueEdit;
@@ -41,7 +38,7 @@ const emit = defineEmits<{
   /** The result is undefined while the check runs. */
   checked: [isBroken: boolean | undefined];
 }>();
-const { t, count } = useText();
+const { t } = useText();
 const { bytes, time } = useFormat();
 /** Keeps its identity, so that a change to another edit does not decode and compare this one again. */
 const stored = computed<MergeSides>((previous) => {
@@ -93,15 +90,11 @@ function toDisplayLines(data: Uint8Array | null): readonly string[] {
   if (kind === 'binary') return [t('edits.all.binary', { size: bytes(data?.length ?? 0) })];
   return form === null ? [] : secrets.hide(form.text, forEditor.value).split(/\r\n?|\n/);
 }
-const sides = computed(() => {
-  const before = toDisplayLines(decoded.value.before);
-  const after = toDisplayLines(decoded.value.after);
-  const changed = findChangedLines(before, after);
-  return [
-    { side: 'before' as const, sign: '-', lines: before.filter((_, at) => changed.before.has(at)) },
-    { side: 'after' as const, sign: '+', lines: after.filter((_, at) => changed.after.has(at)) },
-  ].filter(({ lines }) => lines.length > 0);
-});
+const lines = computed(() => ({
+  before: toDisplayLines(decoded.value.before),
+  after: toDisplayLines(decoded.value.after),
+  theirs: toDisplayLines(decoded.value.theirs),
+}));
 </script>
 
 <template>
@@ -130,22 +123,9 @@ const sides = computed(() => {
         {{ t('value.secrets.hidden') }}
         <button type="button" class="link" @click="revealed = true">{{ t('value.secrets.show') }}</button>
       </p>
-      <div
-        v-for="{ side, sign, lines } in sides"
-        :key="side"
-        class="mono selectable lines"
-        :class="side"
-        role="group"
-        :aria-label="t(`edits.all.${side}`)"
-      >
-        <div v-for="(line, at) in lines.slice(0, MAX_LINES_SHOWN)" :key="at">
-          <span aria-hidden="true">{{ `${sign} ` }}</span>{{ formatLine(line) }}
-        </div>
-        <div v-if="lines.length > MAX_LINES_SHOWN" class="muted">
-          {{ count('edits.all.lines', lines.length - MAX_LINES_SHOWN) }}
-        </div>
-      </div>
-      <p v-if="sides.length === 0 && status === 'edited'" class="muted">{{ t('edits.all.sameLines') }}</p>
+      <ChangedLines :before="lines.before" :after="lines.after" :format="formatLine">
+        <p v-if="status === 'edited'" class="muted">{{ t('edits.all.sameLines') }}</p>
+      </ChangedLines>
     </template>
     <p v-if="obstacle" class="text-danger" role="alert">{{ obstacle }}</p>
     <p v-if="problem" class="text-warning" role="alert">{{ problem.text }}</p>
@@ -157,16 +137,17 @@ const sides = computed(() => {
             : t('edits.all.theirs', { time: time(Number(edit.theirs.stat.mtime)) })
         }}
       </p>
-      <div v-if="edit.theirs && !hidden" class="mono selectable lines">
-        <div v-for="(line, at) in toDisplayLines(decoded.theirs).slice(0, MAX_LINES_SHOWN)" :key="at">
-          {{ formatLine(line) }}
-        </div>
-      </div>
-      <MergeOffer class="choices" :sides="stored" :within="within" @merge="emit('rebase', $event)" />
-      <p class="choices hstack">
-        <Button size="small" @click="emit('discard')">{{ t('node.conflict.takeTheirs') }}</Button>
-        <Button v-if="edit.theirs" size="small" @click="emit('rebase', edit)">{{ t('node.banner.keepMine') }}</Button>
-      </p>
+      <ChangedLines v-if="edit.theirs && !hidden" :before="lines.before" :after="lines.theirs" :format="formatLine">
+        <p class="muted">{{ t('edits.all.sameTheirLines') }}</p>
+      </ChangedLines>
+      <!-- A queued save would write its older text over the version that the user accepts here. -->
+      <template v-if="status !== 'waiting' && status !== 'sent'">
+        <MergeOffer class="choices" :sides="stored" :within="within" @merge="emit('rebase', $event)" />
+        <p class="choices hstack">
+          <Button size="small" @click="emit('discard')">{{ t('node.conflict.takeTheirs') }}</Button>
+          <Button v-if="edit.theirs" size="small" @click="emit('rebase', edit)">{{ t('node.banner.keepMine') }}</Button>
+        </p>
+      </template>
     </div>
   </li>
 </template>
@@ -182,20 +163,6 @@ header {
   align-items: center;
   justify-content: space-between;
   font-weight: var(--weight-medium);
-}
-
-.lines {
-  padding: 1px var(--s-2);
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
-}
-
-.before {
-  background: var(--danger-soft);
-}
-
-.after {
-  background: var(--success-soft);
 }
 
 .theirs {

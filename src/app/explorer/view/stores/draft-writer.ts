@@ -43,15 +43,14 @@ export class DraftWriter {
     return this.#removals.has(id);
   }
 
-  /** Removes the stored drafts that `isEnded` selects, and returns their tabs. */
-  remove(isEnded: (key: string, tab: TabRef) => boolean): TabRef[] {
+  /** Removes the stored drafts that `isEnded` selects. */
+  remove(isEnded: (key: string, tab: TabRef) => boolean): void {
     const ended = [...this.#records].filter(([key, record]) => isEnded(key, record));
     for (const [key, { id }] of ended) {
       this.#records.delete(key);
       this.#removals.add(id);
     }
     if (ended.length > 0) void this.#enqueue(() => this.#sendRemovals());
-    return ended.map(([, record]) => record);
   }
 
   /** Stores the drafts that have changed. With `retries`, it also repeats those that failed. Never rejects. */

@@ -78,7 +78,7 @@ function toSaveResult(unwritten: readonly ValueEdit[], outcome: BulkWriteOutcome
 /**
  * Writes exactly these edits. The saves store holds any problem.
  *
- * @returns The number of written values, and the path under which History lists them.
+ * @returns The number of values that the user's saves have written, and the path under which History lists them.
  */
 export async function saveValues(
   connectionId: string,
@@ -88,6 +88,8 @@ export async function saveValues(
   const edits = rows.map(({ edit }) => edit);
   const editorByKey = new Map(rows.map(({ edit, editor }) => [toEditKey(edit), editor]));
   const editors = [...new Set(editorByKey.values())];
+  const saves = useSavesStore();
+  const unconfirmed = edits.filter(saves.isUnknown);
   let summary = { written: 0, path: '/' };
 
   async function write({ saveId, signal }: SaveContext): Promise<SaveResult> {
@@ -102,7 +104,9 @@ export async function saveValues(
     );
     await Promise.all(editors.map(({ follow }) => follow(writing)));
     const [outcome, written] = await Promise.all([calling, writing]);
-    summary = { written: written.size, path: outcome.path };
+    // Any other value that the server already had is another client's work, which History cannot undo.
+    const own = new Set([...edits.slice(0, outcome.written), ...unconfirmed.filter(({ path }) => written.has(path))]);
+    summary = { written: own.size, path: outcome.path };
     if (outcome.changed.length > 0) await Promise.allSettled(editors.map(({ check }) => check()));
     return toSaveResult(
       edits.filter(({ path }) => !written.has(path)),
@@ -116,6 +120,6 @@ export async function saveValues(
   }
 
   const isEdited = (edit: EditRef): boolean => editorByKey.get(toEditKey(edit))?.isEdited(edit.path) === true;
-  await useSavesStore().run({ connectionId, edits, write, settle, isEdited, isShown });
+  await saves.run({ connectionId, edits, write, settle, isEdited, isShown });
   return summary;
 }

@@ -84,7 +84,8 @@ export const useStoredDraftsStore = defineStore('storedDrafts', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
   const profiles = useProfilesStore();
-  const unsaved = useUnsavedEditsStore();
+  // That store removes the mark of a restored tab whose edit ends before the tab is shown.
+  useUnsavedEditsStore();
   const writer = new DraftWriter();
   const open = computed(() =>
     connections.list
@@ -97,9 +98,7 @@ export const useStoredDraftsStore = defineStore('storedDrafts', () => {
     open,
     (drafts) => {
       const keys = new Set(drafts.map(({ key }) => key));
-      const ended = writer.remove((key, { connectionId }) => !keys.has(key) && connections.byId.has(connectionId));
-      // A tab that has not been shown yet does not update its own mark.
-      for (const { connectionId, path } of ended) unsaved.isUnsaved(connectionId, path);
+      writer.remove((key, { connectionId }) => !keys.has(key) && connections.byId.has(connectionId));
       if (drafts.length > 0) void storeSoon();
     },
     { immediate: true },
@@ -107,7 +106,7 @@ export const useStoredDraftsStore = defineStore('storedDrafts', () => {
   // Quitting closes the connections too, so only the user's own request discards their drafts.
   connections.$onAction(({ name, args, after }) => {
     if (name === 'close' || name === 'reopen')
-      after(() => void writer.remove((_key, tab) => tab.connectionId === args[0] && !connections.byId.has(args[0])));
+      after(() => writer.remove((_key, tab) => tab.connectionId === args[0] && !connections.byId.has(args[0])));
   });
   restoreOnConnect(writer);
 

@@ -4,14 +4,14 @@
  */
 
 import { defineStore } from 'pinia';
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
 import { defineExtensionPoint } from '#app/shared/view/base/extension-point.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useNodeStore } from '#app/znodes/view/stores/node.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import type { TabRef } from '#app/workbench/view/editor-groups.ts';
+import { toTabKey, type TabRef } from '#app/workbench/view/editor-groups.ts';
 import type { ZnodeDraft } from '#app/znodes/contract/drafts.ts';
 import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 import { isProblemStatus, toEditRef, type EditRef, type EditStatus } from '#app/znodes/core/save-state.ts';
@@ -104,6 +104,14 @@ export const useUnsavedEditsStore = defineStore('unsaved', () => {
       ])
       .map((edit) => ({ ...edit, status: saves.getStatus(edit) }));
     return JSON.stringify(current) === JSON.stringify(previous) ? previous : current;
+  });
+
+  // Save all and a read can end the edits of a tab that has no view to update its mark.
+  watch(all, (edits, before) => {
+    const toKey = ({ connectionId, tabPath }: EditRef): string => toTabKey({ connectionId, path: tabPath });
+    const editedTabs = new Set(edits.map(toKey));
+    for (const edit of before)
+      if (!editedTabs.has(toKey(edit))) workbench.setDirty(edit.connectionId, edit.tabPath, false);
   });
 
   const list = (connectionId: string): UnsavedEdit[] => all.value.filter((edit) => edit.connectionId === connectionId);

@@ -3,6 +3,7 @@
 import { defineStore } from 'pinia';
 import { shallowReactive, watch } from 'vue';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -28,6 +29,7 @@ import {
   type SaveResult,
   type SaveState,
 } from '../../core/save-state.ts';
+import { useZnodeEditRestrictions } from '../use-znode-edit-restrictions.ts';
 
 export interface SaveContext {
   readonly saveId: string;
@@ -61,6 +63,24 @@ function describe(key: SaveProblem['status'] | 'withdrawn' | 'tooLate' | 'savedA
   return t(`edits.result.${key}`, { what: count(`edits.what.${kind}`, edits.length, { path }) });
 }
 
+/** The client would hold a write until it reconnects, so a save without a writable connection fails at once. */
+function findRefusal(connectionId: string): SaveProblem | null {
+  const { canWrite, readOnlyReason } = useZnodeEditRestrictions(
+    () => connectionId,
+    () => '/',
+  ).value;
+  if (canWrite) return null;
+  const message = readOnlyReason || useText().t('edits.notConnected');
+  return {
+    status: 'failed',
+    failure: { kind: 'usage', code: 'NotSent', message, layer: 'app', hint: null, path: null, retrySafe: true },
+  };
+}
+
+/** The window would never show a notification that belongs to a closed connection. */
+const toToastOwner = (connectionId: string): string | undefined =>
+  useConnectionsStore().byId.has(connectionId) ? connectionId : undefined;
+
 /** Returns the ID of the notification. */
 function notifyOfProblem({ connectionId, edits }: SaveRequest, { status, failure }: SaveProblem): number {
   const workbench = useWorkbenchStore();
@@ -71,7 +91,7 @@ function notifyOfProblem({ connectionId, edits }: SaveRequest, { status, failure
   };
   // Without a failure, the notification of a hidden connection would be hidden too.
   const owner = failure !== undefined || isVisible() ? connectionId : undefined;
-  const action = { label: useText().t('edits.show'), run };
+  const action = toToastOwner(connectionId) === undefined ? undefined : { label: useText().t('edits.show'), run };
   return useToastsStore().showSticky(describe(status, edits), action, owner, 'error', failure);
 }
 
@@ -118,8 +138,10 @@ class SaveRunner {
       return Promise.resolve(false);
     const saveId = randomId();
     const abort = new AbortController();
+    const refusal = findRefusal(connectionId);
+    const write = refusal === null ? request.write : () => Promise.resolve(refusal);
     const ended = Promise.all(earlier.flatMap(({ id }) => this.#running.get(id)?.ended ?? [])).then(() =>
-      this.#write(request, { saveId, signal: abort.signal }),
+      this.#write({ ...request, write }, { saveId, signal: abort.signal }),
     );
     this.#running.set(saveId, { ...request, abort, ended });
     this.#dispatch(connectionId, { type: 'requested', id: saveId, keys: edits.map(toEditKey) });
@@ -151,12 +173,12 @@ class SaveRunner {
   }
 
   #reportDiscarded(request: SaveRequest, result: SaveResult): void {
-    const { connectionId, edits } = request;
+    const { edits } = request;
+    const owner = toToastOwner(request.connectionId);
     const toasts = useToastsStore();
     if (result.status === 'unknown') notifyOfProblem(request, result);
-    else if (result.status === 'saved')
-      toasts.showSticky(describe('savedAnyway', edits), undefined, connectionId, 'warning');
-    else toasts.show(describe('withdrawn', edits), 'info', undefined, connectionId);
+    else if (result.status === 'saved') toasts.showSticky(describe('savedAnyway', edits), undefined, owner, 'warning');
+    else toasts.show(describe('withdrawn', edits), 'info', undefined, owner);
   }
 
   /** Shows a problem until each of its edits is saved, discarded or dismissed. */
@@ -174,6 +196,9 @@ class SaveRunner {
       if (listOpen().length > 0) return;
       toasts.dismiss(toastId);
       stop();
+      request.settle();
+      // Closing a connection can itself cause this result, which the user has then had no time to read.
+      if (problem.status === 'unknown' && toToastOwner(connectionId) === undefined) notifyOfProblem(request, problem);
     };
     const stop = watch(() => listOpen().filter(isEdited).length, update);
     update();
