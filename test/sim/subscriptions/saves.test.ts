@@ -209,14 +209,23 @@ test('the undo of Take theirs does not replace a newer edit', async () => {
   expect(editor.getText()).toBe('newer');
 });
 
-test('a dismissed unknown save leaves no edit that changes nothing', async () => {
-  const { world, saveUntil, edit, editor, getStatus } = await startEditing('Data');
+test('a repeated request does not restart the save of the same draft', async () => {
+  const { world, saveUntil, save } = await startEditing('Data');
+  await saveUntil('waiting');
+  save();
+  expect(useSavesStore().hasNextSave(toEditRef('data', world.connectionId, '/a'))).toBe(false);
+});
+
+test('an unknown save outlasts a failed one, and its dismissal leaves no edit that changes nothing', async () => {
+  const { world, saveUntil, edit, save, editor, getStatus } = await startEditing('Data');
   const endStall = await saveUntil('sent');
   editor.close();
   world.network.setDown(true);
   await endStall();
   await world.advance(16_000);
   edit('one');
+  save();
+  await world.advance(20);
   expect(getStatus()).toBe('unknown');
   useSavesStore().dismiss(toEditRef('data', world.connectionId, '/a'));
   await world.advance(20);

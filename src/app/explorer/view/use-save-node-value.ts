@@ -47,7 +47,6 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
   const saves = useSavesStore();
   const { connectionId, path } = doc.value;
   const isSaving = computed(() => saves.isSaving(toEditRef('data', connectionId, path)));
-
   const isValid = computed(() => hasWritableDraft(doc.value) && !tooLarge.value);
   const canSave = computed(() => isValid.value && access().canWrite);
 
@@ -79,8 +78,7 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
     if (!access().canWrite) return void nodes.save(connectionId, path, { isShown: () => isShown.value });
     busyCount.value++;
     // A running save may be about to overwrite the other client's change.
-    const willConflict = theirs !== null && !isSaving.value;
-    const needsReview = !willConflict && (access().production || (await syntax.isBrokenNow()));
+    const needsReview = (theirs === null || isSaving.value) && (access().production || (await syntax.isBrokenNow()));
     if (request === requestCount) await (needsReview ? review() : write(draft));
     busyCount.value--;
   }

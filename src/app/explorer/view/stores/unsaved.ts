@@ -52,6 +52,18 @@ export interface UnsavedEdit extends EditRef {
   readonly status: EditStatus;
 }
 
+/** Save all and a read can end the edits of a tab that has no view to update its mark. */
+function unmarkFinishedTabs(
+  workbench: ReturnType<typeof useWorkbenchStore>,
+  edits: readonly EditRef[],
+  before: readonly EditRef[],
+): void {
+  const toKey = ({ connectionId, tabPath }: EditRef): string => toTabKey({ connectionId, path: tabPath });
+  const editedTabs = new Set(edits.map(toKey));
+  for (const edit of before)
+    if (!editedTabs.has(toKey(edit))) workbench.setDirty(edit.connectionId, edit.tabPath, false);
+}
+
 export const useUnsavedEditsStore = defineStore('unsaved', () => {
   const nodes = useNodeStore();
   const saves = useSavesStore();
@@ -106,13 +118,7 @@ export const useUnsavedEditsStore = defineStore('unsaved', () => {
     return JSON.stringify(current) === JSON.stringify(previous) ? previous : current;
   });
 
-  // Save all and a read can end the edits of a tab that has no view to update its mark.
-  watch(all, (edits, before) => {
-    const toKey = ({ connectionId, tabPath }: EditRef): string => toTabKey({ connectionId, path: tabPath });
-    const editedTabs = new Set(edits.map(toKey));
-    for (const edit of before)
-      if (!editedTabs.has(toKey(edit))) workbench.setDirty(edit.connectionId, edit.tabPath, false);
-  });
+  watch(all, (edits, before) => unmarkFinishedTabs(workbench, edits, before));
 
   const list = (connectionId: string): UnsavedEdit[] => all.value.filter((edit) => edit.connectionId === connectionId);
 
