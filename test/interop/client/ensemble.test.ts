@@ -11,6 +11,7 @@ import { SessionExpiredError } from '#core/model/errors.ts';
 import { AddWatchMode } from '#core/model/watch.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../../support/embedded.ts';
 import { startApacheEnsemble } from '../../support/apache.ts';
+import { startFaultProxy } from '../../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import {
   toUtf8Bytes,
@@ -159,6 +160,20 @@ for (const topology of SERVER_TOPOLOGIES) {
 }
 
 describeWithPrerequisites(['java', 'zookeeper'], 'two Apache servers after one is killed', () => {
+  test('a read-only server without local sessions keeps one outstanding request, however often it is tried', async () => {
+    await using group = await startApacheEnsemble({ servers: 2, jvm: ['-Dreadonlymode.enabled=true'] });
+    const survivor = group.server(2);
+    await group.server(1).kill();
+    await waitForCondition('the last one is read-only', async () => (await survivor.mode()) === 'read-only');
+    const countOutstanding = async () => Number(/Outstanding: (\d+)/.exec(await survivor.fourLetterWord('srvr'))?.[1]);
+    const before = await countOutstanding();
+    await using proxy = await startFaultProxy({ port: survivor.clientPort });
+    const zk = openTestClient(proxy.connectString, { canBeReadOnly: true });
+    await proxy.whenAccepted(5, 60_000);
+    await zk.close();
+    expect(await countOutstanding()).toBe(before + 1);
+  });
+
   test(
     'a client with canBeReadOnly uses the read-only server until the quorum returns',
     { timeout: 120_000 },
