@@ -101,10 +101,13 @@ const SETTING_HANDLERS: readonly (readonly [RegExp, (draft: Draft, value: string
   [/^jute\.maxbuffer$/, (draft, value) => (draft.juteMaxBuffer = parseNumber(value))],
 ];
 
+/** Matches the settings that the handlers know only by their whole name, whatever braces enclose them. */
+const SYSTEM_PROPERTY = /^(?:jute|java|zookeeper[._](?:server|sasl))[._]/i;
+
 /** Returns the normalized names of the settings that `readClientSettings` understands. */
 export const listClientSettingNames = (settings: readonly Setting[]): string[] =>
   dropNonZooKeeperTlsSettings(settings)
-    .map(({ name }) => normalizeSettingName(name))
+    .map(({ name, localName = '' }) => normalizeSettingName(SYSTEM_PROPERTY.test(localName) ? localName : name))
     .filter((name) => SETTING_HANDLERS.some(([names]) => names.test(name)));
 
 export function readClientSettings(

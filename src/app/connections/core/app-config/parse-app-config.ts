@@ -21,7 +21,7 @@ import { extractJaasSections } from './jaas-sections.ts';
 import { readJaasLogin, type JaasLogin } from './jaas.ts';
 import { PlaceholderExpander } from './placeholders.ts';
 import { readSections, TreeTooLargeError, type Section } from './sections.ts';
-import type { Setting } from './setting-lines.ts';
+import { toLocalNames, type Setting } from './setting-lines.ts';
 import { normalizeSettingName } from './tls-settings-filter.ts';
 import { readZooCfgClientAddresses, ZOO_CFG_ADDRESS_NAMES } from './zoo-cfg.ts';
 
@@ -125,6 +125,9 @@ function parseSettings(text: string, { env = {}, skipsCandidates = false }: AppC
 const listSettings = (sections: readonly Section[]): Setting[] => sections.flatMap(({ settings }) => settings);
 const indexSettings = (settings: readonly Setting[]): Map<string, Setting> =>
   new Map(settings.map((setting) => [normalizeSettingName(setting.name), setting]));
+/** Maps the local name of each setting in braces to its full name. Both are normalized. */
+const indexLocalNames = (settings: readonly Setting[]): Map<string, string> =>
+  new Map(settings.map(({ name, localName = name }) => [normalizeSettingName(localName), normalizeSettingName(name)]));
 
 function findConnections(
   sections: readonly Section[],
@@ -143,18 +146,20 @@ function findConnections(
     if (addressKeys > MAX_ADDRESS_KEYS) throw new TreeTooLargeError();
     if (matches.length === 0) continue;
     const index = indexSettings(inherit());
+    const localNames = indexLocalNames(inherit());
     const clientNames = listClientSettingNames(inherit());
     const usage = { used: new Set<string>(), referenced: new Set<string>() };
     const inSection = matches.flatMap((match) => {
-      const reader = createSettingReader(index, env, usage);
+      const reader = createSettingReader(index, env, usage, localNames);
       const ensembles = readEnsembles(match, reader);
       if (found.length + ensembles.length > MAX_ADDRESS_KEYS) throw new TreeTooLargeError();
       const client = readClientSettings(clientNames, reader, login);
-      const { name = '', line = null } = match.settings.at(0) ?? {};
+      const { name = '', localName, line = null } = match.settings.at(0) ?? {};
       const key = match.keys.hasKeyPerHost ? name.replace(/(?:\.node[^.]*|\[\d+\])\.host$/i, '') : name;
       return ensembles.map((ensemble, at) => ({
         ...reader.complete({ ...client, ...ensemble, tls: ensemble.tls ?? client.tls }, all.length + others.length),
         key: ensembles.length > 1 ? `${key}[${at}]` : key,
+        aliases: localName === undefined ? [] : [localName],
         line,
         section: isFragment ? { ...section, isProfile: false } : section,
         prefix: match.prefix,
@@ -194,7 +199,10 @@ function mergeDuplicates(found: readonly SectionConnection[]): SectionConnection
 }
 
 /** Reads a text that has no address key: a zoo.cfg, command lines, lines with servers, or only TLS and login settings. */
-function readUnnamedConnections({ all, others, login, env }: TextContext) {
+function readUnnamedConnections({ others, login, env, ...context }: TextContext) {
+  // A zoo.cfg can be enclosed in braces, as in the template of a Nomad job.
+  const local = toLocalNames(context.all);
+  const all = readZooCfgClientAddresses(local) === null ? context.all : local;
   const index = indexSettings(all);
   const usage = { used: new Set<string>(), referenced: new Set<string>() };
   const reader = createSettingReader(index, env, usage);
@@ -232,9 +240,11 @@ function createSettingReader(
   index: ReadonlyMap<string, Setting>,
   env: Variables,
   usage: Readonly<Record<'used' | 'referenced', Set<string>>>,
+  localNames?: ReadonlyMap<string, string>,
 ) {
   const used = new Set<string>();
-  const use = (name: string): Setting | undefined => {
+  const use = (wanted: string): Setting | undefined => {
+    const name = index.has(wanted) ? wanted : (localNames?.get(wanted) ?? wanted);
     if (index.has(name)) for (const names of [used, usage.used]) names.add(name);
     return index.get(name);
   };
@@ -242,7 +252,9 @@ function createSettingReader(
     const normalized = normalizeSettingName(name);
     const variable = [name, normalized.toUpperCase().replaceAll('.', '_')].find((each) => Object.hasOwn(env, each));
     usage.referenced.add(normalized);
-    const setting = use(normalized);
+    // The variable in `${?HOST}` is not the `host` of some object.
+    const isOtherName = !index.has(normalized) && index.get(localNames?.get(normalized) ?? '')?.localName !== name;
+    const setting = isOtherName ? undefined : use(normalized);
     const value = variable === undefined ? undefined : env[variable];
     return value === undefined ? setting : { value };
   });

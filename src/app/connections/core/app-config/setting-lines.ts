@@ -13,6 +13,8 @@ export interface Setting {
   readonly name: string;
   readonly value: string;
   readonly line: number;
+  /** The name without those of the enclosing objects. Braces that are not HOCON's, such as Gradle's, only group lines. */
+  readonly localName?: string;
   /** True if the value has a variable that the shell replaces before the product reads it. */
   readonly hasShellVariable?: boolean;
   /** The variables of HOCON's later `name = ${?VARIABLE}` lines. The last one that is set replaces the value. */
@@ -36,6 +38,11 @@ const COLON_ADDRESS_LINE = /^([\w.-]+\.(?:connect|connect-string|address|quorum)
 /** Matches the line that opens an object in HOCON, such as `zookeeper {`. */
 const OBJECT_START = /^"?([A-Za-z][\w.-]*)"?\s*[=:]?\s*\{$/;
 const OPTIONAL_VARIABLE = /^\$\{\?([\w.-]+)\},?$/;
+/** Matches the parts of a line in which braces and comment signs have no meaning. */
+const OPAQUE_PART = /"[^"]*"|\$\{[^{}]*\}/g;
+/** Match an assignment up to the end of its value, if that end is certain. `\ue000` stands for an opaque part. */
+const DELIMITED_ASSIGNMENT = /^[^=:]*[=:]\s*(?:\ue000+|\[[\ue000,\s]*\])(?=[\s,}]*$)/;
+const SCALAR_ASSIGNMENT = /^[^=:]*[=:]\s*(?:\d+|true|false)(?=\s[\s}]*$|$)/;
 /** Deeper objects keep the name of their ancestor at this depth, which bounds the length of names. */
 const MAX_OBJECT_DEPTH = 20;
 const MAX_OVERRIDES = 10;
@@ -47,11 +54,10 @@ export function parseSettingLines(lines: readonly LocatedText[]): SettingLines {
   const others: Setting[] = [];
   /** The names of the open braces. Those of a shell function and the like are empty. */
   const objects: string[] = [];
-  for (const { text, line } of lines) {
-    const object = OBJECT_START.exec(text)?.[1];
-    if (text.startsWith('}')) objects.pop();
-    if (text.endsWith('{')) objects.push(object === undefined ? '' : `${object.slice(0, 100)}.`);
-    if (object !== undefined) continue;
+  for (const { text: whole, line } of lines) {
+    const path = objects.slice(0, MAX_OBJECT_DEPTH).join('');
+    const text = trackObjects(whole, objects);
+    if (text === null) continue;
     const options = parseJavaSystemProperties({ text, line });
     // The quotes of `set "NAME=value"` enclose the whole assignment.
     const bare = text.replace(PREFIX, '').replace(/^(["'])([\w.-]+=.*)\1,?$/, '$2');
@@ -61,13 +67,32 @@ export function parseSettingLines(lines: readonly LocatedText[]): SettingLines {
     const inLine =
       options.length > 0 || name === undefined
         ? options
-        : [{ name: objects.slice(0, MAX_OBJECT_DEPTH).join('') + name, value: parseValue(value), line }];
+        : [{ name: path + name, value: parseValue(value), line, ...(path !== '' && { localName: name }) }];
     const isShell = options.length > 0 || /^(?:export|set)\s/i.test(text);
     for (const each of inLine) settings.push(isShell ? { ...each, hasShellVariable: hasVariable(text, each) } : each);
     if (inLine.length === 0) others.push({ name: `line-${line}`, value: text, line });
   }
   return { settings: foldOptionalOverrides(settings), others };
 }
+
+/**
+ * Applies the braces of a line to `objects`. Returns the line without the braces and the comment that follow its value,
+ * or null if it only opens an object.
+ */
+function trackObjects(text: string, objects: string[]): string | null {
+  const [code = ''] = text.replace(OPAQUE_PART, (part) => '\ue000'.repeat(part.length)).split(/\s(?:\/\/|#)/, 1);
+  const object = OBJECT_START.exec(text.slice(0, code.length).trimEnd())?.[1];
+  const assignment = DELIMITED_ASSIGNMENT.exec(code) ?? (objects.at(-1) ? SCALAR_ASSIGNMENT.exec(code) : null);
+  for (const [brace] of code.matchAll(/[{}]/g)) {
+    if (brace === '}') objects.pop();
+    else objects.push(object === undefined ? '' : `${object.slice(0, 100)}.`);
+  }
+  return object === undefined ? text.slice(0, assignment?.[0].length) : null;
+}
+
+/** Returns the settings as if no braces enclosed them. */
+export const toLocalNames = (settings: readonly Setting[]): Setting[] =>
+  settings.map((setting) => ({ ...setting, name: setting.localName ?? setting.name }));
 
 /** In HOCON, `name = ${?VARIABLE}` keeps the earlier value unless the variable is set. */
 function foldOptionalOverrides(settings: readonly Setting[]): Setting[] {

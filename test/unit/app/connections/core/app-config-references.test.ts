@@ -13,6 +13,8 @@ describe('HOCON', () => {
     `kafka-manager.zkhosts="zk1.test:2182"\nkafka-manager.zkhosts=${ref('?ZK')}`,
     `base = "zk1.test:2182"\nbase = ${ref('?ZK')}\nzookeeper.connect = ${ref('base')}`,
     `zookeeper: {\n  hosts: "zk1.test:2182"\n  hosts: ${ref('?ZK')}\n}`,
+    `zookeeper { # ours {\n  hosts = "zk1.test:2182" // default\n  hosts = ${ref('?ZK')} // override\n}`,
+    `zookeeper {\n  retry { // x\n    times = 3 }\n  hosts = ["zk1.test:2182"]\n  hosts = ${ref('?ZK')} }\nhost = "db:5"`,
   ];
 
   test.each(forms)('an optional override in %j applies only if its variable is set', (text) => {
@@ -37,6 +39,20 @@ describe('HOCON', () => {
     const text = `zk.hosts = ${ref('?ZK')}`;
     expect(parseAppConfig(text)).toMatchObject({ ensembles: [{ connectString: null, unresolved: [ref('ZK')] }] });
     expect(parseAppConfig(text, { env: { ZK: 'b:1' } })).toMatchObject({ ensembles: [{ connectString: 'b:1' }] });
+  });
+
+  test.each([
+    ['solr {\nzkHost = a:1\nzkDigestUsername = u\nzkDigestPassword = p\n}', { digest: { user: 'u', password: 'p' } }],
+    [`ext {\nbase = "a:1"\nzookeeper.connect = "${ref('base')}"\n}`, { unresolved: [] }],
+    ['env {\nZK_HOST = "a:1"\njute.maxbuffer = 99\n}', { juteMaxBuffer: 99, aliases: ['ZK_HOST', 'env.ZK_HOST'] }],
+    ['template {\ndata = <<EOF\nclientPort=1\nserver.1=a:2888:3888\nEOF\n}', {}],
+    [`zk {\nhost = "a:1"\nhost = ${ref('?HOST')}\n}\ndb {\nhost = "db:5"\n}`, { defaulted: ['HOST'] }],
+    ['zookeeper {\nhost = "a"\nport = 1 }\nhost = "db:5"', {}],
+  ])('the settings in %j are also known by their own names', (text, expected) => {
+    expect(parseAppConfig(text)).toMatchObject({
+      kind: 'found',
+      ensembles: [{ connectString: 'a:1', unusedSecurity: [], ...expected }],
+    });
   });
 
   test('the braces of a shell function do not change the names in it', () => {
@@ -86,6 +102,8 @@ describe('a password provider', () => {
     ['{"type":"default","password":"pw2"}', 'pw2'],
     ['{"password":"pw3"}', 'pw3'],
     ['{pw4}', '{pw4}'],
+    ['5 }', '5 }'],
+    ['a{ //b', 'a{ //b'],
   ])('%s gives the password %s', (text, password) => {
     expect(parseWith(text, { ZK_PW: 'pw1' })).toMatchObject({
       ensembles: [{ digest: { user: 'app', password }, unresolved: [] }],
