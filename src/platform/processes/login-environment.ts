@@ -25,7 +25,9 @@ const MAX_OUTPUT_LENGTH = 1_048_576;
 const FALLBACK_PATH = '/opt/homebrew/bin:/usr/local/bin';
 /** The shell prints this marker around its environment, because its startup files may print other text. */
 const MARKER = 'zooscope-login-environment';
-const OUTPUT_PATTERN = new RegExp(`${MARKER}\\n([^]*\\n)${MARKER}\\n`);
+const OUTPUT_PATTERN = new RegExp(`${MARKER}\\n([^]*[\\n\\0])${MARKER}\\n`);
+/** A value can have several lines, so `-0` is preferred. Not every login shell has `||`. */
+const PRINT_COMMAND = `echo ${MARKER}; /bin/sh -c '/usr/bin/env -0 || /usr/bin/env'; echo ${MARKER}`;
 /** Other variables are not imported, because some would change the app itself, such as NODE_OPTIONS. */
 const IMPORTED_NAME =
   /^(?:PATH|SSH_AUTH_SOCK|(?:KUBE|KRB5|AWS_|AZURE_|AAD_|GOOGLE_|CLOUDSDK_|USE_GKE_|OCI_|ALIBABA_CLOUD_|TENCENTCLOUD_|DIGITALOCEAN_|TELEPORT_|VAULT_|SSL_CERT_|ASDF_|MISE_)\w*|REQUESTS_CA_BUNDLE|(?:HTTPS?|NO)_PROXY|(?:https?|no)_proxy|ZOOSCOPE_(?:KUBECTL|SSH|SSH_CONFIG))$/;
@@ -58,7 +60,10 @@ export function startImportingLoginEnvironment({
     const { PATH: path = '', SSH_AUTH_SOCK: agent, ...others } = result.variables;
     // On Linux, the session has its own PATH, whose order is kept.
     const added = path.split(':').filter((entry) => isMac || own?.split(':').includes(entry) !== true);
-    Object.assign(env, others, { PATH: mergePaths(...added, own) });
+    // A variable that the app was started with, such as the KUBECONFIG of one launcher, is more specific than the profile.
+    const ownNames = new Set(Object.keys(env).flatMap((name) => (env[name] ? [name.toUpperCase()] : [])));
+    const missing = Object.entries(others).filter(([name]) => !ownNames.has(name.toUpperCase()));
+    Object.assign(env, Object.fromEntries(missing), { PATH: mergePaths(...added, own) });
     // An agent that this shell has just started holds no keys, unlike that of the session.
     if (agent !== undefined && (env['SSH_AUTH_SOCK'] === undefined || !isCreatedSince(agent, startedMs)))
       env['SSH_AUTH_SOCK'] = agent;
@@ -74,7 +79,10 @@ function isCreatedSince(file: string, timeMs: number): boolean {
 }
 
 function parseVariables(text: string): Record<string, string> {
-  const entries = [...text.matchAll(/^(\w+)=(.*)$/gm)].map(([, name = '', value = '']) => [name, value] as const);
+  const entries = text.split(text.includes('\0') ? '\0' : '\n').map((entry) => {
+    const [, name = '', value = ''] = /^(\w+)=(.*)$/s.exec(entry) ?? [];
+    return [name, value] as const;
+  });
   return Object.fromEntries(entries.filter(([name]) => IMPORTED_NAME.test(name)));
 }
 
@@ -101,7 +109,7 @@ function readLoginVariables(
     // Use an interactive shell (-i), because many users set PATH in .zshrc, which only an interactive shell reads. Omit
     // -l for csh, which does not allow -l together with other options.
     const flags = basename(shell).endsWith('csh') ? ['-i'] : ['-i', '-l'];
-    const child = spawn(shell, [...flags, '-c', `echo ${MARKER}; /usr/bin/env; echo ${MARKER}`], {
+    const child = spawn(shell, [...flags, '-c', PRINT_COMMAND], {
       env,
       stdio: ['ignore', 'pipe', 'ignore'],
       detached: true,

@@ -10,6 +10,7 @@ import {
 } from '#platform/processes/login-environment.ts';
 import { runKubectlJson } from '#platform/routes/kubernetes/kubectl.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '#platform/routes/ssh/ssh-route.ts';
+import { loadSystemCaCertificates } from '#platform/routes/tls/ca-certificates.ts';
 import type { RouteSettings } from '#app/shared/service/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
@@ -74,6 +75,26 @@ describe.skipIf(process.platform === 'win32')('the environment of the login shel
       expect(env).toEqual({ ...wanted, HOME: home, SHELL: '/bin/bash', PATH: path });
     },
   );
+
+  test('does not replace a variable that the app was started with', async () => {
+    const own = { KUBECONFIG: '/staging', https_proxy: 'http://own.test' };
+    Object.assign(env, own);
+    await start('export KUBECONFIG=/production HTTPS_PROXY=http://other.test AWS_PROFILE=shop');
+    expect(env).toMatchObject({ ...own, AWS_PROFILE: 'shop' });
+    expect(env).not.toHaveProperty('HTTPS_PROXY');
+  });
+
+  test('keeps a value of several lines whole, and takes no variable from inside one', async () => {
+    await start(`export GOOGLE_CREDENTIALS='{\n}' NOTES='a\nKUBECONFIG=/wrong'`);
+    expect([env['GOOGLE_CREDENTIALS'], env['KUBECONFIG']]).toEqual(['{\n}', undefined]);
+  });
+
+  test('is awaited before the trusted CAs are read, which happens only once', async () => {
+    let hasEnded = false;
+    void start('sleep 1').then(() => (hasEnded = true));
+    await loadSystemCaCertificates();
+    expect(hasEnded).toBe(true);
+  });
 
   test('keeps the SSH agent of the session if the profile starts an empty one', async () => {
     env['SSH_AUTH_SOCK'] = '/session-agent';

@@ -7,6 +7,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { rootCertificates } from 'node:tls';
 import { isPem, readPem, decodePemText } from '../../key-files/pem.ts';
+import { waitForLoginEnvironment } from '../../processes/login-environment.ts';
 
 /** The locations of the system CA bundle on Debian, Red Hat, SUSE, Alpine and macOS. */
 const SYSTEM_CA_BUNDLES: readonly string[] = [
@@ -35,6 +36,8 @@ export function loadSystemCaCertificates(): Promise<readonly string[]> {
 }
 
 async function readAll(): Promise<readonly string[]> {
+  // SSL_CERT_FILE may come from the login shell.
+  await waitForLoginEnvironment();
   const extraFiles = CA_FILE_VARIABLES.flatMap((name) => process.env[name] || []);
   const extra = await Promise.all(extraFiles.map(readCaFile));
   const all = [...rootCertificates, ...(await readSystemStore()), ...extra.flat()];
