@@ -12,6 +12,8 @@ export const kubernetesMessages = defineMessages('kubernetes', {
   loginCancelled: 'the Kubernetes login was cancelled. Reopen the connection to log in again',
   pluginFailed:
     'the login plugin of kubectl failed ({detail}). Log in again, and check that kubectl works in a terminal',
+  pluginNotFound:
+    '{program}, the login plugin of kubectl, was not found. Install it, or enter its full path in the kubeconfig',
   tooManyObjects: 'the namespace has too many objects to list. Enter the server names manually',
   invalidJson: 'the output of kubectl is not valid JSON',
   exited: 'kubectl exited unexpectedly',

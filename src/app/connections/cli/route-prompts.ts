@@ -47,7 +47,12 @@ function showNotice(terminal: Terminal, notice: RoutePromptRequest, signal: Canc
   if (notice.waitsFor === undefined) terminal.print(`SSH message from ${notice.through}: ${notice.text}\n`);
   else printLoginWait(terminal, notice);
   return new Promise((resolve) => {
-    onCancel(signal, () => resolve(null));
+    onCancel(signal, () => {
+      resolve(null);
+      // Unless another notice replaces this one immediately, the next login must print the same text again.
+      const ended = lastLoginWaits.get(terminal);
+      queueMicrotask(() => lastLoginWaits.get(terminal) === ended && lastLoginWaits.delete(terminal));
+    });
   });
 }
 

@@ -9,7 +9,7 @@ import type { DialError } from '../dial.ts';
 import type { LoginNoticeChannels } from '../login-wait.ts';
 import type { RemoteProcess, RemoteProcessStarter } from '../remote-process.ts';
 import { createKubernetesError, parseKubectlError } from './kubectl-failures.ts';
-import { superviseKubectlLogin } from './kubectl-login.ts';
+import { hasPluginProcess, superviseKubectlLogin } from './kubectl-login.ts';
 import { buildKubectlAccessArgs, getKubectlProgram } from './kubectl.ts';
 import { resolveKubernetesContext, type KubernetesAccessWithExplicitContext } from './lookups.ts';
 
@@ -56,7 +56,7 @@ function spawnKubectl(args: readonly string[], context: string, channels: LoginN
     stopReason ??= reason;
     if (!hasClosed) tree.kill('SIGTERM');
   };
-  const waiting = { getStderrTail: () => stderr, isRunningPlugin: () => (tree.size ?? 0) > 1, stop };
+  const waiting = { getStderrTail: () => stderr, isRunningPlugin: () => hasPluginProcess(tree, 1), stop };
   const endSupervision = superviseKubectlLogin(waiting, context, channels);
   child.once('error', endSupervision).once('close', endSupervision);
   let isLoggingIn = true;

@@ -37,11 +37,13 @@ export function detectConnectionRefusedByPod(stderr: string): DialError | null {
 
 /** Matches the lines that kubectl prints itself, except for its final error. */
 const KUBECTL_LINE = /^(?:[IWEF]\d{4} \d\d:|Warning: |Defaulted container |Unable to connect to the server: )/;
+/** Matches the rest of a log entry of several lines. A plugin may indent its own lines too. */
+const LOG_BLOCK = /=<\r?\n(?:\t.*\r?\n)* >/g;
 const MAX_PLUGIN_OUTPUT_LENGTH = 2_000;
 
 /** Returns what a credential plugin has printed. kubectl runs a failing plugin several times, so repeats are removed. */
 export function extractPluginOutput(stderr: string): string {
-  const lines = stripVTControlCharacters(stderr)
+  const lines = stripVTControlCharacters(stderr.replace(LOG_BLOCK, ''))
     .split(/[\r\n]+/)
     .map((line) => line.trim())
     .filter((line) => line !== '' && !KUBECTL_LINE.test(line));
@@ -56,6 +58,12 @@ export function parseKubectlError(stderr: string): DialError {
     .filter((line) => line !== '');
   const line = lines.findLast((each) => /^(error|unable|the connection)/i.test(each)) ?? lines.at(-1) ?? '';
   const detail = line.replace(/^error: /, '').slice(0, MAX_DETAIL_LENGTH);
+  const program = /getting credentials: exec: (?:executable (.+) not found|fork\/exec (.+): no such file)/.exec(detail);
+  if (program !== null)
+    return createKubernetesError(
+      'KubeDenied',
+      kubernetesMessages.pluginNotFound({ program: program[1] ?? program[2] ?? '' }),
+    );
   const pluginOutput = detail.includes('getting credentials') ? extractPluginOutput(stderr.replace(line, '')) : '';
   if (pluginOutput !== '') {
     const output = pluginOutput.replace(/\s+/g, ' ').slice(-MAX_DETAIL_LENGTH);

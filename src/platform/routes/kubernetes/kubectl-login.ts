@@ -4,6 +4,7 @@
  */
 
 import { kubernetesMessages } from '#core/messages/kubernetes.ts';
+import type { ProcessTree } from '../../processes/process-tree.ts';
 import type { DialError } from '../dial.ts';
 import { LOGIN_NOTICE_DELAY_MS, LOGIN_TIMEOUT_MS, LoginWait, type LoginNoticeChannels } from '../login-wait.ts';
 import { createKubernetesError, extractPluginOutput } from './kubectl-failures.ts';
@@ -13,8 +14,8 @@ const OUTPUT_DELAY_MS = 1_000;
 
 export interface WaitingKubectl {
   getStderrTail(): string;
-  /** Whether kubectl has started another program, which is then its credential plugin. */
-  isRunningPlugin(): boolean;
+  /** Whether kubectl has started another program, which is then its credential plugin. Null if that is unknown. */
+  isRunningPlugin(): boolean | null;
   stop(reason: DialError): void;
 }
 
@@ -22,6 +23,10 @@ export interface KubectlLoginOptions extends LoginNoticeChannels {
   /** Called before a plugin's notice is shown. Returns false if the notice must not be shown. */
   readonly claimLogin?: () => boolean;
 }
+
+/** Whether a tree has more processes than kubectl's own. Null if the processes cannot be listed. */
+export const hasPluginProcess = ({ size }: ProcessTree, ownCount: number): boolean | null =>
+  size === null || size === 0 ? null : size > ownCount;
 
 /** Stops kubectl if it times out or the user cancels. Call the returned function when kubectl has a result. */
 export function superviseKubectlLogin(
@@ -49,15 +54,19 @@ export function superviseKubectlLogin(
   });
   let polls = 0;
   let lastOutput = '';
+  let handledOutput = '';
   const timer = setInterval(() => {
     const output = extractPluginOutput(kubectl.getStderrTail());
     const isComplete = output === lastOutput;
     lastOutput = output;
     const isOverdue = ++polls % ((2 * LOGIN_NOTICE_DELAY_MS) / OUTPUT_DELAY_MS) === 0;
-    if (output === '' ? !isOverdue : !isComplete && !isOverdue) return;
-    isPluginWaiting = output !== '' || kubectl.isRunningPlugin();
-    if (!isPluginWaiting) wait.show('cluster', '');
-    else if (claimLogin()) wait.show('kubectlPlugin', output);
+    if (!isOverdue && (!isComplete || output === handledOutput)) return;
+    handledOutput = output;
+    // The output stays after the plugin has exited, and kubectl then waits for the cluster.
+    isPluginWaiting = kubectl.isRunningPlugin() ?? output !== '';
+    if (!isPluginWaiting) {
+      if (isOverdue) wait.show('cluster', output);
+    } else if (claimLogin()) wait.show('kubectlPlugin', output);
   }, OUTPUT_DELAY_MS / 2).unref();
   return () => {
     clearInterval(timer);

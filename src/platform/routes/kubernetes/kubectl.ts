@@ -16,7 +16,7 @@ import { killChildProcess, prepareSpawnArguments } from '../../processes/windows
 import type { DialError } from '../dial.ts';
 import type { LoginNoticeChannels } from '../login-wait.ts';
 import { createKubernetesError, parseKubectlError } from './kubectl-failures.ts';
-import { superviseKubectlLogin, type WaitingKubectl } from './kubectl-login.ts';
+import { hasPluginProcess, superviseKubectlLogin, type WaitingKubectl } from './kubectl-login.ts';
 
 const MAX_STDOUT_LENGTH = 64 * 1024 * 1024;
 const MAX_STDERR_LENGTH = 8_192;
@@ -90,7 +90,7 @@ export function startKubectl(access: KubectlTunnelSettings, commandArgs: readonl
       });
     }),
     getStderrTail: () => stderrTail,
-    isRunningPlugin: () => (new ProcessTree(child).size ?? 0) > OWN_PROCESS_COUNT,
+    isRunningPlugin: () => hasPluginProcess(new ProcessTree(child), OWN_PROCESS_COUNT),
     stop(reason) {
       stopReason ??= reason;
       // If kubectl was started directly, killing it is enough. If it was started through a batch file, kill the whole

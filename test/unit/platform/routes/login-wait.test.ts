@@ -6,10 +6,13 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { onCancel } from '#core/base/signal.ts';
 import type { RoutePrompter, RoutePromptRequest } from '#app/shared/service/ports.ts';
+import { createTerminalRoutePrompter } from '#app/connections/cli/route-prompts.ts';
+import type { Terminal } from '#app/shared/cli/terminal.ts';
 import type { DialError } from '#platform/routes/dial.ts';
 import { parseKubectlError } from '#platform/routes/kubernetes/kubectl-failures.ts';
 import { superviseKubectlLogin } from '#platform/routes/kubernetes/kubectl-login.ts';
 import { createKubectlRoute } from '#platform/routes/kubernetes/kubectl-route.ts';
+import { LoginWait } from '#platform/routes/login-wait.ts';
 import { SshLogin } from '#platform/routes/ssh/login.ts';
 import { createSshTemporaryFolder } from '#platform/routes/ssh/private-folder.ts';
 import { SshPromptResponder } from '#platform/routes/ssh/prompt-responder.ts';
@@ -42,7 +45,7 @@ describe('a kubectl without a result', () => {
     const kubectl = { getStderrTail: () => stderr, isRunningPlugin: () => isRunningPlugin, stop };
     const end = superviseKubectlLogin(kubectl, 'shop', { ask: canAsk ? ask : undefined, logNotice });
     const listErrors = (): string[] => stop.mock.calls.map(([{ failure, message }]) => `${failure.code}: ${message}`);
-    return { end, listErrors, logNotice };
+    return { end, listErrors, logNotice, kubectl };
   }
 
   test.each([
@@ -64,8 +67,17 @@ describe('a kubectl without a result', () => {
     expect(listErrors()).toEqual([expect.stringMatching(/^KubeLogin: .*\(session expired\)/)]);
   });
 
-  test('times out without a dialog if it waits for the cluster', async () => {
-    const { listErrors, logNotice } = supervise('', false, true);
+  test('closes the notice and has a deadline again after its plugin has exited', async () => {
+    const { listErrors, kubectl } = supervise(DEVICE_CODE, true, true);
+    await vi.advanceTimersByTimeAsync(2_000);
+    kubectl.isRunningPlugin = () => false;
+    await vi.advanceTimersByTimeAsync(70_000);
+    expect([notices.length, listOpen()]).toEqual([1, []]);
+    expect(listErrors()).toEqual([expect.stringMatching(/^KubeUnreachable: /)]);
+  });
+
+  test.each(['', 'a newer aws is available\n'])('times out without a dialog after only %j', async (stderr) => {
+    const { listErrors, logNotice } = supervise(stderr, false, true);
     await vi.advanceTimersByTimeAsync(60_000);
     expect([notices, logNotice.mock.calls.map(([{ waitsFor }]) => waitsFor)]).toEqual([[], ['cluster']]);
     expect(listErrors()).toEqual([expect.stringMatching(/^KubeUnreachable: .*60 seconds/)]);
@@ -76,6 +88,14 @@ test.each([
   [
     'ERROR: session expired\nE1230 21:22:01.790752 1 memcache.go:265] "Unhandled Error"\nERROR: session expired\nUnable to connect to the server: getting credentials: exec: executable corp failed with exit code 1\n',
     'KubeDenied: the login plugin of kubectl failed (ERROR: session expired).',
+  ],
+  [
+    'Unable to connect to the server: getting credentials: exec: executable aws not found\n\nIt looks like you are trying to use a client-go credential plugin that is not installed.\n',
+    'KubeDenied: aws, the login plugin of kubectl, was not found.',
+  ],
+  [
+    'expired\nE1230 21:22:01.790752 1 memcache.go:265] "Unhandled Error" err=<\n\tno API group list\n\t\n >\n\trun corp login\nUnable to connect to the server: getting credentials: exec: executable corp failed\n',
+    'failed (expired run corp login).',
   ],
   [
     'Error from server (Forbidden): pods is forbidden: User "anna" cannot watch resource "pods" in API group "" in the namespace "orders"\n',
@@ -93,8 +113,7 @@ describe('a route to three pods whose plugin needs a login', POSIX, () => {
     const token = join(folder, 'token');
     const script = `#!/bin/sh
 [ "$1" = config ] && exec echo '{"current-context":"shop","contexts":[{"name":"shop"}]}'
-[ -e '${token}' ] || echo "code $$" >&2
-until [ -e '${token}' ]; do sleep 0.1; done
+([ -e '${token}' ] || echo "code $$" >&2; until [ -e '${token}' ]; do sleep 0.1; done)
 echo 'error: unable to forward port because pod is not running' >&2; exit 1`;
     writeFileSync(join(folder, 'kubectl'), script, { mode: 0o755 });
     vi.stubEnv('ZOOSCOPE_KUBECTL', join(folder, 'kubectl'));
@@ -177,4 +196,18 @@ describe('a silent ssh', POSIX, () => {
     expect(stop).toHaveBeenCalledOnce();
     expect(login.getFailure(null).message).toContain(expected);
   });
+});
+
+test('a terminal prints only the new lines of a notice, but the whole notice of a later login', async () => {
+  const print = vi.fn<(text: string) => void>();
+  const terminal = { isTty: true, print } as unknown as Terminal;
+  const channels = { ask: createTerminalRoutePrompter(terminal), logNotice: undefined };
+  for (const texts of [['a', 'a\nb'], ['a\nb']]) {
+    const wait = new LoginWait({ ...channels, through: 'bastion', onTimeout: vi.fn(), onCancelled: vi.fn() });
+    for (const text of texts) wait.show('sshHost', text);
+    wait.end();
+    await Promise.resolve();
+  }
+  const title = '\nzooscope: waiting for the login to be accepted by bastion\n';
+  expect(print.mock.calls.flat()).toEqual([`${title}  a\n`, '\n  b\n', `${title}  a\n  b\n`]);
 });
