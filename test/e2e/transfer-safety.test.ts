@@ -176,7 +176,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await dialog.getByLabel('Exclude').fill('/git/secrets\n*.tmp');
     await dialog.getByRole('button', { name: 'Preview' }).click();
     await getReview(page).getByText('1 exclusion matches no znode: *.tmp').waitFor();
-    await getDifferenceRow(page, 'database').getByText('exposes a private value').waitFor();
+    await getDifferenceRow(page, 'database').getByText('may expose a private value').waitFor();
     await getDifferenceRow(page, 'shop').getByText('erases the data').waitFor();
     await captureScreenshotVariants(app, page, 'import-hazards');
     await getReview(page).locator('.apply').click();

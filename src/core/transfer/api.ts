@@ -302,6 +302,8 @@ export interface JobResult {
   readonly targetNodes?: number | undefined;
   /** The absolute paths of the target's ancestors that the job created. */
   readonly createdParents?: readonly string[] | undefined;
+  /** The ancestors that a restore deleted, because the archived job had created them. */
+  readonly deletedParents?: readonly string[] | undefined;
   /** Absent if no sequence counter differs or was advanced. */
   readonly counters?: CounterSummary | undefined;
   /** Present after a filtered deletion that completed in one run. */
@@ -320,7 +322,7 @@ export interface TransferJobDeps {
    * resumed job first reports the results that it had logged, such as skipped and failed znodes.
    */
   readonly onItems: (items: readonly JobNodeResult[]) => void;
-  /** Called by a filtered deletion before it deletes a batch, with all warnings up to and including that batch. */
+  /** Receives the warnings of a batch before it is written. Only a filtered deletion and a job with `planCheck` call it. */
   readonly onWarnings?: ((warnings: readonly JobWarning[]) => void) | undefined;
   readonly planCheck?: WritePlanCheck | undefined;
   readonly confirmLocalDeletion?: LocalDeletionConfirmer | undefined;
@@ -365,9 +367,6 @@ export interface WritePlanCheck {
   readonly asks: boolean;
   /** Receives the planned results. */
   onItems(items: readonly JobNodeResult[]): void;
-  /**
-   * Returns whether the user has accepted those ACLs, or throws to end the job. It is absent if the job continues an
-   * interrupted run.
-   */
-  readonly confirm?: ((plan: WritePlanSummary) => Promise<boolean>) | undefined;
+  /** Returns whether the user has accepted those ACLs, or throws to end the job. A resumed job plans only its rest. */
+  confirm(plan: WritePlanSummary): Promise<boolean>;
 }

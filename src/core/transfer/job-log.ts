@@ -92,6 +92,8 @@ type LogLine =
   | { readonly touch: readonly JobWriteIntent[] }
   | { readonly checkpoint: JobCheckpoint };
 
+const toArchiveLine = (archive: ArchiveProgress): string => JSON.stringify({ archive } satisfies LogLine);
+
 export class JobResumeLog {
   readonly #log: AppendOnlyLog | null;
   readonly #fingerprint: string;
@@ -122,7 +124,7 @@ export class JobResumeLog {
   }
 
   /**
-   * Reads an existing log, or starts a new one.
+   * Reads an existing log, or starts a new one. A log without a header only hands over the archive of another job.
    *
    * @throws UsageError LogMismatch if the log belongs to another job, or FileFailed if it cannot be read.
    */
@@ -133,9 +135,8 @@ export class JobResumeLog {
     let itemsSinceCheckpoint: JobNodeResult[] = [];
     for await (const text of log.read()) {
       const line = parseLine(text);
-      lines++;
-      if (lines === 1) this.#checkHeader(line);
-      else if ('archive' in line) this.#archive = line.archive;
+      if ('archive' in line) this.#archive = line.archive;
+      else if (++lines === 1) this.#checkHeader(line);
       else if ('item' in line) itemsSinceCheckpoint.push(line.item);
       else if ('touch' in line) for (const intent of line.touch) this.#intents.set(intent.path, intent);
       else if ('checkpoint' in line) {
@@ -143,7 +144,8 @@ export class JobResumeLog {
         itemsSinceCheckpoint = [];
       }
     }
-    if (lines === 0) await log.append([this.#headerLine]);
+    if (lines === 0 && this.#archive.bytes > 0) await log.replace([this.#headerLine, toArchiveLine(this.#archive)]);
+    else if (lines === 0) await log.append([this.#headerLine]);
     return { begun: lines > 0, checkpoint: this.#checkpoint, items: this.#items };
   }
 
@@ -189,7 +191,7 @@ export class JobResumeLog {
   /** @throws UsageError FileFailed if the log cannot be written. */
   recordArchive(archive: ArchiveProgress): Promise<void> {
     this.#archive = archive;
-    return this.#append([JSON.stringify({ archive } satisfies LogLine)]);
+    return this.#append([toArchiveLine(archive)]);
   }
 
   /**
@@ -275,7 +277,7 @@ export class JobResumeLog {
   async #compact(): Promise<void> {
     const intents = [...this.#intents.values()];
     const lines = [this.#headerLine, ...this.#items.map((item) => JSON.stringify({ item } satisfies LogLine))];
-    if (this.#archive.bytes > 0) lines.push(JSON.stringify({ archive: this.#archive } satisfies LogLine));
+    if (this.#archive.bytes > 0) lines.push(toArchiveLine(this.#archive));
     if (intents.length > 0) lines.push(JSON.stringify({ touch: intents } satisfies LogLine));
     lines.push(JSON.stringify({ checkpoint: this.#checkpoint as JobCheckpoint } satisfies LogLine));
     this.#bytesSinceCompaction = 0;
@@ -293,22 +295,22 @@ export interface RestartedLog {
 
 /** Returns null if the job has no unfinished archive. */
 export async function planLogRestart(log: AppendOnlyLog): Promise<RestartedLog | null> {
-  let header = '';
+  let header: string[] = [];
   let archive: ArchiveProgress | null = null;
   let dropsProgress = false;
   for await (const text of log.read()) {
     const line = parseLine(text);
-    if ('job' in line) header = text;
+    if ('job' in line) header = [text];
     else if ('archive' in line) archive = line.archive;
     else dropsProgress = true;
   }
   if (archive === null || archive.isComplete) return null;
-  return { lines: [header, JSON.stringify({ archive } satisfies LogLine)], archiveBytes: archive.bytes, dropsProgress };
+  return { lines: [...header, toArchiveLine(archive)], archiveBytes: archive.bytes, dropsProgress };
 }
 
-/** Makes a resumed job start a new archive. */
-export const resetLoggedArchive = (log: AppendOnlyLog): Promise<void> =>
-  log.append([JSON.stringify({ archive: { bytes: 0, isComplete: false } } satisfies LogLine)]);
+/** Makes the next run of a job append to its archive after this many bytes. With 0, it starts a new archive. */
+export const setLoggedArchiveSize = (log: AppendOnlyLog, bytes: number): Promise<void> =>
+  log.append([toArchiveLine({ bytes, isComplete: false })]);
 
 function parseLine(text: string): LogLine {
   try {

@@ -80,6 +80,7 @@ class EngineJob extends ControllableJob {
       ...(run.options.dryRun && { undoBytes: run.report.undoBytes, serverHeapBytes: run.report.serverHeap.peakBytes }),
       ...(run.targetNodes !== undefined && { targetNodes: run.targetNodes }),
       ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
+      ...(run.deletedParents.length > 0 && { deletedParents: run.deletedParents }),
       counters: run.counters.summary,
       filterPreview: state === 'done' ? run.filterPreview?.preview : undefined,
     };

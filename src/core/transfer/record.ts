@@ -69,6 +69,8 @@ export interface ArchivedWrite {
   readonly unwritten?: readonly string[] | undefined;
   /** Stored in a summary, and copied to the lines of its run when the archive is read. */
   readonly created?: CreationRange | undefined;
+  /** In a summary, the decimal czxid of an ancestor of the target that the run created. */
+  readonly parent?: string | undefined;
   readonly dataHash?: string | undefined;
   readonly aclHash?: string | undefined;
   /** Set if the job read the znode again because another client had changed it. */

@@ -62,6 +62,7 @@ export class TransferJobRun {
   consistency: ExportConsistency | null = null;
   targetNodes: number | undefined;
   readonly createdParents: string[] = [];
+  readonly deletedParents: string[] = [];
 
   constructor(
     fingerprint: string,

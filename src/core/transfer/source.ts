@@ -106,6 +106,8 @@ export interface ExportFileMetadata extends Pick<ExportPurpose, 'changes' | 'tar
   readonly endZxid?: bigint | undefined;
   /** The relative path of the exported subtree, if the file has absolute paths and says what was exported. */
   readonly exportedSubtree?: string;
+  /** In a change archive, the decimal czxids of the target's ancestors that its job created. */
+  readonly createdParents?: readonly string[];
 }
 
 /** An export file that has been read completely and conforms to its format. */

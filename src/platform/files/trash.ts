@@ -46,6 +46,8 @@ const createEntryName = (suffix: string): string =>
 export const toWritesArchivePath = (file: string): string =>
   file.replace(/(\.writes)?\.jsonl\.gz$/, '.writes.jsonl.gz');
 
+export const toDeletionsArchivePath = (file: string): string => file.replace(/\.writes(?=\.jsonl\.gz$)/, '');
+
 export class Trash {
   readonly #folder: string;
 

@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { chmod, lstat, mkdir, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
-import { basename, dirname, join, posix, relative, resolve } from 'node:path';
+import { dirname, join, posix, relative, resolve } from 'node:path';
 import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
@@ -33,6 +33,7 @@ import {
   type FolderMetadata,
 } from './folder-layout.ts';
 import { describeExportedFile, planMerge, type ExportedFolder, type MergePlan } from './folder-merge.ts';
+import { changeCase, finishCaseChange } from './folder-rename.ts';
 import { nodeJsTransferPlatformUtils } from './tools.ts';
 
 /** Without `removeExtra`, files that are not part of the export make it fail. */
@@ -108,6 +109,7 @@ class FolderExportOutput implements ExportOutput {
       this.#isNew = (await lstat(this.#folder).catch(() => null)) === null;
       this.#wasUnfinished ??= (await lstat(dirname(this.#staging)).catch(() => null)) !== null;
       await makeDirectoryRecursive(this.#folder, FOLDER_MODE);
+      await finishCaseChange(this.#folder);
       await rm(dirname(this.#staging), { recursive: true, force: true });
       await makeDirectoryRecursive(this.#staging, FOLDER_MODE);
       this.#hasBegun = true;
@@ -257,12 +259,7 @@ class FolderExportOutput implements ExportOutput {
 
 /** Deletes last, so that a failure leaves every file either as it was or as exported. */
 async function applyMerge(plan: MergePlan, staging: string, folder: string): Promise<void> {
-  for (const { from, to } of plan.renames) {
-    // Some file systems ignore a rename that changes only the case.
-    const interim = join(folder, dirname(to), `renamed-${basename(staging)}`);
-    await renameWithRetry(join(folder, from), interim);
-    await renameWithRetry(interim, join(folder, to));
-  }
+  for (const { from, to } of plan.renames) await changeCase(folder, from, to);
   const blockers = new Map(plan.moves.map(({ to }) => [to, [] as (() => Promise<void>)[]]));
   const remaining: (() => Promise<void>)[] = [];
   const findQueue = (path: string): typeof remaining =>

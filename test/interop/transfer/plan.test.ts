@@ -1,6 +1,6 @@
 /** Tests on Apache's server that an import or a copy is checked before it writes, deletes last, and can be undone. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { connect, type ZooKeeper } from '#hosts/library/client.ts';
@@ -65,7 +65,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     for (const seed of new Set([...REGRESSION_SEEDS, ...Array.from({ length: SEEDS }, (_, index) => index + 1)]))
       seen.push(...(await runCommandLineScenario({ superuser, address: server.connectString, home }, seed)));
     const reasons = ['excluded', 'NoAuth', 'tooBig', 'aclNotStated', 'writesFailed'];
-    const expected = ['create', 'change', 'remove', '--resume', '--restart', 'restored', ...reasons];
+    const expected = ['create', 'change', 'remove', '--resume', '--restart', 'changed input', 'restored', ...reasons];
     expect(expected.filter((each) => !seen.includes(each))).toEqual([]);
   }, 1_200_000);
 
@@ -82,6 +82,72 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     expect((await run([...command, '--rate', '20'], { interruptAt: 1 })).code).toBe(130);
     await run((await run([...command, flag])).undo);
     expect(await read()).toEqual(before);
+  });
+
+  test('the undo covers an interrupted run whose input and options have changed since', async () => {
+    await create({ b: 'old', c: 'old', d: 'old' });
+    const before = await read();
+    const command = [...importFiles({ 0: 'first', a: 'first', b: 'first', c: 'first' }), ...OVERWRITE];
+    expect((await run([...command, '--rate', '20'], { interruptAt: 2 })).code).toBe(130);
+    for (const name of ['a', 'added']) writeFileSync(join(command[1]!, name), 'second');
+    const misspelled = [...command, '--remove-extra', '--exclude', 'D'];
+    expect((await run(misspelled)).code).toBe(2);
+    const { code, undo } = await run([...command, '--remove-extra']);
+    expect([code, undo[1], (await read()).has('d')]).toEqual([0, expect.not.stringContaining('.writes'), false]);
+    expect([(await run(undo)).code, await read()]).toEqual([0, before]);
+  });
+
+  test('the undo deletes the parents that --parents created, unless they are in use', async () => {
+    const command = ['import', createFolder(home, { file: 'new' }), ...at('/x/y/z'), '--parents'];
+    const { undo } = await run(command);
+    expect((await run([...undo, '--dry-run'])).out).toContain(`would delete the parent ${root}/x\n`);
+    const undone = await run(undo);
+    expect([undone.code, await readValues()]).toEqual([0, { a: 'old' }]);
+    expect((await run(undone.undo)).code).toBe(0);
+    // These parents are not the ones that the first import created.
+    await run([...undo.with(5, 'overwrite')]);
+    expect(await readValues()).toEqual({ a: 'old', x: '', 'x/y': '' });
+
+    await superuser.delete(`${root}/x/y`, -1);
+    await superuser.delete(`${root}/x`, -1);
+    const second = await run(command);
+    await superuser.setData(`${root}/x`, Buffer.from('in use'), -1);
+    expect([(await run(second.undo)).code, await readValues()]).toEqual([0, { a: 'old', x: 'in use' }]);
+  });
+
+  test('a resumed job asks about the hazards of its rest before it writes', async () => {
+    await create({ b: 'old', c: 'old', db: 'password=hunter2' });
+    await superuser.setACL(`${root}/db`, parseAclList(PRIVATE), -1);
+    const command = [...importFiles({ a: 'new', b: 'new', c: 'new', z: 'password=hunter2' }), ...OVERWRITE];
+    expect((await run([...command, '--rate', '20'], { answer: 'y', interruptAt: 1 })).code).toBe(130);
+    expect(await run([...command, '--resume'], { answer: 'n' })).toMatchObject({ code: 2, writes: 0 });
+    expect(await run([...command, '--resume'], { answer: 'y' })).toMatchObject({
+      code: 0,
+      errBeforeWrites: expect.stringContaining(`${root}/z`),
+    });
+  });
+
+  test('a script that copies into an empty target names a hazard before it writes', async () => {
+    await create({ source: '', 'source/b': '' });
+    await create({ private: '' }, PRIVATE);
+    const { errBeforeWrites } = await run(['copy', ...at('/source'), ...at('/private/copy')]);
+    expect(errBeforeWrites).toContain('more permissive than the ACL of the parent');
+  });
+
+  test('a dry run predicts no denial on a server that shows it skips ACL checks', async () => {
+    const lax = await startApacheStandalone({ config: { forceSync: 'no' }, jvm: ['-Dzookeeper.skipACL=yes'] });
+    try {
+      const client = await connect(lax.connectString);
+      await client.create('/hashes', null, { acl: parseAclList(HIDDEN) });
+      await client.create('/unreadable', null, { acl: parseAclList('ip:192.0.2.1:cdrwa') });
+      await client.close();
+      for (const path of ['/hashes', '/unreadable/new']) {
+        const command = ['import', createFolder(home, { a: 'new' }), lax.connectString, path, '--no-acl'];
+        expect([(await run([...command, '--dry-run'])).code, (await run(command)).code], path).toEqual([0, 0]);
+      }
+    } finally {
+      await lax.stopAll();
+    }
   });
 
   test('an import that stopped at a conflict can be repeated without --resume', async () => {
@@ -130,6 +196,19 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     expect([accepted.code, (await read()).has('database')]).toEqual([0, true]);
     await run(accepted.undo);
     expect((await read()).get('db')?.acl).toBe(PRIVATE);
+  });
+
+  test.each([
+    ['renamed', 'team/database', PRIVATE],
+    ['moved', 'other/db', PRIVATE],
+    ['unreadable and renamed', 'team/database', `${toDigestId('app:one')}:cdrwa`],
+  ])('a private znode that is %s with a new value is not exposed', async (_title, path, acl) => {
+    await create({ team: '', other: '' });
+    await create({ 'team/db': 'hunter2' }, acl);
+    const files = { a: 'old', 'team/zknode.data': '', 'other/unrelated': 'public', [path]: 'rotated' };
+    const { code, errBeforeWrites } = await run([...importFiles(files), ...MIRROR]);
+    expect([code, errBeforeWrites]).toEqual([1, expect.stringContaining(`the private znode ${root}/team/db under`)]);
+    expect(Object.keys(await readValues()).sort()).toEqual(['a', 'other', 'other/unrelated', 'team', 'team/db']);
   });
 
   test('a misspelled exclusion stops a job before it writes, and one without any match only warns', async () => {

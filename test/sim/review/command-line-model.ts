@@ -3,6 +3,7 @@
  * copies it, with exclusions, failing writes and interruptions. A superuser checks the result.
  */
 
+import { utimesSync } from 'node:fs';
 import { expect } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
@@ -86,11 +87,14 @@ function toFiles(tree: Tree, original: Tree): Record<string, string> {
   );
 }
 
-/** @param stated The source, if it has ACLs. */
-function checkReaders(before: Tree, after: Tree, stated: Tree | null): void {
+/**
+ * @param stated The source, if it has ACLs.
+ * @param renamed The former state of each renamed znode that must be recognised even if its value has changed.
+ */
+function checkReaders(before: Tree, after: Tree, stated: Tree | null, renamed: Tree = new Map()): void {
   for (const [path, { data, acl }] of after) {
     if (before.has(path) || stated?.get(path)?.acl === acl) continue;
-    const original = stated?.get(path) ?? [...before.values()].find((each) => each.data === data);
+    const original = stated?.get(path) ?? renamed.get(path) ?? [...before.values()].find((each) => each.data === data);
     const gained = listGrantees(acl, 'r').filter((id) => !grants(original?.acl ?? acl, 'r', id));
     expect(gained, `the new readers of ${path}`).toEqual([]);
   }
@@ -118,15 +122,25 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
     ...(choices.chance(80) ? ['--remove-extra'] : []),
     ...(excluded === null ? [] : ['--exclude', `/${excluded}`]),
   ];
+  const isExtra = (path: string): boolean =>
+    command.includes('--remove-extra') && (excluded === null || !isInRelativeSubtree(path, excluded));
+  const renamed: Tree = new Map(
+    [...edited.keys()].flatMap((path) => {
+      const old = path.replace('2', '');
+      return old !== path && isExtra(old) ? [[path, before.get(old)!]] : [];
+    }),
+  );
   const preview = await runCommand(home, [...command, '--dry-run']);
   const planned = parseItems(preview.out);
   const seen = planned.flatMap(({ action, reason }) => [action, `${reason}`]);
   let result = await runCommand(home, [...command, '--rate', '200'], { interruptAt: choices.pick([0, 0, 1, 2, 4]) });
   if (result.code === 130) {
     const flag = choices.pick(['--resume', '--restart']);
-    checkReaders(before, await readTree(superuser, target), stated);
+    checkReaders(before, await readTree(superuser, target), stated, renamed);
+    const changesInput = stated === null && choices.chance(40);
+    if (changesInput) utimesSync(command[1]!, 1, 1);
     result = await runCommand(home, [...command, flag]);
-    seen.push(flag);
+    seen.push(changesInput ? 'changed input' : flag);
   } else {
     expect(listActions(parseItems(result.out), ['fail']), 'the failures').toEqual(listActions(planned, ['fail']));
     expect([preview.writes, result.code], result.err).toEqual([0, preview.code]);
@@ -134,13 +148,26 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   const after = await readTree(superuser, target);
   const changes = listChanges(before, after);
   expect(changes, 'the result of the dry run').toEqual(listActions(planned, WRITES));
-  checkReaders(before, after, stated);
+  checkReaders(before, after, stated, renamed);
   const changed = changes.map((each) => each.slice(each.indexOf(' ') + 1));
   if (excluded !== null) expect(changed.filter((path) => isInRelativeSubtree(path, excluded))).toEqual([]);
-  if (planned.some(({ action, path }) => action === 'fail' && edited.has(path) && stated !== null))
+  if (planned.some(({ action, path }) => action === 'fail' && edited.has(path)))
     expect(listActions(planned, ['remove']), 'the deletions after a failure').toEqual([]);
-  if (changes.length === 0) return seen;
-  const undo = await runCommand(home, result.undo);
+  return changes.length > 0 && (await checkUndo(world, result.undo, target, before, changed))
+    ? [...seen, 'restored']
+    : seen;
+}
+
+/** Returns whether the whole tree was restored. */
+async function checkUndo(
+  { home, superuser }: CommandLineWorld,
+  command: readonly string[],
+  target: string,
+  before: Tree,
+  changed: readonly string[],
+): Promise<boolean> {
+  const after = await readTree(superuser, target);
+  const undo = await runCommand(home, [...command, '--json']);
   const restored = await readTree(superuser, target);
   checkReaders(after, restored, before);
   // Without ADMIN, the operator can neither read the hashes of a deleted znode nor set an ACL back.
@@ -149,9 +176,15 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
     const now = after.get(path)?.acl;
     return old !== undefined && old !== now && !grants(now ?? old, 'a');
   });
-  if (lacksAdmin && undo.code === 1) return seen;
-  expect(restored, undo.out).toEqual(before);
-  return [...seen, 'restored'];
+  const skipped =
+    lacksAdmin && undo.code === 1
+      ? parseItems(undo.out).filter(({ action, reason }) => ['leave', 'fail'].includes(action) || reason !== null)
+      : [];
+  const unreported = listChanges(before, restored).filter(
+    (each) => !skipped.some(({ path }) => isInRelativeSubtree(each.slice(each.indexOf(' ') + 1), path)),
+  );
+  expect(unreported, undo.out).toEqual([]);
+  return skipped.length === 0;
 }
 
 /** Runs one scenario, and returns the situations that it has covered. */

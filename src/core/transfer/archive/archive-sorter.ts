@@ -45,6 +45,7 @@ export class ChangeArchiveSorter {
   readonly #created = new Map<number | undefined, CreationRange>();
   readonly #classify = createLineClassifier();
   #hasDeletions = false;
+  readonly createdParents: string[] = [];
 
   constructor(tools: TransferPlatformUtils) {
     this.#tools = tools;
@@ -57,6 +58,7 @@ export class ChangeArchiveSorter {
       if (write?.action === 'summary') {
         for (const path of write.unwritten ?? []) this.#unwritten.add(`${write.run}/${path}`);
         if (write.created !== undefined) this.#created.set(write.run, write.created);
+        if (write.parent !== undefined) this.createdParents.push(write.parent);
       }
       const sequence = this.#classify(record);
       if (sequence === 'late') this.#late.push(record);

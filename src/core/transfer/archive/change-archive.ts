@@ -86,6 +86,12 @@ export class ChangeArchive implements UndoBeforeImageStore {
     return this.#append((run) => this.#toRecords(run, images));
   }
 
+  /** Records an ancestor of the target that the job has created. */
+  saveParent({ czxid }: Stat): Promise<void> {
+    const write = { action: 'summary', run: this.#runId, parent: `${czxid}` } as const;
+    return this.#append(() => [{ ...createImpliedParentRecord(''), write }]);
+  }
+
   confirm(path: string, created?: Stat | null): void {
     this.#unwritten.delete(path);
     if (created === null) this.#created = 'unknown';

@@ -175,7 +175,11 @@ async function validateZooscopeExport(
   // Removing lines from an export is a supported way to delete their znodes.
   const isPartial = input.edited !== true && isUnmarkedSelection(header, trailer, children);
   return {
-    metadata: { ...toExportFileInfo(header, trailer), ...(isPartial && { isPartial }) },
+    metadata: {
+      ...toExportFileInfo(header, trailer),
+      ...(isPartial && { isPartial }),
+      ...(sorter?.createdParents.length && { createdParents: sorter.createdParents }),
+    },
     nodes,
     bytes: trailer.bytes,
     records(includesCreated = false) {

@@ -153,7 +153,7 @@ export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord
 
 /** Parses the field that each znode of a change archive has. */
 export function parseArchivedWrite(fields: Fields): ArchivedWrite {
-  const { action, dataHash, aclHash, retry, run, unwritten, created } = (fields['write'] ?? {}) as Fields;
+  const { action, dataHash, aclHash, retry, run, unwritten, created, parent } = (fields['write'] ?? {}) as Fields;
   if (action !== 'create' && action !== 'update' && action !== 'delete' && action !== 'summary')
     return rejectLine(exportFileMessages.missingField({ name: 'write.action' }));
   return {
@@ -161,6 +161,7 @@ export function parseArchivedWrite(fields: Fields): ArchivedWrite {
     run: run === undefined ? undefined : parseNonNegativeInteger(run, 'write.run'),
     unwritten: unwritten === undefined ? undefined : parseList(unwritten, 'write.unwritten', text),
     created: created === undefined ? undefined : parseCreationRange(created),
+    parent: parent === undefined ? undefined : text(parent, 'write.parent'),
     dataHash: dataHash === undefined ? undefined : text(dataHash, 'write.dataHash'),
     aclHash: aclHash === undefined ? undefined : text(aclHash, 'write.aclHash'),
     retry: parseFlag(retry, 'write.retry') || undefined,

@@ -31,7 +31,7 @@ import { isSkippedEntry } from '../source.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
-import { createMissingParents } from '../write/create-parents.ts';
+import { createMissingParents, deleteCreatedParents } from '../write/create-parents.ts';
 import { findOwnExportZxid } from '../write/later-changes.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
@@ -185,13 +185,15 @@ export async function copySubtree(
   };
   const plan: PlanFn = async (dryRun, accepts) => {
     const predicted = new SequenceCounterCopier(dryRun, from, to, counters.keeps);
-    await writeSubtree(dryRun, opened, { ...options, counters: predicted, acceptsAcls: accepts });
+    // A dry run must not make the postponed writes of the interrupted run.
+    const rest = checkpoint && { ...checkpoint, postponed: [] };
+    await writeSubtree(dryRun, opened, { ...options, from: rest, counters: predicted, acceptsAcls: accepts });
     measureTarget(dryRun);
   };
   const lacksVersions = opened.file !== undefined && opened.file.metadata.format !== 'zooscope';
   if (spec.policy === 'unchanged' && lacksVersions && !run.resumed && typeof spec.review !== 'object')
     await rejectDifferences(run, to, plan);
-  const acceptsAcls = await checkPlan(run, opened, to, plan);
+  const acceptsAcls = checkpoint?.phase !== 'counters' && (await checkPlan(run, opened, to, plan));
   if (spec.parents === true) await createMissingParents(run, to);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
   const missing =
@@ -199,6 +201,9 @@ export async function copySubtree(
       ? { nodes: 0, first: null }
       : await writeSubtree(run, opened, { ...options, counters, acceptsAcls });
   measureTarget(run);
+  // A review does not list the parents, so it keeps them.
+  if (spec.removeExtra && only === null && spec.review === undefined)
+    await deleteCreatedParents(run, to, opened.file?.metadata.createdParents ?? []);
   if (counters.needsSecondPass) {
     const names = { data: false, acl: false, ephemerals: false, needsRoot: false };
     // A file can be streamed again without a second validation, and a live source is opened again without its data.
@@ -271,7 +276,7 @@ async function checkPlan(
   plan: PlanFn,
 ): Promise<boolean> {
   const check = run.deps.planCheck;
-  if (check?.confirm === undefined || run.options.dryRun) return check?.acceptsAcls ?? true;
+  if (check === undefined || run.options.dryRun) return check?.acceptsAcls ?? true;
   const isEmpty = await isTargetEmpty(run, to);
   const isQuick = file === undefined ? nodesTotal === 1 : file.nodes <= SMALL_FILE_ZNODES;
   if (isEmpty && !check.asks && !isQuick) return check.acceptsAcls;

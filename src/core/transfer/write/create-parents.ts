@@ -1,4 +1,4 @@
-/** Creates the missing ancestors of a job's target. */
+/** Creates the missing ancestors of a job's target, and deletes them when the job's archive is restored. */
 
 import { znodeExists } from '../../client/znode-existence.ts';
 import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
@@ -7,6 +7,7 @@ import { isKeeperError, UsageError } from '../../model/errors.ts';
 import { inheritAcl } from '../../model/inherited-acl.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
+import { ChangeArchive } from '../archive/change-archive.ts';
 import type { TransferJobRun } from '../run.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 
@@ -37,13 +38,46 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
       `the missing parents would inherit the ACL of ${nearest}, which this session cannot read in full. Add credentials with ADMIN permission on it, or create the parents first`,
     );
   for (const path of ancestors.slice(firstMissing)) {
-    if (!run.options.dryRun)
-      await endpoint
+    if (!run.options.dryRun) {
+      const created = await endpoint
         .read((client) => client.create(path, new Uint8Array(0), { acl: inherited.acl }))
         .catch((error: unknown) => {
           // This makes the create idempotent, so it may be retried after a lost reply.
           if (!isKeeperError(error, 'NodeExists')) throw error;
         });
+      if (created && run.deps.before instanceof ChangeArchive) await run.deps.before.saveParent(created.stat);
+    }
     run.createdParents.push(path);
+  }
+}
+
+/** Deletes the ancestors with these czxids, unless they have been given data, another ACL or other children. */
+export async function deleteCreatedParents(
+  run: TransferJobRun,
+  to: LiveSubtreeRef,
+  czxids: readonly string[],
+): Promise<void> {
+  const { counts } = run.report;
+  if (czxids.length === 0 || counts.leave + counts.fail > 0) return;
+  const endpoint = run.endpoint(to);
+  const reader = new NodeReader(endpoint, false);
+  // In a dry run, the child that the job would have deleted still exists.
+  let children = run.options.dryRun && counts.remove > 0 ? 1 : 0;
+  for (let parent = getParentPath(to.path); parent !== null; parent = getParentPath(parent)) {
+    const path = parent;
+    const head = await reader.readMetadata(path);
+    if (head.absent !== null) return;
+    const { czxid, version, aversion, numChildren } = head.stat;
+    if (!czxids.includes(`${czxid}`) || version + aversion > 0 || numChildren > children) return;
+    if (run.options.dryRun) children = 1;
+    else
+      try {
+        await endpoint.read((client) => client.delete(path, 0));
+      } catch (error) {
+        if (isKeeperError(error, 'NotEmpty', 'BadVersion', 'NoAuth')) return;
+        // This can follow a lost reply.
+        if (!isKeeperError(error, 'NoNode')) throw error;
+      }
+    run.deletedParents.push(path);
   }
 }

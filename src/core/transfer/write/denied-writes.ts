@@ -23,6 +23,7 @@ export class DeniedWritePredictor {
   readonly #overwritesAcls: boolean;
   /** The ACLs that the parent of a missing or existing znode has during the job. */
   readonly #parentAcls = new WeakMap<ZnodeRecordOrSkippedEntry, readonly KnownAcl[]>();
+  #skipsAclChecks = false;
 
   constructor(session: SessionIdentities, overwritesAcls: boolean) {
     this.#session = session;
@@ -38,8 +39,12 @@ export class DeniedWritePredictor {
         const entry = pair.b ?? pair.a;
         ancestors.push(pair);
         if (entry === null) continue;
-        if (pair.path === '' && pair.b === null) this.#parentAcls.set(entry, [await readRootParentAcl()]);
-        else if (parent?.path === getRelativeParent(pair.path) && parent.b !== null)
+        this.#detectSkipAcl(asNodeRecord(pair.b)?.acl ?? null);
+        if (pair.path === '' && pair.b === null) {
+          const acl = await readRootParentAcl();
+          this.#detectSkipAcl(acl);
+          this.#parentAcls.set(entry, [acl]);
+        } else if (parent?.path === getRelativeParent(pair.path) && parent.b !== null)
           this.#parentAcls.set(entry, this.#listAcls(parent));
       }
       yield batch;
@@ -66,6 +71,17 @@ export class DeniedWritePredictor {
     };
   }
 
+  /**
+   * A server that checks ACLs shows an ACL only to a session with READ or ADMIN, and its digest hashes only with ADMIN
+   * (FinalRequestProcessor, getACL). One that has shown more runs with skipACL, and denies nothing.
+   */
+  #detectSkipAcl(shown: KnownAcl): void {
+    if (shown === null || this.#skipsAclChecks) return;
+    const { admin, read } = getSessionPermissions(shown, this.#session);
+    const hasHashes = shown.some(({ id }) => id.scheme === 'digest') && !hasMaskedDigest(shown);
+    this.#skipsAclChecks = admin === false && (read === false || hasHashes);
+  }
+
   #isDeniedByParent(entry: ZnodeRecordOrSkippedEntry, permission: Permission): boolean {
     return this.#parentAcls.get(entry)?.every((acl) => this.#denies(acl, permission)) === true;
   }
@@ -89,7 +105,7 @@ export class DeniedWritePredictor {
 
   #denies(acl: KnownAcl, permission: Permission): boolean {
     // A server before 3.7 does not say whether the session is a superuser.
-    if (acl === null || this.#session.reported === null) return false;
+    if (acl === null || this.#session.reported === null || this.#skipsAclChecks) return false;
     // Only a session without ADMIN gets masked hashes.
     if (permission === 'admin' && hasMaskedDigest(acl)) return true;
     return getSessionPermissions(acl, this.#session)[permission] === false;

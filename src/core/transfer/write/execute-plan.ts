@@ -1,12 +1,14 @@
 /** Executes the write plan of a job and reports the results. */
 
 import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
+import { toAbsolutePath } from '../../model/relative-path.ts';
 import { getKindFromStat } from '../../model/stat.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import type { LiveSubtreeRef, ReviewSelection } from '../api.ts';
 import { keepUnreadableZnodes } from '../archive/strategies.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { JobCheckpoint } from '../job-log.ts';
+import { JobResultCollector } from '../job-report.ts';
 import { prefetchBatches, isJobCancellation, type TransferJobRun } from '../run.ts';
 import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { toSkippedNodeMetadata, NodeReader, type NodeMetadataResult } from '../walk/node-reader.ts';
@@ -91,6 +93,7 @@ export async function executeWritePlan(
     else
       for await (const steps of prefetchBatches(plan)) {
         if (run.control.cancelled) await run.step();
+        if (run.deps.planCheck !== undefined) announceWarnings(run, target.path, steps);
         await pushAll(run, pipeline, steps, counters);
         created?.throwFailure();
       }
@@ -123,6 +126,15 @@ async function* limitLookahead(
   const rate = options.nodesPerSecondMax ?? 0;
   const size = rate > 0 ? Math.ceil(rate / 10) : Infinity;
   for await (const batch of pairs) for (let at = 0; at < batch.length; at += size) yield batch.slice(at, at + size);
+}
+
+/** A job into an empty target may have no plan, so each batch names its hazards before it is written. */
+function announceWarnings({ deps }: TransferJobRun, root: string, steps: readonly WritePlanStep[]): void {
+  const found = new JobResultCollector(() => undefined);
+  for (const step of steps)
+    if (step.kind === 'write' && !step.second)
+      for (const kind of step.note.warnings ?? []) found.warn(kind, toAbsolutePath(root, step.relative));
+  if (found.warnings.length > 0) deps.onWarnings?.(found.warnings);
 }
 
 async function pushAll(

@@ -8,7 +8,7 @@ import { addReportWarnings } from './node-reports.ts';
 import type { PrivateValueIndex } from './private-values.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 
-const EXPOSURE = "the znode has the value of a private znode, but would inherit its parent's more permissive ACL";
+const INHERITS = "but would inherit its parent's more permissive ACL";
 const HIDDEN = "the digest hashes in the znode's ACL are hidden without ADMIN permission, and a substitute ACL";
 
 function describeSubstituteHarm(
@@ -22,6 +22,12 @@ function describeSubstituteHarm(
   return addsReader(original, substitute) ? `${HIDDEN} would let this session's user read it` : null;
 }
 
+function describeExposure(values: PrivateValueIndex, path: string, data: Uint8Array | null, acl: readonly Acl[]) {
+  if (values.isExposedBy(data, acl)) return `the znode has the value of a private znode, ${INHERITS}`;
+  const renamed = values.findRenamed(path, data, acl);
+  return renamed === null ? null : `the znode may be the private znode ${renamed} under a new name, ${INHERITS}`;
+}
+
 /** @param skips Whether to skip such a znode. Otherwise it only gets a warning. */
 export function guardUnstatedAcls(
   strategy: NodeWriteStrategy,
@@ -33,10 +39,11 @@ export function guardUnstatedAcls(
     ...strategy,
     reviewCreate(path, planned, want, acl, source) {
       const isSubstitute = planned.reason === 'aclMasked';
-      const exposes = !isSubstitute && want.defaultAcl === true && privateValues?.isExposedBy(want.data, acl) === true;
-      const message = isSubstitute ? describeSubstituteHarm(source.acl, acl, session) : exposes ? EXPOSURE : null;
+      const isInherited = !isSubstitute && want.defaultAcl === true;
+      const exposure = isInherited && privateValues ? describeExposure(privateValues, path, want.data, acl) : null;
+      const message = isSubstitute ? describeSubstituteHarm(source.acl, acl, session) : exposure;
       if (skips && message !== null) return { ...planned, action: 'leave', reason: 'aclNotStated', message };
-      const report = exposes ? addReportWarnings(planned, ['exposesValue']) : planned;
+      const report = exposure !== null ? addReportWarnings(planned, ['exposesValue']) : planned;
       return strategy.reviewCreate?.(path, report, want, acl, source) ?? report;
     },
   };

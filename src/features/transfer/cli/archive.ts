@@ -49,7 +49,7 @@ export async function assertArchiveIsNew(file: string): Promise<void> {
 /** Returns null if the job has left no archive. */
 export async function summarizeArchive(
   { task, settings }: TransferCommand,
-  { state, failure }: JobResult,
+  { state, failure, deletedParents }: JobResult,
 ): Promise<ArchiveSummary | null> {
   const name = getArchiveFile(task);
   if (name === null || settings.dryRun || task.verb === 'export' || task.verb === 'diff') return null;
@@ -76,7 +76,7 @@ export async function summarizeArchive(
         ]
       : task.verb === 'delete'
         ? [format(task.at, accessTo, task.where === undefined ? '--policy unchanged' : '--policy skip')]
-        : [format(task.to, accessTo, revert)];
+        : [format(task.to, accessTo, deletedParents === undefined ? revert : `${revert} --parents`)];
   return { file, restore, needsAuth: auth.length + authTo.length + (task.verb === 'move' ? authFrom.length : 0) > 0 };
 }
 

@@ -8,16 +8,16 @@ import { dirname, join } from 'node:path';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
-import { planLogRestart, resetLoggedArchive, type RestartedLog } from '#core/transfer/job-log.ts';
+import { planLogRestart, setLoggedArchiveSize, type RestartedLog } from '#core/transfer/job-log.ts';
 import type { ExportOutput } from '#core/transfer/ports.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
 import { renameWithRetry } from '#platform/files/rename.ts';
-import { pruneTrash, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
+import { pruneTrash, toDeletionsArchivePath, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { createArchiveOutput, getArchiveFile } from './archive.ts';
 import { isTargetReplaced } from './bind-ensembles.ts';
-import type { TransferJobFolder } from './job-folder.ts';
+import { openEarlierJobFolder, type TransferJobFolder } from './job-folder.ts';
 import type { TransferCommand } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
@@ -35,18 +35,24 @@ function warnAboutArchive(stderr: Print, error: unknown): void {
 
 /** Returns the command with its archive. A job that continues a log uses the archive of that log, or none. */
 export async function addAutomaticArchive(
-  { command, dataDirectory, stderr }: { command: TransferCommand; dataDirectory: string; stderr: Print },
+  sides: TransferSourceAndTarget,
+  { dataDirectory, stderr }: { dataDirectory: string; stderr: Print },
   folder: TransferJobFolder,
 ): Promise<TransferCommand> {
+  const { command } = sides;
   const { task, settings } = command;
   if ((task.verb !== 'import' && task.verb !== 'copy') || task.archive !== undefined) return command;
   const pathFile = getPathFile(folder);
+  let hasEarlierRun = folder.interrupted;
   try {
     if ((await folder.log.size()) === 0) {
       await rm(pathFile, { force: true });
       if (settings.noArchive) return command;
-      const file = await new Trash(dataDirectory).chooseArchiveFile();
-      await replaceFileAtomically(pathFile, task.removeExtra ? file : toWritesArchivePath(file));
+      if (await takeOverEarlierArchive(sides, folder, task.removeExtra)) hasEarlierRun = true;
+      else {
+        const file = await new Trash(dataDirectory).chooseArchiveFile();
+        await replaceFileAtomically(pathFile, task.removeExtra ? file : toWritesArchivePath(file));
+      }
     }
   } catch (error) {
     if (task.removeExtra) throw toFileError(pathFile, error);
@@ -55,14 +61,44 @@ export async function addAutomaticArchive(
   const archive = await readStoredPath(folder);
   if (archive === null) return command;
   if (!task.removeExtra) await replaceLostArchive(folder, archive, stderr);
-  return { ...command, task: { ...task, archive }, hasAutomaticArchive: true };
+  return { ...command, task: { ...task, archive }, hasAutomaticArchive: true, hasEarlierRun };
+}
+
+/**
+ * After an interruption or a conflict, users often correct the input or add an option, which makes it another job. That
+ * job replaces the earlier one and appends to its archive, so that one command undoes both.
+ */
+async function takeOverEarlierArchive(
+  sides: TransferSourceAndTarget,
+  folder: TransferJobFolder,
+  deletes: boolean,
+): Promise<boolean> {
+  const earlier = await openEarlierJobFolder(folder, sides.command);
+  if (earlier === null) return false;
+  const file = await readStoredPath(earlier);
+  const bytes = (await planLogRestart(earlier.log).catch(() => null))?.archiveBytes ?? 0;
+  const isUsable = file !== null && bytes > 0 && (await canContinueArchive(sides, earlier, file, bytes));
+  // The earlier job goes first, because resuming it would cut off what this one appends.
+  await earlier.release(!isUsable);
+  if (!isUsable) return false;
+  const archive = deletes ? toDeletionsArchivePath(file) : file;
+  if (archive !== file) await renameWithRetry(getPartialExportPath(file), getPartialExportPath(archive));
+  await replaceFileAtomically(getPathFile(folder), archive);
+  await setLoggedArchiveSize(folder.log, bytes);
+  return true;
+}
+
+/** Whether the job has only inherited an archive so far. Its folder then stays for the next attempt, even if it fails. */
+export async function holdsEarlierArchive(folder: TransferJobFolder): Promise<boolean> {
+  const restart = await planLogRestart(folder.log).catch(() => null);
+  return restart?.dropsProgress === false && (await readStoredPath(folder)) !== null;
 }
 
 /** The interrupted run may have given up its archive on a full disk, which must not prevent resuming. */
 async function replaceLostArchive({ log }: TransferJobFolder, archive: string, stderr: Print): Promise<void> {
   if ((await lstat(getPartialExportPath(archive)).catch(() => null)) !== null) return;
   if (!(await planLogRestart(log).catch(() => null))?.archiveBytes) return;
-  await resetLoggedArchive(log);
+  await setLoggedArchiveSize(log, 0);
   stderr('zooscope: warning: the interrupted run has left no archive, so only the remaining writes can be undone\n');
 }
 
@@ -79,12 +115,23 @@ export async function planArchiveRestart(
   if (file === null || !('to' in task)) return null;
   const restart = await planLogRestart(folder.log).catch(() => null);
   if (restart === null || (settings.resume === 'none' && restart.dropsProgress)) return restart;
-  const isUsable =
+  return (await canContinueArchive(sides, folder, file, restart.archiveBytes)) ? restart : { ...restart, lines: [] };
+}
+
+async function canContinueArchive(
+  sides: TransferSourceAndTarget,
+  folder: TransferJobFolder,
+  file: string,
+  bytes: number,
+): Promise<boolean> {
+  const { task, settings } = sides.command;
+  return (
+    'to' in task &&
     !settings.noArchive &&
     !folder.isRouteUnknown &&
-    (await hasBytes(file, restart.archiveBytes).catch(() => false)) &&
-    !(await isTargetReplaced(sides, task.to, folder.folder));
-  return isUsable ? restart : { ...restart, lines: [] };
+    (await hasBytes(file, bytes).catch(() => false)) &&
+    !(await isTargetReplaced(sides, task.to, folder.folder))
+  );
 }
 
 async function hasBytes(archive: string, bytes: number): Promise<boolean> {
@@ -100,7 +147,8 @@ export function createWriteArchiveOutput(
   const file = getArchiveFile(task);
   if (file === null) return undefined;
   const output = createArchiveOutput(file);
-  if (!hasAutomaticArchive || ('removeExtra' in task && task.removeExtra)) return output;
+  // Any other archive may hold the only copy of deleted znodes, also those of an earlier job.
+  if (!hasAutomaticArchive || toWritesArchivePath(file) !== file) return output;
   let hasFailed = false;
   const attempt = async (step: () => Promise<void>): Promise<void> => {
     if (hasFailed) return;
@@ -127,19 +175,16 @@ export function createWriteArchiveOutput(
 /**
  * Returns the command with the final name of its archive, or null if there is nothing to undo. Only an archive that
  * stays displaces other entries of the trash.
- *
- * @param hadEarlierRun If true, the job's counts may miss some writes.
  */
 export async function settleAutomaticArchive(
   command: TransferCommand,
   { state, progress: { counts } }: JobResult,
-  hadEarlierRun: boolean,
 ): Promise<TransferCommand | null> {
-  const { task, hasAutomaticArchive } = command;
+  const { task, hasAutomaticArchive, hasEarlierRun } = command;
   if (!hasAutomaticArchive || !('to' in task) || task.archive === undefined) return command;
   let { archive } = task;
   if (state === 'done' && (await lstat(archive).catch(() => null)) === null) return null;
-  if (state === 'done' && !hadEarlierRun && counts.remove === 0) {
+  if (state === 'done' && !hasEarlierRun && counts.remove === 0) {
     // A failed update may have written either the data or the ACL.
     if (counts.create + counts.change + counts.fail === 0) {
       await rm(archive, { force: true }).catch(() => undefined);

@@ -29,6 +29,7 @@ export function createPlanCheck(
   if (task.verb !== 'import' && task.verb !== 'copy') return undefined;
   const asks = terminal.isTty && !task.yes;
   const acceptsAcls = settings.acceptAcl === true;
+  const unchanged = isResuming ? 'Nothing more' : 'Nothing';
   const deleted = new DeletedZnodeList();
   const unwritten = { count: 0, lines: '' };
 
@@ -47,12 +48,16 @@ export function createPlanCheck(
     if (!asks) return false;
     const writes = counts.create + counts.change + counts.remove;
     if (writes > 0 && hazards.length + unwritten.count > 0) {
-      const answer = await terminal.prompt(`Nothing has been written yet. Continue the ${task.verb}? [y/N] `);
+      const answer = await terminal.prompt(`${unchanged} has been written yet. Continue the ${task.verb}? [y/N] `);
       if (!/^\s*y(?:es)?\s*$/i.test(answer ?? ''))
-        throw new UsageError('NotConfirmed', `the ${task.verb} was not confirmed, so nothing was changed`);
+        throw new UsageError(
+          'NotConfirmed',
+          `the ${task.verb} was not confirmed, so ${unchanged.toLowerCase()} was changed`,
+        );
     }
     const share = { deleted: counts.remove, total: targetNodes, paths: deleted.paths };
-    await confirmMassDeletion(terminal, false, {
+    // The plan of a resumed job covers only a part of the target, and its first run has confirmed the deletions.
+    await confirmMassDeletion(terminal, isResuming, {
       ...share,
       unit: 'znode',
       target: `${task.to.connect} ${task.to.path}`,
@@ -68,6 +73,6 @@ export function createPlanCheck(
       for (const item of items.filter(({ action, reason }) => action === 'fail' || reason === 'aclNotStated'))
         if (++unwritten.count <= MAX_EXAMPLES) unwritten.lines += `  ${formatTransferItem(item, task, true)}\n`;
     },
-    confirm: isResuming ? undefined : (plan) => withoutProgress(() => confirm(plan)),
+    confirm: (plan) => withoutProgress(() => confirm(plan)),
   };
 }

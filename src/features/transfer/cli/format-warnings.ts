@@ -29,7 +29,7 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   aclNotCopied: (nodes, paths) =>
     `the source's ACLs of ${nodes} cannot be written, because digest hashes are hidden without ADMIN permission: ${paths}. Digest users may be locked out, because a new znode grants all permissions to this session's user instead of them. Use setAcl to add them again.`,
   exposesValue: (nodes, paths) =>
-    `a private value gets more readers in ${nodes}, through the ACL of the parent: ${paths}. To keep an ACL, rename the znode with "zooscope move" first.`,
+    `a private value may get more readers in ${nodes}, through the ACL of the parent: ${paths}. To keep an ACL, rename the znode with "zooscope move" first.`,
   unmatchedExclusion: (_nodes, patterns) => `--exclude matches no znode: ${patterns}`,
   readOnlyServer: (_nodes, paths) =>
     `the data of ${paths} may be outdated, because it was read from a server without a quorum.`,

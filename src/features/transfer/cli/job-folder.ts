@@ -5,8 +5,8 @@
  */
 
 import { createHash } from 'node:crypto';
-import { rm, stat, writeFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
@@ -16,6 +16,8 @@ import type { SubtreeOrExportFileArgument, TransferCommand, TransferOperationAnd
 
 /** An empty file in each folder whose name covers the job's whole route. */
 const ROUTED_MARK = 'routed';
+/** A file with a hash of the job's source and target, without its options and the state of its input. */
+const ENDS_FILE = 'ends';
 
 export interface TransferJobFolder {
   readonly folder: string;
@@ -77,6 +79,35 @@ export async function openTransferJobFolder(home: string, command: TransferComma
       await lock.release();
       throw error;
     });
+  return toJobFolder(folder, lock, isRouteUnknown);
+}
+
+/**
+ * Finds and locks an unfinished job from the same source to the same target, but with other options or with an input
+ * that has changed since. It also marks `own`, so that the next such job finds it.
+ */
+export async function openEarlierJobFolder(
+  own: TransferJobFolder,
+  { task, networks }: TransferCommand,
+): Promise<TransferJobFolder | null> {
+  if (task.verb !== 'import' && task.verb !== 'copy') return null;
+  const from = task.from.kind === 'file' ? [resolve(task.from.file), task.from.part] : task.from;
+  const ends = hashIdentity([from, task.to, networks]);
+  await writeFile(join(own.folder, ENDS_FILE), ends, { mode: 0o600 });
+  for (const name of await readdir(dirname(own.folder))) {
+    const folder = join(dirname(own.folder), name);
+    if (folder === own.folder || (await readFile(join(folder, ENDS_FILE), 'utf8').catch(() => null)) !== ends) continue;
+    const lock = await acquireInstanceLock(folder);
+    if (lock !== null) return toJobFolder(folder, lock, false);
+  }
+  return null;
+}
+
+async function toJobFolder(
+  folder: string,
+  lock: { release(): Promise<void> },
+  isRouteUnknown: boolean,
+): Promise<TransferJobFolder> {
   const log = createAppendOnlyLogFile(join(folder, 'job.log'));
   return {
     folder,
@@ -131,8 +162,12 @@ async function computeJobKey({ task, settings, networks = [] }: TransferCommand)
     files,
     ...(networks.some((network) => network !== undefined) ? networks : []),
   ];
+  return `${task.verb}-${hashIdentity(identity)}`;
+}
+
+function hashIdentity(identity: readonly unknown[]): string {
   const text = JSON.stringify(identity, (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
-  return `${task.verb}-${createHash('sha256').update(text).digest('hex').slice(0, 16)}`;
+  return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }
 
 function listTaskFiles(task: TransferOperationAndOperands): readonly string[] {

@@ -53,6 +53,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
         ...(Boolean(end.serverHeapBytes) && { serverHeapBytes: end.serverHeapBytes }),
         ...(end.createdParents !== undefined && { createdParents: end.createdParents }),
+        ...(end.deletedParents !== undefined && { deletedParents: end.deletedParents }),
         ...(archive !== null && { archive }),
       });
     },

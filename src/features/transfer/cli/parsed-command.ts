@@ -128,6 +128,8 @@ export interface TransferCommand {
   readonly settings: TransferCommandSettings;
   /** Set if Zooscope, and not the user, has chosen the task's archive. */
   readonly hasAutomaticArchive?: true;
+  /** Whether that archive continues an earlier run, whose writes the job's counts may miss. */
+  readonly hasEarlierRun?: boolean;
   /**
    * For the source and the target, an identifier of the network in which their server names are resolved
    * (`JobSessionProvider.network`). This field is set after both have been opened.

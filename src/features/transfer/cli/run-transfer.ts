@@ -16,7 +16,12 @@ import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
 import { assertArchiveIsNew, getArchiveFile, summarizeArchive } from './archive.ts';
-import { addAutomaticArchive, planArchiveRestart, settleAutomaticArchive } from './automatic-archive.ts';
+import {
+  addAutomaticArchive,
+  holdsEarlierArchive,
+  planArchiveRestart,
+  settleAutomaticArchive,
+} from './automatic-archive.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { createPlanCheck } from './confirm-plan.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
@@ -120,7 +125,8 @@ async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions)
     await checkArchive(options.command, folder.interrupted);
     await applyResumeOption(sides, options, folder);
     const outcome = await runJob(sides, options, folder);
-    keep = outcome.keep;
+    const isRefused = outcome.exitCode === EXIT_USAGE && outcome.result?.failure?.code !== 'LogMismatch';
+    keep = outcome.keep || (isRefused && (await holdsEarlierArchive(folder)));
     return outcome.exitCode;
   } catch (error) {
     // A declined question must not make the next run look interrupted.
@@ -224,7 +230,7 @@ async function runJob(
   const { stderr, terminal } = requested;
   const { task, settings } = requested.command;
   const isResuming = isResumedRun(requested.command, folder);
-  const command = folder === null ? requested.command : await addAutomaticArchive(requested, folder);
+  const command = folder === null ? requested.command : await addAutomaticArchive(sides, requested, folder);
   const options = { ...requested, command };
   const bound = folder === null ? sides : bindEnsembles(sides, folder.folder, isResuming, stderr);
   // This step reads the input files and has no request in flight. A signal can therefore end the process directly, so
@@ -343,7 +349,7 @@ async function reportJobEnd(
   const exitCode = chooseExitCode(command, jobResult, interrupted, count);
   // If a usage error prevented the job from starting, print only the error and no summary.
   const hasStarted = Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
-  const archived = await settleAutomaticArchive(command, jobResult, folder?.interrupted === true);
+  const archived = await settleAutomaticArchive(command, jobResult);
   const archive = archived && (await summarizeArchive(archived, jobResult));
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
     report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);

@@ -60,7 +60,7 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
   possibleLockout: 'may lock this session out',
   widensAccess: 'more permissive ACL',
   widerThanParent: 'more permissive than its parent',
-  exposesValue: 'exposes a private value',
+  exposesValue: 'may expose a private value',
   strayFile: 'stray file',
   lineEndings: 'only line endings',
   counterReset: 'resets a sequence counter',
@@ -189,6 +189,8 @@ function formatSummary(
   }
   for (const path of end.createdParents ?? [])
     lines.push(`  ${dryRun ? 'would create' : 'created'} the parent ${escapeForDisplay(path)}`);
+  for (const path of end.deletedParents ?? [])
+    lines.push(`  ${dryRun ? 'would delete' : 'deleted'} the parent ${escapeForDisplay(path)}`);
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
   if (reasons.length > 0)
     lines.push(

@@ -1,8 +1,9 @@
 /** Tests the order in which an export changes a folder. The run under Wine provides a disk that ignores case. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { changeCase } from '#platform/transfer/folder-rename.ts';
 import { exportFolder, folder, putZnodes, readFiles, setUpFolderTests, writeFiles } from './folder-fixture.ts';
 
 setUpFolderTests();
@@ -14,6 +15,15 @@ test('a folder with a stray file follows its znode from Conf to conf', async () 
   putZnodes({ '/src': null, '/src/conf': null, '/src/conf/a': 'new', '/src/top': 'new' });
   expect((await exportFolder(REPLACE)).failure).toBeNull();
   expect(readFiles()).toMatchObject({ 'conf/a': 'new', [`${strayFolder}/a~`]: 'stray', top: 'new' });
+});
+
+test('the next export completes a change of case that was interrupted between its two steps', async () => {
+  writeFiles({ '.zooscope-part/staged': '', 'Old/a': 'old', 'Old/a~': 'stray', 'conf/obstacle': '' });
+  await expect(changeCase(folder, 'Old', 'conf')).rejects.toThrow();
+  rmSync(join(folder, 'conf'), { recursive: true });
+  putZnodes({ '/src': null, '/src/conf': null, '/src/conf/a': 'new' });
+  expect((await exportFolder({ overwrite: true })).failure).toBeNull();
+  expect(readFiles()).toMatchObject({ 'conf/a': 'new', 'conf/a~': 'stray' });
 });
 
 test('a stray file is not overwritten by a znode whose name differs only in case', async () => {

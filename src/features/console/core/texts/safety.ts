@@ -63,7 +63,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   'warning.strayFile':
     'The znodes {paths} ({nodes} in total) come from files that git ignores, or that an editor or the system created.',
   'warning.exposesValue':
-    '{paths} ({nodes} in total) would have the value of a private znode under a more permissive ACL.',
+    '{paths} ({nodes} in total) may have the value of a private znode under a more permissive ACL.',
   'warning.erasesData': 'The data of {paths} ({nodes} in total) is erased.',
   'warning.unmatchedExclusion': 'No znode matches {paths} ({nodes} in total).',
   'warning.lineEndings': 'Only the line endings of {paths} ({nodes} in total) change.',

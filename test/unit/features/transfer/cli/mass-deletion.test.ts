@@ -239,11 +239,10 @@ test('the archive of a run that has stopped or was resumed stays, although that 
   writeFileSync(file, '');
   const progress = { counts: { create: 0, change: 0, remove: 0, fail: 0 } };
   const stays = async (state: JobResult['state'], isResumed: boolean) =>
-    (await settleAutomaticArchive(
-      { ...command, hasAutomaticArchive: true },
-      { state, progress } as JobResult,
-      isResumed,
-    )) !== null;
+    (await settleAutomaticArchive({ ...command, hasAutomaticArchive: true, hasEarlierRun: isResumed }, {
+      state,
+      progress,
+    } as JobResult)) !== null;
   expect([await stays('stopped', false), await stays('done', true), await stays('done', false)]).toEqual([
     true,
     true,

@@ -137,7 +137,7 @@ export const jobsMessages = {
     strayFile:
       '{n} new {n|znode comes from a file|znodes come from files} that git ignores, or that an editor or the system created: {paths}.',
     exposesValue:
-      '{n} new {n|znode has|znodes have} the value of a private znode, but {n|inherits|inherit} a more permissive ACL: {paths}.',
+      '{n} new {n|znode|znodes} may have the value of a private znode, but {n|inherits|inherit} a more permissive ACL: {paths}.',
     erasesData:
       'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
     unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
@@ -173,7 +173,7 @@ export const jobsMessages = {
     childrenNotCompared: 'the export may lack some children',
     dataNotCompared: 'the file or folder does not store the data',
     strayFile: 'uploads a git-ignored or temporary file',
-    exposesValue: 'exposes a private value',
+    exposesValue: 'may expose a private value',
     erasesData: 'erases the data',
     unmatchedExclusion: 'matches no znode',
     lineEndings: 'only line endings',

@@ -52,7 +52,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.widensAccess': '{paths} 的 ACL 将变得更宽松（共 {nodes} 个节点）。',
     'warning.widerThanParent': '{paths} 的 ACL 可能比其父节点更宽松（共 {nodes} 个节点）。',
     'warning.strayFile': '{paths} 来自 git 忽略的文件，或编辑器、系统生成的文件（共 {nodes} 个节点）。',
-    'warning.exposesValue': '{paths} 含有私有节点的值，但 ACL 更宽松（共 {nodes} 个节点）。',
+    'warning.exposesValue': '{paths} 可能含有私有节点的值，但 ACL 更宽松（共 {nodes} 个节点）。',
     'warning.erasesData': '{paths} 的数据会被清空（共 {nodes} 个节点）。',
     'warning.unmatchedExclusion': '{paths} 未匹配任何节点（共 {nodes} 条）。',
     'warning.lineEndings': '{paths} 仅换行符发生变化（共 {nodes} 个节点）。',
