@@ -150,6 +150,20 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     }
   });
 
+  test('an import that could send no write prints no undo command', async () => {
+    const command = [...importFiles({ a: 'x'.repeat(9_000) }), ...OVERWRITE, '--jute-maxbuffer', '8192'];
+    expect(await run(command)).toMatchObject({ code: 1, writes: 0, undo: [] });
+  });
+
+  test('the search for private values skips a huge parent, and continues after it', async () => {
+    await create({ 'a/huge': '' });
+    await Promise.all(Array.from({ length: 10_100 }, (_, at) => superuser.create(`${root}/a/huge/${at}`, null)));
+    await create({ db: 'password=hunter2' }, PRIVATE);
+    const { code, out } = await run([...importFiles({ database: 'password=hunter2' }), '--json']);
+    const requests = Number([...out.matchAll(/"requests":(\d+)/g)].at(-1)?.[1]);
+    expect([code, requests < 100]).toEqual([1, true]);
+  });
+
   test('an import that stopped at a conflict can be repeated without --resume', async () => {
     const command = importFiles({ 0: 'new', a: 'new' });
     expect(await run(command)).toMatchObject({

@@ -10,13 +10,14 @@ import { Perms, WORLD_ANYONE_ID, type Acl } from '../../model/acl.ts';
 import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from '../../model/relative-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { hashNodeData } from '../hashes.ts';
+import type { OpenedSubtree } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, isSkippedEntry, type NodeRecordSource } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair, type ZnodePairStream } from '../walk/pairs.ts';
 import { addsReader } from './acl-rules.ts';
 
-/** A job that deletes nothing may have a small source and a huge target, of which it reads this many other znodes. */
+/** A job that deletes nothing may have a small source and a huge target, of which it lists this many other znodes. */
 const MAX_UNRELATED_ZNODES = 10_000;
 /** A renamed file can escape its exclusion. But users also exclude a subtree because it is too large to list. */
 const MAX_EXCLUDED_DESCENDANTS = 1_000;
@@ -47,9 +48,22 @@ const toNameKey = (names: readonly string[]): string => `name ${names.at(-1)}`;
 const toDepthKey = (names: readonly string[], keptDepth: number): string =>
   `${names.length} ${names.slice(0, keptDepth).join('/')}`;
 
+/** The budget is spent before a parent is listed, because a single huge list can exhaust a server's heap. */
+function createListingBudget(room: number): (path: string, children: number) => boolean {
+  const listed = new Set<string>();
+  return (path, children) => {
+    if (listed.has(path)) return true;
+    if (children > room) return false;
+    room -= children;
+    listed.add(path);
+    return true;
+  };
+}
+
 export class PrivateValueIndex {
   readonly #run: TransferJobRun;
   readonly #source: NodeRecordSource;
+  readonly #sourceNodes: number;
   readonly #to: LiveSubtreeRef;
   readonly #deletesExtra: boolean;
   /** The ACLs that protect a value or one of its lines, by its hash. */
@@ -64,9 +78,10 @@ export class PrivateValueIndex {
   #keys = 0;
   #isLoaded = false;
 
-  constructor(run: TransferJobRun, source: NodeRecordSource, to: LiveSubtreeRef, deletesExtra: boolean) {
+  constructor(run: TransferJobRun, { source, nodesTotal }: OpenedSubtree, to: LiveSubtreeRef, deletesExtra: boolean) {
     this.#run = run;
     this.#source = source;
+    this.#sourceNodes = nodesTotal ?? 0;
     this.#to = to;
     this.#deletesExtra = deletesExtra;
   }
@@ -105,23 +120,20 @@ export class PrivateValueIndex {
   async #load(): Promise<void> {
     this.#isLoaded = true;
     const run = this.#run;
-    const excluded = { room: MAX_EXCLUDED_DESCENDANTS, parents: new Set<string>() };
+    const fitsExcluded = createListingBudget(MAX_EXCLUDED_DESCENDANTS);
+    const fitsUnrelated = createListingBudget(MAX_UNRELATED_ZNODES + this.#sourceNodes);
     const walker = new LiveSubtreeWalker(run.endpoint(this.#to), this.#to.path, {
       acl: true,
       data: (_path, { acl }) => isPrivate(acl),
       ephemerals: false,
       within: null,
-      descends(path, { numChildren }) {
-        if (numChildren === 0 || !run.exclusions.has(path) || excluded.parents.has(path)) return true;
-        if (numChildren > excluded.room) return false;
-        excluded.room -= numChildren;
-        excluded.parents.add(path);
-        return true;
-      },
+      descends: (path, { numChildren }) =>
+        run.exclusions.has(path)
+          ? fitsExcluded(path, numChildren)
+          : this.#deletesExtra || fitsUnrelated(path, numChildren),
       kinds: null,
       since: null,
     });
-    let unrelated = 0;
     let extraRoot: string | null = null;
     for await (const batch of pairZnodeEntriesByPath(this.#source.read(null), walker.read(null))) {
       for (const pair of batch) {
@@ -130,7 +142,6 @@ export class PrivateValueIndex {
         if (a === null && (extraRoot === null || !isInRelativeSubtree(path, extraRoot))) extraRoot = path;
         const isExtra = a === null && this.#deletesExtra && !run.exclusions.has(path);
         this.#observe(pair, isExtra ? extraRoot : null);
-        if (a === null && !this.#deletesExtra && ++unrelated > MAX_UNRELATED_ZNODES) return;
       }
     }
     for (const extra of this.#extras.splice(0))

@@ -14,6 +14,7 @@ import { toFileError } from '#platform/files/file-error.ts';
 import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
 import { renameWithRetry } from '#platform/files/rename.ts';
 import { pruneTrash, toDeletionsArchivePath, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
+import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { createArchiveOutput, getArchiveFile } from './archive.ts';
 import { isTargetReplaced } from './bind-ensembles.ts';
@@ -172,6 +173,14 @@ export function createWriteArchiveOutput(
   };
 }
 
+/** Whether a complete archive has a line between its header and its trailer. */
+async function hasRecords(archive: string): Promise<boolean> {
+  let lines = 0;
+  for await (const chunk of createFileExportInput(archive).chunks())
+    if ((lines += chunk.filter((byte) => byte === 0x0a).length) > 2) return true;
+  return false;
+}
+
 /**
  * Returns the command with the final name of its archive, or null if there is nothing to undo. Only an archive that
  * stays displaces other entries of the trash.
@@ -186,7 +195,7 @@ export async function settleAutomaticArchive(
   if (state === 'done' && (await lstat(archive).catch(() => null)) === null) return null;
   if (state === 'done' && !hasEarlierRun && counts.remove === 0) {
     // A failed update may have written either the data or the ACL.
-    if (counts.create + counts.change + counts.fail === 0) {
+    if (counts.create + counts.change === 0 && !(counts.fail > 0 && (await hasRecords(archive).catch(() => true)))) {
       await rm(archive, { force: true }).catch(() => undefined);
       return null;
     }
