@@ -79,7 +79,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     await create({ b: 'old', c: 'old', d: 'old' });
     const before = await read();
     const command = [...importFiles({ a: 'new', b: 'new', c: 'new' }), ...MIRROR];
-    expect((await run([...command, '--rate', '20'], { interruptAt: 1 })).code).toBe(130);
+    // The write at which the signal arrives may be withdrawn, so the one before it is the first that counts.
+    expect((await run([...command, '--rate', '20'], { interruptAt: 2 })).code).toBe(130);
+    expect(await readValues()).toMatchObject({ a: 'new', d: 'old' });
     await run((await run([...command, flag])).undo);
     expect(await read()).toEqual(before);
   });
