@@ -49,7 +49,8 @@ const toDepthKey = (names: readonly string[], keptDepth: number): string =>
   `${names.length} ${names.slice(0, keptDepth).join('/')}`;
 
 /** The budget is spent before a parent is listed, because a single huge list can exhaust a server's heap. */
-function createListingBudget(room: number): (path: string, children: number) => boolean {
+function createListingBudget(limit: number): (path: string, children: number) => boolean {
+  let room = limit;
   const listed = new Set<string>();
   return (path, children) => {
     if (listed.has(path)) return true;
