@@ -1,6 +1,5 @@
 /** Formats the warnings that transfer commands print on standard error. */
 
-import { dirname } from 'node:path';
 import { fillTemplate, toEnglish } from '#core/base/keyed-message.ts';
 import { describeFilterPreview } from '#core/filter/describe-preview.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
@@ -146,7 +145,7 @@ export function listWarningsBeforeTransferWrites({ task, settings, hasAutomaticA
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
   if (hasAutomaticArchive)
     notices.push(
-      `saving each znode to an archive in ${dirname(getArchiveFile(task) ?? '')} before changing it. It can hold secrets. To write none, use --no-archive`,
+      `saving each znode to ${getArchiveFile(task)} before changing it. The archive can hold secrets. To write none, use --no-archive`,
     );
   if (task.verb === 'move' && settings.dataDir === null)
     notices.push('container and TTL znodes become persistent. To keep their create mode, use --data-dir');
