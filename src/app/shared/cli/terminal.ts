@@ -2,10 +2,13 @@
 
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
+import { setTimeout } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
-import { createUnreadableConsoleError, isConsoleUnreadable } from './unreadable-console.ts';
+import { createUnreadableConsoleError, isConsoleUnreadable, mayConsoleBeWatched } from './unreadable-console.ts';
+
+const PAUSE_SECONDS = 10;
 
 export interface Terminal {
   /** Whether the terminal is interactive, so that the user can be prompted. */
@@ -19,6 +22,11 @@ export interface Terminal {
   /** Prompts for one line like `prompt`, but does not echo the input. Use this method for passwords. */
   askHidden(question: string, signal?: CancelSignal): Promise<string | null>;
   print(text: string): void;
+  /**
+   * Replaces a question on a console that cannot be read, but that a user may be watching. It resolves with false if
+   * the user presses Ctrl+C in time.
+   */
+  readonly pause?: () => Promise<boolean>;
 }
 
 /**
@@ -40,7 +48,18 @@ export function createProcessTerminal(): Terminal {
     prompt: (question, signal) => promptLine(escapeControlCharacters(question), false, signal),
     askHidden: (question, signal) => promptLine(escapeControlCharacters(question), true, signal),
     print: createControlCharEscapingPrinter((text) => void process.stderr.write(text)),
+    ...(mayConsoleBeWatched() && { pause }),
   };
+}
+
+async function pause(): Promise<boolean> {
+  const interrupt = new AbortController();
+  const abort = (): void => interrupt.abort();
+  process.on('SIGINT', abort);
+  process.stderr.write(`Continuing in ${PAUSE_SECONDS} seconds. Press Ctrl+C to cancel. --yes skips this pause.\n`);
+  const hasElapsed = await setTimeout(PAUSE_SECONDS * 1000, true, { signal: interrupt.signal }).catch(() => false);
+  process.off('SIGINT', abort);
+  return hasElapsed;
 }
 
 function promptLine(question: string, hidden: boolean, signal: CancelSignal | undefined): Promise<string | null> {

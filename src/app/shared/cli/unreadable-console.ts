@@ -18,6 +18,12 @@ let isUnreadable = false;
 /** Whether standard input is a console that this process cannot read. */
 export const isConsoleUnreadable = (): boolean => isUnreadable;
 
+/**
+ * Whether a user may be watching the unreadable console. A redirected standard error means a script, as on other
+ * systems. The hidden console of a scheduled task looks like a user's.
+ */
+export const mayConsoleBeWatched = (): boolean => isUnreadable && !isRedirected(2);
+
 /** @param alternative How to run the command without the keyboard. */
 export const createUnreadableConsoleError = (alternative: string): UsageError =>
   new UsageError('InvalidParams', `${EXPLANATION}. ${alternative}`);

@@ -25,11 +25,12 @@ export const formatDeletionShare = ({ deleted, total, unit, target }: Omit<Plann
  * @throws UsageError NotConfirmed
  */
 export async function confirmMassDeletion(terminal: Terminal, yes: boolean, deletion: PlannedDeletion): Promise<void> {
-  if (yes || !terminal.isTty || !isMostOfTarget(deletion)) return;
+  if (yes || !(terminal.isTty || terminal.pause) || !isMostOfTarget(deletion)) return;
   const examples = deletion.paths.slice(0, MAX_EXAMPLES).map((path) => `  ${escapeForDisplay(path)}\n`);
   const more = deletion.deleted - examples.length;
   if (more > 0) examples.push(`  and ${formatCount(more)} more (--dry-run lists all)\n`);
   terminal.print(`--remove-extra deletes ${formatDeletionShare(deletion)}:\n${examples.join('')}`);
-  if (/^\s*y(?:es)?\s*$/i.test((await terminal.prompt('Delete them? [y/N] ')) ?? '')) return;
+  if ((await terminal.pause?.()) ?? /^\s*y(?:es)?\s*$/i.test((await terminal.prompt('Delete them? [y/N] ')) ?? ''))
+    return;
   throw new UsageError('NotConfirmed', 'the deletion was not confirmed, so nothing was changed');
 }

@@ -45,9 +45,9 @@ export function createPlanCheck(
       stderr(
         `zooscope: warning: the plan shows that ${formatNodeCount(unwritten.count)} cannot be written:\n${unwritten.lines}`,
       );
-    if (!asks) return false;
+    if (!asks && (task.yes || terminal.pause === undefined)) return false;
     const writes = counts.create + counts.change + counts.remove;
-    if (writes > 0 && hazards.length + unwritten.count > 0) {
+    if (asks && writes > 0 && hazards.length + unwritten.count > 0) {
       const answer = await terminal.prompt(`${unchanged} has been written yet. Continue the ${task.verb}? [y/N] `);
       if (!/^\s*y(?:es)?\s*$/i.test(answer ?? ''))
         throw new UsageError(
@@ -62,7 +62,7 @@ export function createPlanCheck(
       unit: 'znode',
       target: `${task.to.connect} ${task.to.path}`,
     });
-    return unstated.length > 0;
+    return asks && unstated.length > 0;
   };
 
   return {

@@ -44,7 +44,8 @@ export async function openJobFolderOrWarn(
 ): Promise<TransferJobFolder | null> {
   try {
     const folder = await openTransferJobFolder(home, command);
-    if (folder.isRouteUnknown && command.settings.resume === 'resume')
+    const isVerifiedLater = command.task.verb === 'import' || command.task.verb === 'copy';
+    if (folder.isRouteUnknown && command.settings.resume === 'resume' && !isVerifiedLater)
       warn(
         'an older release started this job, and did not record its route. If it used another SSH host or address, run the command again afterwards',
       );

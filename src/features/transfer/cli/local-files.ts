@@ -60,7 +60,7 @@ export function createFolderPrompts(
   terminal: Terminal,
   withoutProgress: <T>(ask: () => Promise<T>) => Promise<T>,
 ): Pick<TransferJobDeps, 'confirmLocalDeletion' | 'confirmStrayFiles'> {
-  if (!terminal.isTty || settings.dryRun || ('yes' in task && task.yes)) return {};
+  if (!(terminal.isTty || terminal.pause) || settings.dryRun || ('yes' in task && task.yes)) return {};
   if (task.verb === 'import')
     return { confirmStrayFiles: (paths) => withoutProgress(() => askToUpload(terminal, paths)) };
   if (task.verb !== 'export') return {};
@@ -78,7 +78,8 @@ async function askToUpload(terminal: Terminal, paths: readonly string[]): Promis
   terminal.print(
     `These new znodes would come from files that git ignores, or that an editor or the system created:\n${lines.join('')}`,
   );
-  const answer = await terminal.prompt('Upload them too? Otherwise they are skipped. [y/N] ');
+  if ((await terminal.pause?.()) === true) return true;
+  const answer = terminal.isTty ? await terminal.prompt('Upload them too? Otherwise they are skipped. [y/N] ') : null;
   if (answer === null) throw new UsageError('NotConfirmed', 'the import was cancelled, so nothing was changed');
   return /^\s*y(?:es)?\s*$/i.test(answer);
 }

@@ -48,6 +48,7 @@ import {
   type JobWarningPrinter,
 } from './format-warnings.ts';
 import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
+import { verifyResumedJob } from './verify-resumed.ts';
 import { bindEnsembles } from './bind-ensembles.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 
@@ -127,7 +128,8 @@ async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions)
     const outcome = await runJob(sides, options, folder);
     const isRefused = outcome.exitCode === EXIT_USAGE && outcome.result?.failure?.code !== 'LogMismatch';
     keep = outcome.keep || (isRefused && (await holdsEarlierArchive(folder)));
-    return outcome.exitCode;
+    const isUnverified = folder.isRouteUnknown && isResumedRun(options.command, folder) && outcome.exitCode === 0;
+    return isUnverified ? await verifyResumedJob(sides, options) : outcome.exitCode;
   } catch (error) {
     // A declined question must not make the next run look interrupted.
     if (error instanceof UsageError && error.code === 'NotConfirmed') keep = await folder.hasProgress();

@@ -10,10 +10,13 @@ import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import type { JobResult, JobSpec } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { settleAutomaticArchive } from '#features/transfer/cli/automatic-archive.ts';
+import * as jobFolders from '#features/transfer/cli/job-folder.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 import { posixTest } from '#test/support/platform.ts';
 import { createSeededRandom, FakeTransferEnsemble } from '#test/unit/core/transfer/engine-helpers.ts';
+
+vi.mock('#features/transfer/cli/job-folder.ts', { spy: true });
 
 let home: string;
 let ensemble: FakeTransferEnsemble;
@@ -46,7 +49,7 @@ function useFakeEnsemble(spec: JobSpec): JobSpec {
 }
 
 /** @param answer What the user types at a terminal, or null for Ctrl+C. Without it, the command runs in a script. */
-async function run(argv: readonly string[], answer?: string | null) {
+async function run(argv: readonly string[], answer?: string | null, pause?: () => Promise<boolean>) {
   const seen = { out: '', err: '', asked: '' };
   const command = parseCliArguments(argv, '1', {});
   if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
@@ -62,7 +65,13 @@ async function run(argv: readonly string[], answer?: string | null) {
     ...output,
     reportError: createErrorReporter(output, command.settings.json),
     columns: null,
-    terminal: { isTty: answer !== undefined, prompt, askHidden: prompt, print: (text) => void (seen.asked += text) },
+    terminal: {
+      isTty: answer !== undefined,
+      prompt,
+      askHidden: prompt,
+      print: (text) => void (seen.asked += text),
+      ...(pause && { pause }),
+    },
     env: {},
     onSignal: () => () => undefined,
     exitNow: () => undefined,
@@ -87,6 +96,35 @@ test('a terminal asks with the numbers, and writes nothing unless the user agree
   const agreed = await run(COPY, 'y');
   expect(agreed.out).toContain('  deleted:\n    /t/a\n    /t/a/x\n  archive: ');
   expect([agreed.code, ensemble.nodes.has('/t/a')]).toEqual([0, false]);
+});
+
+test('a console that cannot be read pauses before a mass deletion, and Ctrl+C cancels it', async () => {
+  put('/t/a', '/t/b');
+  const cancelled = await run(COPY, undefined, () => Promise.resolve(false));
+  expect([cancelled.code, cancelled.asked, ensemble.nodes.has('/t/a')]).toEqual([
+    2,
+    expect.stringContaining('2 of the 3'),
+    true,
+  ]);
+  expect(await run(COPY, undefined, () => Promise.resolve(true))).toMatchObject({ code: 0 });
+  put('/t/a', '/t/b');
+  expect(await run([...COPY, '--yes'], undefined, () => Promise.resolve(false))).toMatchObject({ code: 0 });
+});
+
+test.each([
+  [true, 0],
+  [false, 1],
+])('a resumed job with an unknown route checks its earlier writes (present: %s)', async (arePresent, code) => {
+  const actual = await vi.importActual<typeof jobFolders>('#features/transfer/cli/job-folder.ts');
+  vi.mocked(jobFolders.openJobFolderOrWarn).mockImplementationOnce(async (...args) => {
+    const folder = await actual.openTransferJobFolder(args[0], args[1]);
+    return { ...folder, interrupted: true, isRouteUnknown: true };
+  });
+  put('/s/new');
+  // Like a clone of the first target, the ensemble lacks a znode that the job has counted as written.
+  ensemble.after = () => void (!arePresent && ensemble.nodes.has('/t/new') && ensemble.remove('/t/new'));
+  const result = await run(['copy', 'a:1', '/s', 'a:1', '/t', '--policy', 'overwrite', '--resume']);
+  expect([result.code, result.err.includes('still differs in 1 znode')]).toEqual([code, !arePresent]);
 });
 
 test.each([
