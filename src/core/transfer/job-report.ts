@@ -90,6 +90,11 @@ export class JobResultCollector {
     this.#warnings.set(kind, { kind, count: count + 1, paths: isListed ? [...paths, path] : paths });
   }
 
+  /** Warns about a whole subtree, which a job may read repeatedly or resume. */
+  warnOnce(kind: JobWarningKind, path: string): void {
+    if (this.#warnings.get(kind)?.paths.includes(path) !== true) this.warn(kind, path);
+  }
+
   /** Reverses `warn` for a znode that the warning no longer applies to. */
   retractWarning(kind: JobWarningKind, path: string): void {
     const { count = 0, paths = [] } = this.#warnings.get(kind) ?? {};

@@ -120,7 +120,8 @@ async function openFile(
     run.scheduleProgress();
     if (run.control.cancelled) throw new CancelledError();
   });
-  const { kinds, acls, changes, lacksUnreadable, excluded } = checked.metadata;
+  const { kinds, acls, changes, lacksUnreadable, excluded, mayBeOutdated, root } = checked.metadata;
+  if (mayBeOutdated) run.report.warnOnce('readOnlyServer', root ?? '/');
   const toPathInFile = (relative: string): string => [subtree.below, relative].filter(Boolean).join('/');
   if (excluded !== undefined) {
     // What the export excluded is unknown rather than missing, so the other side of the job skips it too.

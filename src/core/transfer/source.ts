@@ -91,6 +91,8 @@ export interface ExportFileMetadata extends Pick<ExportPurpose, 'changes' | 'tar
   readonly zxid: bigint | null;
   /** Set if the file shows its subtree exactly as it was at `zxid`. */
   readonly consistent?: true;
+  /** Set if the file was exported from a server in read-only mode. */
+  readonly mayBeOutdated?: true;
   /** Whether the file includes ephemeral znodes. Absent if the format does not say. */
   readonly ephemerals?: boolean;
   /** Whether the file distinguishes container and TTL znodes from persistent ones. */

@@ -94,6 +94,7 @@ export function toExportFileInfo(
     zxid,
     // The trailer of an edited file has no zxid.
     ...(consistent && trailer?.zxid !== null && { consistent }),
+    ...(trailer?.mayBeOutdated && { mayBeOutdated: true }),
     kinds: options.kinds === 'data-directory',
     acls: options.acl,
     ephemerals: options.ephemerals,

@@ -184,6 +184,7 @@ export function parseExportTrailer(fields: Fields): ExportTrailer & { readonly s
       vanished: count('vanished'),
     },
     zxid: parseNullableId(fields['zxid'], 'zxid'),
+    ...(fields['mayBeOutdated'] === true && { mayBeOutdated: true }),
     sha256: text(fields['sha256'], 'sha256'),
   };
 }

@@ -238,7 +238,9 @@ export class ExportReader {
       if (damage !== null) throw damage;
       // Editing a file does not add the znodes that the export could not read.
       const unreadable = Number(/"unreadable":\s*(\d+)/.exec(text)?.[1] ?? 0);
-      return { nodes, bytes, changed, left: { ephemeral: 0, system: 0, unreadable, vanished: 0 }, zxid: null };
+      const left = { ephemeral: 0, system: 0, unreadable, vanished: 0 };
+      const mayBeOutdated = /"mayBeOutdated":\s*true/.test(text);
+      return { nodes, bytes, changed, left, zxid: null, ...(mayBeOutdated && { mayBeOutdated }) };
     }
     const { sha256, ...trailer } = parseExportTrailer(parseExportLineJson(text));
     const mismatch = this.#findMismatch(text, trailer, sha256);
