@@ -4,6 +4,8 @@ import type { Rectangle } from 'electron';
 import * as v from 'valibot';
 import type { DocumentStore } from '../../app/shared/service/ports.ts';
 
+export const DEFAULT_WINDOW_SIZE = { width: 1280, height: 820 } as const;
+
 const VERSION = 1;
 const IntegerSchema = v.pipe(v.number(), v.integer());
 const WindowStateSchema = v.object({
@@ -39,7 +41,8 @@ export async function loadWindowPlacement(
 ): Promise<WindowPlacement> {
   const stored = await store.load();
   const parsed = stored.kind === 'document' ? v.safeParse(WindowStateSchema, stored.value) : null;
-  if (!parsed?.success) return { bounds: null, maximized: false };
+  // A Wayland compositor may not shrink a window that is larger than the screen, which would hide the status bar.
+  if (!parsed?.success) return { bounds: null, maximized: !screens.some(fitsDefaultSize) };
   const { bounds, maximized } = parsed.output;
   const isVisible = screens.some((screen) => measureOverlap(screen, bounds) >= MIN_VISIBLE_PIXELS);
   return { bounds: isVisible ? bounds : null, maximized };
@@ -49,6 +52,9 @@ export async function loadWindowPlacement(
 export function saveWindowPlacement(store: DocumentStore, bounds: Rectangle, maximized: boolean): Promise<void> {
   return store.save({ schema: VERSION, bounds, maximized });
 }
+
+const fitsDefaultSize = ({ width, height }: Rectangle): boolean =>
+  width >= DEFAULT_WINDOW_SIZE.width && height >= DEFAULT_WINDOW_SIZE.height;
 
 /** Returns the shorter side of the intersection of two rectangles. The result is negative if they are apart. */
 function measureOverlap(a: Rectangle, b: Rectangle): number {

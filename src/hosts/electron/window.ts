@@ -4,7 +4,7 @@ import { BrowserWindow, nativeTheme, screen } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
 import type { DocumentStore } from '../../app/shared/service/ports.ts';
 import { RENDERER_START_URL } from './app-scheme.ts';
-import { loadWindowPlacement, saveWindowPlacement } from './window-state.ts';
+import { DEFAULT_WINDOW_SIZE, loadWindowPlacement, saveWindowPlacement } from './window-state.ts';
 
 export interface MainWindowOptions {
   readonly preload: string;
@@ -33,7 +33,7 @@ export async function createMainWindow({ preload, icon, store, logger }: MainWin
     screen.getAllDisplays().map((display) => display.workArea),
   );
   const window = new BrowserWindow({
-    ...(placement.bounds ?? { width: 1280, height: 820 }),
+    ...(placement.bounds ?? DEFAULT_WINDOW_SIZE),
     minWidth: 720,
     minHeight: 480,
     show: false,

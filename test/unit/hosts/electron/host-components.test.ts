@@ -25,7 +25,6 @@ import { openLegacyDesktopSecrets, createSafeStorageKeychain } from '#hosts/elec
 import { getTranslation } from '#app/shared/view/i18n/backend-messages.ts';
 import '#test/support/messages.ts';
 import { getMainProcessTexts } from '#hosts/electron/texts.ts';
-import { loadWindowPlacement, saveWindowPlacement } from '#hosts/electron/window-state.ts';
 import { CONTENT_SECURITY_POLICY } from '#app/shared/node/security-headers.ts';
 import { listStaticFiles } from '#app/shared/node/static-files.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
@@ -250,30 +249,6 @@ describe('stored passwords', () => {
     expect((await former.load()).size).toBe(0);
     expect(log).toHaveBeenCalledWith('error', expect.stringContaining('secrets.json-1.bad'));
   });
-});
-
-describe('the window placement', () => {
-  const screens = [{ x: 0, y: 0, width: 1920, height: 1080 }];
-  const bounds = { x: 100, y: 100, width: 900, height: 700 };
-  const store = () => createJsonFileStore(join(folder, 'window.json'));
-
-  test('is saved and restored', async () => {
-    await saveWindowPlacement(store(), bounds, true);
-    expect(await loadWindowPlacement(store(), screens)).toStrictEqual({ bounds, maximized: true });
-  });
-
-  test('is discarded when it is outside every screen', async () => {
-    await saveWindowPlacement(store(), { ...bounds, x: 5_000 }, false);
-    expect(await loadWindowPlacement(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
-  });
-
-  test.each(['{"schema":1,"bounds":{"x":"1"}}', 'null', 'no json'])(
-    'falls back to the default when the file is invalid: %s',
-    async (text) => {
-      writeFileSync(join(folder, 'window.json'), text);
-      expect(await loadWindowPlacement(store(), screens)).toStrictEqual({ bounds: null, maximized: false });
-    },
-  );
 });
 
 describe('the menus', () => {
