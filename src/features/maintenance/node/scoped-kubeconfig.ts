@@ -5,7 +5,7 @@ import { delimiter, resolve } from 'node:path';
 import { UsageError } from '#core/model/errors.ts';
 import { guessKubernetesTargets } from '#core/model/kubernetes-names.ts';
 import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
-import { runKubectlJson } from '#platform/routes/kubernetes/kubectl.ts';
+import { runKubectlJson, VIEW_KUBECONFIG_ARGS } from '#platform/routes/kubernetes/kubectl.ts';
 import type { KubernetesScope } from '../core/command-scope.ts';
 import { restartMessages } from '../core/restart-messages.ts';
 
@@ -23,7 +23,7 @@ export async function writeScopedKubeconfig(file: string, scope: KubernetesScope
   if (unlistable !== undefined)
     throw new UsageError('MaintenanceRefused', restartMessages.unlistableFile({ file: unlistable, delimiter }));
   await rejectAmbiguousHost(scope);
-  const { contexts } = (await runKubectlJson(scope, ['config', 'view'], new AbortController().signal)) as {
+  const { contexts } = (await runKubectlJson(scope, VIEW_KUBECONFIG_ARGS, new AbortController().signal)) as {
     readonly contexts?: readonly { readonly name: string; readonly context?: object }[] | null;
   };
   const context = contexts?.find((each) => each.name === name)?.context;

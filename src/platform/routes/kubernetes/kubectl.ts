@@ -31,6 +31,12 @@ const EXIT_WITH_PARENT_SCRIPT = 'exec 3<&0; (read -r line <&3; kill 0) >/dev/nul
 /** kubectl and the wrapper's subshell. */
 const OWN_PROCESS_COUNT = 2;
 
+/**
+ * Prints the kubeconfig without contacting a cluster. The kubectl of the Google Cloud SDK asks the cluster for its version
+ * before every command, which runs the login plugin. It skips that for an unknown user, which `config view` ignores.
+ */
+export const VIEW_KUBECONFIG_ARGS = ['config', 'view', '--user=zooscope-no-login'] as const;
+
 export interface KubectlProcess extends WaitingKubectl {
   readonly stdout: Readable;
   /** Resolves when the process exits, with the error, or with null on success. */

@@ -17,7 +17,7 @@ import { localHomeDirectoryAccess } from '../../files/home-folder.ts';
 import { DialError } from '../dial.ts';
 import type { LoginNoticeChannels } from '../login-wait.ts';
 import { createKubernetesError } from './kubectl-failures.ts';
-import { runKubectlJson } from './kubectl.ts';
+import { runKubectlJson, VIEW_KUBECONFIG_ARGS } from './kubectl.ts';
 
 interface KubeConfig {
   readonly 'current-context'?: string;
@@ -65,7 +65,7 @@ async function rethrowKubeconfigError(error: unknown, file: string | null): Prom
 async function listContexts({ kubeconfig }: KubectlTunnelSettings, signal: CancelSignal): Promise<KubeContext[]> {
   const config = (await runKubectlJson(
     { kubeconfig, context: null, namespace: null },
-    ['config', 'view'],
+    VIEW_KUBECONFIG_ARGS,
     signal,
   ).catch((error: unknown) => rethrowKubeconfigError(error, kubeconfig))) as KubeConfig;
   const contexts = config.contexts ?? [];
