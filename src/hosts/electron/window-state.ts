@@ -42,7 +42,7 @@ export async function loadWindowPlacement(
   const stored = await store.load();
   const parsed = stored.kind === 'document' ? v.safeParse(WindowStateSchema, stored.value) : null;
   // A Wayland compositor may not shrink a window that is larger than the screen, which would hide the status bar.
-  if (!parsed?.success) return { bounds: null, maximized: !screens.some(fitsDefaultSize) };
+  if (!parsed?.success) return { bounds: null, maximized: screens.length > 0 && !screens.some(fitsDefaultSize) };
   const { bounds, maximized } = parsed.output;
   const isVisible = screens.some((screen) => measureOverlap(screen, bounds) >= MIN_VISIBLE_PIXELS);
   return { bounds: isVisible ? bounds : null, maximized };
