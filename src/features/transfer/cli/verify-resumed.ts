@@ -4,18 +4,21 @@
  */
 
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
+import type { JobFactory } from '#core/transfer/api.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { EXIT_TRANSFER_INCOMPLETE } from './exit-code.ts';
 import { prepareTransferJobSpec, toTransferJobOptions } from './job-input.ts';
-import type { TransferCliRunOptions } from './run-transfer.ts';
+import type { TransferCommand } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
+interface VerificationOptions extends Omit<Parameters<typeof prepareTransferJobSpec>[2], 'signal'> {
+  readonly command: TransferCommand;
+  readonly createJob: JobFactory;
+}
+
 /** Repeats the finished job as a dry run, and returns the exit code. */
-export async function verifyResumedJob(
-  sides: TransferSourceAndTarget,
-  options: TransferCliRunOptions,
-): Promise<number> {
+export async function verifyResumedJob(sides: TransferSourceAndTarget, options: VerificationOptions): Promise<number> {
   if (options.command.task.verb !== 'import' && options.command.task.verb !== 'copy') return 0;
   const command = { ...options.command, settings: { ...options.command.settings, dryRun: true } };
   const signal = new AbortController().signal;
