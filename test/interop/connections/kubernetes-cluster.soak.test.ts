@@ -3,7 +3,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { installFromCondaForge } from '../../../scripts/testing/tools.mjs';
 import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
 import { spawnCli } from '../../e2e/cli-process.ts';
 import { startWebApp } from '../../e2e/support/app.ts';
@@ -12,6 +11,11 @@ import { startKubeCluster, type KubeCluster } from '../../support/kube-cluster.t
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../support/process-guard.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import type { ServerGroupHandle } from '../../support/server-group.ts';
+
+const script = new URL('../../../scripts/testing/tools.mjs', import.meta.url).href;
+const { installFromCondaForge } = (await import(script)) as {
+  installFromCondaForge: (name: string, ...packages: string[]) => string;
+};
 
 const LONG_WAIT = { timeout: 60_000 };
 const DEVICE_CODE = 'Open https://login.example/device and enter ABCD-1234';

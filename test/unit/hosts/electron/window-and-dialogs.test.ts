@@ -74,7 +74,7 @@ test('a file dialog starts at the given path, or else in the folder that was las
   const keys = resolve('/missing/keys');
   const chooseKey = (current = '') => dialogs.choosePath({ kind: 'file', title: '', current });
   system.choice = join(exports, 'a.jsonl');
-  await dialogs.chooseExportFile('save', undefined);
+  await dialogs.chooseExportFile('save', null);
   system.choice = join(keys, 'client.key');
   await chooseKey();
   system.choice = '';
