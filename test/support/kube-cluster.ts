@@ -64,7 +64,9 @@ const listObjects = (kubeletPort: number): object[] => [
  */
 export async function startKubeCluster(programs: string, podPort: number): Promise<KubeCluster> {
   const folder = createTemporaryDirectory('zooscope-cluster-');
-  const [key, cert, tokens] = [join(folder, 'key.pem'), join(folder, 'cert.pem'), join(folder, 'tokens.csv')];
+  const key = join(folder, 'key.pem');
+  const cert = join(folder, 'cert.pem');
+  const tokens = join(folder, 'tokens.csv');
   const request = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=cluster -addext subjectAltName=IP:127.0.0.1';
   await run('openssl', [...request.split(' '), '-keyout', key, '-out', cert]);
   const users = Object.keys(VERBS).map((name) => `${name},${name},${name}\n`);
@@ -75,7 +77,8 @@ export async function startKubeCluster(programs: string, podPort: number): Promi
   });
   await once(kubelet.listen(0, '127.0.0.1').unref(), 'listening');
   const [apiPort, clientPort, peerPort] = await pickFreePorts(3);
-  const [etcd, server] = [`http://127.0.0.1:${clientPort}`, `https://127.0.0.1:${apiPort}`];
+  const etcd = `http://127.0.0.1:${clientPort}`;
+  const server = `https://127.0.0.1:${apiPort}`;
   const children = Object.entries({
     etcd: `--data-dir=etcd --listen-client-urls=${etcd} --advertise-client-urls=${etcd} --listen-peer-urls=http://127.0.0.1:${peerPort}`,
     'kube-apiserver': `--etcd-servers=${etcd} --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --secure-port=${apiPort}

@@ -4,7 +4,10 @@
  */
 
 import { spawn } from 'node:child_process';
+import type { MessageText } from '../../core/base/keyed-message.ts';
 import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
+import { secretMessages } from '../../core/messages/secrets.ts';
+import { UsageError } from '../../core/model/errors.ts';
 import { getRunAsNodeEnv } from '../processes/run-as-node.ts';
 
 export interface KeyringCall {
@@ -36,9 +39,12 @@ export async function callKeyringInChildProcess(call: KeyringCall, signal: Cance
   const removeCancelListener = onCancel(signal, () => child.kill('SIGKILL'));
   try {
     return await new Promise((resolve, reject) => {
-      child.on('error', reject).once('exit', (code, name) => reject(new Error(`exited with ${name ?? code}`)));
+      const fail = (message: MessageText): void => reject(new UsageError('KeychainFailed', message));
+      child.on('error', reject).once('exit', (code, name) => fail(`exited with ${name ?? code}`));
       child.once('message', ({ value, error, code }: { value?: unknown; error?: string; code?: string }) =>
-        error === undefined ? resolve(value) : reject(Object.assign(new Error(error), { code })),
+        error === undefined
+          ? resolve(value)
+          : fail(code === 'MODULE_NOT_FOUND' ? secretMessages.keyringMissing() : error),
       );
       child.send({ ...call, folder: import.meta.dirname, source: WORKER_SOURCE });
     });

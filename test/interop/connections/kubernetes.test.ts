@@ -151,7 +151,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through
   ] as const)(
     '%s ends the command %j while it shows a device code, and leaves no plugin',
     async (signal, args, code) => {
-      const [program, ended] = [join(home, 'waiting-kubectl'), join(home, `plugin-ended-${signal}`)];
+      const program = join(home, 'waiting-kubectl');
+      const ended = join(home, `plugin-ended-${signal}`);
       const plugin = `(trap ": > '${ended}'; exit" TERM; echo 'Enter ABCD-1234' >&2; sleep 600 & wait) & wait`;
       const script = `#!/bin/sh\n[ "$1" = config ] && exec '${kube.env.ZOOSCOPE_KUBECTL}' "$@"\n${plugin}\n`;
       writeFileSync(program, script, { mode: 0o755 });

@@ -41,7 +41,8 @@ afterEach(() => void vi.useRealTimers());
 describe('a kubectl without a result', () => {
   function supervise(stderr: string, isRunningPlugin: boolean, canAsk: boolean) {
     vi.useFakeTimers();
-    const [stop, logNotice] = [vi.fn<(error: DialError) => void>(), vi.fn<(notice: RoutePromptRequest) => void>()];
+    const stop = vi.fn<(error: DialError) => void>();
+    const logNotice = vi.fn<(notice: RoutePromptRequest) => void>();
     const kubectl = { getStderrTail: () => stderr, isRunningPlugin: () => isRunningPlugin, stop };
     const end = superviseKubectlLogin(kubectl, 'shop', { ask: canAsk ? ask : undefined, logNotice });
     const listErrors = (): string[] => stop.mock.calls.map(([{ failure, message }]) => `${failure.code}: ${message}`);
