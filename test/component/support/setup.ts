@@ -1,5 +1,6 @@
 /** Prepares happy-dom for each file of the component suite. */
 
+import { Storage } from 'happy-dom';
 import { transferableAbortController } from 'node:util';
 import { vi } from 'vitest';
 
@@ -12,3 +13,6 @@ vi.mock('#app/values/view/editor/MonacoEditor.vue', () => ({
   __esModule: true,
   default: { inheritAttrs: false, render: () => null, methods: { flush: () => undefined } },
 }));
+
+// Node 25 and later have their own localStorage, which needs a file. Vitest does not replace it with that of happy-dom.
+Object.defineProperty(globalThis, 'localStorage', { value: new Storage(), configurable: true });

@@ -22,5 +22,5 @@ test.each([false, true])('a digest user is sent to SASL unless the session alrea
   const shell = new ConsoleShell(host, output as unknown as ConsoleOutput);
   await shell.runArguments(['get', '/a'], new AbortController().signal);
   expect(JSON.stringify(lines[0])).toMatch(/NoAuth|permission/);
-  expect(JSON.stringify(lines).includes('--sasl')).toBe(!usesSasl);
+  expect(JSON.stringify(lines).includes('SASL or Kerberos login')).toBe(!usesSasl);
 });
