@@ -16,8 +16,11 @@ const seconds = (count: number): number => count * 1000;
 const soakFiles = process.env['ZOOSCOPE_SOAK'] === '1' ? [] : ['**/*.soak.test.ts'];
 
 const UNIT_FOLDERS = ['test/unit', 'test/tooling', 'test/contract', 'test/sim'];
-/** Unit tests share processes, so that each module is loaded once. A file that uses one of these gets its own. */
-const NEEDS_OWN_PROCESS = /\bvi\.(mock|doMock|resetModules|stubGlobal)\b|memoryUsage/;
+/**
+ * Unit tests share processes, so that each module is loaded once. A file that uses one of these gets its own. While a
+ * test awaits with fake timers, those would also run the repeating timers that other files have left.
+ */
+const NEEDS_OWN_PROCESS = /\bvi\.(mock|doMock|resetModules|stubGlobal|advanceTimersByTimeAsync)\b|memoryUsage/;
 const isolatedUnitFiles = UNIT_FOLDERS.flatMap((folder) =>
   readdirSync(join(import.meta.dirname, folder), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.test.ts'))

@@ -108,46 +108,6 @@ test.each([
   expect(`${failure.code}: ${message}`).toContain(expected);
 });
 
-describe('a route to three pods whose plugin needs a login', POSIX, () => {
-  function dialAll(onFinished: (fn: () => void) => void) {
-    const folder = createTemporaryDirectory();
-    const token = join(folder, 'token');
-    const script = `#!/bin/sh
-[ "$1" = config ] && exec echo '{"current-context":"shop","contexts":[{"name":"shop"}]}'
-([ -e '${token}' ] || echo "code $$" >&2; until [ -e '${token}' ]; do sleep 0.1; done)
-echo 'error: unable to forward port because pod is not running' >&2; exit 1`;
-    writeFileSync(join(folder, 'kubectl'), script, { mode: 0o755 });
-    vi.stubEnv('ZOOSCOPE_KUBECTL', join(folder, 'kubectl'));
-    const route = createKubectlRoute({ context: null, namespace: null, kubeconfig: null }, { ask });
-    onFinished(() => {
-      route.close();
-      removeTemporaryDirectory(folder);
-    });
-    const dial = async (host: string): Promise<string> => {
-      const [error] = await once(route.dial({ host, port: 2181 }, vi.fn()), 'error');
-      return (error as DialError).failure.code;
-    };
-    return { token, dial, results: Promise.all(['zk-0', 'zk-1', 'zk-2'].map(dial)) };
-  }
-  const waitForNotice = () => vi.waitFor(() => expect(notices).not.toEqual([]), { timeout: 20_000 });
-
-  test('shows one code, and reaches every pod after the login', { timeout: 30_000 }, async ({ onTestFinished }) => {
-    const { token, results } = dialAll(onTestFinished);
-    await waitForNotice();
-    writeFileSync(token, '');
-    expect(await results).toEqual(Array(3).fill('PodUnreachable'));
-    expect([notices.length, listOpen()]).toEqual([1, []]);
-  });
-
-  test('starts no other login after the user has cancelled', { timeout: 30_000 }, async ({ onTestFinished }) => {
-    const { dial, results } = dialAll(onTestFinished);
-    await waitForNotice();
-    notices[0]?.cancel();
-    expect([...(await results), await dial('zk-3')]).toEqual(Array(4).fill('KubeLogin'));
-    expect(notices).toHaveLength(1);
-  });
-});
-
 describe('a silent ssh', POSIX, () => {
   const KEYS_EXCHANGED = 'debug1: SSH2_MSG_NEWKEYS received\n';
   const STARTED = `${KEYS_EXCHANGED}debug1: SSH2_MSG_SERVICE_ACCEPT received\n`;
@@ -211,4 +171,45 @@ test('a terminal prints only the new lines of a notice, but the whole notice of 
   }
   const title = '\nzooscope: waiting for the login to be accepted by bastion\n';
   expect(print.mock.calls.flat()).toEqual([`${title}  a\n`, '\n  b\n', `${title}  a\n  b\n`]);
+});
+
+// These come last, because fake timers would take over the timers of the processes that are still ending.
+describe('a route to three pods whose plugin needs a login', POSIX, () => {
+  function dialAll(onFinished: (fn: () => void) => void) {
+    const folder = createTemporaryDirectory();
+    const token = join(folder, 'token');
+    const script = `#!/bin/sh
+[ "$1" = config ] && exec echo '{"current-context":"shop","contexts":[{"name":"shop"}]}'
+([ -e '${token}' ] || echo "code $$" >&2; until [ -e '${token}' ]; do sleep 0.1; done)
+echo 'error: unable to forward port because pod is not running' >&2; exit 1`;
+    writeFileSync(join(folder, 'kubectl'), script, { mode: 0o755 });
+    vi.stubEnv('ZOOSCOPE_KUBECTL', join(folder, 'kubectl'));
+    const route = createKubectlRoute({ context: null, namespace: null, kubeconfig: null }, { ask });
+    onFinished(() => {
+      route.close();
+      removeTemporaryDirectory(folder);
+    });
+    const dial = async (host: string): Promise<string> => {
+      const [error] = await once(route.dial({ host, port: 2181 }, vi.fn()), 'error');
+      return (error as DialError).failure.code;
+    };
+    return { token, dial, results: Promise.all(['zk-0', 'zk-1', 'zk-2'].map(dial)) };
+  }
+  const waitForNotice = () => vi.waitFor(() => expect(notices).not.toEqual([]), { timeout: 20_000 });
+
+  test('shows one code, and reaches every pod after the login', { timeout: 30_000 }, async ({ onTestFinished }) => {
+    const { token, results } = dialAll(onTestFinished);
+    await waitForNotice();
+    writeFileSync(token, '');
+    expect(await results).toEqual(Array(3).fill('PodUnreachable'));
+    expect([notices.length, listOpen()]).toEqual([1, []]);
+  });
+
+  test('starts no other login after the user has cancelled', { timeout: 30_000 }, async ({ onTestFinished }) => {
+    const { dial, results } = dialAll(onTestFinished);
+    await waitForNotice();
+    notices[0]?.cancel();
+    expect([...(await results), await dial('zk-3')]).toEqual(Array(4).fill('KubeLogin'));
+    expect(notices).toHaveLength(1);
+  });
 });
