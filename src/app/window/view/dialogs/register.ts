@@ -12,13 +12,13 @@ import CommandPalette from '../CommandPalette.vue';
 import CloseTabDialog from './CloseTabDialog.vue';
 import ConnectionDialog from './ConnectionDialog.vue';
 import DialogConnectionBadge from './DialogConnectionBadge.vue';
-import EndSessionDialog from './EndSessionDialog.vue';
 import OpenFileDialog from './OpenFileDialog.vue';
-import SettingsDialog from './SettingsDialog.vue';
 
 const AboutDialog = defineAsyncComponent(() => import('#app/help/view/AboutDialog.vue'));
+const EndSessionDialog = defineAsyncComponent(() => import('./EndSessionDialog.vue'));
 const ManualDialog = defineAsyncComponent(() => import('#app/help/view/ManualDialog.vue'));
 const SaveAllDialog = defineAsyncComponent(() => import('#app/explorer/view/dialogs/SaveAllDialog.vue'));
+const SettingsDialog = defineAsyncComponent(() => import('./SettingsDialog.vue'));
 const ShortcutsDialog = defineAsyncComponent(() => import('#app/help/view/ShortcutsDialog.vue'));
 const UndoDialog = defineAsyncComponent(() => import('#app/activity/view/UndoDialog.vue'));
 
