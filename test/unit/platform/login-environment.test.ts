@@ -3,11 +3,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import {
-  startImportingLoginEnvironment,
-  waitForLoginEnvironment,
-  type LoginEnvironmentOptions,
-} from '#platform/processes/login-environment.ts';
+import { startImportingLoginEnvironment, waitForLoginEnvironment } from '#platform/processes/login-environment.ts';
+import type { LoginEnvironmentOptions } from '#platform/processes/login-shell.ts';
 import { runKubectlJson } from '#platform/routes/kubernetes/kubectl.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '#platform/routes/ssh/ssh-route.ts';
 import { loadSystemCaCertificates } from '#platform/routes/tls/ca-certificates.ts';
