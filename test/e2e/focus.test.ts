@@ -31,6 +31,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     const link = await startFaultProxy({ port: suite.server.clientPort });
     onTestFinished(() => link.close());
     const { page, app } = await suite.openShared(link.connectString + root, { environment: 'development' });
+    // A double click keeps only the tab of a row that is known to be a leaf.
+    await page.locator('[role=treeitem][data-key="/a"]:not([aria-expanded])').waitFor();
     await getTreeRow(page, '/a').dblclick();
     await waitForEditorText(page, '/a', 'a');
     link.setLatency(75);
