@@ -4,6 +4,7 @@
  * asks for that.
  */
 
+import { existsSync } from 'node:fs';
 import type { Logger } from '#core/base/logger.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -191,6 +192,10 @@ async function applyResumeOption(
 const exportsToStdout = (task: TransferOperationAndOperands): boolean =>
   task.verb === 'export' && task.file === STANDARD_STREAM_ARGUMENT;
 
+/** Such a job only reports the missing file, so it needs no notices about its writes. */
+const importsMissingFile = (task: TransferOperationAndOperands): boolean =>
+  task.verb === 'import' && task.from.file !== STANDARD_STREAM_ARGUMENT && !existsSync(task.from.file);
+
 /** Prints the warnings and the failure on standard error, so that standard output stays parsable for scripts. */
 function printWarningsAndFailure(
   jobResult: JobResult,
@@ -243,7 +248,8 @@ async function runJob(
     ...options,
     signal: new AbortController().signal,
   });
-  if (!settings.quiet) for (const notice of listWarningsBeforeTransferWrites(command)) stderr(`zooscope: ${notice}\n`);
+  if (!settings.quiet && !importsMissingFile(task))
+    for (const notice of listWarningsBeforeTransferWrites(command)) stderr(`zooscope: ${notice}\n`);
   if (jobSpec.kind !== 'deleteMatches' || task.verb !== 'delete' || task.yes || settings.dryRun)
     return executeJob(sides, options, jobSpec, folder);
   if (isResuming) {

@@ -460,6 +460,14 @@ test('progress overwrites one line on a terminal, is sparse elsewhere, and is of
   expect((await run([...COPY, '--quiet'], runJob, { columns: 80 })).err).not.toContain('nodes');
 });
 
+test('an import announces its archive only if its file exists', async () => {
+  const file = join(home, 'app.jsonl');
+  const runImport = () => run(['import', file, 'zk:2181', '/app'], () => createJobResult());
+  expect((await runImport()).err).not.toContain('saving each znode');
+  writeFileSync(file, '');
+  expect((await runImport()).err).toContain('saving each znode');
+});
+
 describe('an unreachable ensemble', () => {
   /** Uses the real job with a shorter connection timeout. */
   const shortTimeout: Partial<TransferCliRunOptions> = {
