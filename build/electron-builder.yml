@@ -90,6 +90,7 @@ deb:
     - xdg-utils
   recommends: [openssh-client]
   fpm:
+    - --before-remove=build/linux/before-remove
     - build/linux/zooscope=/usr/bin/zooscope
     - build/linux/mime.xml=/usr/share/mime/packages/zooscope.xml
 rpm:

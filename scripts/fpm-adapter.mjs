@@ -21,7 +21,7 @@ const FIELDS = {
   'deb-priority': 'Priority',
   url: 'Homepage',
 };
-const SCRIPTS = { 'after-install': 'postinst', 'after-remove': 'postrm' };
+const SCRIPTS = { 'after-install': 'postinst', 'before-remove': 'prerm', 'after-remove': 'postrm' };
 const OTHER_OPTIONS = ['version', 'iteration', 'description', 'package', 'deb-compression'];
 
 /**

@@ -305,7 +305,7 @@ function testInstalledDeb(): void {
     ];
     const isPresent = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
     expect(generated.filter(isPresent)).toEqual(generated);
-    purgeDeb();
+    expect(purgeDeb()).not.toContain('update-alternatives');
     const ownPaths = installedPaths.filter((path) => /zooscope/i.test(path));
     expect([...ownPaths, ...generated, '/etc/apparmor.d/zooscope-desktop'].filter(isPresent)).toEqual([]);
     for (const cache of ['/usr/share/applications/mimeinfo.cache', '/usr/share/mime/types'].filter(existsSync))

@@ -11,9 +11,12 @@ import { arePrerequisitesMandatory } from '../../support/requirements.ts';
  */
 export const TEST_DEB_VENDOR = 'Zooscope tests';
 
-function runAsRoot(command: string, ...args: readonly string[]): void {
-  if (process.getuid?.() === 0) execFileSync(command, args, { stdio: 'pipe' });
-  else execFileSync('sudo', ['--non-interactive', command, ...args], { stdio: 'pipe' });
+/** Runs dpkg as root, and returns its warnings. */
+function runDpkg(...args: readonly string[]): string {
+  const [command, ...prefix] = process.getuid?.() === 0 ? ['dpkg'] : ['sudo', '--non-interactive', 'dpkg'];
+  const { status, stderr, error } = spawnSync(command!, [...prefix, ...args], { encoding: 'utf8' });
+  if (status !== 0) throw new Error(`dpkg ${args.join(' ')} failed: ${error?.message ?? stderr}`);
+  return stderr;
 }
 
 const queryDpkg = (...args: readonly string[]): string => spawnSync('dpkg-query', args, { encoding: 'utf8' }).stdout;
@@ -29,8 +32,8 @@ export function findReasonNotToInstallDeb(): string | undefined {
   return existing === undefined ? undefined : `${existing} exists, and the test does not replace an installed Zooscope`;
 }
 
-export const installDeb = (file: string): void => runAsRoot('dpkg', '--install', file);
-export const purgeDeb = (): void => runAsRoot('dpkg', '--purge', 'zooscope');
+export const installDeb = (file: string): string => runDpkg('--install', file);
+export const purgeDeb = (): string => runDpkg('--purge', 'zooscope');
 
 /** Lists the files and directories of the installed package. */
 export const listInstalledDebPaths = (): string[] => queryDpkg('--listfiles', 'zooscope').trim().split('\n');
