@@ -662,6 +662,7 @@ describe('dialogs', () => {
     await showDialog({ kind: 'customFormats', ...tab, data: null });
     await waitForText('cannot be defined in a browser');
     expect(document.querySelector('[role=dialog] input')).toBeNull();
+    expect(document.body.textContent).not.toContain('on this computer');
   });
 
   test.each([
@@ -675,5 +676,15 @@ describe('dialogs', () => {
     await click('Create');
     if (encoder === null) await click('Save unencoded');
     await waitFor(() => expect(read(readStored('/a/new'))).toBe('text'));
+  });
+
+  test('New znode names the value that it is encoding', async () => {
+    const { harness, connectionId, showDialog, commands } = await openFormatWindow();
+    harness.ensemble.put('/a', '');
+    await showDialog({ kind: 'createNode', connectionId, parent: '/a', name: 'new' });
+    await fill('Editor', 'text');
+    commands.isHeld = true;
+    await click('Create');
+    await waitForText('Encoding /a/new with Vault');
   });
 });

@@ -106,7 +106,7 @@ async function remove(): Promise<void> {
   <FormDialog
     :width="680"
     :title="t('value.custom.form.title')"
-    :description="t('value.custom.form.text')"
+    :description="isRemote ? undefined : t('value.custom.form.text')"
     :submit="isRemote ? undefined : t('common.save')"
     :action="save"
     :disabled="!isComplete"
