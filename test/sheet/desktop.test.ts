@@ -1,4 +1,4 @@
-/** Adds the desktop app with its window frame to the sheet, and the two dialogs that only the desktop app has. */
+/** Adds the desktop app with its window frame to the sheet, and the dialogs that only the desktop app has. */
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { closeWindow } from '../desktop/support/window.ts';
 import { navigateToNode, readEditorText, waitForEditorText } from '../e2e/support/workbench.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { saveScreenshot } from './capture.ts';
-import { runCommand } from './steps.ts';
+import { clickButton, clickRole, runCommand, waitForVisibleText } from './steps.ts';
 
 const FOLDER = join(import.meta.dirname, '../../out/sheet');
 const PATH = '/config/app/features.json';
@@ -32,6 +32,14 @@ describeWithPrerequisites(['electron', 'desktop'], 'the desktop app', () => {
     await runCommand('Manual')({ page });
     await page.getByRole('dialog').getByRole('link').first().waitFor();
     await saveScreenshot(page, 'desktop-manual');
+    await page.keyboard.press('Escape');
+    const openFormats = [
+      clickButton('Read as…'),
+      clickRole('menuitem', 'Custom formats…'),
+      waitForVisibleText('Decode command'),
+    ];
+    for (const step of openFormats) await step({ page });
+    await saveScreenshot(page, 'desktop-custom-formats');
     await page.keyboard.press('Escape');
     await runCommand('New child…')({ page });
     await page.getByRole('dialog', { name: 'New znode' }).waitFor();

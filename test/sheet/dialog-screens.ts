@@ -41,6 +41,15 @@ const editValue = (path: string): Step[] => [
   ({ page }) => pasteIntoEditor(page, path, 'mine'),
   waitForVisibleText('Unsaved changes'),
 ];
+const watchChange: Step[] = [
+  runCommand('Show Watches'),
+  clickButton('Add watch…'),
+  fill('Path', '/watched'),
+  clickButton('Add watch'),
+  ({ page }) => page.getByRole('button', { name: 'Remove watch on /watched' }).waitFor(),
+  ({ kazoo }) => kazoo.set('/watched', 'two'),
+  waitForVisibleText('two'),
+];
 const toggleAdmin = clickRole('checkbox', 'Admin permission for entry 1');
 
 /** The screens that confirm a write. Each one is shown on a development and on a production connection. */
@@ -160,13 +169,7 @@ export const ZNODE_SCREENS: Screens = {
     clickButton('Add credentials…'),
   ],
   watchEvent: [
-    runCommand('Show Watches'),
-    clickButton('Add watch…'),
-    fill('Path', '/watched'),
-    clickButton('Add watch'),
-    ({ page }) => page.getByRole('button', { name: 'Remove watch on /watched' }).waitFor(),
-    ({ kazoo }) => kazoo.set('/watched', 'two'),
-    waitForVisibleText('two'),
+    ...watchChange,
     ({ kazoo }) => kazoo.set('/watched', 'three'),
     waitForVisibleText('three'),
     clickRole('button', 'Show values'),
@@ -202,6 +205,30 @@ export const ZNODE_SCREENS: Screens = {
     clickButton('Remove settings…'),
   ],
   scan: [pressKey('Escape'), runCommand('Show locks'), clickButton('Scan more paths…')],
+};
+
+/** The decoder and the encoder change nothing, and the encoder is slow enough for its notice to be captured. */
+export const CUSTOM_FORMATS = [
+  { id: 'vault', profileId: null, name: 'Vault', decoder: 'cat', encoder: 'sleep 29; cat', paths: ['/shop'] },
+  { id: 'sealed', profileId: null, name: 'Sealed', decoder: 'cat', encoder: null, paths: ['/few', '/watched'] },
+];
+
+const createWithData = (parent: string): Step[] => [
+  openNode(parent),
+  ...openDialog('New child…'),
+  fill('Path', `${parent}/new`),
+  ({ page }) => page.getByRole('dialog').getByRole('textbox', { name: 'Data' }).focus(),
+  pressKey('x'),
+  clickButton('Create'),
+];
+const discardDialog = [clickButton('Cancel'), clickButton('Discard')];
+
+export const FORMAT_SCREENS: Screens = {
+  define: [openNode('/shop'), ...chooseFromMenu('Read as…', 'Custom formats…')],
+  watchEvent: [...watchChange, waitForVisibleText('raw bytes')],
+  unencoded: [...createWithData('/few'), waitForVisibleText('Save without encoding?')],
+  saveAll: [...discardDialog, ...editValue('/edit'), ...editValue('/shop/a'), clickButton('2 unsaved')],
+  encoding: [clickButton('2 unsaved'), clickButton('Change 2 values'), waitForVisibleText(/^Encoding \/shop\/a/)],
 };
 
 export const HISTORY_SCREENS: Screens = {

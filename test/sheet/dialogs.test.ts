@@ -1,14 +1,19 @@
 /** Adds the screens of dialog-screens.ts to the sheet. Each group has its own app and servers, so it can run alone. */
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFailed, test, vi } from 'vitest';
 import { startWebApp, type WebAppProcess } from '../e2e/support/app.ts';
 import { closeAppPages } from '../e2e/support/browser.ts';
 import { startBastion } from '../support/bastion.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/process-guard.ts';
 import { captureScreen, openSheetWindow, writeIndexPage, type SheetWindow } from './capture.ts';
 import {
   APP_SCREENS,
+  CUSTOM_FORMATS,
+  FORMAT_SCREENS,
   HISTORY_SCREENS,
   listWriteScreens,
   LOCAL_ENSEMBLE_SCREENS,
@@ -49,11 +54,19 @@ async function startBehindBastion(connectString: string): Promise<WebAppProcess>
   return startWithProfile(connectString, { ...PRODUCTION, access: { tls: null, sasl: null, addresses: [], ssh } });
 }
 
+function startWithCustomFormats(connectString: string): Promise<WebAppProcess> {
+  const home = createTemporaryDirectory();
+  cleanups.push(async () => removeTemporaryDirectory(home));
+  writeFileSync(join(home, 'custom-formats.json'), JSON.stringify({ schema: 1, formats: CUSTOM_FORMATS }));
+  return startWebApp(connectString, { name: 'orders' }, home);
+}
+
 const auth = [{ id: null, scheme: 'digest', user: 'ann', secret: 'secret' }];
 const GROUPS: Readonly<Record<string, ScreenGroup>> = {
   development: { screens: listWriteScreens(false), startApp: startWithProfile },
   production: { screens: listWriteScreens(true), startApp: (address) => startWithProfile(address, PRODUCTION) },
   editing: { screens: ZNODE_SCREENS, startApp: startWithProfile },
+  formats: { screens: FORMAT_SCREENS, startApp: startWithCustomFormats },
   history: { screens: HISTORY_SCREENS, startApp: startWithProfile },
   app: {
     screens: APP_SCREENS,
