@@ -36,6 +36,10 @@ function maskPortsAndEpochs(outputs: ZkCliReport['outputs'] | undefined): ZkCliR
   );
 }
 
+/** Events have their zxid in decimal. Only its counter is kept. */
+const maskEventEpochs = (report: ZkCliReport | undefined) =>
+  report?.events.map((event) => event.replace(/(?<=zxid: )\d+/, (zxid) => String(BigInt.asUintN(32, BigInt(zxid)))));
+
 describe.each(SERVER_COUNTS)('zkCli with %d Apache or embedded servers', (members) =>
   describeWithPrerequisites(['java', 'zookeeper'], 'prints the same output', () => {
     let running: ServerGroupHandle[] = [];
@@ -73,7 +77,7 @@ describe.each(SERVER_COUNTS)('zkCli with %d Apache or embedded servers', (member
       const theirs = apache.get(name);
       expect(theirs?.outputs.length).toBe(commands.length + 2);
       expect(maskPortsAndEpochs(embedded.get(name)?.outputs)).toEqual(maskPortsAndEpochs(theirs?.outputs));
-      expect(embedded.get(name)?.events).toEqual(theirs?.events);
+      expect(maskEventEpochs(embedded.get(name))).toEqual(maskEventEpochs(theirs));
     });
 
     test.each(ZKCLI_ONE_SHOT_COMMANDS.map((command) => command.join(' ')))('as arguments: %s', (name) => {
