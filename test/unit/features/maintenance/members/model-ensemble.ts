@@ -113,6 +113,7 @@ export class ModelEnsemble {
       address: { host: `zk-${id}`, port: 2181 },
       status: {
         server: `zk-${id}:2181`,
+        reach: isServing ? 'up' : server === undefined ? 'down' : 'silent',
         role: isServing ? role : null,
         version: '3.9.4',
         refused: [] as string[],

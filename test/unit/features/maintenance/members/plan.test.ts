@@ -140,6 +140,14 @@ test('a dead server is replaced with restarts only if the quorum does not need i
   expect([three, five]).toEqual(['start startLeaver', 'start startJoiner']);
 });
 
+test('a leaving server that runs without a leader is restarted, because its member list is unknown', () => {
+  const ensemble = new ModelEnsemble(listLines(5), false);
+  for (const id of [6n, 2n, 3n, 4n, 5n]) ensemble.start(id, listLines(6).join('\n'));
+  ensemble.elect();
+  expect([ensemble.leader, ensemble.servers.get(1n)?.isServing]).toEqual([6n, false]);
+  expect(describeNext(ensemble, { kind: 'replace', id: 1n, line: lineOf(6) })).toBe('start startLeaver');
+});
+
 test.each([
   ['behind', 'wait notSynced'],
   ['unknown', 'wait stateUnknown'],
