@@ -428,6 +428,7 @@ test('servers extracted from random text always form a valid connect string', ()
   const random = createSeededRandom(11);
   const fragments = [
     'zk1',
+    'zk2:2181',
     ':',
     '2181',
     ',',
