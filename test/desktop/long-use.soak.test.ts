@@ -71,7 +71,8 @@ const clickRows = (page: Page, paths: readonly string[]): Promise<void> =>
     async ([rows, waitMs]) => {
       const waitFor = async (description: string, isMet: () => boolean): Promise<void> => {
         for (const deadline = performance.now() + waitMs; !isMet(); await new Promise(requestAnimationFrame))
-          if (performance.now() > deadline) throw new Error(`The window did not show ${description}.`);
+          if (performance.now() > deadline)
+            throw new Error(`The window did not show ${description}, but: ${document.body.innerText.slice(0, 2_000)}`);
       };
       for (const path of rows) {
         const findRow = () => document.querySelector<HTMLElement>(`[role=tree] [data-key="${path}"]`);

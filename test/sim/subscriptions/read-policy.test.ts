@@ -10,8 +10,8 @@ import { NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import { subscribeToChildList } from '#app/tree/view/stores/child-list.ts';
 import { usePathCompletionStore } from '#app/tree/view/stores/path-completion.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import { ReadPolicy } from '#core/client/read-policy.ts';
-import { AUTOMATIC_BYTES_PER_MINUTE, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
+import { createReadAccount, ReadPolicy } from '#core/client/read-policy.ts';
+import { AUTOMATIC_BURST_BYTES, AUTOMATIC_BYTES_PER_MINUTE, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { mount } from '../../unit/app/shared/view/connected-stores.ts';
 import { SubscriptionWorld } from './world.ts';
 
@@ -104,6 +104,20 @@ test('a list that may exceed the budget is only counted for a restored view, Ref
   void tree.listAnyway('/queue');
   await world.advance(3_000);
   expect(tree.getChildList('/queue')?.listed?.names).toHaveLength(8_000);
+});
+
+test.each([
+  { outcome: 'waits for', children: 400, listed: 400 },
+  { outcome: 'only counts', children: 4_000, listed: undefined },
+])('after a huge mntr reply, a restored tree $outcome $children children', async ({ children, listed }) => {
+  const record = vi.spyOn(ReadPolicy.prototype, 'record');
+  onTestFinished(() => record.mockRestore());
+  const world = await startWithQueue(children);
+  for (const policy of new Set(record.mock.contexts as ReadPolicy[]))
+    policy.record(createReadAccount('status'), 4, AUTOMATIC_BURST_BYTES);
+  const tree = await world.openTree(['/', '/queue']);
+  const list = tree.getChildList('/queue');
+  expect([list?.count, list?.listed?.names.length]).toEqual([children, listed]);
 });
 
 test('a wide parent is listed once for each request, despite a higher setting, Refresh or a lost connection', async () => {

@@ -129,7 +129,8 @@ function listChildrenForView(
     if (readPolicy === undefined || params.wideAbove === null) return source.children(path, params, call.signal);
     const wideAbove = Math.min(params.wideAbove, WIDE_PARENT_CHILDREN);
     const countsInstead = ({ rule, bytes }: ReadWithheldError): boolean =>
-      optionalFor !== undefined ||
+      optionalFor === 'completion' ||
+      (optionalFor === 'view' && bytes >= LARGE_REPLY_BYTES) ||
       rule !== 'budget' ||
       readPolicy.getWaitMs(createReadAccount('reread'), bytes) === Infinity;
     if (optionalFor !== 'completion') return source.children(path, { wideAbove, countsInstead }, call.signal);

@@ -205,7 +205,7 @@ export const nodeCommands = {
     v.object({
       ...nodeRefFields,
       wideAbove: v.nullable(CountSchema),
-      /** Set for a list that the user did not ask for, and that should be counted instead of waiting for the budget. */
+      /** Set for a list that the user did not ask for. A large one is then counted instead of waiting for the budget. */
       optionalFor: v.optional(v.picklist(['view', 'completion'])),
       subscription: SubscriptionParam,
     }),
