@@ -152,7 +152,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's data direc
       ],
       ['no snapshot', false, 'newer', (folder) => rm(join(folder, 'snapshot.0'))],
       ['an unfinished snapshot', true, 'newer', (folder) => writeFile(join(folder, 'snapshot.5'), 'ZKSN and no more')],
-      ['a log without a header', false, 'newer', (folder) => writeFile(join(folder, 'log.ff'), '')],
+      ['half a log header', false, 'newer', (folder) => writeFile(join(folder, 'log.ff'), 'ZKLG')],
     ];
 
   it.each(process.env['ZOOSCOPE_DAMAGES'] === 'all' ? DAMAGE_CASES : DAMAGE_CASES.slice(0, 1))(
