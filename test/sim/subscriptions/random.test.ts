@@ -143,3 +143,12 @@ test.each(SEEDS)('the stores equal the server after each burst (seed %i)', async
   await world.advance(1_000);
   expect(await world.countWatches()).toBe(idleWatches);
 });
+
+test('a data watch that is refused for a missing znode leaves no watch on the server', async () => {
+  const world = await SubscriptionWorld.start([]);
+  const idleWatches = await world.countWatches();
+  const adding = getBackend().call('watches.add', { connectionId: world.connectionId, path: '/a', kind: 'data' });
+  await expect(world.run(adding)).rejects.toThrow('NoNode');
+  await world.advance(1_000);
+  expect(await world.countWatches()).toBe(idleWatches);
+});

@@ -44,7 +44,9 @@ export async function addWatch(
     // If the watch was being restored, the comparison still lists what happened to its znodes.
     watch.ended = 'expired';
     if (client === connection.client) watches.endCoverage(watch);
-    if (!watch.oneShot) connection.subscriptions.onWatchRemoved(path);
+    // Even a failed call can have set a one-time watch, as `exists` does for a missing znode.
+    if (watch.oneShot) removeFromServer(client, watch).catch(() => undefined);
+    else connection.subscriptions.onWatchRemoved(path);
     throw error;
   } finally {
     watches.pendingCount--;
@@ -134,7 +136,7 @@ export async function removeWatch(connection: WatchedConnection, watchId: string
 async function removeFromServer(
   client: ZooKeeper,
   { path, kind, watcher }: UserWatch,
-  signal: CancelSignal,
+  signal?: CancelSignal,
 ): Promise<void> {
   try {
     // With `local: true`, the client drops the watch even if the server is unreachable. The client then does not set
