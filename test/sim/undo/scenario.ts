@@ -46,10 +46,10 @@ interface UndoReport {
 
 /**
  * Records why a path was not restored. If a path is reported twice, the first reason is kept, because the second
- * problem is a consequence of the first.
+ * problem is a consequence of the first. `allOrNothing` is always a consequence, whenever it is reported.
  */
 function addReason({ reported }: UndoReport, path: string, reason: string): void {
-  if (!reported.has(path)) reported.set(path, reason);
+  if (!reported.has(path) || reported.get(path) === 'allOrNothing') reported.set(path, reason);
 }
 
 /**
