@@ -350,3 +350,14 @@ test('the preview of an undo predicts each outcome and writes nothing', async ()
   expect(await undo(request.operationId)).toEqual(['hasChildren']);
   expect(await preview()).toEqual(['/t/a hasChildren']);
 });
+
+test('a job does not open the ACL of a znode whose data another client has just changed', async () => {
+  const privateAcl = `${ALICE_DIGEST_ID}:cdrwa,${BOB_DIGEST_ID}:cdrwa`;
+  const { world } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT, '/t/b': privateAcl });
+  world.beforeWrite = async ({ type }) => {
+    if (type === 'setData') await world.run(world.other.setData('/t/b', encodeUtf8('theirs'), -1), 'other');
+    return 'none';
+  };
+  expect((await world.runConsole('mv -f /t/a /t/b')).output).toContain('Skipped /t/b');
+  expect(world.tree.get('/t/b')).toMatchObject({ data: 'theirs', acl: privateAcl });
+});

@@ -10,7 +10,7 @@ import { ErrorCode } from '../../model/error-code.ts';
 import { CancelledError, ConnectionLostError, isKeeperError, KeeperError, ZooError } from '../../model/errors.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
-import { isRetryableError, isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
+import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferZnodeAction, TransferZnodeActionReason } from '../api.ts';
 import { toCreateMode, type NodeRecord } from '../record.ts';
 import { DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
@@ -204,22 +204,13 @@ async function change(
     if (aclOutcome.kind === 'refused') return refused(DATA_EXPOSURE_REFUSAL.reason, DATA_EXPOSURE_REFUSAL.message);
     return aclOutcome.kind === 'done' ? markPartial(await setData().catch(toChangeOutcome)) : aclOutcome;
   }
-  const [dataResult, aclResult] = await Promise.all([
-    setData().catch(toChangeOutcome),
-    setAcl().catch(toChangeOutcome),
-  ]);
-  if (dataResult.kind === 'withdrawn' || aclResult.kind === 'withdrawn') return WRITE_WITHDRAWN;
-  const worst =
-    [dataResult, aclResult].find(({ kind }) => kind === 'ends') ??
-    [dataResult, aclResult].find(({ kind }) => kind === 'again');
-  const isPartial = data !== null && acl !== null && (dataResult.kind === 'done' || aclResult.kind === 'done');
-  // setData and setACL are separate requests. If the reply to one of them was lost, report the lost reply, even if the
-  // other request had a version conflict.
-  const lost = [dataResult, aclResult].find(
-    (outcome) => outcome.kind === 'again' && isConnectionFailure(outcome.error),
-  );
-  if (worst?.kind === 'ends') return worst;
-  if (worst !== undefined) return isPartial ? markPartial(lost ?? worst) : (lost ?? worst);
+  const dataResult = data === null ? WRITE_SUCCEEDED : await setData().catch(toChangeOutcome);
+  // After a conflict, the new ACL could expose the value that another client has written.
+  if (dataResult.kind !== 'done' && dataResult.kind !== 'refused') return dataResult;
+  const aclResult = await setAcl().catch(toChangeOutcome);
+  if (aclResult.kind === 'withdrawn' || aclResult.kind === 'ends') return aclResult;
+  if (aclResult.kind === 'again')
+    return data !== null && dataResult.kind === 'done' ? markPartial(aclResult) : aclResult;
   // The server refused setData under the old ACL. The new ACL has now been set and may allow the write, so try again.
   if (dataResult.kind === 'refused' && acl !== null && aclResult.kind === 'done') {
     return markPartial(await setData().catch(toChangeOutcome));
