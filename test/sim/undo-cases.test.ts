@@ -356,7 +356,7 @@ test('a job does not open the ACL of a znode whose data another client has just 
   const { world } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT, '/t/b': privateAcl });
   world.beforeWrite = async ({ type }) => {
     if (type === 'setData') await world.run(world.other.setData('/t/b', encodeUtf8('theirs'), -1), 'other');
-    return 'none';
+    return 'none' as const;
   };
   expect((await world.runConsole('mv -f /t/a /t/b')).output).toContain('Skipped /t/b');
   expect(world.tree.get('/t/b')).toMatchObject({ data: 'theirs', acl: privateAcl });
