@@ -34,6 +34,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'the desktop app', () => {
     await saveScreenshot(page, 'desktop-manual');
     await page.keyboard.press('Escape');
     const openFormats = [
+      clickButton('More data actions'),
+      clickRole('menuitem', 'Compression and encoding…'),
       clickButton('Read as…'),
       clickRole('menuitem', 'Custom formats…'),
       waitForVisibleText('Decode command'),
