@@ -361,3 +361,33 @@ test('a job does not open the ACL of a znode whose data another client has just 
   expect((await world.runConsole('mv -f /t/a /t/b')).output).toContain('Skipped /t/b');
   expect(world.tree.get('/t/b')).toMatchObject({ data: 'theirs', acl: privateAcl });
 });
+
+const ALICE_ACL = `${ALICE_DIGEST_ID}:cdrwa`;
+const SHARED_ACL = `${ALICE_ACL},${BOB_DIGEST_ID}:cdrwa`;
+
+test.each([
+  [
+    'takes back an ACL that adds a reader',
+    `${ALICE_ACL},ip:10.0.0.1:r,world:anyone:w`,
+    '/t/b (the znode changed after the preview)',
+    false,
+  ],
+  [
+    'reports that it has set a stricter ACL',
+    `${ALICE_ACL},world:anyone:w`,
+    'only the data or only the ACL was written',
+    true,
+  ],
+])('a job whose data conflicts after the ACL was set %s', async (_title, newAcl, report, keepsAcl) => {
+  const { world } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/b': SHARED_ACL });
+  await world.runConsole(`create /t/a new ${newAcl}`);
+  world.beforeWrite = async ({ type }) => {
+    if (type === 'setData') await world.run(world.other.setData('/t/b', encodeUtf8('theirs'), -1), 'other');
+    return 'none' as const;
+  };
+  expect((await world.runConsole('mv -f /t/a /t/b')).output).toContain(report);
+  expect(world.tree.get('/t/b')).toMatchObject({
+    data: 'theirs',
+    acl: keepsAcl ? world.tree.get('/t/a')?.acl : SHARED_ACL,
+  });
+});

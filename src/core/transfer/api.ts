@@ -198,6 +198,7 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
  * - changed: the znode changed since the export or the preview.
  * - aclMasked: the ACL could not be read completely, so it was not written.
  * - aclNotSet: the znode exists, but the server rejected its ACL.
+ * - partlyWritten: of the data and the ACL, only one was written.
  * - aclNotStated: the job would have to choose an ACL that exposes the znode or locks out its users.
  * - writesFailed: an extra znode stays, because another znode was not written.
  * - kindDiffers: a znode's kind cannot be changed.

@@ -6,6 +6,7 @@ import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-pat
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
 import { aclExposesData, getSessionPermissions, getStatedAcl } from './acl-rules.ts';
+import { blocksWritesToChildren } from './plan-change.ts';
 import type { NodeWriteStrategy, WriteStrategyResult } from './strategy.ts';
 
 type Permission = 'create' | 'delete' | 'write' | 'admin';
@@ -99,8 +100,12 @@ export class DeniedWritePredictor {
     if (action !== 'change' || current === null) return null;
     const wanted = differences.includes('acl') ? (want?.acl ?? null) : null;
     const setsAclFirst = wanted !== null && (!differences.includes('data') || aclExposesData(current, wanted));
-    const needed = setsAclFirst ? 'admin' : 'write';
-    return this.#denies(current, needed) ? needed : null;
+    if (setsAclFirst) return this.#denies(current, 'admin') ? 'admin' : null;
+    if (!this.#denies(current, 'write')) return null;
+    // The job retries the data under the new ACL, unless that ACL must wait for the znode's children.
+    if (wanted === null || this.#denies(current, 'admin') || this.#denies(wanted, 'write')) return 'write';
+    const hasChildren = (asNodeRecord(entry)?.stat?.numChildren ?? 0) + (want?.stat?.numChildren ?? 0) > 0;
+    return hasChildren && blocksWritesToChildren(current, wanted, this.#session) ? 'write' : null;
   }
 
   #denies(acl: KnownAcl, permission: Permission): boolean {

@@ -4,7 +4,7 @@
  * another write for that znode.
  */
 
-import type { CallOptions } from '../../client/api.ts';
+import type { CallOptions, ZooKeeper } from '../../client/api.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { CancelledError, ConnectionLostError, isKeeperError, KeeperError, ZooError } from '../../model/errors.ts';
@@ -13,7 +13,7 @@ import type { Stat } from '../../model/stat.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferZnodeAction, TransferZnodeActionReason } from '../api.ts';
 import { toCreateMode, type NodeRecord } from '../record.ts';
-import { DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
+import { aclExposesData, DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
 
 /** The version that disables the server's version check. It is used when the session cannot read a znode's stat. */
 export const ANY_VERSION = -1;
@@ -35,6 +35,8 @@ export type NodeWriteOperation =
        * data than the new ACL allows.
        */
       readonly aclFirst?: boolean;
+      /** The ACL that `acl` replaces. It is restored if `acl` has added readers and the data cannot be written. */
+      readonly previousAcl?: readonly Acl[] | null;
     }
   | { readonly kind: 'remove'; readonly version: number };
 
@@ -65,6 +67,8 @@ export type JobWriteOutcome =
   | { readonly kind: 'ends'; readonly error: unknown; readonly partial?: boolean }
   /** The job was cancelled before the write was sent. */
   | { readonly kind: 'withdrawn' };
+
+type RefusedWrite = Extract<JobWriteOutcome, { kind: 'refused' }>;
 
 export const WRITE_WITHDRAWN = { kind: 'withdrawn' } as const;
 
@@ -114,6 +118,9 @@ async function writeIfSameNode(
     if (stat !== undefined && stat.czxid !== czxid) {
       return removes ? ZNODE_RECREATED : { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
     }
+    // setACL does not check the version of the data.
+    if (!removes && act.aclFirst === true && stat !== undefined && stat.version !== act.data?.version)
+      return { kind: 'again', error: new KeeperError(ErrorCode.BadVersion, path) };
   } catch (error) {
     return toUnsentOutcome(classifyWriteError(error));
   }
@@ -181,48 +188,59 @@ export function classifyDeleteError(error: unknown): JobWriteOutcome {
   return classifyWriteError(error);
 }
 
-/** Sets the data and then the ACL, in that order, because the new ACL may revoke the permission to set the data. */
+/**
+ * Sets the data and the ACL. A multi cannot contain setACL, so this takes two requests. The data normally goes first,
+ * because the new ACL may revoke the permission to set it, and may add readers who must not see the old value.
+ */
 async function change(
   endpoint: TransferEnsembleConnection,
   path: string,
-  act: Extract<NodeWriteOperation, { kind: 'change' }>,
+  { data, acl, aclFirst = false, previousAcl }: Extract<NodeWriteOperation, { kind: 'change' }>,
   options: CallOptions = {},
 ): Promise<JobWriteOutcome> {
-  const { data, acl } = act;
-  const setData = async (): Promise<JobWriteOutcome> => {
-    if (data === null) return WRITE_SUCCEEDED;
-    await endpoint.sendImmediately((client) => client.setData(path, data.value, data.version, options));
-    return WRITE_SUCCEEDED;
+  const send = async (request: (client: ZooKeeper) => Promise<unknown>): Promise<JobWriteOutcome> => {
+    try {
+      await endpoint.sendImmediately(request);
+      return WRITE_SUCCEEDED;
+    } catch (error) {
+      return toChangeOutcome(error);
+    }
   };
-  const setAcl = async (): Promise<JobWriteOutcome> => {
-    if (acl === null) return WRITE_SUCCEEDED;
-    await endpoint.sendImmediately((client) => client.setACL(path, acl.value, acl.aversion, options));
-    return WRITE_SUCCEEDED;
-  };
-  if (act.aclFirst === true) {
-    const aclOutcome = await setAcl().catch(toChangeOutcome);
-    if (aclOutcome.kind === 'refused') return refused(DATA_EXPOSURE_REFUSAL.reason, DATA_EXPOSURE_REFUSAL.message);
-    return aclOutcome.kind === 'done' ? markPartial(await setData().catch(toChangeOutcome)) : aclOutcome;
+  const setAcl = ({ value, aversion }: VersionedAclWrite) =>
+    send((client) => client.setACL(path, value, aversion, options));
+  if (data === null) return acl === null ? WRITE_SUCCEEDED : setAcl(acl);
+  const setData = () => send((client) => client.setData(path, data.value, data.version, options));
+  if (acl === null) return setData();
+
+  const first = aclFirst ? refused(DATA_EXPOSURE_REFUSAL.reason, DATA_EXPOSURE_REFUSAL.message) : await setData();
+  if (first.kind === 'done') {
+    const last = await setAcl(acl);
+    return last.kind === 'refused' ? { kind: 'done', reason: 'aclNotSet', message: last.message } : markPartial(last);
   }
-  const dataResult = data === null ? WRITE_SUCCEEDED : await setData().catch(toChangeOutcome);
-  // After a conflict, the new ACL could expose the value that another client has written.
-  if (dataResult.kind !== 'done' && dataResult.kind !== 'refused') return dataResult;
-  const aclResult = await setAcl().catch(toChangeOutcome);
-  if (aclResult.kind === 'withdrawn' || aclResult.kind === 'ends') return aclResult;
-  if (aclResult.kind === 'again')
-    return data !== null && dataResult.kind === 'done' ? markPartial(aclResult) : aclResult;
-  // The server refused setData under the old ACL. The new ACL has now been set and may allow the write, so try again.
-  if (dataResult.kind === 'refused' && acl !== null && aclResult.kind === 'done') {
-    return markPartial(await setData().catch(toChangeOutcome));
+  // NoAuth is the only failure that the new ACL can resolve.
+  if (first.kind !== 'refused' || (!aclFirst && first.reason !== 'NoAuth')) return first;
+  const aclOutcome = await setAcl(acl);
+  if (aclOutcome.kind !== 'done') return aclOutcome.kind === 'refused' ? first : aclOutcome;
+  const last = await setData();
+  const isUnwritten = last.kind === 'refused' || (last.kind === 'again' && isKeeperError(last.error, 'BadVersion'));
+  // An ACL that is only stricter stays, because another client may already rely on it.
+  if (isUnwritten && previousAcl != null && aclExposesData(acl.value, previousAcl)) {
+    const restored = await setAcl({ value: previousAcl, aversion: acl.aversion + 1 });
+    if (restored.kind === 'done') return last;
   }
-  if (dataResult.kind === 'refused') return dataResult;
-  if (aclResult.kind !== 'refused') return WRITE_SUCCEEDED;
-  return data === null ? aclResult : { kind: 'done', reason: 'aclNotSet', message: aclResult.message };
+  return markPartial(last);
 }
 
 function markPartial(outcome: JobWriteOutcome): JobWriteOutcome {
   return outcome.kind === 'done' || outcome.kind === 'withdrawn' ? outcome : { ...outcome, partial: true };
 }
+
+/** A znode that received only its data or only its ACL must not be reported as skipped. */
+export const toPartialFailure = ({ reason, message }: RefusedWrite): RefusedWrite =>
+  refused(
+    'partlyWritten',
+    `only the data or only the ACL was written, so check the znode. Cause: ${message ?? reason}`,
+  );
 
 function toChangeOutcome(error: unknown): JobWriteOutcome {
   if (error instanceof CancelledError) return WRITE_WITHDRAWN;
@@ -234,10 +252,7 @@ function skipped(reason: TransferZnodeActionReason, message: string): JobWriteOu
   return { kind: 'refused', action: 'leave', reason, message, blocks: false };
 }
 
-const refused = (
-  reason: TransferZnodeActionReason,
-  message: string,
-): Extract<JobWriteOutcome, { kind: 'refused' }> => ({
+const refused = (reason: TransferZnodeActionReason, message: string): RefusedWrite => ({
   kind: 'refused',
   action: 'fail',
   reason,

@@ -12,7 +12,7 @@ import { isInRelativeSubtree, getRelativeParent } from '../../model/relative-pat
 import { cancellableSleep } from '../../tasks/cancel.ts';
 import { createConflictError } from './decide.ts';
 import type { ZnodeRereadResult, NodeWriteReport, WriteBatcher, WritePlanStep, WriteStep } from './plan.ts';
-import { performNodeWrite, computeWriteRequestBytes, type JobWriteOutcome } from './perform-write.ts';
+import { performNodeWrite, computeWriteRequestBytes, toPartialFailure, type JobWriteOutcome } from './perform-write.ts';
 
 /** The maximum number of queued steps, including finished ones that wait for earlier steps. */
 const MAX_PENDING_STEPS = 4 * MAX_WINDOW_REQUESTS;
@@ -257,6 +257,7 @@ export class WritePipeline {
       this.#hasWithdrawn ||= outcome.kind === 'withdrawn';
       if (outcome.kind === 'withdrawn' && step.leads) this.#resolveFollowUp(step, false);
       else if (blocked && outcome.kind !== 'done') this.#suppress(step);
+      else if (outcome.kind === 'refused' && pending.partial) this.#settleWrite(step, toPartialFailure(outcome));
       else if (outcome.kind === 'done' || outcome.kind === 'refused') this.#settleWrite(step, outcome);
     }
     return true;

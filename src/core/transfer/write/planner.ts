@@ -307,6 +307,7 @@ export class TransferWritePlanner {
       kind: 'change',
       data: planned.differences.includes('data') ? { value: want.data, version: now.stat?.version ?? 0 } : null,
       acl: acl === null ? null : { value: acl, aversion: now.stat?.aversion ?? 0 },
+      previousAcl: now.acl,
     };
     const carriesAcl = acl !== null && !strategy.childrenFirst;
     const note = carriesAcl ? addReportWarnings(planned, findAclWarnings(now.acl, acl, session)) : planned;

@@ -40,7 +40,8 @@ export function replanWrite(
   const acl = decision.differences.includes('acl') ? choice.want.acl : null;
   const data = decision.differences.includes('data') ? { value: choice.want.data, version } : null;
   const aclFirst = data !== null && acl !== null && current.acl !== null && aclExposesData(current.acl, acl);
-  return { decision, act: { kind: 'change', data, acl: acl === null ? null : { value: acl, aversion }, aclFirst } };
+  const aclWrite = acl === null ? null : { value: acl, aversion };
+  return { decision, act: { kind: 'change', data, acl: aclWrite, aclFirst, previousAcl: current.acl } };
 }
 
 /** Returns the state that the znode would have after the write, or null if the write deletes the znode. */

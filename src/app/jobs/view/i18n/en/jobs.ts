@@ -225,6 +225,7 @@ export const jobsMessages = {
     aclMasked: 'reading the ACL’s digest hashes requires ADMIN permission',
     aclChanged: 'the znode’s current ACL was not included in the preview',
     aclNotSet: 'the server rejected the ACL',
+    partlyWritten: 'only the data or only the ACL was written',
     kindDiffers: 'the create mode cannot be changed',
     hasChildren: 'has children',
     newest: 'kept as newest',

@@ -187,6 +187,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     aclMasked: '没有 ADMIN 权限，无法读取 ACL 中的 digest 哈希',
     aclChanged: '预览中未列出该节点当前的 ACL，因此不予替换',
     aclNotSet: '服务器拒绝了该 ACL',
+    partlyWritten: '数据和 ACL 只写入了其中一项',
     kindDiffers: '节点类型无法修改',
     hasChildren: '有子节点',
     newest: '作为最新节点保留',

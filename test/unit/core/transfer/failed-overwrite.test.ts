@@ -1,0 +1,85 @@
+/** Tests that an overwrite whose data is not written gives the remaining value no new reader, and reports what it did. */
+
+import { describe, expect, test } from 'vitest';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { KeeperError } from '#core/model/errors.ts';
+import type { TransferJobDeps } from '#core/transfer/api.ts';
+import {
+  ALICE_IDENTITY,
+  createCopyJobSpec,
+  createEnsembleWithAcls,
+  formatZnodeAcl,
+  readZnodeText,
+} from './acl-helpers.ts';
+import { listJobOutcomesForPath, runTransferJob, type FakeTransferEnsemble } from './engine-helpers.ts';
+
+const ALICE = 'digest:alice:hash:cdrwa';
+const WITH_BOB = `${ALICE},digest:bob:hash:r`;
+const WITH_CAROL = `${ALICE},digest:carol:hash:r`;
+const OPEN = 'world:anyone:cdrwa';
+
+async function overwrite(
+  target: FakeTransferEnsemble,
+  acl: string,
+  dryRun = false,
+  deps: Partial<TransferJobDeps> = {},
+) {
+  const source = createEnsembleWithAcls({ '/a': `new ${acl}`, ...(target.nodes.has('/a/b') && { '/a/b': 'v' }) });
+  const spec = createCopyJobSpec(source, target.source({ ids: [ALICE_IDENTITY] }), { policy: 'overwrite' });
+  const { items } = await runTransferJob(spec, { dryRun }, deps);
+  return [...listJobOutcomesForPath(items, ''), readZnodeText(target, '/a'), formatZnodeAcl(target, '/a')];
+}
+
+describe('if a quota refuses the data', () => {
+  test.each([
+    ['a wider ACL is not set', ALICE, OPEN, 0],
+    ['an ACL that granted WRITE is taken back', 'digest:alice:hash:ra', OPEN, 2],
+    ['an ACL with other readers is taken back', WITH_BOB, WITH_CAROL, 2],
+    ['a temporary ACL with other readers is taken back', WITH_BOB, 'digest:carol:hash:r', 2],
+  ])('%s', async (_title, oldAcl, newAcl, aclWrites) => {
+    const target = createFullEnsemble(oldAcl);
+    expect(await overwrite(target, newAcl)).toEqual(['fail QuotaExceeded', 'old', oldAcl]);
+    expect(target.node('/a').aversion).toBe(aclWrites);
+  });
+
+  test.each([
+    ['a stricter ACL stays', OPEN, ALICE],
+    ['an ACL that revoked ADMIN stays', WITH_BOB, 'digest:alice:hash:rw,digest:carol:hash:r'],
+  ])('%s, and the report says so', async (_title, oldAcl, newAcl) => {
+    expect(await overwrite(createFullEnsemble(oldAcl), newAcl)).toEqual(['fail partlyWritten', 'old', newAcl]);
+  });
+
+  function createFullEnsemble(acl: string): FakeTransferEnsemble {
+    const target = createEnsembleWithAcls({ '/a': `old ${acl}` });
+    target.set = (path) => {
+      throw new KeeperError(ErrorCode.QuotaExceeded, path);
+    };
+    return target;
+  }
+});
+
+test('the ACL is not set before a data write that is already outdated', async () => {
+  const target = createEnsembleWithAcls({ '/a': `old ${WITH_BOB}` });
+  // A job saves the undo entries between its read and its write.
+  const save = async (): Promise<void> => {
+    if (target.node('/a').version === 0) target.set('/a', null);
+  };
+  expect(await overwrite(target, WITH_CAROL, false, { before: { save } })).toEqual(['change', 'new', WITH_CAROL]);
+  expect(target.node('/a').aversion).toBe(1);
+});
+
+test.each([
+  [OPEN, {}, 'change'],
+  ['world:anyone:ra', {}, 'fail NoAuth'],
+  ['world:anyone:rw', {}, 'change'],
+  ['world:anyone:rw', { '/a/b': 'v' }, 'fail NoAuth'],
+])('without WRITE permission, the dry run predicts the overwrite with %s and %j', async (newAcl, children, outcome) => {
+  const oldAcl = 'digest:alice:hash:ra';
+  const target = createEnsembleWithAcls({ '/a': `old ${oldAcl}`, ...children });
+  const planCheck = { acceptsAcls: true, asks: false, onItems: () => undefined, confirm: async () => true };
+  expect((await overwrite(target, newAcl, true, { planCheck }))[0]).toBe(outcome);
+  expect(await overwrite(target, newAcl)).toEqual([
+    outcome,
+    ...(outcome === 'change' ? ['new', newAcl] : ['old', oldAcl]),
+  ]);
+});
