@@ -197,9 +197,12 @@ describeWithPrerequisites(['electron', 'desktop', 'zookeeper'], 'weeks of use', 
     }
   }
 
-  /** The backend remembers the ACL and the child count of each row that the tree has read. */
+  /**
+   * The backend remembers the ACL and the child count of each row that the tree has read. Each cache is filled twice,
+   * because V8 doubles the table of a full map once more, when the slots of evicted entries have used up its capacity.
+   */
   async function fillPathCaches(): Promise<void> {
-    for (let read = 0; read < MAX_CACHED_PATHS; read += MAX_ROWS_PER_CALL) {
+    for (let read = 0; read < 2 * MAX_CACHED_PATHS; read += MAX_ROWS_PER_CALL) {
       const paths = Array.from({ length: MAX_ROWS_PER_CALL }, (_, n) => `/home/${read + n}`);
       await writer.multi(paths.map((path) => Op.create(path, null)));
       await callBackend(app.page, 'tree.stats', { connectionId, paths });
