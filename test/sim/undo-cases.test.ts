@@ -375,7 +375,7 @@ test.each([
   [
     'reports that it has set a stricter ACL',
     `${ALICE_ACL},world:anyone:w`,
-    'only the data or only the ACL was written',
+    'Did not finish /t/b (only the data or only the ACL',
     true,
   ],
 ])('a job whose data conflicts after the ACL was set %s', async (_title, newAcl, report, keepsAcl) => {

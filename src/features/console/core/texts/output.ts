@@ -138,6 +138,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   deletedMany: 'Deleted {nodes} {nodes|znode|znodes}.',
   changedMany: 'Finished: {create} created, {change} updated, {remove} deleted.',
   leftNode: 'Skipped {path} ({reason})',
+  incompleteNode: 'Did not finish {path} ({reason})',
   ...ENGLISH_JOB_WARNING_MESSAGES,
   aclNotCopied:
     'Nothing was written. This session cannot read the full ACL of {path}, so a copy would lock out the znode\'s owners. Run "addauth" first, or use "zooscope copy --inherit-acl".',

@@ -84,8 +84,8 @@ export async function runConsoleJob(
         onItem?.(item, path);
         if ((item.action !== 'fail' && item.action !== 'leave') || item.reason === 'system') continue;
         if (!EXPECTED_SKIP_REASONS.has(item.reason ?? '')) failed++;
-        if (skippedCount++ < MAX_LISTED_PATHS)
-          call.note('leftNode', { path, reason: item.message ?? item.reason ?? '' });
+        const key = item.reason === 'partlyWritten' ? 'incompleteNode' : 'leftNode';
+        if (skippedCount++ < MAX_LISTED_PATHS) call.note(key, { path, reason: item.message ?? item.reason ?? '' });
       }
     },
   });

@@ -121,6 +121,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     deletedMany: '已删除 {nodes} 个节点。',
     changedMany: '已创建 {create} 个、修改 {change} 个、删除 {remove} 个节点。',
     leftNode: '已跳过 {path}（{reason}）',
+    incompleteNode: '未完成 {path}（{reason}）',
     'caution.secrets': '导出文件中的 {paths} 可能包含敏感信息。文件未加密，请妥善保管。',
     'caution.moreSecrets': '导出文件中的 {paths} 等节点可能包含敏感信息。文件未加密，请妥善保管。',
     'caution.sequence':
