@@ -242,6 +242,8 @@ export interface ZooKeeper {
   readonly watchEvents: Event<WatchedEvent>;
   /** The current numbers of outstanding requests, queued requests and registered watchers. */
   readonly load: { readonly inFlight: number; readonly queued: number; readonly watches: number };
+  /** Whether a request with a watch is unanswered. The server may then have a watch that `load` does not count. */
+  readonly isSettingWatch: boolean;
   /**
    * The same session, for work with many requests. They wait for the connection's scheduler, and keep their order among
    * themselves. Other requests overtake them while they wait. In the app, a read of unknown size first reads a stat,

@@ -54,6 +54,12 @@ export class PendingCalls {
     return Math.min(this.queued, Math.max(0, this.#freeSlots) + this.#bulk.length);
   }
 
+  /** Whether a request with a watch is waiting to be sent, or for its reply. */
+  get hasWatch(): boolean {
+    const queues = [this.#sent, this.#queued, this.#bulk];
+    return queues.some((queue) => queue.toArray().some((call) => call.watch !== null && !call.settled));
+  }
+
   get #freeSlots(): number {
     return (this.#limits.maxInFlight ?? DEFAULT_MAX_IN_FLIGHT) - (this.#sent.length - this.#scheduler.inFlight);
   }

@@ -94,6 +94,10 @@ export abstract class SessionView {
     return { inFlight: pending.inFlight, queued: pending.queued, watches: watches.size };
   }
 
+  get isSettingWatch(): boolean {
+    return this.#engine.exchange.pending.hasWatch;
+  }
+
   get capabilities(): ServerCapabilities {
     return this.#engine.identifier.capabilities;
   }

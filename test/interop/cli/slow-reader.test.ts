@@ -6,6 +6,7 @@ import { connect, Op } from '#hosts/library/client.ts';
 import { queryProcessInfo } from '#platform/processes/process-info.ts';
 import { spawnCli } from '../../e2e/cli-process.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
+import { startFaultProxy } from '../../support/fault-proxy.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 
@@ -40,8 +41,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'tail with a stalled reader', (
 
   test.skipIf(process.platform === 'win32')('has no watch on the server while it is suspended', async () => {
     await using group = await startApacheStandalone();
+    await using proxy = await startFaultProxy({ port: group.server(1).clientPort });
+    // The signal then arrives when the server has set the watch, but before the command knows it.
+    proxy.setLatency({ toClientMs: 500 });
     const readWatches = () => group.server(1).fourLetterWord('wchs');
-    const tail = spawnCli(createTemporaryDirectory(), ['tail', group.connectString, '/', '-n', '1']);
+    const tail = spawnCli(createTemporaryDirectory(), ['tail', proxy.connectString, '/', '-n', '1']);
     onTestFinished(() => void tail.child.kill('SIGKILL'));
     await expect.poll(readWatches, WAIT).toContain('Total watches:1');
     tail.child.kill('SIGTSTP');
@@ -49,6 +53,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'tail with a stalled reader', (
     // The session would expire only after a much longer time.
     await expect.poll(readWatches, { timeout: 5_000 }).toContain('Total watches:0');
 
+    await proxy.heal();
     tail.child.kill('SIGCONT');
     await expect.poll(readWatches, WAIT).toContain('Total watches:1');
     const writer = await connect(group.connectString);

@@ -274,6 +274,8 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
     keeper.sessions.add(this);
   }
 
+  readonly isSettingWatch = false;
+
   get load() {
     return { inFlight: this.#queue.length, queued: 0, watches: 0 };
   }

@@ -197,6 +197,8 @@ export class FakeZooKeeper implements ZooKeeper {
     for (const { scheme, auth } of options.auth ?? []) this.#addIdentity(scheme, auth);
   }
 
+  readonly isSettingWatch = false;
+
   get load() {
     return { inFlight: this.busy, queued: 0, watches: this.watches.length };
   }

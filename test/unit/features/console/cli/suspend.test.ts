@@ -1,6 +1,8 @@
 import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import type { ZooKeeper } from '#core/client/api.ts';
 import { readInteractiveCommands } from '#features/console/cli/input.ts';
+import { disconnectOnSuspend } from '#features/console/cli/suspend.ts';
 import type { TerminalOutput } from '#features/console/cli/terminal-output.ts';
 import type { ConsoleShell } from '#features/console/service/shell.ts';
 
@@ -17,4 +19,21 @@ test.skipIf(process.platform === 'win32')('the prompt reads input again after Ct
   process.emit('SIGCONT');
   stdin.write('ls /\r');
   expect((await next).value).toMatchObject({ text: 'ls /' });
+});
+
+test.skipIf(process.platform === 'win32')('Ctrl+Z waits only briefly for a watch, and stops the process once', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers().restoreAllMocks());
+  const kill = vi.spyOn(process, 'kill').mockReturnValue(true);
+  const reconnect = vi.fn();
+  onTestFinished(
+    disconnectOnSuspend({ isSettingWatch: true, load: { watches: 0 }, reconnect } as unknown as ZooKeeper),
+  );
+  process.emit('SIGTSTP');
+  process.emit('SIGTSTP');
+  vi.advanceTimersByTime(1_900);
+  expect(reconnect).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(200);
+  expect(reconnect).toHaveBeenCalledOnce();
+  expect(kill.mock.calls).toEqual([[process.pid, 'SIGSTOP']]);
 });
