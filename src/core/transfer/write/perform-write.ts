@@ -68,6 +68,8 @@ export type JobWriteOutcome =
   /** The job was cancelled before the write was sent. */
   | { readonly kind: 'withdrawn' };
 
+export type NodeChange = Extract<NodeWriteOperation, { kind: 'change' }>;
+
 type RefusedWrite = Extract<JobWriteOutcome, { kind: 'refused' }>;
 
 export const WRITE_WITHDRAWN = { kind: 'withdrawn' } as const;
@@ -195,9 +197,10 @@ export function classifyDeleteError(error: unknown): JobWriteOutcome {
 async function change(
   endpoint: TransferEnsembleConnection,
   path: string,
-  { data, acl, aclFirst = false, previousAcl }: Extract<NodeWriteOperation, { kind: 'change' }>,
+  act: NodeChange,
   options: CallOptions = {},
 ): Promise<JobWriteOutcome> {
+  const { data, acl, aclFirst = false } = act;
   const send = async (request: (client: ZooKeeper) => Promise<unknown>): Promise<JobWriteOutcome> => {
     try {
       await endpoint.sendImmediately(request);
@@ -223,12 +226,17 @@ async function change(
   if (aclOutcome.kind !== 'done') return aclOutcome.kind === 'refused' ? first : aclOutcome;
   const last = await setData();
   const isUnwritten = last.kind === 'refused' || (last.kind === 'again' && isKeeperError(last.error, 'BadVersion'));
-  // An ACL that is only stricter stays, because another client may already rely on it.
-  if (isUnwritten && previousAcl != null && aclExposesData(acl.value, previousAcl)) {
-    const restored = await setAcl({ value: previousAcl, aversion: acl.aversion + 1 });
-    if (restored.kind === 'done') return last;
-  }
-  return markPartial(last);
+  const rollback = isUnwritten ? planAclRollback(act) : null;
+  return rollback !== null && (await setAcl(rollback)).kind === 'done' ? last : markPartial(last);
+}
+
+/**
+ * Returns the write that restores the previous ACL, for a change whose ACL was set without its data. An ACL that is only
+ * stricter stays, because another client may already rely on it.
+ */
+export function planAclRollback({ acl, previousAcl }: NodeChange): VersionedAclWrite | null {
+  if (acl === null || previousAcl == null || !aclExposesData(acl.value, previousAcl)) return null;
+  return { value: previousAcl, aversion: acl.aversion + 1 };
 }
 
 function markPartial(outcome: JobWriteOutcome): JobWriteOutcome {

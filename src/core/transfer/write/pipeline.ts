@@ -11,6 +11,7 @@ import { isRetryableError, isConnectionFailure, type TransferEnsembleConnection 
 import { isInRelativeSubtree, getRelativeParent } from '../../model/relative-path.ts';
 import { cancellableSleep } from '../../tasks/cancel.ts';
 import { createConflictError } from './decide.ts';
+import { isLostReply, markSuspect, mayBeApplied, noteHalfWrite, type PendingStep } from './pending-step.ts';
 import type { ZnodeRereadResult, NodeWriteReport, WriteBatcher, WritePlanStep, WriteStep } from './plan.ts';
 import { performNodeWrite, computeWriteRequestBytes, toPartialFailure, type JobWriteOutcome } from './perform-write.ts';
 
@@ -31,25 +32,6 @@ const MAX_TIMES_SUSPECTED = 3;
 const MAX_ISOLATED_LOSSES = 3;
 /** The delay after a server reports that it is busy. It grows with each retry. */
 const BUSY_BACKOFF_MS = 200;
-
-interface PendingStep {
-  readonly step: WritePlanStep;
-  sent: boolean;
-  outcome: JobWriteOutcome | null;
-  rereads: number;
-  /** Whether a reply for this step was lost. */
-  lost: boolean;
-  /** Whether the step's data or its ACL has been written, but not both. */
-  partial?: boolean;
-  /**
-   * Counts connection losses: `losses` the recent ones while this step was in flight, `blamed` those that it may have
-   * caused, and `lossesAlone` those while it was the only request.
-   */
-  losses: number;
-  blamed: number;
-  lossesAlone: number;
-  alone: boolean;
-}
 
 export interface WritePipelineHooks {
   /** Called with a znode's final result. */
@@ -206,16 +188,20 @@ export class WritePipeline {
   }
 
   #send(pending: PendingStep, step: WriteStep): void {
-    this.#inFlight++;
     // Send retries singly, to identify a request that makes the server close the connection.
     const performed =
       pending.sent || this.#batcher === null
         ? performNodeWrite(this.#endpoint, step.path, step.act, step.czxid)
         : this.#batcher.perform(step);
     pending.sent = true;
+    this.#track(pending, step, performed);
+  }
+
+  #track(pending: PendingStep, step: WriteStep, performed: Promise<JobWriteOutcome>): void {
+    this.#inFlight++;
     void performed.then((outcome) => {
       this.#inFlight--;
-      pending.outcome = outcome;
+      this.#setOutcome(pending, step, outcome);
       if ('partial' in outcome) pending.partial = true;
       if (outcome.kind === 'again') this.#needsRecovery = true;
       if (outcome.kind === 'again' && isConnectionFailure(outcome.error) && !outcome.error.retrySafe) pending.losses++;
@@ -225,6 +211,23 @@ export class WritePipeline {
       this.#wake = [];
       for (const resolve of wake) resolve();
     });
+  }
+
+  /** If the data is refused after an earlier attempt has set the ACL, the step ends only after the ACL's rollback. */
+  #setOutcome(pending: PendingStep, step: WriteStep, outcome: JobWriteOutcome): void {
+    const { half } = pending;
+    if (outcome.kind !== 'refused' || half?.rollback == null) {
+      pending.outcome = outcome;
+      return;
+    }
+    pending.outcome = null;
+    delete pending.half;
+    const rollback = { kind: 'change', data: null, acl: half.rollback } as const;
+    const performed = performNodeWrite(this.#endpoint, step.path, rollback, half.czxid).then(({ kind }) => {
+      pending.partial = kind !== 'done';
+      return outcome;
+    });
+    this.#track(pending, step, performed);
   }
 
   /** Reports and removes the finished steps at the queue's front. */
@@ -317,10 +320,7 @@ export class WritePipeline {
         };
       // Connection failures have their own limits, so they do not count as rechecks.
       if (pending.outcome?.kind === 'again' && !isConnectionFailure(pending.outcome.error)) pending.rereads++;
-      pending.lost ||=
-        pending.outcome?.kind === 'again' &&
-        isRetryableError(pending.outcome.error) &&
-        !pending.outcome.error.retrySafe;
+      pending.lost ||= isLostReply(pending.outcome);
       return { running: pending, step, look: await step.recheck(pending.lost) };
     });
     await this.#hooks.onBeforeRetry(rechecks);
@@ -334,19 +334,15 @@ export class WritePipeline {
   }
 
   #applyRecheck(pending: PendingStep, step: WriteStep, recheck: ZnodeRereadResult): void {
+    noteHalfWrite(pending, recheck);
     if (recheck.outcome !== null) {
-      pending.outcome = recheck.outcome;
+      this.#setOutcome(pending, step, recheck.outcome);
     } else if (pending.lossesAlone >= MAX_ISOLATED_LOSSES) {
-      pending.outcome = createConnectionKillerOutcome(step);
+      this.#setOutcome(pending, step, createConnectionKillerOutcome(step));
     } else if (pending.rereads > MAX_RECHECKS) {
       const message = 'the write failed repeatedly, because the znode kept changing';
-      pending.outcome = {
-        kind: 'refused',
-        action: 'fail',
-        reason: 'changed',
-        message,
-        blocks: step.act.kind === 'create',
-      };
+      const blocks = step.act.kind === 'create';
+      this.#setOutcome(pending, step, { kind: 'refused', action: 'fail', reason: 'changed', message, blocks });
     } else {
       invariant(recheck.act !== null, `the recheck of ${step.path} returned neither an outcome nor an operation`);
       pending.outcome = null;
@@ -364,25 +360,6 @@ const NOT_SENT: JobWriteOutcome = {
   kind: 'again',
   error: new ConnectionLostError('the request has not been sent yet', false),
 };
-
-function mayBeApplied({ lost, partial = false, outcome }: PendingStep): boolean {
-  return lost || partial || (outcome?.kind === 'again' && isRetryableError(outcome.error) && !outcome.error.retrySafe);
-}
-
-/**
- * Marks the first unapplied request as the suspected cause of a connection loss.
- *
- * @param alone Whether that request will now be sent alone.
- */
-function markSuspect(first: PendingStep | undefined, alone: boolean): void {
-  if (first === undefined) return;
-  if (first.losses > 0) {
-    first.blamed++;
-    if (first.alone) first.lossesAlone++;
-  }
-  first.losses = 0;
-  first.alone = alone;
-}
 
 function createConnectionKillerOutcome({ path, act }: WriteStep): JobWriteOutcome {
   const message = `the connection was lost each time this request was sent. The request (${computeWriteRequestBytes(path, act)} bytes) may exceed the servers' jute.maxbuffer`;

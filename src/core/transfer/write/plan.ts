@@ -48,6 +48,14 @@ export interface ZnodeRereadResult {
    * The differences in the znode that abort the whole job if the conflict policy is `stop`. Null if the job continues.
    */
   readonly stops: readonly NodeDifference[] | null;
+  readonly half?: HalfWrite;
+}
+
+/** A change of which the znode has only the data or only the ACL. */
+export interface HalfWrite {
+  readonly czxid: bigint;
+  /** The ACL to restore if the data cannot be written. */
+  readonly rollback: VersionedAclWrite | null;
 }
 
 export interface WriteStep {

@@ -9,8 +9,15 @@ import { isSameNodeData, type NodeRecord } from '../record.ts';
 import { isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { matchesWrittenAcl } from './acl-rules.ts';
 import type { NodeWriteDecision } from './decide.ts';
-import type { ZnodeRereadResult, NodeWriteReport } from './plan.ts';
-import { ANY_VERSION, createOutcomeForNewZnode, WRITE_SUCCEEDED, type NodeWriteOperation } from './perform-write.ts';
+import type { HalfWrite, ZnodeRereadResult, NodeWriteReport } from './plan.ts';
+import {
+  ANY_VERSION,
+  createOutcomeForNewZnode,
+  planAclRollback,
+  WRITE_SUCCEEDED,
+  type NodeChange,
+  type NodeWriteOperation,
+} from './perform-write.ts';
 
 /** A planned write, with a function that plans it again for a changed znode. */
 export interface PlannedWrite {
@@ -40,9 +47,10 @@ export function decideWriteRetry(
   lost: boolean,
   seen: ZnodeRecordOrSkippedEntry | null,
 ): ZnodeRereadResult {
-  const emptyResult = { outcome: null, act: null, note, now: null, stops: null };
   const current =
     lost && seen !== null && isSkippedEntry(seen) ? (assumeOwnWrite(operation, plannedRecord, seen) ?? seen) : seen;
+  const half = findHalfWrite(operation, plannedRecord, current);
+  const emptyResult = { outcome: null, act: null, note, now: null, stops: null, ...(half !== null && { half }) };
   if (lost && wasApplied(operation, plannedRecord, current))
     return { ...emptyResult, outcome: toDoneOutcome(operation, current) };
   if (operation.kind === 'remove' && current !== null && (!isSkippedEntry(current) || current.left === 'unreadable')) {
@@ -198,11 +206,29 @@ function wasApplied(
     );
   }
   if (plannedRecord !== null && current.stat.czxid !== plannedRecord.stat?.czxid) return false;
-  const { data, acl } = operation;
-  const dataSet =
-    data === null || (current.stat.version === data.version + 1 && isSameNodeData(current.data, data.value));
-  const aclSet = acl === null || (current.stat.aversion === acl.aversion + 1 && matchesWrittenAcl(current, acl.value));
-  return dataSet && aclSet;
+  return hasData(current, operation) && hasAcl(current, operation);
+}
+
+const hasData = (current: NodeRecord, { data }: NodeChange): boolean =>
+  data === null || (current.stat?.version === data.version + 1 && isSameNodeData(current.data, data.value));
+
+const hasAcl = (current: NodeRecord, { acl }: NodeChange): boolean =>
+  acl === null || (current.stat?.aversion === acl.aversion + 1 && matchesWrittenAcl(current, acl.value));
+
+function findHalfWrite(
+  operation: NodeWriteOperation,
+  plannedRecord: NodeRecord | null,
+  seen: ZnodeRecordOrSkippedEntry | null,
+): HalfWrite | null {
+  if (operation.kind !== 'change' || operation.data === null || operation.acl === null || seen === null) return null;
+  const current = isSkippedEntry(seen) ? toUnreadableNodeRecord(seen) : seen;
+  const { stat } = current;
+  if (stat === null || stat.czxid !== plannedRecord?.stat?.czxid) return null;
+  const isAclSet = hasAcl(current, operation);
+  if (isAclSet === hasData(current, operation)) return null;
+  // After two writes, the job's data may have been the first, and the second may rely on the new ACL.
+  const isUnwritten = isAclSet && stat.version <= operation.data.version + 1;
+  return { czxid: stat.czxid, rollback: isUnwritten ? planAclRollback(operation) : null };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Tests that an overwrite whose data is not written gives the remaining value no new reader, and reports what it did. */
 
 import { describe, expect, test } from 'vitest';
+import { encodeUtf8 } from '#core/base/utf8.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import type { TransferJobDeps } from '#core/transfer/api.ts';
@@ -30,6 +31,14 @@ async function overwrite(
   return [...listJobOutcomesForPath(items, ''), readZnodeText(target, '/a'), formatZnodeAcl(target, '/a')];
 }
 
+function createFullEnsemble(acl: string): FakeTransferEnsemble {
+  const target = createEnsembleWithAcls({ '/a': `old ${acl}` });
+  target.set = (path) => {
+    throw new KeeperError(ErrorCode.QuotaExceeded, path);
+  };
+  return target;
+}
+
 describe('if a quota refuses the data', () => {
   test.each([
     ['a wider ACL is not set', ALICE, OPEN, 0],
@@ -48,14 +57,61 @@ describe('if a quota refuses the data', () => {
   ])('%s, and the report says so', async (_title, oldAcl, newAcl) => {
     expect(await overwrite(createFullEnsemble(oldAcl), newAcl)).toEqual(['fail partlyWritten', 'old', newAcl]);
   });
+});
 
-  function createFullEnsemble(acl: string): FakeTransferEnsemble {
-    const target = createEnsembleWithAcls({ '/a': `old ${acl}` });
-    target.set = (path) => {
-      throw new KeeperError(ErrorCode.QuotaExceeded, path);
+describe('if the connection is lost after the ACL went first', () => {
+  /** Loses the reply to the first such request, which is applied unless it fails. */
+  function loseReply(target: FakeTransferEnsemble, lostOperation: string, meanwhile = () => {}): FakeTransferEnsemble {
+    target.fault = (operation, _path, session) => {
+      if (operation !== lostOperation) return null;
+      target.fault = () => null;
+      session.cut(1);
+      meanwhile();
+      return 'drop';
     };
     return target;
   }
+
+  describe.each(['setACL', 'setData'])('with the reply to %s', (operation) => {
+    test('the job completes the overwrite', async () => {
+      const target = loseReply(createEnsembleWithAcls({ '/a': `old ${WITH_BOB}` }), operation);
+      expect(await overwrite(target, WITH_CAROL)).toEqual(['change', 'new', WITH_CAROL]);
+      expect(target.node('/a').aversion).toBe(1);
+    });
+
+    test.each([
+      ['an ACL that granted WRITE is taken back', 'digest:alice:hash:ra', OPEN, 'QuotaExceeded'],
+      ['an ACL with other readers is taken back', WITH_BOB, WITH_CAROL, 'QuotaExceeded'],
+      ['a temporary ACL with other readers is taken back', WITH_BOB, 'digest:carol:hash:r', 'QuotaExceeded'],
+      ['a stricter ACL stays', OPEN, ALICE, 'partlyWritten'],
+      ['an ACL that revoked ADMIN stays', WITH_BOB, 'digest:alice:hash:rw,digest:carol:hash:r', 'partlyWritten'],
+    ])('%s if a quota refuses the data', async (_title, oldAcl, newAcl, reason) => {
+      const target = loseReply(createFullEnsemble(oldAcl), operation);
+      const acl = reason === 'partlyWritten' ? newAcl : oldAcl;
+      expect(await overwrite(target, newAcl)).toEqual([`fail ${reason}`, 'old', acl]);
+    });
+  });
+
+  test('the ACL is taken back if the data always closes the connection', async () => {
+    const target = createEnsembleWithAcls({ '/a': `old ${WITH_BOB}` });
+    target.fault = (operation) => (operation === 'setData' ? 'drop' : null);
+    expect(await overwrite(target, WITH_CAROL)).toEqual(['fail ConnectionLoss', 'old', WITH_BOB]);
+  });
+
+  test.each(['the first attempt', 'a retry'])('the ACL stays if %s may have been overwritten', async (attempt) => {
+    const target = createEnsembleWithAcls({ '/a': `old ${WITH_BOB}` });
+    const loseData = () => void loseReply(target, 'setData', () => target.set('/a', encodeUtf8('other')));
+    if (attempt === 'a retry') loseReply(target, 'setACL', loseData);
+    else loseData();
+    expect(await overwrite(target, WITH_CAROL)).toEqual(['fail partlyWritten', 'other', WITH_CAROL]);
+  });
+});
+
+test('an identical ACL that another client has set is not taken back', async () => {
+  const target = createFullEnsemble(WITH_BOB);
+  const { acl } = createEnsembleWithAcls({ '/a': `old ${WITH_CAROL}` }).node('/a');
+  const save = async (): Promise<void> => void Object.assign(target.node('/a'), { acl, aversion: 1 });
+  expect((await overwrite(target, WITH_CAROL, false, { before: { save } })).slice(1)).toEqual(['old', WITH_CAROL]);
 });
 
 test('the ACL is not set before a data write that is already outdated', async () => {
