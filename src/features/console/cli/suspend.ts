@@ -9,25 +9,35 @@ import type { ZooKeeper } from '#core/client/api.ts';
 const MAX_WATCH_WAIT_MS = 2_000;
 const POLL_INTERVAL_MS = 10;
 
-/** @returns A function that restores the default handling. */
+/** All sessions share one handler, because the process must stop only once, after all have dropped their watches. */
+const clients = new Set<ZooKeeper>();
+let isSuspending = false;
+
+/** @returns A function that ends the handling for this session. */
 export function disconnectOnSuspend(client: ZooKeeper): () => void {
-  let isSuspending = false;
-  const stopWhenReady = (deadlineMs: number): void => {
-    if (client.isSettingWatch && performance.now() < deadlineMs)
-      return void setTimeout(stopWhenReady, POLL_INTERVAL_MS, deadlineMs);
-    isSuspending = false;
-    if (client.load.watches === 0 && !client.isSettingWatch) return stopProcess();
-    client.reconnect();
-    // A tunnel closes its stream in a later tick. The new connection has no watches before its handshake ends.
-    setImmediate(stopProcess);
+  if (clients.size === 0 && process.platform !== 'win32') process.on('SIGTSTP', suspend);
+  clients.add(client);
+  return () => {
+    clients.delete(client);
+    if (clients.size === 0) process.off('SIGTSTP', suspend);
   };
-  const suspend = (): void => {
-    if (isSuspending) return;
-    isSuspending = true;
-    stopWhenReady(performance.now() + MAX_WATCH_WAIT_MS);
-  };
-  if (process.platform !== 'win32') process.on('SIGTSTP', suspend);
-  return () => void process.off('SIGTSTP', suspend);
+}
+
+function suspend(): void {
+  if (isSuspending) return;
+  isSuspending = true;
+  stopWhenReady(performance.now() + MAX_WATCH_WAIT_MS);
+}
+
+function stopWhenReady(deadlineMs: number): void {
+  const watching = [...clients].filter((client) => client.isSettingWatch || client.load.watches > 0);
+  if (watching.some((client) => client.isSettingWatch) && performance.now() < deadlineMs)
+    return void setTimeout(stopWhenReady, POLL_INTERVAL_MS, deadlineMs);
+  isSuspending = false;
+  if (watching.length === 0) return stopProcess();
+  for (const client of watching) client.reconnect();
+  // A tunnel closes its stream in a later tick. The new connection has no watches before its handshake ends.
+  setImmediate(stopProcess);
 }
 
 const stopProcess = (): void => void process.kill(process.pid, 'SIGSTOP');

@@ -37,3 +37,17 @@ test.skipIf(process.platform === 'win32')('Ctrl+Z waits only briefly for a watch
   expect(reconnect).toHaveBeenCalledOnce();
   expect(kill.mock.calls).toEqual([[process.pid, 'SIGSTOP']]);
 });
+
+test.skipIf(process.platform === 'win32')('Ctrl+Z stops the process once, after every session is ready', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers().restoreAllMocks());
+  const events: string[] = [];
+  vi.spyOn(process, 'kill').mockImplementation(() => (events.push('stop'), true));
+  for (const watches of [0, 1]) {
+    const client = { isSettingWatch: false, load: { watches }, reconnect: () => events.push(`drop ${watches}`) };
+    onTestFinished(disconnectOnSuspend(client as unknown as ZooKeeper));
+  }
+  process.emit('SIGTSTP');
+  vi.runAllTimers();
+  expect(events).toEqual(['drop 1', 'stop']);
+});
