@@ -1,8 +1,9 @@
 /** What the write pipeline knows about a step that has not been settled yet. */
 
 import { isRetryableError } from '../endpoint.ts';
+import type { AclRollback } from './acl-rollback.ts';
 import type { JobWriteOutcome } from './perform-write.ts';
-import type { HalfWrite, WritePlanStep, ZnodeRereadResult } from './plan.ts';
+import type { WritePlanStep } from './plan.ts';
 
 export interface PendingStep {
   readonly step: WritePlanStep;
@@ -13,8 +14,8 @@ export interface PendingStep {
   lost: boolean;
   /** Whether the step's data or its ACL has been written, but not both. */
   partial?: boolean;
-  /** Set if a reread found only the data or only the ACL. The retry then sends only the other. */
-  half?: HalfWrite;
+  /** What to restore if the step's ACL has been set, and its data is finally refused. */
+  rollback?: AclRollback | null;
   /**
    * Counts connection losses: `losses` the recent ones while this step was in flight, `blamed` those that it may have
    * caused, and `lossesAlone` those while it was the only request.
@@ -31,18 +32,6 @@ export function mayBeApplied({ lost, partial = false, outcome }: PendingStep): b
 
 export const isLostReply = (outcome: JobWriteOutcome | null): boolean =>
   outcome?.kind === 'again' && isRetryableError(outcome.error) && !outcome.error.retrySafe;
-
-export function noteHalfWrite(pending: PendingStep, { half, outcome }: ZnodeRereadResult): void {
-  if (half === undefined) {
-    // The retry is abandoned, but may have written the data, so the ACL must stay.
-    if (outcome !== null && isLostReply(pending.outcome)) delete pending.half;
-    return;
-  }
-  // If none of this step's requests was applied, another client has made the same change.
-  if (!mayBeApplied(pending)) return;
-  pending.half = half;
-  pending.partial = true;
-}
 
 /**
  * Marks the first unapplied request as the suspected cause of a connection loss.

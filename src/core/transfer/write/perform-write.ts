@@ -13,7 +13,7 @@ import type { Stat } from '../../model/stat.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferZnodeAction, TransferZnodeActionReason } from '../api.ts';
 import { toCreateMode, type NodeRecord } from '../record.ts';
-import { aclExposesData, DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
+import { DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
 
 /** The version that disables the server's version check. It is used when the session cannot read a znode's stat. */
 export const ANY_VERSION = -1;
@@ -94,16 +94,18 @@ export const createOutcomeForNewZnode = (created: Stat): JobWriteOutcome => ({ .
  * the write.
  *
  * @param czxid The czxid that the znode must have. Null if the job created the znode or cannot read its stat.
+ * @param isHalfDone Whether an earlier attempt has set the data or the ACL. A cancelled job then still sends the other.
  */
 export function performNodeWrite(
   endpoint: TransferEnsembleConnection,
   path: string,
   act: NodeWriteOperation,
   czxid: bigint | null,
+  isHalfDone = false,
 ): Promise<JobWriteOutcome> {
   if (act.kind === 'create') return create(endpoint, path, act.want, act.acl);
   if (czxid === null) return act.kind === 'remove' ? remove(endpoint, path, act.version) : change(endpoint, path, act);
-  return writeIfSameNode(endpoint, path, act, czxid);
+  return writeIfSameNode(endpoint, path, act, czxid, () => !isHalfDone && endpoint.signal.aborted);
 }
 
 async function writeIfSameNode(
@@ -111,6 +113,7 @@ async function writeIfSameNode(
   path: string,
   act: Exclude<NodeWriteOperation, { kind: 'create' }>,
   czxid: bigint,
+  isWithdrawn: () => boolean,
 ): Promise<JobWriteOutcome> {
   const removes = act.kind === 'remove';
   try {
@@ -126,7 +129,6 @@ async function writeIfSameNode(
   } catch (error) {
     return toUnsentOutcome(classifyWriteError(error));
   }
-  const isWithdrawn = (): boolean => endpoint.signal.aborted;
   if (isWithdrawn()) return WRITE_WITHDRAWN;
   if (removes) return remove(endpoint, path, act.version, { isWithdrawn });
   // Of two requests, the second must not be withdrawn alone.
@@ -197,10 +199,9 @@ export function classifyDeleteError(error: unknown): JobWriteOutcome {
 async function change(
   endpoint: TransferEnsembleConnection,
   path: string,
-  act: NodeChange,
+  { data, acl, aclFirst = false }: NodeChange,
   options: CallOptions = {},
 ): Promise<JobWriteOutcome> {
-  const { data, acl, aclFirst = false } = act;
   const send = async (request: (client: ZooKeeper) => Promise<unknown>): Promise<JobWriteOutcome> => {
     try {
       await endpoint.sendImmediately(request);
@@ -224,19 +225,7 @@ async function change(
   if (first.kind !== 'refused' || (!aclFirst && first.reason !== 'NoAuth')) return first;
   const aclOutcome = await setAcl(acl);
   if (aclOutcome.kind !== 'done') return aclOutcome.kind === 'refused' ? first : aclOutcome;
-  const last = await setData();
-  const isUnwritten = last.kind === 'refused' || (last.kind === 'again' && isKeeperError(last.error, 'BadVersion'));
-  const rollback = isUnwritten ? planAclRollback(act) : null;
-  return rollback !== null && (await setAcl(rollback)).kind === 'done' ? last : markPartial(last);
-}
-
-/**
- * Returns the write that restores the previous ACL, for a change whose ACL was set without its data. An ACL that is only
- * stricter stays, because another client may already rely on it.
- */
-export function planAclRollback({ acl, previousAcl }: NodeChange): VersionedAclWrite | null {
-  if (acl === null || previousAcl == null || !aclExposesData(acl.value, previousAcl)) return null;
-  return { value: previousAcl, aversion: acl.aversion + 1 };
+  return markPartial(await setData());
 }
 
 function markPartial(outcome: JobWriteOutcome): JobWriteOutcome {

@@ -10,8 +10,9 @@ import { CancelledError, ConnectionLostError, type ZooError } from '../../model/
 import { isRetryableError, isConnectionFailure, type TransferEnsembleConnection } from '../endpoint.ts';
 import { isInRelativeSubtree, getRelativeParent } from '../../model/relative-path.ts';
 import { cancellableSleep } from '../../tasks/cancel.ts';
+import { planAclRollback, rollBackAcl } from './acl-rollback.ts';
 import { createConflictError } from './decide.ts';
-import { isLostReply, markSuspect, mayBeApplied, noteHalfWrite, type PendingStep } from './pending-step.ts';
+import { isLostReply, markSuspect, mayBeApplied, type PendingStep } from './pending-step.ts';
 import type { ZnodeRereadResult, NodeWriteReport, WriteBatcher, WritePlanStep, WriteStep } from './plan.ts';
 import { performNodeWrite, computeWriteRequestBytes, toPartialFailure, type JobWriteOutcome } from './perform-write.ts';
 
@@ -191,7 +192,7 @@ export class WritePipeline {
     // Send retries singly, to identify a request that makes the server close the connection.
     const performed =
       pending.sent || this.#batcher === null
-        ? performNodeWrite(this.#endpoint, step.path, step.act, step.czxid)
+        ? performNodeWrite(this.#endpoint, step.path, step.act, step.czxid, pending.partial)
         : this.#batcher.perform(step);
     pending.sent = true;
     this.#track(pending, step, performed);
@@ -201,8 +202,11 @@ export class WritePipeline {
     this.#inFlight++;
     void performed.then((outcome) => {
       this.#inFlight--;
+      if ('partial' in outcome && outcome.partial) {
+        pending.partial = true;
+        if (outcome.kind === 'refused') pending.rollback = planAclRollback(step.act, step.czxid);
+      }
       this.#setOutcome(pending, step, outcome);
-      if ('partial' in outcome) pending.partial = true;
       if (outcome.kind === 'again') this.#needsRecovery = true;
       if (outcome.kind === 'again' && isConnectionFailure(outcome.error) && !outcome.error.retrySafe) pending.losses++;
       if (outcome.kind === 'ends') this.#fatal ??= outcome;
@@ -213,19 +217,18 @@ export class WritePipeline {
     });
   }
 
-  /** If the data is refused after an earlier attempt has set the ACL, the step ends only after the ACL's rollback. */
+  /** If the data is refused although the ACL has been set, the step ends only after the ACL's rollback. */
   #setOutcome(pending: PendingStep, step: WriteStep, outcome: JobWriteOutcome): void {
-    const { half } = pending;
-    if (outcome.kind !== 'refused' || half?.rollback == null) {
+    const { rollback } = pending;
+    if (outcome.kind !== 'refused' || rollback == null) {
       pending.outcome = outcome;
       return;
     }
     pending.outcome = null;
-    delete pending.half;
-    const rollback = { kind: 'change', data: null, acl: half.rollback } as const;
-    const performed = performNodeWrite(this.#endpoint, step.path, rollback, half.czxid).then(({ kind }) => {
-      pending.partial = kind !== 'done';
-      return outcome;
+    pending.rollback = null;
+    const performed = rollBackAcl(this.#endpoint, step.path, rollback).then((isRestored) => {
+      pending.partial = !isRestored;
+      return { ...outcome, partial: false };
     });
     this.#track(pending, step, performed);
   }
@@ -334,7 +337,11 @@ export class WritePipeline {
   }
 
   #applyRecheck(pending: PendingStep, step: WriteStep, recheck: ZnodeRereadResult): void {
-    noteHalfWrite(pending, recheck);
+    // If none of this step's requests was applied, another client has made the same change.
+    if (recheck.half !== undefined && mayBeApplied(pending)) {
+      pending.partial = true;
+      pending.rollback = recheck.half.rollback;
+    }
     if (recheck.outcome !== null) {
       this.#setOutcome(pending, step, recheck.outcome);
     } else if (pending.lossesAlone >= MAX_ISOLATED_LOSSES) {

@@ -6,6 +6,7 @@
 import type { JobNodeResult } from '../api.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
 import type { NodeDifference, NodeRecord } from '../record.ts';
+import type { AclRollback } from './acl-rollback.ts';
 import type { VersionedAclWrite, NodeWriteOperation, JobWriteOutcome } from './perform-write.ts';
 
 /** What a job reports about one znode. */
@@ -48,14 +49,8 @@ export interface ZnodeRereadResult {
    * The differences in the znode that abort the whole job if the conflict policy is `stop`. Null if the job continues.
    */
   readonly stops: readonly NodeDifference[] | null;
-  readonly half?: HalfWrite;
-}
-
-/** A change of which the znode has only the data or only the ACL. */
-export interface HalfWrite {
-  readonly czxid: bigint;
-  /** The ACL to restore if the data cannot be written. */
-  readonly rollback: VersionedAclWrite | null;
+  /** Set if the znode has only the data or only the ACL of the change. */
+  readonly half?: { readonly rollback: AclRollback | null };
 }
 
 export interface WriteStep {

@@ -7,13 +7,13 @@
 import type { Stat } from '../../model/stat.ts';
 import { isSameNodeData, type NodeRecord } from '../record.ts';
 import { isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { planAclRollback } from './acl-rollback.ts';
 import { matchesWrittenAcl } from './acl-rules.ts';
 import type { NodeWriteDecision } from './decide.ts';
-import type { HalfWrite, ZnodeRereadResult, NodeWriteReport } from './plan.ts';
+import type { ZnodeRereadResult, NodeWriteReport } from './plan.ts';
 import {
   ANY_VERSION,
   createOutcomeForNewZnode,
-  planAclRollback,
   WRITE_SUCCEEDED,
   type NodeChange,
   type NodeWriteOperation,
@@ -219,16 +219,14 @@ function findHalfWrite(
   operation: NodeWriteOperation,
   plannedRecord: NodeRecord | null,
   seen: ZnodeRecordOrSkippedEntry | null,
-): HalfWrite | null {
+): NonNullable<ZnodeRereadResult['half']> | null {
   if (operation.kind !== 'change' || operation.data === null || operation.acl === null || seen === null) return null;
   const current = isSkippedEntry(seen) ? toUnreadableNodeRecord(seen) : seen;
   const { stat } = current;
   if (stat === null || stat.czxid !== plannedRecord?.stat?.czxid) return null;
   const isAclSet = hasAcl(current, operation);
   if (isAclSet === hasData(current, operation)) return null;
-  // After two writes, the job's data may have been the first, and the second may rely on the new ACL.
-  const isUnwritten = isAclSet && stat.version <= operation.data.version + 1;
-  return { czxid: stat.czxid, rollback: isUnwritten ? planAclRollback(operation) : null };
+  return { rollback: isAclSet ? planAclRollback(operation, stat.czxid, stat) : null };
 }
 
 /**

@@ -51,8 +51,10 @@ export function createWriteStep(
     recheck: async (lost) => {
       const { act: tried } = step;
       const now = await options.look(path, relative, tried.kind !== 'change' || tried.data !== null);
+      // A retry may have sent only the data, but that data still needs the planned ACL.
+      const wanted = tried.kind === 'change' && act.kind === 'change' ? { ...tried, acl: tried.acl ?? act.acl } : tried;
       const redecide = (there: ZnodeRecordOrSkippedEntry | null, ours: boolean): ReplannedWrite =>
-        replanWrite(options.strategy, step, there, ours || isAsPlanned(step, seen, there));
+        replanWrite(options.strategy, { ...step, act: wanted }, there, ours || isAsPlanned(step, seen, there));
       return decideWriteRetry({ act: step.act, note: step.note, former: seen, redecide }, lost, now);
     },
   };

@@ -10,14 +10,25 @@ import {
   createCopyJobSpec,
   createEnsembleWithAcls,
   formatZnodeAcl,
+  parseAclEntries,
   readZnodeText,
 } from './acl-helpers.ts';
-import { listJobOutcomesForPath, runTransferJob, type FakeTransferEnsemble } from './engine-helpers.ts';
+import {
+  listJobOutcomesForPath,
+  runTransferJob,
+  startTransferJob,
+  type FakeTransferEnsemble,
+} from './engine-helpers.ts';
 
 const ALICE = 'digest:alice:hash:cdrwa';
 const WITH_BOB = `${ALICE},digest:bob:hash:r`;
 const WITH_CAROL = `${ALICE},digest:carol:hash:r`;
 const OPEN = 'world:anyone:cdrwa';
+
+function createOverwriteSpec(target: FakeTransferEnsemble, acl: string) {
+  const source = createEnsembleWithAcls({ '/a': `new ${acl}`, ...(target.nodes.has('/a/b') && { '/a/b': 'v' }) });
+  return createCopyJobSpec(source, target.source({ ids: [ALICE_IDENTITY] }), { policy: 'overwrite' });
+}
 
 async function overwrite(
   target: FakeTransferEnsemble,
@@ -25,9 +36,7 @@ async function overwrite(
   dryRun = false,
   deps: Partial<TransferJobDeps> = {},
 ) {
-  const source = createEnsembleWithAcls({ '/a': `new ${acl}`, ...(target.nodes.has('/a/b') && { '/a/b': 'v' }) });
-  const spec = createCopyJobSpec(source, target.source({ ids: [ALICE_IDENTITY] }), { policy: 'overwrite' });
-  const { items } = await runTransferJob(spec, { dryRun }, deps);
+  const { items } = await runTransferJob(createOverwriteSpec(target, acl), { dryRun }, deps);
   return [...listJobOutcomesForPath(items, ''), readZnodeText(target, '/a'), formatZnodeAcl(target, '/a')];
 }
 
@@ -107,9 +116,71 @@ describe('if the connection is lost after the ACL went first', () => {
   });
 });
 
+describe('after the ACL went first', () => {
+  type Handler = (...args: Parameters<FakeTransferEnsemble['fault']>) => 'drop' | void;
+  const pass: Handler = () => {};
+  const drop: Handler = () => 'drop';
+  const lose: Handler = (_operation, _path, session) => (session.cut(1), 'drop');
+  const bobAcl = parseAclEntries(...WITH_BOB.split(','));
+
+  /** Each handler runs before the next request with its operation. */
+  function follow(target: FakeTransferEnsemble, ...steps: [string, Handler][]): void {
+    target.fault = (...args) => (steps[0]?.[0] === args[0] ? (steps.shift()?.[1](...args) ?? null) : null);
+  }
+
+  test.each([
+    ['request', drop],
+    ['reply', lose],
+  ])('a rollback survives the loss of its %s', async (_title, handler) => {
+    const target = createFullEnsemble(WITH_BOB);
+    follow(target, ['setACL', pass], ['setACL', handler]);
+    expect(await overwrite(target, WITH_CAROL)).toEqual(['fail QuotaExceeded', 'old', WITH_BOB]);
+  });
+
+  test("the former readers never see the job's value if another client writes it", async () => {
+    const target = createEnsembleWithAcls({ '/a': `old ${WITH_BOB}` });
+    follow(target, ['setData', () => void target.set('/a', encodeUtf8('new'))]);
+    expect(await overwrite(target, WITH_CAROL)).toEqual(['change', 'new', WITH_CAROL]);
+    expect(target.node('/a').aversion).toBe(1);
+  });
+
+  test('the ACL stays if another client writes after the refusal', async () => {
+    const target = createFullEnsemble(WITH_BOB);
+    const write = () => void Object.assign(target.node('/a'), { data: encodeUtf8('new'), version: 1 });
+    follow(target, ['setData', pass], ['getACL', write]);
+    expect(await overwrite(target, WITH_CAROL)).toEqual(['fail partlyWritten', 'new', WITH_CAROL]);
+  });
+
+  test("a rollback leaves another client's new znode alone", async () => {
+    const target = createFullEnsemble(WITH_BOB);
+    const recreate = (): void => {
+      const { acl } = target.node('/a');
+      target.remove('/a');
+      target.put('/a', 'theirs', acl);
+      target.setAcl('/a', acl);
+    };
+    follow(target, ['setData', pass], ['getACL', recreate]);
+    expect((await overwrite(target, WITH_CAROL)).slice(1)).toEqual(['theirs', WITH_CAROL]);
+  });
+
+  test('a retry sets the ACL again if another client has reverted it', async () => {
+    const target = createEnsembleWithAcls({ '/a': `old ${WITH_BOB}` });
+    follow(target, ['setACL', lose], ['setData', () => (target.setAcl('/a', bobAcl), 'drop')]);
+    expect(await overwrite(target, WITH_CAROL)).toEqual(['change', 'new', WITH_CAROL]);
+  });
+
+  test('a cancelled job still writes the data', async () => {
+    const target = createEnsembleWithAcls({ '/a': `old ${WITH_BOB}` });
+    const { job } = startTransferJob(createOverwriteSpec(target, WITH_CAROL));
+    follow(target, ['setACL', lose], ['sync', () => job.cancel()]);
+    await job.run();
+    expect([readZnodeText(target, '/a'), formatZnodeAcl(target, '/a')]).toEqual(['new', WITH_CAROL]);
+  });
+});
+
 test('an identical ACL that another client has set is not taken back', async () => {
   const target = createFullEnsemble(WITH_BOB);
-  const { acl } = createEnsembleWithAcls({ '/a': `old ${WITH_CAROL}` }).node('/a');
+  const acl = parseAclEntries(...WITH_CAROL.split(','));
   const save = async (): Promise<void> => void Object.assign(target.node('/a'), { acl, aversion: 1 });
   expect((await overwrite(target, WITH_CAROL, false, { before: { save } })).slice(1)).toEqual(['old', WITH_CAROL]);
 });
