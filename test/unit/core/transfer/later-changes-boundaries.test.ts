@@ -1,0 +1,67 @@
+/** Tests how the policy `unchanged` tells the user's edits of an export from the later changes of other clients. */
+
+import { expect, test } from 'vitest';
+import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
+import {
+  createExportFileSubtreeRef,
+  createLiveEnsembleSubtreeRef,
+  createSeededRandom,
+  FakeTransferEnsemble,
+  MemoryExportFile,
+  runTransferJob,
+} from './engine-helpers.ts';
+import { createInMemoryExportInput } from './memory-export.ts';
+
+/** Exports /top/app. With local sessions, the zxid of the export is that of the last created znode. */
+async function setUp(connection: Parameters<FakeTransferEnsemble['source']>[0] = {}) {
+  const ensemble = Object.assign(new FakeTransferEnsemble(createSeededRandom(1)), { sessionsUseZxids: false });
+  for (const path of ['/top', '/top/app', '/top/app/a', '/top/app/a/x', '/top/app/last']) ensemble.put(path, 'old');
+  const subtree = createLiveEnsembleSubtreeRef(ensemble.source(connection), connection.chroot ? '/app' : '/top/app');
+  const file = new MemoryExportFile();
+  await runTransferJob({ kind: 'export', from: subtree, to: file });
+  /** Imports the file where it was exported, and returns the znodes that exist afterwards. */
+  async function importFile(edit = (text: string) => text) {
+    const text = edit(decodeUtf8(file.bytes, 0, file.bytes.length));
+    const from = createExportFileSubtreeRef({ ...createInMemoryExportInput(encodeUtf8(text)), edited: true });
+    const options = { policy: 'unchanged', removeExtra: true, only: null } as const;
+    expect((await runTransferJob({ kind: 'write', from, to: subtree, ...options })).end.failure).toBeNull();
+    return [...ensemble.dump('/top/app').keys()];
+  }
+  const remove = (...paths: string[]) => paths.forEach((path) => ensemble.remove(`/top/app${path}`));
+  return { importFile, remove };
+}
+
+test.each([{}, { chroot: '/top', name: 'zk:2181/top' }])(
+  'a deleted subtree below another znode stays deleted with the connection %j',
+  async (connection) => {
+    const { importFile, remove } = await setUp(connection);
+    remove('/last', '/a/x', '/a', '');
+    expect(await importFile()).toEqual([]);
+  },
+);
+
+test('a deleted znode stays deleted if the name of the connection does not reveal its chroot', async () => {
+  const { importFile, remove } = await setUp({ chroot: '/top', name: 'production' });
+  remove('/last');
+  expect(await importFile()).toEqual(['', 'a', 'a/x']);
+});
+
+test('a removed line deletes the znode of the last transaction before the export', async () => {
+  const { importFile } = await setUp();
+  expect(await importFile((text) => text.replace(/^.*"\/?last".*\n/m, ''))).toEqual(['', 'a', 'a/x']);
+});
+
+test('the copied lines of a subtree create all its znodes', async () => {
+  const { importFile } = await setUp();
+  const edit = (text: string) =>
+    text.replace(/(^\{"path":"\/?a.*\n)+/m, (lines) => lines + lines.replaceAll(/("path":"\/?)a/g, '$1b'));
+  expect(await importFile(edit)).toEqual(['', 'a', 'a/x', 'b', 'b/x', 'last']);
+});
+
+test('a new line without a stat creates its znode, although its parent has lost a child', async () => {
+  const { importFile, remove } = await setUp();
+  remove('/last');
+  const edit = (text: string) =>
+    text.replace(/^.*"\/?last".*\n/m, (line) => line + line.replace('last', 'new').replace(/,"stat":.*/, '}'));
+  expect(await importFile(edit)).toEqual(['', 'a', 'a/x', 'new']);
+});
