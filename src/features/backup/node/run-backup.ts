@@ -297,6 +297,8 @@ async function runLocked(
     onEvent({ event: 'started', source: source.label, archive, follow, keepMs: run.keepMs });
     if (store.manifestProblem !== null) onEvent({ event: 'warning', message: store.manifestProblem });
     if (store.hasFilesWithOldKeys) onEvent({ event: 'warning', message: errors.keysChanged({ archive }) });
+    // Until the status is `running`, a file that is not listed yet would make the manifest look outdated.
+    await reporter.waitUntilWritten();
     await session.copy(() => verification?.request());
     await session.waitForHooks();
     return session.getResult((state = signal.aborted ? 'stopped' : 'finished'));

@@ -48,6 +48,11 @@ export class StatusReporter {
     return this.#status;
   }
 
+  /** Resolves when the status has been written, or its write has failed. */
+  waitUntilWritten(): Promise<void> {
+    return this.#writing;
+  }
+
   /** The change is written with the next heartbeat. */
   update(change: Partial<RunStatus>): void {
     this.#status = { ...this.#status, ...change };

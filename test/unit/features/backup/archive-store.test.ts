@@ -2,7 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createSeededRandom } from '#core/base/random.ts';
@@ -18,7 +19,7 @@ import { createTemporaryDirectory } from '#test/support/process-guard.ts';
 import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
 
 /** The disk accepts `changesLeft` more changes. After that, it either is full, or stays as `kill -9` would leave it. */
-const disk = vi.hoisted(() => ({ changesLeft: Infinity, isFrozen: false }));
+const disk = vi.hoisted(() => ({ changesLeft: Infinity, isFrozen: false, isStatusSlow: false }));
 
 vi.mock('node:fs/promises', async (importOriginal) => {
   const fs = await importOriginal<typeof import('node:fs/promises')>();
@@ -30,6 +31,7 @@ vi.mock('node:fs/promises', async (importOriginal) => {
       return change(...args);
     };
   const open = async (path: string, flags = 'r', mode?: number) => {
+    if (disk.isStatusSlow && basename(path).startsWith('status.json.new')) await delay(200);
     const handle = await (flags === 'r' ? fs.open(path) : guard(fs.open)(path, flags, mode));
     const write = guard(handle.write.bind(handle));
     const writeFile = guard(handle.writeFile.bind(handle));
@@ -56,7 +58,7 @@ beforeEach(() => {
   server = new SimulatedServer(createSeededRandom(1));
   server.write(3);
   events = [];
-  disk.changesLeft = Infinity;
+  Object.assign(disk, { changesLeft: Infinity, isStatusSlow: false });
 });
 
 const backUp = (options: Partial<BackupRun> = {}) =>
@@ -123,7 +125,8 @@ test.each([
       expect(await checkArchive(), `${changes} changes`).toBeGreaterThanOrEqual(initialZxid);
       await backUp({ keepMs: 1 });
       expect(await checkArchive(), `${changes} changes`).toBe(server.lastZxid);
-      expect(readdirSync(join(archive, 'data'))).toHaveLength(listArchivedFiles(await readManifest(archive)).length);
+      const listed = listArchivedFiles(await readManifest(archive)).map(({ path }) => basename(dirname(path)));
+      expect(readdirSync(join(archive, 'data')).sort(), `${changes} changes`).toEqual(listed.sort());
       expect(
         readdirSync(archive)
           .filter((name) => name !== 'reserve')
@@ -134,6 +137,19 @@ test.each([
   },
   300_000,
 );
+
+test('a run stores no file until its status says that it is running', async () => {
+  await backUp();
+  addHistory();
+  disk.isStatusSlow = true;
+  const states = new Set<unknown>();
+  await backUp({
+    onEvent({ event }) {
+      if (event === 'file') states.add(JSON.parse(readFileSync(join(archive, 'status.json'), 'utf8')).state);
+    },
+  });
+  expect([...states]).toEqual(['running']);
+});
 
 test('a reader keeps its files while a run merges and prunes them', async () => {
   await backUp();
