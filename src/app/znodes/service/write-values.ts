@@ -28,14 +28,13 @@ export async function writeValues(
   const outcome = { written, path, changed: [] };
   if (error === undefined || isKeeperError(error, 'BadVersion', 'NoNode')) {
     const suspects = new Set(paths);
-    return {
-      ...outcome,
-      changed: await readChanged(
-        connection,
-        changes.filter((each) => suspects.has(each.path)),
-        options.signal,
-      ),
-    };
+    const suspected = changes.filter((each) => suspects.has(each.path));
+    try {
+      return { ...outcome, changed: await readChanged(connection, suspected, options.signal) };
+    } catch (readError) {
+      if (written === 0) throw readError;
+      return { ...outcome, stopped: toFailure(readError) };
+    }
   }
   if (isKeeperError(error, 'NoAuth', 'QuotaExceeded')) return { ...outcome, refused: toFailure(error) };
   if (written === 0 && error.retrySafe) throw error;

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { ErrorCode } from '#core/model/error-code.ts';
-import { ConnectionLostError, KeeperError } from '#core/model/errors.ts';
+import { CancelledError, ConnectionLostError, KeeperError } from '#core/model/errors.ts';
 import { createServiceHarness } from '../../shared/service/service-harness.ts';
 
 const PATHS = ['/a', '/b'];
@@ -64,4 +64,20 @@ test('a changed znode is not reported as deleted if reading it fails', async () 
     else if (h.client.count('setData') > 0) throw NOT_SENT;
   };
   expect(await h.fail('node.writeValues', params)).toMatchObject({ code: 'ConnectionLoss' });
+});
+
+test.each([
+  ['ConnectionLoss', NOT_SENT],
+  ['ConnectionLoss', NO_REPLY],
+  ['NoAuth', new KeeperError(ErrorCode.NoAuth)],
+  ['Cancelled', new CancelledError()],
+])('a written transaction is reported if the read after a later conflict fails with %s', async (code, error) => {
+  const { h, params } = await setUp();
+  h.ensemble.before = (operation, path) => {
+    if (operation === 'setData' && path === '/b') h.ensemble.put('/b', 'theirs');
+    else if (h.client.count('setData') > 1) throw error;
+  };
+  const { written, stopped, unconfirmed } = await h.call('node.writeValues', params);
+  expect({ written, stopped: stopped?.code, unconfirmed }).toEqual({ written: 1, stopped: code });
+  expect(h.ensemble.node('/a').stat.version).toBe(1);
 });
