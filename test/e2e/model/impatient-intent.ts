@@ -5,15 +5,16 @@ export class ZnodeIntent {
   shownText = '';
   /** Whether a save may fail, because of another client, a lost connection or a discarded save. */
   mayFail = false;
-  /** The last typed text that has not been undone or discarded. */
-  typed: string | null = null;
   version = 0;
+  /** The last typed text that has not been undone or discarded. */
+  #typed: string | null = null;
   readonly #values: string[];
   #isLastWriteForeign = false;
   /** The saves that may still be applied, oldest first. `stall` numbers the stall that kept one from being sent. */
   #requests: { readonly text: string; readonly stall: number | null }[] = [];
   #wanted: string | null = null;
   #hasUndoneWanted = false;
+  #hasDiscardedEdit = false;
 
   constructor(initial: string) {
     this.#values = [initial];
@@ -23,22 +24,30 @@ export class ZnodeIntent {
     return this.#values.at(-1)!;
   }
 
+  /** @param text Null if a dialog may have taken the input. */
+  type(text: string | null): void {
+    this.#typed = text;
+    this.#hasDiscardedEdit = false;
+  }
+
   save(text: string, stall: number | null): void {
     this.#requests.push({ text, stall });
+    // Without a new edit, there is nothing to save, even if a discarded save is about to replace the shown text.
+    if (this.#hasDiscardedEdit) return;
     this.#wanted = text;
     this.#hasUndoneWanted = false;
   }
 
   undo(): void {
-    this.typed = null;
+    this.#typed = null;
     this.#hasUndoneWanted = true;
   }
 
   /** A save that was requested during the current stall cannot have been sent, so it must never be applied. */
   discard(stall: number | null): void {
     this.#requests = this.#requests.filter((request) => stall === null || request.stall !== stall);
-    this.typed = this.#wanted = null;
-    this.mayFail = true;
+    this.#typed = this.#wanted = null;
+    this.mayFail = this.#hasDiscardedEdit = true;
   }
 
   /** Starts again when the editor shows the server's value without an edit. */
@@ -62,7 +71,8 @@ export class ZnodeIntent {
 
   /** Returns what is wrong once the link works and the window has had time, or null. */
   check(isVisiblyUnsaved: boolean): string | null {
-    const { typed, serverText } = this;
+    const { serverText } = this;
+    const typed = this.#typed;
     const wanted = this.#wanted;
     if (typed !== null && !isVisiblyUnsaved && !this.#values.some((text) => text.includes(typed)))
       return `has lost the typed "${typed}"`;

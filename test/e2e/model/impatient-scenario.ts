@@ -25,7 +25,7 @@ async function enterText(driver: ImpatientDriver, isPasted = false): Promise<voi
   await (isPasted ? keyboard.press('ControlOrMeta+v') : keyboard.insertText(typed));
   const hasArrived = (): boolean => driver.shown.text.includes(typed);
   await driver.waitFor(() => !hasArrived() && hasNoDialog(driver) && `input: ${path} did not receive "${typed}"`);
-  driver.intents.get(path)!.typed = hasArrived() ? typed : null;
+  driver.intents.get(path)!.type(hasArrived() ? typed : null);
 }
 
 /** The windows share the browser's clipboard. */

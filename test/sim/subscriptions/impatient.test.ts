@@ -130,7 +130,7 @@ class ImpatientUser {
 
   type(): void {
     const text = `mine${++this.#serial}x`;
-    if (this.#enter(text)) this.intent.typed = text;
+    if (this.#enter(text)) this.intent.type(text);
   }
 
   undo(): void {
