@@ -37,7 +37,7 @@ export function rollBackAcl(
     const now = await client.getACL(path);
     if (czxid !== null && now.stat.czxid !== czxid) return false;
     if (now.stat.aversion !== aversion) return matchesWrittenAcl(now, acl);
-    // The former readers must not see a value that was written under the new ACL.
+    // A value that was written since the job last read the znode may rely on the new ACL.
     if (now.stat.version !== version) return false;
     await client.setACL(path, acl, aversion);
     return true;
