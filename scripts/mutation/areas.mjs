@@ -79,6 +79,8 @@ export const AREAS = {
       'app/znodes/service/small-transfer.ts': ['fitsInOneTransaction', 'readSmallSubtrees', 'transferIfSmall'],
     },
     tests: [
+      'unit/core/transfer/delete-znodes',
+      'unit/app/znodes/service/interrupted-changes',
       'unit/app/znodes/service/rename',
       'unit/app/znodes/service/small-transfer',
       'unit/app/znodes/service/delete-selection',
@@ -99,7 +101,13 @@ export const AREAS = {
       ],
       'app/history/service/restored-znodes.ts': ['identifyCurrentZnode', 'createRestoredByUndoPredicate'],
     },
-    tests: ['unit/app/history/service/undo', 'sim/undo-cases'],
+    tests: [
+      'unit/app/history/service/undo-unreadable',
+      'unit/app/history/service/undo',
+      'sim/undo-conflicts',
+      'sim/undo-cases',
+      'sim/undo-whole',
+    ],
   },
   journal: {
     guards: {
@@ -110,6 +118,8 @@ export const AREAS = {
       'app/history/service/journal.ts': ['forget', 'withPinned', '#getRetentionState', '#evictAfter'],
     },
     tests: [
+      'unit/app/history/service/journal-eviction',
+      'unit/app/writes/service/change-writer',
       'unit/app/znodes/service/rename',
       'unit/app/znodes/service/node-handlers',
       'unit/app/acl/service/acl',
@@ -131,6 +141,8 @@ export const AREAS = {
       'features/console/service/writing/confirm-write.ts': [],
     },
     tests: [
+      'unit/features/console/service/history-warning',
+      'unit/app/connections/service/target-evidence',
       'unit/app/connections/service/write-permission',
       'unit/app/connections/service/session-settings',
       'sim/write-targets',
@@ -150,6 +162,10 @@ export const AREAS = {
       'core/transfer/write/later-changes.ts': [],
     },
     tests: [
+      'unit/core/transfer/import-guards',
+      'unit/core/transfer/later-changes-boundaries',
+      'unit/core/transfer/ensemble-evidence',
+      'unit/core/transfer/move-guards',
       'unit/core/transfer/later-changes',
       'unit/core/transfer/move-children',
       'unit/core/transfer/engine',
@@ -185,6 +201,9 @@ export const AREAS = {
       'platform/files/save-file.ts': ['saveFileSafely', 'overwriteInPlace'],
     },
     tests: [
+      'unit/platform/save-file-faults',
+      'unit/features/local-ensemble/node/remove-failure',
+      'unit/app/znodes/service/write-values',
       'unit/platform/save-file',
       'unit/platform/durability',
       'unit/features/configuration/service/configuration',

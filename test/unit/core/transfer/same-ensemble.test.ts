@@ -30,9 +30,14 @@ const SERVERS: Record<string, (client: ZooKeeper, ensemble: FakeTransferEnsemble
   },
 };
 
-test.each(Object.keys(SERVERS))('a move onto itself is refused if the target server %s', async (name) => {
+const CASES = Object.keys(SERVERS).flatMap((name) => [
+  ['itself', name, '/app/config'],
+  ['its parent', name, '/app'],
+]);
+
+test.each(CASES)('a move onto %s is refused if the target server %s', async (_target, name, to) => {
   const ensemble = Object.assign(new FakeTransferEnsemble(createSeededRandom(1)), { sessionsUseZxids: false });
-  ensemble.put('/app', 'kept');
+  for (const path of ['/app', '/app/config']) ensemble.put(path, 'kept');
   const alias = ensemble.source({ host: 'alias' });
   const open: typeof alias.open = async (...args) => {
     const client = await alias.open(...args);
@@ -41,9 +46,9 @@ test.each(Object.keys(SERVERS))('a move onto itself is refused if the target ser
   };
   const { end } = await runTransferJob({
     kind: 'move',
-    from: createLiveEnsembleSubtreeRef(ensemble.source(), '/app'),
-    to: createLiveEnsembleSubtreeRef({ ...alias, open }, '/app'),
+    from: createLiveEnsembleSubtreeRef(ensemble.source(), '/app/config'),
+    to: createLiveEnsembleSubtreeRef({ ...alias, open }, to),
     policy: 'overwrite',
   });
-  expect([end.failure?.code, ensemble.nodes.has('/app')]).toEqual(['IntoItself', true]);
+  expect([end.failure?.code, ensemble.nodes.has('/app/config')]).toEqual(['IntoItself', true]);
 });

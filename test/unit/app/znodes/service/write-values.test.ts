@@ -75,7 +75,7 @@ test.each([
   const { h, params } = await setUp();
   h.ensemble.before = (operation, path) => {
     if (operation === 'setData' && path === '/b') h.ensemble.put('/b', 'theirs');
-    else if (h.client.count('setData') > 1) throw error;
+    else if (operation === 'getData' && h.client.count('setData') > 1) throw error;
   };
   const { written, stopped, unconfirmed } = await h.call('node.writeValues', params);
   expect({ written, stopped: stopped?.code, unconfirmed }).toEqual({ written: 1, stopped: code });
