@@ -30,10 +30,11 @@ export class ZnodeIntent {
     this.#hasDiscardedEdit = false;
   }
 
-  save(text: string, stall: number | null): void {
+  save(text: string, stall: number | null, isVisiblyUnsaved = true): void {
     this.#requests.push({ text, stall });
     // Without a new edit, there is nothing to save, even if a discarded save is about to replace the shown text.
-    if (this.#hasDiscardedEdit) return;
+    if (this.#hasDiscardedEdit && !isVisiblyUnsaved) return;
+    this.#hasDiscardedEdit = false;
     this.#wanted = text;
     this.#hasUndoneWanted = false;
   }

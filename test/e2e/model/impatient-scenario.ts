@@ -39,10 +39,10 @@ function paste(driver: ImpatientDriver): Promise<void> {
 const save = (driver: ImpatientDriver): Promise<void> =>
   driver.recordRequest(async () => {
     await driver.page.keyboard.press('ControlOrMeta+s');
-    const { path, text, dialog, isConnected } = await driver.callProbe('readAtSave');
+    const { path, text, dialog, isConnected, dirtyPaths } = await driver.callProbe('readAtSave');
     const intent = driver.intents.get(path)!;
     intent.mayFail ||= !isConnected;
-    if (dialog === '') intent.save(text, driver.stall);
+    if (dialog === '') intent.save(text, driver.stall, dirtyPaths.includes(path));
   });
 
 async function undo(driver: ImpatientDriver): Promise<void> {
