@@ -29,6 +29,8 @@ async function review(text: string, tablePath = '/a/b', oldText = 'old') {
   await showDialog({ kind: 'saveAll', connectionId });
   const query = { profileId: null, path: null, below: true, from: 0, count: 10 };
   return {
+    harness,
+    connectionId,
     holdCalls,
     listHistory: async () => (await harness.call('history.list', query)).operations.map(({ nodes }) => nodes),
     /** Changes /a after the review has checked it. */
@@ -101,4 +103,21 @@ test('Cancel tries to withdraw the running save', async () => {
   // A held call misses the cancellation, like a write that was already sent.
   release();
   await waitForText('It was too late to withdraw the save of 2 values');
+});
+
+test('a discarded save is not reported as withdrawn if its first transaction was written', async () => {
+  const { harness, connectionId, holdCalls } = await review('x'.repeat(600_000));
+  harness.ensemble.before = (operation, path) => {
+    if (operation === 'setData' && path === '/a/b') harness.ensemble.put(path, 'theirs');
+  };
+  const { release, count } = holdCalls('node.writeValues');
+  await click('Change 2 values');
+  await waitFor(() => expect(count()).toBe(1));
+  await click('Cancel');
+  useNodeStore().takeTheirs(connectionId, '/a');
+  useConfigurationStore().discardEdit(toConfigTableId(connectionId, '/a'), '/a/b');
+  release();
+  await waitForText('Changed only 1 of 2 values');
+  const texts = useToastsStore().recent.map(({ text }) => text);
+  expect(texts.filter((text) => /withdr[ae]w/i.test(text))).toEqual([expect.stringContaining('It was too late')]);
 });

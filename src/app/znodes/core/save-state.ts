@@ -21,6 +21,8 @@ export interface SaveProblem {
   readonly failure?: Failure;
   /** The edits that have this problem. By default, all edits of the save have it. */
   readonly keys?: readonly string[];
+  /** Whether some edits of the save were written. */
+  readonly isPartial?: boolean;
 }
 
 /** `withdrawn` includes a save that had nothing left to write. */

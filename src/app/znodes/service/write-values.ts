@@ -26,6 +26,7 @@ export async function writeValues(
   );
   const { paths = unexpected, error } = failures[0] ?? {};
   const outcome = { written, path, changed: [] };
+  if (written === changes.length) return outcome;
   if (error === undefined || isKeeperError(error, 'BadVersion', 'NoNode')) {
     const suspects = new Set(paths);
     const suspected = changes.filter((each) => suspects.has(each.path));
@@ -33,7 +34,7 @@ export async function writeValues(
       return { ...outcome, changed: await readChanged(connection, suspected, options.signal) };
     } catch (readError) {
       if (written === 0) throw readError;
-      return { ...outcome, stopped: toFailure(readError) };
+      return { ...outcome, stopped: toFailure(error) };
     }
   }
   if (isKeeperError(error, 'NoAuth', 'QuotaExceeded')) return { ...outcome, refused: toFailure(error) };

@@ -12,7 +12,7 @@ import { toWriteSession } from '#app/writes/service/session.ts';
 /**
  * History lists exactly the znodes that were or may have been written, even if an error ends the change.
  *
- * @throws UsageError MaskedAcl or FileFailed, a transient error, or CancelledError.
+ * @throws UsageError MaskedAcl or FileFailed, a transient error, or CancelledError, but only if no write was confirmed.
  */
 export async function writeAcls(
   writer: ChangeWriter,
@@ -30,11 +30,14 @@ export async function writeAcls(
   );
   const errors = failures.map(({ error }) => error);
   const fatal = errors.find((error) => !error.retrySafe) ?? errors.find((error) => !(error instanceof KeeperError));
-  if (fatal !== undefined) throw fatal;
+  if (fatal !== undefined && written === 0) throw fatal;
   return {
     path,
     written,
     changed: unexpected,
-    refused: failures.map(({ paths, error }) => toFailure(error, paths[0])),
+    refused: failures.flatMap(({ paths, error }) =>
+      error instanceof KeeperError && error.retrySafe ? toFailure(error, paths[0]) : [],
+    ),
+    ...(fatal && { stopped: toFailure(fatal) }),
   };
 }

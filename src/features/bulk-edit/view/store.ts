@@ -144,12 +144,16 @@ export function useBulkEdit(connectionId: string, paths: readonly string[], part
   const options = { signal: abort.signal };
   onScopeDispose(() => abort.abort());
 
+  function showFailure(thrown: unknown): void {
+    if (!isCallCancelledError(thrown)) state.failure = toUiFailure(thrown);
+  }
+
   async function runWhileBusy<T>(busy: BulkEditState['busy'], work: () => Promise<T>): Promise<T | null> {
     Object.assign(state, { busy, failure: null, late: [], refused: [] });
     try {
       return await work();
     } catch (thrown) {
-      if (!isCallCancelledError(thrown)) state.failure = toUiFailure(thrown);
+      showFailure(thrown);
       return null;
     } finally {
       state.busy = null;
@@ -168,7 +172,7 @@ export function useBulkEdit(connectionId: string, paths: readonly string[], part
       runWhileBusy('writing', () => writeValues({ connectionId, state, unconfirmed, signal: abort.signal }, nodes)),
     writeAcl: (nodes: readonly PreviewedNode[], acl: readonly Acl[]) =>
       runWhileBusy('writing', async (): Promise<BulkWriteResult> => {
-        const { written, path, changed, refused } = await getBackend()
+        const { written, path, changed, refused, stopped } = await getBackend()
           .call(
             'bulkEdit.writeAcl',
             {
@@ -184,8 +188,10 @@ export function useBulkEdit(connectionId: string, paths: readonly string[], part
             void read(paths).catch(() => undefined);
             throw thrown;
           });
-        Object.assign(state, { late: changed, refused });
-        if (written < nodes.length) await read(paths);
+        Object.assign(state, { late: changed, refused, failure: stopped ?? null });
+        // A failed read must not hide what was written. After a lost connection, the read can wait for a long time.
+        if (stopped) void read(paths).catch(() => undefined);
+        else if (written < nodes.length) await read(paths).catch(showFailure);
         return { written, path, whole: written === nodes.length };
       }),
   };

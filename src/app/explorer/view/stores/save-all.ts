@@ -79,7 +79,10 @@ function toSaveResult(unwritten: readonly ValueEdit[], outcome: BulkWriteOutcome
   const paths = new Set(outcome.unconfirmed ?? outcome.changed.map(({ path }) => path));
   const affected = unwritten.filter(({ path }) => paths.has(path));
   const keys = (affected.length > 0 ? affected : unwritten).map(toEditKey);
-  return failure ? { status: outcome.unconfirmed ? 'unknown' : 'failed', failure, keys } : { status: 'conflict', keys };
+  const scope = { keys, isPartial: outcome.written > 0 };
+  return failure
+    ? { ...scope, status: outcome.unconfirmed ? 'unknown' : 'failed', failure }
+    : { ...scope, status: 'conflict' };
 }
 
 export const countTransactions = (edits: readonly ValueEdit[], juteMaxBuffer: number): number =>

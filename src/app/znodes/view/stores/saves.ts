@@ -179,7 +179,8 @@ class SaveRunner {
     const owner = toToastOwner(request.connectionId);
     const toasts = useToastsStore();
     if (result.status === 'unknown') notifyOfProblem(request, result);
-    else if (result.status === 'saved') toasts.showSticky(describe('savedAnyway', edits), undefined, owner, 'warning');
+    else if (result.status === 'saved' || (isSaveProblem(result) && result.isPartial))
+      toasts.showSticky(describe('savedAnyway', edits), undefined, owner, 'warning');
     else toasts.show(describe('withdrawn', edits), 'info', undefined, owner);
   }
 

@@ -66,18 +66,31 @@ test('a changed znode is not reported as deleted if reading it fails', async () 
   expect(await h.fail('node.writeValues', params)).toMatchObject({ code: 'ConnectionLoss' });
 });
 
-test.each([
-  ['ConnectionLoss', NOT_SENT],
-  ['ConnectionLoss', NO_REPLY],
-  ['NoAuth', new KeeperError(ErrorCode.NoAuth)],
-  ['Cancelled', new CancelledError()],
-])('a written transaction is reported if the read after a later conflict fails with %s', async (code, error) => {
+test.each([NOT_SENT, NO_REPLY, new KeeperError(ErrorCode.NoAuth), new CancelledError()])(
+  'a written transaction is reported if the read after a later conflict fails: $message',
+  async (error) => {
+    const { h, params } = await setUp();
+    h.ensemble.before = (operation, path) => {
+      if (operation === 'setData' && path === '/b') h.ensemble.put('/b', 'theirs');
+      else if (operation === 'getData' && h.client.count('setData') > 1) throw error;
+    };
+    const outcome = await h.call('node.writeValues', params);
+    expect(outcome).toMatchObject({ written: 1, stopped: { code: 'BadVersion', retrySafe: true } });
+    expect([outcome.unconfirmed, h.ensemble.node('/a').stat.version]).toEqual([undefined, 1]);
+  },
+);
+
+test('a cancellation that arrives with the last reply leaves the write complete', async () => {
   const { h, params } = await setUp();
-  h.ensemble.before = (operation, path) => {
-    if (operation === 'setData' && path === '/b') h.ensemble.put('/b', 'theirs');
-    else if (operation === 'getData' && h.client.count('setData') > 1) throw error;
+  const { client } = h;
+  const setData = client.setData.bind(client);
+  client.setData = async (...args) => {
+    const reply = await setData(...args);
+    if (args[0] === '/b') h.dispatcher.cancel('save');
+    return reply;
   };
-  const { written, stopped, unconfirmed } = await h.call('node.writeValues', params);
-  expect({ written, stopped: stopped?.code, unconfirmed }).toEqual({ written: 1, stopped: code });
-  expect(h.ensemble.node('/a').stat.version).toBe(1);
+  expect(await h.dispatcher.call('save', 'node.writeValues', params)).toEqual({
+    ok: true,
+    value: { written: 2, path: '/', changed: [] },
+  });
 });

@@ -1,8 +1,10 @@
-/** Tests how the store of bulk replace behaves when ZooKeeper's replies are lost. It uses the real backend services. */
+/** Tests how the store of bulk edits behaves when ZooKeeper's replies are lost. It uses the real backend services. */
 
 import { describe, expect, test } from 'vitest';
 import { effectScope } from 'vue';
-import { ConnectionLostError } from '#core/model/errors.ts';
+import { READ_ACL } from '#core/model/acl.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { ConnectionLostError, KeeperError } from '#core/model/errors.ts';
 import { ApiError, type BackendApiClient } from '#app/shared/view/api/api-client.ts';
 import { isPreviewOfChangedZnode, previewValueEdit } from '#features/bulk-edit/view/preview-rows.ts';
 import { createTextReplaceEdit } from '#app/values/view/value-edits.ts';
@@ -127,4 +129,23 @@ test('History omits the znodes of a second transaction that was rejected', async
   const outcome = await h.call('node.writeValues', { connectionId, changes });
   expect(outcome).toMatchObject({ written: 1, changed: [{ path: '/app/b' }] });
   expect(await history()).toEqual([1]);
+});
+
+test.each([
+  ['is not sent', new ConnectionLostError('not connected', false), 0],
+  ['loses its reply', lost(), 0],
+  ['is refused', new KeeperError(ErrorCode.NoAuth), 1],
+])('a written ACL is counted if the next one %s, and no znode can be read', async (_title, error, refused) => {
+  const { h, connectionId } = await setUp();
+  const { state, writeAcl } = effectScope().run(() => useBulkEdit(connectionId, PATHS, 'acl'))!;
+  await flushAsyncWork();
+  let hasFailed = false;
+  h.ensemble.before = (operation, path) => {
+    if (hasFailed) throw lost();
+    hasFailed = operation === 'setACL' && path === '/app/b';
+    if (hasFailed) throw error;
+  };
+  const nodes = state.nodes.filter((node) => 'stat' in node);
+  expect(await writeAcl(nodes, READ_ACL)).toMatchObject({ written: 1, whole: false });
+  expect([state.failure?.code, state.refused.length]).toEqual(['ConnectionLoss', refused]);
 });

@@ -198,7 +198,7 @@ export const hintMessages = {
   reopen: 'Reopen the connection to get a new session.',
   lookThenRetry:
     'The operation may or may not have been applied. After reconnecting, check the result before you retry.',
-  retry: 'Nothing was changed. You can safely retry.',
+  retry: 'The request that failed has changed nothing. You can safely retry.',
   later: 'Wait a moment and try again.',
   refresh: 'Refresh to see the current state.',
   compare: 'Compare your changes with the current data before you save again.',
