@@ -55,6 +55,8 @@ export const bulkEditCommands = {
       path: NodePathSchema,
       changed: v.array(NodePathSchema),
       refused: v.array(FailureSchema),
+      /** The number of writes whose reply was lost, and whose result could not be determined. */
+      unconfirmed: CountSchema,
       /** The error that ended the operation early, such as a lost connection. */
       stopped: v.optional(FailureSchema),
     }),

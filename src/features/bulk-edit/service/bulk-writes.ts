@@ -38,6 +38,7 @@ export async function writeAcls(
     refused: failures.flatMap(({ paths, error }) =>
       error instanceof KeeperError && error.retrySafe ? toFailure(error, paths[0]) : [],
     ),
+    unconfirmed: errors.filter((error) => !error.retrySafe).length,
     ...(fatal && { stopped: toFailure(fatal) }),
   };
 }

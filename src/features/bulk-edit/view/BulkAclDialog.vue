@@ -17,6 +17,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useSessionIdentities } from '#app/acl/view/stores/acl-identities.ts';
 import type { AssessedAclChange } from '#app/acl/view/stores/acl-preview.ts';
 import { hasBlockingAclProblem } from '#app/acl/view/stores/acl-rules.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useBulkEdit } from './store.ts';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
 import AclEntryButtons from '#app/acl/view/AclEntryButtons.vue';
@@ -34,7 +35,16 @@ const {
 } = defineProps<{ connectionId: string; paths: readonly string[]; found?: ZnodesSelectedFromSearch | undefined }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
-const { state, writeAcl } = useBulkEdit(connectionId, paths, 'acl');
+const { state, writeAcl, reloadAcls } = useBulkEdit(connectionId, paths, 'acl');
+const access = useZnodeEditRestrictions(
+  () => connectionId,
+  () => '/',
+);
+// A long outage also fails the read that follows a failed write.
+watch(
+  () => access.value.canWrite,
+  (canWrite) => canWrite && state.failure !== null && reloadAcls(),
+);
 const session = useSessionIdentities(connectionId, () => state.nodes);
 const acl = shallowRef<readonly Acl[]>([]);
 const excludedRows = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);

@@ -90,7 +90,7 @@ async function writeValues(context: WriteContext, nodes: readonly NewValue[]): P
     for (const path of applied) writtenPaths.add(path);
     state.late = outcome.changed.map(({ path }) => path).filter((path) => !applied.has(path) && !uncertain.has(path));
   } catch (thrown) {
-    if (!isCallCancelledError(thrown)) state.failure = toUiFailure(thrown);
+    showFailure(state, thrown);
   }
   return { written: writtenPaths.size, path: outcome.path, whole: changes.every(({ path }) => writtenPaths.has(path)) };
 }
@@ -128,6 +128,49 @@ async function reloadValues({
   return resolved;
 }
 
+type ReadContext = Omit<WriteContext, 'unconfirmed'> & {
+  readonly paths: readonly string[];
+  readonly part: 'value' | 'acl';
+};
+
+async function readPreview({ connectionId, state, signal, paths, part }: ReadContext): Promise<void> {
+  Object.assign(state, await getBackend().call('bulkEdit.read', { connectionId, paths: [...paths], part }, { signal }));
+}
+
+function showFailure(state: BulkEditState, thrown: unknown): void {
+  if (!isCallCancelledError(thrown)) state.failure = toUiFailure(thrown);
+}
+
+/**
+ * Some ACLs may have been written before a failure. Unless they are read again, a retry mistakes those writes for
+ * changes by another client. The read can wait for a connection, so nothing waits for it.
+ */
+const reloadAcls = (context: ReadContext): void => void readPreview(context).catch(() => undefined);
+
+async function writeAcl(
+  context: ReadContext,
+  nodes: readonly PreviewedNode[],
+  acl: readonly Acl[],
+): Promise<BulkWriteResult> {
+  const { connectionId, state, signal } = context;
+  const params = {
+    connectionId,
+    acl: acl.map(({ perms, id }) => ({ perms, id: { ...id } })),
+    nodes: nodes.map(({ path, stat: { aversion, czxid } }) => ({ path, aversion, czxid })),
+  };
+  state.unconfirmed = 0;
+  const { written, path, changed, refused, unconfirmed, stopped } = await getBackend()
+    .call('bulkEdit.writeAcl', params, { signal })
+    .catch((thrown: unknown) => {
+      reloadAcls(context);
+      throw thrown;
+    });
+  Object.assign(state, { late: changed, refused, unconfirmed, failure: stopped ?? null });
+  if (stopped) reloadAcls(context);
+  else if (written < nodes.length) await readPreview(context).catch((thrown: unknown) => showFailure(state, thrown));
+  return { written, path, whole: written === nodes.length };
+}
+
 export function useBulkEdit(connectionId: string, paths: readonly string[], part: 'value' | 'acl') {
   const state = shallowReactive<BulkEditState>({
     nodes: [],
@@ -139,60 +182,35 @@ export function useBulkEdit(connectionId: string, paths: readonly string[], part
     failure: null,
     busy: null,
   });
-  const unconfirmed = new UnconfirmedWriteTracker();
   const abort = new AbortController();
-  const options = { signal: abort.signal };
+  const context = {
+    connectionId,
+    state,
+    paths,
+    part,
+    unconfirmed: new UnconfirmedWriteTracker(),
+    signal: abort.signal,
+  };
   onScopeDispose(() => abort.abort());
-
-  function showFailure(thrown: unknown): void {
-    if (!isCallCancelledError(thrown)) state.failure = toUiFailure(thrown);
-  }
 
   async function runWhileBusy<T>(busy: BulkEditState['busy'], work: () => Promise<T>): Promise<T | null> {
     Object.assign(state, { busy, failure: null, late: [], refused: [] });
     try {
       return await work();
     } catch (thrown) {
-      showFailure(thrown);
+      showFailure(state, thrown);
       return null;
     } finally {
       state.busy = null;
     }
   }
-  const read = async (pathsToRead: readonly string[]): Promise<void> =>
-    void Object.assign(
-      state,
-      await getBackend().call('bulkEdit.read', { connectionId, paths: [...pathsToRead], part }, options),
-    );
-  if (paths.length <= MAX_BULK_EDIT_NODES) void runWhileBusy('reading', () => read(paths));
+  if (paths.length <= MAX_BULK_EDIT_NODES) void runWhileBusy('reading', () => readPreview(context));
 
   return {
     state,
-    writeValues: (nodes: readonly NewValue[]) =>
-      runWhileBusy('writing', () => writeValues({ connectionId, state, unconfirmed, signal: abort.signal }, nodes)),
+    reloadAcls: () => reloadAcls(context),
+    writeValues: (nodes: readonly NewValue[]) => runWhileBusy('writing', () => writeValues(context, nodes)),
     writeAcl: (nodes: readonly PreviewedNode[], acl: readonly Acl[]) =>
-      runWhileBusy('writing', async (): Promise<BulkWriteResult> => {
-        const { written, path, changed, refused, stopped } = await getBackend()
-          .call(
-            'bulkEdit.writeAcl',
-            {
-              connectionId,
-              acl: acl.map(({ perms, id }) => ({ perms, id: { ...id } })),
-              nodes: nodes.map(({ path: at, stat: { aversion, czxid } }) => ({ path: at, aversion, czxid })),
-            },
-            options,
-          )
-          .catch((thrown: unknown) => {
-            // Some ACLs may have been written before the failure, so read all ACLs again. Otherwise a retry would
-            // mistake those writes for changes by another client.
-            void read(paths).catch(() => undefined);
-            throw thrown;
-          });
-        Object.assign(state, { late: changed, refused, failure: stopped ?? null });
-        // A failed read must not hide what was written. After a lost connection, the read can wait for a long time.
-        if (stopped) void read(paths).catch(() => undefined);
-        else if (written < nodes.length) await read(paths).catch(showFailure);
-        return { written, path, whole: written === nodes.length };
-      }),
+      runWhileBusy('writing', () => writeAcl(context, nodes, acl)),
   };
 }

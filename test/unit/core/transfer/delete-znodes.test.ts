@@ -25,7 +25,7 @@ async function deleteWithError(count: number, error: Error) {
   const { client, znodes } = await setUp(count);
   const requests: unknown[] = [];
   const failures: number[] = [];
-  client.multi = client.delete = (...args: unknown[]) => {
+  client.multi = client.delete = (...args: unknown[]): Promise<never> => {
     requests.push(args.at(-1));
     return Promise.reject(error);
   };

@@ -132,10 +132,10 @@ test('History omits the znodes of a second transaction that was rejected', async
 });
 
 test.each([
-  ['is not sent', new ConnectionLostError('not connected', false), 0],
-  ['loses its reply', lost(), 0],
-  ['is refused', new KeeperError(ErrorCode.NoAuth), 1],
-])('a written ACL is counted if the next one %s, and no znode can be read', async (_title, error, refused) => {
+  ['is not sent', new ConnectionLostError('not connected', false), { refused: 0, unconfirmed: 0 }],
+  ['loses its reply', lost(), { refused: 0, unconfirmed: 1 }],
+  ['is refused', new KeeperError(ErrorCode.NoAuth), { refused: 1, unconfirmed: 0 }],
+])('a written ACL is counted if the next one %s, and no znode can be read', async (_title, error, counts) => {
   const { h, connectionId } = await setUp();
   const { state, writeAcl } = effectScope().run(() => useBulkEdit(connectionId, PATHS, 'acl'))!;
   await flushAsyncWork();
@@ -147,5 +147,6 @@ test.each([
   };
   const nodes = state.nodes.filter((node) => 'stat' in node);
   expect(await writeAcl(nodes, READ_ACL)).toMatchObject({ written: 1, whole: false });
-  expect([state.failure?.code, state.refused.length]).toEqual(['ConnectionLoss', refused]);
+  expect(state.failure?.code).toBe('ConnectionLoss');
+  expect({ refused: state.refused.length, unconfirmed: state.unconfirmed }).toEqual(counts);
 });

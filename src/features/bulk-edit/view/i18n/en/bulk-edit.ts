@@ -55,7 +55,7 @@ export const bulkEditMessages = {
   lateText: 'The preview has been updated. The changes below have not been written yet.',
   refused:
     'The server rejected the {n|change to {n} znode, which is|changes to {n} znodes, which are} now excluded. The selected changes below have not been written yet',
-  failed: 'The bulk edit stopped early. The Activity view lists the znodes that were written',
+  failed: 'The bulk edit stopped early. The Activity view lists any znodes that were written',
   tooMany: 'You can change at most {n} {n|znode|znodes} at a time. Select fewer znodes.',
   apply: 'Change {n} {n|znode|znodes}',
   done: 'Changed {n} {n|znode|znodes}',

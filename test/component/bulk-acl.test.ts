@@ -1,0 +1,30 @@
+/** Tests what the dialog for the ACL of several znodes shows if the connection is lost between two writes. */
+
+import { expect, test } from 'vitest';
+import { ConnectionLostError } from '#core/model/errors.ts';
+import { click, isDisabled, waitFor, waitForText } from './support/controls.ts';
+import { openWindow } from './support/window.ts';
+
+test('an unconfirmed write is counted, and the preview is read again after the outage', async () => {
+  const { harness, connectionId, create, showDialog } = await openWindow();
+  const paths = ['/a', '/b'];
+  for (const path of paths) create(path, 'world:anyone:cdrwa');
+  await showDialog({ kind: 'changeAcls', connectionId, paths });
+  await click(/write perm/i);
+  let isOffline = false;
+  harness.ensemble.before = (operation, path) => {
+    isOffline ||= operation === 'setACL' && path === '/b';
+    if (isOffline) throw new ConnectionLostError('the connection was lost', true);
+  };
+  await click('Change 2 znodes');
+  await waitForText('1 znode may have been written');
+  await waitForText('Changed 1 znode');
+  harness.client.change('connecting', null);
+  await harness.clock.advance(2_000);
+  await waitFor(async () => expect(await isDisabled('Change 2 znodes')).toBe(true));
+
+  harness.ensemble.before = () => undefined;
+  harness.client.connect();
+  await harness.clock.advance(2_000);
+  expect(await isDisabled('Change 1 znode')).toBe(false);
+});
