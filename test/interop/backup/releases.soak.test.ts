@@ -64,7 +64,8 @@ describeWithPrerequisites(['java', 'maven', 'kazoo'], 'a restore', () => {
       await run('run', original.server(1).dataDir, '--to', archive);
       await original.stopAll();
       expect((await run('verify', archive)).out).toContain(release === '3.4.14' ? 'no digests' : 'without a mismatch');
-      expect((await run('restore', archive, '--to', dropped)).err).toBe('');
+      // A slow restore also prints its progress.
+      expect((await run('restore', archive, '--to', dropped)).err).toMatch(/^(restoring: \d+%\n)*$/);
       await run('restore', archive, '--to', kept, '--keep-sessions');
 
       // The third server has no data, and gets it from the leader.

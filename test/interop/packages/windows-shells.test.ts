@@ -77,7 +77,8 @@ describeWithPrerequisites(['wine'], 'shells on Windows', () => {
     expect(exported.stdout).toMatch(/^[\0-\x7f]+$/);
     expect(exported.stderr).not.toContain('warning');
     const piped = exported.stdout.replaceAll('\n', '\r\n');
-    expect(await runInPowerShell(['import', '-', hosts, '/copy'], piped)).toMatchObject({ code: 0 });
+    const imported = await runInPowerShell(['import', '-', hosts, '/copy'], piped);
+    expect([exported.code, imported.code], exported.stderr + imported.stderr).toEqual([0, 0]);
     const { stdout, stderr } = await runInPowerShell(['sh', hosts, '-c', 'ls --json /copy; get /copy/配置']);
     expect(stdout).toContain(raw`["\u914d\u7f6e"]`);
     expect(stdout.split('\n')[1]).toBe('数据库😀');
