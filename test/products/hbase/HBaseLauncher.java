@@ -59,6 +59,9 @@ public final class HBaseLauncher {
     Configuration conf = new Configuration(SETTINGS);
     conf.setBoolean("hbase.master.backup", kind.equals("backup"));
     HRegionServer server = kind.equals("regionserver") ? new HRegionServer(conf) : new HMaster(conf);
+    // Without an active master, a master with --backup sleeps for this time, and misses a shutdown meanwhile. Its own
+    // session keeps the default of 90 s, which the constructor has already read.
+    if (kind.equals("backup")) conf.setInt("zookeeper.session.timeout", 5_000);
     server.start();
     SERVERS.put(server.getServerName().toString(), server);
     System.out.print(server.getServerName());
