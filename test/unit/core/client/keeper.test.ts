@@ -12,6 +12,7 @@ import { createNodeTcpTransport } from '#platform/network/node-transport.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { startFakeKeeper } from '#test/support/keeper.ts';
+import { FakeClock } from './fake-clock.ts';
 
 const clients: ZooKeeper[] = [];
 afterEach(() => Promise.all(clients.splice(0).map((client) => client.close())));
@@ -133,4 +134,31 @@ test('the client does not send a SASL login to Keeper', async () => {
   const client = connect(keeper.connectString, { sasl: { mechanism: 'DIGEST-MD5', user: 'alice', begin } });
   await expect(client.ready()).rejects.toThrow('ClickHouse Keeper does not support SASL authentication');
   expect(begin).not.toHaveBeenCalled();
+});
+
+describe('a Keeper that does not reply to srvr', () => {
+  test('is asked only once, because its feature flags announce multiRead', async () => {
+    await using keeper = await startFakeKeeper('new', { commands: [] });
+    const client = connect(keeper.connectString, { clock: new FakeClock() });
+    await client.ready();
+    expect(await client.identifyServer()).toMatchObject({ version: null, features: { multiRead: 'yes' } });
+    await client.multiRead([{ type: 8, request: { path: '/', watch: false } }]);
+    await client.identifyServer();
+    expect(keeper.receivedCommands).toEqual(['srvr']);
+  });
+
+  test('is asked again after five seconds, and then accepts an ACL that depends on its version', async () => {
+    const commands: string[] = [];
+    await using keeper = await startFakeKeeper('new', { commands });
+    const clock = new FakeClock();
+    const client = connect(keeper.connectString, { clock });
+    const acl = toAcl('world:anyone:r');
+    await expect(client.create('/a', null, { acl })).rejects.toMatchObject({ code: 'InvalidAcl' });
+    commands.push('srvr');
+    await clock.advance(5_001);
+    await client.identifyServer();
+    await client.create('/a', null, { acl });
+    expect((await client.getACL('/a')).acl).toEqual(acl);
+    expect(keeper.receivedCommands).toEqual(['srvr', 'srvr']);
+  });
 });
