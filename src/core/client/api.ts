@@ -272,7 +272,8 @@ export interface ZooKeeper {
    * per connection, unless `srvr` gets no reply. If the client is not connected, the result is the current
    * `capabilities`, without waiting. The promise never rejects.
    *
-   * @param expected A feature that the caller will soon need. Its other probes then run at the same time.
+   * @param expected A feature that the caller will soon need. Its other probes then run at the same time, and an
+   *   unanswered `srvr` is repeated at once.
    */
   identifyServer(expected?: Feature): Promise<ServerCapabilities>;
 

@@ -24,7 +24,7 @@ import type { ServerAddress, Transport } from './transport.ts';
 
 const SRVR_TIMEOUT_MS = 2_000;
 const SECOND_SRVR_TIMEOUT_MS = 5_000;
-/** After two failures, `identify` repeats `srvr` no more often than this. */
+/** After two failures, `identify` repeats `srvr` no more often than this, unless it expects a feature. */
 const MIN_SRVR_INTERVAL_MS = 5_000;
 /**
  * The timeout for `srvr` on the other ensemble members. It is short because a write is waiting for the result, and a
@@ -226,8 +226,8 @@ export class ServerCapabilityDetector {
     const run = (probe: Probe): Promise<void> => this.#run(current, probe).catch(ignoreZooError);
     if (this.#deps.knownServer !== undefined) return current.capabilities;
     if (expected !== undefined) this.#startLikelyProbes(expected);
-    const isRetryDue = current.srvrFailures > 0 && this.#hasExpired(current.srvrEndedAtMs, MIN_SRVR_INTERVAL_MS);
-    if (current.evidence.version === undefined || isRetryDue) await run('srvr');
+    const mayRetry = expected !== undefined || this.#hasExpired(current.srvrEndedAtMs, MIN_SRVR_INTERVAL_MS);
+    if (current.evidence.version === undefined || (current.srvrFailures > 0 && mayRetry)) await run('srvr');
     if (current.needsSecondSrvr) await run('srvr');
     const { product, version, configZnode, keeperFlags } = current.evidence;
     if (product === 'keeper' && keeperFlags === undefined) await run('keeperFlags');

@@ -170,20 +170,20 @@ export class TransferEnsembleConnection {
     ) {
       // The server may have been slow, or may just have lost its leader. A sync waits for a connection that works.
       await this.getSyncedZxid('/');
-      this.#capabilities = await this.#identifyServer(await this.client());
+      this.#capabilities = await this.#identifyServer(await this.client(), expected);
     }
     return this.ready ?? client;
   }
 
   /** Probes again after a connection loss. Otherwise the job would treat a recent server as an unknown one. */
-  async #identifyServer(client: ZooKeeper, attempt = 1): Promise<ServerCapabilities> {
+  async #identifyServer(client: ZooKeeper, expected?: Feature, attempt = 1): Promise<ServerCapabilities> {
     let hasStateChanged = false;
     const stopListening = client.stateChanges.on(() => (hasStateChanged = true));
-    const capabilities = await client.identifyServer().finally(stopListening);
+    const capabilities = await client.identifyServer(expected).finally(stopListening);
     const wasInterrupted = hasStateChanged || this.ready === null;
     // After `close`, another attempt would open a session that nothing closes.
     if (!wasInterrupted || this.#client === null || attempt >= MAX_ATTEMPTS) return capabilities;
-    return this.#identifyServer(await this.client(), attempt + 1);
+    return this.#identifyServer(await this.client(), expected, attempt + 1);
   }
 
   /**

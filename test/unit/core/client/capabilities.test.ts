@@ -239,6 +239,16 @@ describe('a server that did not reply to srvr', () => {
     },
   );
 
+  test('is asked again at once by a caller that expects a feature', async () => {
+    const { zk, clock, answerConfig, answerSrvr } = await connectAndRead({ a: '3.9.7' });
+    await clock.advance(2_000);
+    await answerConfig(MEMBERS);
+    await clock.advance(5_000);
+    const identified = zk.identifyServer('persistentWatches');
+    await answerSrvr();
+    expect((await identified).features.persistentWatches).toBe('yes');
+  });
+
   test('delays reads only twice, and is then asked once a minute', async () => {
     const { zk, link, clock, net, read, answerConfig, answerSrvr } = await connectAndRead({ a: '3.9.7' });
     await clock.advance(2_000);

@@ -43,6 +43,7 @@ test('a job that needs recursive watches probes an unknown server a second time,
   identify.mockResolvedValueOnce(UNKNOWN_SERVER);
   await endpoint.prepare('persistentWatches');
   expect(endpoint.capabilities.features.persistentWatches).toBe('yes');
+  expect(identify).toHaveBeenLastCalledWith('persistentWatches');
   await endpoint.prepare('persistentWatches');
   expect(ensemble.requests.get('sync')).toBe(1);
 });
