@@ -101,13 +101,70 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     expect(await field.inputValue()).toBe(`${prefix}name quota value x`);
   });
 
-  test('text after a shortcut is returned instead of joining the filter of a loading Search', async () => {
+  test('a loading Search takes no text if it cannot replay every key', async () => {
     const { page } = await suite.open();
     const load = await holdSearchView(page);
     await getTreeRow(page, '/zookeeper').click();
     await type(page, '{Mod+Shift+F}name x{Alt+PageUp}for the znode');
-    expect(await (await load()).inputValue()).toBe('name x');
+    const field = await load();
+    await type(page, ' too\n{Escape}');
     await getToast(page, 'was not entered').waitFor();
+    expect(await field.inputValue()).toBe('');
+  });
+
+  test('the text for a loading Search can be replaced', async () => {
+    const { page } = await suite.open();
+    const load = await holdSearchView(page);
+    await getTreeRow(page, '/zookeeper').click();
+    await type(page, '{Mod+Shift+F}{Backspace}name a{Mod+a}{Backspace}name');
+    const field = await load();
+    await type(page, ' b');
+    expect(await field.inputValue()).toBe('name b');
+  });
+
+  const addChildren = (path: string) => suite.other.run("for i in range(150): zk.create(args + '/n%d' % i)", path);
+
+  test.for([
+    ['Search', '{Mod+Shift+F}'],
+    ['editor', '{Mod+1}'],
+    ['path', '{Mod+k}'],
+  ])('a rename that needs confirmation does not take the keys for another field: %s', async ([name, shortcut]) => {
+    const { page, app, link, expectValues } = await open(`/late-${name}`);
+    await addChildren(`/late-${name}/a`);
+    link.blackhole();
+    await type(page, `{F2}c\n${shortcut}name`);
+    await link.heal();
+    await getToast(page, 'Nothing has been renamed yet').waitFor();
+    expect(await page.getByRole('dialog').count()).toBe(0);
+    if (name === 'Search') await captureScreenshotVariants(app, page, 'focus-rename-waiting');
+    await page.getByRole('button', { name: 'Review…' }).click();
+    await page.getByRole('dialog').getByText('151').waitFor();
+    if (name === 'Search') await captureScreenshotVariants(app, page, 'focus-rename-confirmation');
+    await type(page, 'stray\n');
+    await expectValues({ b: 'b', c: 'a' });
+  });
+
+  test('the review of a duplicate does not replace Search', async () => {
+    const { page, link, expectValues } = await open('/late-review');
+    await addChildren('/late-review/a');
+    link.blackhole();
+    await type(page, '{Mod+d}c\n{Mod+Shift+F}name');
+    await link.heal();
+    await getToast(page, 'Nothing has been copied yet').waitFor();
+    await type(page, ' x');
+    expect(await getSearchField(page).inputValue()).toBe('name x');
+    await expectValues({ a: 'a', b: 'b' });
+  });
+
+  test('a path that the server must resolve does not replace Search', async () => {
+    const { page, link } = await open('/late-goto');
+    await suite.other.run("zk.create('/late-goto/b/child')");
+    link.blackhole();
+    await type(page, '{Mod+k}/late-goto/b/child\n{Mod+Shift+F}name');
+    await link.heal();
+    await getTreeRow(page, '/b/child').waitFor();
+    await type(page, ' x');
+    expect(await getSearchField(page).inputValue()).toBe('name x');
   });
 
   test('Search leaves the focus in the other editor group when it has loaded', async () => {
@@ -124,13 +181,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await waitForEditorText(page, '/split', 'vonetwo');
   });
 
-  test('keys for Search do not go to the result of an unfinished duplicate', async () => {
-    const { page, link } = await open('/searching');
+  test.for(['shortcut', 'click'])('after a %s, Search keeps its keys when a duplicate finishes', async (way) => {
+    const { page, link } = await open(`/searching-${way}`);
     await type(page, '{Mod+Shift+F}');
     await getSearchField(page).waitFor();
     await type(page, '{Mod+Shift+E}');
     link.blackhole();
-    await type(page, '{Mod+d}d\n{Mod+Shift+F}name');
+    await type(page, '{Mod+d}d\n');
+    await (way === 'click' ? getSearchField(page).click() : type(page, '{Mod+Shift+F}'));
+    await type(page, 'name');
     await link.heal();
     await getToast(page, 'Copied').waitFor();
     await type(page, ' x');

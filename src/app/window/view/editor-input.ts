@@ -1,5 +1,6 @@
 /** Finds the control of an editor group that takes the keyboard, and gives it the input that was typed ahead. */
 
+import { getPressedShortcut } from '../../shared/view/stores/commands.ts';
 import { findMonacoEditor } from '../../values/view/editor/load-monaco.ts';
 
 /** A text, or a key that types none. */
@@ -42,15 +43,22 @@ export function replayInput(target: HTMLElement, input: HeldInput): void {
   else for (const key of text) press(target, { key });
 }
 
-/**
- * Types into the focused text field, and returns false for a key that cannot be replayed there. Enter becomes a space,
- * because it would submit a text that the user has not seen.
- */
-export function replayInField(input: HeldInput): boolean {
-  if (typeof input === 'string') return document.execCommand('insertText', false, input);
-  if (input.key === 'Enter') return replayInField(' ');
-  const isModified = input.ctrlKey || input.altKey || input.metaKey;
-  return input.key === 'Backspace' && !isModified && document.execCommand('delete');
+/** Enter becomes a space, because it would submit a text that the user has not seen. */
+const FIELD_EDITS: Readonly<Record<string, readonly [command: string, text?: string]>> = {
+  Enter: ['insertText', ' '],
+  Backspace: ['delete'],
+  'Mod+A': ['selectAll'],
+};
+
+const findFieldEdit = (input: HeldInput) =>
+  typeof input === 'string' ? (['insertText', input] as const) : FIELD_EDITS[getPressedShortcut(input) ?? ''];
+
+export const canReplayInField = (input: HeldInput): boolean => findFieldEdit(input) !== undefined;
+
+/** Types into the focused text field. */
+export function replayInField(input: HeldInput): void {
+  const edit = findFieldEdit(input);
+  if (edit !== undefined) document.execCommand(edit[0], false, edit[1]);
 }
 
 /** Returns the text that the input would have left in an empty field, ignoring any movement of the cursor. */

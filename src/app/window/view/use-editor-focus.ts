@@ -11,6 +11,7 @@ import { editorFocusRequest, pendingNavigation, type EditorFocusRequest } from '
 import { getActiveTab, toTabKey } from '../../workbench/view/editor-groups.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import {
+  canReplayInField,
   findFocusTarget,
   getHeldText,
   isValueEditor,
@@ -28,7 +29,7 @@ interface EditorFocusDeps {
 
 class EditorFocus {
   /**
-   * While `waiting`, `TypeAheadField` has the focus. It keeps it if the znode has `failed` to open, because the user may
+   * While `waiting`, `TypeAheadField` has the focus. It keeps it if the delivery has `failed`, because the user may
    * still be typing. While `onPanel`, a sub-tab has the focus until its list has loaded.
    */
   readonly state = shallowRef<'idle' | 'requested' | 'waiting' | 'failed' | 'onPanel'>('idle');
@@ -61,6 +62,8 @@ class EditorFocus {
     if (!group?.isConnected || hasLeftPanel || useDialogsStore().isAnyOpen) return this.cancel();
     const target = pendingNavigation.value === null ? findFocusTarget(group) : null;
     if (target === null) return void (state.value = 'waiting');
+    // A filter that lacks some of its keys could still be valid, and match other znodes.
+    if (target instanceof HTMLInputElement && !this.held.every(canReplayInField)) return void (state.value = 'failed');
     state.value = target.role === 'tabpanel' ? 'onPanel' : 'idle';
     this.#restoreCursor?.();
     this.#restoreCursor = null;
@@ -71,7 +74,7 @@ class EditorFocus {
   /** Only microtasks separate the steps, so no newer key can overtake them. */
   async #replay(target: HTMLElement): Promise<void> {
     const request = editorFocusRequest.value;
-    if (target instanceof HTMLInputElement) while (this.held[0] && replayInField(this.held[0])) this.held.shift();
+    if (target instanceof HTMLInputElement) for (const input of this.held.splice(0)) replayInField(input);
     while (this.held.length > 0) {
       // In a list or a dialog, Enter and Delete would act on something that the user has not seen.
       if (!isValueEditor(target) || document.activeElement !== target || useDialogsStore().isAnyOpen)

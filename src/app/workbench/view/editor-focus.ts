@@ -38,6 +38,22 @@ export function focusView(): void {
   focusEditor({ isView: true });
 }
 
+/**
+ * Call this before a request. Its result says whether the user has since asked for a view or entered a text field, so
+ * that showing the reply would take their keys.
+ *
+ * @param scope Selects the fields that count. The default selects those of views, which opening a znode would hide.
+ */
+export function trackFocusChange(scope = '.view :not(.node-view *)'): () => boolean {
+  const requestBefore = editorFocusRequest.value;
+  const fieldBefore = globalThis.document?.activeElement;
+  return () => {
+    if (editorFocusRequest.value !== requestBefore && editorFocusRequest.value.isView) return true;
+    const field = globalThis.document?.activeElement;
+    return field !== fieldBefore && field?.matches(`${scope}:is(input, textarea, [role=textbox])`) === true;
+  };
+}
+
 /** Whether typed keys are being held. A view must not take the focus then; its `data-main-field` receives them. */
 export const isTypingAhead = (): boolean => document.activeElement?.matches('.type-ahead *') === true;
 

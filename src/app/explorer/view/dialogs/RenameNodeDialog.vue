@@ -98,7 +98,7 @@ loadPreview();
 onMounted(() =>
   setTimeout(() => {
     field.value?.focus();
-    field.value?.select();
+    if (to === undefined) field.value?.select();
   }),
 );
 </script>
@@ -115,7 +115,15 @@ onMounted(() =>
     :failure-title="(failure) => describeTransferFailure('rename', failure)"
     @close="emit('close')"
   >
-    <TextField ref="field" v-model="name" mono :label="t('common.name')" :problem="problem" />
+    <!-- With a name from the tree, the dialog opens unasked, and the user may be typing something else. -->
+    <TextField
+      ref="field"
+      v-model="name"
+      mono
+      :readonly="to !== undefined"
+      :label="t('common.name')"
+      :problem="problem"
+    />
     <p v-if="blockedReason" class="text-warning" role="status">{{ blockedReason }}</p>
     <template v-else-if="preview">
       <p>{{ preview.isAtomic ? count('rename.atomic', preview.nodes) : t('rename.byJob') }}</p>

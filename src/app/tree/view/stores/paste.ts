@@ -38,7 +38,7 @@ import { MAX_ROWS_PER_CALL } from '#app/znodes/contract/nodes.ts';
 import { useTreeStore } from './tree.ts';
 import { checkWhichZnodesMayExist } from './existence.ts';
 import { prepareToSelectResults } from './select-results.ts';
-import { beginNavigation } from '#app/workbench/view/editor-focus.ts';
+import { beginNavigation, trackFocusChange } from '#app/workbench/view/editor-focus.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 
@@ -161,9 +161,9 @@ async function runTransfer(
   transfer: TreeTransfer,
   { confirmedNodes, onAccepted, signal }: TransferOptions,
 ): Promise<string | undefined> {
-  const { kind, connectionId, mappings } = transfer;
   const dialogs = useDialogsStore();
   const dialogBefore = dialogs.current;
+  const hasEnteredField = trackFocusChange('*');
   const report = prepareToReportTransfer(transfer);
   const params = { ...transfer, ...(confirmedNodes !== undefined && { confirmedNodes }) };
   const outcome = await getBackend().call('node.transfer', params, { signal });
@@ -171,15 +171,28 @@ async function runTransfer(
   if (taken !== undefined) return taken;
   onAccepted?.();
   if (outcome.kind === 'done') return void report(outcome.nodes, outcome.historyPath);
-  // Nothing has been written, and the user has cancelled the question or opened another dialog in the meantime.
-  if (dialogs.current !== dialogBefore || signal?.aborted) return undefined;
+  // Nothing has been written, and the user has cancelled in the meantime.
+  if ((dialogBefore !== null && dialogs.current !== dialogBefore) || signal?.aborted) return undefined;
+  const run = (): void => askAboutTransfer(transfer, outcome.kind === 'question' ? outcome.nodes : null);
+  if (dialogBefore !== null || !(dialogs.isAnyOpen || hasEnteredField())) return void run();
+  // The keys that the user is typing elsewhere would answer the question.
+  const { t } = useText();
+  const text = t(`tree.paste.waiting.${transfer.kind}`);
+  useToastsStore().showSticky(text, { label: t('tree.paste.review'), run }, transfer.connectionId);
+  return undefined;
+}
+
+/** @param nodes The number of znodes to confirm, or null if the transfer needs a review. */
+function askAboutTransfer(transfer: TreeTransfer, nodes: number | null): void {
+  const { kind, connectionId, sourceConnectionId, mappings } = transfer;
+  const dialogs = useDialogsStore();
   const [first] = mappings;
-  if (outcome.kind === 'question')
-    dialogs.open({ kind: 'confirmTransfer', connectionId, transfer, nodes: outcome.nodes });
+  if (![connectionId, sourceConnectionId].every((id) => useConnectionsStore().byId.has(id)))
+    useToastsStore().show(useText().t('tree.paste.closed'), 'info');
+  else if (nodes !== null) dialogs.open({ kind: 'confirmTransfer', connectionId, transfer, nodes });
   else if (kind === 'rename' && first)
     dialogs.open({ kind: 'renameNode', connectionId, path: first.from, to: first.to });
   else reviewTransfer(transfer);
-  return undefined;
 }
 
 const isListed = (connectionId: string) => (path: string) =>

@@ -7,7 +7,7 @@ import { defineExtensionPoint } from '#app/shared/view/base/extension-point.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import type { TreeTransfer } from '../paste-plan.ts';
 import { useTreeStore } from './tree.ts';
-import { editorFocusRequest, isEditingValue } from '#app/workbench/view/editor-focus.ts';
+import { isEditingValue, trackFocusChange } from '#app/workbench/view/editor-focus.ts';
 
 /** Each function resolves when the open tabs have followed their moved znodes. */
 export const tabMoveWaiters = defineExtensionPoint<() => Promise<void>>();
@@ -24,10 +24,10 @@ export function prepareToSelectResults({ kind, connectionId, mappings }: TreeTra
   const tree = useTreeStore().of(connectionId);
   const before = workbench.activeTab(connectionId);
   const wasEditing = isEditingValue();
-  const requestBefore = editorFocusRequest.value;
+  const hasEnteredView = trackFocusChange();
   const hasMovedOn = (): boolean => {
     if (!useConnectionsStore().byId.has(connectionId) || workbench.shownId !== connectionId) return true;
-    if (editorFocusRequest.value !== requestBefore && editorFocusRequest.value.isView) return true;
+    if (hasEnteredView()) return true;
     const active = workbench.activeTab(connectionId);
     // The user has clicked into the value, and may be in the middle of a word.
     if (active === before) return kind === 'copy' && !wasEditing && isEditingValue();

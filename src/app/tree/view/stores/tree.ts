@@ -17,7 +17,7 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 export { findNearestExistingAncestor } from './existence.ts';
 export { getZnodePathFromRowKey } from './row-keys.ts';
 export type { ZnodeTreeController } from './tree-session.ts';
-import { beginNavigation } from '#app/workbench/view/editor-focus.ts';
+import { beginNavigation, trackFocusChange } from '#app/workbench/view/editor-focus.ts';
 
 /** Creates the tree of a connection, which starts once it is connected. The tree ends with the current effect scope. */
 function createTreeSession(connectionId: string): ZnodeTreeController {
@@ -87,8 +87,9 @@ export const useTreeStore = defineStore('tree', () => {
   /** Opens the znode at a path that the user entered, and reveals it in the tree. */
   async function goTo(connectionId: string, typedPath: string): Promise<void> {
     const endNavigation = typedPath === workbench.activePath(connectionId) ? null : beginNavigation();
+    const hasEnteredView = trackFocusChange();
     const path = await resolveTypedPath(connectionId, connections.byId.get(connectionId)?.chroot ?? '', typedPath);
-    workbench.openNode(connectionId, path);
+    if (!hasEnteredView()) workbench.openNode(connectionId, path);
     endNavigation?.();
     await of(connectionId).reveal(path);
   }

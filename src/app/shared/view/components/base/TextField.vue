@@ -18,6 +18,7 @@ const {
   mono?: boolean | undefined;
   rows?: number | undefined;
   disabled?: boolean | undefined;
+  readonly?: boolean | undefined;
   /** Values that the browser suggests while the user types. */
   suggestions?: readonly string[] | undefined;
 }>();
@@ -50,6 +51,7 @@ defineExpose({
       :rows="rows"
       :placeholder="placeholder"
       :disabled="disabled"
+      :readonly="readonly"
       :aria-describedby="described"
       :aria-invalid="invalid || undefined"
       spellcheck="false"
@@ -64,6 +66,7 @@ defineExpose({
       :type="type"
       :placeholder="placeholder"
       :disabled="disabled"
+      :readonly="readonly"
       :aria-describedby="described"
       :aria-invalid="invalid || undefined"
       :list="suggestions ? `${id}-list` : undefined"

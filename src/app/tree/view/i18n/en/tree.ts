@@ -46,6 +46,12 @@ export const treeMessages = {
     ephemeral: 'An ephemeral znode cannot have children.',
     tooMany: 'At most {max} znodes can get new names or come from different parents. Select fewer znodes.',
     replaced: 'Nothing was pasted, because the clipboard no longer holds znodes.',
+    waiting: {
+      copy: 'Nothing has been copied yet, because the copy needs your confirmation.',
+      move: 'Nothing has been moved yet, because the move needs your confirmation.',
+      rename: 'Nothing has been renamed yet, because the rename needs your confirmation.',
+    },
+    review: 'Review…',
     nameTaken: 'Nothing was written, because {path} already exists.',
   },
   question: {

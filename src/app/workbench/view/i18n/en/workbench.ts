@@ -92,8 +92,8 @@ export const workbenchMessages = {
   typeAhead: {
     label: 'Waiting for the editor',
     waiting: 'What you type is entered when the tab has opened. Escape cancels.',
-    failed: 'The znode did not open, so what you type is not entered. Press Escape to get the text back.',
-    undelivered: 'What you typed was not entered, because its editor did not open.',
+    failed: 'The tab was not ready, so what you type is not entered. Press Escape to get the text back.',
+    undelivered: 'What you typed was not entered, because its tab was not ready.',
     copy: 'Copy typed text',
   },
   noNodeTitle: 'No open tabs',

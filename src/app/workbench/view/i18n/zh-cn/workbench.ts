@@ -90,8 +90,8 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   typeAhead: {
     label: '正在等待编辑器',
     waiting: '您键入的内容将在标签页打开后输入。按 Esc 取消。',
-    failed: '节点未能打开，您键入的内容不会被输入。按 Esc 可取回这些文本。',
-    undelivered: '编辑器未打开，您键入的内容未能输入。',
+    failed: '标签页未能就绪，您键入的内容不会被输入。按 Esc 可取回这些文本。',
+    undelivered: '标签页未能就绪，您键入的内容未能输入。',
     copy: '复制键入的文本',
   },
   noNodeTitle: '没有打开的标签页',
