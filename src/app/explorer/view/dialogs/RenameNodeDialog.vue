@@ -121,6 +121,7 @@ onMounted(() =>
       v-model="name"
       mono
       :readonly="to !== undefined"
+      :hint="to && t('rename.fixedName')"
       :label="t('common.name')"
       :problem="problem"
     />

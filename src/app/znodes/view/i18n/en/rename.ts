@@ -5,6 +5,7 @@ export const renameMessages = {
   submit: 'Rename',
   slash: 'A name cannot contain a slash. To change the parent, move the znode instead.',
   atomic: 'Copies {n} {n|znode|znodes} and deletes the {n|original|originals} in one transaction.',
+  fixedName: 'To use another name, cancel and rename again.',
   byJob:
     'The subtree is too large for one transaction. A job will copy it, verify the copy and delete the original znodes. You will see a preview first.',
   ephemerals: '{n} {n|descendant is|descendants are} ephemeral. {n|It|They} cannot be copied, and will be deleted.',

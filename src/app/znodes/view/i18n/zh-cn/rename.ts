@@ -8,6 +8,7 @@ export const renameMessages: TranslationOf<typeof en> = {
   submit: '重命名',
   slash: '名称不能包含斜杠。如需更换父节点，请使用“移动”。',
   atomic: '将在一个事务中复制 {n} 个节点并删除原节点。',
+  fixedName: '如需使用其他名称，请取消后再次重命名。',
   byJob: '子树过大，无法在一个事务中完成重命名。将通过任务复制子树，校验一致后删除原节点。任务开始前会显示预览。',
   ephemerals: '子树中有 {n} 个临时节点。临时节点无法复制，将被删除。',
   ephemeralsStay: '子树中有 {n} 个临时节点。这些临时节点及其祖先节点将保留在原路径。',
