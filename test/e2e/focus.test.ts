@@ -116,7 +116,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     const { page } = await suite.open();
     const load = await holdSearchView(page);
     await getTreeRow(page, '/zookeeper').click();
-    await type(page, '{Mod+Shift+F}{Backspace}name a{Mod+a}{Backspace}name');
+    await type(page, '{Mod+Shift+F}{Backspace}name a{Mod+a}{Shift+Backspace}name');
     const field = await load();
     await type(page, ' b');
     expect(await field.inputValue()).toBe('name b');
@@ -144,7 +144,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await expectValues({ b: 'b', c: 'a' });
   });
 
-  test('the review of a duplicate does not replace Search', async () => {
+  test('the review of a duplicate does not replace Search, and later checks the name again', async () => {
     const { page, link, expectValues } = await open('/late-review');
     await addChildren('/late-review/a');
     link.blackhole();
@@ -154,6 +154,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await type(page, ' x');
     expect(await getSearchField(page).inputValue()).toBe('name x');
     await expectValues({ a: 'a', b: 'b' });
+    await suite.other.run("zk.create('/late-review/c')");
+    await page.getByRole('button', { name: 'Review…' }).click();
+    await getToast(page, '/c already exists').waitFor();
+  });
+
+  test('a review waits while the user types in the field that already had the focus', async () => {
+    const { page, link } = await open('/late-typing');
+    await addChildren('/late-typing/a');
+    link.blackhole();
+    await type(page, '{Mod+d}c\nmore');
+    await link.heal();
+    await getToast(page, 'Confirm the copy of /a.').waitFor();
+    await page.getByRole('button', { name: 'Review…' }).click();
+    await page.getByRole('button', { name: 'Copy 151 znodes' }).waitFor();
   });
 
   test('a path that the server must resolve does not replace Search', async () => {

@@ -46,7 +46,9 @@ export function replayInput(target: HTMLElement, input: HeldInput): void {
 /** Enter becomes a space, because it would submit a text that the user has not seen. */
 const FIELD_EDITS: Readonly<Record<string, readonly [command: string, text?: string]>> = {
   Enter: ['insertText', ' '],
+  'Shift+Enter': ['insertText', ' '],
   Backspace: ['delete'],
+  'Shift+Backspace': ['delete'],
   'Mod+A': ['selectAll'],
 };
 

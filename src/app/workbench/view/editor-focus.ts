@@ -38,8 +38,11 @@ export function focusView(): void {
   focusEditor({ isView: true });
 }
 
+let typedKeyCount = 0;
+globalThis.addEventListener?.('keydown', ({ key }) => key?.length === 1 && typedKeyCount++, { capture: true });
+
 /**
- * Call this before a request. Its result says whether the user has since asked for a view or entered a text field, so
+ * Call this before a request. Its result says whether the user has since asked for a view or used a text field, so
  * that showing the reply would take their keys.
  *
  * @param scope Selects the fields that count. The default selects those of views, which opening a znode would hide.
@@ -47,10 +50,12 @@ export function focusView(): void {
 export function trackFocusChange(scope = '.view :not(.node-view *)'): () => boolean {
   const requestBefore = editorFocusRequest.value;
   const fieldBefore = globalThis.document?.activeElement;
+  const keyCountBefore = typedKeyCount;
   return () => {
     if (editorFocusRequest.value !== requestBefore && editorFocusRequest.value.isView) return true;
     const field = globalThis.document?.activeElement;
-    return field !== fieldBefore && field?.matches(`${scope}:is(input, textarea, [role=textbox])`) === true;
+    const isInUse = field !== fieldBefore || typedKeyCount !== keyCountBefore;
+    return isInUse && field?.matches(`${scope}:is(input, textarea, [role=textbox])`) === true;
   };
 }
 

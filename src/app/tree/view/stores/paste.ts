@@ -169,15 +169,19 @@ async function runTransfer(
   const outcome = await getBackend().call('node.transfer', params, { signal });
   const taken = outcome.kind === 'review' ? await findTakenName(transfer) : undefined;
   if (taken !== undefined) return taken;
+  const isTypingElsewhere = hasEnteredField();
   onAccepted?.();
   if (outcome.kind === 'done') return void report(outcome.nodes, outcome.historyPath);
   // Nothing has been written, and the user has cancelled in the meantime.
   if ((dialogBefore !== null && dialogs.current !== dialogBefore) || signal?.aborted) return undefined;
-  const run = (): void => askAboutTransfer(transfer, outcome.kind === 'question' ? outcome.nodes : null);
-  if (dialogBefore !== null || !(dialogs.isAnyOpen || hasEnteredField())) return void run();
+  const ask = (): void => askAboutTransfer(transfer, outcome.kind === 'question' ? outcome.nodes : null);
+  if (dialogBefore !== null || !(dialogs.isAnyOpen || isTypingElsewhere)) return void ask();
   // The keys that the user is typing elsewhere would answer the question.
   const { t } = useText();
-  const text = t(`tree.paste.waiting.${transfer.kind}`);
+  const text = t(`tree.paste.waiting.${transfer.kind}`, { path: formatZnodeLabel(transfer.mappings[0]?.from ?? '') });
+  // A review can overwrite, so it needs a new check for taken names.
+  const isReview = outcome.kind === 'review' && transfer.kind !== 'rename';
+  const run = isReview ? () => void usePasteStore().start({ ...transfer, isDragged: true }) : ask;
   useToastsStore().showSticky(text, { label: t('tree.paste.review'), run }, transfer.connectionId);
   return undefined;
 }
@@ -281,5 +285,5 @@ export const usePasteStore = defineStore('paste', () => {
     else toasts.show(problem, 'info');
   }
 
-  return { nameRequest, setClipboard, duplicate, rename, drop, paste };
+  return { nameRequest, setClipboard, start, duplicate, rename, drop, paste };
 });
