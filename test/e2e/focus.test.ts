@@ -8,11 +8,13 @@ import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   clickTreeRowMenuItem,
+  getConnectionTab,
   getPathField,
   getToast,
   getTreeRow,
   getValueEditor,
   retryUntilPasses,
+  runPaletteCommand,
   waitForEditorText,
 } from './support/workbench.ts';
 
@@ -42,14 +44,14 @@ async function holdSearchView(page: Page): Promise<() => Promise<Locator>> {
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus and the clipboard', () => {
   const suite = setUpBrowserSuite();
 
-  async function open(root: string) {
+  async function open(root: string, environment: 'development' | 'production' = 'development') {
     await suite.other.run(
       "for name in 'ab': zk.ensure_path(args + '/' + name); zk.set(args + '/' + name, name.encode())",
       root,
     );
     const link = await startFaultProxy({ port: suite.server.clientPort });
     onTestFinished(() => link.close());
-    const { page, app } = await suite.openShared(link.connectString + root, { environment: 'development' });
+    const { page, app } = await suite.openShared(link.connectString + root, { environment });
     await getTreeRow(page, '/a').dblclick();
     await waitForEditorText(page, '/a', 'a');
     link.setLatency(75);
@@ -122,7 +124,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     expect(await field.inputValue()).toBe('name b');
   });
 
-  const addChildren = (path: string) => suite.other.run("for i in range(150): zk.create(args + '/n%d' % i)", path);
+  const addChildren = (path: string, count = 150) =>
+    suite.other.run(`for reply in [zk.create_async(args + '/n%d' % i) for i in range(${count})]: reply.get()`, path);
 
   test.for([
     ['Search', '{Mod+Shift+F}'],
@@ -168,6 +171,83 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await getToast(page, 'Confirm the copy of /a.').waitFor();
     await page.getByRole('button', { name: 'Review…' }).click();
     await page.getByRole('button', { name: 'Copy 151 znodes' }).waitFor();
+  });
+
+  test('a postponed rename that needs a job refuses a name that was taken meanwhile', async () => {
+    const { page, app, link } = await open('/late-job');
+    await addChildren('/late-job/a', 501);
+    link.blackhole();
+    await type(page, '{F2}c\n{Mod+Shift+F}name');
+    await link.heal();
+    await page.getByRole('button', { name: 'Review…' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('too large for one transaction').waitFor();
+    await suite.other.run("zk.create('/late-job/c')");
+    await type(page, '\n');
+    await dialog.getByText('/c already exists').waitFor();
+    await captureScreenshotVariants(app, page, 'focus-rename-taken');
+  });
+
+  test('a large rename in production needs a free name, and can be cancelled while that is checked', async () => {
+    const { page, link } = await open('/large-rename', 'production');
+    await addChildren('/large-rename/a', 501);
+    const dialog = page.getByRole('dialog');
+    const review = page.getByRole('button', { name: 'Move 502 znodes' });
+    async function openRename(): Promise<void> {
+      await clickTreeRowMenuItem(page, '/a', 'Rename…');
+      await dialog.getByText('too large for one transaction').waitFor();
+    }
+    await openRename();
+    await type(page, 'b\n');
+    await dialog.getByText('/b already exists').waitFor();
+    link.blackhole();
+    await type(page, '2\n{Escape}');
+    await link.heal();
+    await openRename();
+    expect(await page.locator('.node-view').isVisible()).toBe(true);
+    await type(page, 'c\n');
+    await review.waitFor();
+  });
+
+  test('a postponed move counts its znodes, and returns the focus to the tree', async () => {
+    await suite.other.run("zk.create('/late-move/c', b'c', makepath=True)");
+    const { page, app, link, expectValues } = await open('/late-move');
+    await getTreeRow(page, '/b').click({ modifiers: ['ControlOrMeta'] });
+    await type(page, '{Mod+x}');
+    await getTreeRow(page, '/c').click();
+    await waitForEditorText(page, '/c', 'c');
+    link.blackhole();
+    await type(page, '{Mod+v}{Mod+Shift+F}name');
+    await link.heal();
+    await getToast(page, 'Confirm the move of 2 selected znodes.').waitFor();
+    await captureScreenshotVariants(app, page, 'focus-move-waiting');
+    await page.getByRole('button', { name: 'Review…' }).click();
+    await page.getByRole('button', { name: 'Move 2 znodes' }).click();
+    await expectValues({ a: 'a', b: 'b' }, '/c');
+    await page.locator('[role=tree]:focus').waitFor();
+  });
+
+  test('the confirmation for closing a connection waits for a user who types, and keeps an open dialog', async () => {
+    const { page, app, link } = await open('/late-close');
+    const confirmation = page.getByRole('alertdialog');
+    await type(page, '{Mod+1}{End}1');
+    link.blackhole();
+    await runPaletteCommand(page, 'Close connection');
+    await getValueEditor(page, '/a').press('2');
+    await link.heal();
+    await getToast(page, 'needs your confirmation').waitFor();
+    await type(page, ' 3');
+    await waitForEditorText(page, '/a', 'a12 3');
+    await captureScreenshotVariants(app, page, 'focus-close-waiting');
+
+    link.blackhole();
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await getConnectionTab(page, 'orders').click({ button: 'middle' });
+    await page.getByRole('button', { name: 'New connection…' }).click();
+    await link.heal();
+    await confirmation.getByText('1 unsaved edit will be lost').waitFor();
+    await confirmation.getByRole('button', { name: 'Cancel' }).click();
+    await page.getByRole('dialog', { name: 'New connection' }).waitFor();
   });
 
   test('a path that the server must resolve does not replace Search', async () => {

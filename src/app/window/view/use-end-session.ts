@@ -2,10 +2,11 @@
 
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { getConnectionHealth, useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
+import { useDialogsStore, type Dialogs } from '../../shared/view/stores/dialogs.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useUnsavedEditsStore } from '../../explorer/view/stores/unsaved.ts';
 import { useWatchesStore } from '../../watches/view/stores/watches.ts';
+import { trackTyping } from '../../workbench/view/editor-focus.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 
 export interface EndSessionActions {
@@ -21,38 +22,54 @@ export interface EndSessionActions {
   readonly allowReadOnlyServer: (connectionId: string) => Promise<void>;
 }
 
+/** Call this before asking the server. A late confirmation must not take typed keys, or replace another dialog. */
+function prepareToConfirm(retry: () => Promise<void>): (request: Dialogs['endSession']) => void {
+  const { t } = useText();
+  const dialogs = useDialogsStore();
+  const hasTyped = trackTyping();
+  return (request) => {
+    if (dialogs.current?.kind === 'endSession') return;
+    if (!hasTyped()) return dialogs.keepOpenDuring(() => dialogs.open({ kind: 'endSession', ...request }));
+    const name = useConnectionsStore().byId.get(request.connectionId)?.name ?? '';
+    const text = t(`workbench.ending.${request.renew ? 'notReopened' : 'notClosed'}`, { name });
+    useToastsStore().show(text, 'info', { label: t('common.retry'), run: () => void retry() });
+  };
+}
+
 export function useEndSession(): EndSessionActions {
   const { t } = useText();
   const connections = useConnectionsStore();
-  const dialogs = useDialogsStore();
   const toasts = useToastsStore();
   const watches = useWatchesStore();
   const workbench = useWorkbenchStore();
   const unsaved = useUnsavedEditsStore();
-  return {
+  const actions: EndSessionActions = {
     async close(connectionId) {
+      const confirm = prepareToConfirm(() => actions.close(connectionId));
       try {
         // A connection that shows a file has no ZooKeeper session, so it can be closed without confirmation.
         if (connections.byId.get(connectionId)?.source !== undefined) return await connections.close(connectionId);
         const { ephemerals } = await connections.getCloseImpact(connectionId);
         const wouldLoseState =
           unsaved.of(connectionId).length > 0 || watches.getActive(connectionId).length > 0 || ephemerals.count > 0;
-        if (wouldLoseState) dialogs.open({ kind: 'endSession', connectionId, renew: false, ephemerals });
+        if (wouldLoseState) confirm({ connectionId, renew: false, ephemerals });
         else await connections.close(connectionId);
       } catch (thrown) {
         toasts.showError(t('workbench.closeFailed'), thrown, connectionId);
       }
     },
     async allowReadOnlyServer(connectionId) {
+      const confirm = prepareToConfirm(() => actions.allowReadOnlyServer(connectionId));
       try {
         const { ephemerals } = await connections.getCloseImpact(connectionId);
         if (ephemerals.count === 0) await connections.allowReadOnlyServer(connectionId);
-        else dialogs.open({ kind: 'endSession', connectionId, renew: true, allowsReadOnlyServer: true, ephemerals });
+        else confirm({ connectionId, renew: true, allowsReadOnlyServer: true, ephemerals });
       } catch (thrown) {
         toasts.showError(t('workbench.reopenFailed'), thrown, connectionId);
       }
     },
     async renew(connectionId, refused = false) {
+      const confirm = prepareToConfirm(() => actions.renew(connectionId, refused));
       try {
         const { ephemerals, outdated, retargeted = false } = await connections.getCloseImpact(connectionId);
         const state = connections.byId.get(connectionId);
@@ -63,11 +80,12 @@ export function useEndSession(): EndSessionActions {
         )
           return;
         if (ephemerals.count > 0 || (retargeted && unsaved.of(connectionId).length > 0))
-          dialogs.open({ kind: 'endSession', connectionId, renew: true, ephemerals });
+          confirm({ connectionId, renew: true, ephemerals });
         else await workbench.reopen(connectionId);
       } catch (thrown) {
         toasts.showError(t('workbench.reopenFailed'), thrown, connectionId);
       }
     },
   };
+  return actions;
 }

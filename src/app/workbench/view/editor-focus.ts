@@ -41,6 +41,12 @@ export function focusView(): void {
 let typedKeyCount = 0;
 globalThis.addEventListener?.('keydown', ({ key }) => key?.length === 1 && typedKeyCount++, { capture: true });
 
+/** Call this before a request. Its result says whether the user has typed since. */
+export function trackTyping(): () => boolean {
+  const countBefore = typedKeyCount;
+  return () => typedKeyCount !== countBefore;
+}
+
 /**
  * Call this before a request. Its result says whether the user has since asked for a view or used a text field, so
  * that showing the reply would take their keys.
@@ -50,11 +56,11 @@ globalThis.addEventListener?.('keydown', ({ key }) => key?.length === 1 && typed
 export function trackFocusChange(scope = '.view :not(.node-view *)'): () => boolean {
   const requestBefore = editorFocusRequest.value;
   const fieldBefore = globalThis.document?.activeElement;
-  const keyCountBefore = typedKeyCount;
+  const hasTyped = trackTyping();
   return () => {
     if (editorFocusRequest.value !== requestBefore && editorFocusRequest.value.isView) return true;
     const field = globalThis.document?.activeElement;
-    const isInUse = field !== fieldBefore || typedKeyCount !== keyCountBefore;
+    const isInUse = field !== fieldBefore || hasTyped();
     return isInUse && field?.matches(`${scope}:is(input, textarea, [role=textbox])`) === true;
   };
 }

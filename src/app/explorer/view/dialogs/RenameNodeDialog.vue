@@ -17,7 +17,12 @@ import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { resolveRenameTarget } from './new-node-form.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
-import { describeTransferFailure, prepareToReportTransfer, reviewTransfer } from '#app/tree/view/stores/paste.ts';
+import {
+  describeTransferFailure,
+  findTakenName,
+  prepareToReportTransfer,
+  reviewTransfer,
+} from '#app/tree/view/stores/paste.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
@@ -39,11 +44,13 @@ const access = useZnodeEditRestrictions(
 const oldName = getZnodeName(path);
 const name = ref<string>(escapeForDisplay(getZnodeName(to ?? path)));
 const { result: preview, failure: previewFailure, load, clear } = useRequest<RenamePreview>();
+const takenPath = ref<string>();
 const field = useTemplateRef<InstanceType<typeof TextField>>('field');
 
 const target = computed(() => resolveRenameTarget(path, name.value));
 const problem = computed(() => {
   if (target.value.kind === 'slash') return t('rename.slash');
+  if (target.value.path === takenPath.value) return t('tree.paste.nameTaken', { path: takenPath.value });
   return target.value.kind === 'bad'
     ? t('node.create.problemPath', { why: getPathProblem(target.value.path) ?? '' })
     : undefined;
@@ -70,8 +77,8 @@ function loadPreview(): void {
   void load((signal) => jobs.renamePreview(connectionId, path, signal));
 }
 
-async function submit(): Promise<void> {
-  if (preview.value === null) return;
+async function submit(signal: AbortSignal): Promise<boolean> {
+  if (preview.value === null) return false;
   const { isAtomic, nodes, ephemerals } = preview.value;
   const mappings = [{ from: path, to: target.value.path }];
   const transfer = {
@@ -81,11 +88,17 @@ async function submit(): Promise<void> {
     mappings,
     isDragged: false,
   };
-  if (!isAtomic) return reviewTransfer(transfer);
+  if (!isAtomic) {
+    takenPath.value = await findTakenName(transfer);
+    if (takenPath.value !== undefined || signal.aborted) return false;
+    reviewTransfer(transfer);
+    return true;
+  }
   const report = prepareToReportTransfer(transfer);
   try {
     await jobs.rename(connectionId, path, target.value.path, ephemerals);
     report(nodes, path);
+    return true;
   } catch (thrown) {
     // The subtree may have changed, and the next attempt must rest on what the dialog shows.
     if (toUiFailure(thrown).code === 'NotCopied') loadPreview();

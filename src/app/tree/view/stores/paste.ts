@@ -6,7 +6,7 @@
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
-import { formatZnodeLabel } from '#core/values/readable-names.ts';
+import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
 import type { ZnodeCommandTarget } from '#app/shared/view/base/commands.ts';
 import {
   findFreeCopyPath,
@@ -73,6 +73,11 @@ export const describeTransferFailure = (kind: TreeTransfer['kind'], { retrySafe 
       : `tree.${retrySafe ? 'failed' : 'unconfirmed'}Transfer.${kind}`,
   );
 
+const describeSources = ({ mappings }: TreeTransfer): string =>
+  mappings.length === 1
+    ? formatZnodePath(mappings[0]?.from ?? '')
+    : useText().count('tree.question.selected', mappings.length);
+
 function removeFromClipboard({ kind, sourceConnectionId, mappings }: TreeTransfer): void {
   const held = znodeClipboard.value;
   if (kind === 'copy' || held?.connectionId !== sourceConnectionId) return;
@@ -129,7 +134,7 @@ export function reviewTransfer(transfer: TreeTransfer): void {
 }
 
 /** Returns a new name that is in use after all. Its review would offer to overwrite an unrelated znode. */
-async function findTakenName({
+export async function findTakenName({
   connectionId,
   sourceConnectionId,
   mappings,
@@ -178,10 +183,15 @@ async function runTransfer(
   if (dialogBefore !== null || !(dialogs.isAnyOpen || isTypingElsewhere)) return void ask();
   // The keys that the user is typing elsewhere would answer the question.
   const { t } = useText();
-  const text = t(`tree.paste.waiting.${transfer.kind}`, { path: formatZnodeLabel(transfer.mappings[0]?.from ?? '') });
+  const text = t(`tree.paste.waiting.${transfer.kind}`, { what: describeSources(transfer) });
   // A review can overwrite, so it needs a new check for taken names.
   const isReview = outcome.kind === 'review' && transfer.kind !== 'rename';
-  const run = isReview ? () => void usePasteStore().start({ ...transfer, isDragged: true }) : ask;
+  function run(): void {
+    // A dialog returns the focus to where it was, and the result may hide the view in which the user has typed.
+    if (!dialogs.isAnyOpen) useCommandsStore().run('focusTree');
+    if (isReview) void usePasteStore().start({ ...transfer, isDragged: true });
+    else ask();
+  }
   useToastsStore().showSticky(text, { label: t('tree.paste.review'), run }, transfer.connectionId);
   return undefined;
 }

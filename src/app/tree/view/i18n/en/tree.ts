@@ -47,9 +47,9 @@ export const treeMessages = {
     tooMany: 'At most {max} znodes can get new names or come from different parents. Select fewer znodes.',
     replaced: 'Nothing was pasted, because the clipboard no longer holds znodes.',
     waiting: {
-      copy: 'Nothing has been copied yet. Confirm the copy of {path}.',
-      move: 'Nothing has been moved yet. Confirm the move of {path}.',
-      rename: 'Nothing has been renamed yet. Confirm the rename of {path}.',
+      copy: 'Nothing has been copied yet. Confirm the copy of {what}.',
+      move: 'Nothing has been moved yet. Confirm the move of {what}.',
+      rename: 'Nothing has been renamed yet. Confirm the rename of {what}.',
     },
     review: 'Review…',
     nameTaken: 'Nothing was written, because {path} already exists.',

@@ -49,9 +49,9 @@ export const treeMessages: TranslationOf<typeof en> = {
     tooMany: '需要改名或来自不同父节点的节点最多 {max} 个。请减少所选节点。',
     replaced: '剪贴板中已不是节点，未粘贴任何内容。',
     waiting: {
-      copy: '{path} 的复制尚未执行，需要您确认。',
-      move: '{path} 的移动尚未执行，需要您确认。',
-      rename: '{path} 的重命名尚未执行，需要您确认。',
+      copy: '尚未复制 {what}，需要您确认。',
+      move: '尚未移动 {what}，需要您确认。',
+      rename: '尚未重命名 {what}，需要您确认。',
     },
     review: '查看…',
     nameTaken: '{path} 已存在，未写入任何内容。',

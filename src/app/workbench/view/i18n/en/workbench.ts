@@ -26,6 +26,8 @@ export const workbenchMessages = {
     retargetText:
       'The new address may belong to another ensemble, so this connection and its console will be closed first.',
     renew: 'Reopen',
+    notClosed: '“{name}” was not closed, because that needs your confirmation.',
+    notReopened: '“{name}” was not reopened, because that needs your confirmation.',
   },
   menus: { file: 'File', node: 'Znode', view: 'View', go: 'Go', help: 'Help' },
   submenus: {

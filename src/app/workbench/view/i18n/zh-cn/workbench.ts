@@ -25,6 +25,8 @@ export const workbenchMessages: TranslationOf<typeof en> = {
     renewText: '新设置需要建立新会话才能生效。未保存的修改和标签页会保留，监听会重新注册。',
     retargetText: '新地址可能属于另一个集群，因此将先关闭当前连接及其控制台。',
     renew: '重新打开',
+    notClosed: '“{name}”尚未关闭，需要您确认。',
+    notReopened: '“{name}”尚未重新打开，需要您确认。',
   },
   menus: { file: '文件', node: '节点', view: '视图', go: '转到', help: '帮助' },
   submenus: {
