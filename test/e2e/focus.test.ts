@@ -91,7 +91,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     const load = await holdSearchView(page);
     await getTreeRow(page, '/zookeeper').click();
     await openSearch(page);
-    await type(page, 'namex{Backspace} quota\n');
+    await type(page, 'namexX{Shift+Backspace}{Backspace}{Shift+Enter}quota\n');
     await page.getByText('What you type is entered when the tab has opened.').waitFor();
     await captureScreenshotVariants(app, page, 'focus-search-loading');
     const field = await load();
@@ -201,12 +201,24 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await type(page, 'b\n');
     await dialog.getByText('/b already exists').waitFor();
     link.blackhole();
-    await type(page, '2\n{Escape}');
+    await type(page, '2\n3');
+    expect(await dialog.getByLabel('Name').inputValue()).toBe('b2');
+    await type(page, '{Escape}');
     await link.heal();
     await openRename();
     expect(await page.locator('.node-view').isVisible()).toBe(true);
     await type(page, 'c\n');
     await review.waitFor();
+    await page.getByRole('button', { name: 'Back', exact: true }).click();
+    await dialog.getByText('too large for one transaction').waitFor();
+    await type(page, 'b\n');
+    await dialog.getByText('/b already exists').waitFor();
+
+    await type(page, '{Escape}');
+    await getTreeRow(page, '/a').click();
+    await page.keyboard.press('F2');
+    await page.keyboard.type('xyz');
+    expect(await dialog.getByLabel('Name').inputValue()).toBe('xyz');
   });
 
   test('a postponed move counts its znodes, and returns the focus to the tree', async () => {

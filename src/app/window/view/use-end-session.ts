@@ -28,11 +28,16 @@ function prepareToConfirm(retry: () => Promise<void>): (request: Dialogs['endSes
   const dialogs = useDialogsStore();
   const hasTyped = trackTyping();
   return (request) => {
-    if (dialogs.current?.kind === 'endSession') return;
-    if (!hasTyped()) return dialogs.keepOpenDuring(() => dialogs.open({ kind: 'endSession', ...request }));
-    const name = useConnectionsStore().byId.get(request.connectionId)?.name ?? '';
-    const text = t(`workbench.ending.${request.renew ? 'notReopened' : 'notClosed'}`, { name });
-    useToastsStore().show(text, 'info', { label: t('common.retry'), run: () => void retry() });
+    const asking = dialogs.current?.kind === 'endSession' ? dialogs.current : null;
+    if (asking?.connectionId === request.connectionId && asking.renew === request.renew) return;
+    if (asking === null && !hasTyped())
+      return dialogs.keepOpenDuring(() => dialogs.open({ kind: 'endSession', ...request }));
+    const getName = (): string | undefined => useConnectionsStore().byId.get(request.connectionId)?.name;
+    const text = t(`workbench.ending.${request.renew ? 'notReopened' : 'notClosed'}`, { name: getName() ?? '' });
+    function run(): void {
+      if (getName() !== undefined) void retry();
+    }
+    useToastsStore().show(text, 'info', { label: t('common.retry'), run });
   };
 }
 

@@ -38,8 +38,12 @@ export function focusView(): void {
   focusEditor({ isView: true });
 }
 
+/** An input method reports its keys as `Process`, and AltGr is Ctrl+Alt. Of the shortcuts, only paste counts. */
+const isTypingKey = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
+  (ctrlKey || metaKey) && !altKey ? key === 'v' : /^(.|Process|Backspace|Delete)$/.test(key);
+
 let typedKeyCount = 0;
-globalThis.addEventListener?.('keydown', ({ key }) => key?.length === 1 && typedKeyCount++, { capture: true });
+globalThis.addEventListener?.('keydown', (event) => isTypingKey(event) && typedKeyCount++, { capture: true });
 
 /** Call this before a request. Its result says whether the user has typed since. */
 export function trackTyping(): () => boolean {

@@ -3,7 +3,7 @@
  * Renames a znode that the tree's own field cannot, such as one in production or with ephemeral descendants. ZooKeeper
  * has no rename operation, so the subtree is copied and deleted: in one multi if it fits, and otherwise as a job.
  */
-import { computed, onMounted, ref, useTemplateRef } from 'vue';
+import { computed, ref, useTemplateRef } from 'vue';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import type { RenamePreview } from '#app/znodes/contract/nodes.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
@@ -89,7 +89,7 @@ async function submit(signal: AbortSignal): Promise<boolean> {
     isDragged: false,
   };
   if (!isAtomic) {
-    takenPath.value = await findTakenName(transfer);
+    takenPath.value = await findTakenName(transfer, signal);
     if (takenPath.value !== undefined || signal.aborted) return false;
     reviewTransfer(transfer);
     return true;
@@ -107,17 +107,11 @@ async function submit(signal: AbortSignal): Promise<boolean> {
 }
 
 loadPreview();
-// Focus the name field in a timer, so that this happens after the dialog has set its own initial focus.
-onMounted(() =>
-  setTimeout(() => {
-    field.value?.focus();
-    if (to === undefined) field.value?.select();
-  }),
-);
 </script>
 
 <template>
   <FormDialog
+    v-slot="{ busy }"
     :title="t('rename.title', { name: formatZnodeLabel(oldName) })"
     :width="500"
     :submit="t(preview?.isAtomic === false ? 'jobs.form.start.preview' : 'rename.submit')"
@@ -133,10 +127,11 @@ onMounted(() =>
       ref="field"
       v-model="name"
       mono
-      :readonly="to !== undefined"
+      :readonly="to !== undefined || busy"
       :hint="to && t('rename.fixedName')"
       :label="t('common.name')"
       :problem="problem"
+      @focusin.once="to === undefined && field?.select()"
     />
     <p v-if="blockedReason" class="text-warning" role="status">{{ blockedReason }}</p>
     <template v-else-if="preview">

@@ -28,7 +28,7 @@ import { onConnectionClosed } from '#app/connections/view/stores/connection-stat
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
-import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
+import { useDialogsStore, type DialogRequest } from '#app/shared/view/stores/dialogs.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { MAX_MAPPED_SUBTREES } from '#app/jobs/contract/mappings.ts';
 import { useReviewsStore, withAllDifferences } from '#app/jobs/view/stores/reviews.ts';
@@ -126,22 +126,25 @@ export function reviewTransfer(transfer: TreeTransfer): void {
       hasProblems,
     );
   }
+  // The transfer dialog would accept a new name that is taken.
+  let back: DialogRequest | undefined;
+  if (form && !mappings.some(isNewName)) back = { kind: 'transfer', ...form };
+  else if (form && transfer.kind === 'rename') back = { kind: 'renameNode', connectionId, path: form.path };
   useReviewsStore().open({
     work: withAllDifferences(work),
-    ...(form && { goBack: () => useDialogsStore().open({ kind: 'transfer', ...form }) }),
+    ...(back && { goBack: () => useDialogsStore().open(back) }),
     onApplied: (jobId) => void finish(jobId),
   });
 }
 
 /** Returns a new name that is in use after all. Its review would offer to overwrite an unrelated znode. */
-export async function findTakenName({
-  connectionId,
-  sourceConnectionId,
-  mappings,
-}: TreeTransfer): Promise<string | undefined> {
+export async function findTakenName(
+  { connectionId, sourceConnectionId, mappings }: TreeTransfer,
+  signal?: AbortSignal,
+): Promise<string | undefined> {
   const paths = mappings.filter(isNewName).map(({ to }) => to);
   if (sourceConnectionId !== connectionId || paths.length === 0 || paths.length > MAX_ROWS_PER_CALL) return undefined;
-  const stats = await getBackend().call('tree.stats', { connectionId, paths });
+  const stats = await getBackend().call('tree.stats', { connectionId, paths }, { signal });
   return paths.find((_path, at) => stats[at]?.error !== 'NoNode');
 }
 
@@ -167,7 +170,7 @@ async function runTransfer(
   { confirmedNodes, onAccepted, signal }: TransferOptions,
 ): Promise<string | undefined> {
   const dialogs = useDialogsStore();
-  const dialogBefore = dialogs.current;
+  const ownDialog = confirmedNodes === undefined ? null : dialogs.current;
   const hasEnteredField = trackFocusChange('*');
   const report = prepareToReportTransfer(transfer);
   const params = { ...transfer, ...(confirmedNodes !== undefined && { confirmedNodes }) };
@@ -178,31 +181,43 @@ async function runTransfer(
   onAccepted?.();
   if (outcome.kind === 'done') return void report(outcome.nodes, outcome.historyPath);
   // Nothing has been written, and the user has cancelled in the meantime.
-  if ((dialogBefore !== null && dialogs.current !== dialogBefore) || signal?.aborted) return undefined;
+  if ((ownDialog !== null && dialogs.current !== ownDialog) || signal?.aborted) return undefined;
   const ask = (): void => askAboutTransfer(transfer, outcome.kind === 'question' ? outcome.nodes : null);
-  if (dialogBefore !== null || !(dialogs.isAnyOpen || isTypingElsewhere)) return void ask();
-  // The keys that the user is typing elsewhere would answer the question.
-  const { t } = useText();
-  const text = t(`tree.paste.waiting.${transfer.kind}`, { what: describeSources(transfer) });
+  if (ownDialog !== null || !(dialogs.isAnyOpen || isTypingElsewhere)) return void ask();
   // A review can overwrite, so it needs a new check for taken names.
   const isReview = outcome.kind === 'review' && transfer.kind !== 'rename';
-  function run(): void {
-    // A dialog returns the focus to where it was, and the result may hide the view in which the user has typed.
-    if (!dialogs.isAnyOpen) useCommandsStore().run('focusTree');
-    if (isReview) void usePasteStore().start({ ...transfer, isDragged: true });
-    else ask();
-  }
-  useToastsStore().showSticky(text, { label: t('tree.paste.review'), run }, transfer.connectionId);
+  postponeTransfer(transfer, isReview ? () => void usePasteStore().start({ ...transfer, isDragged: true }) : ask);
   return undefined;
 }
 
+/** Offers `resume` in a notification, because the keys that the user is typing elsewhere would answer a question. */
+function postponeTransfer(transfer: TreeTransfer, resume: () => void): void {
+  const { t } = useText();
+  const toasts = useToastsStore();
+  function run(): void {
+    if (!hasOpenConnections(transfer)) return toasts.show(t('tree.paste.closed'), 'info');
+    const problem = describeLostConnection(transfer.connectionId);
+    if (problem !== null) {
+      postponeTransfer(transfer, resume);
+      return toasts.show(problem, 'info');
+    }
+    // A dialog returns the focus to where it was, and the result may hide the view in which the user has typed.
+    if (!useDialogsStore().isAnyOpen && !useWorkbenchStore().isTreeHidden) useCommandsStore().run('focusTree');
+    resume();
+  }
+  const text = t(`tree.paste.waiting.${transfer.kind}`, { what: describeSources(transfer) });
+  toasts.showSticky(text, { label: t('tree.paste.review'), run }, transfer.connectionId);
+}
+
+const hasOpenConnections = ({ connectionId, sourceConnectionId }: TreeTransfer): boolean =>
+  [connectionId, sourceConnectionId].every((id) => useConnectionsStore().byId.has(id));
+
 /** @param nodes The number of znodes to confirm, or null if the transfer needs a review. */
 function askAboutTransfer(transfer: TreeTransfer, nodes: number | null): void {
-  const { kind, connectionId, sourceConnectionId, mappings } = transfer;
+  const { kind, connectionId, mappings } = transfer;
   const dialogs = useDialogsStore();
   const [first] = mappings;
-  if (![connectionId, sourceConnectionId].every((id) => useConnectionsStore().byId.has(id)))
-    useToastsStore().show(useText().t('tree.paste.closed'), 'info');
+  if (!hasOpenConnections(transfer)) useToastsStore().show(useText().t('tree.paste.closed'), 'info');
   else if (nodes !== null) dialogs.open({ kind: 'confirmTransfer', connectionId, transfer, nodes });
   else if (kind === 'rename' && first)
     dialogs.open({ kind: 'renameNode', connectionId, path: first.from, to: first.to });
