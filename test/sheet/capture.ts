@@ -56,6 +56,8 @@ export async function openSheetWindow(app: WebAppProcess): Promise<SheetWindow> 
   mkdirSync(FOLDER, { recursive: true });
   const [api, { page }] = await Promise.all([app.api(), openAppPage(app.url, DEFAULT_VARIANT.size)]);
   page.setDefaultTimeout(45_000);
+  // A reload would lose the one-time entry code while the page is exchanging it for its key.
+  await page.waitForFunction(() => Object.keys(localStorage).some((name) => name.startsWith('zooscope.key')));
   await page.addInitScript(IDLE_CALLBACK_POLYFILL);
   return { page, api };
 }
