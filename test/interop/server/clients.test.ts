@@ -83,14 +83,16 @@ describe('sessions', () => {
     await watcher.connectSession({ timeoutMs: 4_000 });
     const { timeoutMs } = await silent.connectSession({ timeoutMs: 600 });
     expect(timeoutMs).toBe(600);
+    // The timeout starts when the server receives the request, which is between these two times.
+    const sentMs = performance.now();
     expect((await silent.request(1, requestBodyEncoders.create('/mine', '', 1))).err).toBe(0);
-    const lastRequestMs = performance.now();
+    const repliedMs = performance.now();
     await watcher.request(3, requestBodyEncoders.read('/mine', true));
     const event = await watcher.readFrame();
-    const tookMs = performance.now() - lastRequestMs;
+    const expiredMs = performance.now();
     expect(event.readInt32BE(16)).toBe(2);
-    expect(tookMs).toBeGreaterThan(550);
-    expect(tookMs).toBeLessThan(600 + 200 + 400);
+    expect(expiredMs - sentMs).toBeGreaterThan(550);
+    expect(expiredMs - repliedMs).toBeLessThan(600 + 200 + 400);
     await silent.closed;
     expect((await watcher.request(3, requestBodyEncoders.read('/mine'))).err).toBe(-101);
     watcher.destroy();
