@@ -60,7 +60,8 @@ describe('a read', () => {
     request.loadDebounced(read);
     request.loadDebounced(read);
     expect(request.result.value).toBeNull();
-    await vi.runAllTimersAsync();
+    // Files share this process, so a repeating timer of another one can reach the fake clock.
+    await vi.runOnlyPendingTimersAsync();
     expect([read.mock.calls.length, request.result.value]).toEqual([1, 'new']);
   });
 });
