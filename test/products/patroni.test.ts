@@ -304,10 +304,12 @@ test('the command for a Citus group selects that group', async () => {
 
 test('a member without data waits for a bootstrap until the cluster is removed', async () => {
   rmSync(cluster.dataFolder('pg1'), { recursive: true });
-  const member = cluster.start('pg1');
-  await member.waitForLog(/waiting for leader to bootstrap/);
+  await cluster.start('pg1').waitForLog(/waiting for leader to bootstrap/);
   await record('wiped', ['waitsForBootstrap']);
-  await cluster.shell(await waitForSuggestedCommand(recorder, 'waitsForBootstrap'), ['orders', 'Yes I am aware']);
-  await member.waitForLog(LEADING);
+  const command = await waitForSuggestedCommand(recorder, 'waitsForBootstrap');
+  // As docs/reference/lenses.md says, a running member can recreate its znodes while patronictl deletes them.
+  await cluster.stop('pg1');
+  await cluster.shell(command, ['orders', 'Yes I am aware']);
+  await cluster.start('pg1').waitForLog(LEADING);
   await recorder.waitForProblems(['noSuccessor']);
 });
