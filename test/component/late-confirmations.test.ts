@@ -12,6 +12,7 @@ import { useEndSession } from '#app/window/view/use-end-session.ts';
 import { focusView, trackTyping } from '#app/workbench/view/editor-focus.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
+import { createProfileDraft } from '../unit/app/shared/service/service-harness.ts';
 import { waitFor } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
@@ -51,6 +52,23 @@ test.for([
   await flushPromises();
   expect(listDialogs()).toEqual([]);
   expect(getLastToast()?.text).toMatch(/^The connection is closed/);
+});
+
+test.for([
+  [{ connectString: 'other:2181' }, []],
+  [{ connectString: 'zk1:2181,zk2:2181/b' }, []],
+  [{ sessionTimeoutMs: 12_345 }, ['confirmTransfer']],
+] as const)('"Review…" continues only on the same target after the edit %o', async ([edit, dialogs]) => {
+  const { harness, connectionId } = await postponeTransfer('move');
+  const { id } = (await harness.call('profiles.list', {}))[0]!;
+  await harness.call('profiles.save', createProfileDraft({ id, environment: 'development', ...edit }));
+  await useEndSession().renew(connectionId);
+  await flushPromises();
+  expect(harness.clients).toHaveLength(2);
+  expect(getLastToast()?.action?.label).toBe('Review…');
+  runToastAction();
+  await flushPromises();
+  expect(listDialogs()).toEqual(dialogs);
 });
 
 test('"Review…" still asks if the copy no longer needs a review', async () => {
