@@ -71,6 +71,21 @@ test.for([
   expect(listDialogs()).toEqual(dialogs);
 });
 
+test('no review opens if the source connection was closed during the check', async () => {
+  const { harness, connectionId, holdCalls } = await openWindow();
+  const sourceConnectionId = await harness.open({ name: 'source' });
+  const openReview = vi.spyOn(useReviewsStore(), 'open').mockReturnValue();
+  const { release } = holdCalls('node.transfer');
+  const mappings = [{ from: '/a', to: '/b/a' }];
+  const started = usePasteStore().start({ kind: 'copy', connectionId, sourceConnectionId, mappings, isDragged: false });
+  await useConnectionsStore().close(sourceConnectionId);
+  await flushPromises();
+  release();
+  await started;
+  expect(openReview).not.toHaveBeenCalled();
+  expect(getLastToast()?.text).toMatch(/^The connection is closed/);
+});
+
 test('"Review…" still asks if the copy no longer needs a review', async () => {
   const { harness } = await postponeTransfer('copy', true);
   await harness.client.delete('/b/a', -1);
@@ -115,6 +130,14 @@ test('a second kind of confirmation waits, and does nothing after its connection
   await useConnectionsStore().close(connectionId);
   runToastAction();
   expect(useConnectionsStore().getCloseImpact).toHaveBeenCalledTimes(2);
+});
+
+test('the confirmation for closing a second connection waits for the first', async () => {
+  const { harness, connectionId } = await openWithEphemeral();
+  const secondId = await harness.open({ name: 'second' });
+  await Promise.all([useEndSession().close(connectionId), useEndSession().close(secondId)]);
+  expect(useDialogsStore().requests).toMatchObject([{ kind: 'endSession', connectionId }]);
+  expect(getLastToast()?.text).toContain('“second” was not closed');
 });
 
 test('a repeated check waits again instead of replacing an open dialog', async () => {

@@ -262,6 +262,24 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await page.getByRole('dialog', { name: 'New connection' }).waitFor();
   });
 
+  test('the confirmation for reopening a connection waits for a user who types', async () => {
+    const { page, app, link } = await open('/late-reopen');
+    await type(page, '{Mod+1}{End}1');
+    await runPaletteCommand(page, 'Edit connection');
+    const dialog = page.getByRole('dialog', { name: 'Edit connection' });
+    await dialog.getByLabel('Connection string', { exact: true }).fill(`${link.connectString}/late-reopen/b`);
+    link.blackhole();
+    await dialog.getByRole('button', { name: 'Save and connect' }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await getValueEditor(page, '/a').pressSequentially('23456', { delay: 100 });
+    await link.heal();
+    await getToast(page, 'was not reopened').waitFor();
+    await waitForEditorText(page, '/a', 'a123456');
+    await captureScreenshotVariants(app, page, 'focus-reopen-waiting');
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await page.getByRole('alertdialog').getByText('1 unsaved edit will be lost').waitFor();
+  });
+
   test('a path that the server must resolve does not replace Search', async () => {
     const { page, link } = await open('/late-goto');
     await suite.other.run("zk.create('/late-goto/b/child')");
