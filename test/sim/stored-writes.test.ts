@@ -1,5 +1,5 @@
 /**
- * Resumes the jobs and undoes the changes that commit bce83a69 stored, on the server's data of that moment. To record
+ * Resumes the jobs and undoes the changes that a release stored, on the server's data of that moment. To record
  * another commit, run this file there with ZOOSCOPE_RECORD_WRITES=FILE.
  */
 
@@ -10,6 +10,7 @@ import type { TransferJobSpec } from '#app/jobs/contract/jobs.ts';
 import { describeTree, FIXED_WRITES, listOperations, startWithSubtrees } from './undo/fixed-writes.ts';
 import { UndoSimulation, type StoredSimulation } from './undo/world.ts';
 
+const SAMPLES = new URL('../vectors/stored/', import.meta.url);
 const SUBTREES = [...Object.keys(FIXED_WRITES), 'deleteJob', 'deleteMatchesJob'];
 
 async function record(file: string): Promise<void> {
@@ -32,26 +33,29 @@ async function record(file: string): Promise<void> {
   writeFileSync(file, gzipSync(JSON.stringify(world.store())));
 }
 
-test('the deletions that bce83a69 interrupted resume, and undoing everything restores the first tree', async () => {
-  const recordTo = process.env['ZOOSCOPE_RECORD_WRITES'];
-  if (recordTo !== undefined) await record(recordTo);
-  const sample = readFileSync(recordTo ?? new URL('../vectors/stored/bce83a69/writes.json.gz', import.meta.url));
-  const world = await UndoSimulation.start(JSON.parse(gunzipSync(sample).toString()) as StoredSimulation);
-  const listJobPaths = (): string[] => [...world.tree.keys()].filter((path) => path.includes('Job'));
-  expect(listJobPaths()).toHaveLength(6);
-  // The sample's connection was opened on an empty tree, so its records have no evidence of their ensemble.
-  const confirmTarget = true;
-  for (const job of await world.call('jobs.list', {})) {
-    await world.call('jobs.control', { jobId: job.jobId, action: 'resume', confirmTarget });
-    expect(await world.awaitJob(job)).toMatchObject({ state: 'done' });
-  }
-  expect(listJobPaths()).toEqual(['/t/deleteMatchesJob']);
+test.each(['bce83a69', 'b38d5c57'])(
+  'the deletions that %s interrupted resume, and undoing everything restores the first tree',
+  async (commit) => {
+    const recordTo = process.env['ZOOSCOPE_RECORD_WRITES'];
+    if (recordTo !== undefined) await record(recordTo);
+    const sample = readFileSync(recordTo ?? new URL(`${commit}/writes.json.gz`, SAMPLES));
+    const world = await UndoSimulation.start(JSON.parse(gunzipSync(sample).toString()) as StoredSimulation);
+    const listJobPaths = (): string[] => [...world.tree.keys()].filter((path) => path.includes('Job'));
+    expect(listJobPaths()).toHaveLength(6);
+    // The sample's connection was opened on an empty tree, so its records have no evidence of their ensemble.
+    const confirmTarget = true;
+    for (const job of await world.call('jobs.list', {})) {
+      await world.call('jobs.control', { jobId: job.jobId, action: 'resume', confirmTarget });
+      expect(await world.awaitJob(job)).toMatchObject({ state: 'done' });
+    }
+    expect(listJobPaths()).toEqual(['/t/deleteMatchesJob']);
 
-  for (const { operationId } of await listOperations(world)) {
-    const request = { connectionId: world.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
-    expect(await world.awaitJob(await world.call('history.undo', { ...request, confirmTarget }))).toMatchObject({
-      state: 'done',
-    });
-  }
-  expect(describeTree(world)).toEqual(describeTree(await startWithSubtrees(SUBTREES)));
-});
+    for (const { operationId } of await listOperations(world)) {
+      const request = { connectionId: world.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
+      expect(await world.awaitJob(await world.call('history.undo', { ...request, confirmTarget }))).toMatchObject({
+        state: 'done',
+      });
+    }
+    expect(describeTree(world)).toEqual(describeTree(await startWithSubtrees(SUBTREES)));
+  },
+);

@@ -7,7 +7,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';
 import { locateAppFiles } from '#app/shared/node/app-files.ts';
 import { openAppSecrets } from '#app/secrets/node/app-secrets.ts';
@@ -29,6 +29,21 @@ import { BACKEND_FEATURES } from '#hosts/features.ts';
 
 const getSampleDir = (commit: string): string => join(import.meta.dirname, '../../vectors/stored', commit);
 
+async function openHome(home: string) {
+  const files = { ...locateAppFiles(import.meta.dirname), serverEntry: getEmbeddedServerScriptPath() };
+  const app = await composeApp({
+    host: 'web',
+    features: BACKEND_FEATURES,
+    files,
+    dataDirectory: home,
+    secrets: createMemorySecretStore(),
+    logger: silentLogger,
+  });
+  const { link, host } = createMemoryLinkPair();
+  serveRendererRpc(host, app.createDispatcher, silentLogger);
+  return { app, api: createBackendApiClient(link) };
+}
+
 describe('stored by commit 55e0064', () => {
   /**
    * The path where the sample home folder was originally created. Its files contain this path, so the test replaces it.
@@ -48,18 +63,7 @@ describe('stored by commit 55e0064', () => {
     );
     for (const file of filesWithPaths)
       writeFileSync(join(home, file), readFileSync(join(home, file), 'utf8').replaceAll(ORIGINAL_HOME, home));
-    const files = { ...locateAppFiles(import.meta.dirname), serverEntry: getEmbeddedServerScriptPath() };
-    app = await composeApp({
-      host: 'web',
-      features: BACKEND_FEATURES,
-      files,
-      dataDirectory: home,
-      secrets: createMemorySecretStore(),
-      logger: silentLogger,
-    });
-    const { link, host } = createMemoryLinkPair();
-    serveRendererRpc(host, app.createDispatcher, silentLogger);
-    api = createBackendApiClient(link);
+    ({ app, api } = await openHome(home));
   });
   afterAll(async () => {
     await app?.close();
@@ -227,4 +231,18 @@ test('a proxied connection that commit 0900cde6 stored opens, and so does its ex
   const { entries } = planConnectionImport(readFileSync(join(folder, 'zooscope-connections.json')), [], undefined);
   const expected = { access: { proxy: { protocol: 'socks5', host: 'gate.example.com', port: 1080, user: 'ann' } } };
   expect([profile, entries[0]?.draft]).toMatchObject([expected, expected]);
+});
+
+test('the data folder that b38d5c57 left after the journey opens whole', async () => {
+  const home = createTemporaryDirectory();
+  execFileSync('tar', ['xzf', join(getSampleDir('b38d5c57'), 'home.tar.gz'), '-C', home]);
+  const { app, api } = await openHome(home);
+  onTestFinished(() => app.close().then(() => removeTemporaryDirectory(home)));
+  expect((await api.call('profiles.list', {})).at(-1)).toMatchObject({ name: 'orders', auth: [{ user: 'operator' }] });
+  expect(await api.call('bookmarks.list', {})).toMatchObject([{ watches: [{ path: '/config/orders/db.properties' }] }]);
+  expect((await api.call('jobs.list', {})).map(({ state }) => state)).toEqual(['done', 'done', 'done']);
+  const history = await api.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 20 });
+  expect(history.operations).toHaveLength(9);
+  const [snapshot] = await api.call('snapshots.list', {});
+  expect(snapshot).toMatchObject({ path: '/config/orders', content: { nodes: 9 } });
 });

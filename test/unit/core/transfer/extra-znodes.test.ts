@@ -62,23 +62,27 @@ test('a job that is cancelled while it deletes resumes there, and its archive re
   expect(ensemble.dump('/t')).toEqual(before);
 });
 
-test.each([true, false])(
-  'the archive of a job that 71799958 left unfinished restores the tree (resumed: %s)',
-  async (resumes) => {
-    const { ensemble, spec, restore } = createMirror();
-    const before = ensemble.dump('/t');
-    const file = readFileSync(new URL('../../../vectors/stored/71799958/mirror.json.gz', import.meta.url));
-    const stored = JSON.parse(gunzipSync(file).toString()) as { log: string[]; archive: string; deleted: string[] };
-    const archive = new MemoryExportFile();
-    await archive.write(encodeUtf8(stored.archive));
-    await archive.checkpoint();
-    ensemble.set('/t/a', encodeUtf8('/s/a'));
-    for (const path of stored.deleted) ensemble.remove(path);
-    if (resumes) {
-      const { end } = await runTransferJob({ ...spec, archive }, {}, { log: new MemoryAppendLog(stored.log) });
-      expect([end.failure, end.progress.counts.leave, ensemble.dump('/t')]).toEqual([null, 0, ensemble.dump('/s')]);
-    }
-    await restore(archive);
-    expect(ensemble.dump('/t')).toEqual(before);
-  },
-);
+test.each([
+  ['71799958', true],
+  ['71799958', false],
+  ['b38d5c57', true],
+  ['b38d5c57', false],
+])('the archive of a job that %s left unfinished restores the tree (resumed: %s)', async (commit, resumes) => {
+  const { ensemble, spec, restore } = createMirror();
+  const before = ensemble.dump('/t');
+  const file = readFileSync(new URL(`../../../vectors/stored/${commit}/mirror.json.gz`, import.meta.url));
+  const stored = JSON.parse(gunzipSync(file).toString()) as { log: string[]; archive: string; deleted: string[] };
+  const archive = new MemoryExportFile();
+  await archive.write(encodeUtf8(stored.archive));
+  await archive.checkpoint();
+  ensemble.set('/t/a', encodeUtf8('/s/a'));
+  // Only the older release deleted before its last write.
+  if (commit === 'b38d5c57') ensemble.set('/t/z', encodeUtf8('/s/z'));
+  for (const path of stored.deleted) ensemble.remove(path);
+  if (resumes) {
+    const { end } = await runTransferJob({ ...spec, archive }, {}, { log: new MemoryAppendLog(stored.log) });
+    expect([end.failure, end.progress.counts.leave, ensemble.dump('/t')]).toEqual([null, 0, ensemble.dump('/s')]);
+  }
+  await restore(archive);
+  expect(ensemble.dump('/t')).toEqual(before);
+});

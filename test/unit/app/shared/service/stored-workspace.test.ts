@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { ORDINARY_VALUES } from '#test/support/ordinary-values.ts';
 import { createMemoryDocumentStore, createServiceHarness, toUtf8Bytes } from './service-harness.ts';
 
 function loadSample(file: string) {
@@ -23,8 +24,8 @@ test('the favourites and watches of 19ceb302 open', async () => {
 });
 
 // A harness is seeded, so its first saved connection and its znodes are those of the sample.
-async function listSampleDrafts(host: 'electron' | 'web') {
-  const harness = createServiceHarness({ host, stores: { drafts: loadSample('77d445b4/drafts.json') } });
+async function listSampleDrafts(host: 'electron' | 'web', commit = '77d445b4') {
+  const harness = createServiceHarness({ host, stores: { drafts: loadSample(`${commit}/drafts.json`) } });
   harness.ensemble.put('/a', 'old');
   const { drafts } = await harness.call('drafts.list', { connectionId: await harness.open() });
   return drafts.map(({ draft }) => draft);
@@ -37,6 +38,11 @@ test('the drafts of 77d445b4 open', async () => {
     { kind: 'acl', path: '/a', acl: [{ perms: 31, id: { scheme: 'sasl', id: 'bob' } }], subtreeMode: 'replace' },
     { kind: 'data', path: '/a', base: { data, stat: { mzxid: 0x1_0000_0002n } }, data: toUtf8Bytes('mine') },
   ]);
+});
+
+test('a draft of b38d5c57 opens with its secrets and line endings', async () => {
+  const data = toUtf8Bytes(ORDINARY_VALUES['/config/orders/db-crlf.properties'].replace('20', '50'));
+  expect(await listSampleDrafts('electron', 'b38d5c57')).toMatchObject([{ kind: 'data', data }]);
 });
 
 test("a web server on the same data folder does not return the desktop app's drafts", async () => {
