@@ -1,6 +1,6 @@
 /**
  * `npm run dev [-- --port PORT]` serves the UI with hot module replacement, on the real backend and a local ensemble.
- * With `--production-rig`, it connects to the production rig instead, and with `--tight` to its tight variant.
+ * With `--production-rig`, it connects to the production rig instead, and with `--mid-size` or `--tight` to a variant.
  * The backend's build, its data and Vite's cache are all in out/dev. Delete that folder to start from scratch.
  */
 import { rmSync } from 'node:fs';
@@ -27,13 +27,20 @@ function fail(message, exitCode) {
 }
 
 function readOptions() {
-  const usage = 'Usage: npm run dev [-- [--port PORT] [--production-rig] [--tight]]';
+  const usage = 'Usage: npm run dev [-- [--port PORT] [--production-rig] [--mid-size] [--tight]]';
   try {
     const { values } = parseArgs({
-      options: { port: { type: 'string' }, 'production-rig': { type: 'boolean' }, tight: { type: 'boolean' } },
+      options: {
+        port: { type: 'string' },
+        'production-rig': { type: 'boolean' },
+        'mid-size': { type: 'boolean' },
+        tight: { type: 'boolean' },
+      },
     });
-    const { port = String(DEFAULT_PORT), tight = false, 'production-rig': usesRig = tight } = values;
-    if (/^\d+$/.test(port) && Number(port) <= 65_535) return { port: Number(port), usesRig, tight };
+    const { port = String(DEFAULT_PORT), tight = false, 'mid-size': midSize = false } = values;
+    const usesRig = values['production-rig'] ?? (tight || midSize);
+    if (/^\d+$/.test(port) && Number(port) <= 65_535)
+      return { port: Number(port), usesRig, variant: { tight, midSize } };
     return fail(`The port must be a number from 0 to 65535, not "${port}". ${usage}`, 2);
   } catch (error) {
     return fail(`${/** @type {Error} */ (error).message}. ${usage}`, 2);
@@ -43,7 +50,7 @@ function readOptions() {
 // Vite's build would otherwise set this to "production", which turns off hot module replacement for Vue components.
 process.env['NODE_ENV'] = 'development';
 
-const { port, usesRig, tight } = readOptions();
+const { port, usesRig, variant } = readOptions();
 const { acquireInstanceLock } = await importSource('src/platform/files/instance-lock.ts');
 const lock = await acquireInstanceLock(devDirectory);
 if (lock === null) fail(`Another dev server is already running in ${root}. Use that one, or stop it first.`, 1);
@@ -57,7 +64,7 @@ const appDirectory = join(devDirectory, 'app');
 const dataDirectory = join(devDirectory, usesRig ? 'rig-data' : 'data');
 // Each rig is a new ensemble at a new address, so the data of an earlier run does not apply to it.
 if (usesRig) rmSync(dataDirectory, { recursive: true, force: true });
-const rig = usesRig ? await startInteractiveRig(log, { tight }).catch((error) => fail(error.message, 1)) : undefined;
+const rig = usesRig ? await startInteractiveRig(log, variant).catch((error) => fail(error.message, 1)) : undefined;
 const ensemble = rig && {
   address: rig.address,
   logIn: (await importSource('test/support/production-rig-login.ts')).logInAsRigOperator,

@@ -58,7 +58,7 @@ const HELP = `Commands: ${Object.keys(COMMANDS).join(', ')}`;
  * Starts the rig, prints how to reach it, and runs the commands that arrive on standard input.
  *
  * @param {(line: string) => void} log
- * @param {{ ssh?: boolean, proxy?: boolean, balancer?: boolean, tight?: boolean, unlistable?: boolean }} [options]
+ * @param {Partial<Record<'ssh' | 'proxy' | 'balancer' | 'midSize' | 'tight' | 'unlistable', boolean>>} [options]
  * @returns {Promise<any>} The `ProductionRig` of test/support/production-rig.ts.
  */
 export async function startInteractiveRig(log, options) {

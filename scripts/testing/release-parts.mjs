@@ -15,6 +15,7 @@ const NEWEST_NODE_FILES = ['interop/cli/', 'interop/connections/tls-', 'interop/
 
 /** These files have cases that only their own variable turns on. */
 const OPTIONAL_CASES = [
+  { suite: 'e2e', file: 'test/e2e/main-workflow.test.ts', env: { ZOOSCOPE_JOURNEY: 'desktop' } },
   { suite: 'e2e', file: 'test/e2e/values.test.ts', env: { ZOOSCOPE_ALL_LAYERS: '1' } },
   { suite: 'interop', file: 'test/interop/data-dir/data-dir.test.ts', env: { ZOOSCOPE_DAMAGES: 'all' } },
   { suite: 'interop', file: 'test/interop/data-dir/point-in-time.test.ts', env: { ZOOSCOPE_MOMENTS: '100' } },

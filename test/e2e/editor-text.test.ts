@@ -217,6 +217,23 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     await expectStored('/typed', `${stored}\ntoken: abc`);
   });
 
+  test('one-line JSON keeps its spacing after an edit in the formatted view, until the user formats the data', async () => {
+    await suite.other.create('/spaced', '{"limit": 10, "on": true}');
+    const { page } = await suite.openShared(undefined, {}, LAPTOP);
+    await navigateToNode(page, '/spaced');
+    await page.getByRole('radio', { name: 'Formatted' }).click();
+    await page.getByRole('textbox', { name: 'Data of /spaced, formatted' }).focus();
+    expect(await getEditedBadge(page, '/spaced').count()).toBe(0);
+    await press(page, 'Mod+Home ArrowDown End Enter');
+    await page.keyboard.type('"new": 1,');
+    await page.getByRole('radio', { name: 'Raw' }).click();
+    await waitForEditorText(page, '/spaced', '{"limit": 10, "new": 1, "on": true}');
+    await click(page, 'More data actions');
+    await page.getByRole('menuitem', { name: 'Format data' }).click();
+    await click(page, 'Save');
+    await expectStored('/spaced', JSON.stringify({ limit: 10, new: 1, on: true }, null, 2));
+  });
+
   test('a selection moves with its text when a live or a cached value is replaced', async () => {
     for (const path of ['/live', '/cached']) await suite.other.create(path, 'min=10\nmax=20');
     const proxy = await startFaultProxy({ port: suite.server.clientPort });

@@ -1,226 +1,331 @@
 /**
- * Tests the main workflow on a real ensemble: connect, browse, edit, see other clients' changes, and lose the leader.
+ * The journey: an operator's ordinary day in one window, with the mouse, on the production rig. The jobs build on each
+ * other. Each checks the stored bytes, and lists the questions that it asks.
  */
 
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startApacheEnsemble } from '../support/apache.ts';
-import { startKazoo, type KazooClient } from '../support/kazoo.ts';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { formatAcl } from '#core/model/acl.ts';
+import { connect, type ZooKeeper } from '#hosts/library/client.ts';
+import { ORDINARY_VALUES } from '../support/ordinary-values.ts';
+import { hashDigestCredentials } from '../support/production-rig-tree.ts';
+import { RIG_USERS, startProductionRig, type ProductionRig } from '../support/production-rig.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import type { ServerHandle } from '../support/server-process.ts';
-import type { ServerGroupHandle } from '../support/server-group.ts';
-import { startWebApp, type WebAppProcess } from './support/app.ts';
-import {
-  closeAppPages,
-  openAppPage,
-  captureScreenshot,
-  captureScreenshotOnFailure,
-  type AppPage,
-} from './support/browser.ts';
+import { getActivityRows, getReview, openActivity } from './support/activity.ts';
+import { captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
 import { getClusterServerRow, openClusterView } from './support/cluster.ts';
+import { openJourneyWindow, recordQuestions } from './support/journey.ts';
 import {
-  getEditedBadge,
-  getValueEditor,
-  retryUntilPasses,
+  clickTreeRowMenuItem,
+  doubleClickEditorText,
   expandTreeRow,
   fillConnectionDialog,
-  navigateToNode,
-  waitUntilConnected,
-  getZnodeDetailPane,
-  pasteIntoEditor,
-  getTreeRow,
-  saveNodeValue,
+  getConnectionTab,
+  getEditedBadge,
   getSaveButton,
-  readDisplayedSessionId,
   getStatusLine,
+  getTreeRow,
+  getZnodeDetailPane,
+  navigateToNode,
+  readDisplayedSessionId,
+  retryUntilPasses,
+  selectDropdownOption,
+  selectNodeTab,
   waitForEditorText,
+  waitUntilConnected,
 } from './support/workbench.ts';
 
-describeWithPrerequisites(
-  ['chromium', 'java', 'zookeeper', 'kazoo'],
-  'the main workflow on three Apache servers',
-  () => {
-    let ensemble: ServerGroupHandle;
-    let otherClient: KazooClient;
-    let app: WebAppProcess;
-    let opened: AppPage;
+const PROPERTIES = '/config/orders/db.properties';
+const CRLF = '/config/orders/db-crlf.properties';
+const ONE_LINE_JSON = '/config/orders/app.json';
+const YAML = '/config/token-service/application.yml';
+const XML = '/config/orders/ds.xml';
+const CREATED = '/config/orders/banner';
+const RENAMED = '/config/orders/greeting';
+const OPERATOR = `digest:${hashDigestCredentials(RIG_USERS.operator)}`;
 
-    captureScreenshotOnFailure(() => opened?.page);
-    beforeAll(async () => {
-      [ensemble, app] = await Promise.all([startApacheEnsemble({ servers: 3 }), startWebApp(null)]);
-      otherClient = await startKazoo(ensemble.connectString);
-      await otherClient.create('/a', '');
-      await otherClient.create('/a/b', '{"limit": 10, "on": true}');
-      await otherClient.create('/a/c', 'plain');
-      opened = await openAppPage(app.url);
+let rig: ProductionRig;
+let other: ZooKeeper;
+let opened: AppPage;
+let page: Page;
+let takeQuestions: () => Promise<string[]>;
+/** What the servers must hold after each job. Null stands for a znode that does not exist. */
+const expected: Record<string, string | null> = { ...ORDINARY_VALUES };
+
+const typeName = (name: string): string => `Type “${name}” to confirm`;
+const getDialog = (): Locator => page.locator('[role$=dialog]');
+const click = (name: string | RegExp, within: Page | Locator = page): Promise<void> =>
+  within.getByRole('button', { name, exact: true }).click();
+const readAcl = async (path: string): Promise<string[]> => (await other.getACL(path)).acl.map(formatAcl);
+
+async function expectStoredBytes(): Promise<void> {
+  await other.sync('/');
+  for (const [path, text] of Object.entries(expected)) {
+    if (text === null) await expect(other.getData(path)).rejects.toThrow('NoNode');
+    else expect(Buffer.from((await other.getData(path)).data!).toString(), path).toBe(text);
+  }
+}
+
+/** Defines a step of the journey. Any question that is not listed fails it. */
+function job(title: string, questions: readonly string[], run: () => Promise<void>): void {
+  test(title, async () => {
+    await run();
+    await retryUntilPasses(expectStoredBytes, 30_000);
+    await captureScreenshot(page, `journey ${title}`);
+    expect(await takeQuestions()).toEqual(questions);
+  });
+}
+
+async function confirm(button: string | RegExp, typedName?: string): Promise<void> {
+  if (typedName !== undefined)
+    await getDialog()
+      .getByLabel(/to confirm/)
+      .fill(typedName);
+  await click(button, getDialog());
+  await getDialog().waitFor({ state: 'detached' });
+}
+
+async function replaceWord(path: string, word: string, replacement: string): Promise<void> {
+  await getTreeRow(page, path).click();
+  await doubleClickEditorText(getZnodeDetailPane(page, path), word);
+  await page.keyboard.type(replacement);
+  await getEditedBadge(page, path).waitFor();
+  expected[path] = expected[path]!.replace(word, replacement);
+}
+
+async function save(path: string): Promise<void> {
+  await getSaveButton(page, path).click();
+  await getDialog().locator('.line-insert').first().waitFor();
+  await confirm('Save');
+  await getEditedBadge(page, path).waitFor({ state: 'detached' });
+}
+
+async function replaceAsOtherClient(path: string, text: string, replacement: string): Promise<void> {
+  const stored = Buffer.from((await other.getData(path)).data!).toString();
+  await other.setData(path, Buffer.from(stored.replace(text, replacement)), -1);
+  expected[path] = expected[path]!.replace(text, replacement);
+}
+
+describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on the production rig', () => {
+  captureScreenshotOnFailure(() => page);
+  beforeAll(async () => {
+    rig = await startProductionRig({ midSize: true });
+    const auth = [{ scheme: 'digest', auth: Buffer.from(RIG_USERS.superuser) }];
+    other = await connect(rig.ensemble.connectString, { auth });
+    ({ page } = opened = await openJourneyWindow());
+    await waitUntilConnected(page);
+    takeQuestions = await recordQuestions(page);
+  }, 300_000);
+  afterEach(() => expect(opened.complaints).toEqual([]));
+  afterAll(async () => {
+    await opened?.close();
+    await other?.close();
+    await rig?.stop();
+  });
+
+  job('connect', ['New connection'], async () => {
+    const [user = '', password = ''] = RIG_USERS.operator.split(':');
+    const connectString = [1, 2, 3].map((id) => rig.getAddress(id)).join();
+    const dialog = await fillConnectionDialog(page, {
+      name: 'orders',
+      connectString,
+      environment: 'Production',
+      user,
+      password,
     });
-    afterAll(async () => {
-      await closeAppPages();
-      await otherClient?.close();
-      await app?.stop();
-      await ensemble?.stopAll();
+    await dialog.getByRole('button', { name: 'Test' }).click();
+    await dialog.getByText('Connection successful.').waitFor();
+    const steps = await dialog.getByRole('region', { name: 'Test' }).getByRole('listitem').allTextContents();
+    // The connection test shows one line for each reachable server, and then runs its remaining steps on one of them.
+    expect(steps.filter((step) => /^127\.0\.0\.1\d:\d+reachable/.test(step))).toHaveLength(3);
+    expect(
+      steps
+        .slice(3)
+        .map((step) => /^(Create session|Authenticate|Read root znode).*(?:passed|skipped)/.exec(step)?.[1]),
+    ).toEqual(['Create session', 'Authenticate', 'Read root znode']);
+    await confirm('Save and connect');
+    await getConnectionTab(page, 'orders').getByText('3/3').waitFor();
+  });
+
+  job('browse', [], async () => {
+    await navigateToNode(page, YAML);
+    await getTreeRow(page, YAML).and(page.locator('[aria-selected=true]')).waitFor();
+    await getTreeRow(page, '/config/prod').getByLabel('No READ permission').waitFor();
+    await expandTreeRow(page, '/config/orders');
+    await getTreeRow(page, ONE_LINE_JSON).click();
+    await waitForEditorText(page, ONE_LINE_JSON, '\n  "id": 9007199254740993');
+    expect(await getEditedBadge(page, ONE_LINE_JSON).count()).toBe(0);
+    await getTreeRow(page, PROPERTIES).click();
+    await waitForEditorText(page, PROPERTIES, 'db.password=••••••\n');
+  });
+
+  job('edit and save', ['Allow writes on orders?', `Save ${PROPERTIES}?`], async () => {
+    await click('Allow writes…', getZnodeDetailPane(page, PROPERTIES));
+    await confirm('Allow writes');
+    await replaceWord(PROPERTIES, '20', '50');
+    await save(PROPERTIES);
+  });
+
+  job('edit and save again', [`Save ${PROPERTIES}?`], async () => {
+    await replaceWord(PROPERTIES, 'db1', 'db2');
+    await save(PROPERTIES);
+    expect((await other.getData(PROPERTIES)).stat.version).toBe(2);
+  });
+
+  job('save all', ['Change 3 values on orders?', typeName('orders')], async () => {
+    await replaceWord(CRLF, '20', '30');
+    await replaceWord(ONE_LINE_JSON, 'db1', 'db2');
+    await getTreeRow(page, YAML).click();
+    await click('Show secrets', getZnodeDetailPane(page, YAML));
+    await replaceWord(YAML, '8080', '9090');
+    await click('3 unsaved');
+    await confirm('Change 3 values', 'orders');
+  });
+
+  job('create', ['New znode'], async () => {
+    await clickTreeRowMenuItem(page, '/config/orders', 'New child');
+    await getDialog().getByLabel('Path').fill(CREATED);
+    await getDialog().locator('.view-lines').click();
+    await page.keyboard.insertText((expected[CREATED] = '订单服务 is open'));
+    await selectDropdownOption(getDialog(), 'ACL', 'Creator only (auth::cdrwa)');
+    await confirm('Create');
+  });
+
+  job('rename', ['Rename banner', typeName('banner')], async () => {
+    await clickTreeRowMenuItem(page, CREATED, 'Rename');
+    await page.keyboard.type('greeting\n');
+    await confirm('Rename', 'banner');
+    Object.assign(expected, { [RENAMED]: expected[CREATED], [CREATED]: null });
+  });
+
+  job('delete', ['Delete greeting?', typeName('greeting')], async () => {
+    await clickTreeRowMenuItem(page, RENAMED, 'Delete…');
+    await confirm(/^Delete/, 'greeting');
+    await getTreeRow(page, RENAMED).waitFor({ state: 'detached' });
+    expected[RENAMED] = null;
+  });
+
+  job('undo', [`Undo: Delete ${RENAMED}`], async () => {
+    await openActivity(page);
+    await click('Undo…', getActivityRows(page, 'Delete'));
+    await confirm('Undo 1 change');
+    await getTreeRow(page, RENAMED).waitFor();
+    expected[RENAMED] = '订单服务 is open';
+    await retryUntilPasses(async () => expect(await readAcl(RENAMED)).toEqual([`${OPERATOR}:cdrwa`]));
+  });
+
+  job('change an ACL', ['Add user', `Save the ACL of ${RENAMED}?`], async () => {
+    await getTreeRow(page, RENAMED).click();
+    await selectNodeTab(page, 'ACL');
+    await click('Add user…');
+    await getDialog().getByLabel('User').fill('app');
+    await getDialog().getByLabel('Password').fill('app-password');
+    await confirm('Add read-only');
+    await click(/^Save/, getZnodeDetailPane(page, RENAMED));
+    await confirm(/^Save/);
+    const acl = [`${OPERATOR}:cdrwa`, `digest:${hashDigestCredentials(RIG_USERS.app)}:r`];
+    await retryUntilPasses(async () => expect(await readAcl(RENAMED)).toEqual(acl));
+    await selectNodeTab(page, 'Data');
+  });
+
+  job('watch', [], async () => {
+    await getTreeRow(page, PROPERTIES).click();
+    await click('Watch', getZnodeDetailPane(page, PROPERTIES));
+    await getTreeRow(page, PROPERTIES).getByLabel('Watched').waitFor();
+    const events = page.getByRole('list', { name: 'Watch events' }).getByRole('listitem');
+    // The first change can arrive before the watch has read the old value.
+    await replaceAsOtherClient(PROPERTIES, 'max=50', 'max=60');
+    await events.filter({ hasText: 'Data changed' }).waitFor();
+    await waitForEditorText(page, PROPERTIES, 'pool.max=60');
+    await replaceAsOtherClient(PROPERTIES, 'max=60', 'max=70');
+    await events.filter({ hasText: /pool\.max\s*60\s*70/ }).waitFor();
+    await other.create('/config/orders/canary', null);
+    await getTreeRow(page, '/config/orders/canary').waitFor();
+    await other.delete('/config/orders/canary', -1);
+    await getTreeRow(page, '/config/orders/canary').waitFor({ state: 'detached' });
+  });
+
+  job('lose the leader', [`Save ${XML}?`], async () => {
+    const cluster = await openClusterView(page);
+    const table = cluster.getByRole('table', { name: /^Servers in/ });
+    const leader = await rig.ensemble.leader();
+    const readRow = (id: number) => getClusterServerRow(page, rig.getAddress(id)).textContent();
+    await retryUntilPasses(async () => {
+      expect(await table.locator('..').evaluate((frame) => frame.scrollWidth - frame.clientWidth)).toBe(0);
+      for (const id of [1, 2, 3]) expect(await readRow(id)).toMatch(id === leader.id ? /Leader/ : /Follower/);
     });
+    const session = await readDisplayedSessionId(page);
+    expect(session).toMatch(/^0x[0-9a-f]+$/);
 
-    test('tests a connect string step by step, then saves and opens it', async () => {
-      const { page } = opened;
-      const dialog = await fillConnectionDialog(page, { name: 'orders', connectString: ensemble.connectString });
-      await dialog.getByRole('button', { name: 'Test' }).click();
-      await dialog.getByText('Connection successful.').waitFor();
-      const steps = await dialog.getByRole('region', { name: 'Test' }).getByRole('listitem').allTextContents();
-      // The connection test shows one line for each reachable server, and then runs its remaining steps on one of them.
-      expect(steps.filter((step) => /^127\.0\.0\.1:\d+reachable/.test(step))).toHaveLength(3);
-      expect(
-        steps
-          .slice(3)
-          .map((step) => /^(Create session|Authenticate|Read root znode).*(?:passed|skipped)/.exec(step)?.[1]),
-      ).toEqual(['Create session', 'Authenticate', 'Read root znode']);
-      await captureScreenshot(page, 'connection-dialog-tested');
-      await dialog.getByRole('button', { name: 'Save and connect' }).click();
-      await page.getByRole('tab', { name: 'orders', selected: true }).waitFor();
-      await waitUntilConnected(page);
+    await leader.kill();
+    const newLeader = await rig.ensemble.leader();
+    await retryUntilPasses(async () => {
+      expect(await readRow(newLeader.id)).toMatch(/Leader/);
+      expect(await readRow(leader.id)).toMatch(/Down.*Last known values/s);
+      expect(await cluster.textContent()).toContain('2 of 3 servers online');
+      const elections = cluster.getByRole('table', { name: 'Leader elections' });
+      expect(await elections.getByRole('row').nth(1).textContent()).toContain(`127.0.0.1${newLeader.id}`);
+    }, 30_000);
+    await waitUntilConnected(page);
+    expect(await readDisplayedSessionId(page)).toBe(session);
+    // The status bar names the killed server only as being down, and not as the session's server.
+    expect(await getStatusLine(page).getByRole('status').textContent()).not.toContain(rig.getAddress(leader.id));
+    await replaceWord(XML, '30', '45');
+    await save(XML);
+  });
+
+  job('take a snapshot', [], async () => {
+    await clickTreeRowMenuItem(page, '/config/orders', 'Take snapshot');
+    await page.getByRole('button', { name: 'Add name…' }).waitFor();
+  });
+
+  job('restore the snapshot', ['Restore /config/orders', typeName('orders')], async () => {
+    for (const path of [CRLF, ONE_LINE_JSON]) await other.setData(path, Buffer.from('a failed deployment'), -1);
+    await clickTreeRowMenuItem(page, '/config/orders', 'Restore snapshot…');
+    await getReview(page)
+      .getByLabel(/to confirm/)
+      .fill('orders');
+    await click('Restore 2 znodes', getReview(page));
+    await getReview(page).waitFor({ state: 'detached' });
+  });
+
+  test('with the Cluster view hidden, shows server failures in the tab, status line and start page, and announces each once', async () => {
+    const liveRegion = page.locator('[data-health-announcement]');
+    await liveRegion.getByText('orders: 2 of 3 servers online. No fault tolerance left').waitFor({ state: 'attached' });
+    const announcements: string[] = [];
+    await page.exposeFunction('hear', (text: string) => announcements.push(text));
+    await liveRegion.evaluate((element) => {
+      new MutationObserver(() =>
+        (window as unknown as { hear(text: string | null): void }).hear(element.textContent),
+      ).observe(element, { childList: true, characterData: true, subtree: true });
     });
-
-    test('opens a znode from the tree and from the path bar', async () => {
-      const { page } = opened;
-      await expandTreeRow(page, '/a');
-      await getTreeRow(page, '/a/b').click();
-      await waitForEditorText(page, '/a/b', '"limit"');
-      await navigateToNode(page, '/a/c');
-      await waitForEditorText(page, '/a/c', 'plain');
-      await navigateToNode(page, '/a/b');
-      await waitForEditorText(page, '/a/b', '"limit"');
-      expect(await getTreeRow(page, '/a/b').getAttribute('aria-selected')).toBe('true');
-    });
-
-    test('edits and saves JSON', async () => {
-      const { page } = opened;
-      // Switching to the formatted view must not mark the value as edited.
-      await getZnodeDetailPane(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
-      await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
-      expect(await getEditedBadge(page, '/a/b').count()).toBe(0);
-      // The value is stored on one line. It must stay on one line after an edit in the formatted view.
-      await page.getByRole('textbox', { name: 'Data of /a/b, formatted' }).focus();
-      for (const key of ['Control+Home', 'ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
-      await page.keyboard.type('"new": 1,');
-      await getZnodeDetailPane(page, '/a/b').getByRole('radio', { name: 'Raw' }).click();
-      await waitForEditorText(page, '/a/b', '{"limit": 10, "new": 1, "on": true}');
-      await getZnodeDetailPane(page, '/a/b').getByRole('button', { name: 'More data actions' }).click();
-      await page.getByRole('menuitem', { name: 'Format data' }).click();
-      await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
-      await getValueEditor(page, '/a/b').focus();
-      await page.keyboard.press('Control+Home');
-      await page.keyboard.press('ArrowDown');
-      await page.keyboard.press('End');
-      await page.keyboard.press('ArrowLeft');
-      await page.keyboard.type('0');
-      await waitForEditorText(page, '/a/b', '"limit": 100,');
-      await captureScreenshot(page, 'node-json-edited');
-      await saveNodeValue(page, '/a/b');
-      const { data, stat } = await otherClient.get('/a/b');
-      expect(JSON.parse(data.toString('utf8'))).toEqual({ limit: 100, new: 1, on: true });
-      expect(stat.version).toBe(1);
-    });
-
-    test("shows another client's changes without a refresh", async () => {
-      const { page } = opened;
-      await otherClient.set('/a/b', '{"limit": 777}');
-      await waitForEditorText(page, '/a/b', '777');
-      expect(await getZnodeDetailPane(page, '/a/b').textContent()).toContain('Version 2');
-      await otherClient.create('/a/newcomer', 'x');
-      await getTreeRow(page, '/a/newcomer').waitFor();
-      await otherClient.delete('/a/newcomer');
-      await getTreeRow(page, '/a/newcomer').waitFor({ state: 'detached' });
-    });
-
-    test('shows the new roles, keeps the session and accepts writes after the leader is killed', async () => {
-      const { page } = opened;
-      const cluster = await openClusterView(page);
-      const table = cluster.getByRole('table', { name: /^Servers in/ });
-      await retryUntilPasses(async () =>
-        expect(await table.locator('..').evaluate((frame) => frame.scrollWidth - frame.clientWidth)).toBe(0),
-      );
-      const leader = await ensemble.leader();
-      const readRowText = async (server: ServerHandle): Promise<string> =>
-        (await getClusterServerRow(page, server.connectString).textContent()) ?? '';
-      await retryUntilPasses(async () => {
-        expect(await readRowText(leader)).toMatch(/Leader/);
-        const followers = ensemble.servers.filter(({ id }) => id !== leader.id);
-        for (const server of followers) expect(await readRowText(server)).toMatch(/Follower/);
-      });
-      await captureScreenshot(page, 'cluster-three');
-      const session = await readDisplayedSessionId(page);
-      expect(session).toMatch(/^0x[0-9a-f]+$/);
-
-      await leader.kill();
-      const newLeader = await ensemble.leader();
-      await retryUntilPasses(async () => {
-        expect(await readRowText(newLeader)).toMatch(/Leader/);
-        expect(await readRowText(leader)).toMatch(/Down.*Last known values/s);
-        expect(await cluster.textContent()).toContain('2 of 3 servers online');
-        const elections = cluster.getByRole('table', { name: 'Leader elections' });
-        expect(await elections.getByRole('row').nth(1).textContent()).toContain(newLeader.connectString);
-      }, 30_000);
-      await waitUntilConnected(page);
-      expect(await readDisplayedSessionId(page)).toBe(session);
-      // The status bar names the killed server only as being down, and not as the session's server.
-      const statusText = await getStatusLine(page).getByRole('status').textContent();
-      expect(statusText).not.toContain(leader.connectString);
-      await captureScreenshot(page, 'cluster-leader-killed');
-
-      await getTreeRow(page, '/a/b').click();
-      await pasteIntoEditor(page, '/a/b', '{"after": "the election"}');
-      // A write during the election fails and the edit stays unsaved, so retry the save.
-      await retryUntilPasses(async () => {
-        if (await getSaveButton(page, '/a/b').isEnabled()) await getSaveButton(page, '/a/b').click();
-        await getEditedBadge(page, '/a/b').waitFor({ state: 'detached', timeout: 3_000 });
-      }, 30_000);
-      // The kazoo client may still be reconnecting.
-      const written = await retryUntilPasses(async () => otherClient.get('/a/b'), 30_000);
-      expect(written.data.toString('utf8')).toBe('{"after": "the election"}');
-      expect(opened.complaints).toEqual([]);
-    });
-
-    test('with the Cluster view hidden, shows server failures in the tab, status line and start page, and announces each once', async () => {
-      const { page } = opened;
-      const liveRegion = page.locator('[data-health-announcement]');
-      await liveRegion
-        .getByText('orders: 2 of 3 servers online. No fault tolerance left')
-        .waitFor({ state: 'attached' });
-      const announcements: string[] = [];
-      await page.exposeFunction('hear', (text: string) => announcements.push(text));
-      await liveRegion.evaluate((element) => {
-        new MutationObserver(() =>
-          (window as unknown as { hear(text: string | null): void }).hear(element.textContent),
-        ).observe(element, { childList: true, characterData: true, subtree: true });
-      });
-      const tab = page.getByRole('tab', { name: 'orders' });
-      await tab.getByText('2/3').waitFor();
-      await getStatusLine(page).getByText('Down').waitFor();
-      const dead = ensemble.servers.find(({ running }) => !running) as ServerHandle;
-      await dead.start();
-      await tab.getByText('3/3').waitFor({ timeout: 30_000 });
-      await getStatusLine(page).getByText('Down').waitFor({ state: 'detached' });
-      await retryUntilPasses(() => expect(announcements).toEqual(['orders: 3 of 3 servers online']));
-      await Promise.all(ensemble.servers.slice(1).map((server) => server.kill()));
-      await tab.getByText('No quorum').waitFor({ timeout: 30_000 });
-      await page.getByRole('alert').getByText('1 of 3 servers running. No quorum, so writes fail').waitFor();
-      // The app may poll the surviving server before that server notices that the other two are down. One extra
-      // announcement is therefore allowed.
-      const transientAnnouncement = 'orders: The ensemble is serving requests, but only 1 of 3 servers are reachable';
-      await retryUntilPasses(() =>
-        expect(announcements.filter((text, index) => index !== 1 || text !== transientAnnouncement)).toEqual([
-          'orders: 3 of 3 servers online',
-          'orders: 1 of 3 servers running. No quorum, so writes fail',
-        ]),
-      );
-      expect(await page.title()).toMatch(/^⚠ No quorum · /);
-      await captureScreenshot(page, 'no-majority');
-      await page.getByRole('button', { name: 'Start page' }).click();
-      await page
-        .getByRole('row', { name: 'orders' })
-        .getByText('1 of 3 servers running. No quorum, so writes fail')
-        .waitFor();
-      await captureScreenshot(page, 'no-majority-start');
-      expect(opened.complaints).toEqual([]);
-    });
-  },
-);
+    const tab = getConnectionTab(page, 'orders');
+    await tab.getByText('2/3').waitFor();
+    await getStatusLine(page).getByText('Down').waitFor();
+    const dead = rig.ensemble.servers.find(({ running }) => !running)!;
+    await dead.start();
+    await tab.getByText('3/3').waitFor({ timeout: 30_000 });
+    await getStatusLine(page).getByText('Down').waitFor({ state: 'detached' });
+    await retryUntilPasses(() => expect(announcements).toEqual(['orders: 3 of 3 servers online']));
+    await Promise.all(rig.ensemble.servers.slice(1).map((server) => server.kill()));
+    await tab.getByText('No quorum').waitFor({ timeout: 30_000 });
+    await page.getByRole('alert').getByText('1 of 3 servers running. No quorum, so writes fail').waitFor();
+    // The app may poll the surviving server before that server notices that the other two are down. One extra
+    // announcement is therefore allowed.
+    const transientAnnouncement = 'orders: The ensemble is serving requests, but only 1 of 3 servers are reachable';
+    await retryUntilPasses(() =>
+      expect(announcements.filter((text, index) => index !== 1 || text !== transientAnnouncement)).toEqual([
+        'orders: 3 of 3 servers online',
+        'orders: 1 of 3 servers running. No quorum, so writes fail',
+      ]),
+    );
+    expect(await page.title()).toMatch(/^⚠ No quorum · /);
+    await captureScreenshot(page, 'no-majority');
+    await page.getByRole('button', { name: 'Start page' }).click();
+    await page
+      .getByRole('row', { name: 'orders' })
+      .getByText('1 of 3 servers running. No quorum, so writes fail')
+      .waitFor();
+    await captureScreenshot(page, 'no-majority-start');
+  });
+});

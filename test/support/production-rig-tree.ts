@@ -5,6 +5,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseAcl, type Acl } from '#core/model/acl.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
 import { connect, CreateMode, Op, ZooError, type ZooKeeper } from '#hosts/library/client.ts';
+import { LARGE_VALUES, MID_SIZE_PRODUCTS } from './mid-size-site.ts';
+import { ORDINARY_VALUES, PRIVATE_VALUES } from './ordinary-values.ts';
 import { loadProductRecording } from './products/tree-fixture.ts';
 import { getQueueItemPath, TIGHT_PATHS } from './tight-rig-tree.ts';
 
@@ -18,6 +20,8 @@ export const RIG_USERS = {
 export interface RigContentOptions {
   /** Whether to create the recorded product trees, which have the only ephemeral znodes. The default is true. */
   readonly products?: boolean;
+  /** Grows Kafka to 3,000 partitions and Dubbo to 500 services, and adds values of 200 kB. */
+  readonly midSize?: boolean;
   /** The number of leaves below `/data`, three levels deep. The default is 17,000, or 500 on the tight rig. */
   readonly dataZnodes?: number;
   /** Whether a second client keeps writing below `/apps/shop`, and to the tight rig's queue. The default is true. */
@@ -53,6 +57,7 @@ const RECORDINGS = [
 ].map((product) => `${product}-healthy`);
 const WIDE_CHILDREN = 5_000;
 const CREATES_PER_MULTI = 500;
+const BYTES_PER_MULTI = 500_000;
 const WRITE_INTERVAL_MS = 250;
 const SOLR_CHURN_INTERVAL_MS = 1_000;
 const QUEUE_LENGTH = 5;
@@ -91,6 +96,8 @@ function listApplicationZnodes(dataZnodes: number): RigZnode[] {
         [`/apps/${name}/limits/daily`, '1000'],
       ]),
     ),
+    ...toZnodes(OPERATOR_ACL, Object.entries(ORDINARY_VALUES)),
+    ...toZnodes(PRIVATE_ACL, Object.entries(PRIVATE_VALUES)),
     ...toZnodes(PRIVATE_ACL, [['/apps/vault/keys/signing', 'signing-key']]),
     ...toZnodes(
       OPERATOR_ACL,
@@ -103,15 +110,17 @@ function listApplicationZnodes(dataZnodes: number): RigZnode[] {
   ];
 }
 
-const listProductZnodes = (): RigZnode[] =>
-  RECORDINGS.flatMap((name) =>
-    Object.entries(loadProductRecording(name).scene).map(([path, { data, session }]) => ({
+const listProductZnodes = (midSize: boolean): RigZnode[] =>
+  RECORDINGS.flatMap((name) => {
+    const { scene } = loadProductRecording(name);
+    const added = midSize ? MID_SIZE_PRODUCTS[name]?.(scene) : undefined;
+    return Object.entries({ ...scene, ...added }).map(([path, { data, session }]) => ({
       path,
       data,
       acl: SHARED_ACL,
       owner: session ? `${name} ${session}` : undefined,
-    })),
-  );
+    }));
+  });
 
 /** Puts each znode after its parents. A parent that is not listed gets the ACL of its first descendant. */
 function addParents(znodes: readonly RigZnode[]): RigZnode[] {
@@ -126,14 +135,17 @@ function addParents(znodes: readonly RigZnode[]): RigZnode[] {
 }
 
 async function createAll(client: ZooKeeper, znodes: readonly RigZnode[]): Promise<void> {
-  const batches = Array.from({ length: Math.ceil(znodes.length / CREATES_PER_MULTI) }, (_, index) =>
-    znodes
-      .slice(index * CREATES_PER_MULTI, (index + 1) * CREATES_PER_MULTI)
-      .map(({ path, data, acl, owner }) =>
-        Op.create(path, data, { acl, mode: owner === undefined ? CreateMode.PERSISTENT : CreateMode.EPHEMERAL }),
-      ),
-  );
-  for (const batch of batches) await client.multi(batch);
+  const batch = [];
+  let bytes = 0;
+  for (const [index, { path, data, acl, owner }] of znodes.entries()) {
+    batch.push(
+      Op.create(path, data, { acl, mode: owner === undefined ? CreateMode.PERSISTENT : CreateMode.EPHEMERAL }),
+    );
+    bytes += path.length + data.length;
+    if (batch.length < CREATES_PER_MULTI && bytes < BYTES_PER_MULTI && index < znodes.length - 1) continue;
+    await client.multi(batch.splice(0));
+    bytes = 0;
+  }
 }
 
 /** Repeats a write until the signal aborts, also through elections. */
@@ -193,10 +205,17 @@ export async function startRigClients(
   options: RigContentOptions,
   tightPaths?: Pick<ReadonlySet<string>, 'has'>,
 ): Promise<RigClients> {
-  const { products = true, dataZnodes = tightPaths === undefined ? 17_000 : 500, writer = true } = options;
-  const znodes = addParents([...listApplicationZnodes(dataZnodes), ...(products ? listProductZnodes() : [])]).filter(
-    ({ path }) => tightPaths?.has(path) !== true,
-  );
+  const {
+    products = true,
+    midSize = false,
+    dataZnodes = tightPaths === undefined ? 17_000 : 500,
+    writer = true,
+  } = options;
+  const znodes = addParents([
+    ...listApplicationZnodes(dataZnodes),
+    ...(products ? listProductZnodes(midSize) : []),
+    ...(midSize ? toZnodes(OPERATOR_ACL, Object.entries(LARGE_VALUES)) : []),
+  ]).filter(({ path }) => tightPaths?.has(path) !== true);
   const sessions = new Map<string | undefined, ZooKeeper>();
   const stopWriting = new AbortController();
   const writers: Promise<void>[] = [];

@@ -202,6 +202,21 @@ export async function waitForEditorText(
   }, timeout);
 }
 
+/** Double-clicks the first occurrence of a text in the editor, which selects the word there. */
+export async function doubleClickEditorText(within: Locator, text: string): Promise<void> {
+  const line = within.locator('.view-line', { hasText: text }).first();
+  const position = await line.evaluate((element, wanted) => {
+    let offset = element.textContent.replaceAll('\u00a0', ' ').indexOf(wanted);
+    const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+    while (offset >= (walker.nextNode() as Text).length) offset -= (walker.currentNode as Text).length;
+    const range = new Range();
+    range.setStart(walker.currentNode, offset);
+    range.setEnd(walker.currentNode, offset + 1);
+    return { x: range.getBoundingClientRect().right - element.getBoundingClientRect().left - 1, y: 8 };
+  }, text);
+  await line.dblclick({ position });
+}
+
 /** Replaces the text in a znode's editor by pasting, because the editor may alter text that is typed. */
 export async function pasteIntoEditor(page: Page, path: string, text: string): Promise<void> {
   await page.evaluate((what) => navigator.clipboard.writeText(what), text);
