@@ -1,5 +1,5 @@
 /**
- * `npm run test:release [-- PART…]` runs every test for the current commit. RELEASING.md describes it.
+ * `npm run test:release [-- PART…]` runs every test of the project. RELEASING.md describes it.
  * The exit code is 0 if all selected parts have passed, 1 if not, and 2 for a usage error or a changed checkout.
  */
 import { repositoryRoot } from './testing/processes.mjs';
@@ -33,13 +33,15 @@ if (args.includes('--list')) {
   console.log(selected.map(({ name }) => name).join('\n'));
 } else {
   const run = new ReleaseRun(repositoryRoot);
+  // Naming a part repeats it after a fix.
+  const acceptsAncestor = groups.length === 0;
   for (const part of args.includes('--report') ? [] : selected) {
-    console.log(`--- ${part.name}: ${run.getFile(part, 'log')}`);
-    const hasPassedBefore = run.readResult(part)?.passed;
-    const result = run.runPart(part);
+    const hasPassedBefore = run.hasPassed(part, acceptsAncestor);
+    console.log(`--- ${part.name}${hasPassedBefore ? '' : `: ${run.getFile(part, 'log')}`}`);
+    const result = run.runPart(part, acceptsAncestor);
     if (result === null)
       fail(`the checkout differs from ${run.commit}. Commit or discard what git status lists, and run again.`);
-    console.log(hasPassedBefore ? 'Not run again, because it has already passed for this commit.' : result.summary);
+    console.log(hasPassedBefore ? `Not run again, because it passed on ${result.commit.slice(0, 8)}.` : result.summary);
     run.writeReport(parts);
   }
   console.log(`\n${run.writeReport(parts)}`);

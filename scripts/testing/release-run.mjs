@@ -1,10 +1,11 @@
 /**
  * Runs the parts of the release check for the current commit, and writes its report. Each part has its own result file,
- * so a run can be resumed, and the folders of several machines can be copied into one.
+ * so a run can be resumed, and the folders of several machines can be copied into one. A part that has not run on
+ * the current commit takes its result from the nearest ancestor on which it has.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
 /**
  * @typedef {object} ReleasePart
@@ -14,13 +15,18 @@ import { join } from 'node:path';
  * @property {string} [rewrites] A folder of recordings that the part rewrites. The changes are moved into a patch.
  * @property {string} [discards] A file with the results of other commits, which the part must not reuse.
  */
-/** @typedef {{ passed: boolean, attempts: number, seconds: number, summary: string, flaky: string[] }} PartResult */
+/**
+ * @typedef {{ commit: string, passed: boolean, attempts: number, seconds: number, summary: string, flaky: string[] }}
+ *   PartResult
+ */
 
 /** A variable that is left from a replay would narrow the tests, or point them at another build or release. */
 const TEST_SETTING = /^(ZOOSCOPE_(?!KUBECTL$|WINDOWS_NODE$)|ZOOKEEPER_|SIM_)/;
 
 export class ReleaseRun {
   #root;
+  /** The commits whose results count, newest first: this one, and its ancestors with the same version. */
+  #commits;
 
   /** @param {string} root The git checkout. */
   constructor(root) {
@@ -28,6 +34,12 @@ export class ReleaseRun {
     this.commit = this.#git('rev-parse', 'HEAD');
     this.folder = join(root, 'out', 'release', this.commit);
     mkdirSync(this.folder, { recursive: true });
+    const checked = new Set(readdirSync(dirname(this.folder)));
+    /** @param {string} commit */
+    const readVersion = (commit) => JSON.parse(this.#git('show', `${commit}:package.json`)).version;
+    this.#commits = this.#git('rev-list', '--topo-order', '--max-count=1000', 'HEAD')
+      .split('\n')
+      .filter((commit) => checked.has(commit) && readVersion(commit) === readVersion('HEAD'));
   }
 
   /** @param {string[]} args */
@@ -36,14 +48,21 @@ export class ReleaseRun {
   }
 
   /** @param {ReleasePart} part @param {string} extension */
-  getFile({ name }, extension) {
-    return join(this.folder, `${name.replaceAll('/', '-')}.${extension}`);
+  getFile({ name }, extension, commit = this.commit) {
+    return join(dirname(this.folder), commit, `${name.replaceAll('/', '-')}.${extension}`);
   }
 
   /** @param {ReleasePart} part @returns {PartResult | undefined} */
   readResult(part) {
-    const file = this.getFile(part, 'json');
-    return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
+    const commit = this.#commits.find((one) => existsSync(this.getFile(part, 'json', one)));
+    if (commit === undefined) return undefined;
+    return { ...JSON.parse(readFileSync(this.getFile(part, 'json', commit), 'utf8')), commit };
+  }
+
+  /** @param {ReleasePart} part @param {boolean} acceptsAncestor Whether a pass on an earlier commit counts. */
+  hasPassed(part, acceptsAncestor) {
+    const result = this.readResult(part);
+    return result?.passed === true && (acceptsAncestor || result.commit === this.commit);
   }
 
   #isUnchanged() {
@@ -53,12 +72,13 @@ export class ReleaseRun {
   /**
    * Runs a part, unless it has already passed.
    * @param {ReleasePart} part
+   * @param {boolean} [acceptsAncestor]
    * @returns {PartResult | null} Null if the checkout differs from the commit, before or afterwards.
    */
-  runPart(part) {
+  runPart(part, acceptsAncestor = false) {
     if (!this.#isUnchanged()) return null;
     const previous = this.readResult(part);
-    if (previous?.passed) return previous;
+    if (previous && this.hasPassed(part, acceptsAncestor)) return previous;
     if (part.discards !== undefined) rmSync(join(this.#root, part.discards), { force: true });
     const startMs = performance.now();
     const log = openSync(this.getFile(part, 'log'), 'w');
@@ -75,8 +95,9 @@ export class ReleaseRun {
     if (!this.#isUnchanged()) return null;
     const lines = readFileSync(this.getFile(part, 'log'), 'utf8').trim().split(/\r?\n/);
     const result = {
+      commit: this.commit,
       passed: status === 0,
-      attempts: (previous?.attempts ?? 0) + 1,
+      attempts: (previous?.commit === this.commit ? previous.attempts : 0) + 1,
       seconds: Math.round((performance.now() - startMs) / 1000),
       summary: lines.at(-1) ?? '',
       flaky: lines.filter((line) => line.startsWith('flaky ')),
@@ -94,11 +115,11 @@ export class ReleaseRun {
     );
     const text = [
       `# Release check of ${this.commit}\n`,
-      '| part | result | attempts | seconds | last line |',
-      '| --- | --- | --- | --- | --- |',
+      '| part | result | commit | attempts | seconds | last line |',
+      '| --- | --- | --- | --- | --- | --- |',
       ...results.map(
-        ({ name, attempts = '', seconds = '', summary = '' }, index) =>
-          `| ${[name, states[index], attempts, seconds, summary.replaceAll('|', '\\|')].join(' | ')} |`,
+        ({ name, commit = '', attempts = '', seconds = '', summary = '' }, index) =>
+          `| ${[name, states[index], commit.slice(0, 8), attempts, seconds, summary.replaceAll('|', '\\|')].join(' | ')} |`,
       ),
       ...results.flatMap(({ name, flaky = [] }) => flaky.map((line) => `\n${name}: ${line}`)),
       `\nparts: ${counts.join(', ')}`,

@@ -14,7 +14,8 @@ interface Part {
   env?: Record<string, string>;
 }
 interface Run {
-  runPart(part: Part): object | null;
+  commit: string;
+  runPart(part: Part, acceptsAncestor?: boolean): object | null;
   getFile(part: Part, extension: string): string;
   writeReport(parts: Part[]): string;
 }
@@ -28,14 +29,18 @@ const GOOD = definePart('a/good', 'console.log("tests: 3 passed")');
 const BAD = definePart('bad', 'process.exit(1)');
 
 function createRepository() {
-  const root = createTempWorkspace({ '.gitignore': 'out', 'vectors/tree': 'old' });
+  const root = createTempWorkspace({
+    '.gitignore': 'out',
+    'vectors/tree': 'old',
+    'package.json': '{"version":"1.0.0"}',
+  });
   const settings = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org', '-c', 'commit.gpgsign=false'];
   const git = (...args: string[]) => execFileSync('git', [...settings, ...args], { cwd: root, stdio: 'ignore' });
-  const commit = () => git('commit', '--allow-empty', '--message=Test');
+  const commit = () => git('commit', '--all', '--allow-empty', '--message=Test');
   git('init');
   git('add', '.');
   commit();
-  return { root, commit };
+  return { root, commit, git };
 }
 
 test('every suite outside npm test has a part', () => {
@@ -64,15 +69,39 @@ describeWithPrerequisites(['git'], 'the release check', () => {
     expect(result).toMatchObject({ summary: ',,,part,shell' });
   });
 
-  test('repeats only the parts that have not passed, and starts over for another commit', () => {
+  test('repeats only the parts that have not passed, and starts over for another version', () => {
     const { root, commit } = createRepository();
     for (const part of [GOOD, BAD, GOOD, BAD]) new ReleaseRun(root).runPart(part);
     const parts = [GOOD, BAD, definePart('later', '')];
     expect(new ReleaseRun(root).writeReport(parts)).toMatch(
-      /a\/good \| passed \| 1 \| \d+ \| tests: 3 passed.*bad \| failed \| 2 .*parts: 1 passed, 1 failed, 1 not run$/s,
+      /a\/good \| passed \| \w{8} \| 1 \| \d+ \| tests: 3 passed.*bad \| failed \| \w{8} \| 2 .*parts: 1 passed, 1 failed, 1 not run$/s,
     );
+    writeFileSync(join(root, 'package.json'), '{"version":"1.0.1"}');
     commit();
     expect(new ReleaseRun(root).writeReport(parts)).toContain('parts: 0 passed, 0 failed, 3 not run');
+  });
+
+  test('after a fix, keeps the earlier passes, and names the commit of each part', () => {
+    const { root, commit } = createRepository();
+    const first = new ReleaseRun(root);
+    for (const part of [GOOD, BAD]) first.runPart(part, true);
+    commit();
+    const second = new ReleaseRun(root);
+    for (const part of [GOOD, { ...GOOD, name: BAD.name }]) second.runPart(part, true);
+    const report = second.writeReport([GOOD, BAD]);
+    expect(report).toContain(`a/good | passed | ${first.commit.slice(0, 8)} | 1 |`);
+    expect(report).toContain(`bad | passed | ${second.commit.slice(0, 8)} | 1 |`);
+  });
+
+  test('the failure of a repeated part replaces its earlier pass, but only in later commits', () => {
+    const { root, commit, git } = createRepository();
+    new ReleaseRun(root).runPart(GOOD);
+    commit();
+    new ReleaseRun(root).runPart({ ...BAD, name: GOOD.name });
+    commit();
+    expect(new ReleaseRun(root).writeReport([GOOD])).toContain('0 passed, 1 failed');
+    git('checkout', 'HEAD~2');
+    expect(new ReleaseRun(root).writeReport([GOOD])).toContain('1 passed, 0 failed');
   });
 
   test('records nothing if the checkout changes during or before a part', () => {
