@@ -13,29 +13,34 @@ addToolsToPath();
 
 const seconds = (count: number): number => count * 1000;
 
-const soakFiles = process.env['ZOOSCOPE_SOAK'] === '1' ? [] : ['**/*.soak.test.ts'];
+const isSoakRun = process.env['ZOOSCOPE_SOAK'] === '1';
+const soakFiles = isSoakRun ? [] : ['**/*.soak.test.ts'];
 
 const UNIT_FOLDERS = ['test/unit', 'test/tooling', 'test/contract', 'test/sim'];
-/**
- * Unit tests share processes, so that each module is loaded once. A file that uses one of these gets its own. While a
- * test awaits with fake timers, those would also run the repeating timers that other files have left.
- */
-const NEEDS_OWN_PROCESS = /\bvi\.(mock|doMock|resetModules|stubGlobal|advanceTimersByTimeAsync)\b|memoryUsage/;
-const isolatedUnitFiles = UNIT_FOLDERS.flatMap((folder) =>
+const unitFiles = UNIT_FOLDERS.flatMap((folder) =>
   readdirSync(join(import.meta.dirname, folder), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.test.ts'))
-    .map((file) => `${folder}/${file.replaceAll(sep, '/')}`)
-    .filter((file) => NEEDS_OWN_PROCESS.test(readFileSync(join(import.meta.dirname, file), 'utf8'))),
+    .map((file) => `${folder}/${file.replaceAll(sep, '/')}`),
 );
+const findUnitFiles = (pattern: RegExp): string[] =>
+  unitFiles.filter((file) => pattern.test(readFileSync(join(import.meta.dirname, file), 'utf8')));
+
+/** Unit tests share processes, so that each module is loaded once. A file that uses one of these gets its own. */
+const isolatedUnitFiles = findUnitFiles(/\bvi\.(mock|doMock|resetModules)\b|memoryUsage/);
+/** `npm test` runs a sample of these files' seeds and cases, and `extended` runs all. See test/support/soak.ts. */
+const sampledFiles = findUnitFiles(/SoakRun\(\{\s+sample:|\bisSampleRun\b/);
 
 /** These need only Node, but take too long for `npm test`: long simulations, and the tests of the project's scripts. */
 const extendedFiles = [
   'test/sim/**/planted*.test.ts',
   'test/sim/{recipes,week,undo,review-model,consistent-export}.test.ts',
-  'test/sim/distant/{writes,jobs,scheduler}.test.ts',
-  'test/sim/quorum/{ensemble,first-start,rolling-restart}.test.ts',
-  'test/sim/subscriptions/{random,reports,read-policy}.test.ts',
-  'test/unit/core/transfer/engine-faults.test.ts',
+  'test/sim/distant/*.test.ts',
+  'test/sim/quorum/{ensemble,first-start,rolling-restart,stop-gate}.test.ts',
+  'test/sim/subscriptions/{edge-cases,random,reports,report-budget,read-policy}.test.ts',
+  'test/unit/app/shared/view/third-language.test.ts',
+  'test/unit/core/transfer/{change-archive,create-batcher,engine-faults}.test.ts',
+  'test/unit/core/values/memory.test.ts',
+  'test/unit/features/log-analysis/real-failures.test.ts',
   'test/unit/features/backup/{archive-store,node/archive-damage}.test.ts',
   'test/unit/server/server/mutation.test.ts',
   'test/tooling/{check-*,global-setup,pass-cache,release-*}.test.ts',
@@ -58,9 +63,18 @@ const electronRuntimeFiles = [
 ];
 const electron = findElectron();
 
-const unitOptions = { testTimeout: seconds(20), hookTimeout: seconds(30), unstubEnvs: true };
+const unitSetup = 'test/support/unit-setup.ts';
+/** These limits only end a test that hangs, so they leave room for a busy machine. */
+const unitOptions = {
+  testTimeout: seconds(isSoakRun ? 3_600 : 300),
+  hookTimeout: seconds(300),
+  expect: { poll: { timeout: seconds(30) } },
+  setupFiles: unitSetup,
+  unstubEnvs: true,
+};
+const sampleOptions = { ...unitOptions, env: { ZOOSCOPE_SAMPLE: '1' } };
 /** Simulations run on simulated time, so this limit only ends one that hangs. */
-const simOptions = { testTimeout: seconds(3_600), hookTimeout: seconds(3_600) };
+const simOptions = { ...unitOptions, testTimeout: seconds(3_600), hookTimeout: seconds(3_600) };
 /** A larger young generation makes these allocation-heavy tests spend less time in garbage collection. */
 const garbageCollectorFlags = ['--max-semi-space-size=64', '--single-threaded-gc'];
 /** Most test code runs too briefly to repay its optimisation. Later versions of V8 no longer have this flag. */
@@ -104,17 +118,20 @@ export default defineConfig({
       defineSuite(
         'unit',
         UNIT_FOLDERS.map((folder) => `${folder}/**/*.test.ts`),
-        { ...unitOptions, ...sharedProcess, exclude: [...isolatedUnitFiles, ...extendedFiles] },
+        { ...sampleOptions, ...sharedProcess, exclude: [...isolatedUnitFiles, ...extendedFiles] },
       ),
-      defineSuite('unit-isolated', isolatedUnitFiles, { ...unitOptions, exclude: extendedFiles }),
+      defineSuite('unit-isolated', isolatedUnitFiles, { ...sampleOptions, exclude: extendedFiles }),
       defineSuite('component', ['test/component/**/*.test.ts'], {
         ...unitOptions,
         ...sharedProcess,
         environment: 'happy-dom',
-        setupFiles: 'test/component/support/setup.ts',
+        setupFiles: [unitSetup, 'test/component/support/setup.ts'],
       }),
-      defineSuite('extended', extendedFiles, { ...simOptions, execArgv: garbageCollectorFlags }),
-      defineSuite('smoke', ['test/smoke/*.test.ts'], { testTimeout: seconds(120), hookTimeout: seconds(150) }),
+      defineSuite('extended', [...extendedFiles, ...(isSoakRun ? [] : sampledFiles)], {
+        ...simOptions,
+        execArgv: garbageCollectorFlags,
+      }),
+      defineSuite('smoke', ['test/smoke/*.test.ts'], unitOptions),
       defineSuite('interop', ['test/interop/**/*.test.ts'], {
         ...sharedProcess,
         globalSetup: systemSetup,

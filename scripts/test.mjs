@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { repositoryRoot, runCommand, runVitest } from './testing/processes.mjs';
 import { mergeRetryResults, RETRIABLE_SUITES, selectFilesToRetry, summarizeTestRun } from './testing/summary.mjs';
@@ -37,18 +38,21 @@ async function runSuites(name, suites, { flags = [], files = [] } = {}) {
   return run;
 }
 
+/** @typedef {import('./testing/levels.mjs').FileSelector} FileSelector */
 /** @typedef {(name: string, suite: string, flags: string[]) => Promise<void>} SuiteRunner */
 
 /**
  * Builds the app, and determines which files of the suites have already passed with their current inputs.
  * @param {string[]} suites
- * @param {string[]} [filters] Substrings of file paths.
+ * @param {FileSelector} isSelected
  * @returns {Promise<SuiteRunner | null>} A function that runs the other files of a suite, or null if the build failed.
  */
-async function prepareSuites(suites, filters = []) {
+async function prepareSuites(suites, isSelected) {
   // This module needs the dependencies, whose absence must not prevent the summary.
   const { openPassCache } = await import('./testing/pass-cache.mjs');
-  const selected = listSuiteFiles().filter(({ suite, path }) => suites.includes(suite) && matchesAny(path, filters));
+  const selected = listSuiteFiles()
+    .filter(({ suite }) => suites.includes(suite))
+    .filter(isSelected);
   const cache = openPassCache(repositoryRoot, selected);
   if (cache.disabledBy !== undefined) console.log(`${cache.disabledBy} is set, so no test file is left out.`);
   results.leftOut = cache.unchanged;
@@ -80,7 +84,14 @@ const build = () => runStage('build', 'npm run --silent build');
 
 const UNIT_SUITES = ['unit', 'unit-isolated', 'component'];
 
-const runQuickTests = () => runSuites('unit and smoke', [...UNIT_SUITES, 'smoke']);
+/** Loading the whole UI into a further worker costs more than the component tests that it would take over. */
+const runQuickTests = () =>
+  Promise.all([
+    runSuites('unit and smoke', ['unit', 'unit-isolated', 'smoke'], {
+      flags: [`--maxWorkers=${Math.min(availableParallelism(), 8)}`],
+    }),
+    runSuites('component', ['component'], { flags: ['--maxWorkers=1'] }),
+  ]);
 
 /** @param {string[]} scripts */
 async function runInOrder(scripts) {
@@ -107,13 +118,15 @@ async function runServerTests(runSuite) {
   await runSuite('interop 2 of 2', 'interop', ['--shard=2/2', '--maxWorkers=3']);
 }
 
-async function runUiTests() {
-  await runSuites('e2e', ['e2e'], { flags: ['--maxWorkers=2'] });
-  await runSuites('desktop', ['desktop'], { flags: ['--maxWorkers=2'] });
+/** @param {SuiteRunner} runSuite */
+async function runUiTests(runSuite) {
+  await runSuite('e2e', 'e2e', ['--maxWorkers=2']);
+  await runSuite('desktop', 'desktop', ['--maxWorkers=2']);
 }
 
-async function runSystemTests() {
-  const runSuite = await prepareSuites(['interop', 'electron-runtime', 'extended']);
+/** @param {FileSelector} isSelected */
+async function runSystemTests(isSelected) {
+  const runSuite = await prepareSuites(['interop', 'e2e', 'desktop', 'electron-runtime', 'extended'], isSelected);
   if (runSuite === null) return;
   // Either sequence may finish first, depending on the machine. It then takes the suites that are still waiting.
   const waitingSuites = ['electron-runtime', 'extended'];
@@ -122,12 +135,27 @@ async function runSystemTests() {
       await runSuite(suite, suite, ['--maxWorkers=2']);
   };
   // Server tests mostly wait for ticks and timeouts, which leaves CPU time to run the browser tests concurrently.
-  await Promise.all([runServerTests(runSuite).then(runWaitingSuites), runUiTests().then(runWaitingSuites)]);
+  await Promise.all([runServerTests(runSuite).then(runWaitingSuites), runUiTests(runSuite).then(runWaitingSuites)]);
+}
+
+async function runCoreLevel() {
+  const { isInCoreLevel } = await import('./testing/levels.mjs');
+  await Promise.all([runStaticChecks(), runSystemTests(isInCoreLevel)]);
+}
+
+/** @param {string[]} args Optionally a shard. The first shard also has the static checks. */
+async function runFullLevel([shard = '1/1', ...others]) {
+  const isInShard = (await import('./testing/levels.mjs')).parseShard(shard);
+  if (isInShard === null || others.length > 0) {
+    console.error('This command takes only a shard, such as 2/4. To run one file, use: npx vitest run FILE');
+    process.exit(2);
+  }
+  await Promise.all([parseInt(shard) === 1 && runStaticChecks(), runSystemTests(isInShard)]);
 }
 
 /** @param {string[]} args The name of a suite, and optionally substrings of file paths. */
 async function runOneSuite([suite = '', ...filters]) {
-  const runSuite = await prepareSuites([suite], filters);
+  const runSuite = await prepareSuites([suite], ({ path }) => matchesAny(path, filters));
   await runSuite?.(suite, suite, ['--maxWorkers=2']);
 }
 
@@ -152,7 +180,8 @@ async function runProductTests(filters) {
 const modes = {
   quick: runQuickTests,
   verify: verifyChange,
-  all: () => Promise.all([runStaticChecks(), runSystemTests()]),
+  core: runCoreLevel,
+  all: runFullLevel,
   checks: runStaticChecks,
   suite: runOneSuite,
   soak: runSoakTests,
@@ -161,8 +190,8 @@ const modes = {
 };
 
 const [mode = 'quick', ...args] = process.argv.slice(2);
-const takesFilters = ['suite', 'soak', 'products'].includes(mode);
-const runMode = Object.hasOwn(modes, mode) && (takesFilters || args.length === 0) ? modes[mode] : undefined;
+const takesArguments = ['all', 'suite', 'soak', 'products'].includes(mode);
+const runMode = Object.hasOwn(modes, mode) && (takesArguments || args.length === 0) ? modes[mode] : undefined;
 if (runMode === undefined) {
   console.error('This command takes no arguments. To run some of the tests, use: npx vitest run FILE -t TITLE');
   process.exit(2);

@@ -1,4 +1,4 @@
-# Runs `npm test` on three systems with the oldest and the newest Node, and every other suite on Linux.
+# Runs `npm test` on three systems with the oldest and the newest Node, and the full level on Linux, in shards.
 name: test
 
 on:
@@ -39,6 +39,10 @@ jobs:
       - run: npm test
 
   all:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -53,13 +57,15 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: ~/.cache/zooscope-tools/passed-tests
-          key: passed-tests-${{ github.run_id }}
-          restore-keys: passed-tests-
-      - run: bash .ci/run
+          key: passed-tests-${{ matrix.shard }}-${{ github.run_id }}
+          restore-keys: passed-tests-${{ matrix.shard }}-
+      - run: scripts/install-prerequisites.sh
+      - run: npm run test:all -- ${{ matrix.shard }}/${{ strategy.job-total }}
       - name: Run the live capture tests, which are skipped without root
+        if: matrix.shard == 2
         run: sudo env "PATH=$PATH" "XDG_CACHE_HOME=$HOME/.cache" CI=true npx vitest run test/e2e/traffic-capture
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: test-results
+          name: test-results-${{ matrix.shard }}
           path: out/test-results

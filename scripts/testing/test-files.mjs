@@ -17,13 +17,15 @@ export function findSoakFiles() {
   );
 }
 
-/** Asks Vitest for the files of all suites. @returns {import('./summary.mjs').SuiteFile[]} */
+/** Asks Vitest for the files of all suites, in an order on which shards agree. @returns {import('./summary.mjs').SuiteFile[]} */
 export function listSuiteFiles() {
   const args = [vitestScript, 'list', '--filesOnly', '--json'];
   /** @type {{ file: string, projectName: string }[]} */
   const files = JSON.parse(execFileSync(process.execPath, args, { cwd: repositoryRoot, encoding: 'utf8' }));
-  return files.map(({ file, projectName }) => ({
-    suite: projectName,
-    path: relative(repositoryRoot, file).replaceAll(sep, '/'),
-  }));
+  return files
+    .map(({ file, projectName }) => ({
+      suite: projectName,
+      path: relative(repositoryRoot, file).replaceAll(sep, '/'),
+    }))
+    .sort((a, b) => (`${a.suite} ${a.path}` < `${b.suite} ${b.path}` ? -1 : 1));
 }

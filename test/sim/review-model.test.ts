@@ -38,4 +38,4 @@ test('the server ends up as the review showed, and a superuser confirms what is 
     ...['aclMasked', 'aclNotCopied', 'widerThanParent', 'widensAccess', 'unreadable', 'notExported'],
   ];
   expect(expected.filter((each) => !seen.includes(each))).toEqual([]);
-}, 1_200_000);
+});

@@ -1,5 +1,5 @@
 /**
- * Checks that every file pattern in vitest.config.ts matches a file. Vitest silently ignores a pattern that matches
+ * Checks that every file pattern of the suites and levels matches a file. Vitest silently ignores a pattern that matches
  * nothing, so a renamed test file could otherwise drop out of its suite unnoticed.
  */
 
@@ -17,12 +17,12 @@ function expandBraces(pattern: string): string[] {
   return alternatives.split(',').flatMap((alternative) => expandBraces(pattern.replace(group, alternative)));
 }
 
-test('every test file and pattern in vitest.config.ts matches a file', () => {
-  const config = readFileSync(join(ROOT, 'vitest.config.ts'), 'utf8');
+test.each(['vitest.config.ts', 'scripts/testing/levels.mjs'])('every pattern in %s matches a file', (source) => {
+  const config = readFileSync(join(ROOT, source), 'utf8');
   const patterns = [...config.matchAll(/'(test\/[^']+\.ts)'/g)].flatMap(([, pattern = '']) => expandBraces(pattern));
   const files = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((file) =>
     join(ROOT, 'test', file),
   );
-  expect(patterns).toContain('test/sim/undo.test.ts');
+  expect(patterns).toContain('test/sim/week.test.ts');
   expect(patterns.filter((pattern) => !files.some(createFilter(pattern, null, { resolve: ROOT })))).toEqual([]);
 });

@@ -42,7 +42,7 @@ test('jobs fill the link', async () => {
     diff: await countRoundTrips({ kind: 'compare', a: live('/imported'), b: live('/copy') }),
   };
   for (const [name, count] of Object.entries(counts)) expect(count, name).toBeLessThanOrEqual(40);
-}, 120_000);
+});
 
 test('an export of a few large values saves its progress, so that resuming does not read them again', async () => {
   const server = await DistantServer.start({ roundTripMs: 20 });

@@ -29,7 +29,7 @@ beforeAll(async () => {
   server = await DistantServer.start({ roundTripMs: 20 });
   await server.populate(['/large', ...SMALL, '/p', '/p/a', ...listTreePaths('/p/wide', [WIDE_PARENT_CHILDREN + 1])]);
   await server.populate(LARGE, LARGE_BYTES);
-}, 120_000);
+});
 
 /** Opens a connection with a policy of its own, and records the requests that its sessions send. */
 async function connect(options: Partial<ClientOptions> = {}) {
@@ -354,22 +354,18 @@ test.each([
   { bitsPerSecond: 10e6, startsWithStat: true, least: 1, most: 1 },
   { bitsPerSecond: 10e6, startsWithStat: false, least: 1, most: 1 },
   { bitsPerSecond: 200e6, startsWithStat: true, least: 4, most: 16 },
-])(
-  'the large replies in flight follow the bandwidth: %j',
-  async ({ bitsPerSecond, startsWithStat, least, most }) => {
-    const far = await DistantServer.start({ roundTripMs: 100, bitsPerSecond });
-    await far.populate(['/value'], LARGE_BYTES);
-    const { bulk, scheduler } = far.connect();
-    if (startsWithStat) await far.run(bulk.exists('/value'));
-    // This takes longer than the lowest latency is remembered.
-    await far.run(
-      scheduler.map(Array.from({ length: 80 }), undefined, () =>
-        bulk.getData('/value', { replyBytes: LARGE_BYTES }).then(() => null),
-      ),
-    );
-    const replies = Math.ceil(far.maxReplyBytes / LARGE_BYTES - 0.01);
-    expect(replies).toBeGreaterThanOrEqual(least);
-    expect(replies).toBeLessThanOrEqual(most);
-  },
-  120_000,
-);
+])('the large replies in flight follow the bandwidth: %j', async ({ bitsPerSecond, startsWithStat, least, most }) => {
+  const far = await DistantServer.start({ roundTripMs: 100, bitsPerSecond });
+  await far.populate(['/value'], LARGE_BYTES);
+  const { bulk, scheduler } = far.connect();
+  if (startsWithStat) await far.run(bulk.exists('/value'));
+  // This takes longer than the lowest latency is remembered.
+  await far.run(
+    scheduler.map(Array.from({ length: 80 }), undefined, () =>
+      bulk.getData('/value', { replyBytes: LARGE_BYTES }).then(() => null),
+    ),
+  );
+  const replies = Math.ceil(far.maxReplyBytes / LARGE_BYTES - 0.01);
+  expect(replies).toBeGreaterThanOrEqual(least);
+  expect(replies).toBeLessThanOrEqual(most);
+});

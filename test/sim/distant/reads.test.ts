@@ -22,7 +22,7 @@ beforeAll(async () => {
       output.push(parts.map(({ text }) => text).join(''));
   });
   await runConsole('ls /');
-}, 120_000);
+});
 
 async function runConsole(text: string): Promise<{ readonly roundTrips: number }> {
   output = [];

@@ -216,7 +216,7 @@ describe('a damaged export is rejected', () => {
   const { text } = buildExportText(records);
   const bytes = encodeUtf8(text);
 
-  const step = pickValueForRegularOrSoakRun({ regular: 5, soak: 1 });
+  const step = pickValueForRegularOrSoakRun({ sample: 23, regular: 5, soak: 1 });
 
   test('when it is truncated at any byte', async () => {
     // The loop stops before the last byte. A file without its final line ending is still valid, because editors may

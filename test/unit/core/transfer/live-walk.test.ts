@@ -12,6 +12,7 @@ import { encodeFrame, toFramePart } from '#core/wire/framing.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import { flushAsyncWork } from '../../app/shared/service/fake-clock.ts';
 import { FakeTransferEnsemble, createFakeEnsembleWithRandomTree, createSeededRandom } from './engine-helpers.ts';
+import { isSampleRun } from '#test/support/soak.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const OPTIONS: LiveWalkOptions = { ephemerals: true, acl: true, data: true, within: null, kinds: null, since: null };
@@ -201,12 +202,13 @@ test('fails once when the ensemble becomes unreachable, however many requests ar
   });
 });
 
-test('falls back to single reads if batches make the server close the connection', async () => {
-  const ensemble = createFakeEnsembleWithRandomTree(10, 60);
-  ensemble.fault = (operation) => (operation === 'multiRead' ? 'cut' : null);
-  const found = pathsOf(await readEntries(await createWalk(ensemble)));
-  expect(found).toEqual([...ensemble.dump('/src').keys()].sort(compareInTraversalOrder));
-});
+if (!isSampleRun)
+  test('falls back to single reads if batches make the server close the connection', async () => {
+    const ensemble = createFakeEnsembleWithRandomTree(10, 60);
+    ensemble.fault = (operation) => (operation === 'multiRead' ? 'cut' : null);
+    const found = pathsOf(await readEntries(await createWalk(ensemble)));
+    expect(found).toEqual([...ensemble.dump('/src').keys()].sort(compareInTraversalOrder));
+  });
 
 const encodeNames = (names: readonly string[]): Uint8Array =>
   encodeFrame(toFramePart(ustringVectorCodec, [...names])).subarray(4);

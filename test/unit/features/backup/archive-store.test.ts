@@ -105,38 +105,34 @@ function addHistory(): void {
 test.each([
   ['a full disk', false],
   ['kill -9', true],
-])(
-  'after %s at any change, the archive is intact and the next run completes it',
-  async (_name, isFrozen) => {
-    await backUp();
-    const initial = join(folder, 'initial');
-    const initialZxid = server.lastZxid;
-    cpSync(archive, initial, { recursive: true });
-    addHistory();
-    const step = pickValueForRegularOrSoakRun({ regular: 17, soak: 1 });
-    let changes = 0;
-    for (let hasFailed = true; hasFailed; changes += step) {
-      rmSync(archive, { recursive: true });
-      cpSync(initial, archive, { recursive: true });
-      Object.assign(disk, { changesLeft: changes, isFrozen });
-      await backUp({ keepMs: 1 }).catch((error: unknown) => expect(String(error)).toContain('ENOSPC'));
-      hasFailed = disk.changesLeft < 0;
-      disk.changesLeft = Infinity;
-      expect(await checkArchive(), `${changes} changes`).toBeGreaterThanOrEqual(initialZxid);
-      await backUp({ keepMs: 1 });
-      expect(await checkArchive(), `${changes} changes`).toBe(server.lastZxid);
-      const listed = listArchivedFiles(await readManifest(archive)).map(({ path }) => basename(dirname(path)));
-      expect(readdirSync(join(archive, 'data')).sort(), `${changes} changes`).toEqual(listed.sort());
-      expect(
-        readdirSync(archive)
-          .filter((name) => name !== 'reserve')
-          .sort(),
-      ).toEqual(['data', 'manifest.copy.json', 'manifest.json', 'status.json']);
-    }
-    expect(changes).toBeGreaterThan(50);
-  },
-  300_000,
-);
+])('after %s at any change, the archive is intact and the next run completes it', async (_name, isFrozen) => {
+  await backUp();
+  const initial = join(folder, 'initial');
+  const initialZxid = server.lastZxid;
+  cpSync(archive, initial, { recursive: true });
+  addHistory();
+  const step = pickValueForRegularOrSoakRun({ regular: 17, soak: 1 });
+  let changes = 0;
+  for (let hasFailed = true; hasFailed; changes += step) {
+    rmSync(archive, { recursive: true });
+    cpSync(initial, archive, { recursive: true });
+    Object.assign(disk, { changesLeft: changes, isFrozen });
+    await backUp({ keepMs: 1 }).catch((error: unknown) => expect(String(error)).toContain('ENOSPC'));
+    hasFailed = disk.changesLeft < 0;
+    disk.changesLeft = Infinity;
+    expect(await checkArchive(), `${changes} changes`).toBeGreaterThanOrEqual(initialZxid);
+    await backUp({ keepMs: 1 });
+    expect(await checkArchive(), `${changes} changes`).toBe(server.lastZxid);
+    const listed = listArchivedFiles(await readManifest(archive)).map(({ path }) => basename(dirname(path)));
+    expect(readdirSync(join(archive, 'data')).sort(), `${changes} changes`).toEqual(listed.sort());
+    expect(
+      readdirSync(archive)
+        .filter((name) => name !== 'reserve')
+        .sort(),
+    ).toEqual(['data', 'manifest.copy.json', 'manifest.json', 'status.json']);
+  }
+  expect(changes).toBeGreaterThan(50);
+});
 
 test('a run stores no file until its status says that it is running', async () => {
   await backUp();

@@ -10,9 +10,11 @@ import { listArchivedFiles } from '#features/backup/core/manifest.ts';
 import { expectNoLoss, expectOffered, listRestorableZxids } from '#test/support/backup/archive-invariants.ts';
 import { MemoryArchive } from '#test/support/backup/memory-archive.ts';
 import { SimulatedServer } from '#test/support/backup/simulated-server.ts';
-import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
+import { isSampleRun, pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
 
-const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ regular: 12, soak: 600 }));
+const SEEDS = Number(
+  process.env['ZOOSCOPE_SEEDS'] ?? pickValueForRegularOrSoakRun({ sample: 1, regular: 12, soak: 600 }),
+);
 
 /**
  * Checks that each window is an unbroken part of a history.
@@ -134,5 +136,6 @@ test('an archive offers only the true history, loses no recovery point, and catc
     );
     for (const event of events) seen.add(event.event === 'gap' ? event.reason : event.event);
   }
+  if (isSampleRun) return;
   expect([...seen]).toEqual(expect.arrayContaining(['purged', 'snapshotSync', 'truncated', 'damaged', 'repaired']));
-}, 600_000);
+});

@@ -23,6 +23,7 @@ import {
   createTestDataDir,
   type TestDataDir,
 } from './test-data-dir.ts';
+import { isSampleRun } from '#test/support/soak.ts';
 
 const runRecovery = (disk: MemoryDisk, trustEmpty = false): Promise<RecoveryResult<ZkDatabase>> =>
   recoverFromDataDir(disk, { newTarget: createTestDatabase, codecs: snapshotCodecs, trustEmpty });
@@ -54,25 +55,26 @@ describe('recovery from a new data directory', () => {
 });
 
 describe('recovery from a torn log tail', () => {
-  test('keeps all complete transactions when the log is truncated at any byte of the last three entries', async () => {
-    const written = await createTestDataDir(40);
-    const bytes = getMemoryDiskFileBytes(written.disk, 'log.1');
-    const entries = [...parseInMemoryLog('log.1', bytes)];
-    for (let length = entries[36]?.end ?? 0; length <= bytes.length; length++) {
-      const completeCount = entries.filter(({ end }) => end <= length).length;
-      for (const tail of [bytes.slice(0, length), withZeros(bytes, length)]) {
-        const disk = createMemoryDisk({
-          'snapshot.0': getMemoryDiskFileBytes(written.disk, 'snapshot.0'),
-          'log.1': tail,
-        });
-        const { target, txnsReplayed } = await runRecovery(disk);
-        expect(txnsReplayed).toBe(completeCount);
-        expect(target.digestMismatches).toBe(0);
-        expect(target.tree.digest).toBe(stateAfter(written, completeCount).tree.digest);
+  if (!isSampleRun)
+    test('keeps all complete transactions when the log is truncated at any byte of the last three entries', async () => {
+      const written = await createTestDataDir(40);
+      const bytes = getMemoryDiskFileBytes(written.disk, 'log.1');
+      const entries = [...parseInMemoryLog('log.1', bytes)];
+      for (let length = entries[36]?.end ?? 0; length <= bytes.length; length++) {
+        const completeCount = entries.filter(({ end }) => end <= length).length;
+        for (const tail of [bytes.slice(0, length), withZeros(bytes, length)]) {
+          const disk = createMemoryDisk({
+            'snapshot.0': getMemoryDiskFileBytes(written.disk, 'snapshot.0'),
+            'log.1': tail,
+          });
+          const { target, txnsReplayed } = await runRecovery(disk);
+          expect(txnsReplayed).toBe(completeCount);
+          expect(target.digestMismatches).toBe(0);
+          expect(target.tree.digest).toBe(stateAfter(written, completeCount).tree.digest);
+        }
+        if (length > (entries[39]?.end ?? 0) + 20) break;
       }
-      if (length > (entries[39]?.end ?? 0) + 20) break;
-    }
-  });
+    });
 
   test('lets the log continue in a new file', async () => {
     const written = await createTestDataDir(10);

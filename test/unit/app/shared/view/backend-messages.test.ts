@@ -149,7 +149,7 @@ test('the window names a flag only together with the command that takes it', asy
     .map((message) => prefixMessage(message.key, message))
     .flatMap((nested) => [translateBackendMessage('en', nested), translateBackendMessage('zh-CN', nested)]);
   expect(texts.filter((text) => /--[a-z]/.test(text) && !/(zooscope |kubectl|journalctl).*--/.test(text))).toEqual([]);
-}, 60_000);
+});
 
 test('every catalog has registered Chinese messages with the same keys and parameters', async () => {
   const listParams = (template: string): string[] => [...new Set(template.match(/(?<=\{)\w+(?=[|}])/g))].sort();
@@ -174,4 +174,4 @@ test('every catalog has registered Chinese messages with the same keys and param
       .sort(),
   ).toEqual(lensKeys.sort());
   expect(chinese.filter((entry) => !isLensText(entry)).sort()).toEqual(english.sort());
-}, 60_000);
+});

@@ -8,7 +8,7 @@ import { openGapFixture, OUTAGES, RELEASES } from './watch-gap-fixture.ts';
 
 const PATHS = ['/a', '/a/b', '/a/b/c', '/a/b/c/d', '/a/b/e', '/a/f', '/a/f/g', '/a/h'];
 const SEEDS = Array.from(
-  { length: pickValueForRegularOrSoakRun({ regular: 20, soak: 1_500 }) },
+  { length: pickValueForRegularOrSoakRun({ sample: 4, regular: 20, soak: 1_500 }) },
   (_, index) => index + 1,
 );
 

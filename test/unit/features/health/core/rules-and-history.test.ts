@@ -120,7 +120,7 @@ describe('the health history', () => {
       [900],
       [900],
     ]);
-  }, 120_000);
+  });
 
   test('is reloaded despite corrupt lines, deleting expired files and keeping unknown ones', async () => {
     const folder = createInMemoryLogFolder(new Map([['k.raw.1.v2.jsonl', ['newer']]]));
@@ -139,7 +139,7 @@ describe('the health history', () => {
       'k.raw.20002.v1.jsonl',
       'k.raw.20003.v1.jsonl',
     ]);
-  }, 120_000);
+  });
 
   test('and the rules stored by an earlier version load completely', async () => {
     const folder = join(ROOT, 'test/vectors/stored/bbddf0b/health');

@@ -37,6 +37,7 @@ import {
   type LensId,
 } from '#test/support/products/trees.ts';
 import { readFixtureReport, readLensReportSummary } from './support.ts';
+import { isSampleRun } from '#test/support/soak.ts';
 
 const IDS = BUILT_IN_LENSES.map(({ id }) => id as LensId);
 const createReader = (tree: TreeFixture): LensReader =>
@@ -137,7 +138,7 @@ describe.each(IDS)('the %s lens', (id) => {
       '[[{}]]',
       '{"__proto__":{"toString":1}}',
     ];
-    for (let run = 0; run < 80; run++) {
+    for (let run = 0; run < (isSampleRun ? 10 : 80); run++) {
       const tree = { ...omitSubtrees(BROKEN_PRODUCT_TREES[id], pick(listAllPaths(BROKEN_PRODUCT_TREES[id]))) };
       for (const [path, old] of Object.entries(tree).filter(
         ([, { data }]) => data.length < 9_999 && randomIntBelow(random, 5) === 0,

@@ -1,6 +1,6 @@
 /** Runs the membership planners on a model of Apache's servers, with random ensembles, changes and interruptions. */
 
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import type { QuorumVerifier } from '#core/model/quorum.ts';
 import type { MemberChange } from '#features/maintenance/contract/members.ts';
@@ -14,8 +14,7 @@ import { parseMembershipText } from '#server/replication/quorum/membership.ts';
 import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
 import { lineOf, listLines, ModelEnsemble } from './model-ensemble.ts';
 
-const SEEDS = pickValueForRegularOrSoakRun({ regular: 40, soak: 1_000 });
-vi.setConfig({ testTimeout: SEEDS * 500 });
+const SEEDS = pickValueForRegularOrSoakRun({ sample: 8, regular: 40, soak: 1_000 });
 type Pick = (bound: number) => number;
 
 function createLines(pick: Pick): { lines: string[]; voters: number; groups: number } {

@@ -15,6 +15,7 @@ import {
 import { readRecordedReply } from './recorded-replies.ts';
 import { describeIncompleteReasons } from '#core/model/completeness.ts';
 import { MAX_AUTOMATIC_SCAN_NODES } from '#features/sessions/service/query-clients.ts';
+import { isSampleRun } from '#test/support/soak.ts';
 
 const srvr = (role: string, connections: number, nodes: number): string =>
   `Zookeeper version: 3.8.0-x, built on now\nConnections: ${connections}\nMode: ${role}\nNode count: ${nodes}\n`;
@@ -340,10 +341,11 @@ test('a cancelled scan stops reading, keeps the known owners and does not start 
   });
 });
 
-test('an automatic scan stops at its limit if the tree is larger than the servers said', async () => {
-  const { h, list, scan } = await setUpOwners(12);
-  for (let index = 0; index < MAX_AUTOMATIC_SCAN_NODES; index++) h.ensemble.put(`/data/${index % 200}/${index}`);
-  await list();
-  await scan(false);
-  expect((await list()).incomplete).toEqual([{ kind: 'limit', unit: 'znodes', max: MAX_AUTOMATIC_SCAN_NODES }]);
-});
+if (!isSampleRun)
+  test('an automatic scan stops at its limit if the tree is larger than the servers said', async () => {
+    const { h, list, scan } = await setUpOwners(12);
+    for (let index = 0; index < MAX_AUTOMATIC_SCAN_NODES; index++) h.ensemble.put(`/data/${index % 200}/${index}`);
+    await list();
+    await scan(false);
+    expect((await list()).incomplete).toEqual([{ kind: 'limit', unit: 'znodes', max: MAX_AUTOMATIC_SCAN_NODES }]);
+  });

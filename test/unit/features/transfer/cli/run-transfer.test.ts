@@ -486,7 +486,7 @@ describe('an unreachable ensemble', () => {
     );
     expect(out).toContain('no znodes were processed');
     expect(out).not.toContain('cannot connect');
-  }, 15_000);
+  });
 
   test('is identified as the first or the second ensemble', async () => {
     installNodeUtf8Codec();
@@ -496,7 +496,7 @@ describe('an unreachable ensemble', () => {
     expect(err).toMatch(
       new RegExp(`\\rwaiting: (?:first ensemble: ${one}|second ensemble: ${other}): connection refused`),
     );
-  }, 15_000);
+  });
 });
 
 test.each([
