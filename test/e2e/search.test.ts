@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
+import { ORDINARY_VALUES } from '../support/ordinary-values.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
@@ -112,6 +113,35 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await dialog.getByRole('textbox').fill('config');
     await dialog.getByRole('button', { name: /^Undo [\d,]+ change/ }).click();
     await retryUntilPasses(async () => expect(await readValues(PATHS)).toEqual(before));
+  });
+
+  test('finds escaped text, and offers to delete all matches only if the job would select the same', async () => {
+    await suite.other.create('/escaped');
+    for (const name of ['app.json', 'stored.properties'] as const)
+      await suite.other.create(`/escaped/${name}`, ORDINARY_VALUES[`/config/orders/${name}`]);
+    const { page, app } = await suite.openShared(undefined, { environment: 'development' });
+    await waitUntilConnected(page);
+    await page.keyboard.press('ControlOrMeta+Shift+F');
+    const search = view(page, 'Search');
+    const field = search.getByRole('combobox', { name: 'Filter' });
+    const deleteMatches = search.getByRole('button', { name: 'Delete matches…' });
+    await field.fill('below /escaped value 订单');
+    await field.press('Enter');
+    await search.getByText('2 znodes match only after unescaping').waitFor();
+    expect(await search.getByRole('option', { name: /app\.json/ }).textContent()).toMatch(/订单.*"password":"?•+"?\}/);
+    expect(await deleteMatches.isDisabled()).toBe(true);
+    await captureScreenshotVariants(app, page, 'search-unescaped');
+
+    await field.fill('below /escaped not value db7:3306');
+    await field.press('Enter');
+    await search.getByText('1 znode is excluded only after unescaping').waitFor();
+    await getViewSummary(search, '2 found').waitFor();
+    expect(await deleteMatches.isDisabled()).toBe(true);
+    await search.getByRole('button', { name: 'Search without unescaping' }).click();
+    await getViewSummary(search, '3 found').waitFor();
+    expect(await deleteMatches.isDisabled()).toBe(false);
+    await search.getByRole('button', { name: 'Search with unescaping' }).click();
+    await getViewSummary(search, '2 found').waitFor();
   });
 
   test('bulk edits a tree selection, finds a znode by fuzzy name, measures space and sets a quota', async () => {

@@ -37,6 +37,8 @@ export interface FilterCandidateNode {
    * The znode data as it is stored, before decoding. This is set only if the stored data is also text, such as base64.
    */
   readonly storedText?: string | undefined;
+  /** `text` with the escapes of JSON or properties decoded. Only a search sets it, never a rule or a deletion. */
+  readonly unescapedText?: string | undefined;
   /** The size of the znode data, for sources that provide no stat. */
   readonly bytes?: number | undefined;
 }
@@ -113,7 +115,7 @@ export function findValueMatchRange(filter: NodeFilter, text: string): TextRange
 
 function evaluateCondition(
   condition: FilterCondition,
-  { path, kind, stat, acl, text, storedText, bytes }: FilterCandidateNode,
+  { path, kind, stat, acl, text, storedText, unescapedText, bytes }: FilterCandidateNode,
   context: FilterEvaluationContext,
 ): FilterMatchResult {
   switch (condition.on) {
@@ -130,10 +132,10 @@ function evaluateCondition(
     case 'field': {
       const value = text ?? (stat?.dataLength === 0 ? '' : null);
       if (value === null) return null;
-      const matches = findInValue(condition, value) !== null;
-      if (storedText === undefined || condition.on === 'field') return matches;
-      const storedMatches = findInValue(condition, storedText) !== null;
-      return condition.pattern.how === 'differs' ? matches && storedMatches : matches || storedMatches;
+      const matches = (each: string): boolean => findInValue(condition, each) !== null;
+      if (condition.on === 'field') return matches(value);
+      const spellings = [value, storedText, unescapedText].filter((each) => each !== undefined);
+      return condition.pattern.how === 'differs' ? spellings.every(matches) : spellings.some(matches);
     }
     case 'kind':
       return condition.kind === 'sequential'

@@ -71,7 +71,14 @@ export const searchCommands = {
   /** Runs a search. All hits are emitted as events before the call resolves. The call can be cancelled. */
   'search.run': defineCommand(
     'read',
-    v.object({ ...scanFields, filter: v.string(), zoneMinutes: v.number(), withPreview: v.optional(v.boolean()) }),
+    v.object({
+      ...scanFields,
+      filter: v.string(),
+      zoneMinutes: v.number(),
+      withPreview: v.optional(v.boolean()),
+      /** Whether to search the unescaped text of JSON and properties too. */
+      unescape: v.optional(v.boolean()),
+    }),
     v.object({ ...SubtreeScanCounters.entries, filterPreview: v.optional(FilterPreviewSchema) }),
   ),
   /**

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { spawnCli } from '../../e2e/cli-process.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import { startKazoo, type KazooClient } from '../../support/kazoo.ts';
+import { ORDINARY_VALUES } from '../../support/ordinary-values.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import type { ServerGroupHandle } from '../../support/server-group.ts';
@@ -246,6 +247,30 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
       code: 2,
       err: expect.stringContaining('  size > lots\n         ^^^^'),
     });
+  });
+
+  test('find and grep match escaped text only with --unescape, and --where never does', async () => {
+    const { connectString } = group;
+    await kazoo.create('/escaped');
+    await kazoo.create('/escaped/a', ORDINARY_VALUES['/config/orders/stored.properties']);
+    await kazoo.create('/escaped/b', 'replica=db7:3306');
+    const find = (...args: string[]) => runCli('find', connectString, '/escaped', ...args);
+    const plain = { code: 0, out: '/escaped/b\n', err: expect.stringContaining('--unescape would also find 1 znode') };
+    const unescaped = { code: 0, out: '/escaped/a\n/escaped/b\n', err: '' };
+    expect(await find('value db7:3306')).toEqual(plain);
+    expect(await find('value db7:3306', '--quiet')).toEqual({ ...plain, err: '' });
+    expect(await find('value db7:3306', '--unescape')).toEqual(unescaped);
+    expect(await find('not value db7:3306')).toEqual({
+      code: 0,
+      out: '/escaped\n/escaped/a\n',
+      err: expect.stringContaining('--unescape would exclude 1 znode'),
+    });
+    expect(JSON.parse((await find('value 订单 or size > 20', '--json')).out)).toMatchObject({ excerpt: null });
+    const grep = (...args: string[]) => runCli('sh', connectString, 'grep', ...args, '/escaped', 'db7:3306', 'false');
+    expect(await grep()).toEqual(plain);
+    expect(await grep('--unescape')).toEqual(unescaped);
+    await runCli('delete', connectString, '/escaped', '--where', 'value db7:3306', '--yes');
+    expect(await kazoo.run('result = zk.get_children("/escaped")')).toEqual(['a']);
   });
 
   test('find and du work on an export file as on a live ensemble', async () => {

@@ -18,6 +18,10 @@ export const SubtreeScanCounters = v.object({
    * and the path of the first one.
    */
   ownerUnknown: v.optional(v.object({ count: CountSchema, path: v.string() })),
+  /** The number of znodes that match only if the unescaped text of JSON and properties is searched too. */
+  addedByUnescape: v.optional(CountSchema),
+  /** The number of znodes that a negated condition excludes only in that case. */
+  removedByUnescape: v.optional(CountSchema),
 });
 export type SubtreeScanCounters = v.InferOutput<typeof SubtreeScanCounters>;
 

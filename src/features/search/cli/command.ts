@@ -20,6 +20,7 @@ export interface FindCommandArguments {
   readonly verb: 'find';
   readonly filters: readonly string[];
   readonly limit: number;
+  readonly unescape: boolean;
 }
 export interface DiskUsageCommandArguments {
   readonly verb: 'du';
@@ -117,6 +118,7 @@ function addFindCommand(program: Command, positionals: string, finish: FinishCom
     );
   for (const [flags, help, filterArgs] of CLI_FILTER_OPTION_DEFINITIONS)
     find.option(flags, help, (text: string) => filters.push(filterArgs(text)));
+  find.option('--unescape', 'also match the unescaped text of JSON and properties data');
   find.option('--limit <count>', 'stop after this number of matches', createIntegerParser(1));
   addHelpExamples(find, [
     ['Find the znodes under /config whose data contains db-7', 'zooscope find zk-1:2181 /config --value db-7'],
@@ -126,6 +128,7 @@ function addFindCommand(program: Command, positionals: string, finish: FinishCom
     verb: 'find',
     filters: [...filters, joinFilterArguments(filterArgs)],
     limit: find.opts<{ limit?: number }>().limit ?? Infinity,
+    unescape: find.opts<{ unescape?: true }>().unescape ?? false,
   }));
 }
 

@@ -111,6 +111,26 @@ export function formatSpaceUsageFootnotes(
     .join('');
 }
 
+export function formatSkippedNodeNotes({ unopened, ownerUnknown }: SubtreeScanCounters): string {
+  const notes: string[] = [];
+  if (ownerUnknown !== undefined)
+    notes.push(
+      `skipped ${formatNodeCount(ownerUnknown.count)} because no server lists the owner session (first: ${escapeForDisplay(ownerUnknown.path)}). Run "zooscope who" on that path to see why\n`,
+    );
+  if (unopened !== undefined)
+    notes.push(
+      `did not search the compressed data of ${formatNodeCount(unopened.count)} because the data is corrupt or too large (first: ${escapeForDisplay(unopened.path)})\n`,
+    );
+  return notes.join('');
+}
+
+/** Says how `--unescape` would change the results. */
+export function formatUnescapeNotes({ addedByUnescape, removedByUnescape }: SubtreeScanCounters): string {
+  const formatNote = (effect: string, count = 0): string =>
+    count === 0 ? '' : `--unescape would ${effect} ${formatNodeCount(count)} with escaped text in JSON or properties\n`;
+  return formatNote('also find', addedByUnescape) + formatNote('exclude', removedByUnescape);
+}
+
 export const formatUnreadableNodesNote = ({ unreadable, unreadablePaths }: SubtreeScanCounters): string =>
   unreadable === 0
     ? ''

@@ -33,12 +33,15 @@ import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
 import { createSessionError, type OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { openEnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
+import type { SearchHit } from '../contract.ts';
 import type { SearchCommand } from './command.ts';
 import {
   parseSearchFilters,
   formatSearchHit,
+  formatSkippedNodeNotes,
   formatSpaceReport,
   formatSpaceUsageFootnotes,
+  formatUnescapeNotes,
   formatUnreadableNodesNote,
 } from './format-search.ts';
 import { describeMissingZnode, type ErrorReporter } from '#app/shared/cli/report-error.ts';
@@ -165,24 +168,18 @@ async function scanAndPrint(
       zoneMinutes: getUtcOffsetMinutes(),
       ...(await findSessionIdsForFilteredHosts(filter, queryContext, control.signal)),
     };
-    await findMatchingNodes(context, filter, filterContext, (hit) => {
+    const onHit = (hit: SearchHit): void => {
       if (counts.found <= task.limit) lines.push(formatSearchHit(hit, json));
       if (counts.found >= task.limit) control.cancel();
-    });
-    const { unopened, ownerUnknown } = counts;
-    if (ownerUnknown !== undefined)
-      stderr(
-        `skipped ${formatNodeCount(ownerUnknown.count)} because no server lists the owner session (first: ${escapeForDisplay(ownerUnknown.path)}). Run "zooscope who" on that path to see why\n`,
-      );
-    if (unopened !== undefined)
-      stderr(
-        `did not search the compressed data of ${formatNodeCount(unopened.count)} because the data is corrupt or too large (first: ${escapeForDisplay(unopened.path)})\n`,
-      );
+    };
+    await findMatchingNodes(context, filter, filterContext, onHit, { unescape: task.unescape ? 'match' : 'count' });
+    stderr(formatSkippedNodeNotes(counts));
     const wider = suggestBroaderFilter(filter);
     if (counts.found === 0 && !quiet)
       stderr(
         `no matches in ${formatNodeCount(counts.nodes)}${wider === null ? '' : `. To search znode data instead of names, use the filter: ${wider}`}\n`,
       );
+    if (!task.unescape && !quiet) stderr(formatUnescapeNotes(counts));
   } else {
     const report = await (task.sample
       ? estimateSpaceUsage(context, path, cryptoRandomGenerator, task.depth)

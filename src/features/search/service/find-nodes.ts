@@ -22,9 +22,20 @@ import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { isSkippedEntry } from '#core/transfer/source.ts';
 import { recordUnreadablePath, scanSubtree, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import type { FilterPreviewCollector } from '#core/filter/preview.ts';
+import type { TextRange } from '#core/filter/text-pattern.ts';
+import { unescapeValue, type UnescapedValue } from '../core/unescape.ts';
 
 /** The maximum length of each part of an excerpt: the match, and the text before and after it. */
 const MAX_EXCERPT_LENGTH = 160;
+
+interface FindOptions {
+  readonly preview?: FilterPreviewCollector | undefined;
+  /**
+   * `match` also searches the unescaped text of JSON and properties, and counts the results that this changes. `count`
+   * only counts them.
+   */
+  readonly unescape?: 'match' | 'count' | undefined;
+}
 
 /**
  * Scans for the znodes that match the filter, and calls `onHit` for each one.
@@ -37,7 +48,7 @@ export async function findMatchingNodes(
   filter: NodeFilter,
   filterContext: FilterEvaluationContext,
   onHit: (hit: SearchHit) => void,
-  preview?: FilterPreviewCollector,
+  { preview, unescape }: FindOptions = {},
 ): Promise<void> {
   const { source, counts } = context;
   const conditions = listFilterConditions(filter);
@@ -51,6 +62,7 @@ export async function findMatchingNodes(
   if (acl && !source.acls) throw new UsageError('NotInFile', searchErrors.noAcls());
   const root = getFilterRootPath(filter);
   const values = filterNeedsZnodeData(filter);
+  const unescapes = unescape !== undefined && conditions.some(({ on }) => on === 'value');
   await scanSubtree(
     context,
     root,
@@ -77,6 +89,14 @@ export async function findMatchingNodes(
         node = { ...node, ...texts };
         verdict = evaluateFilter(filter, node, filterContext);
       }
+      const unescaped = unescapes && node.text !== null ? unescapeValue(node.text) : null;
+      if (unescaped !== null) {
+        const unescapedNode = { ...node, unescapedText: unescaped.text };
+        const unescapedVerdict = evaluateFilter(filter, unescapedNode, filterContext);
+        const counter = verdict === true ? 'removedByUnescape' : 'addedByUnescape';
+        if ((unescapedVerdict === true) !== (verdict === true)) counts[counter] = (counts[counter] ?? 0) + 1;
+        if (unescape === 'match') [node, verdict] = [unescapedNode, unescapedVerdict];
+      }
       const lacksOnlyOwner =
         verdict === null && evaluateFilter(filter, node, { ...filterContext, listedSessions: undefined }) !== null;
       if (lacksOnlyOwner)
@@ -85,19 +105,26 @@ export async function findMatchingNodes(
       preview?.add(path, verdict === true ? 'selected' : 'kept');
       if (verdict !== true) return;
       counts.found++;
-      onHit({
-        path,
-        stat: node.stat,
-        excerpt: buildExcerpt(filter, node.text) ?? buildExcerpt(filter, node.storedText ?? null),
-      });
+      onHit({ path, stat: node.stat, excerpt: findExcerpt(filter, node, unescape === 'match' ? unescaped : null) });
     },
   );
 }
 
-function buildExcerpt(filter: NodeFilter, text: string | null): SearchHit['excerpt'] {
-  if (text === null) return null;
-  const range = findValueMatchRange(filter, text);
-  if (range === null) return null;
+function findExcerpt(
+  filter: NodeFilter,
+  node: FilterCandidateNode,
+  unescaped: UnescapedValue | null,
+): SearchHit['excerpt'] {
+  for (const text of [node.text, node.storedText].filter((each) => typeof each === 'string')) {
+    const range = findValueMatchRange(filter, text);
+    if (range !== null) return buildExcerpt(text, range);
+  }
+  if (unescaped === null) return null;
+  const range = findValueMatchRange(filter, unescaped.text);
+  return range && buildExcerpt(...unescaped.toExcerptSource(range));
+}
+
+function buildExcerpt(text: string, range: TextRange): SearchHit['excerpt'] {
   const { start } = range;
   const end = Math.min(range.end, start + MAX_EXCERPT_LENGTH);
   // Copy the text through UTF-8, because a slice would keep the whole value in memory.

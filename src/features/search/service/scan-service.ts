@@ -100,7 +100,10 @@ export class TreeScanService {
               params.withPreview === true
                 ? new FilterPreviewCollector(params.filter, getFilterRootPath(filter), time)
                 : undefined;
-            await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, collector);
+            await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, {
+              preview: collector,
+              unescape: params.unescape === true ? 'match' : undefined,
+            });
             return { ...context.counts, ...(collector && { filterPreview: collector.preview }) };
           },
         );

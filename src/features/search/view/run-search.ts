@@ -18,13 +18,14 @@ function addRecentSearch(searches: readonly string[], filter: string): string[] 
 async function collectHits(search: SearchViewState, root: string, filter: string): Promise<void> {
   const zoneMinutes = -new Date().getTimezoneOffset();
   const clock = { nowMs: Date.now(), zoneMinutes };
+  const { unescape } = search;
   const miss = findNearMiss(filter, root, clock);
   search.nearMiss = miss && describeNearMiss(miss);
   search.filterPreview = createFilterPreview(filter, clock);
   const result = await search.walk.run(
     root,
     (params, signal) =>
-      getBackend().call('search.run', { ...params, filter, zoneMinutes, withPreview: true }, { signal }),
+      getBackend().call('search.run', { ...params, filter, zoneMinutes, withPreview: true, unescape }, { signal }),
     (hits) => {
       search.hits = search.hits.concat(hits);
     },
@@ -37,10 +38,10 @@ async function collectHits(search: SearchViewState, root: string, filter: string
  *
  * @param root The path of the subtree to search, as given in the filter.
  */
-export async function runSearch(connectionId: string, root: string): Promise<void> {
+export async function runSearch(connectionId: string, root: string, unescape: boolean): Promise<void> {
   const { search } = useSearchStore().of(connectionId);
   const filter = search.typed.trim();
-  Object.assign(search, { ran: filter, hits: [] });
+  Object.assign(search, { ran: filter, unescape, hits: [] });
   const workspace = useWorkbenchStore().getWorkspace(connectionId);
   if (workspace !== undefined) workspace.searches = addRecentSearch(workspace.searches, filter);
   await collectHits(search, root, filter);

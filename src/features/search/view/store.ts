@@ -21,6 +21,8 @@ export interface SearchViewState {
   typed: string;
   /** The filter that produced the current hits. */
   ran: string;
+  /** Whether that search also matched the unescaped text of JSON and properties. */
+  unescape: boolean;
   hits: readonly SearchHit[];
   /** Why the hits must not be changed or deleted, or null if the filter has no near miss. */
   nearMiss: KeyedMessage | null;
@@ -50,6 +52,7 @@ function createViewStates(connectionId: string, isProduction: boolean): ViewStat
       walk: createScan(),
       typed: '',
       ran: '',
+      unescape: true,
       hits: [],
       nearMiss: null,
       pendingAction: null,

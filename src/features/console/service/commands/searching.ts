@@ -51,21 +51,31 @@ async function search(
     zoneMinutes: machine.zoneMinutes(),
     ...(await findSessionIdsForFilteredHosts(filter, call.session.serverQueries, call.signal)),
   };
-  const { found, nodes, unopened, ownerUnknown } = await runConsoleScan(call, (context) =>
-    findMatchingNodes(context, filter, filterContext, ({ path, stat, excerpt }) => {
-      const excerptParts =
-        excerpt === null || !excerpts
-          ? []
-          : [`: ${excerpt.before}`, { text: excerpt.match, strong: true as const }, excerpt.after];
-      if (context.counts.found <= limit)
-        call.printResult([toZnodeLinkSegment(path), ...excerptParts], {
-          path,
-          stat: stat && toStatJson(stat),
-          excerpt,
-        });
-      if (context.counts.found >= limit) context.control.cancel();
-    }),
+  const unescape = call.args.isEnabled('--unescape') ? 'match' : 'count';
+  const counts = await runConsoleScan(call, (context) =>
+    findMatchingNodes(
+      context,
+      filter,
+      filterContext,
+      ({ path, stat, excerpt }) => {
+        const excerptParts =
+          excerpt === null || !excerpts
+            ? []
+            : [`: ${excerpt.before}`, { text: excerpt.match, strong: true as const }, excerpt.after];
+        if (context.counts.found <= limit)
+          call.printResult([toZnodeLinkSegment(path), ...excerptParts], {
+            path,
+            stat: stat && toStatJson(stat),
+            excerpt,
+          });
+        if (context.counts.found >= limit) context.control.cancel();
+      },
+      { unescape },
+    ),
   );
+  const { found, nodes, unopened, ownerUnknown } = counts;
+  for (const key of ['addedByUnescape', 'removedByUnescape'] as const)
+    if (unescape === 'count' && counts[key] !== undefined) call.note(key, { count: counts[key] });
   if (unopened !== undefined) call.note('unopened', unopened);
   if (ownerUnknown !== undefined) call.note('ownerUnknown', ownerUnknown);
   if (call.output.canAsk) call.note('found', { found: Math.min(found, limit), nodes });
@@ -115,10 +125,14 @@ function childMatches(call: CommandInvocation): Promise<void> {
 }
 
 const findCommand = {
-  usage: `${OPTIONS.map(({ usage }) => usage).join(' ')} [--limit hits] [--rate znodes] [filter...]`,
+  usage: `${OPTIONS.map(({ usage }) => usage).join(' ')} [--unescape] [--limit hits] [--rate znodes] [filter...]`,
   run: find,
 };
-const grepCommand = { usage: '[-i] [--limit hits] [--rate znodes] [path] [content]', older: 'show_matches', run: grep };
+const grepCommand = {
+  usage: '[-i] [--unescape] [--limit hits] [--rate znodes] [path] [content]',
+  older: 'show_matches',
+  run: grep,
+};
 
 export const searchCommands: ConsoleCommandGroup = {
   find: findCommand,
