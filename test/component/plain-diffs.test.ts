@@ -1,22 +1,30 @@
 /** Tests the diffs that are drawn without the editor. */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
 import DifferenceValues from '#app/compare/view/DifferenceValues.vue';
-import ChangedLines from '#app/explorer/view/dialogs/ChangedLines.vue';
+import ChildValueCell from '#app/explorer/view/ChildValueCell.vue';
+import ValueEditDiff from '#app/explorer/view/dialogs/ValueEditDiff.vue';
+import { useLensesStore } from '#features/lenses/view/store.ts';
 import type { TransferZnodeResult } from '#app/jobs/view/stores/jobs.ts';
 import ValueDiff from '#app/watches/view/ValueDiff.vue';
-import { toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
+import { createNodeReadResult, toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
 import { openWindow } from './support/window.ts';
 
 const BEFORE = 'port = 80';
 const AFTER = 'port = 80  ';
-const toColumn = (text: string) => ({ title: text, data: toUtf8Bytes(text), stat: undefined, note: null });
+const toColumn = (text: string) => ({ title: 'Version', data: toUtf8Bytes(text), stat: undefined, note: null });
 const toNode = (text: string) =>
   ({ data: toUtf8Bytes(text), kind: 'persistent', ttlMs: null, stat: null, acl: null, aclMasked: false }) as const;
 
 const DIFFS = {
-  'Save all': () => h(ChangedLines, { before: [BEFORE], after: [AFTER], format: String }),
+  'Save all': (connectionId: string) =>
+    h(ValueEditDiff, {
+      edit: { connectionId, path: '/a', before: createNodeReadResult(BEFORE, 0), data: toUtf8Bytes(AFTER) },
+      root: undefined,
+      status: 'edited',
+      obstacle: undefined,
+    }),
   History: (connectionId: string) =>
     h(ValueDiff, { connectionId, path: '/a', before: toColumn(BEFORE), after: toColumn(AFTER) }),
   Compare(connectionId: string) {
@@ -31,6 +39,24 @@ const DIFFS = {
 test.each(Object.entries(DIFFS))('%s marks trailing whitespace, and keeps the text of the line', async (_, render) => {
   const { show, connectionId } = await openWindow();
   await show(() => render(connectionId));
-  const marks = [...document.querySelectorAll('.trailing')];
+  const marks = [...document.querySelectorAll('ins')];
   expect(marks.map((mark) => [mark.textContent, mark.parentElement?.textContent])).toEqual([['  ', AFTER]]);
 });
+
+const renderChild = (connectionId: string) =>
+  h(ChildValueCell, {
+    connectionId,
+    path: '/a',
+    brief: { stat: null, locked: false, error: null, value: { kind: 'text', text: AFTER } },
+  });
+
+test.each(Object.entries({ ...DIFFS, Children: renderChild }))(
+  '%s hides a value that a lens calls secret',
+  async (_, render) => {
+    const { show, connectionId } = await openWindow();
+    vi.spyOn(useLensesStore(), 'isSecret').mockReturnValue(true);
+    await show(() => render(connectionId));
+    expect(document.body.textContent).toMatch(/hidden/);
+    expect(document.body.textContent).not.toContain('port = ');
+  },
+);

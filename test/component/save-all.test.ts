@@ -91,7 +91,7 @@ test('a conflict shows the lines that the other client has changed, also in a lo
   await writeTheirs(`${lines}max=3`);
   await click('Change 2 values');
   await findControl('Keep mine');
-  expect(document.querySelector('.theirs')?.textContent).toMatch(/- max=1\s*\+ max=3/);
+  expect(document.querySelector('.theirs')?.textContent).toMatch(/31−max=131\+max=3/);
 });
 
 test('Cancel tries to withdraw the running save', async () => {

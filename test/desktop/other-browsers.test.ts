@@ -44,6 +44,7 @@ for (const name of ['firefox', 'webkit'] as const)
       ]);
       await withOtherClient(async (client) => {
         await client.create('/text', 'hello');
+        await client.create('/db', 'url=db?password=k3Yp&ssl=true');
         await client.create('/binary', '\u0001\u0002\u0003');
       });
       home = createDataDirectoryWithProfile(session, servers.connectString);
@@ -84,6 +85,16 @@ for (const name of ['firefox', 'webkit'] as const)
       await session.clickAt(250, 600);
       await eventually(async () => expect(await browser.run('return document.hasFocus()')).toBe(true));
       await session.screenshot(name);
+    }
+
+    async function revealSecret(): Promise<void> {
+      await browser.click('[data-key="/db"]');
+      await browser.waitFor('.secret-mask');
+      const readStyle = 'return getComputedStyle(document.querySelector(".secret-mask")).webkitTextSecurity';
+      expect(await browser.run(readStyle)).toBe('disc');
+      await session.screenshot(`${name}-mask`);
+      await browser.click('.secret-mask');
+      await browser.waitFor('.view-lines:not(:has(.secret-mask))');
     }
 
     async function editAndCopyText(): Promise<void> {
@@ -134,6 +145,7 @@ for (const name of ['firefox', 'webkit'] as const)
 
     test('connects, edits, copies, watches and exports without an uncaught error', { timeout: 300_000 }, async () => {
       await connect();
+      await revealSecret();
       await editAndCopyText();
       await editAndCopyBytes();
       await watchAndExport();

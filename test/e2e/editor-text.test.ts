@@ -8,7 +8,9 @@ import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   clickTreeRowMenuItem,
+  doubleClickEditorText,
   getEditedBadge,
+  getToast,
   getTreeRow,
   getValueEditor,
   getZnodeDetailPane,
@@ -34,14 +36,24 @@ async function edit(page: Page, path: string): Promise<void> {
   await getValueEditor(page, path).focus();
 }
 
-/** Returns a function that says whether a secret has been in the DOM since this call, however briefly. */
+/** Returns a function that says whether a secret has been readable since this call, even for one frame. */
 async function watchForSecret(page: Page): Promise<() => Promise<boolean>> {
   const state = await page.evaluateHandle(() => {
     const seen = { secret: false };
-    new MutationObserver(() => (seen.secret ||= document.body.textContent.includes('hunter'))).observe(document.body, {
-      subtree: true,
-      childList: true,
-      characterData: true,
+    const isReadable = (): boolean => {
+      const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+      while (walker.nextNode()) {
+        const { textContent, parentElement: element } = walker.currentNode;
+        // The edit context is only for screen readers.
+        if (!textContent?.includes('hunter') || element!.closest('.native-edit-context')) continue;
+        if (getComputedStyle(element!).getPropertyValue('-webkit-text-security') !== 'disc') return true;
+      }
+      return false;
+    };
+    requestAnimationFrame(function check() {
+      // The timer fires after the frame has been painted.
+      setTimeout(() => (seen.secret ||= isReadable()));
+      requestAnimationFrame(check);
     });
     return seen;
   });
@@ -58,8 +70,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     const { app, page } = await suite.openShared(undefined, {}, LAPTOP);
     const wasShown = await watchForSecret(page);
     await edit(page, '/db');
-    await press(page, 'Mod+End 0 ArrowUp End Backspace');
-    await waitForEditorText(page, '/db', 'password=\nmax=200');
+    await press(page, 'Mod+End 0 ArrowUp End Shift+Home Backspace');
+    await waitForEditorText(page, '/db', 'db\n\nmax=200');
     await press(page, 'Mod+z Alt+ArrowUp Home Delete');
     await waitForEditorText(page, '/db', /^assword=••••••\nhost/);
     await click(page, 'Show diff');
@@ -83,7 +95,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     expect(await wasShown()).toBe(false);
   });
 
-  test('a copy asks whether to include the secrets, and a pasted mask is saved only after a question', async () => {
+  test('a copy has the secrets unless the user hides them, and a pasted mask is saved only after a question', async () => {
     await suite.other.create('/from', DATABASE);
     await suite.other.create('/to', 'old');
     const masked = DATABASE.replace('hunter2 too', '••••••');
@@ -92,21 +104,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     await edit(page, '/from');
     await press(page, 'Shift+End Mod+c');
     await expectClipboard(page, 'host=db');
+    expect(await getToast(page, 'hidden secret').count()).toBe(0);
     await press(page, 'Mod+a Mod+c');
-    await captureScreenshotVariants(app, page, 'mask-copy');
-    await click(page, 'Copy without secrets');
+    await expectClipboard(page, DATABASE);
+    await getToast(page, 'Copied, including a hidden secret').waitFor();
+    await press(page, 'Mod+Home ArrowDown Shift+End Mod+F3 Mod+f');
+    expect(await page.getByRole('textbox', { name: 'Find' }).inputValue()).toBe('');
+    await press(page, 'Escape Mod+a');
+    await page.locator('.secret-mask').first().click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Copy with secrets hidden' }).hover();
+    await press(page, 'Enter');
     await expectClipboard(page, masked);
-    await press(page, 'Mod+Home ArrowDown Shift+End Mod+f');
-    await page.waitForFunction(() =>
-      [...document.fonts].some(({ family, status }) => family.includes('Secret Mask') && status === 'loaded'),
-    );
-    await captureScreenshotVariants(app, page, 'mask-find');
-    await page.getByRole('textbox', { name: 'Find' }).press('ControlOrMeta+c');
-    await click(page, 'Copy without secrets');
-    await expectClipboard(page, 'password=••••••');
-    await getValueEditor(page, '/from').focus();
-    await press(page, 'Escape Mod+a Mod+c');
-    await click(page, 'Copy without secrets');
     await edit(page, '/to');
     await press(page, 'Mod+a Mod+v Mod+s');
     await page.getByRole('alertdialog', { name: 'Save •••••• as text?' }).waitFor();
@@ -120,7 +128,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
 
     await edit(page, '/from');
     await press(page, 'Mod+a Mod+x');
-    await click(page, 'Copy with secrets');
     await expectClipboard(page, DATABASE);
     await press(page, 'Mod+z');
     await getEditedBadge(page, '/from').waitFor({ state: 'detached' });
@@ -141,8 +148,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
       await page.locator('[role=dialog]').waitFor({ state: 'detached' });
     }
     await edit(page, '/asks');
-    await press(page, 'End Backspace');
-    await page.keyboard.insertText('••••••');
+    await press(page, 'Mod+a');
+    await page.keyboard.insertText('password=••••••');
     await runPaletteCommand(page, 'Save all');
     // The review lists the changed secret, although both lines look the same.
     await dialog.getByText('password=••••••').nth(1).waitFor();
@@ -169,9 +176,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     await suite.other.create('/json', '{"host":"db.internal","password":"hunter2","token":"hunter3"}');
     const { app, page } = await suite.openShared(undefined, {}, LAPTOP);
     await navigateToNode(page, '/json');
-    await waitForEditorText(page, '/json', '"token": ••••••\n');
+    await waitForEditorText(page, '/json', '"token": "••••••"\n');
     await page.getByRole('textbox', { name: 'Data of /json' }).focus();
-    await press(page, 'Mod+End ArrowLeft ArrowLeft Shift+ArrowLeft " x "');
+    await doubleClickEditorText(getZnodeDetailPane(page, '/json'), 'hunter3');
+    await press(page, 'x');
     await click(page, 'Show diff');
     await page.getByRole('dialog').locator('.secret-mask').nth(3).waitFor();
     await captureScreenshotVariants(app, page, 'mask-json');
@@ -196,22 +204,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     expect(await wasShown()).toBe(false);
   });
 
-  test('a typed secret is hidden when its line is left or saved, and lines keep their real numbers', async () => {
+  test('a typed secret is hidden when its line is left or saved', async () => {
     const stored = 'password: |\n  one\n  two\nmax: 20';
     await suite.other.create('/typed', stored);
     const { page } = await suite.openShared(undefined, {}, LAPTOP);
     const pane = getZnodeDetailPane(page, '/typed');
     await edit(page, '/typed');
-    await pane.getByText('Line 1 has a hidden secret.').waitFor({ state: 'attached' });
+    await waitForEditorText(page, '/typed', 'password: |\n  ••••••\n••••••\nmax');
     await press(page, 'Mod+End');
     await pane.getByText('Ln 4, Col 8').waitFor();
-    expect(await pane.locator('.line-numbers').allInnerTexts()).toEqual(['1', '4']);
     await page.keyboard.type('\ntoken: ab');
     await waitForEditorText(page, '/typed', /token: ab$/);
     await press(page, 'ArrowUp');
     await waitForEditorText(page, '/typed', /token: ••••••$/);
     await press(page, 'Mod+End c');
-    await waitForEditorText(page, '/typed', /token: ••••••c$/);
+    await waitForEditorText(page, '/typed', /token: abc$/);
     await press(page, 'Mod+s');
     await waitForEditorText(page, '/typed', /token: ••••••$/);
     await expectStored('/typed', `${stored}\ntoken: abc`);

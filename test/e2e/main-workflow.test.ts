@@ -167,7 +167,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
   });
 
   job('edit and save again', [`Save ${PROPERTIES}?`], async () => {
-    await replaceWord(PROPERTIES, 'db1', 'db2');
+    await replaceWord(PROPERTIES, 'k3Yp', 'n3w');
     await save(PROPERTIES);
     expect((await other.getData(PROPERTIES)).stat.version).toBe(2);
   });
@@ -175,11 +175,18 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
   job('save all', ['Change 3 values on orders?', typeName('orders')], async () => {
     await replaceWord(CRLF, '20', '30');
     await replaceWord(ONE_LINE_JSON, 'db1', 'db2');
-    await getTreeRow(page, YAML).click();
-    await click('Show secrets', getZnodeDetailPane(page, YAML));
     await replaceWord(YAML, '8080', '9090');
     await click('3 unsaved');
+    await getDialog().locator('ins').first().waitFor();
+    expect((await getDialog().locator('ins').allInnerTexts()).sort()).toEqual(['30', '9090', 'db2']);
     await confirm('Change 3 values', 'orders');
+  });
+
+  job('merge with another client', [`Save ${ONE_LINE_JSON}?`], async () => {
+    await replaceWord(ONE_LINE_JSON, '3600', '7200');
+    await replaceAsOtherClient(ONE_LINE_JSON, '"retries":3', '"retries":5');
+    await click('Merge changes');
+    await save(ONE_LINE_JSON);
   });
 
   job('create', ['New znode'], async () => {

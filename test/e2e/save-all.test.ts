@@ -103,7 +103,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'edits on the produ
     await click('Take theirs');
     await page.getByRole('listitem').filter({ hasText: 'Discarded your changes' }).getByText('Undo').click();
     await click('Compare');
-    await page.getByText('The other client changed other lines').waitFor();
+    await page.getByText('The other client changed other parts').waitFor();
     await captureScreenshotVariants(app, page, 'merge');
     await click('Merge changes');
     await waitForEditorText(page, '/merged', 'host=db2\npassword=••••••\nmax=200');

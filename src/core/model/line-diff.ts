@@ -21,7 +21,11 @@ export interface ChangedLines {
  * Finds the lines that differ between two texts. If large texts differ too much, all lines between their common prefix
  * and suffix count as changed.
  */
-export function findChangedLines(before: readonly string[], after: readonly string[]): ChangedLines {
+export function findChangedLines(
+  before: readonly string[],
+  after: readonly string[],
+  maxEdits = Infinity,
+): ChangedLines {
   let start = 0;
   while (start < before.length && start < after.length && before[start] === after[start]) start++;
   let beforeEnd = before.length;
@@ -30,7 +34,7 @@ export function findChangedLines(before: readonly string[], after: readonly stri
     beforeEnd--;
     afterEnd--;
   }
-  const changes = diffWithinLimits(before.slice(start, beforeEnd), after.slice(start, afterEnd));
+  const changes = diffWithinLimits(before.slice(start, beforeEnd), after.slice(start, afterEnd), maxEdits);
   const removals = changes.filter(({ added }) => !added);
   const additions = changes.filter(({ removed }) => !removed);
   return { before: collectLineNumbers(removals, start), after: collectLineNumbers(additions, start) };
@@ -38,10 +42,10 @@ export function findChangedLines(before: readonly string[], after: readonly stri
 
 type Change = Pick<ArrayChange<string>, 'added' | 'removed' | 'count'>;
 
-function diffWithinLimits(before: string[], after: string[]): readonly Change[] {
+function diffWithinLimits(before: string[], after: string[], maxEdits: number): readonly Change[] {
   const lines = before.length + after.length;
   const isSmall = before.length * after.length <= MAX_EXACT_PAIRS;
-  const maxEditLength = isSmall ? lines : Math.min(MAX_EDITS, Math.floor(MAX_STEPS / lines));
+  const maxEditLength = Math.min(maxEdits, isSmall ? lines : Math.min(MAX_EDITS, Math.floor(MAX_STEPS / lines)));
   return (
     diffArrays(before, after, { maxEditLength }) ?? [
       { added: false, removed: true, count: before.length },

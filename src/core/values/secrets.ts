@@ -1,6 +1,6 @@
 /**
- * Detects text that looks like a secret, so that it can be masked until the user reveals it. Detection must take linear
- * time.
+ * Detects text that looks like a secret, and redacts it generously, for logs and other text that leaves the app.
+ * masks.ts narrows that for the window. Detection must take linear time.
  */
 
 export const SECRET_MASK = '••••••';
@@ -39,14 +39,14 @@ const REST_OF_LINE = /\S.*/y;
 const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
 /** Matches secrets that are recognizable without a name: the password in a URL, and a PEM private key. */
 const INLINE_SECRET =
-  /(?<=:\/\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|(?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,2})[\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
+  /(?<=:\\?\/\\?\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|(?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,2})[\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
 
 export interface SecretSpan {
   readonly start: number;
   readonly end: number;
 }
 
-function matchEnd(pattern: RegExp, text: string, start: number): number | null {
+export function matchEnd(pattern: RegExp, text: string, start: number): number | null {
   pattern.lastIndex = start;
   return pattern.test(text) ? pattern.lastIndex : null;
 }
@@ -55,7 +55,7 @@ function matchEnd(pattern: RegExp, text: string, start: number): number | null {
  * Returns the index at which the value of a `name=value` pair ends. If the name is at the start of a line, as in
  * properties files and YAML, the value may contain spaces.
  */
-function findValueEnd(text: string, nameStart: number, start: number): number | null {
+export function findValueEnd(text: string, nameStart: number, start: number): number | null {
   if (text[start - 1] === '>') return matchEnd(IN_ELEMENT, text, start);
   let margin = nameStart;
   while (text[margin - 1] === ' ' || text[margin - 1] === '\t') margin--;
@@ -64,21 +64,35 @@ function findValueEnd(text: string, nameStart: number, start: number): number | 
   return matchEnd(QUOTED, text, start) ?? matchEnd(yamlBlock, text, start) ?? matchEnd(REST_OF_LINE, text, start);
 }
 
-/** Returns the ranges of the secrets in a text, sorted and without overlaps. */
-export function findSecretSpans(text: string): SecretSpan[] {
+/**
+ * Returns the ranges of the secrets in a text, sorted and without overlaps.
+ *
+ * @param locate Returns the secret in the value of a secret name.
+ */
+export function findSecretSpans(
+  text: string,
+  locate = (_name: string, nameStart: number, start: number): SecretSpan | null => ({
+    start,
+    end: findValueEnd(text, nameStart, start) ?? start,
+  }),
+): SecretSpan[] {
+  if (!SECRET_HINT.test(text)) return [];
   const named: SecretSpan[] = [];
   for (const { index, 0: lead, 1: name = '' } of text.matchAll(NAME_BEFORE_VALUE)) {
-    if (index < (named.at(-1)?.end ?? 0) || !isSecretName(name)) continue;
-    const start = index + lead.length;
-    const end = findValueEnd(text, index, start);
-    if (end !== null) named.push({ start, end });
+    if (index < (named.at(-1)?.end ?? 0) || !SECRET_HINT.test(name) || !isSecretName(name)) continue;
+    const span = locate(name, index, index + lead.length);
+    if (span !== null && span.end > span.start) named.push(span);
   }
   const unnamed = Array.from(text.matchAll(INLINE_SECRET), ({ index, 0: secret }) => ({
     start: index,
     end: index + secret.trimEnd().length,
   }));
+  return mergeSpans([...named, ...unnamed]);
+}
+
+export function mergeSpans(unsorted: SecretSpan[]): SecretSpan[] {
   const spans: SecretSpan[] = [];
-  for (const span of [...named, ...unnamed].sort((a, b) => a.start - b.start)) {
+  for (const span of unsorted.sort((a, b) => a.start - b.start)) {
     const last = spans.at(-1);
     if (last === undefined || span.start >= last.end) spans.push(span);
     else spans[spans.length - 1] = { start: last.start, end: Math.max(last.end, span.end) };
@@ -90,12 +104,11 @@ export function findSecretSpans(text: string): SecretSpan[] {
  * A fast pre-check for words such as `pass` or `token`. A text without any of them has no detectable secret, so most
  * texts need no further scan.
  */
-const SECRET_HINT = /pass|pwd|secret|token|credential|key|密|@/i;
+const SECRET_HINT = /pass|pw|secret|token|credential|key|密|@/i;
 
 /** Whether a znode appears to hold a secret, judging by its name or its data. */
 export const nodeContainsSecret = (name: string, text: string): boolean =>
-  (text !== '' && SECRET_HINT.test(name) && isSecretName(name)) ||
-  (SECRET_HINT.test(text) && findSecretSpans(text).length > 0);
+  (text !== '' && SECRET_HINT.test(name) && isSecretName(name)) || findSecretSpans(text).length > 0;
 
 const ENCODED_PARAMETER = /(?<=%3F|%26)([\w.-]{1,200})%3D[^/]*?(?=%26|\/|$)/gi;
 const ENCODED_PASSWORD = /(%3A%2F%2F[\w.-]{0,200}%3A)(?:(?!%2F|%3F)[^/]){1,600}(?=%40)/gi;
@@ -108,16 +121,20 @@ export function maskSecretsInPath(path: string): string {
 }
 
 /** Masks the secrets in a text, such as the `x` in `db.password=x` or `"apiToken": "x"`. */
-export const maskSecretsInText = (text: string): string => replaceSecrets(text, () => SECRET_MASK);
+export const maskSecretsInText = (text: string): string => replaceSpans(text, findSecretSpans(text));
 
 /** Masks the secrets in the value of the znode at `path`. The lines keep their positions, also within a secret. */
 export function maskSecretsInLines(path: string, lines: readonly string[]): string[] {
   if (isSecretName(path)) return lines.map(() => SECRET_MASK);
-  return replaceSecrets(lines.join('\n'), (secret) => secret.replace(/[^\n]+/g, SECRET_MASK)).split('\n');
+  const text = lines.join('\n');
+  return replaceSpans(text, findSecretSpans(text), (secret) => secret.replace(/[^\n]+/g, SECRET_MASK)).split('\n');
 }
 
-function replaceSecrets(text: string, replace: (secret: string) => string): string {
-  const spans = findSecretSpans(text);
+export function replaceSpans(
+  text: string,
+  spans: readonly SecretSpan[],
+  replace = (_secret: string) => SECRET_MASK,
+): string {
   return (
     spans
       .map(({ start, end }, at) => text.slice(spans[at - 1]?.end ?? 0, start) + replace(text.slice(start, end)))

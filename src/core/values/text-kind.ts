@@ -57,7 +57,7 @@ function isYaml(lines: readonly string[]): boolean {
   let keys = 0;
   for (const line of lines) {
     if (/^\s*(- )?["']?[\w.\-/ ]+["']?:(\s|$)/.test(line)) keys++;
-    else if (!/^\s*(#|- |-$|---\s*$|[\]}]\s*$|\{[{%])/.test(line) && !/^\s{2,}\S/.test(line)) return false;
+    else if (!/^\s*(#|- |-$|---\s*$|[\]}]["']?\s*$|\{[{%])/.test(line) && !/^\s{2,}\S/.test(line)) return false;
   }
   return keys > 0;
 }

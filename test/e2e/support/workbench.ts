@@ -178,7 +178,9 @@ export async function readEditorText(page: Page, path: string): Promise<string> 
         top: parseFloat((line as HTMLElement).style.top),
         text: Array.from(line.querySelectorAll(':scope > span > span'), (part) =>
           part.matches('.secret-mask') ? '••••••' : part.textContent,
-        ).join(''),
+        )
+          .join('')
+          .replace(/•{7,}/g, '••••••'),
       })),
   );
   return positionedLines

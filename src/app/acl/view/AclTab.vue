@@ -243,6 +243,7 @@ useNodeSaveAction({
     <LoadingIndicator v-else />
     <SaveReviewDialog
       v-if="step === 'reviewing'"
+      shows-secrets
       :title="t('review.aclTitle', { name: formatZnodePath(path) })"
       :connection-name="access.connectionName"
       :before="encodeAclAsText(current?.acl ?? [])"

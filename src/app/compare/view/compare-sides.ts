@@ -1,5 +1,6 @@
 /** Names the two sides of a comparison. */
 
+import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { ComparisonSideKey } from './difference-selection.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
@@ -43,6 +44,11 @@ export function resolveSidePath({ source }: ComparisonSide, relative: string): s
   const root = source.kind === 'live' ? source.path : `/${source.below}`;
   return relative === '' ? root : `${root === '/' ? '' : root}/${relative}`;
 }
+
+export const isSecretOnAnySide = (sides: readonly ComparisonSide[], path: string): boolean =>
+  sides.some((side) =>
+    isSecretZnode(side.source.kind === 'live' ? side.source.connectionId : undefined, resolveSidePath(side, path)),
+  );
 
 /** Returns the znode whose custom format applies to each side. A file has no formats, so it uses the other side's. */
 export function listValueOrigins(sides: readonly ComparisonSide[], path: string) {

@@ -5,9 +5,10 @@ import { formatAcl, type Acl } from '#core/model/acl.ts';
 import { escapeValueForDisplay } from '#core/model/display-escape.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { formatSequenceSuffix } from '#core/model/znode-path.ts';
-import { isSecretName, maskSecretsInText, SECRET_MASK } from '#core/values/secrets.ts';
-import { buildValueDiffSides } from '../../values/view/layered-value.ts';
+import { SECRET_MASK } from '#core/values/secrets.ts';
+import { maskHiddenSecrets, type HiddenSecrets } from '../../values/view/hidden-secrets.ts';
 import { removeLineBreak, showTrailingWhitespace, toSummaryLine } from '../../values/view/trailing-whitespace.ts';
+import { buildValueDiffSides } from '../../values/view/layered-value.ts';
 import { decodeUtf8Text } from '../../values/view/utf8-text.ts';
 import type { TransferZnodeDetails, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 
@@ -20,13 +21,6 @@ export type ZnodeSummary =
   | { readonly kind: 'absent' | 'noData' | 'empty' | 'unknown' }
   | { readonly kind: 'binary'; readonly bytes: number }
   | { readonly kind: 'mode'; readonly mode: TransferZnodeDetails['kind'] };
-
-/** Returns the decoded text of both sides, or null for a binary value. A missing value is an empty text. */
-export function decodePairAsText({ a, b }: ZnodePair): (string | null)[] {
-  return buildValueDiffSides([a?.data ?? null, b?.data ?? null]).map(({ data }) =>
-    data === null || data.length === 0 ? '' : (decodeUtf8Text(data)?.text ?? null),
-  );
-}
 
 /** Formats an ACL entry without the password hash of a digest. */
 const formatAclBriefly = (acl: Acl): string =>
@@ -46,19 +40,16 @@ function findLineToShow(a: readonly string[], b: readonly string[]): number {
 
 /**
  * Summarizes what differs: the first differing line of the data, or else the ACL or the create mode.
- *
- * @param secretPaths The znode's path on each side if secrets must be masked, or null if they are shown.
  */
 export function summarizeDifference(
   pair: ZnodePair,
   differences: TransferZnodeResult['differences'],
-  secretPaths: readonly string[] | null,
+  hidden: HiddenSecrets | null,
 ): Record<'a' | 'b', ZnodeSummary> {
-  const isSecret = secretPaths?.some((path) => isSecretName(path)) === true;
-  const mask = (text: string): string =>
-    isSecret ? SECRET_MASK : secretPaths === null ? text : maskSecretsInText(text);
+  const sides = buildValueDiffSides([pair.a?.data ?? null, pair.b?.data ?? null]);
+  const texts = sides.map(({ data }) => (data === null ? '' : decodeUtf8Text(data)?.text));
   // Masking comes first, because a secret can span several lines.
-  const [a, b] = decodePairAsText(pair).map((text) => (text === null ? null : mask(text).split(/(?<=\n)/)));
+  const [a, b] = texts.map((text) => (text === undefined ? null : maskHiddenSecrets(text, hidden).split(/(?<=\n)/)));
   const lineAt = findLineToShow(a ?? [], b ?? []);
 
   function summarize(

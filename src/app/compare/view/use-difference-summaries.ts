@@ -3,7 +3,7 @@
 import { onScopeDispose, shallowReactive, watch } from 'vue';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { useJobsStore, type TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
-import { resolveSidePath, type ComparisonSide } from './compare-sides.ts';
+import { isSecretOnAnySide, type ComparisonSide } from './compare-sides.ts';
 import { summarizeDifference, type ZnodeSummary } from './difference-summary.ts';
 
 /** Each row of a file is found by reading that file again. */
@@ -30,9 +30,9 @@ export function useDifferenceSummaries(
     const pair = await jobs.difference(jobId(), path).catch(() => null);
     inFlight.delete(path);
     if (current === generation) {
-      const secretPaths = app.settings.hideSecrets ? sides().map((side) => resolveSidePath(side, path)) : null;
+      const hidden = app.settings.hideSecrets ? { isWholeValue: isSecretOnAnySide(sides(), path) } : null;
       if (summaries.size >= MAX_CACHED_SUMMARIES) summaries.clear();
-      summaries.set(path, pair === null ? UNKNOWN : summarizeDifference(pair, differences, secretPaths));
+      summaries.set(path, pair === null ? UNKNOWN : summarizeDifference(pair, differences, hidden));
     }
     readNext();
   }

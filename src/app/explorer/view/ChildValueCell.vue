@@ -2,13 +2,14 @@
 /** The value cell of the children table: a one-line preview with secrets masked, or a description of the value. */
 import { computed } from 'vue';
 import { escapeValueForDisplay } from '#core/model/display-escape.ts';
-import { isSecretName } from '#core/values/secrets.ts';
+import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import type { NodeRowSummary } from './stores/children-table.ts';
 import Badge from '../../shared/view/components/base/Badge.vue';
 
-const { path, brief } = defineProps<{
+const { connectionId, path, brief } = defineProps<{
+  connectionId: string;
   path: string;
   /** The child's Stat and data preview, or undefined until the child has been read. */
   brief: NodeRowSummary | undefined;
@@ -16,7 +17,7 @@ const { path, brief } = defineProps<{
 const { t, count } = useText();
 const app = useAppStore();
 
-const isHidden = computed(() => app.settings.hideSecrets && isSecretName(path));
+const isHidden = computed(() => app.settings.hideSecrets && isSecretZnode(connectionId, path));
 const preview = computed(() => {
   if (brief === undefined) return '';
   const { value, stat } = brief;

@@ -227,7 +227,12 @@ watch(
             :neighbours="listNeighbours(names, at, String)"
             :brief="table.summaryOf(item)"
           />
-          <ChildValueCell class="value" :path="joinPath(path, item)" :brief="table.summaryOf(item)" />
+          <ChildValueCell
+            class="value"
+            :connection-id="connectionId"
+            :path="joinPath(path, item)"
+            :brief="table.summaryOf(item)"
+          />
           <span class="size numeric">{{
             table.summaryOf(item)?.stat?.dataLength ? bytes(table.summaryOf(item)?.stat?.dataLength ?? 0) : ''
           }}</span>

@@ -4,7 +4,7 @@
  * actions.
  */
 import { refAutoReset } from '@vueuse/core';
-import { computed, watch } from 'vue';
+import { computed, defineAsyncComponent, watch } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import {
@@ -22,6 +22,8 @@ import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 import { toEditRef } from '#app/znodes/core/save-state.ts';
+
+const MergeOffer = defineAsyncComponent(() => import('./dialogs/MergeOffer.vue'));
 
 const { doc } = defineProps<{
   doc: NodeEditorState;
@@ -70,6 +72,14 @@ const saslOffer = useSaslOffer(() =>
       t('node.banner.changed', { version: remoteChange.stat.version, time: time(Number(remoteChange.stat.mtime)) })
     "
   >
+    <!-- With a custom format, only the comparison decodes the other client's value. -->
+    <MergeOffer
+      v-if="doc.base && doc.draft && !doc.draft.formatId && !doc.conflict && !saves.isSaving(edit)"
+      button-only
+      :sides="[doc.base.data, doc.draft.data, remoteChange.data]"
+      :within="doc.draft.within"
+      @merge="nodes.rebase(doc.connectionId, doc.path, $event)"
+    />
     <Button size="small" @click="nodes.compare(doc.connectionId, doc.path)">{{ t('node.banner.compare') }}</Button>
     <Button size="small" @click="nodes.takeTheirs(doc.connectionId, doc.path)">{{
       t('node.conflict.takeTheirs')

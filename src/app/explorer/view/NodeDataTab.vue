@@ -23,6 +23,7 @@ import { useCommandHandler } from '../../shared/view/components/base/use-command
 import ValueLayerBar from './ValueLayerBar.vue';
 import ValueLayerNotes from './ValueLayerNotes.vue';
 import HiddenSecretsNotice from '../../values/view/HiddenSecretsNotice.vue';
+import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
 import NodeDataNotes from './NodeDataNotes.vue';
 import NodeDataStatusBar from './NodeDataStatusBar.vue';
 import NodeDataViewer from './NodeDataViewer.vue';
@@ -120,9 +121,9 @@ useNodeSaveAction({
         <IconButton
           :icon="WrapText"
           :label="t('node.data.wrap')"
-          :pressed="model.wrap"
+          :pressed="inspector.preferences.wrapsLines"
           :disabled="!doc.base || (view.longLine.value && view.formatted.value === null)"
-          @click="model.wrap = !model.wrap"
+          @click="inspector.toggleWrapping"
         />
         <IconButton :icon="Search" :label="t('node.data.find')" :disabled="!doc.base" @click="editor?.find()" />
       </template>
@@ -149,7 +150,7 @@ useNodeSaveAction({
       ref="editor"
       class="editor"
       v-bind="model.editorProps"
-      :wrap="model.wrap"
+      :wrap="inspector.preferences.wrapsLines"
       :hidden-secrets="model.secrets.forEditor.value"
       @cursor="model.setCursor"
       @keyboard="keyboard = $event"
@@ -221,7 +222,8 @@ useNodeSaveAction({
       :before="doc.base?.data ?? null"
       :after="model.data"
       :layers="layerNames"
-      :secrets="model.secrets"
+      :is-secret="isSecretZnode(doc.connectionId, doc.path)"
+      :shows-secrets="model.secrets.revealed.value"
       :before-label="
         t('review.now', { version: doc.base?.stat.version ?? '', size: bytes(doc.base?.data?.length ?? 0) }) +
         formatSuffix

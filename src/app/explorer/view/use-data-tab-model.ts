@@ -108,7 +108,10 @@ function useEditorProps(
         modelValue: readOnlyText.value,
         language,
         readOnly: true,
-        readOnlyReason: readOnlyReason || (binaryFormatNote.value ?? t('value.secrets.hiddenLocked')),
+        readOnlyReason:
+          readOnlyReason ||
+          (binaryFormatNote.value ??
+            t(layout.value === 'decoded' ? 'node.data.formattedLocked' : 'value.secrets.hiddenLocked')),
         label: t('value.readingOf', { path }),
       };
     const isLocked = readOnly || view.shown.value.textLocked;
@@ -174,7 +177,6 @@ export function useDataTabModel(
     problem,
     showsLayerBar,
     setMode,
-    wrap: ref<boolean>(false),
     cursor,
     setCursor: (position: CursorPosition) => void (cursor.value = position),
     editorProps: useEditorProps(doc, access, displayed, problem),

@@ -102,10 +102,13 @@ export function useTextLayout(
   );
   const properties = useDecodedProperties(text, mode);
   const { length } = text.value;
+  const isEditable = computed(() => jsonStyle.value !== null || properties.decoded.value !== null);
+  // An earlier choice never opens a value in a layout that is read-only.
   const isFormatted = ref<boolean>(
-    initiallyFormatted ??
+    (initiallyFormatted ??
       (properties.decoded.value === null ? lastChoiceWasFormatted : length <= MAX_AUTO_FORMAT_LENGTH) ??
-      (length > MIN_AUTO_FORMAT_LENGTH && length <= MAX_AUTO_FORMAT_LENGTH && jsonStyle.value !== null),
+      (length > MIN_AUTO_FORMAT_LENGTH && length <= MAX_AUTO_FORMAT_LENGTH)) &&
+      isEditable.value,
   );
   const formatted = computed(() =>
     isFormatted.value
@@ -123,9 +126,7 @@ export function useTextLayout(
     }),
     formatted,
     canFormat: computed(() => getTextFormatter(mode()) !== null || properties.decoded.value !== null),
-    canEditFormatted: computed(
-      () => formatted.value !== null && (jsonStyle.value !== null || properties.decoded.value !== null),
-    ),
+    canEditFormatted: computed(() => formatted.value !== null && isEditable.value),
     onStoredEdit(next) {
       // After an edit, keep showing the text as stored. Otherwise the formatted editor could replace this editor while
       // the user types, as soon as the text became valid.

@@ -1,6 +1,6 @@
 /**
- * Decides whether another display replaces the value editor. That can be a binary value decoded to JSON, a table, or
- * masked text instead of the hex editor, which cannot hide secrets.
+ * Decides whether another display replaces the value editor. That can be a binary value decoded to JSON, decoded JSON,
+ * a table, or masked text instead of the hex editor, which cannot hide secrets.
  */
 
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
@@ -10,10 +10,11 @@ import { decodeWithPreferredLayers, getLayerNames } from '../../values/view/laye
 import { toTextForSyntaxCheck } from '../../values/view/use-syntax-check.ts';
 import type { ValueLayerName } from '#core/values/layers.ts';
 import { flushPendingEdits } from '../../shared/view/base/pending-edits.ts';
+import { decodeJson, hasJsonEscapes } from '../../values/view/decode-json.ts';
 import { hasJsonTable } from '../../values/view/json-tables.ts';
 import { hasUnsavedData, type NodeEditorState } from '../../znodes/view/stores/node.ts';
 import type { ValueLayout } from '../../values/view/stores/value-view-preferences.ts';
-import { isSecretZnode } from '../../znodes/view/extensions.ts';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import type { ValueEditorModel } from './use-value-editor-model.ts';
 import type { ValueLayersModel } from './use-value-layers.ts';
 import { useSecretMasking, type SecretMasking } from '../../values/view/use-secret-masking.ts';
@@ -65,28 +66,34 @@ export function useValueDisplayState(
   const hasTable = computed(
     () => (binaryAsJson.value !== null || view.shown.value.mode === 'json') && hasJsonTable(detectedText.value ?? ''),
   );
+  const canDecode = computed(() => view.shown.value.mode === 'json' && hasJsonEscapes(view.text.value));
+  const isDecoded = shallowRef(false);
   const layouts = computed<readonly ValueLayout[]>(() => {
     if (secrets.hidden.value && isWhollySecret.value) return [];
     const textLayouts: ValueLayout[] =
       binaryAsJson.value !== null ? ['formatted'] : view.canFormat.value ? ['stored', 'formatted'] : [];
+    if (canDecode.value) textLayouts.push('decoded');
     return hasTable.value ? [...textLayouts, 'table'] : textLayouts;
   });
   const layout = computed<ValueLayout>({
-    get: () =>
-      choice.value.look === 'table' && layouts.value.includes('table')
-        ? 'table'
-        : binaryAsJson.value === null
-          ? view.layout.value
-          : 'formatted',
+    get() {
+      const chosen = isDecoded.value ? 'decoded' : choice.value.look;
+      if ((chosen === 'decoded' || chosen === 'table') && layouts.value.includes(chosen)) return chosen;
+      return binaryAsJson.value === null ? view.layout.value : 'formatted';
+    },
     set(next) {
       flushPendingEdits();
+      isDecoded.value = next === 'decoded';
+      if (next === 'decoded') return;
       update({ look: next });
       if (next !== 'table') view.layout.value = next;
     },
   });
   const hidesBytes = computed(() => secrets.hidden.value && view.shown.value.mode === 'hex');
-  const readOnlyText = computed(
-    () => binaryAsJson.value?.text ?? (hidesBytes.value ? (currentText.value ?? SECRET_MASK) : null),
+  const readOnlyText = computed(() =>
+    layout.value === 'decoded'
+      ? (decodeJson(view.text.value) ?? view.text.value)
+      : (binaryAsJson.value?.text ?? (hidesBytes.value ? (currentText.value ?? SECRET_MASK) : null)),
   );
   return { binaryAsJson, storedText, secrets, layouts, layout, readOnlyText };
 }

@@ -2,23 +2,18 @@
 /**
  * Compares two versions of a znode. The data appears in a diff editor, together with the kind and ACL of each version.
  */
-import { computed, defineAsyncComponent } from 'vue';
+import { computed } from 'vue';
 import { matchAcls } from '#core/model/acl-comparison.ts';
 import { formatAcl } from '#core/model/acl.ts';
-import { formatHexDump } from '../../values/view/hex-text.ts';
-import { buildValueDiffSides } from '../../values/view/layered-value.ts';
-import { decodeUtf8Text } from '../../values/view/utf8-text.ts';
-import { detectValueKind } from '../../values/view/value-kind.ts';
-import { toMonacoLanguage, resolveViewMode } from '../../values/view/view-mode.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeDetails } from './stores/jobs.ts';
-import HiddenSecretsNotice from '../../values/view/HiddenSecretsNotice.vue';
 import CustomFormatStatus from '../../values/view/CustomFormatStatus.vue';
 import { useDecodedValues, type ValueOrigin } from '../../values/view/use-decoded-values.ts';
-import { useSecretMasking } from '../../values/view/use-secret-masking.ts';
-
-const MonacoDiff = defineAsyncComponent(() => import('../../values/view/editor/MonacoDiff.vue'));
+import DiffNotes from '../../values/view/DiffNotes.vue';
+import { useValueDiff } from '../../values/view/use-value-diff.ts';
+import DiffFrame from '../../values/view/DiffFrame.vue';
+import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
 
 const {
   path,
@@ -42,33 +37,14 @@ const {
 const { t } = useText();
 const { bytes, milliseconds } = useFormat();
 
-const MAX_HEX_BYTES = 64 * 1024;
 const custom = useDecodedValues(() => [a, b].map((node, at) => ({ origin: origins?.[at], data: node?.data ?? null })));
-const sides = computed(() => {
-  const [left, right] = custom.sides.value;
-  return buildValueDiffSides([left?.data ?? null, right?.data ?? null]);
-});
-const isText = computed(() => sides.value.every(({ data }) => data === null || decodeUtf8Text(data) !== null));
-const isTruncated = computed(
-  () => !isText.value && sides.value.some(({ data }) => (data?.length ?? 0) > MAX_HEX_BYTES),
-);
-const language = computed(() =>
-  isText.value
-    ? toMonacoLanguage(resolveViewMode('auto', detectValueKind(sides.value[1].data ?? sides.value[0].data), 0).mode)
-    : 'plaintext',
-);
-
-const texts = computed(() =>
-  sides.value.map(({ data }) => {
-    // Null data, empty data and a missing znode are all shown as empty text. The label of each side of the diff says
-    // which case applies.
-    if (data === null || data.length === 0) return '';
-    return isText.value ? (decodeUtf8Text(data)?.text ?? '') : formatHexDump(data, MAX_HEX_BYTES);
-  }),
-);
-const secrets = useSecretMasking(
+const diff = useValueDiff(
   () => path,
-  () => texts.value,
+  () => ({ values: custom.values.value }),
+  () =>
+    [{ connectionId: undefined, path }, ...(origins ?? [])].some(
+      (each) => each && isSecretZnode(each.connectionId, each.path),
+    ),
 );
 
 function formatSideLabel(label: string, node: TransferZnodeDetails | null, at: 0 | 1): string {
@@ -82,7 +58,7 @@ function formatSideLabel(label: string, node: TransferZnodeDetails | null, at: 0
     size,
     ...(stat === null ? [] : [t('jobs.compare.version', { version: stat.version })]),
     custom.sides.value[at]?.label,
-    sides.value[at].chain,
+    diff.difference.value.sides[at].chain,
   ];
   return `${label}${t('common.colon')}${parts.filter(Boolean).join(t('common.comma'))}`;
 }
@@ -99,31 +75,18 @@ const acls = computed(() => ({ a: formatNodeAcl(a), b: formatNodeAcl(b) }));
 const omittedAcl = computed(() =>
   sourceAcl && b?.acl && matchAcls(sourceAcl, b.acl) === 'different' ? sourceAcl.map(formatAcl).join(', ') : null,
 );
-const original = computed(() => texts.value[0] ?? '');
-const modified = computed({ get: () => texts.value[1] ?? '', set: () => undefined });
 </script>
 
 <template>
   <div class="sides">
-    <p v-if="isTruncated" class="text-note">{{ t('jobs.compare.hexCut', { size: bytes(MAX_HEX_BYTES) }) }}</p>
     <CustomFormatStatus v-if="custom.status.value" v-bind="custom.status.value" />
-    <HiddenSecretsNotice :secrets="secrets" />
-    <p v-if="custom.isDecoding.value || (original === '' && modified === '')" class="valueless">
-      <span>{{ labels.a }}</span><span>{{ labels.b }}</span>
-    </p>
-    <div v-else class="frame">
-      <MonacoDiff
-        :key="`${original.length} ${language}`"
-        v-model:modified="modified"
-        class="diff"
-        read-only
-        :hidden-secrets="secrets.forEditor.value"
-        :original="original"
-        :language="language"
-        :original-label="labels.a"
-        :modified-label="labels.b"
-      />
-    </div>
+    <DiffNotes :diff="diff" />
+    <DiffFrame
+      :class="{ filled: diff.difference.value.texts.some(Boolean) }"
+      :diff="diff"
+      :before-label="labels.a"
+      :after-label="labels.b"
+    />
     <div v-if="acls.a !== '' || acls.b !== ''" class="acls" :class="{ differ: acls.a !== acls.b }">
       <p class="caption">{{ t('jobs.compare.acl') }}</p>
       <pre class="mono">{{ acls.a }}</pre>
@@ -144,7 +107,6 @@ const modified = computed({ get: () => texts.value[1] ?? '', set: () => undefine
   height: 100%;
 }
 
-.valueless,
 .acls {
   display: grid;
   flex: none;
@@ -154,14 +116,9 @@ const modified = computed({ get: () => texts.value[1] ?? '', set: () => undefine
   font-size: var(--text-sm);
 }
 
-.frame {
+.filled {
   flex: 1;
   min-height: 120px;
-  border: 1px solid var(--line);
-}
-
-.diff {
-  height: 100%;
 }
 
 .caption {

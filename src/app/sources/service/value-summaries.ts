@@ -5,7 +5,7 @@ import type { NodeRowSummary } from '../../znodes/contract/nodes.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
-import { maskSecretsInText } from '#core/values/secrets.ts';
+import { maskText } from '#core/values/masks.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
 import type { ZnodeTreeSource } from '../../shared/service/znodes/node-source.ts';
 
@@ -41,7 +41,7 @@ function summarizeText(fullText: string): NodeRowSummary['value'] {
   // Mask secrets before joining the lines, because the masking treats the rest of a line as the secret's value.
   const head = decodeEscapesIfProperties(fullText).slice(0, MAX_VALUE_BYTES);
   const text = collapseToLine(head);
-  const masked = collapseToLine(maskSecretsInText(head));
+  const masked = collapseToLine(maskText(head));
   return masked === text ? { kind: 'text', text } : { kind: 'text', text, masked };
 }
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One line of a plain diff. Its trailing whitespace is dotted, as in the editor, but is copied as it is. */
+/** The end of a line in a diff. Its trailing whitespace is dotted, as in the editor, but is copied as it is. */
 import { computed } from 'vue';
 
 const { text } = defineProps<{ text: string }>();

@@ -5,13 +5,17 @@ import Button from '../../shared/view/components/base/Button.vue';
 import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import type { SecretMasking } from './use-secret-masking.ts';
 
-const { secrets } = defineProps<{ secrets: SecretMasking }>();
+const { secrets } = defineProps<{ secrets: SecretMasking; hasChanged?: boolean }>();
 const { present, hidden, revealed } = secrets;
 const { t } = useText();
 </script>
 
 <template>
-  <NoticeBar v-if="present" :text="t(hidden ? 'value.secrets.hidden' : 'value.secrets.shown')">
+  <NoticeBar
+    v-if="present"
+    :severity="hasChanged ? 'warning' : 'info'"
+    :text="t(hasChanged ? 'value.secrets.changed' : hidden ? 'value.secrets.hidden' : 'value.secrets.shown')"
+  >
     <Button size="small" @click="revealed = hidden">{{
       t(hidden ? 'value.secrets.show' : 'value.secrets.hide')
     }}</Button>

@@ -2,7 +2,8 @@
 /** Shows a JSON list of similar objects as a table that can be sorted and filtered. */
 import { computed, ref } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { SECRET_MASK, isSecretName, maskSecretsInText } from '#core/values/secrets.ts';
+import { isMaskedName, maskText } from '#core/values/masks.ts';
+import { SECRET_MASK } from '#core/values/secrets.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../shared/view/names/name-order.ts';
 import { findJsonTables } from './json-tables.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -30,17 +31,13 @@ const table = computed(
 );
 const rows = computed(() => {
   const { path, columns: names, rows: jsonRows } = table.value;
-  const secret = names.map((name) => isSecretName(`${path.replace(/[.[]/g, '/')}/${name}`));
+  const secret = names.map((name) => isMaskedName(`${path.replace(/[.[]/g, '/')}/${name}`));
   return jsonRows.map(({ key, cells }): Row => [
     escapeForDisplay(key),
     ...names.map((name, at) => {
       const cell = cells.get(name) ?? '';
       const masked =
-        !hidesSecrets || cell === ''
-          ? cell
-          : secret[at] === true || isSecretName(key)
-            ? SECRET_MASK
-            : maskSecretsInText(cell);
+        !hidesSecrets || cell === '' ? cell : secret[at] === true || isMaskedName(key) ? SECRET_MASK : maskText(cell);
       return escapeForDisplay(masked.replace(/\s+/g, ' '));
     }),
   ]);

@@ -1,4 +1,4 @@
-/** The questions before hidden secrets are copied, and before a mask is saved in place of a secret. */
+/** The question before a mask is saved in place of a secret. */
 
 import { watch } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -33,15 +33,5 @@ export async function confirmSavingMask(paths: readonly string[]): Promise<boole
     text: t(paths.length === 1 ? 'value.saveMask.one' : 'value.saveMask.many', { path, n: paths.length }),
     confirm: t('review.saveAnyway'),
     cancel: t('review.back'),
-  });
-}
-
-export function confirmCopyingSecrets(): Promise<boolean> {
-  const { t } = useText();
-  return ask({
-    title: t('value.copySecrets.title'),
-    text: t('value.copySecrets.text'),
-    confirm: t('value.copySecrets.include'),
-    cancel: t('value.copySecrets.omit'),
   });
 }

@@ -1,6 +1,7 @@
 /** Merges two edits of a value within its layers, such as gzip. */
 
 import type { ValueLayerName } from '#core/values/layers.ts';
+import { mergeOneLineJson } from '../core/merge-json.ts';
 import { mergeText } from '../core/merge-text.ts';
 import { buildValueDiffSides, reencodeEditedValue, type LayeredValueEdit } from './layered-value.ts';
 import { encodeUtf8Text } from './utf8-text.ts';
@@ -21,7 +22,7 @@ export function mergeValues(values: MergeSides, layers?: readonly ValueLayerName
     .map((side) => (side.chain === chain && side.opened?.stopped === null ? detectValueKind(side.opened.bytes) : null))
     .map((detected) => (detected?.kind === 'binary' ? null : detected?.form));
   if (!opened || !base || !mine || !theirs) return null;
-  const text = mergeText(base.text, mine.text, theirs.text);
+  const text = mergeText(base.text, mine.text, theirs.text) ?? mergeOneLineJson(base.text, mine.text, theirs.text);
   if (text === null) return null;
   const { data, edit } = reencodeEditedValue(
     opened,

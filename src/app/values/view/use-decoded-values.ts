@@ -87,10 +87,12 @@ export function useDecodedValues(getValues: () => readonly StoredValue[]) {
   }
 
   const isDecoding = computed(() => formats.isLoading || (names.value.length > 0 && result.value === null));
+  const sides = computed(() => result.value?.map(addLabel) ?? values.value.map(({ data }) => addLabel({ data })));
+  const getData = (at: number) => (isDecoding.value ? null : (sides.value[at]?.data ?? null));
   return {
-    isDecoding,
-    /** The values to compare. Do not show them while `isDecoding` is true. */
-    sides: computed(() => result.value?.map(addLabel) ?? values.value.map(({ data }) => addLabel({ data }))),
+    sides,
+    /** The two values to compare. They are null while a command decodes them. */
+    values: computed(() => [getData(0), getData(1)] as const),
     /** The props of `CustomFormatStatus`, or null if no format applies. */
     status: computed(() =>
       names.value.length === 0

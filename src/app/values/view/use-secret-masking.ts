@@ -1,10 +1,10 @@
 /** Masks the secrets in a displayed value until the user reveals them. */
 
 import { computed, ref, watch, type ComputedRef, type Ref } from 'vue';
-import { SECRET_MASK, isSecretName } from '#core/values/secrets.ts';
+import { SECRET_MASK } from '#core/values/secrets.ts';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
-import { findRealSecrets, maskHiddenSecrets, type HiddenSecrets } from './secret-placeholders.ts';
+import { findHiddenSpans, maskHiddenSecrets, type HiddenSecrets } from './hidden-secrets.ts';
 
 export interface SecretMasking {
   readonly revealed: Ref<boolean>;
@@ -28,7 +28,7 @@ export interface SecretMasking {
 export function useSecretMasking(
   path: () => string,
   texts: () => readonly (string | null)[],
-  isWholeValueSecret = () => isSecretName(path()),
+  isWholeValueSecret: () => boolean,
   isShown = useIsOnScreen(),
 ): SecretMasking {
   const app = useAppStore();
@@ -37,14 +37,13 @@ export function useSecretMasking(
     () =>
       app.settings.hideSecrets &&
       texts().some((text) =>
-        text === null ? isWholeValueSecret() : findRealSecrets(text, isWholeValueSecret()).length > 0,
+        text === null ? isWholeValueSecret() : findHiddenSpans(text, { isWholeValue: isWholeValueSecret() }).length > 0,
       ),
   );
   const hidden = computed(() => !revealed.value && present.value);
   const forEditor = computed(() => {
     if (revealed.value || !app.settings.hideSecrets) return null;
-    const [first, ...others] = texts();
-    return { isWholeValue: isWholeValueSecret(), stored: others.length > 0 ? (first ?? undefined) : undefined };
+    return { isWholeValue: isWholeValueSecret(), stored: texts()[0] ?? undefined };
   });
   function hide(): void {
     revealed.value = false;

@@ -1,118 +1,97 @@
-/**
- * Describes what saving a value would change. The result is two texts to show side by side. If a text diff would be
- * meaningless or too slow, the result is the first differing byte instead.
- */
+/** Turns two values into the texts that every diff compares, and notes what those texts do not show. */
 
-import { formatJson } from '#core/values/json-text.ts';
+import { detectSingleLineJsonStyle, formatJson, formatSingleLineJson } from '#core/values/json-text.ts';
+import type { ValueLayerName } from '#core/values/layers.ts';
 import { HEX_ROW_BYTES, formatHexDump } from './hex-text.ts';
-import { measureLineCountAndMaxLength, convertLineEndings, type LineEnding, type DecodedText } from './utf8-text.ts';
-import type { TextValueKind } from '#core/values/text-kind.ts';
-import { detectValueKind, type DetectedValueKind } from './value-kind.ts';
-import { getAllowedEditorFeatures } from './view-mode.ts';
+import { buildValueDiffSides } from './layered-value.ts';
+import type { DecodedText, LineEnding } from './utf8-text.ts';
+import { detectValueKind, type ValueKind } from './value-kind.ts';
+import { MAX_BYTES_TO_OPEN_AS_TEXT, type ResolvedViewMode } from './view-mode.ts';
 import { formatXml } from './xml-layout.ts';
 
-/** Changes that a side-by-side diff does not show. */
-export interface InvisibleTextChange {
-  readonly lineEnding: { readonly from: LineEnding; readonly to: LineEnding } | null;
-  readonly bom: 'added' | 'removed' | null;
+export type Pair<T> = readonly [before: T, after: T];
+export const mapPair = <T, U>([before, after]: Pair<T>, map: (side: T) => U): Pair<U> => [map(before), map(after)];
+
+export type DiffNote =
+  | { readonly key: 'identical' | 'onlyEncoding' | 'formatted' | 'spacing' | 'bomAdded' | 'bomRemoved' | 'partial' }
+  | { readonly key: 'firstDifference'; readonly at: number }
+  | { readonly key: 'lineEnding'; readonly from: LineEnding; readonly to: LineEnding };
+
+export interface DiffInput {
+  readonly values: Pair<Uint8Array | null>;
+  /** The layers with which one of the values was edited. By default, they are detected. */
+  readonly layers?: readonly ValueLayerName[] | undefined;
+  /** Whether the user may edit the second text. It is then formatted only if its layout can be restored. */
+  readonly isEditable?: boolean;
 }
 
-export type ValueDifference =
-  | {
-      readonly kind: 'text';
-      readonly before: string;
-      readonly after: string;
-      readonly language: TextValueKind;
-      /** Whether both texts were pretty-printed for display because they are stored with long lines. */
-      readonly laidOut: boolean;
-      readonly unseen: InvisibleTextChange;
-    }
-  /** Both values are null or empty. */
-  | { readonly kind: 'none' }
-  /** The text is the same, apart from its line endings or byte order mark. */
-  | { readonly kind: 'form'; readonly unseen: InvisibleTextChange }
-  | {
-      readonly kind: 'firstDifference';
-      /** The offset of the first differing byte. */
-      readonly at: number;
-      /** A hex dump of the old value. It starts at the row that contains the offset `at`. */
-      readonly before: string;
-      readonly after: string;
-    };
-
-type Data = Uint8Array | null;
-
-/** The longest line that fits in one side of the diff. JSON and XML with longer lines are pretty-printed. */
-const MAX_READABLE_LINE_LENGTH = 54;
-const SHOWN_BYTES = 3 * HEX_ROW_BYTES;
-
-const isNullOrEmpty = (data: Data): boolean => data === null || data.length === 0;
-const EMPTY_TEXT: DecodedText = { text: '', bom: false, lineEnding: 'none' };
-
-export function computeValueDifference(before: Data, after: Data): ValueDifference {
-  if (isNullOrEmpty(before) && isNullOrEmpty(after)) return { kind: 'none' };
-  const old = detectValueKind(before);
-  const next = detectValueKind(after);
-  return compareAsText(old, next) ?? findFirstByteDifference(before ?? new Uint8Array(0), after ?? new Uint8Array(0));
+interface ComparedTexts {
+  readonly texts: Pair<string>;
+  readonly mode: ResolvedViewMode;
+  readonly notes: readonly DiffNote[];
+  /** Converts an edit of the second text back to its stored layout, if it was formatted. */
+  readonly restoreLayout?: ((edited: string) => string) | undefined;
 }
 
-/** Compares two values as text. Returns null if either value is binary or too large for a line diff. */
-function compareAsText(old: DetectedValueKind, next: DetectedValueKind): ValueDifference | null {
-  const from = textOf(old);
-  const to = textOf(next);
-  if (from === null || to === null) return null;
-  const invisibleChanges = findInvisibleChange(from, to);
-  if (convertLineEndings(from.text, 'lf') === convertLineEndings(to.text, 'lf'))
-    return { kind: 'form', unseen: invisibleChanges };
-  const formatted = prettyPrintBoth(old, next);
-  const [a, b] = formatted ?? [from.text, to.text];
-  if (!getAllowedEditorFeatures(a).language || !getAllowedEditorFeatures(b).language) return null;
-  const kind = to.text === '' ? old.kind : next.kind;
-  const language = kind === 'null' || kind === 'empty' || kind === 'binary' ? 'text' : kind;
-  return { kind: 'text', before: a, after: b, language, laidOut: formatted !== null, unseen: invisibleChanges };
+const MAX_HEX_BYTES = 128 * 1024;
+const NO_BYTES = new Uint8Array();
+const NO_TEXT: DecodedText = { text: '', bom: false, lineEnding: 'none' };
+/** A short list of scalars stays on the line of its name, as in `"17": [1,2,3]`. */
+const SHORT_LIST = /\[\n(?:[^\n]*[^[{\n]\n){1,12}? *\]/g;
+
+function formatOneLine(text: string, kind: ValueKind): string | null {
+  if (text === '' || text.trim().includes('\n')) return text;
+  if (kind === 'json') return formatJson(text)?.replace(SHORT_LIST, (list) => list.replace(/\n */g, '')) ?? null;
+  return kind === 'xml' ? formatXml(text) : null;
 }
 
-function textOf({ kind, form }: DetectedValueKind): DecodedText | null {
-  if (kind === 'binary') return null;
-  return form ?? EMPTY_TEXT;
+function compareTexts([from, to]: Pair<DecodedText>, kind: ValueKind, isEditable: boolean): ComparedTexts {
+  const mode = kind === 'null' || kind === 'empty' || kind === 'binary' ? 'text' : kind;
+  const texts = [from.text, to.text] as const;
+  const hasBoth = !texts.includes('');
+  const notes: DiffNote[] = [];
+  if (new Set([from.lineEnding, to.lineEnding, 'none']).size === 3)
+    notes.push({ key: 'lineEnding', from: from.lineEnding, to: to.lineEnding });
+  if (from.bom !== to.bom) notes.push({ key: to.bom ? 'bomAdded' : 'bomRemoved' });
+  const [a, b] = mapPair(texts, (text) => formatOneLine(text, kind));
+  // Formatting must not hide a change of only whitespace.
+  if (a === null || b === null || a === b || (a === from.text && b === to.text)) return { texts, mode, notes };
+  const [oldStyle, style] = mapPair(texts, detectSingleLineJsonStyle);
+  if (isEditable && b !== to.text && style === null) return { texts, mode, notes };
+  notes.push({ key: hasBoth && JSON.stringify(oldStyle) !== JSON.stringify(style) ? 'spacing' : 'formatted' });
+  const restoreLayout = (edited: string): string => (style && formatSingleLineJson(edited, style)) ?? edited;
+  return { texts: [a, b], mode, notes, restoreLayout };
 }
 
-function findInvisibleChange(from: DecodedText, to: DecodedText): InvisibleTextChange {
-  const bothHave = from.lineEnding !== 'none' && to.lineEnding !== 'none';
-  return {
-    lineEnding: bothHave && from.lineEnding !== to.lineEnding ? { from: from.lineEnding, to: to.lineEnding } : null,
-    bom: from.bom === to.bom || from.text === '' || to.text === '' ? null : to.bom ? 'added' : 'removed',
-  };
-}
-
-/**
- * Pretty-prints both texts for the diff. This is done only if both are JSON or both are XML, at least one has a long
- * line, and the pretty-printed texts still differ. Otherwise returns null.
- */
-function prettyPrintBoth(old: DetectedValueKind, next: DetectedValueKind): readonly [string, string] | null {
-  const format =
-    old.kind !== next.kind ? null : next.kind === 'json' ? formatJson : next.kind === 'xml' ? formatXml : null;
-  const from = old.form?.text ?? '';
-  const to = next.form?.text ?? '';
-  if (
-    format === null ||
-    Math.max(measureLineCountAndMaxLength(from).longest, measureLineCountAndMaxLength(to).longest) <=
-      MAX_READABLE_LINE_LENGTH
-  )
-    return null;
-  const a = format(from);
-  const b = format(to);
-  return a === null || b === null || a === b ? null : [a, b];
-}
-
-function findFirstByteDifference(before: Uint8Array, after: Uint8Array): ValueDifference {
+/** Returns -1 for equal bytes. */
+function findFirstDifference([before, after]: Pair<Uint8Array>): number {
   let at = 0;
-  while (at < before.length && at < after.length && before[at] === after[at]) at++;
-  const from = at - (at % HEX_ROW_BYTES);
-  return {
-    kind: 'firstDifference',
-    at,
-    before: formatHexDump(before, SHOWN_BYTES, from),
-    after: formatHexDump(after, SHOWN_BYTES, from),
-  };
+  while (at < before.length && before[at] === after[at]) at++;
+  return at === before.length && at === after.length ? -1 : at;
+}
+
+function compareBytes(contents: Pair<Uint8Array>, at: number): ComparedTexts {
+  const isPartial = contents.some(({ length }) => length > MAX_HEX_BYTES);
+  const from = isPartial ? at - (at % HEX_ROW_BYTES) : 0;
+  const notes: DiffNote[] = at > 0 ? [{ key: 'firstDifference', at }] : [];
+  if (isPartial) notes.push({ key: 'partial' });
+  return { texts: mapPair(contents, (bytes) => formatHexDump(bytes, MAX_HEX_BYTES, from)), mode: 'hex', notes };
+}
+
+export function computeValueDifference({ values, layers, isEditable = false }: DiffInput) {
+  const sides = buildValueDiffSides(values, layers);
+  const contents = mapPair(sides, ({ data }) => data ?? NO_BYTES);
+  const at = findFirstDifference(contents);
+  const isHuge = contents.some(({ length }) => length > MAX_BYTES_TO_OPEN_AS_TEXT);
+  const [old, next] = mapPair(contents, (bytes) => detectValueKind(isHuge ? null : bytes));
+  const compared =
+    isHuge || old.kind === 'binary' || next.kind === 'binary'
+      ? compareBytes(contents, at)
+      : compareTexts([old.form ?? NO_TEXT, next.form ?? NO_TEXT], (next.form ? next : old).kind, isEditable);
+  const notes = [...compared.notes];
+  if (at === -1 && values.some((data) => data?.length)) {
+    const isStoredAlike = findFirstDifference(mapPair(values, (data) => data ?? NO_BYTES)) === -1;
+    notes.push({ key: isStoredAlike ? 'identical' : 'onlyEncoding' });
+  }
+  return { ...compared, notes, sides };
 }

@@ -4,7 +4,8 @@ import { sliceText, truncateText } from '#core/base/slice-text.ts';
 import { findJsonSyntaxProblem, minifyJson } from '#core/values/json-text.ts';
 import { detectTextKind } from '#core/values/text-kind.ts';
 import { toSummaryLine } from '../../values/view/trailing-whitespace.ts';
-import { sliceMasked, toMaskableText, type MaskableText, type MaskingMode } from './value-text.ts';
+import { sliceMasked, type MaskableText } from '../../values/view/hidden-secrets.ts';
+import { toMaskableText, type MaskingMode } from './value-text.ts';
 
 const MAX_SUMMARY_LENGTH = 120;
 /** The number of unchanged characters that are shown before the first difference in a long value. */

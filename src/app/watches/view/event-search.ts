@@ -5,7 +5,8 @@
 
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { EventFeedEntry } from '../contract/watches.ts';
-import { decodeWatchedValue, sliceMasked, toMaskableText, type MaskingMode } from './value-text.ts';
+import { sliceMasked } from '../../values/view/hidden-secrets.ts';
+import { decodeWatchedValue, toMaskableText, type MaskingMode } from './value-text.ts';
 
 /** Of a decompressed value, the filter sees only this many characters, or the stored size if that is larger. */
 const MIN_SEARCHED_LENGTH = 4_096;

@@ -1,11 +1,11 @@
 /** Formats watch events as CSV. Secrets are always masked, because the file is likely to be shared. */
 
 import { formatHexId } from '#core/model/zxid.ts';
-import { SECRET_MASK } from '#core/values/secrets.ts';
+import { isSecretName, maskSecretsInText, SECRET_MASK } from '#core/values/secrets.ts';
 import type { EventFeedEntry, GapComparisonSummary } from '../contract/watches.ts';
 import type { SequencedLogGap } from '../../shared/view/stores/entry-log.ts';
 import { escapeCsvCell } from '../../shared/view/base/csv.ts';
-import { decodeWatchedValue, sliceMasked, toMaskableText } from './value-text.ts';
+import { decodeWatchedValue } from './value-text.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
 
 const COLUMNS = ['time', 'event', 'path', 'old_value', 'new_value', 'old_version', 'new_version', 'zxid', 'notes'];
@@ -22,8 +22,8 @@ function formatEntry(entry: EventFeedEntry, isSecret: (path: string) => boolean)
   const notes: string[] = [];
   const formatValue = (name: string, data: Uint8Array | null | undefined, wasRead: boolean): string => {
     const text = data ? decodeWatchedValue(data) : null;
-    if (data && data.length > 0 && isSecret(path ?? '')) return SECRET_MASK;
-    const masked = text === null ? '' : sliceMasked(toMaskableText(text, 'detected'));
+    if (data && data.length > 0 && (isSecretName(path ?? '') || isSecret(path ?? ''))) return SECRET_MASK;
+    const masked = text === null ? '' : maskSecretsInText(text);
     if (data === null) notes.push(`${name} is null`);
     else if (data === undefined && wasRead) notes.push(`${name} not retained`);
     else if (data && text === null) notes.push(`${name} is binary, ${data.length} bytes`);

@@ -11,7 +11,7 @@ import { useConnectionsStore } from '../../connections/view/stores/connections.t
 import { isSequencedLogGap, useEventFeedStore, type EventFeedEntry, type EventFeedRow } from './stores/feed.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchEventsStore, type WatchEventListState } from './stores/watch-events.ts';
-import { isSecretZnode } from '../../znodes/view/extensions.ts';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
 
 export function getMaskingMode(connectionId: string, path: string): MaskingMode {

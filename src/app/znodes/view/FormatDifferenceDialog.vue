@@ -1,12 +1,10 @@
 <script setup lang="ts">
 /** Shows how an edit changes when a custom format encodes it and decodes it again, and asks whether to save it. */
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useSecretMasking } from '#app/values/view/use-secret-masking.ts';
-import { decodeUtf8Text } from '#app/values/view/utf8-text.ts';
-import { isSecretZnode } from './extensions.ts';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import SaveReviewDialog from './SaveReviewDialog.vue';
 
-const { connectionId, path, edited, decoded, accept } = defineProps<{
+const { accept } = defineProps<{
   connectionId: string;
   path: string;
   formatName: string;
@@ -16,11 +14,6 @@ const { connectionId, path, edited, decoded, accept } = defineProps<{
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
-const secrets = useSecretMasking(
-  () => path,
-  () => [edited, decoded].map((data) => decodeUtf8Text(data)?.text ?? null),
-  () => isSecretZnode(connectionId, path),
-);
 
 function acceptAndClose(): void {
   accept();
@@ -35,7 +28,7 @@ function acceptAndClose(): void {
     :warning="t('value.custom.difference.text', { path })"
     :before="edited"
     :after="decoded"
-    :secrets="secrets"
+    :is-secret="isSecretZnode(connectionId, path)"
     :before-label="t('value.custom.difference.edited')"
     :after-label="t('value.custom.difference.decoded')"
     @save="acceptAndClose"

@@ -1,7 +1,6 @@
 /** The extension points of the node view and the node dialogs. */
 
 import type { Component } from 'vue';
-import { isSecretName } from '#core/values/secrets.ts';
 import type { ConnectionState } from '../../connections/contract/connections.ts';
 import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts';
 import { defineLazySlot } from '../../shared/view/base/lazy-slot.ts';
@@ -60,10 +59,3 @@ export const ephemeralOwnerLinkExtensions = defineExtensionPoint<{
   readonly label: MessageKey;
   readonly open: (connectionId: string, sessionId: bigint) => void;
 }>();
-
-/** Functions that decide whether a znode's entire data is a secret. The znode view masks such data. */
-export const sensitiveZnodeDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();
-
-/** Whether the whole value of a znode is a secret. */
-export const isSecretZnode = (connectionId: string, path: string): boolean =>
-  isSecretName(path) || sensitiveZnodeDetectors.items.some((detect) => detect(connectionId, path));

@@ -146,6 +146,7 @@ async function apply(closing: AbortSignal): Promise<boolean> {
         <Checkbox v-if="of === 'values'" v-model="showSecrets" :label="t('value.secrets.show')" />
       </div>
       <BulkEditPreview
+        :connection-id="connectionId"
         :nodes="sortedNodes"
         :left-out="leftOut.names"
         :late="state.late"

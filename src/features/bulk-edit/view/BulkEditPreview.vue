@@ -6,6 +6,7 @@ import NodeName from '#app/shared/view/components/base/NodeName.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import VirtualList from '#app/shared/view/components/base/VirtualList.vue';
 import RowCheckbox from '#app/shared/view/components/patterns/RowCheckbox.vue';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { formatSnippetForDisplay } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
 import HighlightedText from '#app/shared/view/components/patterns/HighlightedText.vue';
 import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
@@ -13,6 +14,7 @@ import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePrevie
 const ROW_HEIGHT_PX = 24;
 
 const { nodes, leftOut } = defineProps<{
+  connectionId: string;
   nodes: readonly (NodeChangePreview | SkippedNodePreview)[];
   leftOut: ReadonlySet<string>;
   late: readonly string[];
@@ -87,7 +89,13 @@ function toggle(at: number): void {
       <span class="mono text-note">{{ sideOf(item) === 'goes' ? '-' : '+' }}</span>
       <HighlightedText
         :variant="sideOf(item)"
-        :text="formatSnippetForDisplay(item.node.path, item.node.getDiff((item.line - 1) >> 1)[sideOf(item)], revealed)"
+        :text="
+          formatSnippetForDisplay(
+            isSecretZnode(connectionId, item.node.path),
+            item.node.getDiff((item.line - 1) >> 1)[sideOf(item)],
+            revealed,
+          )
+        "
       />
     </span>
   </VirtualList>

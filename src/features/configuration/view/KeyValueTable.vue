@@ -21,7 +21,7 @@ import { useCommandHandler } from '#app/shared/view/components/base/use-command-
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
-import { isSecretZnode } from '#app/znodes/view/extensions.ts';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { useNodeSaveAction } from '#app/znodes/view/node-save-action.ts';
 import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
 import FilterField from '#app/shared/view/components/patterns/FilterField.vue';

@@ -3,7 +3,7 @@
 import { sliceText } from '#core/base/slice-text.ts';
 import { getParentPath, joinPath } from '#core/model/znode-path.ts';
 import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
-import { maskHiddenSecrets } from '#app/values/view/secret-placeholders.ts';
+import { maskHiddenSecrets } from '#app/values/view/hidden-secrets.ts';
 import { showTrailingWhitespace } from '#app/values/view/trailing-whitespace.ts';
 import { formatLayerChain, decodeValueAsText } from '#core/values/value-text.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';

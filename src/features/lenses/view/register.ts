@@ -3,7 +3,8 @@
 import { Share2 } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '#app/shared/view/base/views.ts';
-import { znodeViewBannerSlot, sensitiveZnodeDetectors } from '#app/znodes/view/extensions.ts';
+import { znodeViewBannerSlot } from '#app/znodes/view/extensions.ts';
+import { sensitiveZnodeDetectors } from '#app/values/view/hidden-secrets.ts';
 import { treeDecorators } from '#app/tree/view/decorations.ts';
 import { viewListRowProviders } from '#app/workbench/view/extensions.ts';
 import { pointInTimeChangedListeners } from '#app/sources/view/stores/source-events.ts';

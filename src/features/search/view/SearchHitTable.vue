@@ -18,6 +18,7 @@ import { useAppStore } from '#app/shared/view/stores/app.ts';
 import type { MenuAction } from '#app/shared/view/components/base/menu-item.ts';
 import VirtualList from '#app/shared/view/components/base/VirtualList.vue';
 import RowCheckbox from '#app/shared/view/components/patterns/RowCheckbox.vue';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { formatSnippetForDisplay } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
 import HighlightedText from '#app/shared/view/components/patterns/HighlightedText.vue';
 import SortButton from '#app/shared/view/components/patterns/SortButton.vue';
@@ -32,6 +33,7 @@ import { groupSearchHitsByParent, SEARCH_HIT_COLUMNS, sortSearchHits, type Searc
 const ROW_HEIGHT_PX = 30;
 
 const { hits, grouped, actions } = defineProps<{
+  connectionId: string;
   hits: readonly SearchHit[];
   grouped: boolean;
   excerpts: boolean;
@@ -153,7 +155,7 @@ const groupNeighbours = computed(() => {
           <HighlightedText
             v-if="item.excerpt"
             variant="found"
-            :text="formatSnippetForDisplay(item.path, item.excerpt, false)"
+            :text="formatSnippetForDisplay(isSecretZnode(connectionId, item.path), item.excerpt, false)"
           />
           <span v-else-if="excerpts" />
           <template v-if="item.stat">

@@ -32,6 +32,8 @@ import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restri
 import AllowWritesButton from '#app/connections/view/AllowWritesButton.vue';
 import SelectionActionBar from '#app/shared/view/components/patterns/SelectionActionBar.vue';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
+import { isSecretName, maskSecretsInText } from '#core/values/secrets.ts';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { formatSnippetForDisplay } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
 import ProportionBar from '#app/shared/view/components/patterns/ProportionBar.vue';
 import ViewHeader from '#app/shared/view/components/patterns/ViewHeader.vue';
@@ -129,7 +131,16 @@ const selectionActions = computed(() =>
 const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
 
 const formatExcerpt = ({ path, excerpt }: SearchHit): string =>
-  excerpt === null ? '' : Object.values(formatSnippetForDisplay(path, excerpt, false)).join('');
+  excerpt === null
+    ? ''
+    : Object.values(
+        formatSnippetForDisplay(
+          isSecretName(path) || isSecretZnode(connectionId, path),
+          excerpt,
+          false,
+          maskSecretsInText,
+        ),
+      ).join('');
 const save = (name: string, text: string): void => saveLocalFileOrShowError(name, new TextEncoder().encode(text));
 const exportMenuItems = computed(() => [
   {
@@ -306,6 +317,7 @@ watch(
       <SearchHitTable
         v-if="search.hits.length > 0"
         v-model:selection="selection"
+        :connection-id="connectionId"
         :hits="search.hits"
         :actions="selectionActions"
         :grouped="layout === 'parents'"

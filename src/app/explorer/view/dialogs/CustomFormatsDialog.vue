@@ -19,7 +19,7 @@ import HiddenSecretsNotice from '#app/values/view/HiddenSecretsNotice.vue';
 import FormatListFailure from '#app/values/view/FormatListFailure.vue';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
 import { useSecretMasking } from '#app/values/view/use-secret-masking.ts';
-import { isSecretZnode } from '#app/znodes/view/extensions.ts';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 
 const NEW = 'new';
 const MAX_PREVIEW_LENGTH = 4_000;

@@ -125,7 +125,7 @@ void load(async () => {
 
 <template>
   <FormDialog
-    :width="760"
+    :width="960"
     :title="
       edits.length > 0
         ? count('edits.all.title', edits.length, { name: access.connectionName })

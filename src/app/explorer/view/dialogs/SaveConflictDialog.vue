@@ -3,17 +3,15 @@
  * Compares the original value, the user's edit and the server's current value. It opens after a version conflict on
  * save, or on request. Closing the dialog returns to the edit, so nothing is lost.
  */
-import { computed, defineAsyncComponent, ref, watch } from 'vue';
+import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
-import { formatHexDump } from '#app/values/view/hex-text.ts';
 import { reencodeEditedValue, getLayerNames, buildValueDiffSides } from '#app/values/view/layered-value.ts';
 import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '#app/values/view/utf8-text.ts';
 import { toTextForSyntaxCheck, useSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
-import { detectValueKind } from '#app/values/view/value-kind.ts';
-import { toMonacoLanguage, resolveViewMode } from '#app/values/view/view-mode.ts';
-import HiddenSecretsNotice from '#app/values/view/HiddenSecretsNotice.vue';
-import { useSecretMasking } from '#app/values/view/use-secret-masking.ts';
-import { isSecretZnode } from '#app/znodes/view/extensions.ts';
+import { toMonacoLanguage } from '#app/values/view/view-mode.ts';
+import DiffNotes from '#app/values/view/DiffNotes.vue';
+import { useValueDiff } from '#app/values/view/use-value-diff.ts';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -39,14 +37,13 @@ const MonacoDiff = defineAsyncComponent(() => import('#app/values/view/editor/Mo
 
 const { doc, access } = defineProps<{ doc: DecodedEditorState; access: ZnodeEditRestrictions }>();
 const { t } = useText();
-const { dateTime, bytes } = useFormat();
+const { dateTime } = useFormat();
 const nodes = useNodeStore();
 const saves = useSavesStore();
 const editRef = toEditRef('data', doc.connectionId, doc.path);
 const toasts = useToastsStore();
 const formatFault = useValueErrorFormatter();
 
-const MAX_HEX_BYTES = 128 * 1024;
 const PAIRS = ['theirsMine', 'baseMine', 'baseTheirs'] as const;
 type Pair = (typeof PAIRS)[number];
 
@@ -64,7 +61,6 @@ const sides = computed(() =>
 );
 const mine = computed(() => sides.value[0].data);
 const base = computed(() => sides.value[1].data);
-const theirs = computed(() => sides.value[2].data);
 /**
  * The encoding layers of the value, such as gzip or Base64. Text that the user types in this dialog is encoded with the
  * same layers.
@@ -78,64 +74,59 @@ const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
  * would lose, such as the byte order mark.
  */
 const mineText = computed(() => (mine.value === null ? null : decodeUtf8Text(mine.value)));
-const isText = computed(() =>
-  [mine.value, base.value, theirs.value].every((data) => data === null || decodeUtf8Text(data) !== null),
+const diff = useValueDiff(
+  () => doc.path,
+  () => ({
+    values: [
+      (pair.value === 'theirsMine' ? doc.conflict : doc.base)?.data ?? null,
+      pair.value === 'baseTheirs' ? (doc.conflict?.data ?? null) : getCurrentNodeData(doc),
+    ],
+    layers: draftLayers.value && getLayerNames(draftLayers.value),
+    isEditable: pair.value === 'theirsMine',
+  }),
+  () => isSecretZnode(doc.connectionId, doc.path),
 );
+const diffKey = computed(() => `${pair.value} ${theirsVersion.value} ${doc.isDecoding}`);
+/** The diff with the text as it was typed here, so that typing does not format either side again. */
+const typed = shallowRef<typeof diff.difference.value>();
+watch(diffKey, () => (typed.value = undefined));
+const shown = computed(() => typed.value ?? diff.difference.value);
 const editable = computed(
   () =>
     pair.value === 'theirsMine' &&
     decodedLayers.value !== null &&
-    isText.value &&
+    shown.value.mode !== 'hex' &&
     mineText.value !== null &&
     isEditableLineEnding(mineText.value.lineEnding),
 );
-const isTruncated = computed(
-  () => !isText.value && [mine.value, base.value, theirs.value].some((data) => (data?.length ?? 0) > MAX_HEX_BYTES),
-);
-const language = computed(() => {
-  const detected = detectValueKind(mine.value);
-  return isText.value ? toMonacoLanguage(resolveViewMode('auto', detected, 0).mode) : 'plaintext';
-});
 const { problem } = useSyntaxCheck(
   () => mineText.value && { text: mineText.value.text, previous: toTextForSyntaxCheck(base.value), path: doc.path },
 );
 const isSameData = computed(() => isSameNodeData(getCurrentNodeData(doc), doc.conflict?.data ?? null));
 
-function toDisplayText(data: Uint8Array | null): string {
-  if (data === null) return t('node.conflict.nulls.null');
-  if (data.length === 0) return t('node.conflict.nulls.empty');
-  if (!isText.value) return formatHexDump(data, MAX_HEX_BYTES);
-  return decodeUtf8Text(data)?.text ?? '';
+/** Typing in the right pane updates the user's edit. */
+function onEdit(text: string): void {
+  if (!editable.value || decodedLayers.value === null) return;
+  typed.value = { ...shown.value, texts: [shown.value.texts[0], text] };
+  const content = encodeUtf8Text(shown.value.restoreLayout?.(text) ?? text, mineText.value?.bom ?? false);
+  const { data, edit } = reencodeEditedValue(decodedLayers.value, content);
+  nodes.edit(doc.connectionId, doc.path, data, edit);
 }
 
-const secrets = useSecretMasking(
-  () => doc.path,
-  () => [base.value, mine.value, theirs.value].map(toDisplayText),
-  () => isSecretZnode(doc.connectionId, doc.path),
-);
-const original = computed(() => toDisplayText(pair.value === 'theirsMine' ? theirs.value : base.value));
-/** The text in the right pane. Typing in that pane updates the user's edit. */
-const modified = computed({
-  get: () => toDisplayText(pair.value === 'baseTheirs' ? theirs.value : mine.value),
-  set: (text) => {
-    if (!editable.value || decodedLayers.value === null) return;
-    const { data, edit } = reencodeEditedValue(decodedLayers.value, encodeUtf8Text(text, mineText.value?.bom ?? false));
-    nodes.edit(doc.connectionId, doc.path, data, edit);
-  },
-});
-const formatLayers = (side: 0 | 1 | 2): string =>
-  sides.value[side].chain === '' ? '' : `, ${sides.value[side].chain}`;
-const baseLabel = computed(() => t('node.conflict.base', { version: doc.base?.stat.version ?? '' }) + formatLayers(1));
-const theirsLabel = computed(() => t('node.conflict.theirs', { version: theirsVersion.value }) + formatLayers(2));
+function describeSide(side: 0 | 1 | 2): string {
+  const { data, chain } = sides.value[side];
+  return data?.length ? chain && `, ${chain}` : ` ${t(`node.conflict.nulls.${data ? 'empty' : 'null'}`)}`;
+}
+const baseLabel = computed(() => t('node.conflict.base', { version: doc.base?.stat.version ?? '' }) + describeSide(1));
+const theirsLabel = computed(() => t('node.conflict.theirs', { version: theirsVersion.value }) + describeSide(2));
 const originalLabel = computed(() => (pair.value === 'theirsMine' ? theirsLabel.value : baseLabel.value));
 const modifiedLabel = computed(() =>
-  pair.value === 'baseTheirs' ? theirsLabel.value : t('node.conflict.mine') + formatLayers(0),
+  pair.value === 'baseTheirs' ? theirsLabel.value : t('node.conflict.mine') + describeSide(0),
 );
 const tooLarge = computed(() => size.value > access.maxDataBytes);
 const note = computed(() => {
   if (isSameData.value) return t('node.conflict.same');
-  if (isTruncated.value) return t('node.conflict.hexCut', { size: bytes(MAX_HEX_BYTES) });
-  if (!isText.value) return t('node.conflict.asHex');
+  if (shown.value.mode === 'hex') return t('node.conflict.asHex');
   return editable.value ? t('node.conflict.editable') : '';
 });
 
@@ -219,18 +210,19 @@ watch(theirsVersion, (version) => {
     </div>
     <div class="frame">
       <MonacoDiff
-        :key="`${pair} ${theirsVersion} ${doc.isDecoding}`"
-        v-model:modified="modified"
+        :key="diffKey"
+        :modified="shown.texts[1]"
         class="diff"
-        :hidden-secrets="secrets.forEditor.value"
-        :original="original"
-        :language="language"
+        :hidden-secrets="diff.secrets.forEditor.value"
+        :original="shown.texts[0]"
+        :language="toMonacoLanguage(shown.mode)"
         :read-only="!editable"
         :original-label="originalLabel"
         :modified-label="modifiedLabel"
+        @update:modified="onEdit"
       />
     </div>
-    <HiddenSecretsNotice :secrets="secrets" />
+    <DiffNotes :diff="diff" />
     <NoticeBar
       v-if="tooLarge"
       severity="error"

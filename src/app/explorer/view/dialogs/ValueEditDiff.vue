@@ -6,23 +6,21 @@
 import { X } from '@lucide/vue';
 import { computed, watch } from 'vue';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
-import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
-import { detectValueKind } from '#app/values/view/value-kind.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { toTextForSyntaxCheck, useSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
-import { buildValueDiffSides, getLayerNames } from '#app/values/view/layered-value.ts';
+import { getLayerNames } from '#app/values/view/layered-value.ts';
 import { isProblemStatus, type EditStatus } from '#app/znodes/core/save-state.ts';
 import type { ValueEdit } from '../stores/value-edits.ts';
-import ChangedLines from './ChangedLines.vue';
 import MergeOffer from './MergeOffer.vue';
 import Button from '#app/shared/view/components/base/Button.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
-import { isSecretZnode } from '#app/znodes/view/extensions.ts';
-import { SecretPlaceholders, replacePlaceholdersWithMasks } from '#app/values/view/secret-placeholders.ts';
-import { useSecretMasking } from '#app/values/view/use-secret-masking.ts';
+import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
+import DiffLines from '#app/values/view/DiffLines.vue';
+import DiffNotes from '#app/values/view/DiffNotes.vue';
+import { useValueDiff } from '#app/values/view/use-value-diff.ts';
 import CustomFormatStatus from '#app/values/view/CustomFormatStatus.vue';
 import { toDecodedState } from '#app/znodes/view/stores/decoded-doc.ts';
 import { useNodeStore } from '#app/znodes/view/stores/node.ts';
@@ -43,7 +41,7 @@ const emit = defineEmits<{
   checked: [isBroken: boolean | undefined];
 }>();
 const { t } = useText();
-const { bytes, time } = useFormat();
+const { time } = useFormat();
 const nodes = useNodeStore();
 /** The state of the editor, if the edit has a custom format. */
 const formatDoc = computed(() => (edit.formatId === undefined ? null : nodes.doc(edit.connectionId, edit.path)));
@@ -55,23 +53,22 @@ const stored = computed<MergeSides>((previous) => {
   return previous?.every((data, at) => data === values[at]) ? previous : values;
 });
 const within = computed(() => edit.within);
-const decoded = computed(() => {
-  const [before, after, theirs] = buildValueDiffSides(stored.value, within.value && getLayerNames(within.value));
-  return { before: before.data, after: after.data, theirs: theirs.data };
-});
-const {
-  revealed,
-  hidden: isMasked,
-  forEditor,
-} = useSecretMasking(
-  () => edit.path,
-  () => Object.values(decoded.value).map((data) => detectValueKind(data).form?.text ?? ''),
+const useChangeTo = (side: 1 | 2) =>
+  useValueDiff(
+    () => edit.path,
+    () => ({ values: [stored.value[0], stored.value[side]], layers: within.value && getLayerNames(within.value) }),
+    () => isSecretZnode(edit.connectionId, edit.path),
+  );
+const myChange = useChangeTo(1);
+const theirChange = useChangeTo(2);
+const emptyNotes = computed(() =>
+  stored.value.map((data) => (data?.length ? null : t(`node.conflict.nulls.${data ? 'empty' : 'null'}`))),
 );
 
 const { problem, checkNow } = useSyntaxCheck(() => ({
   path: edit.path,
-  text: toTextForSyntaxCheck(decoded.value.after),
-  previous: toTextForSyntaxCheck(decoded.value.before),
+  text: toTextForSyntaxCheck(myChange.difference.value.sides[1].data),
+  previous: toTextForSyntaxCheck(myChange.difference.value.sides[0].data),
 }));
 watch(
   () => edit.data,
@@ -87,23 +84,6 @@ const name = computed(() =>
     ? edit.path.slice(root === '/' ? 1 : root.length + 1)
     : edit.path,
 );
-const hidden = computed(() => isSecretZnode(edit.connectionId, edit.path) && !revealed.value);
-
-/** The lines are compared with placeholders, so that a changed secret appears as a change. */
-const secrets = new SecretPlaceholders();
-const formatLine = (line: string): string =>
-  escapeForDisplay(isMasked.value ? replacePlaceholdersWithMasks(line) : line);
-
-function toDisplayLines(data: Uint8Array | null): readonly string[] {
-  const { kind, form } = detectValueKind(data);
-  if (kind === 'binary') return [t('edits.all.binary', { size: bytes(data?.length ?? 0) })];
-  return form === null ? [] : secrets.hide(form.text, forEditor.value).split(/\r\n?|\n/);
-}
-const lines = computed(() => ({
-  before: toDisplayLines(decoded.value.before),
-  after: toDisplayLines(decoded.value.after),
-  theirs: toDisplayLines(decoded.value.theirs),
-}));
 </script>
 
 <template>
@@ -129,19 +109,8 @@ const lines = computed(() => ({
       :is-decoding="decoding.isDecoding"
       :failure="decoding.decodeFailure"
     />
-    <p v-if="hidden" class="muted">
-      {{ t('edits.all.hidden') }}
-      <button type="button" class="link" @click="revealed = true">{{ t('edits.all.reveal') }}</button>
-    </p>
-    <template v-else>
-      <p v-if="isMasked" class="muted">
-        {{ t('value.secrets.hidden') }}
-        <button type="button" class="link" @click="revealed = true">{{ t('value.secrets.show') }}</button>
-      </p>
-      <ChangedLines :before="lines.before" :after="lines.after" :format="formatLine">
-        <p v-if="status === 'edited'" class="muted">{{ t('edits.all.sameLines') }}</p>
-      </ChangedLines>
-    </template>
+    <DiffLines :diff="myChange" :empty-notes="emptyNotes" />
+    <DiffNotes :diff="myChange" />
     <p v-if="obstacle" class="text-danger" role="alert">{{ obstacle }}</p>
     <p v-if="problem" class="text-warning" role="alert">{{ problem.text }}</p>
     <div v-if="edit.theirs !== undefined" class="theirs" role="group" :aria-label="t('node.conflict.takeTheirs')">
@@ -152,14 +121,10 @@ const lines = computed(() => ({
             : t('edits.all.theirs', { time: time(Number(edit.theirs.stat.mtime)) })
         }}
       </p>
-      <ChangedLines
-        v-if="edit.theirs && !hidden && !decoding?.isDecoding"
-        :before="lines.before"
-        :after="lines.theirs"
-        :format="formatLine"
-      >
-        <p class="muted">{{ t('edits.all.sameTheirLines') }}</p>
-      </ChangedLines>
+      <template v-if="edit.theirs && !decoding?.isDecoding">
+        <DiffLines :diff="theirChange" :empty-notes="emptyNotes.toSpliced(1, 1)" />
+        <DiffNotes :diff="theirChange" />
+      </template>
       <!-- A queued save would write its older text over the version that the user accepts here. -->
       <template v-if="status !== 'waiting' && status !== 'sent' && !decoding?.isDecoding">
         <MergeOffer
@@ -180,6 +145,8 @@ const lines = computed(() => ({
 
 <style scoped>
 li {
+  --diff-max-height: none;
+
   padding: var(--s-2) 0;
   border-bottom: 1px solid var(--line);
 }

@@ -1,4 +1,4 @@
-/** Remembers the width of the znode inspector and the sub-tabs that show it. All connections share these settings. */
+/** Remembers, for all connections, the znode inspector's width, the sub-tabs that show it, and whether values wrap. */
 
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
@@ -8,10 +8,11 @@ export interface InspectorPreferences {
   readonly widthPx: number;
   /** The IDs of the sub-tabs beside which the inspector is shown. */
   readonly tabs: readonly string[];
+  readonly wrapsLines: boolean;
 }
 
 export const INSPECTOR_WIDTH_LIMITS_PX = { min: 240, max: 560 } as const;
-const DEFAULT_PREFERENCES: InspectorPreferences = { widthPx: 304, tabs: ['data', 'children'] };
+const DEFAULT_PREFERENCES: InspectorPreferences = { widthPx: 304, tabs: ['data', 'children'], wrapsLines: true };
 const STORAGE_KEY = 'zooscope.inspector';
 const VERSION = 1;
 
@@ -22,11 +23,12 @@ const clampWidth = (px: number): number =>
 export function loadInspectorPreferences(storage?: Pick<Storage, 'getItem'>): InspectorPreferences {
   try {
     const stored = JSON.parse((storage ?? localStorage).getItem(STORAGE_KEY) ?? '{}') as Record<string, unknown>;
-    const { version, widthPx, tabs } = stored;
+    const { version, widthPx, tabs, wrapsLines } = stored;
     if (version !== VERSION) return DEFAULT_PREFERENCES;
     return {
       widthPx: typeof widthPx === 'number' ? clampWidth(widthPx) : DEFAULT_PREFERENCES.widthPx,
       tabs: Array.isArray(tabs) ? tabs.filter((tab) => typeof tab === 'string') : DEFAULT_PREFERENCES.tabs,
+      wrapsLines: wrapsLines !== false,
     };
   } catch {
     return DEFAULT_PREFERENCES;
@@ -48,5 +50,11 @@ export const useInspectorPreferencesStore = defineStore('inspectorPreferences', 
     update({ tabs: isShownOn(tab) ? others : [...others, tab] });
   }
 
-  return { preferences, isShownOn, toggle, resize: (px: number) => update({ widthPx: clampWidth(px) }) };
+  return {
+    preferences,
+    isShownOn,
+    toggle,
+    toggleWrapping: () => update({ wrapsLines: !preferences.value.wrapsLines }),
+    resize: (px: number) => update({ widthPx: clampWidth(px) }),
+  };
 });

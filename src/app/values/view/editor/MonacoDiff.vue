@@ -6,7 +6,6 @@
  * The diff is computed in a worker. If that exceeds the time limit, as it can for very large texts, the texts are shown
  * without diff highlighting.
  */
-import { useEventListener } from '@vueuse/core';
 import { computed, onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
 import { getAllowedEditorFeatures } from '../view-mode.ts';
@@ -15,22 +14,19 @@ import { useEditorFont } from './editor-font.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
 import { preserveLeadingByteOrderMark, restoreLineEndings } from './monaco-text.ts';
-import { SecretPlaceholders, maskHiddenSecrets, type HiddenSecrets } from '../secret-placeholders.ts';
+import { findHiddenSpans, maskHiddenSecrets, type HiddenSecrets } from '../hidden-secrets.ts';
 import { setLineEnding } from './model-text.ts';
-import { copyHiddenText, drawMasks, showRealLineNumbers } from './secret-masks.ts';
+import { SecretMasks } from './secret-masks.ts';
 
 const {
   original,
   language = 'plaintext',
   readOnly = false,
-  inline = false,
   hiddenSecrets = null,
 } = defineProps<{
   original: string;
   language?: string | undefined;
   readOnly?: boolean | undefined;
-  /** Shows the diff in one column instead of two. */
-  inline?: boolean | undefined;
   /** What to draw as masks. Both texts are always the real ones. */
   hiddenSecrets?: HiddenSecrets | null | undefined;
   originalLabel: string;
@@ -53,9 +49,11 @@ let lastEmitted = '';
  * user edit.
  */
 let isReplacing = false;
-let secrets = new SecretPlaceholders();
-const toModelText = (text: string): string => preserveLeadingByteOrderMark(secrets.hide(text, hiddenSecrets));
-const restoreSecrets = (shown: string): string => secrets.restore(shown, models?.modified.getEOL() ?? '\n');
+let masks: SecretMasks[] = [];
+const hideSecrets = (): void => masks.forEach((each) => each.hideAll());
+/** One column draws removed lines without their decorations, and so without masks. */
+const allowsOneColumn = computed(() => findHiddenSpans(original, hiddenSecrets).length === 0);
+const getOptions = () => ({ ...font.value, readOnly, useInlineViewWhenSpaceIsLimited: allowsOneColumn.value });
 const maskedText = computed(() => maskHiddenSecrets(modified.value, hiddenSecrets));
 const plainText = computed({
   get: () => maskedText.value.replaceAll('\r\n', '\n'),
@@ -81,7 +79,7 @@ function replace(model: editor.ITextModel | undefined, text: string): void {
   shouldRevealChange = true;
   instance.value?.updateOptions({ diffWordWrap: getWrapMode() });
   isReplacing = true;
-  model?.setValue(toModelText(text));
+  model?.setValue(preserveLeadingByteOrderMark(text));
   if (model && monaco.value) setLineEnding(monaco.value, model, text);
   isReplacing = false;
 }
@@ -93,22 +91,17 @@ function create(): void {
   const mode = isSmallEnough ? language : 'plaintext';
   const { editor: api } = monaco.value;
   models = {
-    original: api.createModel(toModelText(original), mode),
-    modified: api.createModel(toModelText(modified.value), mode),
+    original: api.createModel(preserveLeadingByteOrderMark(original), mode),
+    modified: api.createModel(preserveLeadingByteOrderMark(modified.value), mode),
   };
   setLineEnding(monaco.value, models.modified, modified.value);
-  for (const model of [models.original, models.modified]) drawMasks(model, () => secrets.size > 0);
   const diffEditor = api.createDiffEditor(host.value, {
     ...getSharedEditorOptions(),
-    ...font.value,
+    ...getOptions(),
     // Leaves room for the plus or minus sign, which would otherwise read as part of the line number or the value.
     lineDecorationsWidth: 20,
     automaticLayout: true,
-    readOnly,
     originalEditable: false,
-    renderSideBySide: !inline,
-    // One column draws removed lines without their decorations, and so without masks.
-    useInlineViewWhenSpaceIsLimited: secrets.size === 0,
     renderSideBySideInlineBreakpoint: MAX_INLINE_WIDTH_PX,
     maxComputationTime: DIFF_TIMEOUT_MS,
     renderMarginRevertIcon: !readOnly,
@@ -128,18 +121,20 @@ function create(): void {
   // Work around a Monaco problem. It disables line wrapping in the left editor in one-column mode, and does not enable
   // it again in two-column mode.
   diffEditor.getOriginalEditor().onDidLayoutChange(() => {
-    if (!inline && (host.value?.clientWidth ?? 0) > MAX_INLINE_WIDTH_PX)
+    if ((host.value?.clientWidth ?? 0) > MAX_INLINE_WIDTH_PX)
       diffEditor.getOriginalEditor().updateOptions({ wordWrapOverride2: 'inherit' });
   });
-  for (const side of [diffEditor.getOriginalEditor(), diffEditor.getModifiedEditor()])
-    showRealLineNumbers(side, () => secrets);
+  // Monaco builds all menus with the services of the newest editor, and those of a diff are disposed with it.
+  api.create(document.createElement('div'), { model: null }).dispose();
+  const sides = [diffEditor.getOriginalEditor(), diffEditor.getModifiedEditor()];
+  masks = sides.map((side) => new SecretMasks(side, () => hiddenSecrets));
   lastEmitted = modified.value;
   comparison = diffEditor.createViewModel(models);
   diffEditor.onDidUpdateDiff(() => revealFirstChange(diffEditor));
   diffEditor.setModel(comparison);
   models.modified.onDidChangeContent(() => {
     if (models === null || readOnly || isReplacing) return;
-    lastEmitted = restoreSecrets(models.modified.getValue());
+    lastEmitted = models.modified.getValue();
     modified.value = lastEmitted;
   });
   instance.value = diffEditor;
@@ -154,19 +149,11 @@ watch(modified, (next) => {
   if (next !== lastEmitted) replace(models?.modified, next);
   lastEmitted = next;
 });
-watch(
-  () => ({ readOnly, ...font.value }),
-  (options) => instance.value?.updateOptions(options),
-);
-watch(
-  () => hiddenSecrets?.isWholeValue,
-  () => {
-    secrets = new SecretPlaceholders();
-    replace(models?.original, original);
-    replace(models?.modified, modified.value);
-  },
-);
-useEventListener(host, ['copy', 'cut'], (event: ClipboardEvent) => void copyHiddenText(event, restoreSecrets));
+watch(getOptions, (options) => {
+  instance.value?.updateOptions(options);
+  hideSecrets();
+});
+watch([() => hiddenSecrets?.isWholeValue, () => hiddenSecrets?.stored], hideSecrets);
 
 onBeforeUnmount(() => {
   instance.value?.setModel(null);
@@ -181,7 +168,7 @@ onBeforeUnmount(() => {
 
 <template>
   <div class="diff">
-    <div class="heads" :class="{ inline }">
+    <div class="heads">
       <span class="truncate">{{ originalLabel }}</span>
       <span class="truncate">{{ modifiedLabel }}</span>
     </div>

@@ -19,17 +19,10 @@ import { getAllowedEditorFeatures } from '../view-mode.ts';
 import { useEditorFont } from './editor-font.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
-import { maskHiddenSecrets, type HiddenSecrets } from '../secret-placeholders.ts';
-import {
-  LARGE_TEXT_LENGTH,
-  captureSelections,
-  createDocumentModel,
-  replaceModelText,
-  toShownPosition,
-} from './model-text.ts';
+import { maskHiddenSecrets, type HiddenSecrets } from '../hidden-secrets.ts';
+import { LARGE_TEXT_LENGTH, createDocumentModel, replaceModelText } from './model-text.ts';
 import { restoreLineEndings } from './monaco-text.ts';
-import { toRealLine } from './secret-masks.ts';
-import { useEditorSecrets, type Masking } from './use-editor-secrets.ts';
+import { SecretMasks } from './secret-masks.ts';
 import { enableTabFocusEscape, type EditorKeyboardState } from './tab-focus-escape.ts';
 import {
   borrowModel,
@@ -97,7 +90,6 @@ const ownDocument: EditorDocument = {
 };
 const shownDocument = computed(() => (!onScreen.value ? null : document === undefined ? ownDocument : document));
 const maskedText = computed(() => maskHiddenSecrets(text.value, hiddenSecrets));
-const masking = computed(() => (hiddenSecrets === null ? 'none' : hiddenSecrets.isWholeValue ? 'whole' : 'parts'));
 const plainText = computed({
   get: () => maskedText.value.replaceAll('\r\n', '\n'),
   set: (typed) => shownDocument.value?.onEdit(restoreLineEndings(typed, text.value)),
@@ -106,7 +98,7 @@ const plainText = computed({
 let attached: { readonly document: EditorDocument; readonly state: DocumentModel } | null = null;
 /** The features that are fast enough for the text. They are determined when it is replaced, not on every keystroke. */
 let allowedFeatures = getAllowedEditorFeatures('');
-let attachedMasking: Masking = 'none';
+let masks: SecretMasks | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 let isReplacing = false;
 let wasHidden = false;
@@ -118,29 +110,10 @@ function cancelEmit(): void {
   timer = undefined;
 }
 
-/** Null data is shown as empty text, so emitting a replacement as an edit would change the data from null to empty. */
-function changeSilently(change: () => void): void {
-  isReplacing = true;
-  change();
-  isReplacing = false;
-}
-
-const secrets = useEditorSecrets({
-  host,
-  getAttached: () => attached && { state: attached.state, masking: attachedMasking },
-  getHidden: () => hiddenSecrets,
-  changeSilently,
-});
-
-const maskHint = computed(() => {
-  const line = secrets.maskedLine.value;
-  return line === null ? '' : t('value.secrets.onLine', { line });
-});
-
 function emitText(): void {
   cancelEmit();
   if (attached === null) return;
-  attached.state.text = secrets.restore(attached.state.model.getValue());
+  attached.state.text = attached.state.model.getValue();
   attached.document.onEdit(attached.state.text);
 }
 
@@ -150,15 +123,18 @@ function flush(): void {
 
 function onContentChange(): void {
   if (readOnly || isReplacing) return;
-  secrets.onEdit();
   if ((attached?.state.model.getValueLength() ?? 0) <= LARGE_TEXT_LENGTH) emitText();
   else timer ??= setTimeout(emitText, EMIT_THROTTLE_MS);
 }
 
-const getContent = () => ({ text: text.value, revision, hidden: hiddenSecrets });
+const getContent = () => ({ text: text.value, revision });
 
 function replaceText(api: Monaco, codeEditor: editor.ICodeEditor, state: DocumentModel): void {
-  changeSilently(() => replaceModelText(api, codeEditor, state, getContent()));
+  // Null data is shown as empty text, so emitting a replacement as an edit would change the data from null to empty.
+  isReplacing = true;
+  replaceModelText(api, codeEditor, state, getContent());
+  isReplacing = false;
+  masks?.hideAll();
   cancelEmit();
 }
 
@@ -169,7 +145,6 @@ const getOptions = (): editor.IEditorOptions => ({
   ...(readOnlyReason === '' ? {} : { readOnlyMessage: { value: readOnlyReason } }),
   wordWrap: wrap && allowedFeatures.wrap ? 'on' : 'off',
   folding: allowedFeatures.language,
-  occurrencesHighlight: allowedFeatures.language ? 'singleFile' : 'off',
   ariaLabel: label,
   placeholder,
 });
@@ -178,7 +153,6 @@ const getOptions = (): editor.IEditorOptions => ({
 function detach(): void {
   if (attached === null) return;
   flush();
-  secrets.hide();
   const { state } = attached;
   attached = null;
   state.viewState = instance.value?.saveViewState() ?? null;
@@ -187,10 +161,7 @@ function detach(): void {
 }
 
 function attach(api: Monaco, codeEditor: editor.ICodeEditor, next: EditorDocument): DocumentModel {
-  // The revealed text has its own model, so that Undo cannot bring a secret into the masked one.
-  const slot = `${next.slot} ${masking.value}`;
-  const state = borrowModel({ ...next, slot }, () => createDocumentModel(api, getContent(), getLanguage()), detach);
-  attachedMasking = masking.value;
+  const state = borrowModel(next, () => createDocumentModel(api, getContent(), getLanguage()), detach);
   attached = { document: next, state };
   // Monaco's own resize observer would report the size one frame too late.
   if (wasHidden) codeEditor.layout();
@@ -203,10 +174,9 @@ function attach(api: Monaco, codeEditor: editor.ICodeEditor, next: EditorDocumen
   return state;
 }
 
-function markProblem(api: Monaco, state: DocumentModel): void {
-  const { model } = state;
+function markProblem(api: Monaco, { model }: DocumentModel): void {
   if (problem === null && api.editor.getModelMarkers({ resource: model.uri }).length === 0) return;
-  const { lineNumber: line, column } = toShownPosition(state, problem?.line ?? 1, problem?.column ?? 1);
+  const { line = 1, column = 1 } = problem ?? {};
   const message = problem?.text ?? '';
   const range = { startLineNumber: line, startColumn: column, endLineNumber: line, endColumn: column + 1 };
   const severity = api.MarkerSeverity.Warning;
@@ -231,9 +201,6 @@ function update(): void {
   const next = shownDocument.value;
   if (api === null || codeEditor === null) return;
   if (attached !== null && !isSameDocument(attached.document, next)) detach();
-  const restoreSelections = attached && attachedMasking !== masking.value ? captureSelections(api, codeEditor) : null;
-  const hadFocus = restoreSelections !== null && codeEditor.hasTextFocus();
-  if (restoreSelections !== null) detach();
   if (next !== null) {
     if (attached?.state.text !== text.value) allowedFeatures = getAllowedEditorFeatures(text.value);
     codeEditor.updateOptions(getOptions());
@@ -242,8 +209,6 @@ function update(): void {
     if (state.text !== text.value || state.revision !== revision) replaceText(api, codeEditor, state);
     api.editor.setModelLanguage(state.model, getLanguage());
     markProblem(api, state);
-    restoreSelections?.();
-    if (hadFocus) codeEditor.focus();
   }
   wasHidden = next === null;
   openRequestedFind();
@@ -260,9 +225,9 @@ function create(): void {
   codeEditor.onDidChangeModelContent(onContentChange);
   // The click that takes the focus may replace a preview tab, unless an edit has already pinned that tab.
   codeEditor.onDidBlurEditorText(flush);
-  secrets.observe(codeEditor);
+  masks = new SecretMasks(codeEditor, () => hiddenSecrets);
   codeEditor.onDidChangeCursorPosition(({ position: { lineNumber, column } }) =>
-    emit('cursor', { line: attached ? toRealLine(attached.state, lineNumber) : lineNumber, column }),
+    emit('cursor', { line: lineNumber, column }),
   );
   enableTabFocusEscape(codeEditor, host.value, (state) => {
     tabMovesFocus.value = state === 'leaving';
@@ -274,9 +239,11 @@ function create(): void {
 
 // Creating an editor takes longer than a frame, so the plain text is painted first.
 watch([monaco, host], () => requestAnimationFrame(() => setTimeout(create)));
-watch(() => [shownDocument.value, text.value, masking.value, revision, problem, language, wrap, getOptions()], update, {
+watch(() => [shownDocument.value, text.value, revision, problem, language, wrap, getOptions()], update, {
   flush: 'post',
 });
+// A save changes the stored text, and so hides a revealed secret.
+watch([() => hiddenSecrets?.isWholeValue, () => hiddenSecrets?.stored], () => masks?.hideAll(), { flush: 'post' });
 
 // Once the user has moved on, a late text must not take the focus.
 useEventListener(['pointerdown', 'keydown'], () => (isFindRequested = false), { capture: true });
@@ -303,10 +270,8 @@ defineExpose({
   /** Emits a pending edit immediately. */
   flush,
   goTo: (line: number, column: number) => {
-    if (attached === null) return;
-    const position = toShownPosition(attached.state, line, column);
-    instance.value?.setPosition(position);
-    instance.value?.revealLineInCenterIfOutsideViewport(position.lineNumber);
+    instance.value?.setPosition({ lineNumber: line, column });
+    instance.value?.revealLineInCenterIfOutsideViewport(line);
     instance.value?.focus();
   },
 });
@@ -332,7 +297,6 @@ defineExpose({
       }}</pre>
       <p :id="tabHintId" hidden>{{ readOnly ? '' : t('node.data.exitHint') }}</p>
       <p class="sr-only" role="status">{{ tabMovesFocus && !readOnly ? t('node.data.leaving') : '' }}</p>
-      <p class="sr-only" aria-live="polite">{{ maskHint }}</p>
     </template>
   </div>
 </template>

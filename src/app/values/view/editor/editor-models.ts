@@ -4,7 +4,6 @@
  */
 
 import type { editor } from 'monaco-editor/editor';
-import type { SecretPlaceholders } from '../secret-placeholders.ts';
 
 /** Two groups keep the state of twelve tabs each, and a znode can have a stored and a formatted text. */
 export const MAX_IDLE_MODELS = 48;
@@ -22,7 +21,6 @@ export interface EditorDocument {
 
 export interface DocumentModel {
   readonly model: editor.ITextModel;
-  secrets: SecretPlaceholders;
   /** The text that the document and the model last agreed on. */
   text: string;
   revision: number;

@@ -1,35 +1,28 @@
-/** Moves a document's text into and out of its Monaco model, which has placeholders instead of hidden secrets. */
+/** Moves a document's text into its Monaco model. */
 
 import type { editor } from 'monaco-editor/editor';
-import { SecretPlaceholders, type HiddenSecrets } from '../secret-placeholders.ts';
 import type { DocumentModel } from './editor-models.ts';
 import { preserveLeadingByteOrderMark } from './monaco-text.ts';
 import type { Monaco } from './monaco-type.ts';
-import { createPositionMapper, type TextPosition } from './position-mapping.ts';
-import { drawMasks } from './secret-masks.ts';
+import { createPositionMapper } from './position-mapping.ts';
 
 export const LARGE_TEXT_LENGTH = 200_000;
-/** A value whose secrets keep changing must not collect them without limit. */
-const MAX_KEPT_SECRETS = 10_000;
 
 interface DocumentContent {
   readonly text: string;
   readonly revision: number;
-  readonly hidden: HiddenSecrets | null;
 }
 
-/** Monaco's own choice would be wrong on Windows for a text without line breaks, or if a secret has all of them. */
+/** Monaco's own choice would be wrong on Windows for a text without line breaks. */
 export function setLineEnding({ editor: { EndOfLineSequence } }: Monaco, model: editor.ITextModel, text: string): void {
   model.setEOL(text.includes('\r\n') ? EndOfLineSequence.CRLF : EndOfLineSequence.LF);
 }
 
-export function createDocumentModel(api: Monaco, { text, revision, hidden }: DocumentContent, language: string) {
-  const secrets = new SecretPlaceholders();
-  const model = api.editor.createModel(preserveLeadingByteOrderMark(secrets.hide(text, hidden)), language);
-  const state: DocumentModel = { model, secrets, text, revision, viewState: null };
+export function createDocumentModel(api: Monaco, { text, revision }: DocumentContent, language: string) {
+  const model = api.editor.createModel(preserveLeadingByteOrderMark(text), language);
+  const state: DocumentModel = { model, text, revision, viewState: null };
   setLineEnding(api, model, text);
   model.updateOptions({ tabSize: 2 });
-  drawMasks(model, () => state.secrets.size > 0);
   return state;
 }
 
@@ -67,31 +60,21 @@ export function replaceModelText(
   api: Monaco,
   codeEditor: editor.ICodeEditor,
   state: DocumentModel,
-  { text, revision, hidden }: DocumentContent,
+  { text, revision }: DocumentContent,
 ): void {
   const { model } = state;
   const restoreSelections = captureSelections(api, codeEditor);
-  const hasTooManySecrets = state.secrets.size > MAX_KEPT_SECRETS;
-  if (hasTooManySecrets) state.secrets = new SecretPlaceholders();
-  const shown = state.secrets.hide(text, hidden);
-  if (state.revision !== revision || text.length > LARGE_TEXT_LENGTH || hasTooManySecrets) {
+  if (state.revision !== revision || text.length > LARGE_TEXT_LENGTH) {
     const viewState = codeEditor.saveViewState();
-    model.setValue(preserveLeadingByteOrderMark(shown));
+    model.setValue(preserveLeadingByteOrderMark(text));
     setLineEnding(api, model, text);
     codeEditor.restoreViewState(viewState);
   } else {
     setLineEnding(api, model, text);
     model.pushStackElement();
-    model.pushEditOperations([], [{ range: model.getFullModelRange(), text: shown }], () => null);
+    model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null);
     model.pushStackElement();
   }
   restoreSelections();
   Object.assign(state, { text, revision });
-}
-
-/** Converts a position in the document's real text to one in its model. */
-export function toShownPosition({ model, secrets, text }: DocumentModel, line: number, column: number): TextPosition {
-  if (secrets.size === 0) return { lineNumber: line, column };
-  const offset = text.split('\n', line - 1).reduce((sum, { length }) => sum + length + 1, column - 1);
-  return model.getPositionAt(secrets.toShownOffset(model.getValue(), offset));
 }

@@ -1,18 +1,21 @@
-/** Draws and copies the placeholders of hidden secrets in Monaco. */
+/**
+ * Draws masks over the secrets in an editor. They are only decorations, so editing, Find and Undo work on the real text.
+ * A click or an edit reveals one secret, until the cursor leaves its lines or the editor loses the focus.
+ */
 
-import type { editor, IRange } from 'monaco-editor/editor';
+import type { editor, IRange, Range } from 'monaco-editor/editor';
+import { watchEffect } from 'vue';
 import type { SecretSpan } from '#core/values/secrets.ts';
+import { detectTextKind } from '#core/values/text-kind.ts';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
-import { confirmCopyingSecrets } from '../mask-questions.ts';
-import { findPlaceholders, replacePlaceholdersWithMasks, type SecretPlaceholders } from '../secret-placeholders.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
+import { findHiddenSpans, sliceMasked, type HiddenSecrets } from '../hidden-secrets.ts';
 import './secret-masks.css';
 
 const MASK_DECORATION = { inlineClassName: 'secret-mask', inlineClassNameAffectsLetterSpacing: true };
-
-interface MaskedModel {
-  readonly model: editor.ITextModel;
-  readonly secrets: SecretPlaceholders;
-}
+/** Every mask is redrawn on each keystroke. The last one extends over any further secrets. */
+const MAX_MASKS = 5_000;
 
 function toRange(model: editor.ITextModel, { start, end }: SecretSpan): IRange {
   const { lineNumber: startLineNumber, column: startColumn } = model.getPositionAt(start);
@@ -20,90 +23,123 @@ function toRange(model: editor.ITextModel, { start, end }: SecretSpan): IRange {
   return { startLineNumber, startColumn, endLineNumber, endColumn };
 }
 
-/** Draws each placeholder as a mask until the model is disposed. */
-export function drawMasks(model: editor.ITextModel, hasSecrets: () => boolean): void {
-  let ids: string[] = [];
-  function draw(): void {
-    if (!hasSecrets()) return;
-    const ranges = findPlaceholders(model.getValue()).map((span) => toRange(model, span));
-    ids = model.deltaDecorations(
-      ids,
-      ranges.map((range) => ({ range, options: MASK_DECORATION })),
-    );
+const findSpanAt = (spans: readonly SecretSpan[], offset: number) =>
+  spans.find(({ start, end }) => start <= offset && offset <= end);
+const isOnLine = (range: IRange, line = 0): boolean => range.startLineNumber <= line && line <= range.endLineNumber;
+
+export class SecretMasks {
+  readonly #editor: editor.IStandaloneCodeEditor;
+  readonly #getHidden: () => HiddenSecrets | null;
+  readonly #masks: editor.IEditorDecorationsCollection;
+  /** An invisible decoration, which follows the revealed secret through edits. */
+  readonly #revealed: editor.IEditorDecorationsCollection;
+  readonly #hasSecrets: editor.IContextKey<boolean>;
+  #spans: readonly SecretSpan[] = [];
+
+  constructor(codeEditor: editor.IStandaloneCodeEditor, getHidden: () => HiddenSecrets | null) {
+    this.#editor = codeEditor;
+    this.#getHidden = getHidden;
+    this.#masks = codeEditor.createDecorationsCollection();
+    this.#revealed = codeEditor.createDecorationsCollection();
+    this.#hasSecrets = codeEditor.createContextKey<boolean>('hasSecrets', false);
+    codeEditor.onDidChangeModel(() => this.hideAll());
+    codeEditor.onDidBlurEditorText(() => this.#revealed.length > 0 && this.hideAll());
+    codeEditor.onDidChangeModelContent(({ changes, isFlush, isUndoing, isRedoing }) => {
+      const isTyped = codeEditor.hasTextFocus() && changes.length === 1 && !isFlush && !isUndoing && !isRedoing;
+      this.#draw(isTyped ? changes[0]?.rangeOffset : undefined);
+    });
+    codeEditor.onDidChangeCursorPosition(({ position }) => {
+      if (this.#revealed.getRanges().some((range) => !isOnLine(range, position.lineNumber))) this.hideAll();
+    });
+    this.#handleClicks();
+    this.#handleCopying();
   }
-  model.onDidChangeContent(draw);
-  draw();
-}
 
-/**
- * Hides the secrets that the user has typed or pasted. This joins the last edit, so it adds no undo step.
- *
- * @param cursors A secret on one of their lines stays readable, because the user may still be typing it.
- * @returns Whether a secret is still readable.
- */
-export function hideExposedSecrets(
-  { model, secrets }: MaskedModel,
-  isWholeValue: boolean,
-  cursors: readonly IRange[],
-): boolean {
-  const shown = model.getValue();
-  const exposed = secrets.findExposed(shown, model.getEOL(), isWholeValue);
-  const edits = exposed.flatMap((span) => {
-    const range = toRange(model, span);
-    if (cursors.some((at) => at.startLineNumber <= range.endLineNumber && at.endLineNumber >= range.startLineNumber))
-      return [];
-    return { range, text: secrets.add(secrets.restore(shown.slice(span.start, span.end), model.getEOL())) };
-  });
-  if (edits.length > 0) {
-    model.popStackElement();
-    model.pushEditOperations(null, edits, () => null);
-    model.pushStackElement();
+  /** Draws the masks again, and ends a reveal. */
+  hideAll(): void {
+    this.#revealed.clear();
+    this.#draw();
   }
-  return edits.length < exposed.length;
-}
 
-const hiddenLineBreaks = new WeakMap<
-  editor.ITextModel,
-  { version: number; lines: { line: number; count: number }[] }
->();
-
-/** Returns the number that a line has in the real text, where a secret may take several lines. */
-export function toRealLine({ model, secrets }: MaskedModel, line: number): number {
-  const version = model.getVersionId();
-  let known = hiddenLineBreaks.get(model);
-  if (known?.version !== version) {
-    known = { version, lines: secrets.listHiddenLineBreaks(() => model.getLinesContent()) };
-    hiddenLineBreaks.set(model, known);
+  #draw(revealAt = -1): void {
+    const model = this.#editor.getModel();
+    const hidden = this.#getHidden();
+    if (model === null) return;
+    const spans = (this.#spans = hidden === null ? [] : findHiddenSpans(model.getValue(), hidden));
+    const previous = this.#revealed.getRange(0)?.getStartPosition();
+    const touched = findSpanAt(spans, revealAt) ?? (previous && findSpanAt(spans, model.getOffsetAt(previous)));
+    const revealed = touched && isOnLine(toRange(model, touched), this.#editor.getPosition()?.lineNumber) && touched;
+    const masked = spans.filter((span) => span !== revealed);
+    const further = masked.splice(MAX_MASKS - 1);
+    if (further.length > 0) masked.push(further.reduce(({ start }, { end }) => ({ start, end })));
+    this.#revealed.set(revealed ? [{ range: toRange(model, revealed), options: {} }] : []);
+    this.#masks.set(masked.map((span) => ({ range: toRange(model, span), options: MASK_DECORATION })));
+    const hasSecrets = spans.length > 0;
+    this.#hasSecrets.set(hasSecrets);
+    // These would show a secret elsewhere, or show that it equals a visible word.
+    this.#editor.updateOptions({
+      find: { seedSearchStringFromSelection: hasSecrets ? 'never' : 'always' },
+      selectionHighlight: !hasSecrets,
+      occurrencesHighlight: hasSecrets || model.getLanguageId() === 'plaintext' ? 'off' : 'singleFile',
+    });
   }
-  return known.lines.reduce((real, hidden) => (hidden.line < line ? real + hidden.count : real), line);
-}
 
-/** Numbers the lines of an editor as they are in the real text. */
-export function showRealLineNumbers(codeEditor: editor.ICodeEditor, getSecrets: () => SecretPlaceholders | undefined) {
-  codeEditor.updateOptions({
-    lineNumbers(line) {
-      const model = codeEditor.getModel();
-      const secrets = getSecrets();
-      return String(model && secrets ? toRealLine({ model, secrets }, line) : line);
-    },
-  });
-}
+  #handleClicks(): void {
+    let selected: IRange | undefined;
+    this.#editor.onMouseDown(({ event, target: { element, position } }) => {
+      const model = this.#editor.getModel();
+      if (model === null || position === null || !event.leftButton) return;
+      const offset = model.getOffsetAt(position);
+      if (element?.matches('.secret-mask')) this.#draw(offset);
+      if (event.detail !== 2) return;
+      // In a whole configuration below a secret path, the user means one setting.
+      const text = model.getValue();
+      const isOneSecret = !text.trim().includes('\n') && !['json', 'xml'].includes(detectTextKind(text));
+      const isDocument = this.#getHidden()?.isWholeValue === true && !isOneSecret;
+      const span = findSpanAt(isDocument ? findHiddenSpans(text, { isWholeValue: false }) : this.#spans, offset);
+      selected = span && toRange(model, span);
+    });
+    // While the button is down, Monaco selects by words again at each movement.
+    this.#editor.onMouseUp(() => {
+      if (selected) this.#editor.setSelection(selected);
+      selected = undefined;
+    });
+  }
 
-/**
- * Handles a copy or cut event after Monaco has filled it. The clipboard gets the masks immediately, and the secrets
- * only if the user then asks for them.
- */
-export async function copyHiddenText(event: ClipboardEvent, restore: (shown: string) => string) {
-  const { clipboardData, target } = event;
-  // The browser copies from the fields of Find by itself. In another editor, their placeholder would be another secret.
-  const field = !event.defaultPrevented && target instanceof HTMLTextAreaElement ? target : null;
-  const shown =
-    field?.value.slice(field.selectionStart, field.selectionEnd) ?? clipboardData?.getData('text/plain') ?? '';
-  const real = restore(shown);
-  if (clipboardData === null || real === shown) return;
-  event.preventDefault();
-  if (field !== null && event.type === 'cut') document.execCommand('delete');
-  clipboardData.clearData();
-  clipboardData.setData('text/plain', replacePlaceholdersWithMasks(shown));
-  if (await confirmCopyingSecrets()) await useCopyToClipboard()(real, null);
+  #handleCopying(): void {
+    const { t } = useText();
+    const isCopied = (mask: Range) =>
+      this.#editor
+        .getSelections()
+        ?.some((at) =>
+          at.isEmpty() ? isOnLine(mask, at.startLineNumber) : at.intersectRanges(mask)?.isEmpty() === false,
+        );
+    const notify = (): void => {
+      if (this.#editor.hasTextFocus() && this.#masks.getRanges().some(isCopied))
+        useToastsStore().show(t('value.secrets.copied'));
+    };
+    for (const type of ['copy', 'cut']) this.#editor.getContainerDomNode().addEventListener(type, notify, true);
+    const stop = watchEffect((onCleanup) => {
+      const action = this.#editor.addAction({
+        id: 'copyMasked',
+        label: t('value.secrets.copyHidden'),
+        precondition: 'hasSecrets',
+        contextMenuGroupId: '9_cutcopypaste',
+        contextMenuOrder: 3,
+        run: () => this.#copyMasked(),
+      });
+      onCleanup(() => action.dispose());
+    });
+    this.#editor.onDidDispose(stop);
+  }
+
+  /** Copies the selection, or else the whole text. */
+  #copyMasked(): void {
+    const model = this.#editor.getModel();
+    const selection = this.#editor.getSelection();
+    if (model === null || selection === null) return;
+    const ends = selection.isEmpty() ? [] : [selection.getStartPosition(), selection.getEndPosition()];
+    const [start, end] = ends.map((position) => model.getOffsetAt(position));
+    void useCopyToClipboard()(sliceMasked({ text: model.getValue(), secrets: this.#spans }, start, end));
+  }
 }

@@ -10,7 +10,8 @@ import { saveVersionedEntry } from '#app/shared/view/base/stored-entries.ts';
 
 /** The ways to display a text value: as stored, pretty-printed, or as a table. */
 export const VALUE_LAYOUTS = ['stored', 'formatted', 'table'] as const;
-export type ValueLayout = (typeof VALUE_LAYOUTS)[number];
+/** Decoded JSON is read-only, so that choice is not remembered. */
+export type ValueLayout = (typeof VALUE_LAYOUTS)[number] | 'decoded';
 
 /** How the user chose to display a znode's data. If a field is omitted, that setting is detected from the data. */
 export interface ValueDisplayPreference {

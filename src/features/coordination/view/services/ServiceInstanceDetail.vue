@@ -16,7 +16,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 import DetailPane from '#app/shared/view/components/patterns/DetailPane.vue';
-import { isSecretName } from '#core/values/secrets.ts';
+import { isMaskedName } from '#core/values/masks.ts';
 import {
   getDubboLoadBalanceRule,
   isServiceConsumerRow,
@@ -88,7 +88,7 @@ const loadBalancingText = computed(() => {
   );
 });
 const metadata = computed(() => instance.instance?.says ?? []);
-const isHidden = (name: string): boolean => isSecretName(name) && !revealedSecrets.value.has(name);
+const isHidden = (name: string): boolean => isMaskedName(name) && !revealedSecrets.value.has(name);
 </script>
 
 <template>

@@ -82,11 +82,13 @@ describe('the summary of a difference', () => {
   });
 
   test('shows the first differing line, and a missing znode as absent', () => {
-    expect(summarizeDifference({ a: znode('x=1\ny=2'), b: znode('x=1\ny=3') }, ['data'], [])).toEqual({
+    expect(
+      summarizeDifference({ a: znode('x=1\ny=2'), b: znode('x=1\ny=3') }, ['data'], { isWholeValue: false }),
+    ).toEqual({
       a: { kind: 'text', text: 'y=2 …' },
       b: { kind: 'text', text: 'y=3 …' },
     });
-    expect(summarizeDifference({ a: null, b: znode('') }, [], [])).toEqual({
+    expect(summarizeDifference({ a: null, b: znode('') }, [], { isWholeValue: false })).toEqual({
       a: { kind: 'absent' },
       b: { kind: 'empty' },
     });
@@ -99,16 +101,22 @@ describe('the summary of a difference', () => {
     ['x=1\ny=2', 'x=1\ny=2\n', { text: 'y=2 …', trailing: '↵' }],
     ['x=1', 'x=1\ny=2\n', { text: 'y=2 …', trailing: undefined }],
   ])('marks the trailing whitespace in which %j and %j differ', (a, b, expected) => {
-    expect(summarizeDifference({ a: znode(a), b: znode(b) }, ['data'], []).b).toEqual({ kind: 'text', ...expected });
+    expect(summarizeDifference({ a: znode(a), b: znode(b) }, ['data'], { isWholeValue: false }).b).toEqual({
+      kind: 'text',
+      ...expected,
+    });
   });
 
   test('masks secrets in values, values with a secret name on either side, and digest hashes', () => {
     const pair = { a: znode('password=one'), b: znode('plain') };
-    expect(summarizeDifference(pair, ['data'], ['/a', '/b']).a).toEqual({
+    expect(summarizeDifference(pair, ['data'], { isWholeValue: false }).a).toEqual({
       kind: 'text',
       text: `password=${SECRET_MASK}`,
     });
-    expect(summarizeDifference(pair, ['data'], ['/a', '/password']).b).toEqual({ kind: 'text', text: SECRET_MASK });
-    expect(summarizeDifference(pair, ['acl'], []).a).toEqual({ kind: 'text', text: 'digest:app:r' });
+    expect(summarizeDifference(pair, ['data'], { isWholeValue: true }).b).toEqual({ kind: 'text', text: SECRET_MASK });
+    expect(summarizeDifference(pair, ['acl'], { isWholeValue: false }).a).toEqual({
+      kind: 'text',
+      text: 'digest:app:r',
+    });
   });
 });

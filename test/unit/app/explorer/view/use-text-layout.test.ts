@@ -41,6 +41,7 @@ test('a layout that cannot be reproduced opens as stored, and its formatted view
   const { text, layout, canEditFormatted, onStoredEdit, onFormattedEdit } = openText(stored);
   expect(layout.value).toBe('stored');
   layout.value = 'formatted';
+  expect([openText(stored).layout.value, openText('{"a":1}').layout.value]).toEqual(['stored', 'formatted']);
   onFormattedEdit('{}');
   expect([canEditFormatted.value, text.value]).toEqual([false, stored]);
   onStoredEdit(COMPACT);

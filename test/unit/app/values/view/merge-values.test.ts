@@ -29,3 +29,29 @@ test('a merge keeps the compression and the line endings, and refuses another en
   expect(mergeValues([base, mine, null])).toBeNull();
   expect(mergeValues([Uint8Array.of(0, 10, 0), Uint8Array.of(1, 10, 0), Uint8Array.of(0, 10, 1)])).toBeNull();
 });
+
+const JSON_BASE = '{"id":9007199254740993,"isr":[1,2,3],"db":{"a":"\\u8ba2","b":1.0},"rules":[{"x":1},{"y":2}]}';
+type Replacement = [string, string];
+
+test.each<[string, Replacement, Replacement, boolean]>([
+  ['different fields', ['993', '995'], ['1.0', '2.0'], true],
+  ['a changed field and one added after it', ['1.0', '2.0'], ['},"rules', ',"c":[]},"rules'], true],
+  ['a deleted field and an added one', [',"b":1.0', ''], ['{"id', '{"new":{},"id'], true],
+  ['different objects of a list', ['"x":1', '"x":5'], ['"y":2', '"y":6'], true],
+  ['a field and the final newline', ['993', '995'], [']}', ']}\n'], true],
+  ['the same field', ['1.0', '2'], ['1.0', '3'], false],
+  ['one list of scalars', ['[1,', '[4,'], [',3]', ',4]'], false],
+  ['a changed and a deleted field', ['1.0', '2'], [',"b":1.0', ''], false],
+  ['one name, added in two places', ['{"id', '{"n":1,"id'], [']}', '],"n":2}'], false],
+  ['a duplicate name', ['{"id', '{"id":1,"id'], ['1.0', '2'], false],
+  ['irregular spacing', ['993', '995 '], ['1.0', '2'], false],
+])('one-line JSON with edits of %s is merged exactly or not at all', (_case, first, second, merges) => {
+  const edit = (...edits: Replacement[]) => Buffer.from(edits.reduce((text, each) => text.replace(...each), JSON_BASE));
+  for (const [mine, theirs] of [
+    [first, second],
+    [second, first],
+  ] as const) {
+    const merged = mergeValues([edit(), edit(mine), edit(theirs)]);
+    expect(merged && String(Buffer.from(merged.data))).toBe(merges ? String(edit(first, second)) : null);
+  }
+});

@@ -1,67 +1,88 @@
-import { expect, it } from 'vitest';
-import { computeValueDifference } from '#app/values/view/value-difference.ts';
+/** Tests the texts, notes and rows of a diff. */
 
-const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-const UNCHANGED = { lineEnding: null, bom: null };
+import { gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { decodeJson } from '#app/values/view/decode-json.ts';
+import { buildDiffRows, MAX_DIFF_ROWS } from '#app/values/view/diff-rows.ts';
+import { findHiddenSpans } from '#app/values/view/hidden-secrets.ts';
+import { computeValueDifference, mapPair } from '#app/values/view/value-difference.ts';
+import { LARGE_VALUES } from '#test/support/mid-size-site.ts';
+import { ORDINARY_VALUES } from '#test/support/ordinary-values.ts';
 
-it('shows two texts side by side as they are stored', () => {
-  expect(computeValueDifference(bytes('a=1\nb=2'), bytes('a=1\nb=3'))).toEqual({
-    kind: 'text',
-    before: 'a=1\nb=2',
-    after: 'a=1\nb=3',
-    language: 'properties',
-    laidOut: false,
-    unseen: UNCHANGED,
+type Value = string | Uint8Array | null;
+const compare = (before: Value, after: Value, isEditable = false) =>
+  computeValueDifference({
+    values: mapPair([before, after], (value) => (typeof value === 'string' ? Buffer.from(value) : value)),
+    isEditable,
   });
-  expect(computeValueDifference(null, bytes('a: 1\nb: 2'))).toMatchObject({
-    kind: 'text',
-    before: '',
-    language: 'yaml',
-  });
-});
 
-it('formats long lines, unless only the formatting differs', () => {
-  const largeObject = { list: Array.from({ length: 60 }, (_, i) => i) };
-  const found = computeValueDifference(
-    bytes(JSON.stringify(largeObject)),
-    bytes(JSON.stringify({ ...largeObject, more: true })),
+/** Returns the right side of each row, with the changed words between « and ». */
+function listNewLines(before: Value, after: Value): string[] {
+  const sides = mapPair(compare(before, after).texts, (text) => ({
+    text,
+    secrets: findHiddenSpans(text, { isWholeValue: false }),
+  }));
+  return buildDiffRows(sides).map((row) =>
+    typeof row === 'string'
+      ? row
+      : (row[1]?.parts.map(({ text, changed }) => (changed ? `«${text}»` : text)).join('') ?? ''),
   );
-  expect(found).toMatchObject({ kind: 'text', laidOut: true, language: 'json' });
-  expect(found.kind === 'text' && found.after.split('\n').length).toBeGreaterThan(60);
-  expect(
-    computeValueDifference(bytes(JSON.stringify(largeObject)), bytes(JSON.stringify(largeObject, null, 2))),
-  ).toMatchObject({
-    kind: 'text',
-    laidOut: false,
-  });
+}
+
+test.each<[Value, Value, string[]]>([
+  ['a=1', 'a=2', []],
+  ['a=1', 'a=1', ['identical']],
+  ['a=1', gzipSync('a=1'), ['onlyEncoding']],
+  ['a\nb', 'a\r\nb', ['lineEnding']],
+  ['\ufeffa', 'a', ['bomRemoved']],
+  [null, '{"a":1}', ['formatted']],
+  ['{"a":1}', '{"a":2}', ['formatted']],
+  ['{"a":1}', '{"a":2}\n', ['spacing']],
+  ['{"a":1}', '{"a": 1}', []],
+  ['{"a":1}', '{\n  "a": 1\n}', []],
+  ['{"a":1}', '{"a"：1}', []],
+])('the diff of %j and %j has the notes %j', (before, after, keys) => {
+  expect(compare(before, after).notes.map(({ key }) => key)).toEqual(keys);
 });
 
-it('reports invisible differences in line endings and byte order marks', () => {
-  expect(computeValueDifference(bytes('a\nb'), bytes('a\r\nb'))).toEqual({
-    kind: 'form',
-    unseen: { lineEnding: { from: 'lf', to: 'crlf' }, bom: null },
-  });
-  expect(computeValueDifference(bytes('\ufeffa'), bytes('a'))).toEqual({
-    kind: 'form',
-    unseen: { lineEnding: null, bom: 'removed' },
-  });
-  expect(computeValueDifference(null, bytes(''))).toEqual({ kind: 'none' });
+test('an editable side is formatted only if its layout can be restored', () => {
+  const { texts, restoreLayout } = compare('{"a": 1}', '{"a": [2, 3]}\n', true);
+  expect(restoreLayout?.(texts[1].replace('3', '4'))).toBe('{"a": [2, 4]}\n');
+  expect(compare('{"a": 1}', '{ "a": 2}', true).texts[1]).toBe('{ "a": 2}');
 });
 
-it('reports the first differing offset for binary values and huge texts', () => {
-  const old = Uint8Array.from({ length: 40 }, (_, i) => i);
-  const next = old.with(20, 0xff);
-  const found = computeValueDifference(old, next);
-  expect(found).toMatchObject({ kind: 'firstDifference', at: 20 });
-  expect(found.kind === 'firstDifference' && found.after).toMatch(/^00000010 {2}10 11 12 13 ff /);
-  expect(computeValueDifference(old, old.subarray(0, 16))).toMatchObject({
-    kind: 'firstDifference',
-    at: 16,
-    after: '',
-  });
-  const huge = 'x'.repeat(3_000_000);
-  expect(computeValueDifference(bytes(huge), bytes(`${huge}y`))).toMatchObject({
-    kind: 'firstDifference',
-    at: 3_000_000,
-  });
+test('a large binary value is compared from its first difference', () => {
+  const old = new Uint8Array(300_000).fill(0xfe, 0, 1);
+  const { texts, notes } = compare(old, old.with(0x40002, 0xff));
+  expect(notes).toEqual([{ key: 'firstDifference', at: 0x40002 }, { key: 'partial' }]);
+  expect(texts[1]).toMatch(/^00040000 {2}00 00 ff /);
+});
+
+test('the rows omit distant lines, and say if there are too many', () => {
+  expect(listNewLines([...'abcdefghijk'].join('\n'), [...'abcXefghijkl'].join('\n')).join(' ')).toBe(
+    'b c «X» e f skipped j k l',
+  );
+  expect(listNewLines(null, 'x\n'.repeat(5_000)).slice(MAX_DIFF_ROWS)).toEqual(['more']);
+});
+
+test.each([
+  [ORDINARY_VALUES['/config/token-service/application.yml'], '8080', '9090', '  port: «9090»   # behind the gateway'],
+  [ORDINARY_VALUES['/config/orders/db-crlf.properties'], 'k3Yp', 'k3Yq', 'password=«••••••»&ssl=true'],
+  [ORDINARY_VALUES['/config/orders/assignment'], '"17":[3', '"17":[4', '"17": [«4»,1,2]'],
+  [ORDINARY_VALUES['/config/orders/hosts'], 'app119', 'new', ',«new».example'],
+  [LARGE_VALUES['/config/gateway/routes-eu.json']!, 'eu2849', 'new', 'http://«new».example'],
+  ['{"a":1}', ':', ': ', '{"a":« »1}'],
+  ['max=20', '20', '20 ', 'max=20« »'],
+])('a change is marked in a few short rows without secrets (%#)', (text, old, next, expected) => {
+  const shown = listNewLines(text, text.replace(old, next)).join('\n');
+  expect(shown).toContain(expected);
+  expect(shown).not.toMatch(/k3Y|c#d/);
+  expect(shown.length).toBeLessThan(300);
+});
+
+test('decoded JSON has plain characters, expanded strings and exact numbers', () => {
+  expect(decodeJson(ORDINARY_VALUES['/config/orders/app.json'])).toMatch(
+    /"订单".*9007199254740993.*"rule": \{\n {4}"weight": 1\.0\n.*https:\/\/wiki/s,
+  );
+  expect(decodeJson('{"{}":"[a\\u202e"}')).toBe('{\n  "{}": "[a\\u202e"\n}');
 });

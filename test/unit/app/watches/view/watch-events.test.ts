@@ -2,11 +2,10 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import type { EventFeedEntry } from '#app/watches/contract/watches.ts';
 import { summarizeText, summarizeTextChange } from '#app/watches/view/change-summary.ts';
-import { buildDiffRows, formatTextsForDiff, MAX_DIFF_ROWS } from '#app/watches/view/diff-rows.ts';
 import { containsText } from '#app/watches/view/event-search.ts';
 import { formatWatchEventsAsCsv } from '#app/watches/view/export-events.ts';
 import { describeChange } from '#app/watches/view/event-text.ts';
-import { isSecretName, maskSecretsInLines, SECRET_MASK } from '#core/values/secrets.ts';
+import { isSecretName, SECRET_MASK } from '#core/values/secrets.ts';
 
 function createEntry(path: string, before: string, after: string): EventFeedEntry {
   const encoder = new TextEncoder();
@@ -37,7 +36,7 @@ describe('the summary of a change', () => {
     ['a=1\nb=2\n', 'a=1\nb=3\n', ['b', '2', '3', 0]],
     ['false', 'true', [null, 'false', 'true', 0]],
     ['first line\nsecond line', 'first line\nother line', [null, 'second line', 'other line', 0]],
-    ['{"password":"one"}', '{"password":"two"}', ['password', SECRET_MASK, SECRET_MASK, 0]],
+    ['{"password":"one"}', '{"password":"two"}', ['password', '"••••••"', '"••••••"', 0]],
     ['{"secrets":{"a":"one"}}', '{"secrets":{"a":"two"}}', [`secrets.${SECRET_MASK}`, SECRET_MASK, SECRET_MASK, 0]],
     [
       'a=1\nurl=db://u:one@h',
@@ -57,7 +56,7 @@ describe('the summary of a change', () => {
     ['a=1\nb=2\n', 'a=1 \nb=2\n', [undefined, '·']],
     ['one\ntwo', 'one\ntwo\n', [undefined, '↵']],
     ['one\r\ntwo\r\n', 'uno\r\ntwo\r\n', [undefined, undefined]],
-    ['password=a', 'password=a ', [undefined, undefined]],
+    ['password=a', 'password=a ', [undefined, '·']],
   ])('marks the trailing whitespace of a change from %j to %j', (oldText, newText, expected) => {
     const { before, after } = describeChange(createEntry('/a', oldText, newText), 'detected');
     expect([before.trailing, after.trailing]).toEqual(expected);
@@ -82,22 +81,6 @@ describe('the summary of a change', () => {
     const { before } = summarizeTextChange(`${prefix}1${'𠮷'.repeat(99)}`, `${prefix}2`, 'none');
     expect(before).toMatch(/^…(😀)*x+1(𠮷)+…$/u);
   });
-});
-
-test('a diff aligns the changed lines, omits distant lines, and has a bounded length', () => {
-  const rows = buildDiffRows([...'abcdefghijk'].join('\n'), [...'abcXefghijkl'].join('\n'));
-  expect(rows.map((row) => (row === 'skipped' ? '…' : `${row.before?.text ?? '_'}${row.after?.text}`)).join(' ')).toBe(
-    'bb cc dX ee ff … jj kk _l',
-  );
-  expect(buildDiffRows(null, 'x\n'.repeat(5_000))).toHaveLength(MAX_DIFF_ROWS + 1);
-});
-
-test('a diff highlights a changed secret that is masked, even far from the other changes', () => {
-  const toText = (n: number): string => `pool=${n}\na\nb\nc\ntoken=same\npassword=hunter${n}`;
-  const rows = buildDiffRows(toText(1), toText(2), (lines) => maskSecretsInLines('/config', lines));
-  const changed = rows.flatMap((row) => (row !== 'skipped' && row.after?.changed ? row.after.text : []));
-  expect(changed).toEqual(['pool=2', `password=${SECRET_MASK}`]);
-  expect(JSON.stringify(rows)).not.toMatch(/hunter|same/);
 });
 
 test('the filter finds paths and values, but not masked secrets', () => {
@@ -143,11 +126,8 @@ test('the CSV export marks changes while disconnected, and says what was not com
   expect(csv[3]).toContain('changes while disconnected unknown: serverBehind');
 });
 
-test('a diff formats single-line JSON only if the other side is JSON or empty', () => {
-  const pretty = '{\n  "a": 1\n}';
-  expect(formatTextsForDiff(['{"a":1}', '{\n"a":2}'])).toEqual([pretty, '{\n"a":2}']);
-  expect(formatTextsForDiff([null, '{"a":1}'])).toEqual([null, pretty]);
-  expect(formatTextsForDiff(['', '{"a":1}'])).toEqual(['', pretty]);
-  expect(formatTextsForDiff(['{"a":1}', '{"a"：1}'])).toEqual(['{"a":1}', '{"a"：1}']);
-  expect(formatTextsForDiff(['{"a":1}', '{"a": 1}'])).toEqual(['{"a":1}', '{"a": 1}']);
+test('an export redacts what the window shows under a descriptive name', () => {
+  const entries = [createEntry('/a', 'token-uri=hunter1', 'x'), createEntry('/token-service', 'hunter2', 'x')];
+  expect(formatWatchEventsAsCsv(entries, () => false)).not.toContain('hunter');
+  expect(summarizeText('token-uri=hunter1', 'detected')).toBe('token-uri=hunter1');
 });

@@ -70,11 +70,11 @@ describe('a bulk edit', () => {
 });
 
 test('secrets are masked in excerpts, even if the match is inside the secret', () => {
-  const formatExcerpt = (path: string, before: string, match: string, rest: string): string =>
-    Object.values(formatSnippetForDisplay(path, { before, match, after: rest }, false)).join('|');
-  expect(formatExcerpt('/a', 'host=', 'db-7', ' password=hunter2')).toBe('host=|db-7| password=••••••');
-  expect(formatExcerpt('/a', 'password=hu', 'nt', 'er2')).toBe('||password=••••••');
-  expect(formatExcerpt('/db/password', 'hu', 'nt', 'er2')).toBe('|••••••|');
+  const formatExcerpt = (isSecret: boolean, before: string, match: string, rest: string): string =>
+    Object.values(formatSnippetForDisplay(isSecret, { before, match, after: rest }, false)).join('|');
+  expect(formatExcerpt(false, 'host=', 'db-7', ' password=hunter2')).toBe('host=|db-7| password=••••••');
+  expect(formatExcerpt(false, 'password=hu', 'nt', 'er2')).toBe('||password=••••••');
+  expect(formatExcerpt(true, 'hu', 'nt', 'er2')).toBe('|••••••|');
 });
 
 test('a replacement matches case-insensitively if the search did', () => {

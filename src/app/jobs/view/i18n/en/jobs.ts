@@ -348,7 +348,6 @@ export const jobsMessages = {
     unknown: 'unknown',
     version: 'version {version}',
     counter: 'sequence counter {counter}',
-    hexCut: 'Binary data. Only the first {size} are shown.',
     readFailed: 'Could not read the znode',
   },
 };

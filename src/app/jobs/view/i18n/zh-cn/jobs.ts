@@ -309,7 +309,6 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     version: '版本 {version}',
     unknown: '未知',
     counter: '顺序计数器 {counter}',
-    hexCut: '二进制数据，仅显示前 {size}。',
     readFailed: '无法读取该节点',
   },
 };

@@ -5,7 +5,8 @@
 
 import { sliceText } from '#core/base/slice-text.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
-import { SECRET_MASK, isSecretName, maskSecretsInText } from '#core/values/secrets.ts';
+import { maskText } from '#core/values/masks.ts';
+import { SECRET_MASK } from '#core/values/secrets.ts';
 
 export interface HighlightedSnippet {
   readonly before: string;
@@ -16,10 +17,14 @@ export interface HighlightedSnippet {
 /** The maximum number of characters shown before the match. */
 const MAX_LEADING_CHARS = 28;
 
-function maskSecrets(path: string, { before, match, after }: HighlightedSnippet): HighlightedSnippet {
-  if (isSecretName(path)) return { before: '', match: SECRET_MASK, after: '' };
-  const lead = maskSecretsInText(before);
-  const whole = maskSecretsInText(before + match + after);
+function maskSecrets(
+  isSecret: boolean,
+  { before, match, after }: HighlightedSnippet,
+  mask: typeof maskText,
+): HighlightedSnippet {
+  if (isSecret) return { before: '', match: SECRET_MASK, after: '' };
+  const lead = mask(before);
+  const whole = mask(before + match + after);
   return whole.startsWith(lead + match)
     ? { before: lead, match, after: whole.slice(lead.length + match.length) }
     : { before: '', match: '', after: whole };
@@ -28,10 +33,15 @@ function maskSecrets(path: string, { before, match, after }: HighlightedSnippet)
 /**
  * Shortens a snippet to one line, and masks its secrets unless `revealed` is true.
  *
- * @param path The znode's path. If its name indicates a secret, the whole value is masked.
+ * @param isSecret Whether the whole value is a secret.
  */
-export function formatSnippetForDisplay(path: string, text: HighlightedSnippet, revealed: boolean): HighlightedSnippet {
-  const { before, match, after } = revealed ? text : maskSecrets(path, text);
+export function formatSnippetForDisplay(
+  isSecret: boolean,
+  text: HighlightedSnippet,
+  revealed: boolean,
+  mask = maskText,
+): HighlightedSnippet {
+  const { before, match, after } = revealed ? text : maskSecrets(isSecret, text, mask);
   const toSingleLine = (part: string): string => escapeControlCharacters(part.replace(/\r\n?|\n/g, '↵'));
   const lead = before.trimStart();
   return {

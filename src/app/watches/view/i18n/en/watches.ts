@@ -163,14 +163,10 @@ export const watchesMessages = {
     failed: 'The value could not be read, because the connection was lost or the server returned an error.',
   },
   diff: {
-    label: 'Differences',
     old: 'Old',
     new: 'New',
     version: 'version {version} · mZxid {zxid}',
     open: 'Open znode',
-    identical: 'The content is identical.',
-    onlySecrets: 'Only masked secrets differ.',
-    truncated: 'The value is long, so only its beginning is compared.',
   },
   restore: {
     open: 'Restore old value…',

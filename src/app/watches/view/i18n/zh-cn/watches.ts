@@ -152,14 +152,10 @@ export const watchesMessages: TranslationOf<typeof en> = {
     failed: '连接已中断或服务器返回了错误，未能读取该值。',
   },
   diff: {
-    label: '差异',
     old: '旧值',
     new: '新值',
     version: '版本 {version} · mZxid {zxid}',
     open: '打开节点',
-    identical: '内容相同。',
-    onlySecrets: '差异仅存在于已隐藏的敏感信息中。',
-    truncated: '值过长，仅比较开头部分。',
   },
   restore: {
     open: '恢复旧值…',

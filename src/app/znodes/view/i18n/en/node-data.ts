@@ -40,7 +40,7 @@ export const nodeDataTexts = {
     table: 'Table',
   },
   layoutHints: {
-    decoded: 'Show Unicode escapes as characters, without changing the data',
+    decoded: 'Show escapes as the text that they stand for, without changing the data',
     stored: 'Show the data as it is stored',
     formatted: 'Pretty-print the data without changing it',
     table: 'Show a list of objects as a table, with one row per object',

@@ -123,7 +123,6 @@ export const nodeMessages = {
     mine: 'Mine: not saved',
     theirs: 'Theirs: version {version}',
     asHex: 'The data is compared in hexadecimal.',
-    hexCut: 'The comparison covers only the first {size} of each value. The bytes are shown in hexadecimal.',
     same: 'Both sides are identical.',
     nulls: { null: '(null)', empty: '(empty)' },
     editable: 'You can edit the right side before you save.',

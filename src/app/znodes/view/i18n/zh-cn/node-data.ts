@@ -51,7 +51,7 @@ export const nodeDataTexts: TranslationOf<typeof en> = {
     table: '表格',
   },
   layoutHints: {
-    decoded: '将 Unicode 转义显示为字符，不改变数据',
+    decoded: '将转义序列显示为对应的文本，不改变数据',
     stored: '按存储的原样显示数据',
     formatted: '格式化显示，不改变数据',
     table: '以表格显示对象列表，每个对象一行',

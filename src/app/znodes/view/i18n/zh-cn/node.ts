@@ -121,7 +121,6 @@ export const nodeMessages: TranslationOf<typeof en> = {
     mine: '我的版本：未保存',
     theirs: '对方版本：{version}',
     asHex: '数据按十六进制形式比较。',
-    hexCut: '仅比较两侧数据的前 {size}，以十六进制显示。',
     same: '两者数据相同。',
     nulls: { null: '（null）', empty: '（空）' },
     editable: '保存前可以编辑右侧内容。',

@@ -1,0 +1,83 @@
+/** Finds the parts of a displayed text to hide, for editors, diffs and summaries alike. */
+
+import { findMaskedSpans, isMaskedName } from '#core/values/masks.ts';
+import { SECRET_MASK, mergeSpans, replaceSpans, type SecretSpan } from '#core/values/secrets.ts';
+import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts';
+
+/** Each stored secret costs one search of the edited text. */
+const MAX_STORED_SECRETS = 200;
+
+/** Says what to hide in a text. */
+export interface HiddenSecrets {
+  readonly isWholeValue: boolean;
+  /** The text before the user's edit. Its secrets stay hidden after the edit has changed their names. */
+  readonly stored?: string | undefined;
+}
+
+export interface MaskableText {
+  readonly text: string;
+  readonly secrets: readonly SecretSpan[];
+}
+
+/** Functions that recognise a znode whose entire data is a secret, although its path does not say so. */
+export const sensitiveZnodeDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();
+
+/** Whether every view masks the whole value of a znode. */
+export const isSecretZnode = (connectionId: string | undefined, path: string): boolean =>
+  isMaskedName(path) ||
+  (connectionId !== undefined && sensitiveZnodeDetectors.items.some((detect) => detect(connectionId, path)));
+
+/** The notice and the editor scan the stored, the edited and the formatted text, which can be megabytes long. */
+let recentScans: readonly MaskableText[] = [];
+
+function scan(text: string): readonly SecretSpan[] {
+  const result = recentScans.find((each) => each.text === text) ?? { text, secrets: findMaskedSpans(text) };
+  recentScans = [result, ...recentScans.filter((each) => each !== result)].slice(0, 3);
+  return result.secrets;
+}
+
+function findStoredSecrets(text: string, stored: string): SecretSpan[] {
+  const secrets = scan(stored);
+  const visible = replaceSpans(stored, secrets);
+  const spans: SecretSpan[] = [];
+  for (const secret of new Set(
+    secrets.slice(0, MAX_STORED_SECRETS).map(({ start, end }) => stored.slice(start, end)),
+  )) {
+    // A value such as `true` also appears in other settings.
+    if (visible.includes(secret)) continue;
+    for (let start = text.indexOf(secret); start >= 0; start = text.indexOf(secret, start + secret.length)) {
+      const end = start + secret.length;
+      if (!/\w/.test(text.charAt(start - 1) + text.charAt(end))) spans.push({ start, end });
+    }
+  }
+  return spans;
+}
+
+/** A mask that was pasted or stored as text is not hidden, because it must not look like a secret. */
+export function findHiddenSpans(text: string, hidden: HiddenSecrets | null): SecretSpan[] {
+  if (hidden === null) return [];
+  const { isWholeValue, stored = text } = hidden;
+  const spans = isWholeValue
+    ? [{ start: 0, end: text.trimEnd().length }]
+    : mergeSpans([...scan(text), ...(stored === text ? [] : findStoredSecrets(text, stored))]);
+  return spans.filter(({ start, end }) => end > start && text.slice(start, end) !== SECRET_MASK);
+}
+
+/** Masks a text for a display that is not an editor. */
+export const maskHiddenSecrets = (text: string, hidden: HiddenSecrets | null): string =>
+  replaceSpans(text, findHiddenSpans(text, hidden));
+
+/** Returns a part of a text with its secrets. The part alone may lack the name that identifies one. */
+export function sliceMaskable({ text, secrets }: MaskableText, from: number, to: number): MaskableText {
+  return {
+    text: text.slice(from, to),
+    secrets: secrets
+      .filter(({ start, end }) => end > from && start < to)
+      .map(({ start, end }) => ({ start: Math.max(start, from) - from, end: Math.min(end, to) - from })),
+  };
+}
+
+export function sliceMasked(source: MaskableText, start = 0, end = source.text.length): string {
+  const { text, secrets } = sliceMaskable(source, start, end);
+  return replaceSpans(text, secrets);
+}

@@ -1,0 +1,173 @@
+/** Tests that real configuration values are edited exactly, and that every diff shows their changes. */
+
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { ORDINARY_VALUES } from '../support/ordinary-values.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import {
+  doubleClickEditorText,
+  getEditedBadge,
+  getTreeRow,
+  getZnodeDetailPane,
+  navigateToNode,
+  pasteIntoEditor,
+  retryUntilPasses,
+  selectNodeTab,
+  waitForEditorText,
+} from './support/workbench.ts';
+
+const PROPERTIES = ORDINARY_VALUES['/config/orders/db.properties'];
+const ONE_LINE_JSON = ORDINARY_VALUES['/config/orders/app.json'];
+const click = (within: Page | Locator, name: string | RegExp) =>
+  within.getByRole('button', { name, exact: true }).click();
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'ordinary values', () => {
+  const suite = setUpBrowserSuite();
+
+  async function open(path: string, text: string) {
+    await suite.other.run('zk.create(args[0], args[1].encode(), makepath=True)', [path, text]);
+    const { page, app } = await suite.openShared(undefined, {}, { width: 1366, height: 768 });
+    await navigateToNode(page, path);
+    await selectNodeTab(page, 'Data');
+    const pane = getZnodeDetailPane(page, path);
+    await pane.locator('.view-line').first().waitFor();
+    const expectStored = (expected: string) =>
+      retryUntilPasses(async () => expect(String((await suite.other.get(path)).data)).toBe(expected));
+    return { page, app, pane, dialog: page.getByRole('dialog'), expectStored };
+  }
+
+  test.each<[keyof typeof ORDINARY_VALUES, string[], string[]]>([
+    ['/config/orders/db.properties', ['20'], ['k3Yp']],
+    ['/config/orders/db-crlf.properties', ['20'], ['a&b c#d']],
+    ['/config/orders/stored.properties', ['3306'], []],
+    ['/config/token-service/application.yml', ['8080'], ['#7f: q', 'r3d1s']],
+    ['/config/orders/app.json', ['3600'], ['p\\"w']],
+    ['/config/orders/ds.xml', ['30'], ['x&amp;y']],
+    ['/config/orders/hosts', ['app17'], []],
+    ['/config/orders/assignment', ['3'], []],
+    ['/secrets/orders/db', [], ['Vq7-wint3r!']],
+    ['/config/dev/db.port', ['5432'], []],
+  ])('%s keeps every other byte, and each diff marks only the change', async (path, settings, secrets) => {
+    const { page, pane, dialog, expectStored } = await open(path, ORDINARY_VALUES[path]);
+    await click(pane, 'Watch');
+    await getTreeRow(page, path).getByLabel('Watched').waitFor();
+    let expected = ORDINARY_VALUES[path];
+    for (const word of [...settings, ...secrets]) {
+      const replacement = secrets.includes(word) ? 'n3wPw' : '77';
+      await doubleClickEditorText(pane, word);
+      await page.keyboard.type(replacement);
+      expected = expected.replace(word, replacement);
+    }
+    async function expectDiff(name: string, within: Locator, isEditor = false): Promise<void> {
+      await within
+        .locator(isEditor ? '.char-insert' : 'ins')
+        .first()
+        .waitFor();
+      expect(await within.getByText('A hidden secret has changed.').count()).toBe(Math.min(1, secrets.length));
+      if (!isEditor) {
+        const marked = (await within.locator('ins').allInnerTexts()).sort();
+        expect(marked).toEqual([...settings.map(() => '77'), ...secrets.map(() => '••••••')]);
+        await within.locator('ins').last().scrollIntoViewIfNeeded();
+      }
+      await captureScreenshot(page, `diff ${name} ${path.split('/').at(-1)}`);
+    }
+    await click(pane, 'Show diff');
+    await expectDiff('save', dialog, true);
+    await click(dialog, 'Keep editing');
+    await click(page, '1 unsaved');
+    await expectDiff('all', dialog);
+    await page.keyboard.press('Escape');
+    await suite.other.set(path, `${ORDINARY_VALUES[path]}\n`.replace(/\r\n\n$/, '\r\n\r\n'));
+    await click(pane, 'Compare');
+    await expectDiff('conflict', dialog, true);
+    await click(dialog, /^Overwrite/);
+    await expectStored(expected);
+    const events = page.getByRole('list', { name: 'Watch events' });
+    await click(events.getByRole('listitem').filter({ hasText: '1 to 2' }), 'Show values');
+    await expectDiff('watch', events);
+    await page.keyboard.press('ControlOrMeta+j');
+    await selectNodeTab(page, 'History');
+    await expectDiff('history', pane);
+  });
+
+  test('a click reveals one secret until the cursor leaves its line or the editor', async () => {
+    const { page, app, pane } = await open('/reveal', PROPERTIES);
+    for (const leave of [() => page.keyboard.press('ArrowDown'), () => page.getByRole('tree').focus()]) {
+      await pane.locator('.secret-mask').last().click();
+      await waitForEditorText(page, '/reveal', /••••••.*db\.password=a&b c#d/s);
+      await leave();
+      await waitForEditorText(page, '/reveal', 'db.password=••••••');
+    }
+    await page.evaluate(() => navigator.clipboard.writeText('new'));
+    await pane.getByRole('textbox').press('End');
+    await page.keyboard.press('ControlOrMeta+v');
+    await waitForEditorText(page, '/reveal', 'db.password=a&b c#dnew');
+    await captureScreenshotVariants(app, page, 'mask-revealed');
+    await click(pane, 'Show secrets');
+    await pane.getByRole('textbox').press('ControlOrMeta+z');
+    await getEditedBadge(page, '/reveal').waitFor({ state: 'detached' });
+  });
+
+  test('Replace All and a moved line work on the real text, and the menu opens after a diff', async () => {
+    const { page, pane, dialog, expectStored } = await open('/replace', PROPERTIES);
+    await doubleClickEditorText(pane, 'db.password');
+    for (const key of ['Home', 'Control+x', 'Control+End', 'Control+v', 'Control+h']) await page.keyboard.press(key);
+    await pane.getByRole('textbox', { name: 'Find' }).fill('sso1');
+    await pane.getByRole('textbox', { name: 'Replace', exact: true }).fill('sso2');
+    await click(pane, /^Replace All/);
+    await click(pane, 'Show diff');
+    await dialog.locator('.char-insert').first().waitFor();
+    await dialog.getByText('Possible secrets are hidden.').waitFor();
+    await click(dialog, 'Save');
+    await expectStored(PROPERTIES.replaceAll('sso1', 'sso2').replace(/(db\.password.*\n)([^]*)/, '$2$1'));
+    await pane.locator('.view-line').nth(3).click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Paste' }).waitFor();
+    await page.keyboard.press('Escape');
+  });
+
+  test('one-line JSON has a read-only decoded view, and stays on one line after an edit in a conflict', async () => {
+    const { page, app, pane, dialog, expectStored } = await open('/json', ONE_LINE_JSON);
+    await pane.getByRole('radio', { name: 'Decoded' }).click();
+    await waitForEditorText(page, '/json', /"订单".*"••••••".*"weight": 1\.0/s);
+    await captureScreenshotVariants(app, page, 'json-decoded');
+    await pane.getByRole('textbox').press('x');
+    await pane.getByRole('radio', { name: 'Formatted' }).click();
+    await doubleClickEditorText(pane, '3600');
+    await page.keyboard.type('60');
+    await suite.other.set('/json', ONE_LINE_JSON.replace('db1', 'db2'));
+    await pane.getByRole('button', { name: 'Merge changes' }).waitFor();
+    await captureScreenshotVariants(app, page, 'merge-bar');
+    await click(pane, 'Compare');
+    await dialog.locator('.char-insert').first().waitFor();
+    await doubleClickEditorText(dialog.locator('.editor.modified'), '60');
+    await page.keyboard.type('[1, 2]');
+    await click(dialog, /^Overwrite/);
+    await expectStored(ONE_LINE_JSON.replace('3600', '[1,2]'));
+  });
+
+  test('long lines wrap until the user turns that off, and a line of 800 kB opens and is compared', async () => {
+    const hosts = ORDINARY_VALUES['/config/orders/hosts'];
+    const { page, pane, dialog } = await open('/wrapped', hosts);
+    const expectWrapping = (isOn: boolean) =>
+      retryUntilPasses(async () => expect((await page.locator('.view-line').count()) > 1).toBe(isOn));
+    await expectWrapping(true);
+    await click(pane, 'Wrap long lines');
+    await suite.other.create('/next', hosts);
+    await page.reload();
+    await navigateToNode(page, '/next');
+    await waitForEditorText(page, '/next', 'app1.');
+    await expectWrapping(false);
+    await click(page, 'Wrap long lines');
+    const huge = `token-less,${hosts.repeat(350)}`;
+    await suite.other.set('/next', huge);
+    await waitForEditorText(page, '/next', 'token-less');
+    await expectWrapping(false);
+    await pasteIntoEditor(page, '/next', `${huge},last`);
+    await click(page, 'Show diff');
+    expect(await dialog.locator('ins').innerText()).toBe(',last');
+    await click(dialog, 'Save');
+    await getEditedBadge(page, '/next').waitFor({ state: 'detached' });
+  });
+});

@@ -1,0 +1,34 @@
+import { gzipSync } from 'node:zlib';
+import { createPinia, setActivePinia } from 'pinia';
+import { expect, test } from 'vitest';
+import '../../shared/view/load-features.ts';
+import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
+import { confirmIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
+import { findHiddenSpans, maskHiddenSecrets } from '#app/values/view/hidden-secrets.ts';
+
+const PARTS = { isWholeValue: false };
+
+test('a stored secret stays hidden in a draft that renames it or comments it out', () => {
+  const hidden = { ...PARTS, stored: 'password=hunter too\ntoken=true\nssl=true' };
+  expect(maskHiddenSecrets('# password=hunter too\nold=hunter too\nssl=true', hidden)).toBe(
+    '# password=••••••\nold=••••••\nssl=true',
+  );
+});
+
+test('a mask that is stored as text is not hidden like a secret', () => {
+  expect(findHiddenSpans('password=••••••', PARTS)).toEqual([]);
+});
+
+test.each([
+  ['a new mask', 'a=1', 'a=••••••', true],
+  ['a second mask', 'a=••••••', 'a=••••••\nb=••••••', true],
+  ['a compressed mask', 'a=1', gzipSync('a=••••••'), true],
+  ['an escaped mask', 'a=1', `a=${'\\u2022'.repeat(6)}`, true],
+  ['a mask that is already stored', 'a=••••••', 'a=••••••\nb=2', false],
+  ['a bullet', 'a=1', '• item', false],
+])('a save asks only if it adds a mask: %s', async (_name, before, after, asks) => {
+  setActivePinia(createPinia());
+  const maySave = confirmIntroducedMask([{ path: '/db', before: Buffer.from(before), after: Buffer.from(after) }]);
+  useDialogsStore().close();
+  expect(await maySave).toBe(!asks);
+});
