@@ -150,7 +150,7 @@ async function runFullLevel([shard = '1/1', ...others]) {
     console.error('This command takes only a shard, such as 2/4. To run one file, use: npx vitest run FILE');
     process.exit(2);
   }
-  await Promise.all([parseInt(shard) === 1 && runStaticChecks(), runSystemTests(isInShard)]);
+  await Promise.all([parseInt(shard, 10) === 1 && runStaticChecks(), runSystemTests(isInShard)]);
 }
 
 /** @param {string[]} args The name of a suite, and optionally substrings of file paths. */

@@ -10,12 +10,11 @@ const FULL_LEVEL_FILES = [
   'test/sim/**/planted*.test.ts',
   'test/sim/{week,recipes}.test.ts',
   // Further walkthroughs of a feature whose main test is in the core level.
-  'test/e2e/{backups-ssh,comparisons,connection-tabs,digest-for-sasl,ensemble-status,explorer-habits,focus}.test.ts',
-  'test/e2e/{keeper,kerberos-kubernetes,lab-walkthroughs,live-features,lock-comparison,moving-ensemble}.test.ts',
-  'test/e2e/{notifications,proxy,shortcuts,start-empty,traffic-capture,trouble-secrets,wide-node}.test.ts',
+  'test/e2e/{backups-ssh,comparisons,connection-tabs,digest-for-sasl,ensemble-status,focus,lab-walkthroughs}.test.ts',
+  'test/e2e/{lock-comparison,moving-ensemble,shortcuts,start-empty,trouble-secrets}.test.ts',
   'test/interop/cli/{shell-completion,troubleshooting-guides,zooinspector-adapter}.test.ts',
   'test/interop/local-ensemble/{lab-run,launcher-apache,launcher-dynamic}.test.ts',
-  'test/desktop/{integration,menus,second-instance,start-failure}.test.ts',
+  'test/desktop/{menus,second-instance,start-failure}.test.ts',
   // The embedded server's conformance, beyond its protocol, replication, durability and authentication.
   'test/interop/console/zkcli.test.ts',
   'test/interop/server/{admin,audit,kazoo-suite,limits,state-commands,tls-variants}.test.ts',

@@ -20,7 +20,15 @@ const toNode = (text: string) =>
 const DIFFS = {
   'Save all': (connectionId: string) =>
     h(ValueEditDiff, {
-      edit: { connectionId, path: '/a', before: createNodeReadResult(BEFORE, 0), data: toUtf8Bytes(AFTER) },
+      edit: {
+        connectionId,
+        kind: 'data' as const,
+        tabPath: '/a',
+        theirs: undefined,
+        path: '/a',
+        before: createNodeReadResult(BEFORE, 0),
+        data: toUtf8Bytes(AFTER),
+      },
       root: undefined,
       status: 'edited',
       obstacle: undefined,

@@ -90,8 +90,8 @@ for (const name of ['firefox', 'webkit'] as const)
     async function revealSecret(): Promise<void> {
       await browser.click('[data-key="/db"]');
       await browser.waitFor('.secret-mask');
-      const readStyle = 'return getComputedStyle(document.querySelector(".secret-mask")).webkitTextSecurity';
-      expect(await browser.run(readStyle)).toBe('disc');
+      const readStyle = 'return getComputedStyle(document.querySelector(".secret-mask")).webkitTextFillColor';
+      expect(await browser.run(readStyle)).toBe('rgba(0, 0, 0, 0)');
       await session.screenshot(`${name}-mask`);
       await browser.click('.secret-mask');
       await browser.waitFor('.view-lines:not(:has(.secret-mask))');

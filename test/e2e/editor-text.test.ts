@@ -108,9 +108,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     await press(page, 'Mod+a Mod+c');
     await expectClipboard(page, DATABASE);
     await getToast(page, 'Copied, including a hidden secret').waitFor();
-    await press(page, 'Mod+Home ArrowDown Shift+End Mod+F3 Mod+f');
-    expect(await page.getByRole('textbox', { name: 'Find' }).inputValue()).toBe('');
-    await press(page, 'Escape Mod+a');
     await page.locator('.secret-mask').first().click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Copy with secrets hidden' }).hover();
     await press(page, 'Enter');

@@ -172,7 +172,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await page.getByText(/^Brokers? 2.* not registered$/).waitFor();
     await navigateToNode(page, '/kafka/config/users/billing');
     await page.getByText('This znode contains sensitive data.').waitFor();
-    await page.locator('.secret-mask').waitFor();
+    await page.locator('.secret-mask').first().waitFor();
     await navigateToNode(page, '/hadoop-ha/lake/ActiveBreadCrumb');
     await page.getByText('nn1.lake.internal').first().waitFor();
     await getTreeRow(page, '/hadoop-ha/lake/ActiveBreadCrumb').click();

@@ -110,6 +110,31 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'ordinary 
     await getEditedBadge(page, '/reveal').waitFor({ state: 'detached' });
   });
 
+  test('a click in a configuration below a secret path reveals only its line', async () => {
+    const { page, pane, expectStored } = await open('/secrets/all', PROPERTIES);
+    await doubleClickEditorText(pane, '20');
+    await page.keyboard.type('5');
+    await waitForEditorText(page, '/secrets/all', /^[•\n]+pool\.max=5\n$/);
+    await click(pane, 'Save');
+    await expectStored(PROPERTIES.replace('20', '5'));
+  });
+
+  test('Find takes an ordinary word from the editor, but never a secret', async () => {
+    const { page, pane } = await open('/seed', 'host=db1\npassword=hunter2');
+    const field = pane.getByRole('textbox', { name: 'Find' });
+    for (const key of ['f', 'h', 'd', 'F2', 'F3']) {
+      await doubleClickEditorText(pane, 'db1');
+      await page.keyboard.press('Control+f');
+      expect(await field.inputValue()).toBe('db1');
+      await pane.getByRole('textbox', { name: 'Data of' }).press('Control+End');
+      await page.keyboard.press(`Control+${key}`);
+      expect(await field.inputValue(), key).not.toContain('hunter');
+    }
+    await field.clear();
+    await field.pressSequentially('hunt');
+    expect(await field.inputValue()).toBe('hunt');
+  });
+
   test('Replace All and a moved line work on the real text, and the menu opens after a diff', async () => {
     const { page, pane, dialog, expectStored } = await open('/replace', PROPERTIES);
     await doubleClickEditorText(pane, 'db.password');

@@ -73,7 +73,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       });
       for (const [index, { sessionId }] of owners.entries())
         expect(result.out).toMatch(new RegExp(`${formatHexId(sessionId)} +worker-${index} `));
-      expect(result.err).toContain('Incomplete result: no permission to read /apps/vault (NoAuth).');
+      expect(result.err).toContain('Incomplete result: no permission to read 2 znodes, such as /apps/vault (NoAuth).');
       expect(result.err).not.toContain('too many');
       // One request at a time would need more than 22,000.
       expect(roundTrips).toBeLessThan(2_000);
@@ -90,7 +90,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       await captureScreenshotVariants(app, page, 'rig-sessions-cancelled');
       await view.getByRole('button', { name: 'Find all owners' }).click();
       rig.link.configure({ roundTripMs: 10 });
-      await view.getByText('no permission to read /apps/vault (NoAuth)').waitFor({ timeout: SCAN_TIMEOUT_MS });
+      await view
+        .getByText('no permission to read 2 znodes, such as /apps/vault (NoAuth)')
+        .waitFor({ timeout: SCAN_TIMEOUT_MS });
       expect(await view.getByText(/^worker-\d$/).allTextContents()).toHaveLength(3);
     });
 

@@ -7,18 +7,25 @@ import { findSecretSpans, findValueEnd, isSecretName, matchEnd, replaceSpans, ty
 import { detectTextKind, type TextValueKind } from './text-kind.ts';
 
 /** A name such as `token-uri` or `tokenTtl` describes a secret, but does not hold it. */
-const DESCRIPTIVE_NAME = /(?:ttl|ur[il]|timeout|service)$/i;
+const DESCRIPTIVE_NAME =
+  /(?:[\W_](?:ttl|ur[il]|timeout|service)|Ttl|Ur[il]|Timeout|Service|TTL|UR[IL]|TIMEOUT|SERVICE)$/;
 /** Matches the text in double, single or escaped quotes, or in a CDATA section, if the value ends with it. */
 const ENCLOSED =
   /(?:"((?:[^"\\\n]|\\.){0,65536})"|'((?:[^'\n]|''){0,65536})'|\\"((?:[^"\\\n]|\\\\\\.|\\[^"]){0,65536})\\"|<!\[CDATA\[([^<]*?)\]\]>)(?![^\s,;})\]/<>"\\&])/dy;
-/** A password may contain `&`, so only a further `&name=` ends it. */
-const PARAMETER = /\S*?(?=(?:&amp;|[&;])[\w.-]{1,200}\\?=|\\?"|'(?![^\s,;)\]}])|<\/|\]\]>|\s|$)/y;
-const CONTINUED_LINE = /(?:.*\\\r?\n){0,10000}.*/y;
+const CONTINUED_LINE = /(?:[^\\\r\n]|\\\r\n|\\[^]){0,65536}.*/y;
+/** Matches a quote that ends the surrounding string, as after `user=root&password=`. */
+const CLOSING_QUOTE = /\\?["'](?=[,}\]]|\s?\/?>| \w+="|$)/my;
+/** Matches a text that is only a query or a connection string, and captures its separator. */
+const PARAMETER_LIST = /^(?![^\n]*\n\s*\S)\w+=[^&;]*([&;])[a-z][\w ]{2,40}=\w/i;
 const BLOCK_HEADER = /[|>][+-]?\r?\n +|\s*/y;
+
+/** In `db.password.order-service`, the service only says whose password it is. */
+const isDescriptive = (name: string): boolean =>
+  DESCRIPTIVE_NAME.test(name) && !(/\.[^.]+service$/i.test(name) && isSecretName(name.slice(0, name.lastIndexOf('.'))));
 
 /** Whether the window masks the whole value of a setting or a path. */
 export const isMaskedName = (name: string): boolean =>
-  name.split('/').some((part) => !DESCRIPTIVE_NAME.test(part) && isSecretName(part));
+  name.split('/').some((part) => !isDescriptive(part) && isSecretName(part));
 
 function findContainerEnd(text: string, start: number): number {
   let depth = 0;
@@ -29,29 +36,44 @@ function findContainerEnd(text: string, start: number): number {
   return text.length;
 }
 
+/** Returns the pattern of an unquoted value within a line. What ends it depends on the separator before its name. */
+function getInlinePattern(before: string, kind: TextValueKind): RegExp {
+  const ends = [
+    /\\?"|'(?![^\s,;)\]}])|<\/|\]\]>|[\r\n]|$/,
+    before.endsWith(';') && !before.endsWith('&amp;') ? /\s(?![^;\n]{0,200};)/ : /\s/,
+  ];
+  if (kind === 'json') ends.push(/(?<!\\)\\[nr]/);
+  // A password in a URL may contain `&`, so only a further `&name=` ends it.
+  if (/(?:[?&\\]|&amp;)$/.test(before))
+    ends.push(/(?:&amp;|\\u0026|[&;])[\w.-]{1,200}(?:\\?=|\\u003d)|,[\w:]{1,30}\/\/|[,\]}](?!\S)/);
+  else ends.push(before.endsWith(';') ? /;/ : /[,;}]/);
+  return new RegExp(String.raw`(?:\$?\{[^}"\n]{1,200}\})?[^]*?(?=${ends.map(({ source }) => source).join('|')})`, 'y');
+}
+
 function locateValue(text: string, kind: TextValueKind, nameStart: number, start: number): SecretSpan {
-  const before = text.slice(Math.max(0, nameStart - 200), nameStart);
-  const startsLine = /(?:^|\n)[ \t#!-]*$/.test(before);
+  const separator = nameStart === 0 ? PARAMETER_LIST.exec(text)?.[1] : undefined;
+  const before = separator ?? text.slice(Math.max(0, nameStart - 200), nameStart);
+  const margin = /(?:^|\n)[ \t#!-]*$/.exec(before)?.[0];
   const upTo = (pattern: RegExp) => ({ start, end: matchEnd(pattern, text, start) ?? start });
-  const isProperty = startsLine && kind === 'properties';
+  const startsWith = (pattern: RegExp): boolean => upTo(pattern).end > start;
+  const coverMore = () => ({ start: upTo(BLOCK_HEADER).end, end: findValueEnd(text, nameStart, start) ?? start });
   ENCLOSED.lastIndex = start;
   const enclosed = ENCLOSED.exec(text)?.indices?.findLast(Boolean);
+  if (text[start - 1] === '>' && !(enclosed && text[start] === '<')) return coverMore();
   if (enclosed) return { start: enclosed[0], end: enclosed[1] };
-  if (isProperty) return upTo(CONTINUED_LINE);
-  if (upTo(/\[|\{\s*"/y).end > start) return { start, end: findContainerEnd(text, start) };
-  if (text[start - 1] !== '>') {
-    if (upTo(/\\?["']/y).end > start) return upTo(/.*/y);
-    if (/[?&;]$/.test(before)) return upTo(PARAMETER);
-    if (startsLine && upTo(BLOCK_HEADER).end === start) return upTo(kind === 'yaml' ? /.*?(?= #|$)/my : CONTINUED_LINE);
-  }
-  return { start: upTo(BLOCK_HEADER).end, end: findValueEnd(text, nameStart, start) ?? start };
+  if (margin !== undefined && kind === 'properties') return upTo(/[#!]/.test(margin) ? /.*/y : CONTINUED_LINE);
+  if (startsWith(/\[|\{\s*"/y)) return { start, end: findContainerEnd(text, start) };
+  if (margin === undefined)
+    return startsWith(/\\?["']/y) && !startsWith(CLOSING_QUOTE) ? coverMore() : upTo(getInlinePattern(before, kind));
+  if (startsWith(BLOCK_HEADER)) return coverMore();
+  return upTo(kind === 'yaml' && text.slice(nameStart, start).includes(':') ? /.*?(?= #|$)/my : /.*/y);
 }
 
 /** Returns the ranges to mask, sorted and without overlaps. */
 export function findMaskedSpans(text: string): SecretSpan[] {
   let kind: TextValueKind | undefined;
   return findSecretSpans(text, (name, nameStart, valueStart) => {
-    if (DESCRIPTIVE_NAME.test(name)) return null;
+    if (isDescriptive(name)) return null;
     const { start, end } = locateValue(text, (kind ??= detectTextKind(text)), nameStart, valueStart);
     return { start, end: start + text.slice(start, end).trimEnd().length };
   });

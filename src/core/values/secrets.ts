@@ -32,7 +32,7 @@ export function isSecretName(name: string): boolean {
  * `"a" value=`.
  */
 const NAME_BEFORE_VALUE =
-  /(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:<\/name>\s{0,200}<value>|" value=|\\?["']?[ \t]{0,200}[=:][ \t]{0,200}|(?<=<\1)>)/gu;
+  /(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:<\/name>\s{0,200}<value>|" value=|\\u003d|\\?["']?[ \t]{0,200}[=:][ \t]{0,200}|(?<=<\1)>)/gu;
 const QUOTED = /"(?:[^"\\\n]|\\.){0,65536}"?|'[^'\n]*'?|\\"[^"\n]*"?|\[[^\]]*\]?|\{\s*"[^}]*\}?/y;
 const IN_ELEMENT = /\s*(?:<!\[CDATA\[.*|[^<\s][^<]*)/y;
 const REST_OF_LINE = /\S.*/y;

@@ -207,7 +207,10 @@ export async function waitForEditorText(
 /** Double-clicks the first occurrence of a text in the editor, which selects the word there. */
 export async function doubleClickEditorText(within: Locator, text: string): Promise<void> {
   const line = within.locator('.view-line', { hasText: text }).first();
-  const position = await line.evaluate((element, wanted) => {
+  await line.waitFor();
+  // Monaco replaces the element when it colours a line, so it is found and measured in one step.
+  const position = await line.evaluateAll((found, wanted) => {
+    const element = found[0]!;
     let offset = element.textContent.replaceAll('\u00a0', ' ').indexOf(wanted);
     const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
     while (offset >= (walker.nextNode() as Text).length) offset -= (walker.currentNode as Text).length;

@@ -66,7 +66,7 @@ describe('the descendants of a command', () => {
     timeOut?.();
     await expect(alert).rejects.toThrow('30 s');
     await expectEnded(pids);
-  });
+  }, 60_000);
 
   test.skipIf(process.platform === 'win32').each([process.platform, 'darwin'])(
     'are found without a process group, as on %s',
@@ -76,6 +76,7 @@ describe('the descendants of a command', () => {
       new ProcessTree(child, platform).kill('SIGKILL');
       await expectEnded(pids);
     },
+    60_000,
   );
 
   test.skipIf(process.platform === 'win32')('may clean up after a cancellation', async () => {

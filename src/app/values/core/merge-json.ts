@@ -14,7 +14,9 @@ const MAX_DEPTH = 32;
 /** Splits a minified object or list into its members. A name includes its colon, and is empty in a list. */
 function listMembers(text: string): [name: string, value: string][] {
   const members: [string, string][] = [];
-  let [depth, nameStart, valueStart] = [0, 1, 1];
+  let depth = 0;
+  let nameStart = 1;
+  let valueStart = 1;
   visitJsonTokens(text, ({ kind, start, end }) => {
     if (depth === 1 && kind === ':') valueStart = end;
     if (depth === 1 && ',]}'.includes(kind) && start > valueStart) {
@@ -53,7 +55,8 @@ function mergeValue(sides: readonly string[], depth: number): string | null {
     );
     return value && name + value;
   });
-  return hasDuplicateName || merged.includes(null) ? null : `{${merged.filter(Boolean).join()}}`;
+  const hasTwoSpellings = new Set(names.map((name): unknown => JSON.parse(name.slice(0, -1)))).size < merged.length;
+  return hasDuplicateName || hasTwoSpellings || merged.includes(null) ? null : `{${merged.filter(Boolean).join()}}`;
 }
 
 /** Returns null if both sides have changed the same field, or if a text's layout could not be restored exactly. */

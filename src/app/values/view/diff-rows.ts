@@ -8,8 +8,9 @@ import { mapPair, type Pair } from './value-difference.ts';
 
 const CONTEXT_LINES = 2;
 export const MAX_DIFF_ROWS = 400;
-const MAX_WORD_EDITS = 100;
-const MAX_PART_LENGTH = 2_000;
+/** The changed lines share this number of word edits, because the time grows with its square. */
+const MAX_WORD_EDITS = 10_000;
+const MAX_PART_LENGTH = 20_000;
 /** Unchanged text is shortened further, so that the change in a long line stays in sight. */
 const MAX_CONTEXT_LENGTH = 120;
 const WORD = /\w+|[^]/gu;
@@ -71,21 +72,23 @@ export function buildDiffRows(sides: Pair<MaskableText>): DiffRow[] {
     rows.push({ left: removed || !added ? left++ : -1, right: added || !removed ? right++ : -1, changed });
   }
 
+  const changedRows = Math.min(rows.filter(({ changed }) => changed).length, MAX_DIFF_ROWS);
+
   function toRow({ left, right, changed }: (typeof rows)[number]): DiffRow {
     const words = [before.listWords(left), after.listWords(right)] as const;
     const reals = mapPair(words, (side) => side.map(({ real }) => real));
-    const marked = changed && left >= 0 && right >= 0 ? findChangedLines(...reals, MAX_WORD_EDITS) : undefined;
+    const marked =
+      changed && left >= 0 && right >= 0 ? findChangedLines(...reals, MAX_WORD_EDITS / changedRows) : undefined;
     return [
       left < 0 ? null : { number: left + 1, changed, parts: joinWords(words[0], marked?.before) },
       right < 0 ? null : { number: right + 1, changed, parts: joinWords(words[1], marked?.after) },
     ];
   }
 
-  const showsAll = !rows.some(({ changed }) => changed);
   const shown: DiffRow[] = [];
   for (const [at, row] of rows.entries()) {
     if (
-      showsAll ||
+      changedRows === 0 ||
       rows.slice(Math.max(0, at - CONTEXT_LINES), at + CONTEXT_LINES + 1).some(({ changed }) => changed)
     ) {
       if (shown.length >= MAX_DIFF_ROWS) return [...shown, 'more'];

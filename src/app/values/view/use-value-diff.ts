@@ -20,17 +20,24 @@ function hasChangedSecret(sides: Pair<MaskableText>): boolean {
 /** @param isSecret Returns the result of `isSecretZnode`. */
 export function useValueDiff(path: () => string, input: () => DiffInput, isSecret: () => boolean) {
   const { t } = useText();
-  const difference = computed(() => computeValueDifference(input()));
+  // A comparison is slow for large values, so it is repeated only for other ones.
+  const stableInput = computed<DiffInput>((previous) => {
+    const next = input();
+    const hasSameOptions = previous?.layers?.join() === next.layers?.join() && previous?.isEditable === next.isEditable;
+    return hasSameOptions && previous?.values.every((data, at) => data === next.values[at]) ? previous : next;
+  });
+  const difference = computed(() => computeValueDifference(stableInput.value));
   // A hex dump cannot hide only a part of a value.
   const dumpsSecret = computed(
     () =>
       difference.value.mode === 'hex' &&
       difference.value.sides.some(({ data }) => data && findMaskedSpans(new TextDecoder().decode(data)).length > 0),
   );
+  const isWholeValue = computed(() => isSecret() || dumpsSecret.value);
   const secrets = useSecretMasking(
     path,
     () => difference.value.texts,
-    () => isSecret() || dumpsSecret.value,
+    () => isWholeValue.value,
   );
   const maskable = computed(() =>
     mapPair(difference.value.texts, (text) => ({ text, secrets: findHiddenSpans(text, secrets.forEditor.value) })),

@@ -4,7 +4,7 @@ import { detectSingleLineJsonStyle, formatJson, formatSingleLineJson } from '#co
 import type { ValueLayerName } from '#core/values/layers.ts';
 import { HEX_ROW_BYTES, formatHexDump } from './hex-text.ts';
 import { buildValueDiffSides } from './layered-value.ts';
-import type { DecodedText, LineEnding } from './utf8-text.ts';
+import { convertLineEndings, type DecodedText, type LineEnding } from './utf8-text.ts';
 import { detectValueKind, type ValueKind } from './value-kind.ts';
 import { MAX_BYTES_TO_OPEN_AS_TEXT, type ResolvedViewMode } from './view-mode.ts';
 import { formatXml } from './xml-layout.ts';
@@ -50,7 +50,8 @@ function compareTexts([from, to]: Pair<DecodedText>, kind: ValueKind, isEditable
   const texts = [from.text, to.text] as const;
   const hasBoth = !texts.includes('');
   const notes: DiffNote[] = [];
-  if (new Set([from.lineEnding, to.lineEnding, 'none']).size === 3)
+  const hasSameLines = convertLineEndings(from.text, 'lf') === convertLineEndings(to.text, 'lf');
+  if (hasSameLines ? from.text !== to.text : new Set([from.lineEnding, to.lineEnding, 'none']).size === 3)
     notes.push({ key: 'lineEnding', from: from.lineEnding, to: to.lineEnding });
   if (from.bom !== to.bom) notes.push({ key: to.bom ? 'bomAdded' : 'bomRemoved' });
   const [a, b] = mapPair(texts, (text) => formatOneLine(text, kind));

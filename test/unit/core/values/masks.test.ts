@@ -4,6 +4,17 @@ import { replaceSpans } from '#core/values/secrets.ts';
 
 /** The text that must be masked is between « and ». */
 test.each([
+  'password=«old»&useSSL=true',
+  'Password=«a b»;User Id=sa\n',
+  'password=«a&bcd=e»\ndb.password.order-service=«x»\napp.token-service=y',
+  '{"url":"x?password\\u003d«abc»\\u0026ssl\\u003dtrue"}',
+  'Server=x;Password=«a&b=c»;User Id=sa;Pwd=«{a;b}»;',
+  'urls=http://a/?token=«abc»,http://b/x',
+  'a: [http://a/?token=«abc», b]\nc: {u: http://a/?token=«abc»}\nd: |\n  password=«a #b»',
+  'password=«ab\\\\»\n#token=«a\\»\npassword_curl=«a»\nhost=x',
+  '{"url":"x?user=root&password=","label":"Password:","host":"db1"}',
+  '{"url":"x?a=1\\u0026password=«abc»\\u0026ssl=true","text":"a=1\\ndb.password=«abc»\\nhost=x"}',
+  '<a><password>«[abc»</password><secret>«"a" b»</secret><u v="x?password=" w="1"/></a>',
   'url=jdbc:pg://db/a?user=app&password=«k3Yp»&ssl=true\r\ndb.password=«a&b=c d#e»\r\nmax=20',
   'url=jdbc:pg://db/a?password=«a&b,c»',
   'url=jdbc\\:pg\\://db/a?password\\=«x»&ssl\\=true',

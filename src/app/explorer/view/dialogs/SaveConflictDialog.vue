@@ -3,6 +3,7 @@
  * Compares the original value, the user's edit and the server's current value. It opens after a version conflict on
  * save, or on request. Closing the dialog returns to the edit, so nothing is lost.
  */
+import { refDebounced } from '@vueuse/core';
 import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import { reencodeEditedValue, getLayerNames, buildValueDiffSides } from '#app/values/view/layered-value.ts';
@@ -10,7 +11,7 @@ import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '#app/value
 import { toTextForSyntaxCheck, useSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
 import { toMonacoLanguage } from '#app/values/view/view-mode.ts';
 import DiffNotes from '#app/values/view/DiffNotes.vue';
-import { useValueDiff } from '#app/values/view/use-value-diff.ts';
+import { useValueDiff, type ValueDiffModel } from '#app/values/view/use-value-diff.ts';
 import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
@@ -44,6 +45,7 @@ const editRef = toEditRef('data', doc.connectionId, doc.path);
 const toasts = useToastsStore();
 const formatFault = useValueErrorFormatter();
 
+const TYPING_PAUSE_MS = 500;
 const PAIRS = ['theirsMine', 'baseMine', 'baseTheirs'] as const;
 type Pair = (typeof PAIRS)[number];
 
@@ -74,12 +76,16 @@ const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
  * would lose, such as the byte order mark.
  */
 const mineText = computed(() => (mine.value === null ? null : decodeUtf8Text(mine.value)));
+/** The diff with the text as it was typed here, so that typing does not format either side again. */
+const typed = shallowRef<ValueDiffModel['difference']['value']>();
+const myData = computed(() => getCurrentNodeData(doc));
+const mySettledData = refDebounced(myData, TYPING_PAUSE_MS);
 const diff = useValueDiff(
   () => doc.path,
   () => ({
     values: [
       (pair.value === 'theirsMine' ? doc.conflict : doc.base)?.data ?? null,
-      pair.value === 'baseTheirs' ? (doc.conflict?.data ?? null) : getCurrentNodeData(doc),
+      pair.value === 'baseTheirs' ? (doc.conflict?.data ?? null) : (typed.value ? mySettledData : myData).value,
     ],
     layers: draftLayers.value && getLayerNames(draftLayers.value),
     isEditable: pair.value === 'theirsMine',
@@ -87,8 +93,6 @@ const diff = useValueDiff(
   () => isSecretZnode(doc.connectionId, doc.path),
 );
 const diffKey = computed(() => `${pair.value} ${theirsVersion.value} ${doc.isDecoding}`);
-/** The diff with the text as it was typed here, so that typing does not format either side again. */
-const typed = shallowRef<typeof diff.difference.value>();
 watch(diffKey, () => (typed.value = undefined));
 const shown = computed(() => typed.value ?? diff.difference.value);
 const editable = computed(

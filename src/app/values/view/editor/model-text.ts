@@ -27,7 +27,7 @@ export function createDocumentModel(api: Monaco, { text, revision }: DocumentCon
 }
 
 /** Returns a function that puts the selections back on their text after the editor's text has been replaced. */
-export function captureSelections(api: Monaco, codeEditor: editor.ICodeEditor): () => void {
+function captureSelections(api: Monaco, codeEditor: editor.ICodeEditor): () => void {
   const selections = codeEditor.getSelections() ?? [];
   const scrollTop = codeEditor.getScrollTop();
   const firstLine = codeEditor.getVisibleRanges()[0]?.startLineNumber ?? 1;

@@ -57,10 +57,8 @@ for (const key of [monaco.KeyCode.PageUp, monaco.KeyCode.PageDown])
   monaco.editor.addKeybindingRule({ keybinding: monaco.KeyMod.Alt | key, command: null });
 // Ctrl+K goes to a path. Monaco would start a chord instead, and the user would then type the path into the value.
 monaco.editor.addKeybindingRule({ keybinding: monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyK, command: null });
-// These keys would show masked text in Find, or in the list of differences.
-const { CtrlCmd, Shift } = monaco.KeyMod;
-const { F3, F7, KeyE } = monaco.KeyCode;
-for (const keybinding of [CtrlCmd | KeyE, CtrlCmd | F3, CtrlCmd | Shift | F3, F7, Shift | F7])
+// F7 would list the differences without their masks.
+for (const keybinding of [monaco.KeyCode.F7, monaco.KeyMod.Shift | monaco.KeyCode.F7])
   monaco.editor.addKeybindingRule({ keybinding, command: null, when: 'hasSecrets' });
 
 export { monaco };

@@ -27,6 +27,18 @@ const findSpanAt = (spans: readonly SecretSpan[], offset: number) =>
   spans.find(({ start, end }) => start <= offset && offset <= end);
 const isOnLine = (range: IRange, line = 0): boolean => range.startLineNumber <= line && line <= range.endLineNumber;
 
+/** A value that is hidden whole may have many secrets, so each of its lines is revealed separately. */
+const findEditorSpans = (text: string, hidden: HiddenSecrets): SecretSpan[] =>
+  hidden.isWholeValue && text.trimEnd().includes('\n')
+    ? Array.from(text.matchAll(/[^\r\n]+/g), ({ 0: { length }, index }) => ({ start: index, end: index + length }))
+    : findHiddenSpans(text, hidden);
+
+/** The part of Monaco's internal find controller that holds the search text. */
+interface FindController extends editor.IEditorContribution {
+  setSearchString(text: string): void;
+  getState(): { onFindReplaceStateChange(listener: (changed: { searchString: boolean }) => void): unknown };
+}
+
 export class SecretMasks {
   readonly #editor: editor.IStandaloneCodeEditor;
   readonly #getHidden: () => HiddenSecrets | null;
@@ -51,6 +63,7 @@ export class SecretMasks {
     codeEditor.onDidChangeCursorPosition(({ position }) => {
       if (this.#revealed.getRanges().some((range) => !isOnLine(range, position.lineNumber))) this.hideAll();
     });
+    this.#protectFind();
     this.#handleClicks();
     this.#handleCopying();
   }
@@ -65,7 +78,7 @@ export class SecretMasks {
     const model = this.#editor.getModel();
     const hidden = this.#getHidden();
     if (model === null) return;
-    const spans = (this.#spans = hidden === null ? [] : findHiddenSpans(model.getValue(), hidden));
+    const spans = (this.#spans = hidden === null ? [] : findEditorSpans(model.getValue(), hidden));
     const previous = this.#revealed.getRange(0)?.getStartPosition();
     const touched = findSpanAt(spans, revealAt) ?? (previous && findSpanAt(spans, model.getOffsetAt(previous)));
     const revealed = touched && isOnLine(toRange(model, touched), this.#editor.getPosition()?.lineNumber) && touched;
@@ -76,11 +89,29 @@ export class SecretMasks {
     this.#masks.set(masked.map((span) => ({ range: toRange(model, span), options: MASK_DECORATION })));
     const hasSecrets = spans.length > 0;
     this.#hasSecrets.set(hasSecrets);
-    // These would show a secret elsewhere, or show that it equals a visible word.
+    // These would show that a secret equals a visible word.
     this.#editor.updateOptions({
-      find: { seedSearchStringFromSelection: hasSecrets ? 'never' : 'always' },
       selectionHighlight: !hasSecrets,
       occurrencesHighlight: hasSecrets || model.getLanguageId() === 'plaintext' ? 'off' : 'singleFile',
+    });
+  }
+
+  /** Many commands copy the selection or the word at the cursor into Find, which has no masks. */
+  #protectFind(): void {
+    const find = this.#editor.getContribution<FindController>('editor.contrib.findController');
+    let isTyping = false;
+    for (const type of ['input', 'keydown', 'focusout'])
+      this.#editor
+        .getContainerDomNode()
+        .addEventListener(type, () => (isTyping = type === 'input' && !this.#editor.hasTextFocus()), true);
+    find?.getState().onFindReplaceStateChange(({ searchString }) => {
+      const model = this.#editor.getModel();
+      const selection = this.#editor.getSelection();
+      if (!searchString || !model || !selection || isTyping) return;
+      const word = selection.isEmpty() ? model.getWordAtPosition(selection.getPosition()) : null;
+      const source = word ? selection.plusRange({ ...selection.toJSON(), ...word }) : selection;
+      if (this.#spans.some((span) => source.intersectRanges(toRange(model, span))?.isEmpty() === false))
+        find.setSearchString('');
     });
   }
 
@@ -94,7 +125,8 @@ export class SecretMasks {
       if (event.detail !== 2) return;
       // In a whole configuration below a secret path, the user means one setting.
       const text = model.getValue();
-      const isOneSecret = !text.trim().includes('\n') && !['json', 'xml'].includes(detectTextKind(text));
+      const isOneSecret =
+        !/\n|\w=\w[^=]*[&;,]\w{2,40}=/.test(text.trim()) && !['json', 'xml'].includes(detectTextKind(text));
       const isDocument = this.#getHidden()?.isWholeValue === true && !isOneSecret;
       const span = findSpanAt(isDocument ? findHiddenSpans(text, { isWholeValue: false }) : this.#spans, offset);
       selected = span && toRange(model, span);

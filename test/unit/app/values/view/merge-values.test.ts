@@ -43,6 +43,7 @@ test.each<[string, Replacement, Replacement, boolean]>([
   ['one list of scalars', ['[1,', '[4,'], [',3]', ',4]'], false],
   ['a changed and a deleted field', ['1.0', '2'], [',"b":1.0', ''], false],
   ['one name, added in two places', ['{"id', '{"n":1,"id'], [']}', '],"n":2}'], false],
+  ['one name in two spellings', ['{"id', '{"\\u006e":1,"id'], [']}', '],"n":2}'], false],
   ['a duplicate name', ['{"id', '{"id":1,"id'], ['1.0', '2'], false],
   ['irregular spacing', ['993', '995 '], ['1.0', '2'], false],
 ])('one-line JSON with edits of %s is merged exactly or not at all', (_case, first, second, merges) => {

@@ -35,6 +35,7 @@ test.each<[Value, Value, string[]]>([
   ['a=1', gzipSync('a=1'), ['onlyEncoding']],
   ['a\nb', 'a\r\nb', ['lineEnding']],
   ['\ufeffa', 'a', ['bomRemoved']],
+  ['a\r\nb\n', 'a\nb\r\n', ['lineEnding']],
   [null, '{"a":1}', ['formatted']],
   ['{"a":1}', '{"a":2}', ['formatted']],
   ['{"a":1}', '{"a":2}\n', ['spacing']],
@@ -78,6 +79,11 @@ test.each([
   expect(shown).toContain(expected);
   expect(shown).not.toMatch(/k3Y|c#d/);
   expect(shown.length).toBeLessThan(300);
+});
+
+test('one change among many in a long line is marked', () => {
+  const hosts = ORDINARY_VALUES['/config/orders/hosts'];
+  expect(listNewLines(hosts, hosts.replaceAll('8080', '9090').replace('app60', 'typo'))[0]).toContain('«typo»');
 });
 
 test('decoded JSON has plain characters, expanded strings and exact numbers', () => {

@@ -47,7 +47,7 @@ export const nodeDataTexts = {
   },
   savedPacked: 'Will be saved on one line',
   formattedOf: 'Data of {path}, formatted',
-  formattedLocked: 'The formatted text is read-only. Select “Raw” to edit the data.',
+  formattedLocked: 'This layout is read-only. Select “Raw” to edit the data.',
   format: 'Format data',
   minify: 'Minify data',
   find: 'Find',

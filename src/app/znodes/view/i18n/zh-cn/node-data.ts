@@ -58,7 +58,7 @@ export const nodeDataTexts: TranslationOf<typeof en> = {
   },
   savedPacked: '将保存为单行',
   formattedOf: '{path} 的数据（格式化）',
-  formattedLocked: '格式化后的文本为只读。如需编辑，请切换到“原始”。',
+  formattedLocked: '此视图为只读。如需编辑，请切换到“原始”。',
   format: '格式化数据',
   minify: '转为紧凑格式',
   find: '查找',
