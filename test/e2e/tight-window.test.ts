@@ -91,8 +91,9 @@ describeWithPrerequisites(['java', 'jcmd', 'zookeeper', 'chromium'], 'a window o
   test.each(views)('opening the view $name keeps to the budget', async ({ name, title, commandTitle }) => {
     await checkBudget(name, async () => {
       await runPaletteCommand(page, translate(commandTitle));
+      // Configuration opens the Key/value table of /config.
       await page
-        .getByRole('tab', { name: translate(title), selected: true })
+        .getByRole('tab', { name: name === 'configuration' ? /^config\b/ : translate(title), selected: true })
         .first()
         .waitFor();
       const view = page.getByRole('region', { name: translate(title), exact: true });

@@ -116,7 +116,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await page.keyboard.press('ControlOrMeta+v');
     await page.getByRole('status').getByText('Line 2, column 7').waitFor();
     await page.keyboard.press('ControlOrMeta+s');
-    await page.getByRole('dialog').getByText('+ port: 8080: [x', { exact: true }).waitFor();
+    await page.getByRole('dialog').locator('.after.changed').getByText('port: 8080: [x', { exact: true }).waitFor();
     await keepEditing('dialog', 'syntax-key-value');
     expect((await suite.other.get(path)).stat.version).toBe(1);
   });

@@ -209,9 +209,10 @@ export async function doubleClickEditorText(within: Locator, text: string): Prom
   const line = within.locator('.view-line', { hasText: text }).first();
   await line.waitFor();
   // Monaco replaces the element when it colours a line, so it is found and measured in one step.
-  const position = await line.evaluateAll((found, wanted) => {
-    const element = found[0]!;
-    let offset = element.textContent.replaceAll('\u00a0', ' ').indexOf(wanted);
+  const position = await within.evaluate((container, wanted) => {
+    const findOffset = ({ textContent }: Element): number => textContent.replaceAll('\u00a0', ' ').indexOf(wanted);
+    const element = [...container.querySelectorAll('.view-line')].find((each) => findOffset(each) >= 0)!;
+    let offset = findOffset(element);
     const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
     while (offset >= (walker.nextNode() as Text).length) offset -= (walker.currentNode as Text).length;
     const range = new Range();
