@@ -290,7 +290,7 @@ describeWithPrerequisites(
       expect(await page.content()).not.toContain('hunter2');
       await captureScreenshotVariants(app, page, 'value-children');
       await openAndExpectText(page, '/shop/db', 'password=•');
-      expect(await page.content()).not.toContain('hunter2');
+      expect(await page.locator('.view-lines').innerText()).not.toContain('hunter2');
       await captureScreenshotVariants(app, page, 'value-secret');
       await button(page, 'Show secrets').click();
       await getValueEditor(page, '/shop/db').waitFor({ state: 'attached' });

@@ -46,8 +46,9 @@ interface Recording {
 function startRecording(): void {
   const recording: Recording = { frames: [], elements: new Set(), maxEditors: 0 };
   Object.assign(window, { recording });
-  const find = (selector: string) => document.querySelector(`.node-view ${selector}`);
-  const read = (selector: string) => find(selector)?.textContent.replaceAll('\u00a0', ' ').trim() ?? '';
+  const find = (selector: string) => document.querySelector<HTMLElement>(`.node-view ${selector}`);
+  // The rendered text has dots in place of a masked secret.
+  const read = (selector: string) => find(selector)?.innerText.replaceAll('\u00a0', ' ').trim() ?? '';
   const probe = document.body.appendChild(document.createElement('div'));
   probe.style.cssText = 'position: fixed; height: 1px';
   // A resize observer runs after all animation frame callbacks, in which Monaco renders, and before the paint.

@@ -278,7 +278,7 @@ defineExpose({
 </script>
 
 <template>
-  <div v-show="document !== null" class="monaco-host">
+  <div class="monaco-host" :class="{ unused: document === null }">
     <textarea
       v-if="failed"
       :key="label"
@@ -307,6 +307,11 @@ defineExpose({
   min-width: 0;
   min-height: 0;
   background: var(--bg-sheet);
+}
+
+/* v-show would show the editor only after `update` has measured it, and the text would wrap at the first column. */
+.monaco-host.unused {
+  display: none;
 }
 
 .surface,
