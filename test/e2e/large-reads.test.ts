@@ -21,7 +21,7 @@ for start in range(0, 21000, 1000):
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'large reads in the window', () => {
   const suite = setUpBrowserSuite();
 
-  test('are paused after a lost connection, also for a restored tab, and state the size of a wide list', async () => {
+  test('continue after a lost click, and pause after a lost wide list, whose size is stated', async () => {
     await suite.other.run(SEED_SCRIPT, {});
     await using proxy = await startFaultProxy({ port: suite.server.clientPort });
     const { page, app } = await suite.open(proxy.connectString, {}, { width: 1366, height: 768 });
@@ -31,19 +31,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'large rea
     // The client gives up this connection after two thirds of the session timeout, which the server limits to 10 s.
     proxy.blackhole('toClient');
     await getTreeRow(page, '/large').click();
-    const readNow = page.getByRole('button', { name: 'Read now' });
-    await readNow.waitFor();
-    await page.reload();
-    await readNow.waitFor();
-    await captureScreenshotVariants(app, page, 'large-reads-paused');
-    await readNow.click();
     await page.getByText('version 0').first().waitFor();
-    await suite.other.run('zk.set("/large", b"other text\\n" * 30000)', {});
-    await readNow.waitFor();
-    await captureScreenshotVariants(app, page, 'large-reads-stale');
-    await page.getByRole('button', { name: 'Resume large reads' }).click();
-    await readNow.waitFor({ state: 'detached' });
-    expect(await page.getByText('Large automatic reads are paused').count()).toBe(0);
+    const banner = page.getByText('Some large reads are paused');
+    expect(await banner.count()).toBe(0);
 
     await getTreeRow(page, '/queue').click();
     await page.keyboard.press('ArrowRight');
@@ -51,5 +41,23 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'large rea
     await getChildrenPlaceholderRow(page, '/queue').getByRole('button', { name: 'List (~1.3' }).waitFor();
     await page.getByRole('button', { name: 'List children (about 1.3' }).waitFor();
     await captureScreenshotVariants(app, page, 'large-reads-wide');
+
+    proxy.blackholeRepliesAfter('\0\0\0\x08\0\0\0\x06/queue');
+    await page.getByRole('button', { name: 'List children (about 1.3' }).click();
+    await banner.waitFor();
+    await proxy.heal();
+    await getTreeRow(page, '/large').click();
+    await selectNodeTab(page, 'Data');
+    await page.getByText('version 0').first().waitFor();
+    await suite.other.run('zk.set("/large", b"other text\\n" * 30000)', {});
+    const readNow = page.getByRole('button', { name: 'Read now' });
+    await readNow.waitFor();
+    await captureScreenshotVariants(app, page, 'large-reads-stale');
+    await page.reload();
+    await readNow.waitFor();
+    await captureScreenshotVariants(app, page, 'large-reads-paused');
+    await page.getByRole('button', { name: 'Resume large reads' }).click();
+    await readNow.waitFor({ state: 'detached' });
+    expect(await banner.count()).toBe(0);
   });
 });

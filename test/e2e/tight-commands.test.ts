@@ -121,6 +121,19 @@ describeWithPrerequisites(PREREQUISITES, 'on the tight rig', () => {
   );
 
   test('all the commands together have harmed no server', () => monitor.checkAllServers());
+
+  test('an export whose server is killed completes, and leaves the other two alive', async () => {
+    const { rig } = monitor;
+    using traffic = rig.traffic.record();
+    rig.link.configure({ bitsPerSecond: 40e6 });
+    await using second = await startFaultProxy({ host: '127.0.0.12', port: rig.ensemble.server(2).clientPort });
+    await second.refuse();
+    const exported = run(rig, `export ${rig.address},${second.connectString} /blobs -o NEW`);
+    await expect.poll(() => traffic.bytesToClient, { timeout: 60_000 }).toBeGreaterThan(3e6);
+    await Promise.all([rig.ensemble.server(1).kill(), second.heal()]);
+    (await exported).expectOutput(/slower for now[^]*done/);
+    expect(rig.ensemble.servers.map(({ running }) => running)).toEqual([false, true, true]);
+  });
 });
 
 describeWithPrerequisites(PREREQUISITES, 'with a list that the server cannot send', () => {

@@ -88,7 +88,8 @@ import { MAX_JSON_TABLE_TEXT_LENGTH } from '../../src/app/values/view/json-table
 import { MAX_DELETE_PREVIEW_NODES } from '../../src/app/jobs/view/stores/node-jobs.ts';
 import { DEFAULT_CONFIG_ZNODE_READ_LIMIT } from '../../src/features/configuration/core/limits.ts';
 import { MAX_SETTING_VALUE_BYTES } from '../../src/features/configuration/service/read-settings.ts';
-import { MAX_AUTOMATIC_CHILDREN } from '../../src/features/lenses/service/lens-handlers.ts';
+import { MAX_AUTOMATIC_REPORT_BYTES, MAX_REFRESH_BYTES } from '#features/lenses/service/report-pacer.ts';
+import { MAX_AUTOMATIC_CHILDREN } from '../../src/features/lenses/service/report-reader.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../src/core/wire/framing.ts';
 import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../src/app/acl/contract/acl-editor.ts';
 import { MAX_CONCURRENT_ACL_SCANS } from '../../src/app/acl/service/acl-editor-handlers.ts';
@@ -135,11 +136,8 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Znodes renamed in one transaction': formatNumber(MAX_RENAME_NODES),
   'Requests to find locks at well-known paths': `${formatNumber(MAX_RECIPE_SEARCH_REQUESTS)}, and a stat for each value`,
   'Detection of applications': `${formatDetectionLimits(LENS_READ_BUDGETS.glance)} automatically, ${formatDetectionLimits(LENS_READ_BUDGETS.search)} in a scan`,
-  'Automatic read of an application': formatLensLimits({
-    ...LENS_READ_BUDGETS.first,
-    bytes: MAX_AUTOMATIC_RESULT_BYTES,
-    children: MAX_AUTOMATIC_CHILDREN,
-  }),
+  'Automatic read of an application': `${MAX_AUTOMATIC_REPORT_BYTES / 1e6} MB, or ${MAX_REFRESH_BYTES / 1e6} MB on Refresh, and ${formatNumber(MAX_AUTOMATIC_CHILDREN)} children per znode`,
+  'Sample of a large report': formatLensLimits(LENS_READ_BUDGETS.sample),
   'First read of an application by `zooscope lens`, or in a file': formatLensLimits(LENS_READ_BUDGETS.first),
   'Full read of an application': formatLensLimits(LENS_READ_BUDGETS.all),
   'Custom lenses': `${MAX_LENS_FILES} files of ${MAX_LENS_FILE_BYTES / 1_000} kB`,

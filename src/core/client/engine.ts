@@ -36,7 +36,6 @@ import {
   renewWatches,
   type SetWatchesCallDeps,
 } from './internal-calls.ts';
-import { isServing } from './four-letter.ts';
 import { readHandshake } from './handshake.ts';
 import { FramedConnection } from './framed-connection.ts';
 import { RequestScheduler } from './request-scheduler.ts';
@@ -253,7 +252,7 @@ export class ClientEngine {
   #applyEffects(effects: SessionStateMachineActions): void {
     if (effects.drop === true) this.#disconnect();
     if (effects.lose !== undefined && effects.change?.state === 'connecting')
-      this.exchange.reportLargeReads((server) => isServing(this.#transport, this.#clock, server));
+      this.exchange.reportLargeReads(this.session, this.identifier.capabilities, this.#transport);
     if (effects.lose !== undefined) this.#rejectPending(effects.lose);
     if (effects.change !== undefined) this.announcer.publish(effects.change, this.session.server);
     if (effects.connect !== undefined) this.#connect(effects.connect);

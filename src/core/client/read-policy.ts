@@ -1,14 +1,14 @@
 /**
  * Decides whether a connection sends a read at all; its scheduler then decides when. Every request is counted under a
- * purpose. An automatic read is withheld if it exceeds the budget, lists a wide parent, or is large after a server was
- * lost during large reads. `policy-client.ts` finds the size of each read, and keeps it out of the server's caches.
+ * purpose. An automatic read is withheld if it exceeds the budget, lists a wide parent, or is large during a pause
+ * (`loss-backoff.ts`). `policy-client.ts` finds the size of each read, and keeps it out of the server's caches.
  */
 
 import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
 import type { KeyedMessage, MessageText } from '../base/keyed-message.ts';
 import type { CancelSignal } from '../base/signal.ts';
-import { formatByteSize, formatCount } from '../base/units.ts';
+import { formatByteSize, formatCount, MS_PER_MINUTE } from '../base/units.ts';
 import { clientMessages } from '../messages/client.ts';
 import { UsageError } from '../model/errors.ts';
 import {
@@ -16,14 +16,15 @@ import {
   isAutomaticPurpose,
   HUGE_LIST_NOTICE_MS,
   isWideParent,
-  LARGE_REPLY_BYTES,
   TYPICAL_NAME_BYTES,
+  WIDE_PARENT_CHILDREN,
   type AutomaticPurpose,
   type ReadPurpose,
 } from '../model/read-cost.ts';
 import { cancellableSleep, createCancelSource } from '../tasks/cancel.ts';
 import { AutomaticBudget } from './automatic-budget.ts';
 import { FifoQueue } from './fifo.ts';
+import { LossBackoff } from './loss-backoff.ts';
 import type { RequestSize } from './request-size.ts';
 
 /** Lists are sent together only if they would fit with names this long, so at most one reply can exceed the budget. */
@@ -34,6 +35,8 @@ export interface ReadAccount {
   readonly purpose: ReadPurpose;
   /** The bytes of its finished requests and their replies. */
   bytes: number;
+  /** Allows a consumer that paces itself to list wide parents of up to this many children. */
+  readonly maxChildren?: number;
 }
 
 export const createReadAccount = (purpose: ReadPurpose): ReadAccount => ({ purpose, bytes: 0 });
@@ -43,17 +46,6 @@ export interface PurposeTraffic {
   readonly requests: number;
   readonly bytesOut: number;
   readonly bytesIn: number;
-}
-
-/** A connection that was lost during large reads. */
-export interface LargeReadLoss {
-  readonly server: string;
-  /** The wall-clock time, in milliseconds. */
-  readonly atMs: number;
-  /** The wide parent that was being listed, if any. No smaller request can replace that one. */
-  readonly wideParent: string | null;
-  /** Asks the server whether it serves requests again. Never rejects. */
-  isServerBack(): Promise<boolean>;
 }
 
 /** The policy did not send a read. Repeating it under a purpose that the user has asked for sends it. */
@@ -97,7 +89,7 @@ interface WaitingRead {
 export class ReadPolicy {
   /** Emits each phase of a huge list that a job requests. Listen only where a user can see it and cancel the job. */
   readonly hugeLists = new Emitter<HugeListNotice>();
-  readonly lossChanges = new Emitter<void>();
+  readonly backoff: LossBackoff;
   readonly #clock: Clock;
   readonly #budget: AutomaticBudget;
   readonly #traffic = new Map<ReadPurpose, { requests: number; bytesOut: number; bytesIn: number }>();
@@ -107,27 +99,21 @@ export class ReadPolicy {
   #reservedBytes = 0;
   #unknownNames = 0;
   readonly #hugeListNotices = new Map<{ cancel(): void }, HugeListNotice>();
-  /** The server that was lost while it listed each of these wide parents. */
-  readonly #lostLists = new Map<string, string>();
   #isAdmitting = false;
-  #loss: LargeReadLoss | null = null;
 
   constructor(clock: Clock) {
     this.#clock = clock;
     this.#budget = new AutomaticBudget(clock);
+    this.backoff = new LossBackoff(clock);
   }
 
-  /** While this is set, large reads are sent only for the user's clicks and jobs, and for jobs one at a time. */
-  get loss(): LargeReadLoss | null {
-    return this.#loss;
-  }
-
-  /** Records a loss, or with null that the user has allowed large reads again. */
-  setLoss(loss: LargeReadLoss | null): void {
-    this.#loss = loss;
-    if (loss === null) this.#lostLists.clear();
-    else if (loss.wideParent !== null) this.#lostLists.set(loss.wideParent, loss.server);
-    this.lossChanges.emit();
+  /** Returns the error for an unattended large read, while those are paused. */
+  checkPause(bytes = 0): ReadWithheldError | null {
+    this.backoff.update();
+    const { pause } = this.backoff;
+    if (pause === null) return null;
+    const message = clientMessages.largeReadsPaused({ minutes: pause.durationMs / MS_PER_MINUTE, cause: pause.reason });
+    return new ReadWithheldError('lostServer', bytes, message);
   }
 
   /** The traffic of all the connection's sessions. */
@@ -198,6 +184,7 @@ export class ReadPolicy {
    */
   admit(read: PolicyRead, proceed: WaitingRead['proceed']): void {
     const { account } = read;
+    this.backoff.update();
     if (!isAutomaticPurpose(account.purpose))
       return proceed(
         account.purpose === 'watch' ? this.#checkSize(read) : this.#checkLostList(read.path, read.size.childCount),
@@ -247,17 +234,16 @@ export class ReadPolicy {
 
   /** Not even a click repeats the list during which a server was lost, until the user has allowed large reads again. */
   #checkLostList(path: string | null, childCount: number): ReadWithheldError | null {
-    const server = path !== null && isWideParent(childCount) ? this.#lostLists.get(path) : undefined;
+    const server = path !== null && isWideParent(childCount) ? this.backoff.lostLists.get(path)?.server : undefined;
     if (server === undefined) return null;
     const message = clientMessages.lostList({ server, path: path ?? '' });
     return new ReadWithheldError('lostServer', estimateListBytes(childCount), message);
   }
 
-  #checkSize({ path, size: { childCount, reservedBytes } }: PolicyRead): ReadWithheldError | null {
-    if (isWideParent(childCount)) return createWideParentError(path ?? '', childCount);
-    if (this.#loss === null || reservedBytes < LARGE_REPLY_BYTES) return null;
-    const message = clientMessages.largeReadsPaused({ server: this.#loss.server });
-    return new ReadWithheldError('lostServer', reservedBytes, message);
+  #checkSize({ account, path, size: { childCount, reservedBytes, isLarge } }: PolicyRead): ReadWithheldError | null {
+    if (childCount > (account.maxChildren ?? WIDE_PARENT_CHILDREN))
+      return createWideParentError(path ?? '', childCount);
+    return this.#checkLostList(path, childCount) ?? (isLarge ? this.checkPause(reservedBytes) : null);
   }
 }
 
@@ -268,5 +254,5 @@ const createWideParentError = (path: string, childCount: number): ReadWithheldEr
     clientMessages.wideParentSkipped({ path, count: formatCount(childCount) }),
   );
 
-const createBudgetError = (bytes: number): ReadWithheldError =>
+export const createBudgetError = (bytes: number): ReadWithheldError =>
   new ReadWithheldError('budget', bytes, clientMessages.overBudget({ size: formatByteSize(bytes) }));

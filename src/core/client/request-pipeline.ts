@@ -11,6 +11,7 @@ import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
 import type { Logger } from '../base/logger.ts';
 import { clientMessages } from '../messages/client.ts';
+import type { ServerCapabilities } from '../model/capabilities.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import { AuthFailedError, CancelledError, KeeperError, WireError, ZooError } from '../model/errors.ts';
 import { isWideParent } from '../model/read-cost.ts';
@@ -24,10 +25,13 @@ import { toClientPathWithoutChroot } from './chroot.ts';
 import { formatServer } from './connect-string.ts';
 import type { EventDispatcher } from './event-dispatcher.ts';
 import { PendingCalls, type PendingCallLimits } from './pending-calls.ts';
-import type { LargeReadLoss } from './read-policy.ts';
+import { probeServer } from './four-letter.ts';
+import type { LargeReadLoss } from './loss-backoff.ts';
 import { toRequestRecord } from './request-record.ts';
 import type { SessionScheduler } from './session-scheduler.ts';
-import type { ServerAddress } from './transport.ts';
+import { isFinalPhase } from './session-phase.ts';
+import type { SessionStateMachine } from './session.ts';
+import type { ServerAddress, Transport } from './transport.ts';
 import { ZkWatchManager } from './zk-watch-manager.ts';
 import { OPERATIONS_BY_CODE } from '../wire/operations.ts';
 
@@ -45,7 +49,7 @@ export interface RequestPipelineOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly deliveries: EventDispatcher;
-  /** The library has no user who could end the caution that follows a loss. */
+  /** The library does not slow down after a loss. */
   readonly isVerbatim?: boolean | undefined;
   readonly checkWrite?: (() => ZooError | null) | undefined;
 }
@@ -64,6 +68,7 @@ export class RequestPipeline {
   #server: ServerAddress | null = null;
   #nowMs = 0;
   #wallMs = 0;
+  #connectedAtMs = 0;
   /** The highest zxid seen in any reply. */
   lastZxid = 0n;
   largeReadLoss: LargeReadLoss | null = null;
@@ -86,6 +91,7 @@ export class RequestPipeline {
   attach(server: ServerAddress, send: (bytes: Uint8Array) => void): void {
     this.#server = server;
     this.#send = send;
+    this.#connectedAtMs = this.#options.clock.wallMs();
   }
 
   /**
@@ -190,21 +196,32 @@ export class RequestPipeline {
   }
 
   /** Tells the read policy if the connection that was just lost had large reads to answer. */
-  reportLargeReads(isServing: (server: ServerAddress) => Promise<boolean>): void {
-    const server = this.#server;
+  reportLargeReads(
+    session: SessionStateMachine,
+    { product, features }: ServerCapabilities,
+    transport: Transport,
+  ): void {
+    const { clock, scheduler, isVerbatim } = this.#options;
     const large = this.pending.list().filter(({ read }) => read?.size.isLarge);
-    if (server === null || large.length === 0 || this.#options.isVerbatim === true) return;
+    if (this.#server === null || large.length === 0 || isVerbatim === true) return;
+    const lost = this.#server;
+    const addresses = new Map(session.servers.map((address) => [formatServer(address), address]));
     const wide = large.find(({ xid, read }) => xid !== 0 && isWideParent(read?.size.childCount ?? 0));
-    const name = formatServer(server);
+    const hasValues = large.some(({ bulk }) => bulk?.childCount === 0);
     // A proxy may pass sessions, but no four-letter commands.
-    const hasSession = (): boolean => this.#send !== null && formatServer(this.#server ?? server) === name;
+    const hasSession = (name: string): boolean => this.#send !== null && formatServer(this.#server ?? lost) === name;
     this.largeReadLoss = {
-      server: name,
-      atMs: this.#options.clock.wallMs(),
+      server: formatServer(lost),
+      others: [...addresses.keys()].filter((name) => name !== formatServer(lost)),
+      atMs: clock.wallMs(),
+      connectedAtMs: this.#connectedAtMs,
       wideParent: wide?.path ?? null,
-      isServerBack: async () => hasSession() || isServing(server),
+      mayBeCached: hasValues && product === 'zookeeper' && features.multiRead === 'unknown',
+      probe: async (name) =>
+        hasSession(name) ? 'serving' : probeServer(transport, clock, addresses.get(name) ?? lost),
+      hasSessionEnded: () => isFinalPhase(session.phase),
     };
-    this.#options.scheduler.readPolicy.setLoss(this.largeReadLoss);
+    scheduler.readPolicy.backoff.record(this.largeReadLoss);
   }
 
   /** Rejects all requests that have been sent and have no reply yet. */

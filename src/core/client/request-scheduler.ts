@@ -113,7 +113,7 @@ export class RequestScheduler {
   }
 
   #isExclusive({ childCount, isLarge }: RequestSize): boolean {
-    return isWideParent(childCount) || (isLarge && this.readPolicy.loss !== null);
+    return isWideParent(childCount) || (isLarge && this.readPolicy.backoff.loss !== null);
   }
 
   /** Returns whether the server can afford the request's reply beside those in flight, however fast the link is. */
@@ -124,7 +124,7 @@ export class RequestScheduler {
       return (
         !isWideParent(this.#names + request.childCount) && (!request.isUnsized || this.#unsized < MAX_UNSIZED_READS)
       );
-    const pauseMs = this.readPolicy.loss === null ? 0 : this.largeReplyAtMs + GENTLE_PAUSE_MS - nowMs;
+    const pauseMs = this.readPolicy.backoff.loss === null ? 0 : this.largeReplyAtMs + GENTLE_PAUSE_MS - nowMs;
     if (pauseMs > 0) this.#resumeAfterPause(pauseMs);
     return this.#requests === 0 && pauseMs <= 0;
   }

@@ -47,7 +47,7 @@ export const clientMessages = defineMessages('client', {
   hugeListDeclined: 'you cancelled the request for the {count} children of {path}',
   lostList:
     '{path} was not listed, because {server} was lost during the last attempt. Check the heaps of the servers. Then click "Resume large reads", or start the command again',
-  largeReadsPaused: 'large reads are paused, because the connection to {server} was lost during one',
+  largeReadsPaused: 'large reads are paused for {minutes} minutes: {cause}',
   requestTooLarge: 'the request size of {bytes} bytes exceeds the limit of {max} bytes (jute.maxbuffer)',
   ttlOutOfRange: 'the TTL must be between 1 and {max} ms',
   multiFailed: 'operation {index} of {count} failed: {cause}',

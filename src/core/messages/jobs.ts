@@ -9,7 +9,9 @@ export const jobMessages = defineMessages('job', {
   lostServerSilent:
     'the connection to {server} was lost during large reads, and that server has not answered since. They were not repeated, because the next server could run out of memory too. Check the log and the heap of that server before you continue',
   lostAgain:
-    'the connection to {server} was lost during large reads, although they were already slowed down. Check the logs and the heaps of the servers before you continue',
+    'the connection to {server} was lost repeatedly during large reads. Check the logs and the heaps of the servers before you continue',
+  lostSecondServer:
+    '{server} went down during large reads, while {other} was still down. Check the logs and the heaps of both before you continue',
   lostDuringList:
     'the connection to {server} was lost while it listed {path}. The request was not repeated, because the next server could run out of memory too. Exclude that znode, or check the heaps of the servers before you continue',
   invalidLog: 'cannot resume the job, because its progress file is invalid. Restart the job',

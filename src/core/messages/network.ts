@@ -26,6 +26,10 @@ export const networkMessages = defineMessages('network', {
 /** Returns whether the English reason of a direct connection attempt says that nothing listens on the port. */
 export const isConnectionRefused = (reason: string): boolean => reason.includes(networkMessages.refused().text);
 
+/** Returns whether an English failure, also one of a tunnel, says that the attempt reached no host. */
+export const isNetworkSilent = (failure: string): boolean =>
+  /timed out|no response|did not respond|unreachable|network is down|name not found|not resolve/i.test(failure);
+
 /**
  * Returns whether a failure says that the server accepted the connection and then dropped it without an explanation. If
  * that happens fast enough, the operating system reports it as a failure to connect.

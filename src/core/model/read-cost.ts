@@ -15,7 +15,7 @@ export const LARGE_REPLY_BYTES = 128 * 1024;
 /** Automatic reads may take this much at once, as on connecting, and the second amount in any minute. */
 export const AUTOMATIC_BURST_BYTES = 2_000_000;
 export const AUTOMATIC_BYTES_PER_MINUTE = 5_000_000;
-/** One report or table may take this much of the burst. A larger one is read only on request. */
+/** One live report or table may take this much of the burst. */
 export const MAX_AUTOMATIC_RESULT_BYTES = 1_500_000;
 
 export const isWideParent = (childCount: number): boolean => childCount > WIDE_PARENT_CHILDREN;

@@ -8,7 +8,7 @@ import { jobMessages } from '../messages/jobs.ts';
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { BulkScheduler, ZooKeeper } from '../client/api.ts';
-import type { LargeReadLoss } from '../client/read-policy.ts';
+import type { LargeReadLoss } from '../client/loss-backoff.ts';
 import { createIdleScheduler } from '../client/session-scheduler.ts';
 import { znodeExists } from '../client/znode-existence.ts';
 import type { SessionIdentities } from '../model/acl-rights.ts';
@@ -24,7 +24,6 @@ import {
 } from '../model/errors.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
 import type { JobController } from './control.ts';
-import { waitForLostServer } from './lost-server.ts';
 
 /** Opens and closes the sessions of a job, and describes the ensemble behind them. */
 export interface JobSessionProvider {
@@ -93,7 +92,7 @@ export class TransferEnsembleConnection {
   #connecting: Promise<ZooKeeper> | null = null;
   /** The session's loss that needs no further wait, and the wait for the job's latest loss. */
   #handledLoss: LargeReadLoss | null = null;
-  #lossWait: { readonly loss: LargeReadLoss; readonly done: Promise<void> } | null = null;
+  #lossWait: { readonly loss: LargeReadLoss; readonly stop: Promise<MessageText | null | undefined> } | null = null;
   #capabilities: ServerCapabilities | null = null;
   #identities: Promise<SessionIdentities> | null = null;
   /** Set by `prepare`, so that a server is identified while its session is being verified. */
@@ -297,7 +296,7 @@ export class TransferEnsembleConnection {
       for (;;) {
         throwIfCancelled(this.signal);
         if (this.#newLoss !== null) {
-          await this.#waitAfterLoss(this.#newLoss);
+          if (!(await this.#waitAfterLoss(this.#newLoss))) break;
           deadlineMs = this.clock.monotonicMs() + timeoutMs;
         }
         const remainingMs = deadlineMs - this.clock.monotonicMs();
@@ -340,17 +339,22 @@ export class TransferEnsembleConnection {
     return loss === this.#handledLoss ? null : loss;
   }
 
-  /** Each loss is waited for once, so after a failed wait all further requests fail immediately. */
-  async #waitAfterLoss(loss: LargeReadLoss): Promise<void> {
-    const { clock, signal } = this;
-    const earlier = this.#lossWait?.loss ?? null;
-    if (earlier !== loss)
-      this.#lossWait = {
-        loss,
-        done: waitForLostServer(loss, { clock, signal, earlier, timeoutMs: this.#reconnectTimeoutMs }),
-      };
-    await this.#lossWait?.done;
-    this.#handledLoss = loss;
+  /**
+   * Returns false if the link stays down. Each loss is waited for once, so all further requests then fail immediately.
+   *
+   * @throws UsageError Unreachable if the job must stop to protect the servers. It can then be resumed.
+   */
+  async #waitAfterLoss(loss: LargeReadLoss): Promise<boolean> {
+    const { backoff } = (this.#client as ZooKeeper).readPolicy;
+    if (this.#lossWait?.loss !== loss) {
+      const wait = () => backoff.findStop(loss);
+      this.#lossWait = { loss, stop: withTimeout(this.clock, this.#reconnectTimeoutMs, this.signal, wait, undefined) };
+    }
+    const stop = await this.#lossWait.stop;
+    const reason = stop === undefined ? backoff.pause?.reason : stop;
+    if (reason != null) throw new UsageError('Unreachable', reason);
+    if (reason === null) this.#handledLoss = loss;
+    return reason === null;
   }
 
   async #getOrOpenSession(): Promise<ZooKeeper> {

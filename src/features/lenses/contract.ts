@@ -118,6 +118,7 @@ const LensQuestionAndAnswer = v.object({
 export type LensQuestionAndAnswer = v.InferOutput<typeof LensQuestionAndAnswer>;
 
 export const MAX_DECISIVE_ZNODES = 40;
+export const LENS_SAMPLE_REQUESTS = 300;
 
 /**
  * A znode that identifies a product or shows which of its processes run, such as Kafka's list of brokers. `revision`
@@ -153,7 +154,7 @@ const WithheldReport = v.object({
   /** Zero if unknown. */
   bytes: CountSchema,
   isLowerBound: v.boolean(),
-  /** Set while reports are paused, because this server was lost during large reads. */
+  /** Set while the report is paused, because this server was lost during large reads. */
   lostServer: v.nullable(v.string()),
   /** When to ask again, or null if the report is too large. */
   retryAfterMs: v.nullable(v.number()),
@@ -165,6 +166,8 @@ const LensReadOutcome = v.object({
   report: v.optional(v.nullable(LensReport)),
   /** After a read with consent, it is set if another read would need consent again. */
   withheld: v.nullable(WithheldReport),
+  /** Whether the report has too many bytes for a subscription. */
+  isLarge: v.optional(v.boolean()),
 });
 export type LensReadOutcome = v.InferOutput<typeof LensReadOutcome>;
 
@@ -220,12 +223,18 @@ export const lensesCommands = {
       lens: v.string(),
       root: NodePathSchema,
       all: v.boolean(),
-      /** Whether no click has caused this read, so that it keeps to its share of the budget. */
+      /** Whether no click has caused this read, so that it keeps to the budget. Otherwise it is a Refresh. */
       isPaced: v.optional(v.boolean()),
       sessionsMaxAgeMs: v.optional(v.number()),
       subscription: SubscriptionParam,
     }),
     LensReadOutcome,
+  ),
+  /** Reads the decisive znodes of a product, and a sample of the others. Returns null if those do not identify it. */
+  'lenses.readSample': defineCommand(
+    'read',
+    v.object({ ...ConnectionRefSchema.entries, lens: v.string(), root: NodePathSchema, sessionsMaxAgeMs: v.number() }),
+    v.nullable(LensReport),
   ),
   /** Returns the patterns of the znodes that hold secrets, by lens ID and relative to a product's root. */
   'lenses.listSecretPatterns': defineCommand('read', v.object({}), v.record(v.string(), v.array(v.string()))),
@@ -258,6 +267,8 @@ export const lensesEvents = {
     requests: CountSchema,
     /** What has been read. With consent, it includes the protocol's overhead, as the offered size does. */
     bytes: CountSchema,
+    /** Whether the read has had to wait for the budget. */
+    isSlowed: v.boolean(),
     /** The product with its current summary, which is known long before the report of a large one. */
     product: v.nullable(DetectedProduct),
   }),

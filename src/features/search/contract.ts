@@ -26,6 +26,8 @@ export const SubtreeSize = v.object({
   bytes: CountSchema,
   nodes: CountSchema,
   ephemerals: CountSchema,
+  /** Set if a sample knows nothing about the children of a parent in this subtree. */
+  isLowerBound: v.optional(v.boolean()),
 });
 export type SubtreeSize = v.InferOutput<typeof SubtreeSize>;
 
@@ -33,7 +35,13 @@ export type SubtreeSize = v.InferOutput<typeof SubtreeSize>;
  * The size of either a znode's data or its child list. These sizes matter because the server must send the data, or the
  * list, in a single reply.
  */
-export const ZnodeDataOrChildListSize = v.object({ path: NodePathSchema, bytes: CountSchema, children: CountSchema });
+export const ZnodeDataOrChildListSize = v.object({
+  path: NodePathSchema,
+  bytes: CountSchema,
+  children: CountSchema,
+  /** Set if a sample did not read this list, so that `bytes` is only a guess. */
+  isUnlisted: v.optional(v.boolean()),
+});
 export type ZnodeDataOrChildListSize = v.InferOutput<typeof ZnodeDataOrChildListSize>;
 
 export const SpaceUsageReport = v.object({
@@ -46,7 +54,7 @@ export const SpaceUsageReport = v.object({
   lists: v.array(ZnodeDataOrChildListSize),
   /** Whether the sizes were estimated from a sample of `counts.nodes` znodes. */
   estimated: v.boolean(),
-  /** Names the wide parents that a sample did not list. Their children count as empty. */
+  /** Names the wide parents that a sample did not list. */
   incomplete: v.optional(IncompleteSchema),
   counts: SubtreeScanCounters,
 });

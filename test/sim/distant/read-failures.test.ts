@@ -85,10 +85,10 @@ test('a server that does not answer srvr is back once it serves the session agai
   };
   const client = await connect({ transport });
   await loseConnectionDuring(readLarge(client));
-  const isBack = () => server.run(Promise.resolve(client.largeReadLoss?.isServerBack()));
-  expect(await isBack()).toBe(false);
+  const probe = () => server.run(Promise.resolve(client.largeReadLoss?.probe('zk:2181')));
+  expect(await probe()).toBe('closed');
   await server.run(client.ready());
-  expect(await isBack()).toBe(true);
+  expect(await probe()).toBe('serving');
 });
 
 test('a deletion scan fails on a throttled read, instead of planning to delete the znode unrecorded', async () => {

@@ -3,8 +3,7 @@
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import type { ClientOptions, CompletedRequestRecord, ZooKeeper } from '#core/client/api.ts';
-import { GENTLE_PAUSE_MS, RequestScheduler } from '#core/client/request-scheduler.ts';
-import type { Transport } from '#core/client/transport.ts';
+import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { HUGE_LIST_CHILDREN, HUGE_LIST_NOTICE_MS, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { JobController } from '#core/transfer/control.ts';
@@ -133,7 +132,7 @@ describe('automatic reads', () => {
       await server.run(server.sleep(pick([0, 5, 25, 100])));
       if (step % 5 === 0) abort.abort();
       if (step % 70 === 69) server.disconnect();
-      client.readPolicy.setLoss(null);
+      client.readPolicy.backoff.reset();
       const bytes = sent.reduce((sum, { bytesIn, bytesOut }) => sum + bytesIn + bytesOut, 0);
       expect(bytes).toBeLessThanOrEqual(2e6 + 50 * (server.clock.nowMs - startMs));
     }
@@ -246,107 +245,6 @@ describe('a wide parent', () => {
     const spec = { kind: 'export', from, to: new MemoryExportFile(), consistency: 'off' } as const;
     const { end } = await server.run(runTransferJob(spec, {}, { clock: server.clock, log: new MemoryAppendLog() }));
     expect(withJobResult({} as TransferJob, end, 0)).toMatchObject({ state: 'cancelled', failure: null });
-  });
-});
-
-describe('after a connection loss', () => {
-  /** Exports from two servers, of which the first is down from the first time that `shouldDrop` is true until `downMs` later. */
-  async function exportWithLoss(path: string, downMs: number, shouldDrop: (record: CompletedRequestRecord) => boolean) {
-    let upAtMs = 0;
-    const transport: Transport = {
-      connect(address, events) {
-        if (address.host !== 'first' || server.clock.nowMs >= upAtMs) return server.transport.connect(address, events);
-        return { write: () => undefined, close: server.clock.after(1, () => events.onClose('connection refused')) };
-      },
-    };
-    const { client, open, sent } = await connect({
-      transport,
-      connectString: 'first:2181,second:2181',
-      keepServerOrder: true,
-    });
-    let sentBefore = 0;
-    const drop = (): void => {
-      upAtMs ||= server.clock.nowMs + downMs;
-      server.disconnect();
-      sentBefore ||= sent.length;
-    };
-    const session = open();
-    session.requests.on((record) => record.err === 0 && shouldDrop(record) && server.clock.after(10, drop));
-    const source = {
-      name: 'zk',
-      open: () => Promise.resolve(session),
-      close: () => session.close(),
-      requestBytesMax: 1_048_575,
-      identities: [],
-    };
-    const spec = {
-      kind: 'export',
-      from: createLiveEnsembleSubtreeRef(source, path),
-      to: new MemoryExportFile(),
-      consistency: 'off',
-    } as const;
-    const { end } = await server.run(
-      runTransferJob(spec, {}, { clock: server.clock, patienceMs: 5_000, log: new MemoryAppendLog() }),
-    );
-    const later = sent.slice(sentBefore);
-    return {
-      end,
-      client,
-      lostAtMs: sent[sentBefore - 1]?.atMs ?? NaN,
-      large: later.filter(({ bytesIn }) => bytesIn > 100_000),
-    };
-  }
-  const afterValues =
-    (...paths: string[]) =>
-    ({ operation, path }: CompletedRequestRecord) =>
-      operation === 'multiRead' && paths.includes(path ?? '');
-
-  test('a job does not repeat its large reads on the next server, and can be resumed', async () => {
-    const { end, large } = await exportWithLoss('/large', Infinity, afterValues('/large/n0'));
-    expect(end).toMatchObject({ state: 'stopped', resumable: true });
-    expect(end.failure?.message).toMatch(/first:2181 was lost during large reads, and that server has not answered/);
-    expect(large).toEqual([]);
-  });
-
-  test('a job continues once that server is back, with one large read at a time', async () => {
-    const { end, large, lostAtMs } = await exportWithLoss('/large', 3_000, afterValues('/large/n0'));
-    expect(end).toMatchObject({ state: 'done', progress: { nodes: 13 } });
-    expect(large).toHaveLength(11);
-    large.forEach((each, index) =>
-      expect(getSendTime(each)).toBeGreaterThanOrEqual(
-        index === 0 ? lostAtMs + 3_000 : (large[index - 1]?.atMs ?? NaN) + GENTLE_PAUSE_MS,
-      ),
-    );
-  });
-
-  test('a job stops at the second loss', async () => {
-    const { end } = await exportWithLoss('/large', 0, afterValues('/large/n0', '/large/n3'));
-    expect(end.failure?.message).toMatch(/already slowed down/);
-  });
-
-  test('a job never repeats the listing of a wide parent', async () => {
-    const { end, large, client } = await exportWithLoss('/p/wide', 0, ({ operation }) => operation === 'getACL');
-    expect(end.failure?.message).toMatch(/lost while it listed \/p\/wide/);
-    expect(large).toEqual([]);
-    const click = () => server.run(client.bulk.forPurpose('interactive').getChildrenRaw('/p/wide'));
-    await expect(click()).rejects.toMatchObject({ rule: 'lostServer' });
-    client.readPolicy.setLoss(null);
-    expect((await click()).count).toBe(WIDE_PARENT_CHILDREN + 1);
-  });
-
-  test('a job with small replies fails over', async () => {
-    const { end, client } = await exportWithLoss('/small', Infinity, ({ path }) => path === '/small/n0');
-    expect(end).toMatchObject({ state: 'done', progress: { nodes: SMALL.length } });
-    expect(client.readPolicy.loss).toBeNull();
-  });
-
-  test('large automatic reads pause until the user allows them, and small ones continue', async () => {
-    const { client } = await exportWithLoss('/large', 0, afterValues('/large/n0'));
-    const read = (path: string) => server.run(client.forPurpose('openZnode').getData(path));
-    await expect(read('/large/n0')).rejects.toMatchObject({ rule: 'lostServer' });
-    expect((await read('/small')).data).toHaveLength(20);
-    client.readPolicy.setLoss(null);
-    expect((await read('/large/n0')).data).toHaveLength(LARGE_BYTES);
   });
 });
 

@@ -10,6 +10,7 @@ import { NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import { subscribeToChildList } from '#app/tree/view/stores/child-list.ts';
 import { usePathCompletionStore } from '#app/tree/view/stores/path-completion.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { FIRST_PAUSE_MS, MAX_UNEXPLAINED_LOSSES } from '#core/client/loss-backoff.ts';
 import { createReadAccount, ReadPolicy } from '#core/client/read-policy.ts';
 import { AUTOMATIC_BURST_BYTES, AUTOMATIC_BYTES_PER_MINUTE, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { mount } from '../../unit/app/shared/view/connected-stores.ts';
@@ -148,14 +149,23 @@ describe('a large value', () => {
     return world;
   }
 
-  test('is not read again after its click lost the connection, until the user resumes large reads', async () => {
+  test('is read again without a notice after its click lost the connection', async () => {
     const world = await startWithLargeValue();
     await loseConnection(world, 1, () => world.openEditor('/a'));
     const editor = world.openEditor('/a');
+    await world.advance(500);
+    expect([editor.data.status.value, getState(world)?.largeReadLoss]).toEqual(['live', undefined]);
+  });
+
+  test('is not read by itself during a pause, and catches up when that ends', async () => {
+    const world = await startWithLargeValue();
+    const editor = world.openEditor('/a');
+    await world.advance(500);
+    for (let n = 0; n <= MAX_UNEXPLAINED_LOSSES; n++) await loseConnection(world, 1, () => editor.data.refresh());
+    await world.set('/a', 'y'.repeat(900_000));
     expect(await countBytes(world, () => world.advance(60_000))).toBeLessThan(50_000);
     expect(editor.data.failure.value?.code).toBe('ReadWithheld');
-    await useConnectionsStore().resumeLargeReads(world.connectionId);
-    await world.advance(500);
+    await world.advance(FIRST_PAUSE_MS);
     expect([editor.data.status.value, getState(world)?.largeReadLoss]).toEqual(['live', undefined]);
   });
 

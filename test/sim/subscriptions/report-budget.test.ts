@@ -11,7 +11,12 @@ import {
   listUncheckedProducts,
 } from '#features/overview/view/product-findings.ts';
 import { prefixPaths, type TreeFixture } from '../../support/products/tree-fixture.ts';
-import { createSolrCollectionTree, HEALTHY_PRODUCT_TREES } from '../../support/products/trees.ts';
+import {
+  buildDubboUrlPath,
+  createKafkaTopicTree,
+  createSolrCollectionTree,
+  HEALTHY_PRODUCT_TREES,
+} from '../../support/products/trees.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import { mount } from '../../unit/app/shared/view/connected-stores.ts';
 import '../../unit/app/shared/view/load-features.ts';
@@ -59,18 +64,90 @@ async function showOverview(tree: TreeFixture) {
   };
 }
 
-test.each([
-  [20, 550_000, '11 MB'],
-  [600, 4_000, '2.6 MB'],
-])('%i collections of %i bytes cost only their stats, and Kafka beside them is checked', async (count, bytes, size) => {
+test('20 large collections cost only their stats, and Kafka beside them is checked', async () => {
   const { network, connectionId, getAction, listTitles } = await showOverview({
-    ...createSolr(count, bytes),
+    ...createSolr(20, 550_000),
     ...HEALTHY_PRODUCT_TREES.kafka,
   });
   expect(network.receivedBytes).toBeLessThan(150_000);
-  expect(getAction()?.label).toBe(`Read report (at least ${size})`);
+  expect(getAction()?.label).toBe('Read report (at least 11 MB)');
   expect(listTitles()).toEqual(['The Solr report is too large to read automatically']);
   expect(listUncheckedProducts(connectionId)).toEqual(['Solr']);
+});
+
+test('a report of 4 MB is read once, within the budget and without a button', async () => {
+  const { world, network, getAction, getState, listTitles } = await showOverview(createSolr(40, 100_000));
+  expect([listTitles(), getAction()]).toEqual([['The Solr report is being read slowly'], undefined]);
+  for (let seconds = 2; seconds < 90; seconds += 10) {
+    expect(network.receivedBytes).toBeLessThan(2e6 + seconds * 50_000);
+    await world.advance(10_000);
+  }
+  expect([getState().report?.whole, listTitles()]).toEqual([true, []]);
+  expect(network.receivedBytes).toBeLessThan(4_500_000);
+});
+
+test('Refresh reads 10 MB of all reports at once, and the rest within the budget', async () => {
+  const solr = createSolr(14, 500_000);
+  const { world, network, connectionId } = await showOverview({ ...solr, ...prefixPaths('/solr2', solr) });
+  const products = listFollowedProducts(connectionId);
+  for (const product of products) void useLensesStore().read(connectionId, product);
+  await world.advance(3_000);
+  expect(network.receivedBytes).toSatisfy((bytes) => bytes > 9e6 && bytes < 12e6);
+  await world.advance(90_000);
+  expect(products.map((each) => useLensesStore().getReportState(connectionId, each).report?.whole)).toEqual([
+    true,
+    true,
+  ]);
+});
+
+test('a report whose names are longer than assumed stops at about its limit', async () => {
+  const paths = Array.from({ length: 3_000 }, (_, at) =>
+    buildDubboUrlPath(`com.shop.S${at % 100}`, 'providers', `10.0.0.1:${at}`, `pad=${'x'.repeat(4_000)}`),
+  );
+  const { world, network, listTitles } = await showOverview({
+    ...HEALTHY_PRODUCT_TREES.dubbo,
+    ...Object.fromEntries(paths.map((path) => [path, { data: new Uint8Array() }])),
+  });
+  await world.advance(300_000);
+  expect(listTitles()).toContain('The Dubbo report is too large to read automatically');
+  expect(network.receivedBytes).toBeLessThan(11e6);
+});
+
+test.each([
+  [100, 30],
+  [1_100, 3],
+  [100, 200],
+])('Kafka with %i topics of %i partitions shows a lost broker and controller within seconds', async (topics, count) => {
+  const partitions = Array.from({ length: count }, (): [number[], number, number[]] => [[1, 2], 1, [1, 2]]);
+  const names = ['__consumer_offsets', ...Array.from({ length: topics }, (_, at) => `t${at}`)];
+  // A report that is too large never reads the further states.
+  const znodes = names.flatMap((name, at) =>
+    Object.entries(createKafkaTopicTree(name, partitions)).slice(0, at * count < 4_000 ? undefined : 1),
+  );
+  const { world, network, connectionId, listTitles } = await showOverview({
+    ...HEALTHY_PRODUCT_TREES.kafka,
+    ...Object.fromEntries(znodes),
+  });
+  const getReport = () => useLensesStore().getReportState(connectionId, { lens: 'kafka', root: '/kafka' }).report;
+  expect(listProductFindings(connectionId).filter(({ severity }) => severity !== 'info')).toEqual([]);
+  network.receivedBytes = 0;
+  for (const path of ['brokers/ids/1', 'controller']) await world.delete(`/kafka/${path}`);
+  await world.advance(5_000);
+  expect(listTitles().join()).toMatch(/Broker 1.*controller/);
+  expect(listProductFindings(connectionId)[0]?.text).toMatch(/^Found in a sample/);
+  expect(
+    getReport()
+      ?.findings.flatMap(({ steps }) => steps)
+      .filter(({ destructive }) => destructive),
+  ).toEqual([]);
+  expect(network.receivedBytes).toBeLessThan(600_000);
+  await world.run(
+    world.other.create('/kafka/brokers/ids/1', HEALTHY_PRODUCT_TREES.kafka['/kafka/brokers/ids/1']!.data, {
+      mode: CreateMode.EPHEMERAL,
+    }),
+  );
+  await world.advance(15_000);
+  expect(listTitles().join()).not.toContain('Broker 1');
 });
 
 test('a click reads a large report once, and Refresh, a change and a reconnect keep that result', async () => {
@@ -87,12 +164,13 @@ test('a click reads a large report once, and Refresh, a change and a reconnect k
   network.setDown(false);
   await world.advance(30_000);
   expect(network.receivedBytes).toBeLessThan(100_000);
-  expect(getState().report).toBe(report);
+  expect(getState().lastRead).toBe(report);
+  expect(listTitles()).toContain('Solr now has 3 live nodes, 21 collections');
   expect([getState().hasChanged, getAction()?.label]).toEqual([true, 'Read report (11 MB)']);
   expect(listTitles()).toContain('The Solr report was read, but is too large to keep up to date');
 });
 
-test('a read that loses its server is not continued, and reports are paused', async () => {
+test('a requested read that loses its server is not repeated without another click', async () => {
   const { world, network, refresh, getState, getAction, listTitles } = await showOverview(createSolr(40, 550_000));
   let release = network.holdReplies();
   getAction()?.run();
@@ -109,13 +187,13 @@ test('a read that loses its server is not continued, and reports are paused', as
   expect(getState().failure?.code).toBe('ConnectionLoss');
   await refresh();
   expect(network.receivedBytes).toBeLessThan(100_000);
-  expect(listTitles()).toEqual(['The Solr report is paused']);
+  expect(listTitles()).toEqual(['The Solr report is too large to read automatically']);
 });
 
 test('two reports that do not fit together are both read without a click', async () => {
   const solr = createSolr(12, 100_000);
   const { world, connectionId, listTitles } = await showOverview({ ...solr, ...prefixPaths('/solr2', solr) });
-  expect(listTitles().join()).toContain('is delayed');
+  expect(listTitles().join()).toContain('is being read slowly');
   await world.advance(90_000);
   expect([listTitles(), listUncheckedProducts(connectionId)]).toEqual([[], []]);
 });

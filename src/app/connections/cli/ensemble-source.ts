@@ -51,6 +51,8 @@ export interface CliSessionProviderOptions {
   /** Whether the user has passed `--allow-read-only`. */
   readonly canBeReadOnly?: boolean | undefined;
   readonly terminal?: Terminal;
+  /** Repeated jobs share one, so that it remembers a lost server. */
+  readonly scheduler?: RequestScheduler;
 }
 
 export interface CliSessionProvider extends JobSessionProvider {
@@ -96,7 +98,7 @@ export async function createCliSessionProvider(
     canBeReadOnly,
     prefersWritable: true,
     auth: packets,
-    scheduler: createScheduler(options.terminal),
+    scheduler: options.scheduler ?? createScheduler(options.terminal),
     sasl,
     transport,
     clock: nodeJsClock,
@@ -160,9 +162,10 @@ function createScheduler(terminal: Terminal | undefined): RequestScheduler {
   const print = (text: string): void => terminal.print(`${terminal.isTty ? '\n' : ''}zooscope: ${text}\n`);
   if (terminal.isTty)
     readPolicy.hugeLists.on(({ phase, message }) => phase === 'announced' && print(`${message.text} with Ctrl+C`));
-  readPolicy.lossChanges.on(() =>
-    print(`the connection to ${readPolicy.loss?.server} was lost during large reads, which are now paused`),
-  );
+  readPolicy.backoff.changes.on((change) => {
+    if (change === 'slowed')
+      print(`the connection to ${readPolicy.backoff.loss?.server} was lost, so large reads are slower for now`);
+  });
   return scheduler;
 }
 

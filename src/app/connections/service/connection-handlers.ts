@@ -19,9 +19,7 @@ export function createConnectionHandlers(
 > {
   return {
     'connections.resumeLargeReads': ({ connectionId }) => {
-      const connection = connections.get(connectionId);
-      connection.scheduler.readPolicy.setLoss(null);
-      connection.subscriptions.onSessionChanged();
+      connections.get(connectionId).scheduler.readPolicy.backoff.reset();
       return null;
     },
     'connections.declineHugeLists': ({ connectionId }) => {

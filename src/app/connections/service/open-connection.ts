@@ -324,7 +324,10 @@ export class ActiveEnsembleConnection {
     const client = this.#deps.openSession(this);
     this.#unsubscribes = [
       client.stateChanges.on((change) => this.#onStateChange(change)),
-      this.scheduler.readPolicy.lossChanges.on(() => this.#stateThrottle.request()),
+      this.scheduler.readPolicy.backoff.changes.on((change) => {
+        this.#stateThrottle.request();
+        if (change === 'resumed') this.subscriptions.onSessionChanged();
+      }),
       client.watchEvents.on((event) => this.#onWatchEvent(event)),
       client.requests.on((record) => {
         if (client.chroot !== '') this.#chrootMissing = indicatesMissingChroot(record) ?? this.#chrootMissing;

@@ -61,7 +61,8 @@ export class RequestLog {
   }
 
   get state(): Pick<ConnectionState, 'lacksLogin' | 'totals' | 'traffic' | 'largeReadLoss' | 'hugeLists'> {
-    const { loss } = this.#readPolicy;
+    const { pause, lostLists } = this.#readPolicy.backoff;
+    const loss = pause?.loss ?? [...lostLists.values()].at(-1) ?? null;
     const hugeLists = this.#readPolicy
       .listHugeLists()
       .map(({ message, phase }) => ({ message, canCancel: phase === 'announced' }));

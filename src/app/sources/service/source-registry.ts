@@ -58,7 +58,7 @@ export class NodeSourceRegistry {
     read: (source: ZnodeTreeSource) => Promise<T>,
   ): Promise<T> {
     const connection = this.#deps.connections.find(connectionId);
-    const payer = policy.purpose ?? (policy.isBulk === true ? 'job' : 'interactive');
+    const payer = policy.requestedPurpose ?? policy.purpose ?? (policy.isBulk === true ? 'job' : 'interactive');
     if (connection === undefined || subscription === undefined)
       return read(this.get(connectionId, { ...policy, payer }));
     const { subscriptions } = connection;

@@ -19,6 +19,8 @@ export interface SubscriptionPolicy {
    * or to `job` with `isBulk`. An automatic purpose applies to repeated calls too.
    */
   readonly purpose?: ReadPurpose;
+  /** Pays for a call that is not automatic, instead of `purpose`. */
+  readonly requestedPurpose?: 'job';
   /** Decides how often the znodes are polled, and which come first if the request budget is too small for all. */
   readonly priority: 'openZnode' | 'visibleRow' | 'background';
 }

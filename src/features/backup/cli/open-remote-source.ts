@@ -63,7 +63,7 @@ export function openRemoteSource(
     ...settings,
     connect,
     timeoutMs,
-    createSessions: () => createCliSessionProvider(sessionOptions, settings.logger),
+    createSessions: (scheduler) => createCliSessionProvider({ ...sessionOptions, scheduler }, settings.logger),
     closeRoute: () => openRoute.close(),
   });
 }

@@ -12,6 +12,7 @@ import type { Logger } from '#core/base/logger.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import { CancelledError } from '#core/model/errors.ts';
+import { LARGE_REPLY_BYTES } from '#core/model/read-cost.ts';
 import { getMetricValueFromSample, type HealthSample } from '../core/metrics.ts';
 import type { BusiestClient, WriteProbeResult } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
@@ -30,6 +31,8 @@ const CHECK_INTERVAL_MS = {
 };
 /** A path rule is checked every 20 seconds, or less often if that would read more than 1,000 znodes per minute. */
 const PATH_RULE_PACING = { leastMs: 20 * MS_PER_SECOND, perNodeMs: MS_PER_MINUTE / 1_000 };
+/** All path rules together read at most 5 MB per minute on average. Only those with large replies wait for that. */
+const PATH_RULE_MS_PER_BYTE = MS_PER_MINUTE / 5_000_000;
 /** A line of `cons` has about 250 bytes, and the search lists each client twice. It thus reads 1 MB per minute. */
 const BUSIEST_MS_PER_CLIENT = 30;
 const CLIENT_RATE_WINDOW_MS = 2 * MS_PER_SECOND;
@@ -44,6 +47,8 @@ export class BackgroundHealthChecks {
   readonly #logger: Logger;
   readonly #probe: WatchDeliveryProbe;
   readonly #dueMs = new Map<keyof typeof CHECK_INTERVAL_MS, number>();
+  /** The monotonic time at which the bytes of the path rules so far are paid for. */
+  #bytesPaidAtMs = -Infinity;
   #cancel = createCancelSource();
 
   constructor(target: () => HealthMonitorTarget, logger: Logger) {
@@ -126,12 +131,18 @@ export class BackgroundHealthChecks {
     for (const known of this.paths.keys()) if (!paths.some(({ text }) => text === known)) this.paths.delete(known);
     for (const rule of paths) {
       if (clock.monotonicMs() < (this.paths.get(rule.text)?.dueMs ?? -Infinity)) continue;
+      const { client } = this.#target();
+      const earlierLoss = client.largeReadLoss;
       const result = await checkPathAlertRule(this.#target(), rule, probe, signal);
-      if (result !== null)
-        this.paths.set(rule.text, {
-          ...result,
-          dueMs: clock.monotonicMs() + Math.max(PATH_RULE_PACING.leastMs, result.nodes * PATH_RULE_PACING.perNodeMs),
-        });
+      // After a loss, the next check either succeeds, or says for how long large reads are paused.
+      if (result === null || (result.unchecked !== null && client.largeReadLoss !== earlierLoss)) continue;
+      const nowMs = clock.monotonicMs();
+      this.#bytesPaidAtMs = Math.max(this.#bytesPaidAtMs, nowMs) + result.bytes * PATH_RULE_MS_PER_BYTE;
+      const dueMs = nowMs + Math.max(PATH_RULE_PACING.leastMs, result.nodes * PATH_RULE_PACING.perNodeMs);
+      this.paths.set(rule.text, {
+        ...result,
+        dueMs: result.bytes < LARGE_REPLY_BYTES ? dueMs : Math.max(dueMs, this.#bytesPaidAtMs),
+      });
     }
   }
 

@@ -8,10 +8,13 @@ import { healthErrors } from '../core/messages/errors.ts';
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import { createEmptyScanCounts } from '#app/sources/contract/scan.ts';
 import { listFilterConditions, type NodeFilter } from '#core/filter/filter.ts';
+import { toFilterCandidate } from '#core/filter/candidate.ts';
+import { evaluateFilter } from '#core/filter/matcher.ts';
+import { createReadAccount } from '#core/client/read-policy.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { clientMessages } from '#core/messages/client.ts';
 import { formatCount } from '#core/base/units.ts';
-import { isWideParent } from '#core/model/read-cost.ts';
+import { HUGE_LIST_CHILDREN, isWideParent } from '#core/model/read-cost.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { PathAlertRule } from '../core/rules/rules.ts';
@@ -30,8 +33,8 @@ const NODES_PER_SECOND = 2_000;
 const MAX_REPORTED_PATHS = 10;
 const RECONNECT_TIMEOUT_MS = 5_000;
 
-/** The result of a path rule, with the number of znodes that were read to check it. */
-export type PathRuleCheckResult = PathRuleResult & { readonly nodes: number };
+/** The result of a path rule, with the number of znodes and bytes that were read to check it. */
+export type PathRuleCheckResult = PathRuleResult & { readonly nodes: number; readonly bytes: number };
 
 /**
  * Checks an alert rule about the znodes below a path.
@@ -47,7 +50,7 @@ export async function checkPathAlertRule(
   signal: CancelSignal,
 ): Promise<PathRuleCheckResult | null> {
   if (!isClientConnected(target.client)) return null;
-  const result = { found: 0, paths: [] as string[], unchecked: null as MessageText | null, nodes: 1 };
+  const result = { found: 0, paths: [] as string[], unchecked: null as MessageText | null, nodes: 1, bytes: 0 };
   try {
     const { stat } = await target.client.forPurpose('watch').exists(rule.path, { signal });
     // Report a missing znode as a problem. Otherwise a rule with a mistyped path would always pass.
@@ -69,19 +72,20 @@ export async function checkPathAlertRule(
 async function scanForRule(
   target: HealthMonitorTarget,
   rule: PathAlertRule,
-  result: { found: number; paths: string[]; unchecked: MessageText | null; nodes: number },
+  result: { found: number; paths: string[]; unchecked: MessageText | null; nodes: number; bytes: number },
   signal: CancelSignal,
 ): Promise<void> {
   const { client, serverQueries, name, packetBytesMax } = target;
   const control = new JobController(serverQueries.clock, NODES_PER_SECOND, () => undefined);
   const release = onCancel(signal, () => control.cancel());
+  const account = { ...createReadAccount('watch'), maxChildren: HUGE_LIST_CHILDREN };
   // Read znodes one at a time. A batched read has one large reply, which would raise the server's packet size metric.
   // That would look like a znode whose size is close to jute.maxbuffer.
   const source = {
     name,
     requestBytesMax: packetBytesMax,
     identities: [],
-    open: () => Promise.resolve(client.forPurpose('watch')),
+    open: () => Promise.resolve(client.forPurpose(account)),
     close: () => Promise.resolve(),
     singleReads: true,
   };
@@ -102,14 +106,17 @@ async function scanForRule(
     patienceMs: RECONNECT_TIMEOUT_MS,
   });
   try {
-    const scanSource = restrictToRule(await openLiveScanSource(endpoint), rule, (path, count) => {
-      result.unchecked ??= clientMessages.wideParentSkipped({ path, count: formatCount(count) });
-    });
     const filterContext = {
       nowMs: serverQueries.clock.wallMs(),
       zoneMinutes: 0,
       ...(await findSessionIdsForFilteredHosts(filter, serverQueries, signal)),
     };
+    const mayMatch = (path: string) =>
+      evaluateFilter(filter, toFilterCandidate(path, undefined), filterContext) !== false;
+    const scanSource = restrictToRule(await openLiveScanSource(endpoint), rule, mayMatch, (path, count) => {
+      if (listFilterConditions(rule.filter).length === 0) result.found += count;
+      result.unchecked ??= clientMessages.wideParentSkipped({ path, count: formatCount(count) });
+    });
     await findMatchingNodes({ source: scanSource, control, counts, onStep }, filter, filterContext, ({ path }) => {
       if (path !== rule.path && result.found++ < MAX_REPORTED_PATHS) result.paths.push(path);
     }).catch((error: unknown) => {
@@ -121,6 +128,7 @@ async function scanForRule(
     if (counts.unreadable > 0)
       result.unchecked = healthErrors.unreadable({ path: counts.unreadablePaths[0] ?? rule.path });
   } finally {
+    result.bytes = account.bytes;
     control.cancel();
     release();
     await endpoint.close();
@@ -129,15 +137,29 @@ async function scanForRule(
 
 /**
  * Restricts a scan to the znodes that the alert rule covers: only direct children, unless the rule is `deep`. The test
- * znodes of the write probe are always skipped, and so are the children of a wide parent.
+ * znodes of the write probe are always skipped.
+ *
+ * A wide parent has more children than a rule may read. It is listed only if it is the rule's subject, or if paths can
+ * rule its children out. Otherwise they would only keep the scan from reaching the rest of the tree.
  */
 function restrictToRule(
   scanSource: ScanSource,
-  { path, deep }: PathAlertRule,
-  onWideParent: (path: string, childCount: number) => void,
+  { path, deep, filter }: PathAlertRule,
+  mayMatch: (path: string) => boolean,
+  onSkipped: (path: string, childCount: number) => void,
 ): ScanSource {
   const counts = (node: string): boolean =>
-    (deep || !node.includes('/', path.length + 1)) && !getZnodeName(node).startsWith(PROBE_NODE_PREFIX);
+    (deep || node === path || (!node.includes('/', path.length + 1) && mayMatch(node))) &&
+    !getZnodeName(node).startsWith(PROBE_NODE_PREFIX);
+  const wideParents = new Map<string, boolean>();
+  let remainingNames = HUGE_LIST_CHILDREN;
+  const admitList = (node: string, count: number): boolean => {
+    const needsNames = listFilterConditions(filter).some(({ on }) => on === 'path' || node === path);
+    const isListed = needsNames && count <= remainingNames;
+    if (isListed) remainingNames -= count;
+    else onSkipped(node, count);
+    return isListed;
+  };
   return {
     ...scanSource,
     entries: (root, needs) =>
@@ -146,8 +168,9 @@ function restrictToRule(
         descends(relative, stat) {
           const node = toAbsolutePath(root, relative);
           if ((!deep && node !== path) || needs.descends?.(relative, stat) === false) return false;
-          if (isWideParent(stat.numChildren)) onWideParent(node, stat.numChildren);
-          return !isWideParent(stat.numChildren);
+          if (!isWideParent(stat.numChildren)) return true;
+          if (!wideParents.has(node)) wideParents.set(node, admitList(node, stat.numChildren));
+          return wideParents.get(node) === true;
         },
         within: (relative) => counts(toAbsolutePath(root, relative)) && needs.within?.(relative) !== false,
       }),

@@ -10,6 +10,7 @@ import { detectProductAt } from './detect-products.ts';
 import type { Lens, LensReadResult } from './kit/lens.ts';
 import type { LensReader } from './kit/reader.ts';
 import { createLensFindingFactory, capFindingConfidence } from './kit/report.ts';
+import { keepDestructiveStepsIf } from './kit/steps.ts';
 import { LensTree } from './kit/tree.ts';
 
 export const REPORT_FINDING_TEXTS = defineLensTexts('reportFindings', {
@@ -81,6 +82,8 @@ export async function readLensReport(
   if (product === null) return null;
   onDetected?.(product);
   const { headline, findings, answers, tables } = result ?? (await read());
+  // The totals of a sample are not the product's, and what it has not read could make a destructive step unsafe.
+  const isPartOnly = reader.isSample && reader.unread > 0;
   const reportPaths = (code: Parameters<typeof createFindings>[0], paths: Iterable<string>) =>
     createFindings(
       code,
@@ -89,7 +92,7 @@ export async function readLensReport(
     );
   return {
     product,
-    headline: headline ?? lens.name,
+    headline: (isPartOnly ? null : headline) ?? lens.name,
     answers: [...answers],
     tables: [...tables],
     findings: [
@@ -99,7 +102,9 @@ export async function readLensReport(
       ...reportPaths('denied', reader.denied),
       // If it is not certain which product wrote these znodes, lower the confidence of each finding to at most
       // `inferred`.
-      ...findings.map((each) => capFindingConfidence(each, product.certain ? 'confirmed' : 'inferred')),
+      ...keepDestructiveStepsIf(!isPartOnly, [...findings]).map((each) =>
+        capFindingConfidence(each, product.certain ? 'confirmed' : 'inferred'),
+      ),
       ...reportPaths('malformed', reader.malformed),
     ].sort(compareBySeverity),
     requests: reader.requests,

@@ -5,7 +5,7 @@
  */
 import { computed, ref, shallowRef } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import type { LensRow, LensTable } from '../contract.ts';
+import type { LensRow, LensTable, LocalizedText } from '../contract.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -28,7 +28,7 @@ import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import { lensReportToolbarSlot } from './extensions.ts';
 import LensFindingDetail from './LensFindingDetail.vue';
 import { formatLensCell, localizeLensText } from './lens-text.ts';
-import { describeWithheldReport } from './report-offer.ts';
+import { describeSampleOrigin, describeWithheldReport } from './report-offer.ts';
 import { findSameRow } from './same-row.ts';
 import LensSourceLinks from './LensSourceLinks.vue';
 import LensReportTable from './LensReportTable.vue';
@@ -54,7 +54,7 @@ const isStale = computed(
       : !follower.value?.isCurrent.value && subscription.value?.status.value !== 'loading'),
 );
 /** Unreadable znodes have their own finding. */
-const limits = computed(() => report.value?.incomplete.filter(({ kind }) => kind === 'limit') ?? []);
+const limits = computed(() => reportState.value.lastRead?.incomplete.filter(({ kind }) => kind === 'limit') ?? []);
 const name = computed(() => localizeLensText(lenses.getProductTitle(connectionId, productRef.value)));
 const offer = computed(() => {
   const { withheld } = reportState.value;
@@ -99,6 +99,11 @@ const rowTitle = computed(() => {
     ? `${first.label} ${first.text}`
     : localizeLensText(selectedRow.value?.table.title ?? '');
 });
+
+function describeFinding(code: string, text: LocalizedText): string {
+  const origin = describeSampleOrigin(reportState.value, code);
+  return origin === null ? localizeLensText(text) : joinText(origin, localizeLensText(text));
+}
 
 const read = (all?: boolean): void => void lenses.read(connectionId, productRef.value, all);
 const open = (path: string): void => lenses.showNode(connectionId, path);
@@ -183,7 +188,7 @@ lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [prod
           :severity="severity"
           :confidence="confidence"
           :title="localizeLensText(title)"
-          :text="localizeLensText(text)"
+          :text="describeFinding(code, text)"
           :repair="t(steps.length > 0 ? 'lenses.whatToDo' : 'lenses.showNodes')"
           @repair="selection = code"
         />

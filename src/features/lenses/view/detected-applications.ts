@@ -55,9 +55,10 @@ function getReportAction(connectionId: string, product: DetectedProduct): Detect
   const lenses = useLensesStore();
   const { withheld, isRequested, running } = lenses.getReportState(connectionId, product);
   if (isRequested) return { label: useText().t('search.walk.stop'), run: () => running?.abort() };
-  if (withheld === null) return undefined;
+  const label = withheld && describeWithheldReport(product.name, withheld).action;
+  if (!label) return undefined;
   return {
-    label: describeWithheldReport(product.name, withheld).action,
+    label,
     run: () => void lenses.read(connectionId, product, true),
   };
 }

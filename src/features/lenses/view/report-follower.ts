@@ -1,12 +1,13 @@
 /**
  * Holds the report of one product, and keeps it current while a view shows it. An open report subscribes to all of its
  * znodes. For a summary or a large report, only the decisive znodes are subscribed, and a change causes another read.
- * A report that is too large for the budget is read only once for each consent.
+ * While that read waits for the budget, or needs the user's consent, a sample adds what the change has caused.
  */
 
 import { computed, effectScope, shallowRef, watch } from 'vue';
 import type { DecisiveZnode, DetectedProduct, LensReadOutcome, LensReport, WithheldReport } from '../contract.ts';
 import { findPossibleRestart } from '../core/kit/restarts.ts';
+import { hasOtherRevision, mergeSample } from '../core/merge-sample.ts';
 import { RereadSchedule } from '../core/reread-schedule.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
@@ -14,14 +15,20 @@ import { isWindowVisible } from '#app/shared/view/base/window-visibility.ts';
 import { getBackend, isCallCancelledError, toUiFailure } from '#app/shared/view/stores/backend.ts';
 import type { SubscriptionParam } from '#app/subscriptions/contract/subscriptions.ts';
 import { ZnodeSubscription } from '#app/subscriptions/view/znode-subscription.ts';
+import { ReportSampler } from './report-sampler.ts';
 
 export type ProductRef = Pick<DetectedProduct, 'lens' | 'root'>;
 /** Which of a report's znodes are followed. */
 export type FollowedZnodes = 'all' | 'decisive';
 
 export interface LensReportState {
-  /** The latest report. It is undefined before the first read, and null if the product no longer exists. */
+  /** What the views show. It is undefined before the first read, and null if the product no longer exists. */
   readonly report: LensReport | null | undefined;
+  /** `report` combines these two. */
+  readonly lastRead: LensReport | null | undefined;
+  readonly sample: LensReport | null;
+  /** Whether `lastRead` has too many znodes or bytes for a subscription. */
+  readonly isLarge: boolean;
   readonly failure: Failure | null;
   /** Whether the user asked to read this report in full, which raises the limit on requests. */
   readonly all: boolean;
@@ -39,6 +46,9 @@ export interface LensReportState {
 
 export const EMPTY_REPORT_STATE: LensReportState = {
   report: undefined,
+  lastRead: undefined,
+  sample: null,
+  isLarge: false,
   failure: null,
   all: false,
   running: null,
@@ -58,17 +68,14 @@ const MIN_INTERVAL_MS = 1_000;
 const MAX_AGE_MS = 15_000;
 
 const TOO_LARGE: WithheldReport = { bytes: 0, isLowerBound: true, lostServer: null, retryAfterMs: null };
+const RETRY_MS = 5_000;
+const DELAYED: WithheldReport = { ...TOO_LARGE, retryAfterMs: RETRY_MS };
 
-/** Opening a report and Refresh also wait for the budget, instead of failing. */
+/** Opening a report also waits for the budget, instead of failing. */
 const toAutomatic = (param: SubscriptionParam): SubscriptionParam => param && { ...param, isAutomatic: true };
 
-const fitsSubscription = ({ report, failure }: LensReportState): boolean =>
-  report == null ? report === null || failure !== null : report.reads <= MAX_SUBSCRIBED_REQUESTS && report.unread === 0;
-
-function hasOtherRevision(report: LensReport | null | undefined, znodes: readonly DecisiveZnode[]): boolean {
-  const revisions = new Map(report?.decisive.map(({ path, revision }) => [path, revision]));
-  return znodes.some(({ path, revision }) => (revisions.get(path) ?? revision) !== revision);
-}
+const fitsSubscription = ({ report, failure, isLarge }: LensReportState): boolean =>
+  report == null ? report === null || failure !== null : !isLarge && report.unread === 0;
 
 export interface ReportFollowerOptions extends ProductRef {
   readonly connectionId: string;
@@ -105,6 +112,9 @@ export class ReportFollower {
   /** After a failed or cancelled read, only a change, a reconnect or showing the report again causes another. */
   #isSuspended = false;
   #isOld = false;
+  #isRefreshing = false;
+  #sampler!: ReportSampler;
+  readonly #sampledCodes = new Set<string>();
   #retryAtMs = Infinity;
   /** The revisions that have arrived during the running read. */
   #revisionsDuringRead: readonly DecisiveZnode[] = [];
@@ -125,7 +135,16 @@ export class ReportFollower {
   async read(all = this.#isFile && this.state.value.all): Promise<void> {
     // Refresh must not discard a large read that is running.
     if (this.state.value.isRequested && !this.#isFile) return;
-    await (this.followed.value === 'all' && !all ? this.#subscriptions.all.refresh() : this.#readOnce(all, false));
+    if (this.followed.value !== 'all' || all) {
+      await this.#readOnce(all, false);
+      return this.#sampler.invalidate('request');
+    }
+    this.#isRefreshing = true;
+    await this.#subscriptions.all.refresh().finally(() => (this.#isRefreshing = false));
+  }
+
+  onProgress(requests: number, bytes: number, isSlowed: boolean): void {
+    this.update({ requests, bytes, ...(isSlowed && !this.state.value.isRequested && { withheld: DELAYED }) });
   }
 
   update(patch: Partial<LensReportState>): void {
@@ -133,6 +152,8 @@ export class ReportFollower {
   }
 
   clear(): void {
+    this.#sampler.cancel();
+    this.#sampler.invalidate('request');
     this.state.value.running?.abort();
     this.#isSuspended = false;
     this.state.value = EMPTY_REPORT_STATE;
@@ -157,7 +178,7 @@ export class ReportFollower {
         isShown: () => this.followed.value === 'all',
         minIntervalMs: MIN_INTERVAL_MS,
         getMaxAgeMs: () => MAX_AGE_MS,
-        read(subscription, signal) {
+        read: (subscription, signal) => {
           const sessionsMaxAgeMs = subscription?.readsAll === false ? MAX_AGE_MS : 0;
           const params = {
             connectionId,
@@ -165,7 +186,7 @@ export class ReportFollower {
             root,
             all: false,
             sessionsMaxAgeMs,
-            subscription: toAutomatic(subscription),
+            subscription: this.#isRefreshing ? subscription : toAutomatic(subscription),
           };
           return getBackend().call('lenses.read', params, { signal });
         },
@@ -195,17 +216,36 @@ export class ReportFollower {
 
   #onRevisions(znodes: readonly DecisiveZnode[]): void {
     this.#revisionsDuringRead = znodes;
-    if (!hasOtherRevision(this.state.value.report, znodes)) return;
+    const { report, lastRead } = this.state.value;
+    if (hasOtherRevision(report, znodes)) this.#sampler.invalidate('change');
+    if (!hasOtherRevision(lastRead, znodes)) return;
     this.#isSuspended = false;
     this.update({ hasChanged: true });
   }
 
+  #onSample(sample: LensReport): void {
+    const { lastRead, hasChanged } = this.state.value;
+    if (lastRead === null || (lastRead !== undefined && lastRead.atMs > sample.atMs)) return;
+    for (const { code } of sample.findings) this.#sampledCodes.add(code);
+    const report = lastRead === undefined ? sample : mergeSample(lastRead, sample, this.#sampledCodes);
+    this.update({ report, sample, hasChanged: hasChanged || hasOtherRevision(lastRead, sample.decisive) });
+    this.#options.onReport(report);
+  }
+
   #scheduleReads(): void {
-    const { connectionId, getWanted } = this.#options;
+    const { connectionId, lens, root, getWanted } = this.#options;
     const isActive = computed(() => {
       const state = this.#connections.byId.get(connectionId)?.state;
       return getWanted() !== null && isWindowVisible.value && (state === 'connected' || state === 'connectedReadOnly');
     });
+    const needsSample = (): boolean => {
+      const { lastRead, hasChanged, isLarge, withheld } = this.state.value;
+      return (
+        isActive.value && (hasChanged ? isLarge || withheld !== null : withheld !== null && lastRead?.unread !== 0)
+      );
+    };
+    const params = { connectionId, lens, root, sessionsMaxAgeMs: MAX_AGE_MS };
+    this.#sampler = new ReportSampler(params, needsSample, (sample) => this.#onSample(sample));
     let wasActive = false;
     watch(
       [isActive, this.state, this.followed],
@@ -228,9 +268,9 @@ export class ReportFollower {
   }
 
   #getNextReadAtMs(): number {
-    const { report, hasChanged, all, withheld } = this.state.value;
+    const { lastRead, hasChanged, all, withheld } = this.state.value;
     if (withheld !== null) return this.#retryAtMs;
-    if (report === undefined) return 0;
+    if (lastRead === undefined) return 0;
     if (hasChanged) return this.#schedule.changeAllowedAtMs;
     if (all || this.#isFile) return Infinity;
     return this.#isOld ? this.#schedule.otherAllowedAtMs : this.#schedule.followUpAtMs;
@@ -241,7 +281,9 @@ export class ReportFollower {
     this.state.value.running?.abort();
     const running = new AbortController();
     this.#revisionsDuringRead = [];
-    this.update({ running, isRequested: all, requests: 0, bytes: 0 });
+    const before = this.state.value.withheld;
+    const withheld = before?.retryAfterMs === null ? before : null;
+    this.update({ running, isRequested: all, requests: 0, bytes: 0, ...(!isPaced && { withheld }) });
     const sessionsMaxAgeMs = isPaced ? MAX_AGE_MS : 0;
     const outcome = await getBackend()
       .call('lenses.read', { connectionId, lens, root, all, isPaced, sessionsMaxAgeMs }, { signal: running.signal })
@@ -251,15 +293,19 @@ export class ReportFollower {
       this.#accept(outcome, all, outcome.report?.reads ?? 0);
       this.#onRevisions(this.#revisionsDuringRead);
     } else {
-      this.#isSuspended = true;
+      // The next server may already have taken over, so no further reconnect would repeat the read.
+      const isRetried = isPaced && outcome.failure?.category === 'transient';
+      this.#isSuspended = !isRetried;
+      this.#retryAtMs = isRetried ? performance.now() + RETRY_MS : Infinity;
+      this.update({ withheld: isRetried ? DELAYED : withheld });
       this.#schedule.onRead(performance.now(), this.state.value.requests, false);
       this.update({ failure: outcome.failure ?? this.state.value.failure, running: null, isRequested: false });
     }
   }
 
   /** @param requests The requests that count against the schedule. A subscription has its own budget. */
-  #accept({ report, withheld }: LensReadOutcome, all: boolean, requests: number): void {
-    const { report: before, all: wasAll, withheld: previous } = this.state.value;
+  #accept({ report, withheld, isLarge = false }: LensReadOutcome, all: boolean, requests: number): void {
+    const { lastRead: before, all: wasAll, withheld: previous, sample } = this.state.value;
     const idle = { withheld, failure: null, running: null, isRequested: false };
     this.#isSuspended = false;
     this.#retryAtMs = performance.now() + (withheld?.retryAfterMs ?? Infinity);
@@ -273,7 +319,19 @@ export class ReportFollower {
       : findPossibleRestart(report?.findings ?? []) !== undefined;
     this.#schedule.onRead(performance.now(), requests, hasChanged);
     this.#isOld = false;
-    this.update({ ...idle, report, all, hasChanged: false });
+    const hasManyReads = (report?.reads ?? 0) > MAX_SUBSCRIBED_REQUESTS;
+    this.update({
+      ...idle,
+      report,
+      lastRead: report,
+      sample: null,
+      isLarge: isLarge || hasManyReads,
+      all,
+      hasChanged: false,
+    });
     this.#options.onReport(report);
+    // A slow read describes the time at which it began.
+    if (sample !== null && report !== null && (report.unread > 0 || hasOtherRevision(report, sample.decisive)))
+      this.#onSample(sample);
   }
 }

@@ -1,15 +1,22 @@
-/** Words the offer to read a report that Zooscope does not read by itself. */
+/** Words the state of a report that is read slowly, or only on request. */
 
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { WithheldReport } from '../contract.ts';
+import type { LensReportState } from './report-follower.ts';
+
+/** Returns null unless the finding comes from a sample. */
+export function describeSampleOrigin({ report, sample }: LensReportState, code: string): string | null {
+  if (!sample?.findings.some((each) => each.code === code && report?.findings.includes(each))) return null;
+  return useText().t('lenses.sampled', { time: useFormat().time(sample.atMs) });
+}
 
 /** @param isRead Whether the whole report is already shown, so that only its updates are withheld. */
 export function describeWithheldReport(
   name: string,
   { bytes, isLowerBound, lostServer, retryAfterMs }: WithheldReport,
   isRead = false,
-): { readonly title: string; readonly text: string; readonly action: string } {
+): { readonly title: string; readonly text: string; readonly action: string | undefined } {
   const { t } = useText();
   const large = isRead ? 'notUpdated' : 'large';
   const reason = lostServer !== null ? 'paused' : retryAfterMs === null ? large : 'delayed';
@@ -17,6 +24,9 @@ export function describeWithheldReport(
   return {
     title: t(`lenses.withheld.${reason}`, { name }),
     text: t(`lenses.withheld.${reason}Text`, { server: lostServer ?? '' }),
-    action: t(bytes === 0 ? 'lenses.readReport' : isLowerBound ? 'lenses.readAtLeast' : 'lenses.readSized', { size }),
+    action:
+      reason === 'delayed'
+        ? undefined
+        : t(bytes === 0 ? 'lenses.readReport' : isLowerBound ? 'lenses.readAtLeast' : 'lenses.readSized', { size }),
   };
 }

@@ -167,11 +167,12 @@ function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRe
     });
   }
 
-  getBackend().on('lenses.progress', ({ connectionId, requests, bytes, product, ...productRef }) => {
+  getBackend().on('lenses.progress', ({ connectionId, requests, bytes, isSlowed, product, ...productRef }) => {
     const follower = findFollower(connectionId, productRef);
     if (follower?.state.value.running == null) return;
-    follower.update({ requests, bytes });
-    if (product !== null) add(connectionId, [product]);
+    follower.onProgress(requests, bytes, isSlowed);
+    // The samples of a slow read have a newer summary.
+    if (product !== null && !isSlowed) add(connectionId, [product]);
   });
   onConnectionClosed((connectionId) => {
     for (const [key, follower] of listFollowers(connectionId)) {

@@ -49,7 +49,7 @@ export function useDetectedProductStatus(): (connectionId: string, product: Dete
     const needsTime =
       follower?.subscription.value?.status.value === 'stale' || isOld(seenAtMs, UNDATED_SUMMARY_MAX_AGE_MS);
     const summary = brief !== '' && needsTime ? addTime(brief, seenAtMs) : brief;
-    const { report, hasChanged, isRequested, bytes } = lenses.getReportState(connectionId, product);
+    const { report, sample, hasChanged, isRequested, bytes } = lenses.getReportState(connectionId, product);
     if (isRequested)
       return { verdict: t('lenses.progress', { size: formatBytes(bytes) }), summary, problems: 0, isStale: false };
     if (report == null) return { verdict: t('lenses.unchecked'), summary, problems: 0, isStale: false };
@@ -57,13 +57,15 @@ export function useDetectedProductStatus(): (connectionId: string, product: Dete
     const problems = report.findings.filter(({ severity }) => severity !== 'info').length;
     const isStale = isOld(report.atMs, LENS_REPORT_STALE_AFTER_MS);
     const time = shortTime(report.atMs, app.nowMs);
-    if (hasChanged) return { verdict: t('lenses.changedSince', { time }), summary, problems, isStale };
+    if (hasChanged && (sample === null || problems === 0))
+      return { verdict: t('lenses.changedSince', { time }), summary, problems, isStale };
     const restart = findPossibleRestart(report.findings);
     const withoutProblems = restart
       ? localizeLensText(restart.title)
       : t(report.whole ? 'lenses.fine' : 'lenses.inPart');
     const result = problems > 0 ? count('lenses.troubles', problems) : withoutProblems;
-    const verdict = isStale && problems === 0 ? t('lenses.uncheckedSince', { time }) : addTime(result, report.atMs);
+    const verdict =
+      isStale && problems === 0 ? t('lenses.uncheckedSince', { time }) : addTime(result, (sample ?? report).atMs);
     return { verdict, summary, problems, isStale };
   };
 }

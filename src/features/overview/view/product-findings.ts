@@ -7,7 +7,7 @@ import { describeIncomplete } from '#core/model/completeness.ts';
 import type { DetectedProduct } from '../../lenses/contract.ts';
 import { findPossibleRestart } from '../../lenses/core/kit/restarts.ts';
 import { localizeLensText } from '../../lenses/view/lens-text.ts';
-import { describeWithheldReport } from '../../lenses/view/report-offer.ts';
+import { describeSampleOrigin, describeWithheldReport } from '../../lenses/view/report-offer.ts';
 import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
 import type { OverviewFinding } from './finding.ts';
 
@@ -44,7 +44,8 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
   // Without a connection, every report fails for the same reason, which is not a problem of any product.
   const isConnected = useConnectionsStore().liveSessions.has(connectionId);
   return lenses.of(connectionId).products.flatMap((product) => {
-    const { report, failure, hasChanged, withheld } = lenses.getReportState(connectionId, product);
+    const state = lenses.getReportState(connectionId, product);
+    const { report, lastRead, failure, hasChanged, withheld } = state;
     const name = localizeLensText(lenses.getProductTitle(connectionId, product));
     const create = (code: string, finding: Omit<OverviewFinding, 'key' | 'actionLabel' | 'run'>): OverviewFinding => ({
       ...finding,
@@ -57,9 +58,17 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
     const findings = [...problems, ...(restart ? [restart] : [])]
       .filter(({ severity }, index) => index === 0 || severity === 'error')
       .map(({ code, severity, confidence, title }) => {
-        const text = t(hasChanged ? 'lenses.changedSince' : 'overview.checkedAt', { time: time(report?.atMs ?? 0) });
+        const text =
+          describeSampleOrigin(state, code) ??
+          t(hasChanged ? 'lenses.changedSince' : 'overview.checkedAt', { time: time(report?.atMs ?? 0) });
         return create(code, { severity, confidence, title: localizeLensText(title), text });
       });
+    // A sample of large values may prove no more than that the number of nodes has changed.
+    const [before, now] = [lastRead, report].map((each) => localizeLensText(each?.product.brief ?? ''));
+    if (lastRead && before && now && before !== now && findings.length === 0) {
+      const text = t('lenses.summaryBefore', { before, time: time(lastRead.atMs) });
+      findings.push(create('changed', { severity: 'info', title: t('lenses.summaryNow', { name, now }), text }));
+    }
     const notice = describeIncomplete(report?.incomplete ?? []);
     if (failure !== null && isConnected) {
       const text = translateBackend(failure.messageKeyed ?? failure.message);

@@ -1,9 +1,8 @@
 /** Formats the output of `zooscope find` and `zooscope du`. */
 
 import { formatIncompleteLines } from '#core/model/completeness.ts';
-import { isWideParent } from '#core/model/read-cost.ts';
 import { formatByteSize, formatCount } from '#core/base/units.ts';
-import type { ZnodeDataOrChildListSize, SearchHit, SpaceUsageReport } from '../contract.ts';
+import type { ZnodeDataOrChildListSize, SearchHit, SpaceUsageReport, SubtreeSize } from '../contract.ts';
 import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import type { NodeFilter } from '#core/filter/filter.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
@@ -46,23 +45,32 @@ export const formatSearchHit = ({ path, stat, excerpt }: SearchHit, json: boolea
       })
     : `${escapeForDisplay(path)}\n`;
 
+function formatBound(value: number, format: (value: number) => string, isLowerBound = false): string {
+  if (!isLowerBound) return format(value);
+  return value === 0 ? 'unknown' : `at least ${format(value)}`;
+}
+
 /** Formats the output of `du`: the total, followed by the largest subtrees. */
 export function formatSpaceReport(
   { total, subtrees, values, lists, estimated, incomplete }: SpaceUsageReport,
   { by, top }: DiskUsageCommandArguments,
   json: boolean,
 ): string {
-  const rows = subtrees.toSorted((a, b) => b[by] - a[by] || (a.path < b.path ? -1 : 1)).slice(0, top);
+  // A subtree of unknown size may be the largest.
+  const rank = ({ isLowerBound }: SubtreeSize): number => Number(!json && by === 'bytes' && isLowerBound === true);
+  const rows = subtrees
+    .toSorted((a, b) => rank(b) - rank(a) || b[by] - a[by] || (a.path < b.path ? -1 : 1))
+    .slice(0, top);
   if (json)
     return [{ ...total, largestValues: values.slice(0, top), largestLists: lists.slice(0, top), incomplete }, ...rows]
       .map((row) => toJsonOutputLine({ ...row, estimated }))
       .join('');
   return formatTextTable(
     ['SIZE', 'ZNODES', 'EPHEMERAL', 'PATH'],
-    [total, ...rows].map(({ bytes, nodes, ephemerals, path }) => [
-      formatByteSize(bytes),
-      formatCount(nodes),
-      formatCount(ephemerals),
+    [total, ...rows].map(({ bytes, nodes, ephemerals, path, isLowerBound }) => [
+      formatBound(bytes, formatByteSize, isLowerBound),
+      formatBound(nodes, formatCount, isLowerBound),
+      formatBound(ephemerals, formatCount, isLowerBound),
       escapeForDisplay(path),
     ]),
   );
@@ -77,7 +85,8 @@ export function formatSpaceUsageFootnotes(
   { top }: DiskUsageCommandArguments,
   juteMaxBuffer: number,
 ): string {
-  const isNearLimit = ({ bytes }: ZnodeDataOrChildListSize): boolean => bytes > juteMaxBuffer / 2;
+  const isNearLimit = ({ bytes, isUnlisted }: ZnodeDataOrChildListSize): boolean =>
+    !isUnlisted && bytes > juteMaxBuffer / 2;
   const describeLargest = (
     items: readonly ZnodeDataOrChildListSize[],
     label: string,
@@ -87,7 +96,7 @@ export function formatSpaceUsageFootnotes(
       .filter((item, at) => at === 0 || isNearLimit(item))
       .map(
         (item, at) =>
-          `${at === 0 ? 'largest' : 'large'} ${label}: ${escapeForDisplay(item.path)}, ${formatDetail(item)}${formatByteSize(item.bytes)}${isNearLimit(item) ? ` (${Math.round((100 * item.bytes) / juteMaxBuffer)}% of jute.maxbuffer)` : ''}`,
+          `${at === 0 ? 'largest' : 'large'} ${label}: ${escapeForDisplay(item.path)}, ${formatDetail(item)}${item.isUnlisted ? 'size unknown' : formatByteSize(item.bytes)}${isNearLimit(item) ? ` (${Math.round((100 * item.bytes) / juteMaxBuffer)}% of jute.maxbuffer)` : ''}`,
       );
   return [
     ...(estimated
@@ -100,12 +109,7 @@ export function formatSpaceUsageFootnotes(
       ? ['smaller subtrees are included in the total but not listed. Increase --top to list more']
       : []),
     ...describeLargest(values, 'znode', () => ''),
-    ...describeLargest(
-      lists,
-      'child list',
-      ({ children }) =>
-        `${formatNodeCount(children)}, ${estimated && isWideParent(children) ? 'with typical names about ' : ''}`,
-    ),
+    ...describeLargest(lists, 'child list', ({ children }) => `${formatNodeCount(children)}, `),
   ]
     .map((line) => `${line}\n`)
     .join('');

@@ -23,6 +23,7 @@ import { findMatchingNodes } from '../service/find-nodes.ts';
 import { openLiveScanSource, type ScanSource, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import { findSessionIdsForFilteredHosts } from '../service/host-sessions.ts';
 import { measureSpaceUsage } from '../service/measure-space.ts';
+import { HUGE_LIST_CHILDREN } from '#core/model/read-cost.ts';
 import { estimateSpaceUsage } from '../service/sample-space.ts';
 import { createScanSourceForReplayedTree } from '../../data-dir/service/tree-scan-source.ts';
 import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
@@ -182,7 +183,7 @@ async function scanAndPrint(
     if (!task.unescape && !quiet) stderr(formatUnescapeNotes(counts));
   } else {
     const report = await (task.sample
-      ? estimateSpaceUsage(context, path, cryptoRandomGenerator, task.depth)
+      ? estimateSpaceUsage(context, path, cryptoRandomGenerator, task.depth, HUGE_LIST_CHILDREN)
       : measureSpaceUsage(context, path, task.depth));
     lines.push(formatSpaceReport(report, task, json));
     await flush();

@@ -52,13 +52,15 @@ export interface SubtreeMeasurement extends SubtreeSize {
   readonly ownBytes: number;
   children: number;
   namesBytes: number;
+  isUnlisted?: boolean;
 }
 
-const toSubtreeSize = ({ path, bytes, nodes, ephemerals }: SubtreeSize): SubtreeSize => ({
+const toSubtreeSize = ({ path, bytes, nodes, ephemerals, isLowerBound }: SubtreeSize): SubtreeSize => ({
   path,
   bytes: Math.round(bytes),
   nodes: Math.round(nodes),
   ephemerals: Math.round(ephemerals),
+  ...(isLowerBound && { isLowerBound }),
 });
 
 /** Collects the largest subtrees, values and child lists for a space usage report. */
@@ -81,11 +83,17 @@ export class SpaceUsageReportBuilder {
   }
 
   add(node: SubtreeMeasurement): void {
-    const { path, depth, ownBytes, children, namesBytes } = node;
+    const { path, depth, ownBytes, children, namesBytes, isUnlisted } = node;
     if (depth > 0 && depth <= this.#maxDepth)
       for (const largest of this.#subtrees.slice(0, depth === 1 ? 2 : 1).flat()) largest.add(node);
     if (ownBytes > 0) this.#values.add({ path, bytes: ownBytes, children });
-    if (children > 0) this.#lists.add({ path, bytes: EMPTY_LIST_BYTES + Math.round(namesBytes), children });
+    if (children > 0)
+      this.#lists.add({
+        path,
+        bytes: EMPTY_LIST_BYTES + Math.round(namesBytes),
+        children,
+        ...(isUnlisted && { isUnlisted }),
+      });
   }
 
   report(total: SubtreeSize, counts: SubtreeScanCounters, estimated: boolean): SpaceUsageReport {
@@ -124,6 +132,7 @@ export const createSubtreeMeasurement = (
  */
 export function addChildMeasurement(parent: SubtreeMeasurement, child: SubtreeMeasurement, weight: number): void {
   parent.bytes += child.bytes * weight;
+  if (child.isLowerBound) parent.isLowerBound = true;
   parent.nodes += child.nodes * weight;
   parent.ephemerals += child.ephemerals * weight;
   parent.namesBytes += getListEntrySize(child.path) * weight;

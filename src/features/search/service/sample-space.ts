@@ -42,6 +42,7 @@ const getWidthClass = ({ children }: SubtreeMeasurement): number => Math.floor(M
  * Estimates space usage from a sample of znodes. If the source is a file, all znodes are measured instead, because
  * reading a file puts no load on a server.
  *
+ * @param maxChildren A parent with more children is not listed.
  * @throws KeeperError (NoNode) if `root` does not exist, or any error from reading the znodes.
  */
 export async function estimateSpaceUsage(
@@ -49,6 +50,7 @@ export async function estimateSpaceUsage(
   root: string,
   random: Random,
   maxDepth = Infinity,
+  maxChildren = WIDE_PARENT_CHILDREN,
 ): Promise<SpaceUsageReport> {
   const { endpoint } = context.source;
   if (endpoint === null) return measureSpaceUsage(context, root, maxDepth);
@@ -58,6 +60,7 @@ export async function estimateSpaceUsage(
     endpoint,
     random,
     (path) => isSystemPath(client, path) && !isSystemPath(client, root),
+    maxChildren,
   ).run(root, maxDepth);
 }
 
@@ -76,6 +79,7 @@ class SpaceSampler {
     { readonly children: SubtreeMeasurement[]; readonly weight: number }
   >();
   readonly #stats = new Map<string, Stat>();
+  readonly #maxChildren: number;
   #names = 0;
 
   constructor(
@@ -83,7 +87,9 @@ class SpaceSampler {
     endpoint: TransferEnsembleConnection,
     random: Random,
     isExcluded: (path: string) => boolean,
+    maxChildren: number,
   ) {
+    this.#maxChildren = maxChildren;
     this.#context = context;
     this.#endpoint = endpoint;
     this.#reader = new NodeReader(endpoint, false);
@@ -106,9 +112,12 @@ class SpaceSampler {
     const parents = levels.flat().filter(({ children }) => children > 0);
     const isEstimated = parents.some((node) => this.#samples.get(node)?.weight !== 1);
     const incomplete = parents
+      .filter((node) => node.isUnlisted && isWideParent(node.children))
       .sort((a, b) => b.children - a.children)
       .slice(0, MAX_NAMED_PARENTS)
-      .flatMap(({ path, children }) => reportLimit(isWideParent(children), 'children', WIDE_PARENT_CHILDREN, path));
+      .flatMap(({ path, children }) =>
+        reportLimit(true, 'children', children > this.#maxChildren ? this.#maxChildren : WIDE_PARENT_CHILDREN, path),
+      );
     return {
       ...builder.report(total, this.#context.counts, isEstimated),
       ...(incomplete.length > 0 && { incomplete }),
@@ -118,7 +127,7 @@ class SpaceSampler {
   /**
    * Estimates the size of a parent's subtree from its sampled children. If none of its children were sampled, the
    * estimate uses the samples of other parents at the same level with a similar child count. If those parents have no
-   * samples either, the children are assumed to be empty, with names of a typical length.
+   * samples either, the sizes are only lower bounds.
    */
   #estimate(parent: SubtreeMeasurement, level: readonly SubtreeMeasurement[]): void {
     const own = this.#samples.get(parent);
@@ -128,7 +137,9 @@ class SpaceSampler {
         getWidthClass(other) === getWidthClass(parent) ? (this.#samples.get(other)?.children ?? []) : [],
       );
     for (const child of children) addChildMeasurement(parent, child, own?.weight ?? parent.children / children.length);
+    parent.isUnlisted = own === undefined;
     if (own !== undefined || children.length > 0) return;
+    parent.isLowerBound = true;
     parent.nodes += parent.children;
     parent.namesBytes += parent.children * TYPICAL_NAME_BYTES;
   }
@@ -182,7 +193,7 @@ class SpaceSampler {
       if (
         node.children === 0 ||
         parents.length >= limit ||
-        isWideParent(names + node.children) ||
+        names + node.children > (isWideParent(node.children) ? this.#maxChildren : WIDE_PARENT_CHILDREN) ||
         this.#names + node.children > MAX_TOTAL_NAMES
       )
         continue;

@@ -139,7 +139,7 @@ export class EnsembleSessionCollector {
     onProgress: (nodes: number) => void,
   ): Promise<void> {
     const { signal, clock } = endpoint;
-    const owners = new EphemeralOwners();
+    const owners = new EphemeralOwners(this.#deps.account === undefined);
     const earlier = this.#scannedOwners;
     const whole = { scannedPaths: ['/'], atMs: clock.wallMs() };
     const merge = (): EphemeralOwnership['ephemerals'] => {
@@ -300,7 +300,7 @@ export class EnsembleSessionCollector {
     }
     if ((this.#scannedOwners !== null && !rescan) || coversWholeTree(this.#scannedOwners) || !isConnected(client))
       return this.#scannedOwners;
-    const owners = new EphemeralOwners();
+    const owners = new EphemeralOwners(this.#deps.account === undefined);
     const scan = await scanWellKnownEphemeralOwners(this.#getBulk(), owners, this.#applicationPaths, signal);
     // A full scan may have ended meanwhile.
     if (coversWholeTree(this.#scannedOwners)) return this.#scannedOwners;

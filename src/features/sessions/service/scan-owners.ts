@@ -10,7 +10,7 @@ import { ReadWithheldError } from '#core/client/read-policy.ts';
 import { clientMessages } from '#core/messages/client.ts';
 import { reportDenied, reportLimit, toIncompleteReason, type IncompleteReasons } from '#core/model/completeness.ts';
 import { KeeperError, ZooError } from '#core/model/errors.ts';
-import { isWideParent } from '#core/model/read-cost.ts';
+import { HUGE_LIST_CHILDREN, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { getOwnerSession, type Stat } from '#core/model/stat.ts';
 import { isInSubtree, joinPath } from '#core/model/znode-path.ts';
@@ -46,6 +46,12 @@ export class EphemeralOwners {
   #deniedCount = 0;
   #firstWide: { readonly path: string; readonly count: string } | undefined;
   #withheld: ReadWithheldError | undefined;
+  readonly #maxChildren: number;
+
+  /** @param isCommand Whether the user has typed a command. A view scans by itself. */
+  constructor(isCommand = false) {
+    this.#maxChildren = isCommand ? HUGE_LIST_CHILDREN : WIDE_PARENT_CHILDREN;
+  }
 
   /** Records a znode if it is ephemeral. */
   add(path: string, stat: Stat | null, data: Uint8Array | null): void {
@@ -64,8 +70,8 @@ export class EphemeralOwners {
 
   /** Returns whether a scan that the user has not confirmed may list a znode. If not, the result names it. */
   admitList(path: string, { numChildren }: Stat): boolean {
-    if (isWideParent(numChildren)) this.#firstWide ??= { path, count: formatCount(numChildren) };
-    return !isWideParent(numChildren);
+    if (numChildren > this.#maxChildren) this.#firstWide ??= { path, count: formatCount(numChildren) };
+    return numChildren <= this.#maxChildren;
   }
 
   /** Returns null if the server or the read policy refuses the read, and records why. A denial counts only with a path. */
@@ -95,7 +101,7 @@ export class EphemeralOwners {
 /**
  * Scans every znode, and returns the reasons why `owners` is incomplete. A failure or a cancellation is such a reason.
  *
- * @param maxNodes Infinity if the user has confirmed the scan. Only then are wide parents listed.
+ * @param maxNodes Infinity if the user has confirmed the scan. Only then is every parent listed.
  * @param onProgress Receives the number of znodes that have been read.
  */
 export async function scanAllEphemeralOwners(

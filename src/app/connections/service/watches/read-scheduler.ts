@@ -2,6 +2,7 @@
 
 import type { CancelTimerFn, Clock } from '#core/base/clock.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import { LARGE_REPLY_BYTES } from '#core/model/read-cost.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 
 export const MAX_WATCH_READS_PER_SECOND = 500;
@@ -10,6 +11,11 @@ const WINDOW_MS = 200;
 const MAX_READS_PER_WINDOW = (MAX_WATCH_READS_PER_SECOND * WINDOW_MS) / 1_000;
 /** No further read starts in a window after its reads have reached this size. An excess counts for the next ones. */
 const MAX_BYTES_PER_WINDOW = (MAX_WATCH_BYTES_PER_SECOND * WINDOW_MS) / 1_000;
+
+/** A value of unknown size can have a megabyte. */
+const MAX_UNSIZED_READS = 2;
+/** After a large value, the stat comes first for this long. */
+export const STAT_FIRST_MS = 60_000;
 
 /** Event reads and subtree scans take turns, so that neither can starve the other. */
 type ReadQueueName = 'event' | 'scan';
@@ -23,6 +29,8 @@ export class WatchReadScheduler {
   #window = { startMs: Number.NEGATIVE_INFINITY, reads: 0, bytes: 0 };
   #cancelTimer: CancelTimerFn | null = null;
   #stopped = false;
+  #unsizedReads = 0;
+  #largeValueAtMs = -Infinity;
 
   constructor(clock: Clock, connection: { readonly client: ZooKeeper }) {
     this.#connection = connection;
@@ -56,6 +64,26 @@ export class WatchReadScheduler {
   /** Counts the bytes by which a reply exceeded its expected size. */
   countBytes(bytes: number): void {
     this.#window.bytes += bytes;
+  }
+
+  /** Returns whether a value may be read without its stat. If so, call `endUnsizedRead` afterwards. */
+  beginUnsizedRead(): boolean {
+    const { capabilities, readPolicy } = this.#connection.client;
+    const isAllowed =
+      this.#unsizedReads < MAX_UNSIZED_READS &&
+      capabilities.features.multiRead === 'yes' &&
+      readPolicy.backoff.loss === null &&
+      this.#clock.monotonicMs() >= this.#largeValueAtMs + STAT_FIRST_MS;
+    if (isAllowed) this.#unsizedReads++;
+    return isAllowed;
+  }
+
+  endUnsizedRead(): void {
+    this.#unsizedReads--;
+  }
+
+  recordNewValue(bytes: number): void {
+    if (bytes >= LARGE_REPLY_BYTES) this.#largeValueAtMs = this.#clock.monotonicMs();
   }
 
   stop(): void {

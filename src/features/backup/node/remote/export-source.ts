@@ -3,11 +3,12 @@
 import { getErrorText, type MessageText } from '#core/base/keyed-message.ts';
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import { ReadWithheldError } from '#core/client/read-policy.ts';
+import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { CancelledError, ConnectionLostError, UsageError } from '#core/model/errors.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { describeInconsistency } from '#core/transfer/jobs/export.ts';
-import { RepeatedJobGuard } from '#core/transfer/lost-server.ts';
 import type { ExportOutput } from '#core/transfer/ports.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { wrapOutputWithDraft } from '#platform/transfer/draft-output.ts';
@@ -25,7 +26,7 @@ export interface ExportSourceSettings {
   /** The archive's folder, which holds the draft of an export. */
   readonly archive: string;
   /** Called for each export. No session is open between two exports. */
-  readonly createSessions: () => Promise<ExportSessions>;
+  readonly createSessions: (scheduler: RequestScheduler) => Promise<ExportSessions>;
   readonly closeRoute: () => void;
   readonly timeoutMs: number;
   readonly intervalMs: number;
@@ -37,7 +38,8 @@ const MAX_LISTED_PATHS = 5;
 
 export function createExportSource(settings: ExportSourceSettings): CaptureSource {
   let isFirst = true;
-  const guard = new RepeatedJobGuard(nodeJsClock);
+  const scheduler = new RequestScheduler(nodeJsClock);
+  const { readPolicy } = scheduler;
   return {
     kind: 'export',
     label: settings.connect,
@@ -46,16 +48,22 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
     async capture(target, signal) {
       if (isFirst) settings.onWarning(errors.exportNotPointInTime({ source: settings.connect }));
       isFirst = false;
+      const pause = readPolicy.checkPause();
+      if (pause !== null) throw pause;
       // A job cannot cancel the login of a tunnel, but closing the route does.
       const keepRoute = onCancel(signal, settings.closeRoute);
       const verify = (client: ZooKeeper): Promise<void> => {
         keepRoute();
-        guard.attach(client.readPolicy);
         return target.checkEnsemble(client);
       };
-      await guard
-        .run(() => target.addExport('jsonl', (write) => runExport(settings, verify, write, signal)))
-        .finally(keepRoute);
+      try {
+        await target.addExport('jsonl', (write) => runExport(settings, scheduler, verify, write, signal));
+      } catch (error) {
+        if (error instanceof ReadWithheldError) readPolicy.backoff.repeatPause(getErrorText(error));
+        throw error;
+      } finally {
+        keepRoute();
+      }
     },
     close: () => Promise.resolve(settings.closeRoute()),
   };
@@ -63,11 +71,12 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
 
 async function runExport(
   { connect, archive, createSessions, timeoutMs, onWarning }: ExportSourceSettings,
+  scheduler: RequestScheduler,
   verify: CaptureTarget['checkEnsemble'],
   write: ExportOutput['write'],
   signal: CancelSignal,
 ): Promise<ExportSummary> {
-  const source = Object.assign(await createSessions(), { verify });
+  const source = Object.assign(await createSessions(scheduler), { verify });
   const unreadablePaths: string[] = [];
   let maskedAcls = 0;
   const to = wrapOutputWithDraft(createStreamOutput(write), archive);

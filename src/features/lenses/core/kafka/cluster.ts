@@ -75,7 +75,7 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
     readRegistrations(tree),
     readChildren(tree, 'admin/delete_topics', (path) => tree.stat(path)),
     readReassignmentPlan(tree),
-    readChildren(tree, 'brokers/topics', (path) => tree.readJson(path, 'partitions')),
+    readTopics(tree),
     listConfigEntities(tree),
     // A broker whose disk has failed stays registered, and notifies the controller through this znode.
     tree.decisive.countChildren('log_dir_event_notification'),
@@ -116,6 +116,14 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
 
 const readChildren = async <T>(tree: LensTree, parent: string, read: (path: string) => Promise<T>) =>
   tree.mapConcurrently(await tree.listChildren(parent), (name) => read(`${parent}/${name}`));
+
+/** If there are too many topics to list, the consumer offsets are spread widely enough to reveal a missing broker. */
+async function readTopics(tree: LensTree): Promise<LensZnodeWithJson[]> {
+  const names = (await tree.listChildren('brokers/topics')) ?? ['__consumer_offsets'];
+  return tree.mapConcurrently(tree.reader.takeSample(names), (name) =>
+    tree.readJson(`brokers/topics/${name}`, 'partitions'),
+  );
+}
 
 async function readRegistrations(tree: LensTree) {
   const registered = await tree.live?.listChildren('brokers/ids');
@@ -224,7 +232,9 @@ function getBrokerAddresses({ endpoints, host, port }: UntypedJsonObject): strin
 /** Returns the paths of the znodes that hold configuration overrides. */
 async function listConfigEntities(tree: LensTree): Promise<string[]> {
   const lists = await tree.mapConcurrently(['brokers', 'clients', 'ips', 'topics', 'users'], async (type) =>
-    (await tree.listChildren(`config/${type}`))?.map((name) => tree.path(`config/${type}/${name}`)),
+    tree.reader
+      .takeSample(await tree.listChildren(`config/${type}`))
+      .map((name) => tree.path(`config/${type}/${name}`)),
   );
   return lists.flat();
 }

@@ -63,7 +63,7 @@ export const kafkaLens: Lens = {
       headline: buildHeadline(cluster, tree),
       findings: findKafkaProblems(cluster, tree),
       answers: buildAnswers(cluster),
-      tables: buildTables(cluster, tree.reader.price.isExceeded),
+      tables: buildTables(cluster, tree.reader.price.isExceeded || tree.reader.isSample),
     };
   },
 };

@@ -9,7 +9,7 @@ import { decodeUtf8 } from '#core/base/utf8.ts';
 import { reportDenied, reportLimit, type IncompleteReasons, type LimitUnit } from '#core/model/completeness.ts';
 import { getErrorText } from '#core/base/keyed-message.ts';
 import { ReadWithheldError } from '#core/client/read-policy.ts';
-import { estimateListBytes, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
+import { estimateListBytes, LARGE_REPLY_BYTES, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { findPathViolation, isInSubtree } from '#core/model/znode-path.ts';
@@ -17,7 +17,7 @@ import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { mapReads, type ReadTaskScheduler } from '#core/client/map-reads.ts';
 import { tryDecodePlainText } from '#core/values/charsets/unicode.ts';
 import { decodeValueLayers } from '#core/values/decode-value.ts';
-import { MAX_DECISIVE_ZNODES } from '../../contract.ts';
+import { LENS_SAMPLE_REQUESTS, MAX_DECISIVE_ZNODES } from '../../contract.ts';
 import { PendingAmount, ReportPrice } from './price.ts';
 
 /**
@@ -73,18 +73,22 @@ export interface LensReadBudget {
   readonly children: number;
   /** If the whole result would cost more bytes than this, reading stops before the level that exceeds it. */
   readonly maxPrice?: number;
+  /** In a sample, the limits do not apply to small, decisive znodes. */
+  readonly isSample?: boolean;
 }
 
 /**
  * The limits on how much a lens may read, by purpose:
  * - `glance`: detecting products automatically.
  * - `search`: searching for products below a path.
+ * - `sample`: checking a large product after a change, long before its report has been read again.
  * - `first`: building a normal report.
  * - `all`: building a report that the user asked to read in full.
  */
 export const LENS_READ_BUDGETS = {
   glance: { requests: 200, bytes: 8e6, children: WIDE_PARENT_CHILDREN },
   search: { requests: 2_000, bytes: 32e6, children: WIDE_PARENT_CHILDREN },
+  sample: { requests: LENS_SAMPLE_REQUESTS, bytes: 300_000, children: 1_000, isSample: true },
   first: { requests: 5_000, bytes: 140e6, children: WIDE_PARENT_CHILDREN },
   all: { requests: 250_000, bytes: 680e6, children: 250_000 },
 } as const satisfies Record<string, LensReadBudget>;
@@ -95,6 +99,7 @@ export const LENS_READ_BUDGETS = {
  */
 const HANDOVER_POLL_MS = 500;
 const HANDOVER_POLLS = 4;
+const SAMPLED_ITEMS = 50;
 /** The bytes of an exchange on the wire, without its path and its contents. */
 const STAT_BYTES = 105;
 const VALUE_BYTES = 145;
@@ -123,6 +128,7 @@ export class LensReader {
   readonly #lists = new Map<string, Promise<ZnodeLookupResult<readonly string[]>>>();
   readonly #handovers = new Map<string, Promise<void>>();
   readonly #limits = new Map<LimitUnit | 'withheld', IncompleteReasons>();
+  readonly #exemptPaths = new Set<string>();
   readonly #reservedBytes = new PendingAmount();
   readonly price: ReportPrice;
   /** The first read that the connection's read policy did not send. */
@@ -185,6 +191,22 @@ export class LensReader {
     getOrCreate(this.#limits, unit, () => reportLimit(true, unit, max, path));
   }
 
+  get isSample(): boolean {
+    return this.#budget.isSample === true;
+  }
+
+  /** Call this before a decisive znode is read. */
+  exemptFromSampling(path: string): void {
+    if (this.isSample && this.#exemptPaths.size < MAX_DECISIVE_ZNODES) this.#exemptPaths.add(path);
+  }
+
+  /** For a sample, returns only the first items of a level, so that requests remain for the next ones. */
+  takeSample<T>(items: readonly T[] = []): readonly T[] {
+    if (!this.isSample || items.length <= SAMPLED_ITEMS) return items;
+    this.recordUnread(items.length - SAMPLED_ITEMS, 'requests', this.#budget.requests);
+    return items.slice(0, SAMPLED_ITEMS);
+  }
+
   recordDecisive(path: string, stat: ZnodeLookupResult<Stat>): void {
     if (stat === undefined || this.decisive.size >= MAX_DECISIVE_ZNODES || findPathViolation(path) !== null) return;
     getOrCreate(this.decisive, path, () => toRevision(stat));
@@ -219,7 +241,7 @@ export class LensReader {
         this.recordUnread(stat.numChildren, 'children', this.#budget.children, path);
         return undefined;
       }
-      if (!this.#takeRequest()) return undefined;
+      if (!this.#takeRequest(path)) return undefined;
       const reservedBytes = estimateListBytes(stat.numChildren);
       this.price.add(LIST_BYTES + path.length + stat.numChildren * NAME_PREFIX_BYTES, reservedBytes);
       const names = await this.#send(path, reservedBytes, true, async () => {
@@ -269,7 +291,7 @@ export class LensReader {
   async #readStat(path: string, isForValue = false): Promise<ZnodeLookupResult<Stat>> {
     // A lens may build a path from the data of another znode, so the path may be invalid. Treat it as a missing znode.
     if (findPathViolation(path) !== null) return null;
-    if (!this.#takeRequest()) return undefined;
+    if (!this.#takeRequest(path)) return undefined;
     this.price.add(STAT_BYTES + path.length + (isForValue ? VALUE_BYTES + path.length : 0));
     return this.#send(path, 0, true, () =>
       this.price.pendingStats.holdDuring(1, async () => {
@@ -280,14 +302,14 @@ export class LensReader {
     );
   }
 
-  #takeRequest(): boolean {
+  #takeRequest(path: string): boolean {
     throwIfCancelled(this.source.signal);
     // The requests of a withheld level were never sent, so they have not reached a limit.
     if (this.isBudgetExhausted && this.price.neededBytes > this.price.maxBytes) {
       this.unread++;
       return false;
     }
-    if (this.isBudgetExhausted) {
+    if (this.isBudgetExhausted && !this.#exemptPaths.has(path)) {
       const unit = this.remainingRequests <= 0 ? 'requests' : 'bytes';
       this.recordUnread(1, unit, this.#budget[unit]);
       return false;
@@ -305,7 +327,8 @@ export class LensReader {
   ): Promise<ZnodeLookupResult<T>> {
     if (!(await this.price.admit())) return void this.unread++;
     const reserved = this.#reservedBytes;
-    while (this.bytes + reserved.value + bytes > this.#budget.bytes) {
+    const isExempt = this.#exemptPaths.has(path) && bytes < LARGE_REPLY_BYTES;
+    while (!isExempt && this.bytes + reserved.value + bytes > this.#budget.bytes) {
       if (reserved.value === 0) return void this.recordUnread(1, 'bytes', this.#budget.bytes);
       // Most lists are shorter than their reservation.
       await reserved.waitForZero();

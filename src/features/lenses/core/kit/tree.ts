@@ -74,7 +74,7 @@ export class LensTree {
    * unknown.
    */
   async listChildren(path: string): Promise<readonly string[] | undefined> {
-    const names = await this.reader.listChildren(this.path(path));
+    const names = await this.reader.listChildren(this.#prepareRead(path));
     if (this.#isDecisive) await this.#readStat(path);
     return names === null ? [] : names;
   }
@@ -91,7 +91,7 @@ export class LensTree {
   }
 
   async read(path: string): Promise<ZnodeLookupResult<LensZnodeWithData>> {
-    const node = await this.reader.read(this.path(path));
+    const node = await this.reader.read(this.#prepareRead(path));
     if (this.#isDecisive) this.reader.recordDecisive(this.path(path), node && node.stat);
     return node && { ...this.#createNodeInfo(path, node.stat), data: node.data, text: node.text };
   }
@@ -133,8 +133,14 @@ export class LensTree {
     return (await this.reader.map(items ?? [], task, requestsPerItem)).filter((result) => result != null);
   }
 
+  #prepareRead(relative: string): string {
+    const path = this.path(relative);
+    if (this.#isDecisive) this.reader.exemptFromSampling(path);
+    return path;
+  }
+
   async #readStat(path: string): Promise<ZnodeLookupResult<Stat>> {
-    const stat = await this.reader.stat(this.path(path));
+    const stat = await this.reader.stat(this.#prepareRead(path));
     if (this.#isDecisive) this.reader.recordDecisive(this.path(path), stat);
     return stat;
   }

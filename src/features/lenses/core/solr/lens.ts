@@ -71,7 +71,7 @@ export const solrLens: Lens = {
               total: shards.length,
             }),
       findings: findSolrProblems(cloud, shards, tree),
-      tables: buildTables(cloud, shards, tree.reader.price.isExceeded),
+      tables: buildTables(cloud, shards, tree.reader.price.isExceeded || tree.reader.isSample),
       answers: [
         createLensQuestionAndAnswer(
           SOLR_SUMMARY_QUESTION_TEXTS.overseer,

@@ -29,13 +29,16 @@ const table = ref<(typeof TABLES)[number]>('subtrees');
 const pathOf = ({ path }: { path: string }): string => path;
 const createNumericColumn = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'children'>(
   key: Key,
-): TableColumn<Record<Key, number>> => ({
+): TableColumn<Record<Key, number> & { isLowerBound?: boolean | undefined; isUnlisted?: boolean | undefined }> => ({
   key,
   label: t(`search.space.${key}`),
   width: '84px',
   numeric: true,
   spare: key === 'ephemerals',
-  text: (row) => (row[key] === 0 ? '' : (key === 'bytes' ? bytes : number)(row[key])),
+  text(row) {
+    if (row.isLowerBound ? row[key] === 0 : row.isUnlisted && key === 'bytes') return t('common.unknown');
+    return row[key] === 0 ? '' : `${row.isLowerBound ? '≥ ' : ''}${(key === 'bytes' ? bytes : number)(row[key])}`;
+  },
   compare: (a, b) => b[key] - a[key],
 });
 const pathColumn = computed<TableColumn<{ path: string }>>(() => ({
@@ -101,8 +104,11 @@ const replySizes = computed(() =>
       @update:selected="$event && emit('open', $event)"
     >
       <template #limit="{ row }"
-        >{{ `${Math.round((100 * row.bytes) / limit)}%` }}
-        <ProportionBar :share="row.bytes / limit" :variant="getSizeLimitSeverity(row.bytes / limit)"
+        >{{ row.isUnlisted ? t('common.unknown') : `${Math.round((100 * row.bytes) / limit)}%` }}
+        <ProportionBar
+          v-if="!row.isUnlisted"
+          :share="row.bytes / limit"
+          :variant="getSizeLimitSeverity(row.bytes / limit)"
       /></template>
     </DataTable>
   </div>

@@ -5,7 +5,6 @@
  */
 import { RefreshCw } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { isWideParent } from '#core/model/read-cost.ts';
 import { isInSubtree, getZnodeName, listPathsFromRoot } from '#core/model/znode-path.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -86,13 +85,10 @@ const isLarge = computed(
 );
 const title = computed(() => {
   if (rootSubtree.value === undefined) return t(walk.isActive ? 'search.space.measuring' : 'search.space.notYet');
-  return count(
-    report.value?.estimated === true ? 'search.space.about' : 'search.space.total',
-    rootSubtree.value.nodes,
-    {
-      size: bytes(rootSubtree.value.bytes),
-    },
-  );
+  const estimate = rootSubtree.value.isLowerBound ? 'search.space.atLeast' : 'search.space.about';
+  return count(report.value?.estimated === true ? estimate : 'search.space.total', rootSubtree.value.nodes, {
+    size: bytes(rootSubtree.value.bytes),
+  });
 });
 const fullScanLabel = computed(() => {
   const nodes = rootSubtree.value?.nodes ?? nodeCount.value;
@@ -103,11 +99,8 @@ const fullScanLabel = computed(() => {
 
 const measure = (sample: boolean): void => void store.measure(connectionId, sample);
 const open = (path: string): void => void tree.goTo(connectionId, path);
-/** A sample does not list a wide parent, so the size of that list rests on a typical name length. */
-const isAssumed = (what: string, children: number): boolean =>
-  what === 'lists' && report.value?.estimated === true && isWideParent(children);
 const formatFinding = ({ what, path, bytes: size, children }: NodeNearSizeLimit): string =>
-  count(`search.space.near.${isAssumed(what, children) ? 'unlisted' : what}`, children, {
+  count(`search.space.near.${what}`, children, {
     path,
     size: bytes(size),
     percent: Math.round((100 * size) / access.value.juteMaxBuffer),

@@ -57,7 +57,7 @@ export const findNodesNearSizeLimit = (report: SpaceUsageReport, juteMaxBuffer: 
     .flatMap((what) =>
       report[what].flatMap((replySize) => {
         const severity = getSizeLimitSeverity(replySize.bytes / juteMaxBuffer);
-        return severity === null ? [] : [{ ...replySize, what, severity }];
+        return severity === null || replySize.isUnlisted ? [] : [{ ...replySize, what, severity }];
       }),
     )
     .sort((a, b) => b.bytes - a.bytes);

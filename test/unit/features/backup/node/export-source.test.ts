@@ -1,11 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { ZooKeeper } from '#core/client/api.ts';
-import { ReadPolicy } from '#core/client/read-policy.ts';
+import type { LargeReadLoss } from '#core/client/loss-backoff.ts';
+import { ReadWithheldError, type ReadPolicy } from '#core/client/read-policy.ts';
+import type { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import type { CaptureTarget } from '#features/backup/core/source.ts';
 import { createExportSource } from '#features/backup/node/remote/export-source.ts';
-import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 
 const runJob = vi.hoisted(() => vi.fn<(source: JobSessionProvider) => Promise<unknown>>());
 
@@ -21,42 +21,75 @@ const TARGET: CaptureTarget = {
   addExport: async (_extension, produce) => void (await produce(() => Promise.resolve())),
 };
 
-test('an export that lost a server is repeated gently, after a growing pause, once that server is back', async () => {
-  vi.useFakeTimers({ toFake: ['Date'] });
+/** Returns a function that runs one export after a wait, and says how it was read and how it ended. */
+function startBackup() {
+  vi.useFakeTimers();
+  let policy: ReadPolicy;
   const source = createExportSource({
     connect: 'zk',
     archive: 'archive',
-    createSessions: vi.fn().mockResolvedValue({}),
+    createSessions: vi.fn().mockImplementation(({ readPolicy }: RequestScheduler) => {
+      policy = readPolicy;
+      return {};
+    }),
     closeRoute: vi.fn(),
     onWarning: vi.fn(),
     timeoutMs: 1_000,
     intervalMs: 60_000,
   });
-  const isServerBack = vi.fn().mockResolvedValue(true);
-  async function captureAfter(minutes: number, end: 'done' | 'failed' | 'lost'): Promise<string> {
-    vi.advanceTimersByTime(minutes * 60_000);
+  return async (minutes: number, event?: 'loss' | 'lossDuringList' | 'needsList'): Promise<string> => {
+    await vi.advanceTimersByTimeAsync(minutes * 60_000);
     let manner = 'withheld';
-    runJob.mockImplementation(async (sessions) => {
-      const readPolicy = new ReadPolicy(nodeJsClock);
-      await sessions.verify?.({ readPolicy } as ZooKeeper);
-      manner = readPolicy.loss === null ? 'normal' : 'gentle';
-      if (end === 'lost') readPolicy.setLoss({ server: 'zk', atMs: Date.now(), wideParent: null, isServerBack });
-      const failure = end === 'done' ? null : new UsageError('Unreachable', end);
+    runJob.mockImplementation(async () => {
+      manner = policy.backoff.loss === null ? 'normal' : 'gentle';
+      let failure: UsageError | null = event === 'needsList' ? new ReadWithheldError('lostServer', 0, 'list') : null;
+      if (event === 'loss' || event === 'lossDuringList') {
+        const loss: LargeReadLoss = {
+          server: 'zk',
+          others: [],
+          atMs: Date.now(),
+          connectedAtMs: Date.now() - 1,
+          wideParent: event === 'loss' ? null : '/wide',
+          mayBeCached: false,
+          probe: () => Promise.resolve('closed'),
+          hasSessionEnded: () => false,
+        };
+        policy.backoff.record(loss);
+        await vi.advanceTimersByTimeAsync(1_000);
+        if ((await policy.backoff.findStop(loss)) !== null) failure = new UsageError('Unreachable', 'stopped');
+      }
       return { failure, progress: { leftOut: {}, counts: {} } };
     });
-    const [result] = await Promise.allSettled([source.capture(TARGET, new AbortController().signal)]);
-    return `${manner} ${result.status}`;
-  }
+    const end = await source.capture(TARGET, new AbortController().signal).then(
+      () => 'done',
+      ({ message }: Error) => message.split(':')[0],
+    );
+    return `${manner}, ${end}`;
+  };
+}
 
-  expect(await captureAfter(0, 'failed')).toBe('normal rejected');
-  expect(await captureAfter(1, 'lost')).toBe('normal rejected');
-  expect(await captureAfter(9, 'done')).toBe('withheld rejected');
-  expect(await captureAfter(1, 'lost')).toBe('gentle rejected');
-  expect(await captureAfter(19, 'done')).toBe('withheld rejected');
-  isServerBack.mockResolvedValueOnce(false);
-  expect(await captureAfter(1, 'done')).toBe('withheld rejected');
-  expect(await captureAfter(1, 'failed')).toBe('gentle rejected');
-  expect(await captureAfter(1, 'done')).toBe('gentle fulfilled');
-  expect(await captureAfter(1, 'failed')).toBe('normal rejected');
-  expect(await captureAfter(1, 'done')).toBe('normal fulfilled');
+test('exports continue without a retired server', async () => {
+  const captureAfter = startBackup();
+  expect(await captureAfter(0, 'loss')).toBe('normal, done');
+  expect(await captureAfter(1)).toBe('gentle, done');
+  await captureAfter(60);
+  expect(await captureAfter(1)).toBe('normal, done');
+});
+
+test('after a stop, the backup says why it waits, and tries again after a pause that doubles', async () => {
+  const captureAfter = startBackup();
+  await captureAfter(0, 'loss');
+  expect(await captureAfter(1, 'loss')).toBe('gentle, stopped');
+  expect(await captureAfter(9)).toBe('withheld, large reads are paused for 10 minutes');
+  expect(await captureAfter(1, 'loss')).toBe('gentle, stopped');
+  expect(await captureAfter(19)).toBe('withheld, large reads are paused for 20 minutes');
+  expect(await captureAfter(1)).toBe('gentle, done');
+});
+
+test('an export that still needs a lost list waits longer, and succeeds once that parent has shrunk', async () => {
+  const captureAfter = startBackup();
+  expect(await captureAfter(0, 'lossDuringList')).toBe('normal, stopped');
+  expect(await captureAfter(10, 'needsList')).toBe('gentle, list');
+  expect(await captureAfter(19)).toBe('withheld, large reads are paused for 20 minutes');
+  expect(await captureAfter(1)).toBe('gentle, done');
 });

@@ -6,7 +6,7 @@ export const workbenchMessages = {
   closeConnection: 'Close {name}',
   productionBand: 'Production: {name}',
   largeReads: {
-    paused: 'Large automatic reads are paused',
+    paused: 'Some large reads are paused',
     reason:
       'The connection to {server} was lost during a large read at {time}. Check the memory of that server before you resume.',
     resume: 'Resume large reads',

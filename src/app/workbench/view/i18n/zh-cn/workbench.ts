@@ -9,7 +9,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   closeConnection: '关闭 {name}',
   productionBand: '生产环境：{name}',
   largeReads: {
-    paused: '已暂停自动读取大量数据',
+    paused: '部分大数据量读取已暂停',
     reason: '{time} 读取大量数据时，与 {server} 的连接中断。恢复前请先检查该服务器的内存。',
     resume: '恢复读取',
     resumeFailed: '无法恢复读取',

@@ -10,6 +10,9 @@ export const lensesMessages = {
   live: 'Live',
   followsDecisive: 'Large report: read again when one of {n} key {n|znode|znodes} changes, or on Refresh',
   changedSince: 'Changed since the check at {time}',
+  sampled: 'Found in a sample at {time}, so the counts can be higher.',
+  summaryNow: '{name} now has {now}',
+  summaryBefore: 'At {time}, it had {before}.',
   partly:
     'At least {n} {n|znode has|znodes have} not been read, and the findings and counts do not cover {n|it|them}. Reading the rest takes two requests per znode. You can cancel at any time.',
   beyond: 'At least {n} {n|znode has|znodes have} not been read, and the findings and counts do not cover {n|it|them}.',
@@ -22,10 +25,9 @@ export const lensesMessages = {
     large: 'The {name} report is too large to read automatically',
     largeText: 'To protect the server, Zooscope reads this report only when you ask for it.',
     notUpdated: 'The {name} report was read, but is too large to keep up to date',
-    notUpdatedText: 'To protect the server, Refresh does not read it again. Click Read report for a newer result.',
-    delayed: 'The {name} report is delayed',
-    delayedText:
-      'The budget for automatic reads is spent for now. Zooscope will read the report when the budget allows.',
+    notUpdatedText: 'Zooscope follows only its key znodes. Click Read report for a newer result.',
+    delayed: 'The {name} report is being read slowly',
+    delayedText: 'This limits the load on the server. Refresh reads it at once.',
     paused: 'The {name} report is paused',
     pausedText:
       'The connection to {server} was lost during a large read. Check that server before you read the report.',

@@ -3,6 +3,7 @@
 export const spaceUsageTexts = {
   measuring: 'Measuring…',
   total: '{size} in {n} {n|znode|znodes}',
+  atLeast: 'At least {size} in {n} {n|znode|znodes}',
   about: 'About {size} in {n} {n|znode|znodes}',
   estimated: 'Estimated from a sample of {n} {n|znode|znodes}. A few large znodes can distort the result.',
   notYet: 'Not measured yet',
@@ -35,8 +36,6 @@ export const spaceUsageTexts = {
     values: 'The data of {path} is {size}, which is {percent}% of jute.maxbuffer',
     valuesText: 'The server disconnects a client that writes data larger than jute.maxbuffer.',
     lists: 'The child list of {path} ({n} {n|child|children}) is {percent}% of jute.maxbuffer',
-    unlisted:
-      'The child list of {path} ({n} {n|child|children}) was not read. With typical names, it is {percent}% of jute.maxbuffer',
     listsText: 'Java clients cannot read a child list that exceeds jute.maxbuffer. Zooscope can still read it.',
   },
   listBytes: 'Child list size',

@@ -6,6 +6,7 @@ import type { TranslationOf } from '#app/shared/view/i18n/message-types.ts';
 export const spaceUsageTexts: TranslationOf<typeof en.spaceUsageTexts> = {
   measuring: '正在统计…',
   total: '{n} 个节点，共 {size}',
+  atLeast: '至少 {n} 个节点，至少 {size}',
   about: '约 {n} 个节点，共约 {size}',
   estimated: '根据 {n} 个抽样节点估算。个别大节点可能导致结果偏差较大。',
   notYet: '尚未统计',
@@ -37,7 +38,6 @@ export const spaceUsageTexts: TranslationOf<typeof en.spaceUsageTexts> = {
     values: '{path} 的数据大小为 {size}，占 jute.maxbuffer 的 {percent}%',
     valuesText: '客户端写入的数据超过 jute.maxbuffer 时，服务器会断开连接。',
     lists: '{path} 有 {n} 个子节点，子节点列表占 jute.maxbuffer 的 {percent}%',
-    unlisted: '{path} 有 {n} 个子节点，列表未读取。按常见名称长度估算，约占 jute.maxbuffer 的 {percent}%',
     listsText: '子节点列表超过 jute.maxbuffer 后，Java 客户端将无法读取该列表，但 Zooscope 仍可读取。',
   },
   listBytes: '子节点列表大小',

@@ -47,7 +47,7 @@ export const client: BackendTranslations<typeof clientMessages> = {
     hugeListDeclined: '您已取消列出 {path} 的 {count} 个子节点',
     lostList:
       '未列出 {path}，因为上次列出时与 {server} 的连接中断。请先检查各服务器的堆内存，再点击“恢复读取”，或重新启动命令',
-    largeReadsPaused: '大数据量读取已暂停，因为读取期间与 {server} 的连接中断',
+    largeReadsPaused: '大数据量读取暂停 {minutes} 分钟：{cause}',
     requestTooLarge: '请求大小为 {bytes} 字节，超过了 {max} 字节的上限（jute.maxbuffer）',
     ttlOutOfRange: 'TTL 必须在 1 到 {max} 毫秒之间',
     multiFailed: '第 {index} 个操作（共 {count} 个）失败：{cause}',

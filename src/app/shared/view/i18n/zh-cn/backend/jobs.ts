@@ -9,7 +9,9 @@ export const job: BackendTranslations<typeof jobMessages> = {
     unreachable: '{seconds} 秒内未能连接到 {name}：{cause}',
     lostServerSilent:
       '读取大量数据时与 {server} 的连接中断，此后该服务器一直没有响应。为避免下一台服务器也耗尽内存，未重试这些读取。请先检查该服务器的日志和堆内存，再继续',
-    lostAgain: '尽管已降低速度，读取大量数据时与 {server} 的连接仍然中断。请先检查各服务器的日志和堆内存，再继续',
+    lostAgain: '读取大量数据时，与 {server} 的连接多次中断。请先检查各服务器的日志和堆内存，再继续',
+    lostSecondServer:
+      '读取大量数据时 {server} 停止运行，而 {other} 尚未恢复。请先检查这两台服务器的日志和堆内存，再继续',
     lostDuringList:
       '列出 {path} 的子节点时与 {server} 的连接中断。为避免下一台服务器也耗尽内存，未重试该请求。请排除该节点，或先检查各服务器的堆内存，再继续',
     invalidLog: '进度文件无效，无法继续任务。请重新开始',

@@ -1,0 +1,43 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
+import { LossBackoff } from '#core/client/loss-backoff.ts';
+import { nodeJsClock } from '#platform/runtime/node-clock.ts';
+
+const SERVERS = ['a', 'b', 'c', 'd', 'e'];
+
+afterEach(() => void vi.useRealTimers());
+
+test('in random sequences, only a server that goes down twice, or beside another, causes a pause', async () => {
+  vi.useFakeTimers();
+  const outcomes = new Set<boolean>();
+  for (let seed = 1; seed <= 60; seed++) {
+    const random = createSeededRandom(seed);
+    const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)]!;
+    const backoff = new LossBackoff(nodeJsClock);
+    const [down, crashed] = [new Set<string>(), new Set<string>()];
+    let state: 'serving' | 'notServing' | 'silent' = 'serving';
+    const probe = (name: string) => Promise.resolve(state !== 'silent' && down.has(name) ? ('closed' as const) : state);
+    let mustPause = false;
+    for (let step = 0; step < 8 && !mustPause; step++) {
+      const server = pick(SERVERS.filter((name) => !down.has(name)));
+      const fault = pick(['crash', 'notServing', 'silent'] as const);
+      mustPause = fault === 'crash' && (crashed.has(server) || down.size > 0);
+      if (fault === 'crash') for (const set of [down, crashed]) set.add(server);
+      else state = fault;
+      const others = SERVERS.filter((name) => name !== server);
+      const loss = { server, others, probe, connectedAtMs: Date.now() - 1, wideParent: null, mayBeCached: false };
+      // The sessions of a window and its jobs notice one fault at different times.
+      for (let sessions = pick([1, 2, 3]); sessions > 0; sessions--) {
+        backoff.record({ ...loss, atMs: Date.now(), hasSessionEnded: () => false });
+        await vi.advanceTimersByTimeAsync(pick([0, 2_000]));
+      }
+      await vi.advanceTimersByTimeAsync(5_000);
+      state = 'serving';
+      await vi.advanceTimersByTimeAsync(5_000);
+      expect(backoff.pause !== null, `seed ${seed}, step ${step}`).toBe(mustPause);
+      if (pick([true, false])) down.clear();
+    }
+    outcomes.add(mustPause);
+  }
+  expect(outcomes.size).toBe(2);
+});
