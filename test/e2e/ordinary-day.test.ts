@@ -15,14 +15,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { spawnCli } from './cli-process.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { captureScreenshotOnFailure, captureScreenshotVariants, openAppPage, type AppPage } from './support/browser.ts';
-import {
-  expandTreeRow,
-  getTreeRow,
-  navigateToNode,
-  openApplication,
-  runPaletteCommand,
-  waitUntilConnected,
-} from './support/workbench.ts';
+import { expandTreeRow, getTreeRow, navigateToNode, openApplication, waitUntilConnected } from './support/workbench.ts';
 
 const LONG = { timeout: 120_000 };
 const LARGE_VALUES = 120;
@@ -96,14 +89,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'an ordinary day on
     await page.getByText('report is being read slowly').first().waitFor(LONG);
     for (const id of [1, 2]) await rig.endSessionOf(`/kafka/brokers/ids/${id}`);
     await page
-      .getByText(/2 brokers.*not registered|Brokers 1.*2/)
+      .getByText(/^Brokers 1.*2 are not registered/)
       .first()
       .waitFor();
     expect(await page.getByRole('button', { name: /^Read report/ }).count()).toBe(0);
     await captureScreenshotVariants(app, page, 'day-outage');
     await openApplication(page, 'Kafka');
     await captureScreenshotVariants(app, page, 'day-sample');
-    await runPaletteCommand(page, 'Show overview');
     await openApplication(page, 'Dubbo');
     using traffic = rig.traffic.record();
     await page.getByRole('button', { name: 'Refresh', exact: true }).last().click();

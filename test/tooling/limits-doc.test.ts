@@ -23,7 +23,11 @@ import { MAX_CONNECT_STRING_LENGTH } from '../../src/core/model/connect-string.t
 import { MAX_DELETION_BURSTS } from '../../src/features/data-dir/core/log/deletion-bursts.ts';
 import { MAX_ZNODES_PER_RESTORE_JOB } from '../../src/features/data-dir/core/undo-session.ts';
 import { MAX_OPEN_CONNECTIONS } from '../../src/app/connections/service/connections-service.ts';
-import { MAX_AUTOMATIC_RESULT_BYTES, WIDE_PARENT_CHILDREN } from '../../src/core/model/read-cost.ts';
+import {
+  HUGE_LIST_CHILDREN,
+  MAX_AUTOMATIC_RESULT_BYTES,
+  WIDE_PARENT_CHILDREN,
+} from '../../src/core/model/read-cost.ts';
 import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
 import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/find-below.ts';
 import { MAX_MERGE_LINES } from '../../src/app/values/core/merge-text.ts';
@@ -157,7 +161,8 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Imported folder, third-party export, or edited export that needs sorting':
     formatMebibytes(MAX_IN_MEMORY_EXPORT_BYTES),
   'Znodes read by a path rule': formatNumber(MAX_NODES_PER_PATH_RULE),
-  'Children of a znode that a watch or a path rule lists': formatNumber(WIDE_PARENT_CHILDREN),
+  'Children of wide parents that a path rule lists': formatNumber(HUGE_LIST_CHILDREN),
+  'Children of a znode that a watch lists': formatNumber(WIDE_PARENT_CHILDREN),
   'Alert rules': `${formatNumber(MAX_RULES_FILE_BYTES)} bytes, ${MAX_PATH_ALERT_RULES} path rules, ${MAX_ALERT_RECEIVERS} webhooks, ${MAX_ALERT_RECEIVERS} commands`,
   'Health events per connection': formatNumber(MAX_HEALTH_EVENTS),
   'Imported connections file': `${formatMebibytes(MAX_CONNECTION_FILE_BYTES)}, ${formatNumber(MAX_CONNECTIONS_PER_FILE)} connections`,

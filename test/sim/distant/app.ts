@@ -34,8 +34,8 @@ export class DistantApp {
   }
 
   /** Starts the server with the given znodes, which must list parents first, and connects the app. */
-  static async start(paths: readonly string[]): Promise<DistantApp> {
-    const app = new DistantApp(await DistantServer.start({ roundTripMs: ROUND_TRIP_MS }));
+  static async start(paths: readonly string[], roundTripMs = ROUND_TRIP_MS): Promise<DistantApp> {
+    const app = new DistantApp(await DistantServer.start({ roundTripMs }));
     await app.server.populate(paths);
     const profile = await app.call('profiles.save', createProfileDraft({ connectString: 'zk:2181' }));
     app.connectionId = (await app.call('connections.open', { profileId: profile.id })).connectionId;

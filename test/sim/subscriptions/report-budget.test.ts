@@ -101,8 +101,8 @@ test('Refresh reads 10 MB of all reports at once, and the rest within the budget
 });
 
 test('a report whose names are longer than assumed stops at about its limit', async () => {
-  const paths = Array.from({ length: 3_000 }, (_, at) =>
-    buildDubboUrlPath(`com.shop.S${at % 100}`, 'providers', `10.0.0.1:${at}`, `pad=${'x'.repeat(4_000)}`),
+  const paths = Array.from({ length: 10_000 }, (_, at) =>
+    buildDubboUrlPath(`com.shop.S${at % 500}`, 'providers', `10.0.0.1:${at}`, `pad=${'x'.repeat(1_000)}`),
   );
   const { world, network, listTitles } = await showOverview({
     ...HEALTHY_PRODUCT_TREES.dubbo,
@@ -110,7 +110,7 @@ test('a report whose names are longer than assumed stops at about its limit', as
   });
   await world.advance(300_000);
   expect(listTitles()).toContain('The Dubbo report is too large to read automatically');
-  expect(network.receivedBytes).toBeLessThan(11e6);
+  expect(network.receivedBytes).toBeLessThan(8e6);
 });
 
 test.each([

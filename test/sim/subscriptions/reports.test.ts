@@ -186,7 +186,8 @@ test('a report with more znodes than watches follows the decisive ones, at a bou
     await world.delete(`${BROKERS}/1`);
     await world.advance(500);
   });
-  expect(requests.filter((request) => request === 'multiRead /kafka/cluster/id').length).toBeLessThanOrEqual(2 * 4);
+  // The samples count towards these four reports.
+  expect(requests.length).toBeLessThanOrEqual(4 * follower.state.value.lastRead!.requests);
   expect(follower.state.value.hasChanged).toBe(true);
   await world.advance(110_000);
   expect([follower.isCurrent.value, follower.state.value.report?.product.brief]).toMatchObject([

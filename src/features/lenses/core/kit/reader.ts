@@ -73,7 +73,7 @@ export interface LensReadBudget {
   readonly children: number;
   /** If the whole result would cost more bytes than this, reading stops before the level that exceeds it. */
   readonly maxPrice?: number;
-  /** In a sample, the limits do not apply to small, decisive znodes. */
+  /** In a sample, decisive znodes may exceed the limits a little. */
   readonly isSample?: boolean;
 }
 
@@ -327,8 +327,8 @@ export class LensReader {
   ): Promise<ZnodeLookupResult<T>> {
     if (!(await this.price.admit())) return void this.unread++;
     const reserved = this.#reservedBytes;
-    const isExempt = this.#exemptPaths.has(path) && bytes < LARGE_REPLY_BYTES;
-    while (!isExempt && this.bytes + reserved.value + bytes > this.#budget.bytes) {
+    const maxBytes = this.#budget.bytes + (this.#exemptPaths.has(path) ? LARGE_REPLY_BYTES : 0);
+    while (this.bytes + reserved.value + bytes > maxBytes) {
       if (reserved.value === 0) return void this.recordUnread(1, 'bytes', this.#budget.bytes);
       // Most lists are shorter than their reservation.
       await reserved.waitForZero();
