@@ -1,6 +1,6 @@
 /** Tests the warnings and confirmations of the ACL tab. test/e2e/acl-editor.test.ts tests it on Apache's server. */
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { defineComponent, h } from 'vue';
 import AclTab from '#app/acl/view/AclTab.vue';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
@@ -9,6 +9,11 @@ import { provideNodeSaveAction } from '#app/znodes/view/node-save-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { click, fill, isDisabled, selectOption, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
+
+vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
+  __esModule: true,
+  default: { inheritAttrs: false, render: () => null },
+}));
 
 const DEPLOY = `digest:deploy:${'A'.repeat(27)}=`;
 
@@ -51,8 +56,10 @@ test('saving the ACL of one znode warns of wider access and of a lockout, and a 
   );
   expect(preview?.querySelector('.right.no')?.textContent).toContain('Admin');
   await click('Save');
-  expect(document.querySelector('[role=alertdialog]')?.textContent).toContain('You lose ADMIN on 1 znode.');
-  await click('Cancel');
+  expect(document.querySelector('[role=dialog] .callout.error')?.textContent).toContain(
+    'Nobody keeps ADMIN on 1 znode.',
+  );
+  await click('Keep editing');
   await click('Admin permission for entry 1');
   await click('Save');
   await waitForText('Saved the ACL of /live');
@@ -80,7 +87,8 @@ test('on production, a change that removes ADMIN needs an acknowledgement and th
   for (const name of ['Admin', 'Read', 'Write', 'Create', 'Delete']) await click(`${name} permission for entry 1`);
   await waitForText('This change would remove every ACL entry');
   for (const name of ['Read', 'Write', 'Create', 'Delete']) await click(`${name} permission for entry 1`);
-  await waitForText('You lose ADMIN on 5 znodes.');
+  await waitForText('Nobody keeps ADMIN on 4 znodes.');
+  await waitForText('You lose ADMIN on 1 znode.');
 
   await click('Apply to 5 znodes…');
   await fill(/^Type “live”/, 'live');
@@ -93,4 +101,19 @@ test('on production, a change that removes ADMIN needs an acknowledgement and th
   await waitForText('Changed the ACLs of 5 znodes');
   expect(readAcl('/live/payments')).toEqual([`${keeper}:cdrw`]);
   await waitForText('Editing is disabled, because saving would overwrite the real hashes');
+});
+
+test('restricting a znode to another user takes one review, which says who keeps access', async () => {
+  const { readAcl } = await openAclTab({ environment: 'production', readOnly: true });
+  await click('Add user…');
+  await fill('User', 'app');
+  await fill('Password', 'pw');
+  await click('Restrict to this user');
+  await click('Save');
+  await waitForText('Can change the ACLdigest:app');
+  expect(document.querySelector('[role=dialog] .callout.error')).toBeNull();
+  expect(document.querySelector('[role=dialog]')?.textContent).toContain('You lose ADMIN');
+  await click('Allow writes and save anyway');
+  await waitForText('Saved the ACL of /live');
+  expect(readAcl('/live')).toEqual([expect.stringMatching(/^digest:app:.*:cdrwa$/)]);
 });

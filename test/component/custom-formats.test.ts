@@ -468,15 +468,14 @@ describe('conflicts and Save all', () => {
     );
   });
 
-  test('a Key/value edit on a path of the format is written only after a question', async () => {
+  test('Save all warns of a Key/value edit on a path of the format', async () => {
     const { harness, connectionId, showDialog, readStored } = await openFormatWindow();
     for (const path of ['/a', '/a/b']) harness.ensemble.put(path, 'old');
     useWorkbenchStore().openNode(connectionId, '/a', true);
     const shown = await harness.call('node.read', { connectionId, path: '/a/b' });
     useConfigurationStore().edit(toConfigTableId(connectionId, '/a'), '/a/b', shown, toUtf8Bytes('new'));
     await showDialog({ kind: 'saveAll', connectionId });
-    await click('Change 1 value');
-    await waitForText('Save without encoding?');
+    await waitForText('this value would be stored as it is');
     expect(readStored('/a/b')).toBe('old');
   });
 });

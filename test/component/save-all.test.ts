@@ -66,12 +66,11 @@ test.each([
   expect([await isDisabled('Change 2 values'), await listHistory()]).toEqual([true, []]);
 });
 
-test('a pasted mask is written only after a question', async () => {
+test('a pasted mask is a warning in the review, and no second question', async () => {
   const { listHistory } = await review('password=••••••');
-  await click('Change 2 values');
-  await waitForText('Save anyway');
+  await waitForText('Applications would read these dots');
   expect(await listHistory()).toEqual([]);
-  await click('Save anyway');
+  await click('Change 2 values');
   await waitForText('Changed 2 values');
 });
 
@@ -120,4 +119,24 @@ test('a discarded save is not reported as withdrawn if its first transaction was
   await waitForText('Changed only 1 of 2 values');
   const texts = useToastsStore().recent.map(({ text }) => text);
   expect(texts.filter((text) => /withdr[ae]w/i.test(text))).toEqual([expect.stringContaining('It was too late')]);
+});
+
+test.each([
+  [10, false],
+  [11, true],
+])('in production, %i values need the typed name: %s', async (total, needsName) => {
+  const { harness, connectionId, showDialog } = await openWindow({ environment: 'production', readOnly: true });
+  harness.ensemble.put('/a');
+  useWorkbenchStore().openNode(connectionId, '/a', true);
+  for (let at = 0; at < total; at++) {
+    const path = `/a/${at}`;
+    harness.ensemble.put(path, 'old');
+    const shown = await harness.call('node.read', { connectionId, path });
+    useConfigurationStore().edit(toConfigTableId(connectionId, '/a'), path, shown, toUtf8Bytes('new'));
+  }
+  await showDialog({ kind: 'saveAll', connectionId });
+  expect(document.body.textContent.includes('to confirm')).toBe(needsName);
+  if (needsName) return;
+  await click('Allow writes and change 10 values');
+  await waitForText('Changed 10 values');
 });

@@ -1,5 +1,6 @@
 /** Tests the rules of the dialogs that create and delete znodes. test/e2e/create-acl.test.ts tests their keyboard use. */
 
+import { flushPromises } from '@vue/test-utils';
 import { expect, test } from 'vitest';
 import { click, fill, findControl, isDisabled, press, selectOption, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
@@ -37,7 +38,7 @@ test('the ACL of a new znode and of its missing parents follows the typed path',
   await waitForText('will not be able to change the ACL');
   await selectOption('ACL', 'Custom…');
   await selectOption('ACL', 'Same as the parent');
-  await waitForText('This ACL is copied from /vault');
+  await waitForText(`New znode${keeper}:cdrwa`);
   await click('Create');
   await waitForText('Created /vault/a/b');
   for (const created of ['/vault/a', '/vault/a/b']) expect(readAcl(created)).toEqual([`${keeper}:cdrwa`]);
@@ -50,6 +51,7 @@ test('the Delete dialog cannot be closed while it runs, and a new preview clears
   });
   const confirmation = /^Type “retired” to confirm/;
   harness.ensemble.put('/retired');
+  harness.ensemble.put('/retired/old');
   await showDialog({ kind: 'deleteNode', connectionId, path: '/retired' });
   await fill(confirmation, 'retired');
   harness.ensemble.put('/retired/late');
@@ -79,4 +81,52 @@ test('a bulk edit asks before it stores a secret mask', async () => {
   await click('Change 1 znode');
   await click('Save anyway');
   await waitFor(() => expect(read()).toBe('password=••••••'));
+});
+
+test.for([
+  ['deleteNode', 'Allow writes and delete 1 znode', 'Deleted /a'],
+  ['renameNode', 'Allow writes and rename', 'Renamed a to b'],
+] as const)('in production, %s of a leaf needs one click, which also allows writes', async ([kind, button, result]) => {
+  const { harness, connectionId, showDialog } = await openWindow({ environment: 'production', readOnly: true });
+  harness.ensemble.put('/a');
+  await showDialog({ kind, connectionId, path: '/a' });
+  if (kind === 'renameNode') await fill('Name', 'b');
+  await click(button);
+  await waitForText(result);
+});
+
+test.for(['deleteNode', 'renameNode'] as const)(
+  'in production, %s of a subtree needs its name, and Enter does not allow writes',
+  async (kind) => {
+    const { harness, connectionId, showDialog, holdCalls } = await openWindow({
+      environment: 'production',
+      readOnly: true,
+    });
+    for (const path of ['/a', '/a/child']) harness.ensemble.put(path);
+    const unlocks = holdCalls('connections.allowWrites');
+    await showDialog({ kind, connectionId, path: '/a' });
+    if (kind === 'renameNode') await fill('Name', 'b');
+    await fill(/to confirm/, 'a');
+    expect(await isDisabled(/^Allow writes and/)).toBe(false);
+    await press(/to confirm/, 'Enter');
+    for (const form of document.forms) form.dispatchEvent(new Event('submit'));
+    await flushPromises();
+    expect([unlocks.count(), document.querySelector('[type=submit], [role=alert]')]).toEqual([0, null]);
+  },
+);
+
+test('in production, deleting an ephemeral leaf needs its name', async () => {
+  const { harness, connectionId, showDialog } = await openWindow({ environment: 'production', readOnly: false });
+  await harness.call('node.create', {
+    connectionId,
+    path: '/a',
+    kind: 'ephemeral',
+    data: null,
+    acl: null,
+    ttlMs: null,
+    parents: false,
+  });
+  await showDialog({ kind: 'deleteNode', connectionId, path: '/a' });
+  await findControl(/to confirm/);
+  expect(await isDisabled('Delete 1 znode')).toBe(true);
 });

@@ -115,3 +115,20 @@ test('Save all offers no way out of a conflict while a save of that value is run
   release();
   await findControl('Keep mine');
 });
+
+test('the review of a read-only connection has the warnings, allows writes and saves', async () => {
+  const { type } = await openEditedZnode({ readOnly: true });
+  type('password=••••••');
+  await pressSave();
+  await waitForText('Applications would read these dots');
+  await click('Allow writes and save anyway');
+  await waitForText('Saved /a');
+});
+
+test('a conflict on a read-only connection is resolved in one dialog', async () => {
+  const { writeTheirs } = await openEditedZnode({ readOnly: true });
+  await writeTheirs();
+  await pressSave();
+  await click(/^Allow writes and overwrite/);
+  await waitForText('Saved /a');
+});

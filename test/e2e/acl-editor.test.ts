@@ -109,7 +109,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await checkbox(page, 'Apply to descendants').click();
     await page.getByRole('radio', { name: 'Add' }).click();
     await clickButton(page, 'Add user…');
-    const dialog = page.getByRole('dialog', { name: 'Add user' });
+    const dialog = page.getByRole('group', { name: 'Add user' });
     await dialog.getByLabel('User').fill('bob');
     await dialog.getByLabel('Password').fill('pw');
     await clickButton(dialog, 'Add read-only');

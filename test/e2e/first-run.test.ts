@@ -160,13 +160,9 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     const table = page.getByRole('table', { name: 'ACL of /made/container' });
     await table.getByRole('checkbox', { name: 'Delete permission for entry 1' }).click();
     await getZnodeDetailPane(page, '/made/container').getByRole('button', { name: 'Add user…' }).click();
-    const dialog = page.getByRole('dialog', { name: 'Add user' });
+    const dialog = page.getByRole('group', { name: 'Add user' });
     await dialog.getByLabel('User').fill('bob');
     await dialog.getByLabel('Password').fill('bobsecret');
-    await dialog
-      .getByRole('status')
-      .getByText(/^bob:.{28}$/)
-      .waitFor();
     await dialog.getByRole('button', { name: 'Add with all permissions' }).click();
     await captureScreenshot(page, 'acl-edited');
     await getZnodeDetailPane(page, '/made/container').getByRole('button', { name: 'Save', exact: true }).click();

@@ -161,7 +161,7 @@ export const ZNODE_SCREENS: Screens = {
     fill('User', 'ann'),
     fill('Password', 'secret'),
   ],
-  lockout: [toggleAdmin, clickButton('Save'), waitForVisibleText('risk losing access?')],
+  lockout: [toggleAdmin, clickButton('Save'), waitForVisibleText('Save anyway')],
   credentials: [
     clickButton('Revert'),
     ({ kazoo }) => kazoo.create('/denied', '', { acl: [{ scheme: 'digest', id: 'ann:x', perms: 31 }] }),
@@ -254,7 +254,7 @@ export const APP_SCREENS: Screens = {
     clickButton('Forgot passphrase?'),
     waitForVisibleText('Current passphrase'),
   ],
-  allowWrites: [clickButton('Connect without credentials'), openNode('/shop'), clickButton(/Allow writes/)],
+  allowWrites: [clickButton('Connect without credentials'), openNode('/shop'), clickButton('Read-only')],
   editConnection: [...openDialog('Edit connection…'), clickButton(/Advanced/)],
   shortcuts: openDialog('Keyboard shortcuts'),
   about: openDialog('About Zooscope'),

@@ -13,6 +13,8 @@ export type PermissionLoss = 'none' | 'possible' | 'certain';
 export interface AclChangeAssessment extends AclComparison {
   readonly adminLoss: PermissionLoss;
   readonly readLoss: PermissionLoss;
+  /** Set if the change removes the last entry with ADMIN permission. */
+  readonly losesLastAdmin?: true;
 }
 
 /** Returns a key that is equal for ACLs with the same entries, regardless of order and duplicates. */
@@ -64,7 +66,13 @@ export function assessAclChange(
     if (!anyoneLosesIt || rightsBefore[right] === false || rightsAfter[right] === true) return 'none';
     return rightsAfter[right] === false ? 'certain' : 'possible';
   };
-  return { ...comparison, adminLoss: findLoss('admin', Perms.ADMIN), readLoss: findLoss('read', Perms.READ) };
+  const hasAdmin = (acl: readonly Acl[]): boolean => acl.some(({ perms }) => (perms & Perms.ADMIN) !== 0);
+  return {
+    ...comparison,
+    adminLoss: findLoss('admin', Perms.ADMIN),
+    readLoss: findLoss('read', Perms.READ),
+    ...(hasAdmin(before) && !hasAdmin(after) && { losesLastAdmin: true }),
+  };
 }
 
 /** Whether the ACL change removes, or may remove, the ADMIN or READ permission of the current session. */

@@ -14,7 +14,7 @@ import AclWarnings from './AclWarnings.vue';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
-import { getProductionConfirmation } from '../../connections/view/stores/connections.ts';
+import { getProductionConfirmation, getWriteUnlock } from '../../connections/view/stores/connections.ts';
 
 const { changes } = defineProps<{
   connectionId: string;
@@ -36,6 +36,7 @@ const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(as
     :title="count('aclEditor.confirmTitle', total, { connection: access.connectionName })"
     :description="t('aclEditor.confirmText', { path })"
     :submit="count('aclEditor.confirm', total)"
+    :unlock="getWriteUnlock(connectionId)"
     :action="() => emit('confirm')"
     :danger="access.production || locksOut"
     :disabled="locksOut && !lockoutAccepted"

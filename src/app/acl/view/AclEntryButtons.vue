@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The buttons below an ACL table that add an entry or fill the table from a template. */
 import { ChevronDown, Plus, UserPlus } from '@lucide/vue';
-import { computed, ref } from 'vue';
+import { computed, ref, nextTick, useTemplateRef } from 'vue';
 import type { Acl } from '#core/model/acl.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -11,12 +11,14 @@ import Button from '../../shared/view/components/base/Button.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import type { MenuItem } from '../../shared/view/components/base/menu-item.ts';
 import { ACL_TEMPLATES, NEW_ACL_ENTRY, type AclTemplate } from './acl-templates.ts';
-import DigestIdDialog from './DigestIdDialog.vue';
+import DigestUserFields from './DigestUserFields.vue';
 
 const { connectionId, path = undefined } = defineProps<{
   connectionId: string;
   /** The znode being edited, if there is only one. Its parent's ACL is offered as a template. */
   path?: string | undefined;
+  /** Whether the entries are permissions to add or remove, rather than a whole ACL. */
+  isIncremental?: boolean;
 }>();
 const entries = defineModel<readonly Acl[]>({ required: true });
 const { t } = useText();
@@ -25,6 +27,18 @@ const addingUser = ref<boolean>(false);
 
 function add(entry: Acl): void {
   entries.value = [...entries.value, entry];
+}
+
+const userButton = useTemplateRef<{ $el: HTMLElement }>('userButton');
+
+function closeUserFields(): void {
+  addingUser.value = false;
+  void nextTick(() => userButton.value?.$el.focus());
+}
+
+function addUser(entry: Acl, replacesAll: boolean): void {
+  entries.value = replacesAll ? [entry] : [...entries.value, entry];
+  closeUserFields();
 }
 
 async function copyAclOf(parent: string): Promise<void> {
@@ -50,12 +64,12 @@ const templates = computed<MenuItem[]>(() => {
 </script>
 
 <template>
-  <div class="hstack wrap">
+  <DigestUserFields v-if="addingUser" :can-restrict="!isIncremental" @add="addUser" @close="closeUserFields" />
+  <div v-else class="hstack wrap">
     <Button :icon="Plus" @click="add(NEW_ACL_ENTRY)">{{ t('node.acl.add') }}</Button>
-    <Button :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
+    <Button ref="userButton" :icon="UserPlus" @click="addingUser = true">{{ t('node.acl.addDigest') }}</Button>
     <DropdownMenu :items="templates"
       ><Button :icon="ChevronDown">{{ t('node.acl.templates') }}</Button></DropdownMenu
     >
-    <DigestIdDialog v-if="addingUser" @add="add" @close="addingUser = false" />
   </div>
 </template>

@@ -37,9 +37,16 @@ const modes = computed(() => ACL_CHANGE_MODES.map((value) => ({ value, label: t(
       />
     </div>
     <div v-if="live" class="options">
-      <AclEntryButtons v-if="!readOnly" v-model="entries" :connection-id="connectionId" :path="path" />
+      <AclEntryButtons
+        v-if="!readOnly"
+        v-model="entries"
+        :connection-id="connectionId"
+        :path="path"
+        :is-incremental="isIncrementalAclMode(subtreeMode)"
+      />
       <Checkbox
         class="push-end"
+        :title="t('node.acl.onlyThis')"
         :label="t('aclEditor.descendants')"
         :disabled="readOnly && subtreeMode === null"
         :model-value="subtreeMode !== null"

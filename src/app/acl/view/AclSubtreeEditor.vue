@@ -72,7 +72,7 @@ const needsCredentials = computed(() => (scan.result?.masked.count ?? 0) + (scan
 const isCurrent = computed(() => !scan.running && !scan.outdated && !hasTypedPath.value);
 const hasUnusedExclusion = computed(() => scan.result?.excluded.subtrees.some((each) => each.count === 0) === true);
 const canApply = computed(
-  () => total.value > 0 && access.canWrite && isCurrent.value && !applying.value && !hasUnusedExclusion.value,
+  () => total.value > 0 && access.canSubmit && isCurrent.value && !applying.value && !hasUnusedExclusion.value,
 );
 
 const status = computed(() => {

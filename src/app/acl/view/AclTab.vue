@@ -19,7 +19,6 @@ import { useSessionIdentities } from './stores/acl-identities.ts';
 import { getCurrentAclEntries, hasBlockingAclProblem, isIncrementalAclMode, useAclStore } from './stores/acl.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Button from '../../shared/view/components/base/Button.vue';
-import ConfirmDialog from '../../shared/view/components/base/ConfirmDialog.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
@@ -39,6 +38,8 @@ import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-res
 import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 import { toEditRef } from '#app/znodes/core/save-state.ts';
 import { runWhileOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
+import { getWriteUnlock } from '../../connections/view/stores/connections.ts';
+import AclHolders from './AclHolders.vue';
 
 const { connectionId, path, access, gone } = defineProps<{
   connectionId: string;
@@ -75,7 +76,7 @@ const subtreeMode = computed({
 });
 const isIncremental = computed(() => isIncrementalAclMode(subtreeMode.value));
 const dirty = computed(() => doc.value?.draft != null);
-const readOnly = computed(() => access.readOnly || base.value?.masked === true);
+const readOnly = computed(() => !access.canEdit || base.value?.masked === true);
 const identities = computed(() => base.value?.identities ?? null);
 const session = useSessionIdentities(connectionId, () => (access.capabilities.write ? current.value : null));
 const blocked = computed(() => hasBlockingAclProblem(entries.value, identities.value, base.value?.acl));
@@ -94,16 +95,20 @@ const changes = computed(() => {
   if (!dirty.value || blocked.value || current.value === null || session.value === null) return [];
   return [{ count: 1, paths: [path], assessment: assessAclChange(current.value.acl, entries.value, session.value) }];
 });
+const isRisky = computed(() =>
+  changes.value.some(({ assessment }) => risksLockout(assessment) || assessment.losesLastAdmin),
+);
+const needsReview = computed(() => access.production || access.readOnly || isRisky.value);
 const canSave = computed(() => {
-  const isWritable = !readOnly.value && access.canWrite && !gone && doc.value?.gone === false;
+  const isWritable = !readOnly.value && access.canSubmit && !gone && doc.value?.gone === false;
   // A review must show the ACL that it replaces, which a running save is about to change.
-  if (access.production && isSaving.value) return false;
+  if (needsReview.value && isSaving.value) return false;
   return isWritable && subtreeMode.value === null && changes.value.length > 0;
 });
-const step = ref<'editing' | 'reviewing' | 'confirmingLockout'>('editing');
+const isReviewing = ref<boolean>(false);
 let overwriting = false;
 // A confirmation holds only for the ACL version that the user has reviewed.
-watch([() => current.value?.stat.czxid, () => current.value?.stat.aversion], () => (step.value = 'editing'));
+watch([() => current.value?.stat.czxid, () => current.value?.stat.aversion], () => (isReviewing.value = false));
 
 /** Formats an ACL with one entry per line, in zkCli's syntax. */
 const encodeAclAsText = (acl: readonly Acl[]): Uint8Array => encodeUtf8Text(acl.map(formatAcl).join('\n'), false);
@@ -137,7 +142,7 @@ function cancelSubtree(): void {
 }
 
 async function write(): Promise<void> {
-  step.value = 'editing';
+  isReviewing.value = false;
   const offersUndo = !changes.value.some(({ assessment }) => assessment.adminLoss === 'certain');
   if (!(await acls.save(connectionId, path, overwriting, () => isShown))) return;
   const undo = offersUndo ? undoAction(connectionId, path) : undefined;
@@ -145,17 +150,12 @@ async function write(): Promise<void> {
 }
 
 function save(overwrite: boolean): void {
-  if (step.value !== 'editing') return;
+  if (isReviewing.value) return;
   // The store refuses this request and says why. It also withdraws an older save that has not been sent.
-  if (!access.canWrite) return void acls.save(connectionId, path, false, () => isShown);
+  if (!access.canSubmit) return void acls.save(connectionId, path, false, () => isShown);
   if (!canSave.value) return;
   overwriting = overwrite;
-  if (access.production) step.value = 'reviewing';
-  else checkLockout();
-}
-
-function checkLockout(): void {
-  if (changes.value.some(({ assessment }) => risksLockout(assessment))) step.value = 'confirmingLockout';
+  if (needsReview.value) isReviewing.value = true;
   else void write();
 }
 
@@ -163,7 +163,7 @@ useCommandHandler('save', () => save(false));
 useNodeSaveAction({
   canSave: () => canSave.value,
   isSaving: () => isSaving.value,
-  isWaiting: () => step.value !== 'editing' || (access.canWrite && current.value !== null && session.value === null),
+  isWaiting: () => isReviewing.value || (access.canSubmit && current.value !== null && session.value === null),
   save: () => save(false),
 });
 </script>
@@ -217,13 +217,13 @@ useNodeSaveAction({
           <h3 class="part-title">{{ t('node.acl.mine') }}</h3>
         </section>
         <AclForm v-model="entries" v-model:subtree-mode="subtreeMode" v-bind="form" :read-only="readOnly" />
+        <AclHolders v-if="changes.length > 0" :acl="resolved" />
         <AclWarnings class="warnings" :changes="changes" />
         <AclSessionPermissions
           v-if="access.capabilities.write && permissions"
           v-bind="permissions"
           :identities="base.identities"
         />
-        <p class="hint">{{ t('node.acl.onlyThis') }}</p>
       </div>
     </template>
     <EmptyState
@@ -242,27 +242,21 @@ useNodeSaveAction({
     </div>
     <LoadingIndicator v-else />
     <SaveReviewDialog
-      v-if="step === 'reviewing'"
+      v-if="isReviewing"
       shows-secrets
       :title="t('review.aclTitle', { name: formatZnodePath(path) })"
-      :connection-name="access.connectionName"
+      :is-risky="isRisky"
+      :unlock="getWriteUnlock(connectionId)"
       :before="encodeAclAsText(current?.acl ?? [])"
       :after="encodeAclAsText(resolved)"
       :before-label="t('review.aclNow')"
       :after-label="t('review.aclAfter')"
-      @save="checkLockout"
-      @back="step = 'editing'"
-    />
-    <ConfirmDialog
-      :open="step === 'confirmingLockout'"
-      :title="t('aclEditor.lockoutTitle')"
-      :text="formatZnodePath(path)"
-      :confirm="t('aclEditor.saveAnyway')"
-      @update:open="step = 'editing'"
-      @confirm="write"
+      @save="write"
+      @back="isReviewing = false"
     >
-      <AclWarnings class="warnings" :changes="changes" />
-    </ConfirmDialog>
+      <AclHolders :acl="resolved" />
+      <AclWarnings :changes="changes" />
+    </SaveReviewDialog>
   </div>
 </template>
 
@@ -309,11 +303,5 @@ h3 {
   display: flex;
   gap: var(--s-2);
   margin-top: var(--s-2);
-}
-
-.hint {
-  margin-top: var(--s-3);
-  color: var(--text-faint);
-  font-size: var(--text-sm);
 }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts" generic="Change extends AssessedAclChange">
-/** Shows a warning if an ACL change widens access, or if the session loses the ADMIN or READ permission. */
+/** Shows a warning if an ACL change widens access, locks this session out, or leaves nobody with ADMIN. */
 import { CircleAlert, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { WORLD_ANYONE_ID, equalIds } from '#core/model/acl.ts';
@@ -47,16 +47,26 @@ function findWidening(): Warning[] {
   return [{ severity: 'warning', title, text: describeGains(affected), affected }];
 }
 
+function findLastAdminLoss(): Warning[] {
+  const affected = changes.filter(({ assessment }) => assessment.losesLastAdmin);
+  if (affected.length === 0) return [];
+  const title = count('aclEditor.lastAdmin.title', sumZnodeCounts(affected));
+  return [{ severity: 'error', title, text: t('aclEditor.lastAdmin.text'), affected }];
+}
+
 function findLoss(right: 'admin' | 'read', loss: 'certain' | 'possible'): Warning[] {
-  const affected = changes.filter(({ assessment }) => assessment[`${right}Loss`] === loss);
+  const affected = changes.filter(
+    ({ assessment }) => assessment[`${right}Loss`] === loss && !(right === 'admin' && assessment.losesLastAdmin),
+  );
   if (affected.length === 0) return [];
   const title = count(`aclEditor.loss.${right}.${loss}`, sumZnodeCounts(affected));
   const sentences = [...(loss === 'possible' ? [t('aclEditor.loss.unknown')] : []), t(`aclEditor.loss.${right}.text`)];
   const text = sentences.join(t('aclEditor.effect.separator'));
-  return [{ severity: loss === 'certain' ? 'error' : 'warning', title, text, affected }];
+  return [{ severity: 'warning', title, text, affected }];
 }
 
 const warnings = computed(() => [
+  ...findLastAdminLoss(),
   ...findWidening(),
   ...findLoss('admin', 'certain'),
   ...findLoss('read', 'certain'),

@@ -28,7 +28,7 @@ const permissions = computed(() => {
     <header>
       <h3>{{ t('node.tabs.acl') }}</h3>
       <button type="button" class="link" @click="emit('edit')">
-        {{ t(access.readOnly ? 'node.inspector.showAcl' : 'node.inspector.editAcl') }}
+        {{ t(access.canEdit ? 'node.inspector.editAcl' : 'node.inspector.showAcl') }}
       </button>
     </header>
     <template v-if="stored">

@@ -49,7 +49,7 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => esca
       :model-value="choice"
       :label="t('node.create.acl')"
       :options="options"
-      :hint="hint"
+      :hint="choice === 'previous' ? hint : undefined"
       :problem="problem"
       @update:model-value="choose"
     />
@@ -62,7 +62,7 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => esca
       />
       <AclEntryButtons :model-value="ownAcl" :connection-id="connectionId" @update:model-value="edit" />
     </template>
-    <dl v-if="rows.length > 0" class="rows">
+    <dl v-if="rows.length > 0" class="rows" :title="hint">
       <template v-for="row in rows" :key="row.label">
         <dt class="muted break-anywhere">{{ row.label }}</dt>
         <dd class="mono selectable break-anywhere">

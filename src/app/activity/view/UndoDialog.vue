@@ -5,12 +5,16 @@ import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { getProductionConfirmation, useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import {
+  getProductionConfirmation,
+  useConnectionsStore,
+  getWriteUnlock,
+  MAX_VALUES_WITHOUT_NAME,
+} from '../../connections/view/stores/connections.ts';
 import { hasSkippedEntries, isStrictUndo, type UndoRequest } from '../../history/contract/history.ts';
 import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../history/view/stores/history.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
-import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
 import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
 import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
@@ -59,11 +63,14 @@ const confirmTarget = ref<boolean>(false);
 const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
 const changeCount = computed(() => (preview.value ? countUndoChanges(preview.value) : nodeCount.value));
 const isBlocked = computed(() => changeCount.value === 0);
-/** Like all recursive operations, an undo of more than one znode needs the typed name in production. */
+/** An undo needs the typed name in production only if the change itself did. The rename of a leaf has two znodes. */
+const maxNodesWithoutName = operation.kind === 'setData' ? MAX_VALUES_WITHOUT_NAME : operation.renamedTo ? 2 : 1;
 const confirmation = computed(() =>
-  nodeCount.value > 1 && !isBlocked.value ? getProductionConfirmation(connectionId, name.value) : undefined,
+  nodeCount.value > maxNodesWithoutName && !isBlocked.value
+    ? getProductionConfirmation(connectionId, name.value)
+    : undefined,
 );
-const canUndo = computed(() => connection.value?.readOnly === false && preview.value !== null && changeCount.value > 0);
+const canUndo = computed(() => preview.value !== null && changeCount.value > 0);
 
 const title = computed(() => {
   const path = moveJob.value ? '' : formatPathsInText(formatOperationPath(operation));
@@ -112,6 +119,7 @@ async function undo(): Promise<void> {
     :width="600"
     :can-confirm="preview !== null && targetMismatch === null"
     :submit="submitLabel"
+    :unlock="isBlocked ? undefined : getWriteUnlock(connectionId)"
     :action="isBlocked ? skip : undo"
     :danger="targetMismatch !== null"
     :disabled="!canUndo && !isBlocked"
@@ -119,7 +127,9 @@ async function undo(): Promise<void> {
     :failure-title="t('history.undoFailed')"
     @close="emit('close')"
   >
-    <template v-if="!moveJob && !workbench.isMixed" #header><ConnectionBadge :connection-id="connectionId" /></template>
+    <template v-if="!moveJob && !workbench.isMixed && connection?.environment !== 'production'" #header
+      ><ConnectionBadge :connection-id="connectionId"
+    /></template>
     <JobRoute v-if="moveJob" :job="moveJob" />
     <div v-if="preview">
       <p v-for="warning in listUndoWarnings(operation, preview)" :key="warning" class="warning text-warning">
@@ -135,9 +145,6 @@ async function undo(): Promise<void> {
     <ErrorNote v-else-if="previewFailure" :failure="previewFailure" :title="t('history.previewFailed')" />
     <LoadingIndicator v-else-if="!targetMismatch || confirmTarget" class="loading" />
     <HistorySpaceWarning v-if="preview" :bytes="preview.undoBytes" :undoes="operation.operationId" />
-    <p v-if="connection?.readOnly" class="text-danger">
-      {{ t('history.readOnly') }} <AllowWritesButton :connection-id="connectionId" />
-    </p>
     <Select
       v-if="conflicts === 'overwrite' || (preview && mayHaveConflicts(preview))"
       v-model="conflicts"

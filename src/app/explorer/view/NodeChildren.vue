@@ -45,7 +45,7 @@ const addedMode = computed(() => childrenModeExtensions.items.find(({ id }) => i
     />
     <EmptyState v-else-if="doc.gone || stat?.numChildren === 0" drawing="empty" :title="t('tree.empty')">
       <Button
-        v-if="!access.readOnly && !doc.gone && stat && !isEphemeralStat(stat)"
+        v-if="access.canEdit && !doc.gone && stat && !isEphemeralStat(stat)"
         @click="dialogs.open({ kind: 'createNode', connectionId: doc.connectionId, parent: doc.path })"
       >
         {{ t('tree.menu.createChild') }}

@@ -71,7 +71,7 @@ const binaryText = computed(() => {
     <Button v-if="childCount > 0" size="small" @click="emit('showChildren')">{{
       count('node.data.showChildren', childCount)
     }}</Button>
-    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.replaceValue(NO_BYTES)">{{
+    <Button v-if="access.canEdit" size="small" variant="ghost" @click="view.replaceValue(NO_BYTES)">{{
       t('node.data.setEmpty')
     }}</Button>
   </NoticeBar>
@@ -79,7 +79,7 @@ const binaryText = computed(() => {
     <Button v-if="childCount > 0" size="small" @click="emit('showChildren')">{{
       count('node.data.showChildren', childCount)
     }}</Button>
-    <Button v-if="!access.readOnly" size="small" variant="ghost" @click="view.replaceValue(null)">{{
+    <Button v-if="access.canEdit" size="small" variant="ghost" @click="view.replaceValue(null)">{{
       t('node.data.setNull')
     }}</Button>
   </NoticeBar>
@@ -97,7 +97,7 @@ const binaryText = computed(() => {
       severity="warning"
       :text="t(`node.data.${note}`)"
     >
-      <template v-if="!access.readOnly">
+      <template v-if="access.canEdit">
         <Button size="small" @click="view.setLineEnding('lf')">{{ t('node.data.useLf') }}</Button>
         <Button size="small" @click="view.setLineEnding('crlf')">{{ t('node.data.useCrlf') }}</Button>
         <Button size="small" @click="view.setMode('hex')">{{ t('node.data.showAsHex') }}</Button>

@@ -35,6 +35,7 @@ import { useNodeSaveAction } from '../../znodes/view/node-save-action.ts';
 import SaveReviewDialog from '../../znodes/view/SaveReviewDialog.vue';
 import ViewModeSelect from './ViewModeSelect.vue';
 import type { ZnodeTab } from './znode-tab.ts';
+import { getWriteUnlock } from '../../connections/view/stores/connections.ts';
 
 const CustomFormatNotes = defineAsyncComponent(() => import('./CustomFormatNotes.vue'));
 
@@ -75,7 +76,7 @@ const exitHint = computed(() =>
 );
 
 const editActions = computed(() => {
-  if (!dirty.value && access.value.readOnly) return [];
+  if (!dirty.value && !access.value.canEdit) return [];
   const review = (): void => void model.value.review();
   const revert = (): void => void nodes.revert(doc.value.connectionId, doc.value.path);
   return [
@@ -166,12 +167,12 @@ useNodeSaveAction({
         :reader="model.binaryAsJson?.reader ?? null"
         :format="tab.format"
         :stored-bytes="doc.format ? (tab.doc.base?.data?.length ?? 0) : size"
-        :read-only="access.readOnly"
+        :read-only="!access.canEdit"
       />
       <ValueLayerNotes
         :layers="model.layers"
         :unwritable="model.encodingError"
-        :editable="model.inEditor && !access.readOnly"
+        :editable="model.inEditor && access.canEdit"
       />
       <NoticeBar v-if="model.binaryFormatNote" :text="model.binaryFormatNote">
         <Button size="small" variant="ghost" @click="model.setMode('hex')">{{ t('value.showBytes') }}</Button>
@@ -188,7 +189,7 @@ useNodeSaveAction({
       />
     </div>
     <div v-if="doc.format || tab.format.applicable.value || tab.format.isUnknown.value" class="notices">
-      <CustomFormatNotes :format="tab.format" :can-write="tab.access.canWrite" />
+      <CustomFormatNotes :format="tab.format" :can-write="tab.access.canSubmit" />
     </div>
     <NodeDataStatusBar
       v-if="doc.base"
@@ -218,7 +219,8 @@ useNodeSaveAction({
       :key="tab.id"
       :problem="model.problem"
       :title="t('review.title', { name: escapeForDisplay(doc.path) })"
-      :connection-name="access.connectionName"
+      :warnings="model.warnings"
+      :unlock="getWriteUnlock(doc.connectionId)"
       :before="doc.base?.data ?? null"
       :after="model.data"
       :layers="layerNames"

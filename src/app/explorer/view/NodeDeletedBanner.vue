@@ -27,7 +27,7 @@ const text = computed(() =>
 
 <template>
   <NoticeBar v-if="doc.gone" severity="error" :text="text">
-    <Button v-if="!access.readOnly" size="small" :disabled="!access.canWrite" @click="recreating = true">
+    <Button v-if="access.canEdit" size="small" :disabled="!access.canSubmit" @click="recreating = true">
       {{ t('node.banner.createAgain') }}
     </Button>
   </NoticeBar>

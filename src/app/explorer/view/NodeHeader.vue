@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The header of the znode editor: the path as its title, the toolbar, and the status line in the default slot. */
-import { Ellipsis, LockOpen, Plus, RefreshCw, Save } from '@lucide/vue';
-import { computed, useTemplateRef } from 'vue';
+import { Ellipsis, Plus, RefreshCw, Save } from '@lucide/vue';
+import { computed, useTemplateRef, nextTick } from 'vue';
 import { isEphemeralStat } from '#core/model/stat.ts';
 import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -12,10 +12,10 @@ import Button from '../../shared/view/components/base/Button.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import { joinMenuGroups, type MenuAction, type MenuItem } from '../../shared/view/components/base/menu-item.ts';
-import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
 import type { NodeSaveAction } from '../../znodes/view/node-save-action.ts';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { useNodeMenu } from './use-node-menu.ts';
+import { focusEditor } from '../../workbench/view/editor-focus.ts';
 
 const { doc, access, saveAction } = defineProps<{
   doc: NodeEditorState;
@@ -69,6 +69,13 @@ function getMenu(): MenuItem[] {
   ]);
 }
 const canSave = computed(() => saveAction?.canSave() ?? false);
+
+/** The button is about to be disabled, so the editor gets the focus first. A review then returns it there. */
+async function save(): Promise<void> {
+  focusEditor();
+  await nextTick();
+  saveAction?.save();
+}
 </script>
 
 <template>
@@ -100,17 +107,20 @@ const canSave = computed(() => saveAction?.canSave() ?? false);
       <DropdownMenu :items="getMenu" align="end">
         <IconButton :icon="Ellipsis" :label="t('node.actions')" />
       </DropdownMenu>
-      <AllowWritesButton v-slot="{ ask }" :connection-id="connectionId">
-        <Button :icon="LockOpen" @click="ask">{{ t('connection.permit.offer') }}</Button>
-      </AllowWritesButton>
       <Button
-        v-if="!access.readOnly"
+        v-if="access.canEdit"
         :variant="canSave || saveAction?.isSaving() ? 'primary' : 'secondary'"
         :icon="Save"
         :busy="saveAction?.isSaving()"
         :disabled="!canSave"
-        :title="access.canWrite ? commands.getShortcutLabel('save') : t('node.data.notConnected')"
-        @click="saveAction?.save()"
+        :title="
+          access.canSubmit
+            ? commands.getShortcutLabel('save')
+            : access.connected
+              ? access.readOnlyReason
+              : t('node.data.notConnected')
+        "
+        @click="save"
       >
         {{ t('node.data.save') }}
       </Button>

@@ -38,7 +38,7 @@ const saslOffer = useSaslOffer(() =>
   >
     <OpenNearestAncestorButton :connection-id="connectionId" :path="path" />
     <Button
-      v-if="!tab.access.readOnly && path !== '/'"
+      v-if="tab.access.canEdit && path !== '/'"
       @click="
         dialogs.open({ kind: 'createNode', connectionId, parent: getParentPath(path) ?? '/', name: getZnodeName(path) })
       "

@@ -100,7 +100,8 @@ function useEditorProps(
       : { owner, slot: `${name} ${layerChainKey.value}`, isOpen, onEdit };
 
   return computed(() => {
-    const { readOnly, readOnlyReason } = access.value;
+    const { canEdit } = access.value;
+    const readOnlyReason = canEdit ? '' : access.value.readOnlyReason;
     const language = binaryAsJson.value ? 'json' : toMonacoLanguage(view.shown.value.mode);
     if (readOnlyText.value !== null)
       return {
@@ -114,7 +115,7 @@ function useEditorProps(
             t(layout.value === 'decoded' ? 'node.data.formattedLocked' : 'value.secrets.hiddenLocked')),
         label: t('value.readingOf', { path }),
       };
-    const isLocked = readOnly || view.shown.value.textLocked;
+    const isLocked = !canEdit || view.shown.value.textLocked;
     const common = { language, revision: doc.value.refreshes, problem: problem.value };
     if (view.formatted.value !== null)
       return {
@@ -185,7 +186,7 @@ export function useDataTabModel(
       data,
       view,
       layers,
-      readOnly: () => access.value.readOnly,
+      readOnly: () => !access.value.canEdit,
       isHex,
       layerBar: { isVisible: () => showsLayerBar.value, show: () => (isLayerBarRequested.value = true) },
     }),

@@ -13,9 +13,10 @@ import type { SyntaxCheck } from '../../values/view/use-syntax-check.ts';
 import type { ValueEditorModel } from './use-value-editor-model.ts';
 import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 import { toEditRef } from '#app/znodes/core/save-state.ts';
-import { confirmIntroducedMask } from '../../values/view/confirm-introduced-mask.ts';
-import { confirmUnencoded } from '../../values/view/confirm-unencoded.ts';
+import { confirmIntroducedMask, describeIntroducedMask } from '../../values/view/confirm-introduced-mask.ts';
+import { confirmUnencoded, describeUnencoded } from '../../values/view/confirm-unencoded.ts';
 import { getLayerNames } from '../../values/view/layered-value.ts';
+import { useCustomFormatsStore } from '../../values/view/stores/custom-formats.ts';
 
 interface SaveValueOptions {
   /**
@@ -30,18 +31,29 @@ interface SaveValueOptions {
   readonly isShown: Readonly<Ref<boolean>>;
 }
 
+const toChange = ({ path, base }: NodeEditorState, { data, within }: NodeDraft) => ({
+  path,
+  before: base?.data ?? null,
+  after: data,
+  layers: within && getLayerNames(within),
+});
+
 /**
  * Resolves with whether a draft may be saved, after a question if it contains a pasted mask or bypasses a custom
  * format. If the draft has a format, the state must be decoded.
  */
-export const confirmDraft = async (
-  { connectionId, path, base }: NodeEditorState,
-  draft: NodeDraft,
-): Promise<boolean> => {
-  const { data, within } = draft;
-  const change = { path, before: base?.data ?? null, after: data, layers: within && getLayerNames(within) };
-  return (await confirmIntroducedMask([change])) && confirmUnencoded(connectionId, [{ ...draft, path }]);
-};
+export const confirmDraft = async (doc: NodeEditorState, draft: NodeDraft): Promise<boolean> =>
+  (await confirmIntroducedMask([toChange(doc, draft)])) &&
+  confirmUnencoded(doc.connectionId, [{ ...draft, path: doc.path }]);
+
+/** Returns what `confirmDraft` would ask about. */
+function listDraftWarnings(doc: NodeEditorState): string[] {
+  const { connectionId, path, draft } = doc;
+  if (draft === null) return [];
+  return [describeIntroducedMask([toChange(doc, draft)]), describeUnencoded(connectionId, [{ ...draft, path }])].filter(
+    (text) => text !== undefined,
+  );
+}
 
 const hasWritableDraft = (doc: NodeEditorState): boolean =>
   hasUnsavedData(doc) && getDraftEncodingError(doc) === null && !doc.gone;
@@ -55,7 +67,7 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
   const { connectionId, path } = doc.value;
   const isSaving = computed(() => saves.isSaving(toEditRef('data', connectionId, path)));
   const isValid = computed(() => hasWritableDraft(doc.value) && !tooLarge.value);
-  const canSave = computed(() => isValid.value && access().canWrite);
+  const canSave = computed(() => isValid.value && access().canSubmit);
 
   /** Counts the requests to save, and the discarded edits. Either makes a request that is being checked obsolete. */
   let requestCount = 0;
@@ -72,9 +84,8 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
   const busyCount = ref<number>(0);
 
   /**
-   * Saves the value as it is now. A review dialog opens first on a production connection, or if the edit causes a
-   * syntax error. If another client has changed the znode, the review is skipped, because the save will fail anyway and
-   * show the conflict.
+   * Saves the value as it is now. A review opens first on a production or read-only connection, or if the edit causes a
+   * syntax error. If another client has changed the znode, the conflict is shown instead.
    */
   async function save(): Promise<void> {
     flushPendingEdits();
@@ -82,10 +93,12 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
     if (reviewing.value || draft === null) return;
     const request = ++requestCount;
     // The store refuses this request and says why. It also withdraws an older save that has not been sent.
-    if (!access().canWrite) return void nodes.save(connectionId, path, { isShown: () => isShown.value });
+    if (!access().canSubmit) return void nodes.save(connectionId, path, { isShown: () => isShown.value });
+    if (access().readOnly && theirs !== null) return void nodes.compare(connectionId, path);
     busyCount.value++;
     // A running save may be about to overwrite the other client's change.
-    const needsReview = (theirs === null || isSaving.value) && (access().production || (await syntax.isBrokenNow()));
+    const needsReview =
+      (theirs === null || isSaving.value) && (access().production || access().readOnly || (await syntax.isBrokenNow()));
     if (request === requestCount) await (needsReview ? review() : write(draft));
     busyCount.value--;
   }
@@ -95,12 +108,12 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
     // The diff must show the value that it replaces, which a running save is about to change.
     await until(isSaving).toBe(false);
     flushPendingEdits();
-    await syntax.checkNow();
+    await Promise.all([syntax.checkNow(), useCustomFormatsStore().whenLoaded()]);
     reviewing.value = isValid.value && doc.value.conflict === null;
   }
 
   async function write(draft = doc.value.draft): Promise<void> {
-    const isConfirmed = draft !== null && isValid.value && (await confirmDraft(doc.value, draft));
+    const isConfirmed = draft !== null && isValid.value && (reviewing.value || (await confirmDraft(doc.value, draft)));
     reviewing.value = false;
     if (isConfirmed && (await nodes.save(connectionId, path, { draft, isShown: () => isShown.value }))) {
       // After saving, detect the value's format again. Skip this if the editor shows JSON that it has formatted, or if
@@ -113,5 +126,6 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
   }
 
   const isBusy = computed(() => isSaving.value || busyCount.value > 0);
-  return { canSave, isBusy, reviewing, review, save, write };
+  const warnings = computed(() => listDraftWarnings(doc.value));
+  return { canSave, isBusy, warnings, reviewing, review, save, write };
 }

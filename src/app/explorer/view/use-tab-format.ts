@@ -76,9 +76,9 @@ export function useTabFormat(
     if (name === undefined) return storedAccess.value;
     // The size limit applies to the encoded bytes, which only the save knows.
     const unlimited = { ...storedAccess.value, maxDataBytes: Number.POSITIVE_INFINITY };
-    if (lockReason.value === null || unlimited.readOnly) return unlimited;
+    if (lockReason.value === null || !unlimited.canEdit) return unlimited;
     const readOnlyReason = t(`value.custom.${lockReason.value}`, { name });
-    return { ...unlimited, readOnly: true, canWrite: false, readOnlyReason };
+    return { ...unlimited, readOnly: true, canWrite: false, canEdit: false, canSubmit: false, readOnlyReason };
   });
 
   return {

@@ -7,7 +7,6 @@ import { isCommandAvailableOffline, listZnodeCommandIds, type NodeCommandId } fr
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { ZnodeTreeController } from './stores/tree.ts';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
-import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
 import StaleBadge from '../../shared/view/components/patterns/StaleBadge.vue';
 
 const { connection, findAction } = defineProps<{
@@ -33,11 +32,8 @@ const transferCommands = computed(() =>
   <div class="tree-toolbar">
     <StaleBadge v-if="tree.isStale.value" :read-at-ms="tree.staleResultAtMs.value" />
     <StaleBadge v-else-if="tree.isDelayed.value" delayed />
-    <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
-      <IconButton size="small" :icon="Plus" :label="t('tree.create')" @click="ask" />
-    </AllowWritesButton>
     <IconButton
-      v-if="!connection.readOnly && !connection.source"
+      v-if="!connection.source"
       size="small"
       :icon="Plus"
       :label="t('tree.create')"

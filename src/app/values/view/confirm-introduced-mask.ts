@@ -3,7 +3,7 @@
 import type { ValueLayerName } from '#core/values/layers.ts';
 import { countSecretMasks } from '#core/values/secrets.ts';
 import { decodeWithPreferredLayers } from './layered-value.ts';
-import { confirmSavingMask } from './mask-questions.ts';
+import { confirmSavingMask, describeSavedMask } from './mask-questions.ts';
 
 interface ValueChange {
   readonly path: string;
@@ -20,6 +20,10 @@ function introducesMask({ before, after, layers }: ValueChange): boolean {
   const masks = count(after);
   return masks > 0 && masks > count(before);
 }
+
+/** Returns the warning for a review, which then replaces the question. */
+export const describeIntroducedMask = (changes: readonly ValueChange[]): string | undefined =>
+  describeSavedMask(changes.filter(introducesMask).map(({ path }) => path));
 
 /** Resolves to whether the save may proceed. It asks once, and only if a value would have more masks than before. */
 export const confirmIntroducedMask = (changes: readonly ValueChange[]): Promise<boolean> =>

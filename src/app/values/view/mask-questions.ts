@@ -23,14 +23,18 @@ export function askInDialog(toRequest: (accept: () => void) => DialogRequest, si
 export const ask = (texts: Omit<Dialogs['maskQuestion'], 'accept'>, signal?: AbortSignal): Promise<boolean> =>
   askInDialog((accept) => ({ kind: 'maskQuestion', ...texts, accept }), signal);
 
+export const describeSavedMask = (paths: readonly string[]): string | undefined =>
+  paths[0] &&
+  useText().t(paths.length === 1 ? 'value.saveMask.one' : 'value.saveMask.many', { path: paths[0], n: paths.length });
+
 /** Asks whether to save the values of these znodes, which would gain a mask. An empty list needs no question. */
 export async function confirmSavingMask(paths: readonly string[]): Promise<boolean> {
   const { t } = useText();
-  const [path] = paths;
-  if (path === undefined) return true;
+  const text = describeSavedMask(paths);
+  if (text === undefined) return true;
   return ask({
     title: t('value.saveMask.title'),
-    text: t(paths.length === 1 ? 'value.saveMask.one' : 'value.saveMask.many', { path, n: paths.length }),
+    text,
     confirm: t('review.saveAnyway'),
     cancel: t('review.back'),
   });

@@ -15,7 +15,6 @@ import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
 import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import { useRequest } from '../../shared/view/base/use-request.ts';
-import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
 import { useUndoToastAction } from '../../jobs/view/use-undo-toast-action.ts';
 import CreateNodeNotes from '../../acl/view/CreateNodeNotes.vue';
 import NewNodeAclFields from '../../acl/view/NewNodeAclFields.vue';
@@ -23,6 +22,7 @@ import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import { useNewNodeAcl, type NewNodeAclOptions } from '../../acl/view/use-new-node-acl.ts';
 import { useZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import ValueDiff from './ValueDiff.vue';
+import { getWriteUnlock } from '../../connections/view/stores/connections.ts';
 
 export interface RestorableValue extends Pick<NodeReadResult, 'path' | 'data'> {
   readonly connectionId: string;
@@ -81,7 +81,8 @@ const warnings = computed(() => {
   ].filter((text) => typeof text === 'string');
 });
 const canRestore = computed(
-  () => access.value.canWrite && (current.value === null ? aclForm.ready.value : !!current.value && !isUnchanged.value),
+  () =>
+    access.value.canSubmit && (current.value === null ? aclForm.ready.value : !!current.value && !isUnchanged.value),
 );
 
 function load(): void {
@@ -119,6 +120,7 @@ load();
     :width="860"
     :title="t('watches.restore.title', { path })"
     :submit="t('watches.restore.submit')"
+    :unlock="getWriteUnlock(connectionId)"
     :action="restore"
     :disabled="!canRestore"
     :busy="preview.busy.value"
@@ -127,12 +129,10 @@ load();
     @close="emit('close')"
   >
     <p class="hstack">
-      <ConnectionBadge :connection-id="connectionId" />
+      <ConnectionBadge v-if="!access.production" :connection-id="connectionId" />
       {{ t(current === null ? 'watches.restore.createText' : 'watches.restore.text') }}
     </p>
-    <NoticeBar v-if="access.readOnly" severity="warning" :text="access.readOnlyReason">
-      <AllowWritesButton :connection-id="connectionId" />
-    </NoticeBar>
+    <NoticeBar v-if="access.connected && !access.canSubmit" severity="warning" :text="access.readOnlyReason" />
     <NoticeBar v-for="warning in warnings" :key="warning" severity="warning" :text="warning" />
     <NoticeBar v-if="isUnchanged" :text="t('watches.restore.unchanged')" />
     <ValueDiff

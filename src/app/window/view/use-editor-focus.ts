@@ -86,6 +86,14 @@ class EditorFocus {
     }
   }
 
+  /** A dialog returns the focus to the control that opened it, which may be gone or disabled by then. */
+  recoverAfterDialog(): void {
+    const group = this.#deps.getGroup();
+    if (group === null || document.activeElement !== document.body || pendingNavigation.value !== null) return;
+    const target = useDialogsStore().isAnyOpen ? null : findFocusTarget(group);
+    if (target?.closest('.node-view')) target.focus({ preventScroll: true });
+  }
+
   #returnHeldInput(): void {
     const text = getHeldText(this.held.splice(0));
     if (text.trim() !== '') this.#deps.onUndelivered(text);
@@ -135,6 +143,11 @@ export function useEditorFocus(deps: EditorFocusDeps): EditorFocus {
     () => useDialogsStore().isAnyOpen,
     (isOpen) => isOpen && focus.state.value === 'failed' && deps.getGroup()?.focus(),
     { flush: 'sync' },
+  );
+  watch(
+    () => useDialogsStore().isAnyOpen,
+    (isOpen) => isOpen || setTimeout(() => focus.recoverAfterDialog()),
+    { flush: 'post' },
   );
   watch(editorFocusRequest, (request) => focus.request(request), { flush: 'sync' });
   watch(activeKey, onTabChange, { flush: 'sync' });

@@ -23,9 +23,8 @@ function acceptAndClose(): void {
 
 <template>
   <SaveReviewDialog
-    connection-name=""
     :title="t('value.custom.difference.title', { name: formatName })"
-    :warning="t('value.custom.difference.text', { path })"
+    :warnings="[t('value.custom.difference.text', { path })]"
     :before="edited"
     :after="decoded"
     :is-secret="isSecretZnode(connectionId, path)"

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * Shows the changes to a znode's value for review before they are saved. The dialog opens on a production connection,
- * or if the value has a syntax error. Enter saves, unless the edit has caused that error. The dialog does not read the
- * znode again, so the save still expects the version on which the edit is based.
+ * The one question before a value or an ACL is saved: it has the diff and the warnings, and allows writes if necessary.
+ * Enter saves only if there is no warning and writes are allowed. The dialog does not read the znode again, so the save
+ * still expects the version on which the edit is based.
  */
 import { computed } from 'vue';
 import type { ValueLayerName } from '#core/values/layers.ts';
@@ -15,6 +15,9 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Dialog from '#app/shared/view/components/base/Dialog.vue';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
+import type { WriteUnlock } from '../../shared/view/components/base/write-unlock.ts';
+import { useRequest } from '../../shared/view/base/use-request.ts';
+import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 
 const {
   before,
@@ -23,10 +26,11 @@ const {
   problem = null,
   isSecret = false,
   showsSecrets = false,
-  warning = undefined,
+  warnings = [],
+  isRisky = false,
+  unlock = undefined,
 } = defineProps<{
   title: string;
-  connectionName: string;
   before: Uint8Array | null;
   after: Uint8Array | null;
   /** The encodings and compressions, such as base64 and gzip, that were decoded to edit the value. */
@@ -38,12 +42,21 @@ const {
   afterLabel: string;
   /** The syntax error in the new value, if there is one. It does not prevent saving. */
   problem?: DisplayedSyntaxError | null | undefined;
-  /** Replaces the description, and makes going back the default. */
-  warning?: string | undefined;
+  warnings?: readonly string[];
+  /** Whether the default slot has a warning. */
+  isRisky?: boolean;
+  unlock?: WriteUnlock | undefined;
 }>();
 const emit = defineEmits<{ save: []; back: [] }>();
 const { t } = useText();
-const isBroken = computed(() => problem?.isNew === true || warning !== undefined);
+const isBroken = computed(() => problem?.isNew === true || warnings.length > 0 || isRisky);
+const savesOnEnter = computed(() => !isBroken.value && unlock === undefined);
+const saveLabel = computed(() => t(isBroken.value ? 'review.saveAnyway' : 'review.save'));
+const { busy, failure, attempt } = useRequest();
+
+async function save(): Promise<void> {
+  if (unlock === undefined || (await attempt(unlock.run))) emit('save');
+}
 const LINE_HEIGHT_PX = 20;
 const WRAPPED_LINE_LENGTH = 40;
 /** The height of the diff's labels, padding and scroll bar. */
@@ -65,13 +78,7 @@ const height = `min(${Math.max(...texts.map(countRows)) * LINE_HEIGHT_PX + EXTRA
 </script>
 
 <template>
-  <Dialog
-    persistent
-    :width="960"
-    :title="title"
-    :description="warning ?? t('review.text', { connection: connectionName })"
-    @close="emit('back')"
-  >
+  <Dialog persistent :width="960" :title="title" :note="unlock?.note" @close="emit('back')">
     <!--
       Enter presses the default button even while the diff editor has the focus. The editor is read-only, so it does not need
       that key.
@@ -81,9 +88,11 @@ const height = `min(${Math.max(...texts.map(countRows)) * LINE_HEIGHT_PX + EXTRA
       :diff="diff"
       :before-label="beforeLabel"
       :after-label="afterLabel"
-      @keydown.enter.capture.prevent.stop="isBroken ? emit('back') : emit('save')"
+      @keydown.enter.capture.prevent.stop="savesOnEnter ? emit('save') : emit('back')"
     />
     <DiffNotes :diff="diff" />
+    <slot />
+    <p v-for="warning in warnings" :key="warning" class="problem" role="alert">{{ warning }}</p>
     <p v-if="problem" class="problem" role="alert">
       {{ problem.key === 'unchecked' ? problem.text : t('review.problem', { problem: problem.text }) }}
     </p>
@@ -95,15 +104,21 @@ const height = `min(${Math.max(...texts.map(countRows)) * LINE_HEIGHT_PX + EXTRA
       {{ t(after === null ? 'review.nothing.toNull' : 'review.nothing.toEmpty') }}
     </p>
     <HistorySpaceWarning :bytes="estimateUndoBytes(1, before?.length)" />
+    <ErrorNote v-if="failure" :failure="failure" :title="t('connection.permit.failed')" />
     <template #footer>
-      <template v-if="isBroken">
-        <Button @click="emit('save')">{{ t('review.saveAnyway') }}</Button>
-        <Button data-first variant="primary" @click="emit('back')">{{ t('review.back') }}</Button>
-      </template>
-      <template v-else>
-        <Button data-cancel @click="emit('back')">{{ t('review.back') }}</Button>
-        <Button data-first variant="primary" @click="emit('save')">{{ t('review.save') }}</Button>
-      </template>
+      <Button data-cancel :data-first="savesOnEnter ? undefined : ''" @click="emit('back')">{{
+        t('review.back')
+      }}</Button>
+      <!-- If the permission ends during the review, the key takes the focus from this button. -->
+      <Button
+        :key="String(!unlock)"
+        :data-first="savesOnEnter ? '' : undefined"
+        :variant="isBroken ? 'danger' : 'primary'"
+        :busy="busy"
+        @click="save"
+      >
+        {{ unlock?.extendLabel(saveLabel) ?? saveLabel }}
+      </Button>
     </template>
   </Dialog>
 </template>

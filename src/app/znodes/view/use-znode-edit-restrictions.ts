@@ -22,6 +22,10 @@ export interface ZnodeEditRestrictions {
   readonly capabilities: ZnodeSourceCapabilities;
   /** True if the connection is connected and not read-only. */
   readonly canWrite: boolean;
+  /** Whether the editors accept a draft. They do even while nothing can be written. */
+  readonly canEdit: boolean;
+  /** Like `canWrite`, but also true if the user only has to allow writes. See `getWriteUnlock`. */
+  readonly canSubmit: boolean;
   readonly connected: boolean;
   readonly production: boolean;
   readonly sessionId: bigint;
@@ -67,6 +71,8 @@ export function useZnodeEditRestrictions(
         : '',
       capabilities,
       canWrite: connected && !readOnly,
+      canEdit: capabilities.write,
+      canSubmit: connected && capabilities.write && !serverReadOnly,
       connected,
       production: state?.environment === 'production',
       sessionId: state?.sessionId ?? 0n,

@@ -118,7 +118,7 @@ const comparedText = computed(() => {
 });
 const canUseComparedValue = computed(
   () =>
-    access.value.canWrite &&
+    access.value.canEdit &&
     row.here?.value.kind === 'read' &&
     row.there?.value.kind === 'read' &&
     !isSameConfigData(data.value, comparedData.value),
@@ -127,7 +127,7 @@ const canUseComparedValue = computed(
  * Whether the znode exists only in the compared subtree and can be copied here. A copy job creates it and shows its own
  * preview.
  */
-const canCopy = computed(() => access.value.canWrite && row.here === null && !row.isUnread.here && row.there !== null);
+const canCopy = computed(() => access.value.canSubmit && row.here === null && !row.isUnread.here && row.there !== null);
 function copyFromCompared(): void {
   const from = store.of(tableId).beside;
   if (from === null || row.there === null) return;
@@ -184,7 +184,7 @@ const metadata = computed(() => {
         :revision="revision"
         :language="language"
         :problem="edit && problem"
-        :read-only="!access.canWrite"
+        :read-only="!access.canEdit"
         :read-only-reason="access.readOnlyReason"
         :label="t('configuration.detail.label', { path })"
       />

@@ -38,11 +38,10 @@ const heapWarning = computed(() =>
   describeWriteHeap(preview.isCut ? preview.job.serverHeapBytes : new WriteHeapEstimate(selectedRows).peakBytes),
 );
 const isLockedOut = computed(() => preview.work.acl && warnings.value.some(({ kind }) => kind === 'lockout'));
-const hidesModes = computed(() => {
-  const { from } = preview.work;
-  // The keys of a configuration file have no create mode to lose.
-  return !(from.kind === 'file' && from.config) && preview.rows.some(({ review }) => review?.isModeUnknown);
-});
+/** Only a move loses a create mode for good. For other jobs, the status line mentions it. */
+const losesModes = computed(
+  () => preview.work.kind === 'move' && preview.rows.some(({ review }) => review?.isModeUnknown),
+);
 /** Counters that are only higher than the source's are normal after any write, and need no attention. */
 const showsCounters = computed(() => preview.work.keepCounters === true || Boolean(preview.job.counters?.behind.count));
 
@@ -76,11 +75,7 @@ function acceptEditedFile(): void {
   />
   <JobWarnings :warnings="warnings" />
   <NoticeBar v-if="isLockedOut" :text="t('jobReview.withoutAcls')" />
-  <NoticeBar
-    v-if="hidesModes"
-    :severity="preview.work.kind === 'move' ? 'warning' : 'info'"
-    :text="t('jobReview.modeUnknown')"
-  />
+  <NoticeBar v-if="losesModes" severity="warning" :text="t('jobReview.modeUnknown')" />
   <NoticeBar v-if="heapWarning" severity="warning" :text="translateBackend(heapWarning)" />
   <HistorySpaceWarning :bytes="preview.job.undoBytes ?? 0" />
   <JobCounterNotes v-if="showsCounters" :job="preview.job" />

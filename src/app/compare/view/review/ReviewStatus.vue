@@ -48,6 +48,15 @@ const skipped = computed(
   () => preview.job.counts.leave + preview.job.counts.fail - ephemerals.value - uncompared.value,
 );
 const omitsExtra = computed(() => preview.work.kind === 'write' && !preview.work.removeExtra);
+const hidesModes = computed(() => {
+  const { kind, from } = preview.work;
+  // The keys of a configuration file have no create mode to lose.
+  return (
+    kind !== 'move' &&
+    !(from.kind === 'file' && from.config) &&
+    selectedRows.some(({ review }) => review?.isModeUnknown)
+  );
+});
 const isUndoable = computed(
   () =>
     preview.job.warnings?.some(({ kind }) => kind === 'undoLimit') !== true &&
@@ -67,6 +76,7 @@ const isUndoable = computed(
   }}</span>
   <span v-if="skipped > 0">{{ count('jobReview.skipped', skipped) }}</span>
   <span v-if="ephemerals > 0">{{ count('jobReview.ephemerals', ephemerals) }}</span>
+  <span v-if="hidesModes" :title="t('jobReview.modeUnknown')">{{ t('jobReview.createsPersistent') }}</span>
   <span v-if="omitsExtra">{{ t('jobReview.extraOmitted') }}</span>
   <span v-if="!preview.work.acl">{{ t('jobReview.aclsOmitted') }}</span>
   <template v-if="selectedRows.length > 0">

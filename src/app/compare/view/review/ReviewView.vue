@@ -48,6 +48,11 @@ const frame = useTemplateRef<HTMLElement>('frame');
 const active = ref<number>(0);
 
 const kind = computed(() => getReviewKind(work.value));
+const { unlock } = applying;
+const applyLabel = computed(() => {
+  const label = formatApplyLabel(kind.value, counts.value);
+  return unlock.value?.extendLabel(label) ?? label;
+});
 const slotProps = computed(() => ({ subject, work: work.value }));
 const change = (next: ReviewableJobSpec): void => reviews.update(subject, next);
 /** The rows of another source or other options are not shown while the new ones load. */
@@ -87,7 +92,11 @@ watch(preview, async (now) => {
   if (document.activeElement?.closest('input, textarea, .monaco-editor, [role=dialog]')) return;
   // Enter may confirm straight away only if nothing is overwritten.
   const onlyCreates = selectedRows.value.length > 0 && selectedRows.value.every(({ action }) => action === 'create');
-  const candidates = [...(onlyCreates ? ['.consent input', '.apply:enabled'] : []), '[role=listbox]', '.page'];
+  const candidates = [
+    ...(onlyCreates && !unlock.value ? ['.consent input', '.apply:enabled'] : []),
+    '[role=listbox]',
+    '.page',
+  ];
   candidates
     .map((selector) => frame.value?.querySelector<HTMLElement>(selector))
     .find(Boolean)
@@ -134,12 +143,14 @@ function goBack(): void {
         <Button :disabled="busy" @click="reviews.close(subject)">{{ t('common.cancel') }}</Button>
         <AllowWritesButton v-if="readOnlySide" :connection-id="readOnlySide.connectionId" />
         <Button
+          :key="String(!unlock)"
           class="apply"
+          :title="unlock?.note"
           :variant="confirmation || counts.deletions > 0 ? 'danger' : 'primary'"
           :disabled="!applying.canApply.value"
           :busy="busy"
           @click="applying.apply()"
-          >{{ formatApplyLabel(kind, counts) }}</Button
+          >{{ applyLabel }}</Button
         >
       </template>
       <template #about>
@@ -167,7 +178,7 @@ function goBack(): void {
           v-model="typedName"
           class="consent"
           :of="confirmation"
-          @keydown.enter.prevent="applying.apply()"
+          @keydown.enter.prevent="unlock || applying.apply()"
         />
       </div>
       <template v-if="shown && activeRow">
@@ -198,7 +209,7 @@ function goBack(): void {
       v-model:open="isConfirming"
       :title="t('jobReview.massDeletion.title')"
       :text="massDeletionText"
-      :confirm="formatApplyLabel(kind, counts)"
+      :confirm="applyLabel"
       @confirm="applying.apply(true)"
     />
   </div>

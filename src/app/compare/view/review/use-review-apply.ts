@@ -3,7 +3,11 @@
 import { computed, ref, watch } from 'vue';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
-import { getProductionConfirmation, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import {
+  getProductionConfirmation,
+  useConnectionsStore,
+  getWriteUnlock,
+} from '#app/connections/view/stores/connections.ts';
 import { useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
 import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
@@ -31,11 +35,17 @@ function useWriteConsent(getRequest: () => ReviewRequest) {
       .find((each) => each !== undefined),
   );
   const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
+  const unlock = computed(() => getWriteUnlock(getRequest().work.connectionId));
+  /** The button that applies allows writes only on the target. */
   const readOnlySide = computed(() =>
-    sides.value.find(({ connectionId }) => connections.byId.get(connectionId)?.readOnly !== false),
+    sides.value.find(
+      ({ connectionId }) =>
+        connections.byId.get(connectionId)?.readOnly !== false &&
+        !(unlock.value && connectionId === getRequest().work.connectionId),
+    ),
   );
   const isGiven = computed(() => readOnlySide.value === undefined && isConfirmed.value);
-  return { typedName, confirmation, readOnlySide, isGiven };
+  return { typedName, confirmation, unlock, readOnlySide, isGiven };
 }
 
 function useSelectionSummary(getRequest: () => ReviewRequest, { preview, selected }: PreviewState) {
@@ -108,6 +118,7 @@ export function useReviewApply(subject: string, getRequest: () => ReviewRequest,
     const settings = summary.settings.value;
     await attempt(async () => {
       const { work, selection } = planReviewedJob(preview, state.selected.value, settings);
+      await consent.unlock.value?.run();
       const started = await jobs.startWriteJob(work, preview.job.jobId, settings.nodesPerSecondMax, selection);
       const awaitsEnd = selection.atomic && preview.job.nodes <= MAX_NODES_TO_AWAIT;
       const job = awaitsEnd

@@ -4,8 +4,12 @@
  */
 
 import { defineStore } from 'pinia';
-import { computed, shallowReactive, shallowRef, toRaw, watch, type Ref } from 'vue';
-import type { ConnectionState, SessionCloseImpact } from '../../contract/connections.ts';
+import { computed, shallowReactive, shallowRef, toRaw, watch, type Ref, nextTick } from 'vue';
+import {
+  type ConnectionState,
+  type SessionCloseImpact,
+  TEMPORARY_WRITE_ACCESS_MINUTES,
+} from '../../contract/connections.ts';
 import { LIVE_ENSEMBLE_CAPABILITIES, type ZnodeSourceCapabilities } from '#app/sources/contract/sources.ts';
 import { withTranslatedLocalName } from '#app/shared/view/i18n/default-local-names.ts';
 import { activeLanguage } from '#app/shared/view/i18n/i18n.ts';
@@ -13,6 +17,8 @@ import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts'
 import type { NameToConfirm } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
+import type { WriteUnlock } from '#app/shared/view/components/base/write-unlock.ts';
 
 export { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';
 
@@ -251,6 +257,9 @@ export const useConnectionsStore = defineStore('connections', () => {
   };
 });
 
+/** A change to more values than this is a bulk change, which needs the typed name. */
+export const MAX_VALUES_WITHOUT_NAME = 10;
+
 /**
  * Returns the name that the user must type before a write, or undefined outside production.
  *
@@ -259,4 +268,18 @@ export const useConnectionsStore = defineStore('connections', () => {
 export function getProductionConfirmation(connectionId: string, name?: string): NameToConfirm | undefined {
   const state = useConnectionsStore().byId.get(connectionId);
   return state?.environment === 'production' ? { name: name ?? state.name, connectionName: state.name } : undefined;
+}
+
+/** Returns undefined unless the user has to allow writes first. The button that runs it must never be the default. */
+export function getWriteUnlock(connectionId: string): WriteUnlock | undefined {
+  const { t } = useText();
+  const connections = useConnectionsStore();
+  const state = connections.byId.get(connectionId);
+  if (state?.readOnly !== true || state.source !== undefined) return undefined;
+  return {
+    note: t('connection.permit.note', { minutes: TEMPORARY_WRITE_ACCESS_MINUTES }),
+    extendLabel: (label) => t('connection.permit.and', { action: label.charAt(0).toLowerCase() + label.slice(1) }),
+    // The write that follows may read the new state from a component's props.
+    run: () => connections.allowWrites(connectionId, true).then(() => nextTick()),
+  };
 }

@@ -20,7 +20,7 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { toUiFailure } from '#app/shared/view/stores/backend.ts';
-import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { useConnectionsStore, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import { NODE_CREATE_MODES, useZnodeOperationsStore, type ZnodeCreateMode } from '#app/jobs/view/stores/node-jobs.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
@@ -164,7 +164,7 @@ const canCreate = computed(
     ttlProblem.value === undefined &&
     excessBytes.value <= 0 &&
     aclForm.ready.value &&
-    access.value.canWrite,
+    access.value.canSubmit,
 );
 
 // The dialog predicts the name of a sequential znode from its parent's stat. The prediction is wrong if another client
@@ -251,6 +251,7 @@ const toOptions = <V extends string>(values: readonly V[], label: (value: V) => 
     :width="620"
     :submit="mayDuplicate ? undefined : t('node.create.submit')"
     :cancel="t('common.cancel')"
+    :unlock="getWriteUnlock(connectionId)"
     :action="create"
     :disabled="!canCreate"
     :failure-title="({ retrySafe }) => t(retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"
@@ -274,7 +275,7 @@ const toOptions = <V extends string>(values: readonly V[], label: (value: V) => 
           class="grow"
           :label="t('node.create.kind')"
           :options="toOptions(NODE_CREATE_MODES, (value) => t(`node.create.kinds.${value}`))"
-          :hint="t(`node.create.kindTexts.${kind}`)"
+          :hint="kind === 'persistent' ? undefined : t(`node.create.kindTexts.${kind}`)"
         />
         <template v-if="withTtl">
           <TextField v-model="ttl" class="ttl" :label="t('node.create.ttl')" :problem="ttlProblem" />
@@ -286,7 +287,7 @@ const toOptions = <V extends string>(values: readonly V[], label: (value: V) => 
           />
         </template>
       </div>
-      <Checkbox v-model="createParents" :label="t('node.create.parents')" :hint="t('node.create.parentsHint')" />
+      <Checkbox v-model="createParents" :label="t('node.create.parents')" :title="t('node.create.parentsHint')" />
       <Select
         v-model="dataMode"
         :label="t('node.create.data')"
@@ -317,7 +318,7 @@ const toOptions = <V extends string>(values: readonly V[], label: (value: V) => 
     </template>
     <!-- If the previous create may have succeeded, the form has no main action, so that Enter cannot repeat it. -->
     <template v-if="mayDuplicate" #buttons="{ run, blocked }">
-      <Button variant="primary" :busy="blocked" :disabled="!canCreate" @click="run(create)">
+      <Button variant="primary" :busy="blocked" :disabled="!canCreate || access.readOnly" @click="run(create)">
         {{ t('node.create.submitAnyway') }}
       </Button>
     </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Deletes a znode or a selection of znodes. It shows a plan, deletes exactly the znodes in that plan, and reports the
- * result. On production, the user must type the znode's name.
+ * result. On production, the user must type the znode's name, unless it is one leaf that can be restored.
  */
 import { computed, ref, shallowRef, watch } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
@@ -39,7 +39,7 @@ import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
-import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
+import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
 import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 
@@ -107,11 +107,19 @@ const offersDescendants = computed(
 );
 const progress = computed(() => jobs.progress.get(jobId.value) ?? null);
 const hasPlan = computed(() => phase.value === 'ready' && preview.value?.truncated === false);
+const isRestorableLeaf = computed(() => {
+  const { nodes, ephemerals, unseen, unrecorded, maskedAcls, undeletable } = preview.value ?? {};
+  return nodes === 1 && ![ephemerals, unseen, unrecorded, maskedAcls, undeletable, breaks].some(Boolean);
+});
+const unlock = computed(() => (hasPlan.value ? getWriteUnlock(connectionId) : undefined));
+const deleteLabel = computed(() => count('node.delete.confirm', preview.value?.nodes ?? 0));
 /** The question is withdrawn between two plans, so each plan needs its own answer. */
-const confirmation = computed(() => (hasPlan.value ? getProductionConfirmation(connectionId, name.value) : undefined));
+const confirmation = computed(() =>
+  hasPlan.value && !isRestorableLeaf.value ? getProductionConfirmation(connectionId, name.value) : undefined,
+);
 const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
 const canDelete = computed(
-  () => hasPlan.value && preview.value?.nodes !== 0 && access.value.canWrite && isConfirmed.value,
+  () => hasPlan.value && preview.value?.nodes !== 0 && access.value.canSubmit && isConfirmed.value,
 );
 const percent = computed(() => {
   const total = progress.value?.total ?? preview.value?.nodes ?? 0;
@@ -152,6 +160,7 @@ async function remove(): Promise<void> {
   const closeDeletedTabs = tree.prepareForDelete(connectionId, getPlannedPaths(plan));
   isDeleting.value = true;
   try {
+    if (access.value.readOnly) await getWriteUnlock(connectionId)?.run();
     const outcome = await jobs.remove(connectionId, path, plan.token, jobId.value, deletionController.signal);
     report.value = outcome;
     const irreversible = plan.ephemerals + (plan.unrecorded ?? 0) + (plan.maskedAcls ?? 0);
@@ -198,7 +207,14 @@ watch(withDescendants, countNodes, { immediate: true });
 </script>
 
 <template>
-  <Dialog persistent :title="title" :width="560" :can-confirm="confirmation !== undefined" @close="close">
+  <Dialog
+    persistent
+    :title="title"
+    :width="560"
+    :note="unlock?.note"
+    :can-confirm="confirmation !== undefined"
+    @close="close"
+  >
     <p class="path"><NodeName :path="path" full /></p>
     <SlotOutlet :of="znodeViewBannerSlot" :props="{ connectionId, path, mzxid: undefined, inDialog: true }" />
     <Checkbox
@@ -252,15 +268,15 @@ watch(withDescendants, countNodes, { immediate: true });
       :title="phase === 'counting' ? t('node.delete.previewFailed') : t('node.delete.failed')"
     />
     <template v-if="confirmation" #confirm>
-      <TypedConfirmation v-model="typedName" :of="confirmation" @keydown.enter="remove" />
+      <TypedConfirmation v-model="typedName" :of="confirmation" @keydown.enter="unlock || remove()" />
     </template>
     <template #footer>
       <Button v-if="phase === 'deleting'" :disabled="stopping" @click="stop">{{ t('node.delete.stop') }}</Button>
       <template v-else>
         <Button v-if="failure || report" variant="ghost" @click="countNodes">{{ t('node.delete.again') }}</Button>
         <Button @click="close">{{ phase === 'done' ? t('common.close') : t('common.cancel') }}</Button>
-        <Button v-if="hasPlan" variant="danger" :disabled="!canDelete" @click="remove">
-          {{ count('node.delete.confirm', preview?.nodes ?? 0) }}
+        <Button v-if="hasPlan" :key="String(!unlock)" variant="danger" :disabled="!canDelete" @click="remove">
+          {{ unlock?.extendLabel(deleteLabel) ?? deleteLabel }}
         </Button>
       </template>
     </template>

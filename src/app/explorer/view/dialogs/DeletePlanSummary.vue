@@ -56,7 +56,7 @@ const undoNote = computed(() => {
   <p v-for="text in warnings" :key="text" class="warn selectable">{{ text }}</p>
   <HistorySpaceWarning :bytes="estimateUndoBytes(preview.nodes, preview.bytes)" />
   <template v-if="preview.nodes > 0">
-    <DeletePlanSample :preview="preview" />
+    <DeletePlanSample v-if="preview.nodes > 1 || preview.sample[0]?.path !== preview.path" :preview="preview" />
     <p class="text-note">{{ undoNote }}</p>
   </template>
 </template>

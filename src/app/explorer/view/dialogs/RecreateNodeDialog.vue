@@ -15,6 +15,7 @@ import NewNodeAclFields from '#app/acl/view/NewNodeAclFields.vue';
 import { useNewNodeAcl } from '#app/acl/view/use-new-node-acl.ts';
 import type { ZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { confirmDraft } from '../use-save-node-value.ts';
+import { getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 
 const { doc, access } = defineProps<{ doc: NodeEditorState; access: ZnodeEditRestrictions }>();
 const emit = defineEmits<{ close: [] }>();
@@ -32,7 +33,7 @@ const aclForm = useNewNodeAcl({
   createsParents: () => true,
   deleted: base === null ? undefined : { path, stat: base.stat, shown: shownAcl },
 });
-const canCreate = computed(() => aclForm.ready.value && access.canWrite);
+const canCreate = computed(() => aclForm.ready.value && access.canSubmit);
 
 async function create(closed: AbortSignal): Promise<boolean> {
   if (doc.draft !== null && !(await confirmDraft(toDecodedState(doc), doc.draft))) return false;
@@ -50,6 +51,7 @@ async function create(closed: AbortSignal): Promise<boolean> {
     :title="t('node.create.againTitle', { path })"
     :width="620"
     :submit="t('node.create.submit')"
+    :unlock="getWriteUnlock(connectionId)"
     :action="create"
     :disabled="!canCreate"
     :failure-title="({ retrySafe }) => t(retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"

@@ -25,7 +25,7 @@ import {
 } from '#app/tree/view/stores/paste.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
-import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
+import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 
 const {
   connectionId,
@@ -63,11 +63,12 @@ const blockedReason = computed(() => {
   return aclMasked > 0 ? count('rename.aclMasked', aclMasked) : null;
 });
 const canRename = computed(
-  () => preview.value !== null && blockedReason.value === null && target.value.kind === 'fits' && access.value.canWrite,
+  () =>
+    preview.value !== null && blockedReason.value === null && target.value.kind === 'fits' && access.value.canSubmit,
 );
-/** A job asks for the name on its review screen. */
+/** A leaf needs no name, and a job asks for the name on its review screen. */
 const confirmation = computed(() =>
-  preview.value?.isAtomic && blockedReason.value === null
+  preview.value?.isAtomic && preview.value.nodes > 1 && blockedReason.value === null
     ? getProductionConfirmation(connectionId, oldName)
     : undefined,
 );
@@ -115,6 +116,7 @@ loadPreview();
     :title="t('rename.title', { name: formatZnodeLabel(oldName) })"
     :width="500"
     :submit="t(preview?.isAtomic === false ? 'jobs.form.start.preview' : 'rename.submit')"
+    :unlock="preview?.isAtomic === false ? undefined : getWriteUnlock(connectionId)"
     :action="submit"
     :disabled="!canRename"
     :confirmation="confirmation"
@@ -135,12 +137,14 @@ loadPreview();
     />
     <p v-if="blockedReason" class="text-warning" role="status">{{ blockedReason }}</p>
     <template v-else-if="preview">
-      <p>{{ preview.isAtomic ? count('rename.atomic', preview.nodes) : t('rename.byJob') }}</p>
+      <p v-if="preview.nodes > 1 || !preview.isAtomic">
+        {{ preview.isAtomic ? count('rename.atomic', preview.nodes) : t('rename.byJob') }}
+      </p>
       <p v-if="preview.ephemerals > 0" class="text-warning">
         {{ count(preview.isAtomic ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}
       </p>
       <HistorySpaceWarning v-if="preview.isAtomic" :bytes="estimateUndoBytes(2 * preview.nodes)" />
-      <p class="text-note">{{ t('rename.others') }}</p>
+      <p class="text-note" :title="t('rename.resets')">{{ t('rename.others') }}</p>
     </template>
   </FormDialog>
 </template>

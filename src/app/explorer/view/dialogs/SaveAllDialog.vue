@@ -1,13 +1,17 @@
 <script setup lang="ts">
 /**
  * Shows the edited values of a connection, or of one key/value table, as diffs, and then writes them together. Only the
- * edits shown here are written. The user must first resolve the conflicts, and on production also type a name.
+ * edits shown here are written. The user must first resolve the conflicts.
  */
 import { until } from '@vueuse/core';
 import { computed, reactive, ref, watch } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
-import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
+import {
+  getProductionConfirmation,
+  getWriteUnlock,
+  MAX_VALUES_WITHOUT_NAME,
+} from '#app/connections/view/stores/connections.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
@@ -17,9 +21,9 @@ import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
-import { confirmIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
+import { describeIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
 import EncodingStatus from '#app/values/view/EncodingStatus.vue';
-import { confirmUnencoded } from '#app/values/view/confirm-unencoded.ts';
+import { describeUnencoded } from '#app/values/view/confirm-unencoded.ts';
 import { getLayerNames } from '#app/values/view/layered-value.ts';
 import { getMaxSetDataBytes } from '#app/values/view/value-size.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -31,6 +35,7 @@ import { countTransactions, listValueEditors, saveValues } from '../stores/save-
 import { useUnsavedEditsStore } from '../stores/unsaved.ts';
 import type { ValueEdit } from '../stores/value-edits.ts';
 import ValueEditDiff from './ValueEditDiff.vue';
+import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
 
 const { connectionId, root = undefined } = defineProps<{
   connectionId: string;
@@ -77,16 +82,22 @@ function findObstacle(edit: ValueEdit): string | undefined {
   return edits.value.some((other) => other !== edit && other.path === edit.path) ? t('edits.all.twice') : undefined;
 }
 
-async function apply(closed: AbortSignal): Promise<boolean> {
-  const reviewed = rows.value;
+const warnings = computed(() => {
   const changes = edits.value.map(({ path, before, data, within }) => ({
     path,
     before: before.data,
     after: data,
     layers: within && getLayerNames(within),
   }));
-  const reviewedEdits = edits.value;
-  if (!(await confirmIntroducedMask(changes)) || !(await confirmUnencoded(connectionId, reviewedEdits))) return false;
+  const notAtomic = transactionCount.value > 1 ? count('edits.all.notAtomic', transactionCount.value) : undefined;
+  return [notAtomic, describeIntroducedMask(changes), describeUnencoded(connectionId, edits.value)].filter(
+    (text) => text !== undefined,
+  );
+});
+const isBulk = computed(() => edits.value.length > MAX_VALUES_WITHOUT_NAME || transactionCount.value > 1);
+
+async function apply(closed: AbortSignal): Promise<boolean> {
+  const reviewed = rows.value;
   failure.value = null;
   applying = reviewed[0]?.edit;
   const { written, path } = await saveValues(connectionId, reviewed, () => !closed.aborted);
@@ -118,6 +129,7 @@ watch(
   { immediate: true },
 );
 void load(async () => {
+  await useCustomFormatsStore().whenLoaded();
   await until(isSaving).toBe(false);
   await Promise.all(editors.value.map(({ check }) => check()));
 });
@@ -133,26 +145,25 @@ void load(async () => {
     "
     :description="transactionCount === 1 ? t('edits.all.text') : undefined"
     :submit="edits.length > 0 ? count('edits.all.apply', edits.length) : undefined"
+    :unlock="getWriteUnlock(connectionId)"
     :action="apply"
-    :disabled="!access.canWrite || hasConflicts || edits.some(findObstacle)"
+    :disabled="!access.canSubmit || hasConflicts || edits.some(findObstacle)"
     :busy="busy || isChecking || isSaving"
-    :has-warning="isBroken || transactionCount > 1"
+    :has-warning="isBroken || warnings.length > 0"
     :cancel="isBroken ? t('review.back') : undefined"
     :confirmation="
-      hasConflicts || edits.length === 0
-        ? undefined
-        : getProductionConfirmation(connectionId, root && (getZnodeName(root) || '/'))
+      hasConflicts || !isBulk ? undefined : getProductionConfirmation(connectionId, root && (getZnodeName(root) || '/'))
     "
     :failure="saveFailure ?? failure"
     :failure-title="({ retrySafe }) => t(retrySafe ? 'edits.all.failed' : 'edits.all.unconfirmed')"
     @close="close"
   >
     <NoticeBar
-      v-if="!access.canWrite"
+      v-if="!access.canSubmit"
       severity="warning"
-      :text="access.readOnlyReason || t('node.data.notConnected')"
+      :text="access.connected ? access.readOnlyReason : t('node.data.notConnected')"
     />
-    <NoticeBar v-if="transactionCount > 1" severity="warning" :text="count('edits.all.notAtomic', transactionCount)" />
+    <NoticeBar v-for="text in warnings" :key="text" severity="warning" :text="text" />
     <NoticeBar v-for="{ path } in aclEdits" :key="path" severity="warning" :text="t('edits.all.acl', { path })">
       <Button size="small" @click="showAcl(path)">{{ t('edits.show') }}</Button>
     </NoticeBar>

@@ -31,6 +31,7 @@ import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 import { toEditRef } from '#app/znodes/core/save-state.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
 import { confirmDraft } from '../use-save-node-value.ts';
+import { getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 
 const MergeOffer = defineAsyncComponent(() => import('./MergeOffer.vue'));
 const CustomFormatStatus = defineAsyncComponent(() => import('#app/values/view/CustomFormatStatus.vue'));
@@ -169,10 +170,11 @@ watch(theirsVersion, (version) => {
     ignores-enter
     :width="1080"
     :title="t('node.conflict.title', { name: formatZnodeLabel(getZnodeName(doc.path)) || '/' })"
-    :submit="access.readOnly ? undefined : t('node.conflict.overwrite', { version: theirsVersion })"
+    :submit="t('node.conflict.overwrite', { version: theirsVersion })"
     :cancel="t('node.conflict.cancel')"
+    :unlock="getWriteUnlock(doc.connectionId)"
     :action="overwrite"
-    :disabled="!access.canWrite || tooLarge || encodingError !== null || doc.isDecoding"
+    :disabled="!access.canSubmit || tooLarge || encodingError !== null || doc.isDecoding"
     :busy="saves.isSaving(editRef)"
     :failure="saves.getFailure(editRef)"
     :failure-title="({ retrySafe }) => t(retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed')"

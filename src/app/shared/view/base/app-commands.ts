@@ -83,6 +83,8 @@ export interface UiCommandOptions {
 }
 
 export const hasCommandTargetZnode = ({ path }: CommandTargetZnode): boolean => path !== null;
+const isBelowRoot = ({ path }: CommandTargetZnode): boolean => path !== null && path !== '/';
+/** A command whose dialog can allow writes needs no such condition. */
 export const canModifyTargetZnode = ({ path, readOnly }: CommandTargetZnode): boolean => path !== null && !readOnly;
 /** Returns whether the target znode may be renamed or deleted. This is never true for the root. */
 export const canRenameOrDeleteTargetZnode = (target: CommandTargetZnode): boolean =>
@@ -176,7 +178,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     live: true,
     icon: FilePlus2,
     treeKeys: ['Insert'],
-    when: canModifyTargetZnode,
+    when: hasCommandTargetZnode,
     menu: 'node:change',
     keywords: ['create', 'add', 'mkdir', 'znode', 'node', '创建', '添加'],
   },
@@ -184,7 +186,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     live: true,
     icon: PencilLine,
     treeKeys: ['F2'],
-    when: canRenameOrDeleteTargetZnode,
+    when: isBelowRoot,
     menu: 'node:change',
     keywords: ['mv', 'znode', 'node', '改名'],
   },
@@ -199,7 +201,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     live: true,
     icon: Trash2,
     treeKeys: ['Delete', 'Mod+Backspace'],
-    when: canRenameOrDeleteTargetZnode,
+    when: isBelowRoot,
     destroys: true,
     danger: true,
     menu: 'node:change',
@@ -209,7 +211,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   copyNodes: {
     icon: Copy,
     treeKeys: ['Mod+C'],
-    when: ({ path }: CommandTargetZnode) => path !== null && path !== '/',
+    when: isBelowRoot,
     menu: 'node:edit',
   },
   pasteNodes: {
@@ -231,7 +233,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
   setAclBelow: {
     live: true,
     icon: KeyRound,
-    when: canModifyTargetZnode,
+    when: hasCommandTargetZnode,
     destroys: true,
     menu: 'node:subtree',
     order: 60,

@@ -295,11 +295,11 @@ export const usePasteStore = defineStore('paste', () => {
     await start({ kind: 'copy', connectionId, sourceConnectionId: connectionId, mappings, isDragged: asks });
   }
 
-  /** Production needs the dialog anyway, and so does a znode without a row. */
+  /** A production or read-only connection needs the dialog anyway, and so does a znode without a row. */
   function rename({ connectionId, path }: ZnodeCommandTarget): void {
     const tree = trees.of(connectionId);
-    const isProduction = useConnectionsStore().byId.get(connectionId)?.environment === 'production';
-    if (isProduction || tree.shownViews.value === 0 || tree.rowOf(path) < 0)
+    const { environment, readOnly } = useConnectionsStore().byId.get(connectionId) ?? {};
+    if (environment === 'production' || readOnly || tree.shownViews.value === 0 || tree.rowOf(path) < 0)
       useDialogsStore().open({ kind: 'renameNode', connectionId, path });
     else nameRequest.value = { kind: 'rename', connectionId, path };
   }

@@ -69,11 +69,11 @@ export const createNotSentError = (message: string): ApiError =>
 
 /** The client would hold a write until it reconnects, so a save without a writable connection fails at once. */
 export function findRefusal(connectionId: string): ApiError | null {
-  const { canWrite, readOnlyReason } = useZnodeEditRestrictions(
+  const { canWrite, connected, readOnlyReason } = useZnodeEditRestrictions(
     () => connectionId,
     () => '/',
   ).value;
-  return canWrite ? null : createNotSentError(readOnlyReason || useText().t('edits.notConnected'));
+  return canWrite ? null : createNotSentError(connected ? readOnlyReason : useText().t('edits.notConnected'));
 }
 
 /** The window would never show a notification that belongs to a closed connection. */

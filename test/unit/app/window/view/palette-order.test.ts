@@ -127,7 +127,7 @@ describe('searching the palette', () => {
     ['exportNode', null, 'Open a connection first'],
     ['exportNode', WRITABLE, 'Select one znode first'],
     ['deleteNode', WRITABLE, 'Select a znode other than the root'],
-    ['deleteNode', { readOnly: true }, 'The connection is read-only'],
+    ['cutNodes', { readOnly: true }, 'The connection is read-only'],
     ['showLab', WRITABLE, 'Not available for this connection'],
   ] as const)('the unavailable command %s on the connection %j shows "%s"', (id, connection, reason) => {
     expect(listPaletteEntries([], connection).find(({ command }) => command === id)?.unavailableReason).toBe(reason);

@@ -107,8 +107,11 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   appliedDifferently: '已修改 {changed} 个节点（预览时预计 {expected} 个），失败 {failed} 个。',
   appliedPartly: '任务提前停止。{expected} 个节点中已修改 {changed} 个。',
   showJob: '查看任务',
-  lockoutTitle: '保存此 ACL 可能使您失去访问权限，仍要保存吗？',
-  saveAnyway: '仍然保存',
+  lastAdmin: {
+    title: '{n} 个节点将不再有任何人拥有 ADMIN 权限。',
+    text: '此后只有超级用户才能修改 ACL 或撤销此更改。',
+  },
+  holders: { READ: '可读取', WRITE: '可写入', ADMIN: '可修改 ACL', nobody: '无人' },
   saveUnconfirmed: '服务器未确认此次保存，无法确定 ACL 是否已修改。您的修改仍保留在编辑器中。',
   differentAcls: '所选节点的 ACL 不一致。请填写要应用到所有这些节点的 ACL。',
   maskedSelection: '将跳过部分节点（如 {path}）：您没有这些节点的 ADMIN 权限，服务器隐藏了其 ACL 中的哈希值。',

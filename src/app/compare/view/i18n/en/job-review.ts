@@ -13,6 +13,7 @@ export const jobReviewMessages = {
   ephemerals: '{n} ephemeral {n|znode|znodes} skipped',
   extraOmitted: 'Extra znodes not listed',
   aclsOmitted: 'ACLs not compared',
+  createsPersistent: 'New znodes are persistent',
   modeUnknown: 'Container and TTL znodes become persistent, because the source does not reveal their create mode.',
   undoable: 'You can undo this',
   partlyUndoable: 'Undo may be incomplete',

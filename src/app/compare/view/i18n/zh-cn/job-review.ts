@@ -16,6 +16,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   ephemerals: '跳过 {n} 个临时节点',
   extraOmitted: '未列出多余节点',
   aclsOmitted: '未比较 ACL',
+  createsPersistent: '新节点为持久节点',
   modeUnknown: '源不提供节点类型，因此容器节点和 TTL 节点会变为持久节点。',
   undoable: '可以撤销',
   partlyUndoable: '可能无法完全撤销',

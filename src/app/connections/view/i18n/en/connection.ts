@@ -63,6 +63,8 @@ export const connectionMessages = {
     title: 'Allow writes on {name}?',
     text: 'The connection becomes read-only again after {minutes} minutes. Jobs that are still writing then stop. To resume them, allow writes again.',
     confirm: 'Allow writes',
+    and: 'Allow writes and {action}',
+    note: 'Read-only again after {minutes} minutes',
     until: 'Writable until {time}',
     end: 'Switch back to read-only',
     failed: 'Failed to change read-only mode',

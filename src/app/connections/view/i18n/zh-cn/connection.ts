@@ -63,6 +63,8 @@ export const connectionMessages: TranslationOf<typeof en> = {
     title: '允许对 {name} 执行写操作？',
     text: '连接将在 {minutes} 分钟后恢复只读。届时仍在写入的任务会停止，再次允许写入后可以继续。',
     confirm: '允许写入',
+    and: '允许写入并{action}',
+    note: '{minutes} 分钟后恢复只读',
     until: '{time} 前可写入',
     end: '立即恢复只读',
     failed: '切换只读模式失败',

@@ -41,7 +41,6 @@ export const historyMessages = {
   conflicts: 'If a znode was changed later',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
   confirmTarget: 'Undo the change on {servers} anyway',
-  readOnly: 'This connection is read-only.',
   outcome: {
     remove: 'Deletes {n} {n|znode|znodes}.',
     create: 'Recreates {n} {n|znode|znodes}.',

@@ -23,6 +23,7 @@ import { useModal } from './use-modal.ts';
 const {
   width = 480,
   description = undefined,
+  note = undefined,
   persistent = false,
   canConfirm = false,
   hasWarning = false,
@@ -39,6 +40,8 @@ const {
   canConfirm?: boolean | undefined;
   /** Set this once a warning is shown. The focus then moves to Cancel, unless the user has moved it meanwhile. */
   hasWarning?: boolean | undefined;
+  /** A short remark beside the buttons. */
+  note?: string | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
@@ -90,7 +93,7 @@ watch(
     const dialog = footer.value?.parentElement;
     // The dialog itself has the focus after the focused button has disappeared.
     if (!(canConfirm || hasWarning) || ![initialFocus, dialog].includes(document.activeElement)) return;
-    const target = hasWarning ? '[data-cancel]' : '.consent input, footer > .primary:last-child';
+    const target = hasWarning ? '[data-cancel]' : '.consent input, footer > .primary:last-child:not([data-unlocks])';
     dialog?.querySelector<HTMLElement>(target)?.focus();
     moveFocusOffMainButton();
   },
@@ -126,6 +129,7 @@ function preventCloseIfPersistent(event: Event): void {
         <!-- The confirmation controls are outside the scrolling body, so that they are always visible. -->
         <div v-if="$slots['confirm']" class="consent"><slot name="confirm" /></div>
         <footer v-if="$slots['footer']" ref="footer" v-bind="buttonGuards">
+          <span v-if="note" class="footer-note text-note grow">{{ note }}</span>
           <slot name="footer" />
         </footer>
       </DialogContent>
@@ -200,5 +204,9 @@ footer {
 .consent:not(:empty) {
   flex: none;
   padding: var(--s-2) var(--s-4) var(--s-3);
+}
+
+.footer-note {
+  align-self: center;
 }
 </style>

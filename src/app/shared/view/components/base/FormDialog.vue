@@ -16,6 +16,7 @@ import DiscardChangesDialog from './DiscardChangesDialog.vue';
 import ErrorNote from './ErrorNote.vue';
 import TypedConfirmation from './TypedConfirmation.vue';
 import { useTypedConfirmation, type NameToConfirm } from './use-typed-confirmation.ts';
+import type { WriteUnlock } from './write-unlock.ts';
 
 /**
  * Returns false to keep the dialog open, or `'incomplete'` if the dialog itself shows why a write has not succeeded.
@@ -32,6 +33,7 @@ const {
   danger = false,
   cancel = undefined,
   confirmation = undefined,
+  unlock = undefined,
   failure = null,
   failureTitle = undefined,
   persistent = true,
@@ -51,6 +53,8 @@ const {
   cancel?: string | undefined;
   /** The name that the user must type first. `getProductionConfirmation` returns it. */
   confirmation?: NameToConfirm | undefined;
+  /** The result of `getWriteUnlock`. The main button then allows writes first, and Enter in a field does not press it. */
+  unlock?: WriteUnlock | undefined;
   /** The failure of other work than the action, such as a preview. */
   failure?: Failure | null | undefined;
   /** Names the operation that failed. */
@@ -108,7 +112,12 @@ function requestClose(): void {
 }
 
 function submitForm(): void {
-  if (submit !== undefined && !disabled) void run(action);
+  if (submit !== undefined && !disabled && unlock === undefined) void run(action);
+}
+
+async function unlockAndAct(signal: AbortSignal): Promise<unknown> {
+  await unlock?.run();
+  return !signal.aborted && !disabled && action?.(signal);
 }
 
 /**
@@ -127,7 +136,7 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
 </script>
 
 <template>
-  <Dialog :title="title" :persistent="persistent" @close="requestClose">
+  <Dialog :title="title" :persistent="persistent" :note="submit && unlock?.note" @close="requestClose">
     <template #header><slot name="header" /></template>
     <form
       :id="formId"
@@ -156,17 +165,19 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
         {{ cancel ?? t(submit ? 'common.cancel' : 'common.close') }}
       </Button>
       <slot name="buttons" :run="run" :blocked="isBlocked" />
-      <!-- The key replaces a button that becomes destructive, so that it does not keep the focus. -->
+      <!-- The key replaces a button that becomes destructive or would allow writes, so that it loses the focus. -->
       <Button
         v-if="submit"
-        :key="String(danger)"
-        type="submit"
+        :key="`${danger} ${!unlock}`"
+        :type="unlock ? 'button' : 'submit'"
         :form="formId"
         :variant="danger ? 'danger' : 'primary'"
         :disabled="disabled || !isConfirmed"
         :busy="isBusy"
+        :data-unlocks="unlock && ''"
+        @click="unlock && run(unlockAndAct)"
       >
-        {{ submit }}
+        {{ unlock?.extendLabel(submit) ?? submit }}
       </Button>
     </template>
   </Dialog>

@@ -236,7 +236,7 @@ export const nodeMessages = {
     text: 'The ID is computed locally from the user name and password. The password is not stored.',
     user: 'User',
     password: 'Password',
-    result: 'ID',
+    restrict: 'Restrict to this user',
     add: 'Add read-only',
     addAll: 'Add with all permissions',
     userColon: 'A user name cannot contain a colon.',
@@ -256,11 +256,9 @@ export const nodeMessages = {
       ttlSequential: 'TTL, sequential',
     },
     kindTexts: {
-      persistent: 'The znode exists until it is deleted.',
       ephemeral:
         'The znode is deleted when this session ends, for example when you close the connection. It cannot have children.',
-      persistentSequential:
-        'The znode exists until it is deleted. The server appends a ten-digit sequence number to the name.',
+      persistentSequential: 'The server appends a ten-digit sequence number to the name.',
       ephemeralSequential:
         'The znode is deleted when this session ends. The server appends a ten-digit sequence number to the name.',
       container: 'The server deletes the znode some time after its last child is deleted.',

@@ -11,8 +11,9 @@ export const renameMessages = {
   ephemerals: '{n} {n|descendant is|descendants are} ephemeral. {n|It|They} cannot be copied, and will be deleted.',
   ephemeralsStay:
     '{n} {n|descendant is|descendants are} ephemeral. {n|It|They} will remain at the old path, together with {n|its|their} ancestors.',
-  others:
-    'Clients that use or watch the old path will see the znode as deleted. Renaming resets versions, zxids, timestamps and sequence counters. Container and TTL znodes become persistent.',
+  others: 'Clients that use or watch the old path will see the znode as deleted.',
+  resets:
+    'Renaming resets versions, zxids, timestamps and sequence counters. Container and TTL znodes become persistent.',
   itself: 'An ephemeral znode cannot be renamed, because it belongs to a client session.',
   unreadable: '{n} {n|znode|znodes} in this subtree cannot be copied, because this session cannot read {n|it|them}.',
   aclMasked:

@@ -3,7 +3,6 @@
 export const reviewMessages = {
   title: 'Save {name}?',
   aclTitle: 'Save the ACL of {name}?',
-  text: 'Review the changes that will be saved to {connection}.',
   now: 'Now: version {version}, {size}',
   after: 'After saving: {size}',
   aclNow: 'Now',

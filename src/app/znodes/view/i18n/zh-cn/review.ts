@@ -6,7 +6,6 @@ import type { reviewMessages as en } from '../en/review.ts';
 export const reviewMessages: TranslationOf<typeof en> = {
   title: '保存 {name}？',
   aclTitle: '保存 {name} 的 ACL？',
-  text: '请确认将保存到 {connection} 的变更。',
   now: '当前：版本 {version}，{size}',
   after: '保存后：{size}',
   aclNow: '当前',

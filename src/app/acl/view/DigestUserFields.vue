@@ -1,0 +1,64 @@
+<script setup lang="ts">
+/** Creates a `digest` ACL entry from a user name and a password. */
+import { computed, ref, watch, onMounted, useTemplateRef } from 'vue';
+import { Perms, type Acl } from '#core/model/acl.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useAclStore } from './stores/acl.ts';
+import Button from '../../shared/view/components/base/Button.vue';
+import TextField from '../../shared/view/components/base/TextField.vue';
+import { useRequest } from '../../shared/view/base/use-request.ts';
+import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+
+defineProps<{ canRestrict: boolean }>();
+const emit = defineEmits<{ add: [entry: Acl, replacesAll: boolean]; close: [] }>();
+const { t } = useText();
+const acls = useAclStore();
+
+const user = ref<string>('');
+const password = ref<string>('');
+const { result: id, failure, load, clear } = useRequest<string>();
+const userProblem = computed(() => (user.value.includes(':') ? t('node.digest.userColon') : undefined));
+const isValid = computed(() => user.value !== '' && password.value !== '' && userProblem.value === undefined);
+
+watch([user, password], () => {
+  clear();
+  if (isValid.value) void load(() => acls.computeDigestId(user.value, password.value));
+});
+
+function add(perms: number, replacesAll = false): void {
+  if (id.value !== null) emit('add', { perms, id: { scheme: 'digest', id: id.value } }, replacesAll);
+}
+
+const fields = useTemplateRef<HTMLElement>('fields');
+onMounted(() => fields.value?.querySelector('input')?.focus());
+</script>
+
+<template>
+  <div class="digest-user stack" role="group" :aria-label="t('node.digest.title')" @keydown.escape.stop="emit('close')">
+    <div ref="fields" class="fields" :title="t('node.digest.text')" @keydown.enter.prevent.stop="add(Perms.READ)">
+      <TextField v-model="user" :label="t('node.digest.user')" :problem="userProblem" />
+      <TextField v-model="password" type="password" :label="t('node.digest.password')" />
+    </div>
+    <ErrorNote v-if="failure" :failure="failure" :title="t('node.digest.failed')" />
+    <div class="hstack wrap">
+      <Button variant="primary" :disabled="id === null" @click="add(Perms.READ)">{{ t('node.digest.add') }}</Button>
+      <Button :disabled="id === null" @click="add(Perms.ALL)">{{ t('node.digest.addAll') }}</Button>
+      <Button v-if="canRestrict" :disabled="id === null" @click="add(Perms.ALL, true)">{{
+        t('node.digest.restrict')
+      }}</Button>
+      <Button variant="ghost" @click="emit('close')">{{ t('common.cancel') }}</Button>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.digest-user {
+  width: 100%;
+}
+
+.fields {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 260px));
+  gap: var(--s-3);
+}
+</style>
