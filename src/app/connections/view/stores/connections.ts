@@ -118,9 +118,9 @@ const toComparableText = (value: unknown): string =>
  * with every request. Replacing the whole state that often would render the entire workbench again.
  */
 function tryUpdateCounters(shown: ConnectionState, next: ConnectionState): boolean {
-  const { lastZxid, load, totals } = next;
-  if (toComparableText({ ...toRaw(shown), lastZxid, load, totals }) !== toComparableText(next)) return false;
-  Object.assign(shown, { lastZxid, load, totals });
+  const { lastZxid, load, totals, traffic } = next;
+  if (toComparableText({ ...toRaw(shown), lastZxid, load, totals, traffic }) !== toComparableText(next)) return false;
+  Object.assign(shown, { lastZxid, load, totals, traffic });
   return true;
 }
 
