@@ -3,7 +3,7 @@
  * checkout.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, statSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
@@ -15,7 +15,7 @@ const outputs = ['main/cli.js', 'main/server.js', 'main/main.js', 'preload/prelo
   (file) => join(root, 'out', file),
 );
 const sources = ['src', 'package.json', 'electron.vite.config.ts'].map((file) => join(root, file));
-const lockDirectory = join(root, 'out', '.building');
+const lockFile = join(root, 'out', '.building');
 
 /** @param {string} line */
 const log = (line) => process.stderr.write(`zooscope: ${line}\n`);
@@ -62,8 +62,9 @@ export async function buildAppIfStale() {
   if (process.env['ZOOSCOPE_BUILT_CHECKOUT'] === root || !isStale()) return;
   const deadline = Date.now() + BUILD_WAIT_MS;
   mkdirSync(join(root, 'out'), { recursive: true });
-  while (!tryAcquireLock()) {
-    if (Date.now() > deadline) fail(`another build does not end; if there is none, remove ${lockDirectory}`);
+  for (let attempt = 0; !tryAcquireLock(); attempt++) {
+    if (attempt === 1) log('building the app in another process; waiting for it');
+    if (Date.now() > deadline) fail(`another build does not end; if there is none, remove ${lockFile}`);
     await delay(100);
   }
   try {
@@ -87,20 +88,30 @@ function releaseLock() {
 
 /** The lock may be gone already, because a process that waits takes it over from a slow build. */
 function removeLock() {
-  rmSync(lockDirectory, { recursive: true, force: true });
+  rmSync(lockFile, { recursive: true, force: true });
+}
+
+/** A signal such as Ctrl+C ends a build without releasing its lock. */
+function hasOwnerExited() {
+  try {
+    const pid = Number(readFileSync(lockFile, 'utf8'));
+    return pid > 0 && !process.kill(pid, 0);
+  } catch (error) {
+    return /** @type {NodeJS.ErrnoException} */ (error).code === 'ESRCH';
+  }
 }
 
 function tryAcquireLock() {
   try {
-    mkdirSync(lockDirectory);
+    writeFileSync(lockFile, String(process.pid), { flag: 'wx' });
     holdsLock = true;
     process.once('exit', releaseLock);
     return true;
   } catch (error) {
     if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EEXIST') throw error;
-    const lockStat = statSync(lockDirectory, { throwIfNoEntry: false });
-    // If the lock is older than BUILD_WAIT_MS, it was left behind by a build that was killed, so remove it.
-    if (lockStat !== undefined && Date.now() - lockStat.mtimeMs > BUILD_WAIT_MS) removeLock();
+    const lockStat = statSync(lockFile, { throwIfNoEntry: false });
+    // The age covers a lock without an owner, and a process ID that has been reused.
+    if (lockStat !== undefined && (hasOwnerExited() || Date.now() - lockStat.mtimeMs > BUILD_WAIT_MS)) removeLock();
     return false;
   }
 }

@@ -22,11 +22,12 @@ const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
 const LAUNCHER_FILES = ['bin/zooscope.js', 'bin/package.json', 'scripts/build-where-stale.mjs'];
 
 const BUILDER = `
-  import { appendFileSync, mkdirSync, rmdirSync, writeFileSync } from 'node:fs';
+  import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
   appendFileSync('builds.txt', process.argv.slice(2).join(' ') + '\\n');
   console.log('a lot of output');
   if (process.env.BUILD_FAILS) { console.error('src/x.ts is wrong'); process.exit(1); }
-  if (process.env.LOSES_LOCK) rmdirSync('out/.building');
+  if (process.env.INTERRUPTED) { process.kill(process.ppid, 'SIGINT'); process.exit(1); }
+  if (process.env.LOSES_LOCK) rmSync('out/.building');
   await new Promise((resolve) => setTimeout(resolve, Number(process.env.BUILD_MS ?? 0)));
   for (const folder of ['main', 'preload', 'renderer']) mkdirSync('out/' + folder, { recursive: true });
   for (const file of ['main/server.js', 'main/main.js', 'preload/preload.cjs', 'renderer/index.html']) writeFileSync('out/' + file, '');
@@ -128,6 +129,11 @@ test('concurrent launches build only once', async () => {
   });
   expect((await Promise.all(children)).map(([code]) => code as unknown)).toStrictEqual([5, 5, 5]);
   expect(countBuilds()).toBe(1);
+});
+
+test('the launcher builds at once after an interrupted build', () => {
+  expect(run({ INTERRUPTED: '1' }).status).not.toBe(5);
+  expect(run()).toMatchObject({ status: 5, stderr: 'zooscope: building the app, which takes a few seconds\n' });
 });
 
 test('a slow build succeeds although another launch has removed its lock', () => {
