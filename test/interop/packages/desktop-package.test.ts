@@ -141,7 +141,7 @@ describeWithPrerequisites(['registry'], 'a desktop package', () => {
     // Electron's fuses are feature flags in its binary. Each digit is one fuse, in this order: RunAsNode, cookie
     // encryption, NODE_OPTIONS, --inspect, asar integrity validation, load only from asar, process-specific V8
     // snapshot, extra privileges for file: URLs.
-    expect(program.slice(offset, offset + 8)).toBe('11001100');
+    expect(program.slice(offset, offset + 8)).toBe('10001100');
   });
 
   test.runIf(HAS_DPKG)('is a compressed deb that names its update source', () => {

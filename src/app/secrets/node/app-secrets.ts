@@ -5,6 +5,7 @@ import type { Logger } from '#core/base/logger.ts';
 import { createSystemKeychain, type Keychain } from '#platform/secrets/keychain.ts';
 import { openSecretVault, type LegacySecretStore, type SecretVault } from '#platform/secrets/vault.ts';
 import { readPasswordFile } from './password-file.ts';
+import { secretMessages } from '#core/messages/secrets.ts';
 
 export interface AppSecretsOptions {
   readonly dataDirectory: string;
@@ -23,12 +24,18 @@ export function openAppSecrets({ dataDirectory, logger, otherKeychain, former }:
   const { ZOOSCOPE_PASSPHRASE: passphrase = '', ZOOSCOPE_PASSPHRASE_FILE: file = '' } = env;
   // Child processes must not inherit the passphrase.
   delete env['ZOOSCOPE_PASSPHRASE'];
-  const keychains = env['ZOOSCOPE_KEYCHAIN'] === 'no' ? [] : [createSystemKeychain()];
+  const isDisabled = env['ZOOSCOPE_KEYCHAIN'] === 'no';
+  const fallbacks = otherKeychain === undefined ? [] : [otherKeychain];
+  // Even a probe can prompt. A disabled fallback only opens the key that an earlier release may have stored in it.
+  const findProblem = () => Promise.resolve(secretMessages.noKeychain());
+  const keychains = isDisabled
+    ? fallbacks.map((each) => ({ ...each, findProblem }))
+    : [createSystemKeychain(), ...fallbacks];
   let knownPassphrase: string | null = passphrase === '' ? null : passphrase;
   return openSecretVault({
     folder: join(dataDirectory, 'secrets'),
     platform,
-    keychains: otherKeychain === undefined ? keychains : [...keychains, otherKeychain],
+    keychains,
     readPassphrase: async () =>
       (knownPassphrase ??= file === '' ? null : readPasswordFile(file, 'ZOOSCOPE_PASSPHRASE_FILE')),
     former,
