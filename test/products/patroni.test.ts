@@ -307,7 +307,7 @@ test('a member without data waits for a bootstrap until the cluster is removed',
   await cluster.start('pg1').waitForLog(/waiting for leader to bootstrap/);
   await record('wiped', ['waitsForBootstrap']);
   const command = await waitForSuggestedCommand(recorder, 'waitsForBootstrap');
-  // As docs/reference/lenses.md says, a running member can recreate its znodes while patronictl deletes them.
+  // The step says to stop first: a running member can recreate its znodes while patronictl deletes them.
   await cluster.stop('pg1');
   await cluster.shell(command, ['orders', 'Yes I am aware']);
   await cluster.start('pg1').waitForLog(LEADING);

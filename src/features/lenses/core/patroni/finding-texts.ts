@@ -43,7 +43,7 @@ export const PATRONI_FINDING_TEXTS = defineLensTexts('patroniFindings', {
     steps: [
       { en: 'To keep the data, start a member that still has its data directory, or restore a backup on one member.' },
       {
-        en: 'To start with an empty database, delete the cluster’s znodes. After that, members that still have the old data cannot join the cluster.',
+        en: 'To start with an empty database, stop Patroni on every member, delete the cluster’s znodes, and start Patroni again. After that, members that still have the old data cannot join the cluster.',
         command: 'patronictl remove {cluster}',
         risk: 'destructive',
       },

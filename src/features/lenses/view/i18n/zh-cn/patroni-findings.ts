@@ -19,7 +19,7 @@ export const patroniFindings: LensTranslations<typeof en.PATRONI_FINDING_TEXTS> 
       '所有成员上的 PostgreSQL 都未运行。initialize 节点表明集群 {scope} 已存在，因此没有成员会执行 initdb。',
     'waitsForBootstrap.steps.0': '如需保留数据，请启动仍有数据的成员，或在某个成员上恢复备份。',
     'waitsForBootstrap.steps.1':
-      '如需从空数据库重新开始，请删除该集群在 ZooKeeper 中的节点。此后，带有旧数据的成员将无法再加入集群。',
+      '如需从空数据库重新开始，请先停止所有成员上的 Patroni，再删除该集群在 ZooKeeper 中的节点，然后重新启动 Patroni。此后，带有旧数据的成员将无法再加入集群。',
     'electing.title': '正在选举主库',
     'electing.text': 'Leader 锁释放至今不足 {ttl}，这在主备切换期间属于正常现象。备库提升为主库之前，写入会失败。',
     'pausedWithoutLeader.title': '集群已暂停，且没有主库',
