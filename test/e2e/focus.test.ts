@@ -44,14 +44,14 @@ async function holdSearchView(page: Page): Promise<() => Promise<Locator>> {
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus and the clipboard', () => {
   const suite = setUpBrowserSuite();
 
-  async function open(root: string, environment: 'development' | 'production' = 'development') {
+  async function open(root: string, environment: 'development' | 'production' = 'development', readOnly = false) {
     await suite.other.run(
       "for name in 'ab': zk.ensure_path(args + '/' + name); zk.set(args + '/' + name, name.encode())",
       root,
     );
     const link = await startFaultProxy({ port: suite.server.clientPort });
     onTestFinished(() => link.close());
-    const { page, app } = await suite.openShared(link.connectString + root, { environment });
+    const { page, app } = await suite.openShared(link.connectString + root, { environment, readOnly });
     await getTreeRow(page, '/a').dblclick();
     await waitForEditorText(page, '/a', 'a');
     link.setLatency(75);
@@ -101,6 +101,45 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     await page.getByRole('tree').focus();
     await type(page, '{Mod+Shift+F} x');
     expect(await field.inputValue()).toBe(`${prefix}name quota value x`);
+  });
+
+  test('a word that an input method is composing when the tab has loaded arrives whole', async () => {
+    const { page } = await suite.open();
+    const load = await holdSearchView(page);
+    await getTreeRow(page, '/zookeeper').click();
+    await type(page, '{Mod+Shift+F}');
+    await page.locator('.type-ahead :focus').waitFor({ state: 'attached' });
+    const ime = await page.context().newCDPSession(page);
+    const compose = (text: string) =>
+      ime.send('Input.imeSetComposition', { text, selectionStart: text.length, selectionEnd: text.length });
+    await compose('ding');
+    const field = await load();
+    await compose('dingdan');
+    await ime.send('Input.insertText', { text: '订单' });
+    await retryUntilPasses(async () => expect(await field.inputValue()).toBe('订单'));
+  });
+
+  test('after the write period ends in a review, Enter does not allow writes, and typing continues', async () => {
+    const { page, app, expectValues } = await open('/expiry', 'production', true);
+    const api = await app.api();
+    const { connectionId } = (await api.call('connections.list', {})).at(-1)!;
+    await api.call('connections.allowWrites', { connectionId, allowed: true });
+    await type(page, '{Mod+1}{End}1{Mod+s}');
+    await page.getByRole('dialog').locator('.primary:focus').waitFor();
+    await api.call('connections.allowWrites', { connectionId, allowed: false });
+    const unlock = page.getByRole('button', { name: 'Allow writes and save' });
+    await unlock.waitFor();
+    await type(page, '{Enter}{Escape}');
+    await page.locator('[role=textbox]:focus').waitFor({ state: 'attached' });
+    await type(page, '2{Mod+s}');
+    await unlock.waitFor();
+    await type(page, '{Enter}');
+    await unlock.waitFor({ state: 'detached' });
+    expect((await api.call('connections.list', {})).at(-1)?.readOnly).toBe(true);
+    await expectValues({ a: 'a', b: 'b' });
+    await type(page, '{Mod+s}');
+    await unlock.click();
+    await expectValues({ a: 'a12', b: 'b' });
   });
 
   test('a loading Search takes no text if it cannot replay every key', async () => {

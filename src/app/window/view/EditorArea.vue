@@ -130,6 +130,7 @@ useCommandHandler(
       :has-failed="editorFocus.state.value === 'failed'"
       :has-input="editorFocus.held.length > 0"
       @hold="editorFocus.held.push($event)"
+      @composing="editorFocus.setComposing($event)"
       @leave="stopWaiting"
       @escape="getGroup()?.focus()"
     />

@@ -10,7 +10,7 @@ const EDITING_KEY = /^(Enter|Tab|Backspace|Delete|Home|End|Arrow.+|Page.+|F\d+)$
 const PASTE_SHORTCUTS = ['Mod+V', 'Mod+Shift+V', 'Shift+Insert'];
 
 const { hasInput, hasFailed } = defineProps<{ hasInput: boolean; hasFailed: boolean }>();
-const emit = defineEmits<{ hold: [input: HeldInput]; leave: []; escape: [] }>();
+const emit = defineEmits<{ hold: [input: HeldInput]; composing: [isComposing: boolean]; leave: []; escape: [] }>();
 const { t } = useText();
 const commands = useCommandsStore();
 const field = useTemplateRef<HTMLTextAreaElement>('field');
@@ -36,6 +36,11 @@ function onInput(event: Event): void {
   if (!(event as InputEvent).isComposing) takeText();
 }
 
+function endComposition(): void {
+  takeText();
+  emit('composing', false);
+}
+
 function onBlur(): void {
   takeText();
   if (document.hasFocus()) emit('leave');
@@ -54,7 +59,8 @@ onMounted(() => field.value?.focus({ preventScroll: true }));
       :aria-label="t('workbench.typeAhead.label')"
       @keydown="onKey"
       @input="onInput"
-      @compositionend="takeText"
+      @compositionstart="emit('composing', true)"
+      @compositionend="endComposition"
       @blur="onBlur"
     />
   </div>

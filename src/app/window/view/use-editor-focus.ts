@@ -37,6 +37,7 @@ class EditorFocus {
   /** False while the page still shows the editor of the previous tab. */
   isTabRendered = true;
   readonly #deps: EditorFocusDeps;
+  #isComposing = false;
   #restoreCursor: (() => void) | null = null;
 
   constructor(deps: EditorFocusDeps) {
@@ -54,13 +55,19 @@ class EditorFocus {
     void nextTick(() => this.update());
   }
 
+  /** Moving the focus would commit half of an input method's word, so the delivery waits for its end. */
+  setComposing(isComposing: boolean): void {
+    this.#isComposing = isComposing;
+    if (!isComposing) setTimeout(() => this.update());
+  }
+
   update(): void {
     const { state } = this;
     if (state.value === 'idle' || state.value === 'failed' || !this.isTabRendered) return;
     const group = this.#deps.getGroup();
     const hasLeftPanel = state.value === 'onPanel' && document.activeElement?.role !== 'tabpanel';
     if (!group?.isConnected || hasLeftPanel || useDialogsStore().isAnyOpen) return this.cancel();
-    const target = pendingNavigation.value === null ? findFocusTarget(group) : null;
+    const target = pendingNavigation.value === null && !this.#isComposing ? findFocusTarget(group) : null;
     if (target === null) return void (state.value = 'waiting');
     // A filter that lacks some of its keys could still be valid, and match other znodes.
     if (target instanceof HTMLInputElement && !this.held.every(canReplayInField)) return void (state.value = 'failed');
@@ -102,6 +109,7 @@ class EditorFocus {
   cancel(): void {
     if (this.state.value === 'idle') return;
     this.state.value = 'idle';
+    this.#isComposing = false;
     this.#restoreCursor = null;
     this.#returnHeldInput();
   }

@@ -116,6 +116,8 @@ function getKeyParts(press: KeyPress, mac: boolean): readonly (string | false)[]
   const symbol = ASCII_SYMBOL.test(key) ? [key] : null;
   const hasCommandKey = ctrlKey || metaKey;
   const hasOption = mac && altKey;
+  // On Windows, Alt and the digits of the keypad type a character by its code.
+  if (altKey && !hasCommandKey && /^Numpad\d$/.test(code)) return null;
   // Linux reports AltGr separately, so Ctrl+AltGr+ß is Ctrl+\ in German.
   if (!mac && press.getModifierState?.('AltGraph') === true) return ctrlKey && !altKey ? symbol : null;
   if (hasOption && !hasCommandKey) return null;

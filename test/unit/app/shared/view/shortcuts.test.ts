@@ -106,3 +106,8 @@ describe('Windows and Linux', () => {
     expect(findCommand(key, 'KeyN', { ctrlKey: true, altKey: true }, false)).toBe('newConnection');
   });
 });
+
+test('Alt with a keypad digit types a character, and only the top row switches tabs', () => {
+  const altOne = { key: '1', altKey: true, ctrlKey: false, metaKey: false, shiftKey: false };
+  expect(['Numpad1', 'Digit1'].map((code) => keyPressToShortcut({ ...altOne, code }, false))).toEqual([null, 'Alt+1']);
+});
