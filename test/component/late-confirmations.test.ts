@@ -1,5 +1,6 @@
 /** Tests the confirmations that wait in a notification because the user was busy when the server replied. */
 
+import { h } from 'vue';
 import { flushPromises } from '@vue/test-utils';
 import { expect, test, vi } from 'vitest';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
@@ -13,8 +14,10 @@ import { focusView, trackTyping } from '#app/workbench/view/editor-focus.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { createProfileDraft } from '../unit/app/shared/service/service-harness.ts';
-import { waitFor } from './support/controls.ts';
+import { waitFor, isDisabled, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
+import type { TransferJob } from '#app/jobs/contract/jobs.ts';
+import { useJobOutcomeReporter } from '#app/jobs/view/use-job-outcome-reporter.ts';
 
 const listDialogs = () => useDialogsStore().requests.map(({ kind }) => kind);
 const getLastToast = () => useToastsStore().toasts.at(-1);
@@ -195,4 +198,39 @@ test.for([
   const hasTyped = trackTyping();
   window.dispatchEvent(new KeyboardEvent('keydown', init));
   expect(hasTyped()).toBe(expected);
+});
+
+test('a waiting move outlasts newer notifications, and cannot be reviewed while another paste runs', async () => {
+  const { connectionId, holdCalls, show } = await postponeTransfer('move');
+  await show();
+  const { release } = holdCalls('node.transfer');
+  const mappings = [{ from: '/b', to: '/a/b' }];
+  const transfer: TreeTransfer = {
+    kind: 'move',
+    connectionId,
+    sourceConnectionId: connectionId,
+    mappings,
+    isDragged: false,
+  };
+  const second = usePasteStore().start(transfer);
+  focusView();
+  await usePasteStore().start(transfer);
+  await waitForText('Another copy or move is still running');
+  expect(await isDisabled('Review…')).toBe(true);
+  release();
+  await second;
+  for (const letter of 'abcdefghijk') useToastsStore().show(letter);
+  await flushPromises();
+  expect(useToastsStore().toasts.filter(({ action }) => action)).toHaveLength(2);
+  expect(await isDisabled('Review…')).toBe(false);
+});
+
+test.for([true, false])('a failed job opens its tab unless the user is in a text field: %s', async (isTyping) => {
+  const { connectionId, show } = await openWindow();
+  await show(() => h('input'));
+  if (isTyping) document.querySelector('input')?.focus();
+  const job = { jobId: 'j', state: 'stopped', work: { kind: 'delete', connectionId, path: '/a' } } as TransferJob;
+  await useJobOutcomeReporter()(job, true);
+  expect(useWorkbenchStore().activeTab(connectionId) === 'activity:j').toBe(!isTyping);
+  expect(getLastToast()?.text).toBe(isTyping ? 'Delete /a: check the result' : undefined);
 });

@@ -88,6 +88,20 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     ]);
   });
 
+  test('a watch event notifies without its value while the window is minimized, and a click shows the feed', async () => {
+    const znode = { connectionId, kind: 'persistent', acl: null, ttlMs: null, parents: false, data: null } as const;
+    await callBackend(page, 'node.create', { ...znode, path: '/watched' });
+    await clickTreeRowMenuItem(page, '/watched', 'Watch');
+    await page.getByRole('button', { name: /^Notify me/ }).click();
+    await page.getByRole('button', { name: /^Notify me/, pressed: true }).waitFor();
+    await page.getByRole('button', { name: 'Hide panel' }).click();
+    await minimizeWindow(session);
+    await callBackend(page, 'node.create', { ...znode, path: '/watched/new' });
+    expect(await notifications.click('orders')).toBe('A change at /watched/new');
+    await expectWindowInFront(session);
+    await page.getByRole('list', { name: 'Watch events' }).waitFor();
+  });
+
   test('a long job inhibits sleep, and a click on its notification restores the window and shows the job', async () => {
     // The app sends no notification for a job that takes less than 10 seconds. Exporting 12 znodes at one per second
     // takes longer.

@@ -12,9 +12,9 @@ import { hashDigestCredentials } from '../support/production-rig-tree.ts';
 import { RIG_USERS, startProductionRig, type ProductionRig } from '../support/production-rig.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { getActivityRows, getReview, openActivity } from './support/activity.ts';
-import { captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import { captureScreenshot, captureScreenshotOnFailure } from './support/browser.ts';
 import { getClusterServerRow, openClusterView } from './support/cluster.ts';
-import { openJourneyWindow, recordQuestions } from './support/journey.ts';
+import { openJourneyWindow, recordQuestions, type JourneyWindow } from './support/journey.ts';
 import {
   clickTreeRowMenuItem,
   doubleClickEditorText,
@@ -33,6 +33,7 @@ import {
   selectNodeTab,
   waitForEditorText,
   waitUntilConnected,
+  getToast,
 } from './support/workbench.ts';
 
 const PROPERTIES = '/config/orders/db.properties';
@@ -46,13 +47,12 @@ const OPERATOR = `digest:${hashDigestCredentials(RIG_USERS.operator)}`;
 
 let rig: ProductionRig;
 let other: ZooKeeper;
-let opened: AppPage;
+let opened: JourneyWindow;
 let page: Page;
 let takeQuestions: () => Promise<string[]>;
 /** What the servers must hold after each job. Null stands for a znode that does not exist. */
 const expected: Record<string, string | null> = { ...ORDINARY_VALUES };
 
-const typeName = (name: string): string => `Type “${name}” to confirm`;
 const getDialog = (): Locator => page.locator('[role$=dialog]');
 const click = (name: string | RegExp, within: Page | Locator = page): Promise<void> =>
   within.getByRole('button', { name, exact: true }).click();
@@ -71,16 +71,19 @@ function job(title: string, questions: readonly string[], run: () => Promise<voi
   test(title, async () => {
     await run();
     await retryUntilPasses(expectStoredBytes, 30_000);
-    await captureScreenshot(page, `journey ${title}`);
+    await opened.capture(`journey ${title}`);
     expect(await takeQuestions()).toEqual(questions);
   });
 }
 
-async function confirm(button: string | RegExp, typedName?: string): Promise<void> {
-  if (typedName !== undefined)
-    await getDialog()
-      .getByLabel(/to confirm/)
-      .fill(typedName);
+const capture = (step: string): Promise<void> =>
+  opened.capture(`journey ${expect.getState().currentTestName?.split(' > ').at(-1)}, ${step}`);
+const waitForEditorFocus = (): Promise<void> =>
+  page.locator('.node-view [role=textbox]:focus').waitFor({ state: 'attached' });
+
+async function confirm(button: string | RegExp): Promise<void> {
+  await getDialog().getByRole('button', { name: button, exact: true, disabled: false }).waitFor();
+  await capture('question');
   await click(button, getDialog());
   await getDialog().waitFor({ state: 'detached' });
 }
@@ -93,11 +96,18 @@ async function replaceWord(path: string, word: string, replacement: string): Pro
   expected[path] = expected[path]!.replace(word, replacement);
 }
 
-async function save(path: string): Promise<void> {
+async function save(path: string, button = 'Save'): Promise<void> {
   await getSaveButton(page, path).click();
   await getDialog().locator('.line-insert').first().waitFor();
-  await confirm('Save');
+  await confirm(button);
+  await waitForEditorFocus();
   await getEditedBadge(page, path).waitFor({ state: 'detached' });
+}
+
+async function fillUser(credentials: string): Promise<void> {
+  const [user = '', password = ''] = credentials.split(':');
+  await page.keyboard.type(user);
+  await page.getByRole('group', { name: 'Add user' }).getByLabel('Password', { exact: true }).fill(password);
 }
 
 async function replaceAsOtherClient(path: string, text: string, replacement: string): Promise<void> {
@@ -159,11 +169,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await waitForEditorText(page, PROPERTIES, 'db.password=••••••\n');
   });
 
-  job('edit and save', ['Allow writes on orders?', `Save ${PROPERTIES}?`], async () => {
-    await click('Allow writes…', getZnodeDetailPane(page, PROPERTIES));
-    await confirm('Allow writes');
+  job('edit and save', [`Save ${PROPERTIES}?`], async () => {
     await replaceWord(PROPERTIES, '20', '50');
-    await save(PROPERTIES);
+    await save(PROPERTIES, 'Allow writes and save');
   });
 
   job('edit and save again', [`Save ${PROPERTIES}?`], async () => {
@@ -172,14 +180,15 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     expect((await other.getData(PROPERTIES)).stat.version).toBe(2);
   });
 
-  job('save all', ['Change 3 values on orders?', typeName('orders')], async () => {
+  job('save all', ['Change 3 values on orders?'], async () => {
     await replaceWord(CRLF, '20', '30');
     await replaceWord(ONE_LINE_JSON, 'db1', 'db2');
     await replaceWord(YAML, '8080', '9090');
     await click('3 unsaved');
     await getDialog().locator('ins').first().waitFor();
     expect((await getDialog().locator('ins').allInnerTexts()).sort()).toEqual(['30', '9090', 'db2']);
-    await confirm('Change 3 values', 'orders');
+    await confirm('Change 3 values');
+    await waitForEditorFocus();
   });
 
   job('merge with another client', [`Save ${ONE_LINE_JSON}?`], async () => {
@@ -198,16 +207,17 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await confirm('Create');
   });
 
-  job('rename', ['Rename banner', typeName('banner')], async () => {
+  job('rename', ['Rename banner'], async () => {
     await clickTreeRowMenuItem(page, CREATED, 'Rename');
-    await page.keyboard.type('greeting\n');
-    await confirm('Rename', 'banner');
+    await page.keyboard.type('greeting');
+    await confirm('Rename');
     Object.assign(expected, { [RENAMED]: expected[CREATED], [CREATED]: null });
   });
 
-  job('delete', ['Delete greeting?', typeName('greeting')], async () => {
+  job('delete', ['Delete greeting?'], async () => {
+    await click(/^Writable until/);
     await clickTreeRowMenuItem(page, RENAMED, 'Delete…');
-    await confirm(/^Delete/, 'greeting');
+    await confirm('Allow writes and delete 1 znode');
     await getTreeRow(page, RENAMED).waitFor({ state: 'detached' });
     expected[RENAMED] = null;
   });
@@ -221,17 +231,30 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await retryUntilPasses(async () => expect(await readAcl(RENAMED)).toEqual([`${OPERATOR}:cdrwa`]));
   });
 
-  job('change an ACL', ['Add user', `Save the ACL of ${RENAMED}?`], async () => {
+  job('change an ACL', [`Save the ACL of ${RENAMED}?`], async () => {
     await getTreeRow(page, RENAMED).click();
     await selectNodeTab(page, 'ACL');
     await click('Add user…');
-    await getDialog().getByLabel('User').fill('app');
-    await getDialog().getByLabel('Password').fill('app-password');
-    await confirm('Add read-only');
+    await fillUser(RIG_USERS.app);
+    await click('Add read-only');
     await click(/^Save/, getZnodeDetailPane(page, RENAMED));
     await confirm(/^Save/);
     const acl = [`${OPERATOR}:cdrwa`, `digest:${hashDigestCredentials(RIG_USERS.app)}:r`];
     await retryUntilPasses(async () => expect(await readAcl(RENAMED)).toEqual(acl));
+  });
+
+  job('restrict to one user', [`Save the ACL of ${RENAMED}?`], async () => {
+    await click('Add user…');
+    await fillUser(RIG_USERS.operator);
+    await capture('user');
+    await click('Restrict to this user');
+    await capture('draft');
+    await getSaveButton(page, RENAMED).click();
+    await getDialog()
+      .getByText(/Can read\s*digest:operator\s*Can write/)
+      .waitFor();
+    await confirm('Save');
+    await retryUntilPasses(async () => expect(await readAcl(RENAMED)).toEqual([`${OPERATOR}:cdrwa`]));
     await selectNodeTab(page, 'Data');
   });
 
@@ -252,6 +275,19 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await getTreeRow(page, '/config/orders/canary').waitFor({ state: 'detached' });
   });
 
+  job('notice a change with the feed closed', [], async () => {
+    const rail = page.getByRole('navigation').getByRole('button', { name: 'Watches' });
+    await click('Hide panel');
+    await replaceAsOtherClient(PROPERTIES, 'max=70', 'max=80');
+    await rail.getByText('1', { exact: true }).waitFor();
+    await capture('unseen');
+    await page.getByRole('tab', { name: 'Watch events' }).click();
+    await rail.getByText('1', { exact: true }).waitFor({ state: 'detached' });
+    await rail.click();
+    await page.locator('.watches-view').getByRole('list', { name: 'Watch events' }).waitFor();
+    expect(await page.getByRole('list', { name: 'Watch events' }).count()).toBe(1);
+  });
+
   job('lose the leader', [`Save ${XML}?`], async () => {
     const cluster = await openClusterView(page);
     const table = cluster.getByRole('table', { name: /^Servers in/ });
@@ -264,7 +300,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     const session = await readDisplayedSessionId(page);
     expect(session).toMatch(/^0x[0-9a-f]+$/);
 
-    await leader.kill();
+    await Promise.all([leader.kill(), getToast(page, /is the new leader/).waitFor({ timeout: 60_000 })]);
     const newLeader = await rig.ensemble.leader();
     await retryUntilPasses(async () => {
       expect(await readRow(newLeader.id)).toMatch(/Leader/);
@@ -279,21 +315,46 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     expect(await getStatusLine(page).getByRole('status').textContent()).not.toContain(rig.getAddress(leader.id));
     await replaceWord(XML, '30', '45');
     await save(XML);
+    await page.getByText(/^Disconnected for .* No net changes/).waitFor();
+    await getToast(page, /Saved/).waitFor();
+    // The click's checks fail if the notification has pushed the server out of sight.
+    await getStatusLine(page).getByText('Down').click({ trial: true });
   });
 
   job('take a snapshot', [], async () => {
+    rig.link.configure({ roundTripMs: 600 });
     await clickTreeRowMenuItem(page, '/config/orders', 'Take snapshot');
-    await page.getByRole('button', { name: 'Add name…' }).waitFor();
+    await doubleClickEditorText(getZnodeDetailPane(page, XML), '45');
+    await page.locator('.toast.success').getByRole('button', { name: 'Add name…' }).waitFor({ timeout: 60_000 });
+    rig.link.configure({ roundTripMs: 100 });
+    await waitForEditorFocus();
+    await click('Earlier snapshots');
+    await page.getByRole('menuitem', { name: 'Show snapshots' }).click();
+    await page.getByRole('button', { name: 'Restore…' }).first().waitFor();
+    await capture('list');
+    await selectNodeTab(page, 'Data');
+    await openActivity(page);
+    await getActivityRows(page, 'Snapshot').waitFor();
+    await click('Backups');
+    await page.getByText('No backups configured').waitFor();
   });
 
-  job('restore the snapshot', ['Restore /config/orders', typeName('orders')], async () => {
+  job('restore the snapshot', ['Restore /config/orders'], async () => {
     for (const path of [CRLF, ONE_LINE_JSON]) await other.setData(path, Buffer.from('a failed deployment'), -1);
+    await clickTreeRowMenuItem(page, '/config/orders', 'Restore snapshot…');
+    await getReview(page).getByRole('button', { name: 'Restore 2 znodes' }).waitFor();
+    await capture('review');
+    await click('Restore 2 znodes', getReview(page));
+    await getReview(page).waitFor({ state: 'detached' });
+  });
+
+  test('a restore that could delete a znode still needs the typed name', async () => {
+    await other.create('/config/orders/extra', null);
     await clickTreeRowMenuItem(page, '/config/orders', 'Restore snapshot…');
     await getReview(page)
       .getByLabel(/to confirm/)
-      .fill('orders');
-    await click('Restore 2 znodes', getReview(page));
-    await getReview(page).waitFor({ state: 'detached' });
+      .waitFor();
+    await click('Cancel', getReview(page));
   });
 
   test('with the Cluster view hidden, shows server failures in the tab, status line and start page, and announces each once', async () => {

@@ -171,9 +171,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     const review = getReview(page);
     await review.getByText('It could not be confirmed that this snapshot').waitFor();
     const restore = review.getByRole('button', { name: 'Restore 1 znode' });
-    await review.getByRole('button', { name: 'Allow writes…' }).waitFor();
+    await review.getByRole('button', { name: 'Allow writes and restore' }).waitFor();
     await allowWrites();
-    await review.getByRole('button', { name: 'Allow writes…' }).waitFor({ state: 'detached' });
+    await review.getByRole('button', { name: 'Allow writes and restore' }).waitFor({ state: 'detached' });
     expect(await restore.isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'snapshots-unconfirmed');
     await review.getByRole('checkbox', { name: 'Restore it here anyway' }).click();

@@ -109,6 +109,7 @@ export const jobMessages = defineMessages('job', {
   compare: 'compare',
   undo: 'undo',
   putBack: 'restore',
+  snapshot: 'snapshot',
   running: 'running',
   paused: 'paused',
   waiting: 'waiting for connection',

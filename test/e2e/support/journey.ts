@@ -4,7 +4,11 @@ import type { Page } from 'playwright-core';
 import { launchApp } from '../../desktop/support/app.ts';
 import { DesktopSession } from '../../desktop/support/session.ts';
 import { startWebApp } from './app.ts';
-import { openAppPage, type AppPage } from './browser.ts';
+import { openAppPage, type AppPage, captureScreenshot, captureScreenshotVariants } from './browser.ts';
+
+export interface JourneyWindow extends AppPage {
+  capture(name: string): Promise<void>;
+}
 
 async function openInElectron(): Promise<AppPage> {
   const session = await DesktopSession.start();
@@ -18,11 +22,18 @@ async function openInElectron(): Promise<AppPage> {
 }
 
 /** Starts the app as on a new machine, in Chromium or, with ZOOSCOPE_JOURNEY=desktop, in Electron. */
-export async function openJourneyWindow(): Promise<AppPage> {
-  if (process.env['ZOOSCOPE_JOURNEY'] === 'desktop') return openInElectron();
+export async function openJourneyWindow(): Promise<JourneyWindow> {
+  if (process.env['ZOOSCOPE_JOURNEY'] === 'desktop') {
+    const desktop = await openInElectron();
+    return { ...desktop, capture: (name) => captureScreenshot(desktop.page, name) };
+  }
   const app = await startWebApp(null);
   const opened = await openAppPage(app.url, { width: 1366, height: 768 });
-  return { ...opened, close: () => opened.close().then(() => app.stop()) };
+  return {
+    ...opened,
+    capture: (name) => captureScreenshotVariants(app, opened.page, name),
+    close: () => opened.close().then(() => app.stop()),
+  };
 }
 
 /**

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The icon for a kind of job or write. */
 import {
+  Camera,
   Copy,
   Download,
   GitCompare,
@@ -25,6 +26,7 @@ const ICONS: Readonly<Record<string, Component>> = {
   rename: TextCursorInput,
   undo: Undo2,
   export: Download,
+  snapshot: Camera,
   import: Upload,
   copy: Copy,
   move: MoveRight,

@@ -206,12 +206,7 @@ useNodeSaveAction({
       <span v-if="view.canEditFormatted.value && dirty && !model.problem">{{
         t(isProperties ? 'node.data.savedEscaped' : 'node.data.savedPacked')
       }}</span>
-      <NodeReadInfo
-        v-if="!inspector.isShownOn('data')"
-        :connection-id="doc.connectionId"
-        :value="doc.base"
-        :access="access"
-      />
+      <NodeReadInfo v-if="!inspector.isShownOn('data')" :connection-id="doc.connectionId" :value="doc.base" />
     </NodeDataStatusBar>
     <footer v-else class="view-footer" />
     <SaveReviewDialog

@@ -110,7 +110,7 @@ function onPointerMove(event: PointerEvent): void {
       <!-- The ACL arrives later, so no section follows directly below it. -->
       <InspectorAcl v-if="access.capabilities.acls" :doc="doc" :access="access" @edit="emit('editAcl')" />
       <section v-if="doc.base || !doc.failure" class="source">
-        <NodeReadInfo v-if="doc.base" :connection-id="doc.connectionId" :value="doc.base" :access="access" />
+        <NodeReadInfo v-if="doc.base" :connection-id="doc.connectionId" :value="doc.base" />
       </section>
     </div>
   </section>

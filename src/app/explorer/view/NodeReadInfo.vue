@@ -1,17 +1,14 @@
 <script setup lang="ts">
 /** Shows the version of a znode, when it was read, and from which server or file. */
-import { Unplug } from '@lucide/vue';
 import { computed } from 'vue';
 import type { NodeReadResult } from '../../znodes/contract/nodes.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
-import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 
-const { connectionId, value, access } = defineProps<{
+const { connectionId, value } = defineProps<{
   connectionId: string;
   value: NodeReadResult;
-  access: ZnodeEditRestrictions;
 }>();
 const { t } = useText();
 const { time, dateTime } = useFormat();
@@ -22,7 +19,6 @@ const text = computed(() => {
   const { source } = connections.byId.get(connectionId) ?? {};
   if (source !== undefined) return formatFileInfo(source.atMs);
   const params = { version: stat.version, time: time(read.atMs), server: read.server };
-  if (!access.connected) return t('node.staleInfo', params);
   return t(newest === true ? 'node.newestInfo' : 'node.readInfo', params);
 });
 
@@ -34,8 +30,7 @@ function formatFileInfo(atMs: number | null): string {
 </script>
 
 <template>
-  <span class="read-info hstack gap-1" :class="access.connected ? 'muted' : 'text-warning'">
-    <Unplug v-if="!access.connected" :size="12" aria-hidden="true" />
+  <span class="read-info hstack muted">
     <span class="numeric truncate selectable" :title="text">{{ text }}</span>
   </span>
 </template>

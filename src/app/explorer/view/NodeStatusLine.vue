@@ -59,7 +59,7 @@ const summary = computed((): string[] => {
   <div class="status-line">
     <div class="marks">
       <ConnectionBadge v-if="showsConnection" :connection-id="doc.connectionId" />
-      <StaleBadge v-if="isStale" :read-at-ms="currentAtMs" />
+      <StaleBadge v-if="isStale" :is-quiet="!access.connected" :read-at-ms="currentAtMs" />
       <strong v-if="editedTabs.length > 0" class="edited"
         ><span class="truncate">{{ t('node.status.unsaved') }}</span></strong
       >

@@ -8,8 +8,17 @@ export interface NodeMenuLayout<Id extends string> {
   readonly submenus: readonly { readonly name: NodeSubmenuName; readonly ids: readonly Id[] }[];
 }
 
+/** In the toolbar, these are in a menu beside the Snapshot button. */
+export const SNAPSHOT_MENU_COMMANDS: readonly string[] = ['restoreSnapshot', 'showSnapshots'];
+
 /** The commands that also have a toolbar button, in toolbar order. A command that is not registered is omitted. */
-export const NODE_TOOLBAR_COMMANDS: readonly string[] = ['watchNode', 'unwatchNode', 'snapshotNode', 'createChild'];
+export const NODE_TOOLBAR_COMMANDS: readonly string[] = [
+  'watchNode',
+  'unwatchNode',
+  'snapshotNode',
+  ...SNAPSHOT_MENU_COMMANDS,
+  'createChild',
+];
 
 /** These commands have their own group in the tree's menu. Tables and the znode editor do not offer them. */
 export const CLIPBOARD_COMMANDS: readonly string[] = ['cutNodes', 'copyNodes', 'pasteNodes', 'duplicateNodes'];
@@ -18,6 +27,7 @@ const MAIN_COMMANDS = [
   'createChild',
   'watchNode',
   'snapshotNode',
+  'restoreSnapshot',
   'exportNode',
   'importNode',
   'renameNode',

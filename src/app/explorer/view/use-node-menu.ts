@@ -21,6 +21,7 @@ import { useBookmarksStore } from '../../workbench/view/stores/bookmarks.ts';
 import { useCopyLink } from '../../workbench/view/use-copy-link.ts';
 import { CLIPBOARD_COMMANDS, layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
 import { getNodeCommandMenuLabel, useNodeCommands } from './use-node-commands.ts';
+import { usePasteStore } from '../../tree/view/stores/paste.ts';
 
 const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, more: Ellipsis };
 
@@ -94,7 +95,7 @@ function createNodeAction(
     danger,
     label: getNodeCommandMenuLabel(id),
     keys: (inTree ? treeKeys : keys) ? useCommandsStore().getShortcutLabel(id) : undefined,
-    disabled: !canRunCommand(id, { path: node.path, readOnly }),
+    disabled: !canRunCommand(id, { path: node.path, readOnly }) || usePasteStore().blocks(id, node.connectionId),
     run: () => nodeCommands.run(id, node),
   };
 }
@@ -151,7 +152,7 @@ export function useNodeMenu() {
       return {
         groups: [
           [...others, createParentItem(target), ...submenus.filter(({ id }) => id !== 'more')],
-          submenus.find(({ id }) => id === 'more')?.items ?? [],
+          submenus.find(({ id }) => id === 'more')?.items.filter(({ id }) => !NODE_TOOLBAR_COMMANDS.includes(id)) ?? [],
         ],
         destructive: main.filter(({ danger }) => danger),
       };

@@ -17,6 +17,7 @@ import type { MenuAction } from '../../shared/view/components/base/menu-item.ts'
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 import { cancelCut } from '../../shared/view/base/znode-clipboard.ts';
+import { usePasteStore } from '../../tree/view/stores/paste.ts';
 
 /** These commands always apply to the focused row, even if other rows are selected. */
 const CURSOR_COMMANDS: ReadonlySet<NodeCommandId> = new Set([
@@ -70,7 +71,7 @@ export function useTreeCommands(source: TreeCommandSource): TreeCommands {
     useCommandHandler(
       id,
       () => findAction(id)?.(),
-      () => findAction(id) !== null,
+      () => findAction(id) !== null && !usePasteStore().blocks(id, source.connection().connectionId),
     );
 
   function onKey(event: KeyboardEvent): void {

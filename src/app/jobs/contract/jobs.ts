@@ -72,6 +72,8 @@ export const ExportJobSpecSchema = v.object({
   file: v.string(),
   compression: v.picklist(['none', 'gzip', 'zstd']),
   overwriteFile: v.boolean(),
+  /** Set if the export is a subtree snapshot. This only changes the name under which the job is displayed. */
+  isSnapshot: v.optional(v.literal(true)),
   /** Whether an export to a folder deletes the files that have no znode. Otherwise they make it fail. */
   removeExtra: v.optional(removeExtra),
   exclude,
@@ -375,7 +377,7 @@ export const transferEvents = {
 };
 
 export type TransferJobKind =
-  Exclude<AnyTransferJobSpec['kind'], 'write' | 'deleteMatches'> | 'import' | 'copy' | 'putBack';
+  Exclude<AnyTransferJobSpec['kind'], 'write' | 'deleteMatches'> | 'import' | 'copy' | 'putBack' | 'snapshot';
 
 /**
  * Returns the kind under which a job is displayed. A write job is a copy if it reads an ensemble, an import if it reads
@@ -383,6 +385,7 @@ export type TransferJobKind =
  */
 export function getTransferJobKind(work: AnyTransferJobSpec): TransferJobKind {
   if (work.kind === 'deleteMatches') return 'delete';
+  if (work.kind === 'export' && work.isSnapshot) return 'snapshot';
   if (work.kind !== 'write') return work.kind;
   if (work.from.kind === 'live') return 'copy';
   return work.from.at === undefined && work.from.snapshot === undefined ? 'import' : 'putBack';

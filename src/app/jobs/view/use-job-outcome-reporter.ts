@@ -1,17 +1,18 @@
 /**
  * Reports the outcome of a job that has just started. A job that finishes quickly and skips nothing only shows a toast,
- * so the user stays in the current view. Any other job opens its tab.
+ * so the user stays in the current view. Any other job opens its tab, unless that would interrupt the user’s typing.
  */
 
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from './stores/activity.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
-import { countWrittenNodes, useJobsStore, type TransferJob } from './stores/jobs.ts';
+import { countWrittenNodes, useJobsStore, type TransferJob, isJobActive } from './stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { describeConsistency } from './consistency-text.ts';
-import { getJobKind } from './job-display.ts';
+import { getJobKind, getJobRootZnode } from './job-display.ts';
 import { useExportDownload } from './use-export-download.ts';
+import { isInTextField } from '../../workbench/view/editor-focus.ts';
 
 const QUICK_JOB_TIMEOUT_MS = 2_000;
 
@@ -22,6 +23,17 @@ export async function waitForQuickJob(job: TransferJob): Promise<TransferJob> {
     setTimeout(() => resolve(undefined), QUICK_JOB_TIMEOUT_MS);
   });
   return (await Promise.race([useJobsStore().waitForEnd(job.jobId), timeout])) ?? job;
+}
+
+/** Says in a lasting notification that a job has not ended as intended. */
+export function notifyOfJobProblem(job: TransferJob): void {
+  const { t } = useText();
+  const text = t('jobs.job.needsAttention', {
+    kind: t(`jobs.kinds.${getJobKind(job)}`),
+    path: getJobRootZnode(job)?.path ?? '',
+  });
+  const action = { label: t('jobs.job.show'), run: () => useActivityStore().showJob(job.jobId) };
+  useToastsStore().showSticky(text, action, undefined, job.failure ? 'error' : 'warning', job.failure ?? undefined);
 }
 
 /** Returns a function that waits briefly for a job, unless `hasWaited`, and then shows a toast or the job's tab. */
@@ -37,23 +49,31 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
    */
   const isShown = (connectionId: string): boolean => !activity.shown && workbench.shownId === connectionId;
 
-  return async (started, hasWaited = false) => {
+  async function report(started: TransferJob, hasWaited = false, isLate = false): Promise<void> {
     const { jobId, work } = started;
     if (work.kind === 'compare') return activity.showJob(jobId);
     const job = hasWaited ? started : await waitForQuickJob(started);
     const showJob = (): void => activity.showJob(jobId);
+    function showDetails(): void {
+      if (!isLate && !isInTextField()) showJob();
+      else if (isJobActive(job))
+        void useJobsStore()
+          .waitForEnd(jobId)
+          .then((ended) => ended && report(ended, true, true));
+      else if (job.state !== 'cancelled') notifyOfJobProblem(job);
+    }
     // An export skips ephemeral znodes as the user requested, so they do not count as a problem.
     const expectedSkips = job.work.kind === 'export' ? (job.leftOut['ephemeral'] ?? 0) : 0;
     if (job.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > expectedSkips)
-      return showJob();
+      return showDetails();
     if (
       job.warnings?.some(({ kind }) =>
         ['temporaryAcl', 'aclNotSaved', 'unmatchedExclusion', 'readOnlyServer', 'pathNotKept'].includes(kind),
       ) === true
     )
-      return showJob();
+      return showDetails();
     const { deleted, gitIgnored, lineEndings, trash = null } = job.localFiles ?? {};
-    if ((deleted ?? gitIgnored ?? lineEndings) !== undefined) return showJob();
+    if ((deleted ?? gitIgnored ?? lineEndings) !== undefined) return showDetails();
     const consistencyNotes = job.consistency === undefined ? [] : [describeConsistency(job.consistency)];
     const skippedNotes =
       expectedSkips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', expectedSkips) })] : [];
@@ -78,5 +98,6 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
       'success',
       action,
     );
-  };
+  }
+  return report;
 }

@@ -10,6 +10,7 @@ import { useHistoryStore } from '../../history/view/stores/history.ts';
 import { useToastsStore, type Toast } from '../../shared/view/stores/toasts.ts';
 import { useJobsStore, type TransferJob } from './stores/jobs.ts';
 import { useJobOutcomeReporter, waitForQuickJob } from './use-job-outcome-reporter.ts';
+import { trackTyping } from '../../workbench/view/editor-focus.ts';
 
 const hasOnlySkipped = ({ counts: { create, change, remove, fail, leave } }: TransferJob): boolean =>
   leave > 0 && create + change + remove + fail === 0;
@@ -41,16 +42,18 @@ export function useUndoToastAction(): (connectionId: string, path: string, isSma
     if ((operation.nodes > 1 && !isSmall) || connections.byId.get(connectionId)?.environment === 'production')
       return { label: t('history.undoAsks'), run: openPreview };
     const undo = async (): Promise<void> => {
+      // A preview that opened later would be answered by the user’s next keys.
+      const hasTyped = trackTyping();
       const request = { connectionId, operationId: operation.operationId, indexes: null, conflicts: 'leave' } as const;
       const job = await waitForQuickJob(await history.undo({ ...request, isStrict: true }));
       const needsDecision = (each: TransferJob | undefined): boolean =>
         (operation.nodes > 1 || operation.kind === 'delete') && each?.state === 'done' && hasOnlySkipped(each);
-      if (needsDecision(job)) {
+      if (needsDecision(job) && !hasTyped()) {
         openPreview();
         return jobs.control(job.jobId, 'forget');
       }
       await reportJobOutcome(job, true);
-      if (needsDecision(await jobs.waitForEnd(job.jobId))) openPreview();
+      if (needsDecision(await jobs.waitForEnd(job.jobId)) && !hasTyped()) openPreview();
     };
     return {
       label: t('history.undo'),

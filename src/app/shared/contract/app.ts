@@ -45,6 +45,8 @@ export const AppSettings = v.object({
   clusterPollMs: v.pipe(v.number(), v.integer(), v.minValue(0)),
   /** Whether the desktop app checks for updates at startup. */
   checkForUpdates: v.boolean(),
+  /** Whether the user's watches cause desktop notifications while the window is in the background. */
+  notifyOfWatchEvents: v.boolean(),
 });
 export type AppSettings = v.InferOutput<typeof AppSettings>;
 
@@ -58,6 +60,7 @@ export const DEFAULT_APP_SETTINGS: AppSettings = {
   liveRefresh: true,
   clusterPollMs: 2_000,
   checkForUpdates: true,
+  notifyOfWatchEvents: false,
 };
 
 /**

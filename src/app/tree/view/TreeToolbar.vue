@@ -30,7 +30,11 @@ const transferCommands = computed(() =>
 
 <template>
   <div class="tree-toolbar">
-    <StaleBadge v-if="tree.isStale.value" :read-at-ms="tree.staleResultAtMs.value" />
+    <!-- While disconnected, the rows are dimmed and the banner says why. -->
+    <StaleBadge
+      v-if="tree.isStale.value && connection.state !== 'connecting'"
+      :read-at-ms="tree.staleResultAtMs.value"
+    />
     <StaleBadge v-else-if="tree.isDelayed.value" delayed />
     <IconButton
       v-if="!connection.source"

@@ -9,7 +9,7 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchesStore } from './stores/watches.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import AddWatchDialog from './AddWatchDialog.vue';
-import { isGapRow } from './use-watch-events.ts';
+import { isGapRow, isFeedDocked } from './use-watch-events.ts';
 import WatchEventList from './WatchEventList.vue';
 import WatchTable from './WatchTable.vue';
 import { znodeWatchTabSlot } from '../../znodes/view/extensions.ts';
@@ -57,7 +57,7 @@ Promise.all([store.track(connectionId), feed.track(connectionId)]).catch((thrown
       :connection-id="connectionId"
       :path="path"
     />
-    <section class="recent">
+    <section v-if="!isFeedDocked(connectionId)" class="recent">
       <h3 class="part-title">{{ t('view.feed.name') }}</h3>
       <WatchEventList v-if="rows.length > 0" dense class="list" :connection-id="connectionId" :rows="rows" />
       <p v-else class="muted">{{ t('watches.events.none') }}</p>

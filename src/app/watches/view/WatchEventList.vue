@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The list of watch events, newest first. Space expands the active row, and Enter opens its znode. */
 import { GitCompareArrows, TriangleAlert } from '@lucide/vue';
-import { shallowReactive, shallowRef, watch } from 'vue';
+import { shallowReactive, shallowRef, watch, computed } from 'vue';
 import { isEphemeralStat } from '#core/model/stat.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -61,11 +61,26 @@ function restore({ path, before = null, beforeStat: stat, afterStat, beforeOutda
 const isFullyCompared = (row: EventFeedRow): boolean =>
   !isSequencedLogGap(row) && row.comparison?.unknown === 0 && !row.comparison.skipped;
 
+/** An outage that changed nothing takes one row, together with the comparison that says so. */
+const shownRows = computed(() => {
+  const shown: EventFeedRow[] = [];
+  for (const row of rows) {
+    const newer = shown.at(-1) as EventFeedEntry | undefined;
+    const isUnchanged = newer?.type === 'comparison' && isFullyCompared(newer) && newer.comparison?.changes === 0;
+    if (isUnchanged && 'outageMs' in row) shown[shown.length - 1] = { ...row, comparison: newer.comparison };
+    else shown.push(row);
+  }
+  return shown;
+});
+
 function describeGap(row: EventFeedRow): string {
   if (isSequencedLogGap(row)) return count('watches.gap.dropped', row.toSeq - row.fromSeq + 1);
-  if (row.comparison) return describeComparison(row.comparison);
+  if (row.comparison && row.outageMs === undefined) return describeComparison(row.comparison);
   if (row.outageMs === undefined) return t('watches.gap.newSession', { time: time(row.atMs) });
-  return t('watches.gap.disconnected', { time: time(row.atMs), duration: duration(row.outageMs) });
+  return t(`watches.gap.${row.comparison ? 'unchanged' : 'disconnected'}`, {
+    time: time(row.atMs),
+    duration: duration(row.outageMs),
+  });
 }
 
 // A gap row can take over the sequence number of a dropped entry, so forget the entries that are no longer listed.
@@ -89,7 +104,7 @@ watch(
         v-if="rows.length > 0"
         v-slot="{ item }"
         class="list"
-        :items="rows"
+        :items="shownRows"
         :height-of="heightOf"
         :id-of="getRowSeq"
         :is-open="isExpanded"

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Says what the Watch events list does not show: the events that arrived during a pause, and what was dropped. */
-import { Info, TriangleAlert } from '@lucide/vue';
+import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { WatchEventList } from './use-watch-events.ts';
 
-const { list } = defineProps<{ list: WatchEventList; onlyWarnings?: boolean }>();
-const { t, count } = useText();
+const { list } = defineProps<{ list: WatchEventList }>();
+const { count } = useText();
 
 const warning = computed(() => {
   const { dropped, skippedValues } = list.counts.value;
@@ -21,9 +21,8 @@ const warning = computed(() => {
 </script>
 
 <template>
-  <p v-if="warning || !onlyWarnings" class="events-footer numeric" :class="{ warning }">
-    <component :is="warning ? TriangleAlert : Info" :size="13" aria-hidden="true" />
-    {{ warning || t('watches.events.about') }}
+  <p v-if="warning" class="events-footer numeric warning">
+    <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
   </p>
 </template>
 

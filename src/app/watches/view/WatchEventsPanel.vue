@@ -13,6 +13,7 @@ import { useWatchEvents } from './use-watch-events.ts';
 import WatchEventFilters from './WatchEventFilters.vue';
 import WatchEventList from './WatchEventList.vue';
 import WatchEventsFooter from './WatchEventsFooter.vue';
+import WatchNotificationsButton from './WatchNotificationsButton.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -45,6 +46,7 @@ function undock(): void {
 <template>
   <div class="watch-events-panel">
     <PanelActions v-if="isOnScreen">
+      <WatchNotificationsButton size="small" />
       <IconButton
         size="small"
         :icon="state.pausedLog ? Play : Pause"
@@ -78,7 +80,7 @@ function undock(): void {
     <WatchEventList dense :connection-id="connectionId" :rows="rows">
       <template #empty><EmptyState compact :title="emptyTitle" /></template>
     </WatchEventList>
-    <WatchEventsFooter only-warnings :list="list" />
+    <WatchEventsFooter :list="list" />
   </div>
 </template>
 

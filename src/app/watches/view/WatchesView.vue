@@ -17,11 +17,13 @@ import { useRequest } from '../../shared/view/base/use-request.ts';
 import ViewPage from '../../shared/view/components/patterns/ViewPage.vue';
 import AddWatchDialog from './AddWatchDialog.vue';
 import { resumeWatches } from './use-start-watch.ts';
-import { useWatchEvents } from './use-watch-events.ts';
+import { useWatchEvents, isFeedDocked } from './use-watch-events.ts';
 import WatchEventFilters from './WatchEventFilters.vue';
 import WatchEventList from './WatchEventList.vue';
 import WatchEventsFooter from './WatchEventsFooter.vue';
 import WatchTable from './WatchTable.vue';
+import { runWhileOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
+import WatchNotificationsButton from './WatchNotificationsButton.vue';
 
 const MAX_NAMED_RESUMABLE_PATHS = 3;
 
@@ -69,6 +71,17 @@ const secondaryActions = computed(() => [
   { id: 'dock', icon: PanelBottom, label: t('watches.events.dock'), disabled: false, run: dock },
 ]);
 
+// The events move here from the panel, and back again when the user leaves.
+let wasDocked = false;
+runWhileOnScreen(
+  () => {
+    wasDocked = isFeedDocked(connectionId);
+    if (wasDocked) workbench.hidePanel(connectionId);
+  },
+  () => {
+    if (wasDocked && !workbench.getWorkspace(connectionId)?.panelOpen) workbench.showPanel(connectionId, 'feed');
+  },
+);
 void load();
 </script>
 
@@ -81,6 +94,7 @@ void load();
     :refresh="load"
   >
     <template #tools>
+      <WatchNotificationsButton />
       <Button variant="primary" :icon="Plus" :disabled="!isConnected" @click="isAdding = true">{{
         t('watches.add.open')
       }}</Button>
@@ -113,8 +127,8 @@ void load();
       </template>
     </Banner>
     <WatchTable v-if="watches.length > 0" class="watch-table" :connection-id="connectionId" :watches="watches" />
-    <div class="toolbar">
-      <h3>{{ t('view.feed.name') }}</h3>
+    <div v-if="!isFeedDocked(connectionId)" class="toolbar">
+      <h3 :title="t('watches.events.about')">{{ t('view.feed.name') }}</h3>
       <WatchEventFilters :list="list" />
       <div class="actions">
         <Button :icon="state.pausedLog ? Play : Pause" @click="list.togglePause">{{
@@ -134,7 +148,7 @@ void load();
         </DropdownMenu>
       </div>
     </div>
-    <div class="event-area">
+    <div v-if="!isFeedDocked(connectionId)" class="event-area">
       <WatchEventList :connection-id="connectionId" :rows="rows">
         <template #empty>
           <EmptyState v-if="isFiltered" compact :title="t('common.noMatch')" />
@@ -142,7 +156,7 @@ void load();
           <EmptyState v-else :icon="Eye" :title="t('watches.emptyHint')" />
         </template>
       </WatchEventList>
-      <WatchEventsFooter :list="list" :only-warnings="rows.length === 0" />
+      <WatchEventsFooter :list="list" />
     </div>
     <AddWatchDialog v-if="isAdding" :connection-id="connectionId" @close="isAdding = false" />
   </ViewPage>

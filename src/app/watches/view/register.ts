@@ -12,6 +12,7 @@ import { useWatchesStore } from './stores/watches.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { viewListBadgeProviders } from '../../workbench/view/extensions.ts';
 import { resumeWatches, showWatchEvents } from './use-start-watch.ts';
+import { useUnseenEventsStore } from './stores/unseen-events.ts';
 
 registerView('watches', {
   title: 'view.watches.name',
@@ -38,11 +39,16 @@ registerView('feed', {
 viewListBadgeProviders.add((connection) => {
   const watches = useWatchesStore();
   const figure = computed(() => watches.of(connection().connectionId).filter(({ ended }) => ended === null).length);
-  return computed(() =>
-    figure.value === 0
-      ? {}
-      : { watches: { figure: figure.value, note: useText().count('watches.active', figure.value) } },
-  );
+  const unseen = useUnseenEventsStore();
+  return computed(() => {
+    const { count } = useText();
+    const events = unseen.of(connection().connectionId);
+    if (events > 0)
+      return {
+        watches: { text: events > 99 ? '99+' : String(events), isNews: true, note: count('watches.unseen', events) },
+      };
+    return figure.value === 0 ? {} : { watches: { figure: figure.value, note: count('watches.active', figure.value) } };
+  });
 });
 
 async function offerToResume(connectionId: string): Promise<void> {

@@ -1,6 +1,6 @@
 /** Provides the rows and the actions of a connection's Watch events list. */
 
-import { computed, type ComputedRef } from 'vue';
+import { computed, type ComputedRef, watchEffect } from 'vue';
 import { isFromSelectedSource } from './event-filter.ts';
 import { containsText } from './event-search.ts';
 import { formatWatchEventsAsCsv } from './export-events.ts';
@@ -13,6 +13,9 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchEventsStore, type WatchEventListState } from './stores/watch-events.ts';
 import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
+import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
+import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import { useUnseenEventsStore } from './stores/unseen-events.ts';
 
 export function getMaskingMode(connectionId: string, path: string): MaskingMode {
   if (!useAppStore().settings.hideSecrets) return 'none';
@@ -68,6 +71,13 @@ export interface WatchEventList {
   readonly exportCsv: () => void;
 }
 
+/** Whether the bottom panel shows the connection's events. No other list does so at the same time. */
+export function isFeedDocked(connectionId: string): boolean {
+  const workbench = useWorkbenchStore();
+  const workspace = workbench.getWorkspace(connectionId);
+  return workbench.shownId === connectionId && workspace?.panelOpen === true && workspace.panel === 'feed';
+}
+
 export function useWatchEvents(connectionId: string): WatchEventList {
   const feed = useEventFeedStore();
   const store = useWatchEventsStore();
@@ -97,6 +107,16 @@ export function useWatchEvents(connectionId: string): WatchEventList {
     const listed = unseen.filter((row) => !isSequencedLogGap(row) && isFromSelectedSource(row, sources));
     return listed.length + countEntries(unseen).dropped;
   });
+
+  const unseenEvents = useUnseenEventsStore();
+  const isOnScreen = useIsOnScreen();
+  watchEffect(
+    () => {
+      if (isOnScreen.value && state.value.pausedLog === null && unseenEvents.of(connectionId) > 0)
+        unseenEvents.markSeen(connectionId);
+    },
+    { flush: 'sync' },
+  );
 
   function exportCsv(): void {
     const name = useConnectionsStore().byId.get(connectionId)?.name ?? '';

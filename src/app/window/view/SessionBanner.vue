@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A banner at the top of a connection that reports a lost, expired or degraded session, with actions to recover. */
-import { CirclePause, FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
+import { CirclePause, FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug, Vote } from '@lucide/vue';
 import { computed, watch, type Component } from 'vue';
 import type { Severity } from '#core/model/severity.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
@@ -128,6 +128,13 @@ const switchToSasl = computed(() => {
   return (profile.access.sasl ?? profile.access.kerberos) ? null : () => editProfile(profile, {}, false, { user });
 });
 
+const isElecting = computed(
+  () =>
+    !connection.needsUserAction &&
+    !areServersBehind.value &&
+    healthStore.of(connection.connectionId)?.health.verdict === 'electing',
+);
+
 const banner = computed<BannerContent | null>(() => {
   if (lacksLogin.value) {
     const text = t(switchToSasl.value ? 'login.digestRefused' : 'login.requiredText');
@@ -142,6 +149,13 @@ const banner = computed<BannerContent | null>(() => {
           severity: 'info',
           title: managed.value.stoppedTitle,
           text: managed.value.downReason ?? '',
+        };
+      if (isElecting.value)
+        return {
+          icon: Vote,
+          severity: 'warning',
+          title: t('workbench.electingTitle'),
+          text: t('workbench.electingText'),
         };
       const wasConnected = getConnectionHealth(connection) === 'lost';
       const reason =
@@ -203,7 +217,9 @@ const ensembleHealthText = computed(() => {
       ? healthStore.of(connection.connectionId)
       : null;
   // Servers that are behind may belong to another ensemble, to which the known member list does not apply.
-  return view?.health.severity === 'error' && !areServersBehind.value ? formatHealthLine(view) : null;
+  return view?.health.severity === 'error' && !areServersBehind.value && !isElecting.value
+    ? formatHealthLine(view)
+    : null;
 });
 /** The members that are serving, if every server in the connection string is known not to be. */
 const unlistedServingMembers = computed(() => {

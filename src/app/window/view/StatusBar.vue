@@ -108,10 +108,10 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
         "
         side="top"
       >
-        <span>{{ health === 'fine' ? stateLabel : stateSinceText }}</span>
+        <span>{{ health === 'fine' || health === 'lost' ? stateLabel : stateSinceText }}</span>
       </Tooltip>
       <span v-if="connection.server && health === 'fine'" class="to">{{ t('workbench.toServer') }}</span>
-      <span v-if="connection.server" class="mono">{{ connection.server }}</span>
+      <span v-if="connection.server && health !== 'lost'" class="mono">{{ connection.server }}</span>
     </span>
     <span v-if="connection.sessionId !== 0n" class="own hstack gap-1">
       {{ t('workbench.ownSession') }}
@@ -200,13 +200,18 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
   color: var(--text-muted);
 }
 
-.status.lost .state,
 .status.waiting .state {
   color: var(--warning);
 }
 
 .status.ended .state {
   color: var(--danger);
+}
+
+/* The session gives way to a notification before the servers do. */
+.own {
+  min-width: 0;
+  overflow: hidden;
 }
 
 .identity {

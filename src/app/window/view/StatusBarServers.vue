@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Each server's role and zxid. If they do not fit, it shows the leader and the servers that have a problem. */
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
 import { formatHexId } from '#core/model/zxid.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
@@ -8,6 +8,7 @@ import { useConnectionsStore } from '../../connections/view/stores/connections.t
 import { listCurrentZxids } from '../../ensemble/core/server-rows.ts';
 import ServerStateDot from '../../ensemble/view/ServerStateDot.vue';
 import { useDisplayedServers, type DisplayedServer } from '../../ensemble/view/use-displayed-servers.ts';
+import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -29,6 +30,16 @@ const zxids = computed(() => {
 });
 /** An address takes too much room, so a server without a host name is shown by its ID. */
 const getName = ({ name, myid }: DisplayedServer): string => (myid !== null && /[.:]/.test(name) ? `#${myid}` : name);
+// This is the one report of a failover's result. The last leader is remembered across the election.
+const leader = computed<DisplayedServer | undefined>(
+  (last) => servers.value.find(({ isLive, latest }) => isLive && latest.role === 'leader') ?? last,
+);
+watch(leader, (now, before) => {
+  if (now?.latest.epoch == null || before?.latest.epoch == null) return;
+  if (now.address !== before.address && now.latest.epoch > before.latest.epoch)
+    useToastsStore().show(t('workbench.newLeader', { name: getName(now) }), 'info', undefined, connectionId);
+});
+
 /** The narrowest of the style's breakpoints at which all servers fit, from an estimate of their width in pixels. */
 const size = computed(() => {
   const width = servers.value.reduce((sum, server) => sum + 150 + 7 * getName(server).length, 0);
@@ -43,7 +54,10 @@ const size = computed(() => {
         v-for="server in servers"
         :key="server.address"
         class="server"
-        :class="{ optional: server.variant === 'success' && server.latest.role !== 'leader' && servers.length > 1 }"
+        :class="{
+          down: !server.isLive,
+          optional: server.variant === 'success' && server.latest.role !== 'leader' && servers.length > 1,
+        }"
         :title="server.reason ?? server.address"
       >
         <ServerStateDot :server="server" />
@@ -85,6 +99,11 @@ button:hover {
   gap: var(--s-1);
   height: 100%;
   white-space: nowrap;
+}
+
+/* A server that is down comes first, so that it is the last to wrap out of sight. */
+.down {
+  order: -1;
 }
 
 .leader {

@@ -90,7 +90,13 @@ watch(
           <button v-if="toast.failure" type="button" class="link" @click="isListOpen = true">
             {{ t('common.readMore') }}
           </button>
-          <button v-if="toast.action" type="button" class="link truncate" @click="store.runAction(toast.id)">
+          <button
+            v-if="toast.action"
+            type="button"
+            class="link truncate"
+            :disabled="toast.action.isDisabled?.()"
+            @click="store.runAction(toast.id)"
+          >
             {{ toast.action.label }}
           </button>
           <button type="button" class="dismiss" :aria-label="t('common.dismiss')" @click="store.dismiss(toast.id)">
@@ -175,6 +181,11 @@ ol {
 .icon,
 .dismiss {
   flex: none;
+}
+
+.link:disabled {
+  color: var(--text-faint);
+  cursor: default;
 }
 
 .link {

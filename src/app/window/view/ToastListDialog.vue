@@ -39,6 +39,7 @@ function dismissAll(): void {
           <p class="grow break-anywhere selectable">{{ toast.text }}</p>
           <Button
             v-if="toast.action && currentIds.has(toast.id)"
+            :disabled="toast.action.isDisabled?.()"
             size="small"
             :data-first="index === 0 ? '' : undefined"
             @click="runAction(toast)"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A button of the rail. Its badge is shown only for a problem or for running work, and is otherwise in the tooltip. */
+/** A button of the rail. Its badge is shown only for a problem, news or running work, and is otherwise in the tooltip. */
 import { computed, type Component } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import type { ViewBadge } from '../../workbench/view/extensions.ts';
@@ -27,9 +27,9 @@ const badgeText = computed(() => badge?.text ?? (badge?.figure ? number(badge.fi
     <component :is="icon" class="icon" :size="18" :stroke-width="1.75" aria-hidden="true" />
     <span class="name">{{ name }}</span>
     <span
-      v-if="badgeText && (badge?.troubled || badge?.warning || badge?.icon)"
+      v-if="badgeText && (badge?.troubled || badge?.warning || badge?.icon || badge?.isNews)"
       class="count numeric"
-      :class="{ troubled: badge.troubled, warning: badge.warning }"
+      :class="{ troubled: badge.troubled, warning: badge.warning, news: badge.isNews }"
       aria-hidden="true"
       ><component :is="badge.icon" v-if="badge.icon" :size="10" />{{ badgeText }}</span
     >
@@ -95,5 +95,9 @@ const badgeText = computed(() => badge?.text ?? (badge?.figure ? number(badge.fi
   .view {
     padding-block: var(--s-1);
   }
+}
+
+.count.news {
+  color: var(--accent);
 }
 </style>

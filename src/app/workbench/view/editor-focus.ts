@@ -75,3 +75,9 @@ export const isTypingAhead = (): boolean => document.activeElement?.matches('.ty
 /** Whether a value editor has the keyboard focus. */
 export const isEditingValue = (): boolean =>
   globalThis.document?.activeElement?.matches('.node-view [role=textbox]') === true;
+
+/** Whether the user may be typing, so that a late result must not open a tab. A job's own dialog or review does not count. */
+export const isInTextField = (): boolean =>
+  globalThis.document?.activeElement?.matches(
+    ':is(input, textarea, [role=textbox]):not([role$=dialog] *, .review *)',
+  ) === true;

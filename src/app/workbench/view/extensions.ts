@@ -19,6 +19,8 @@ export interface ViewBadge {
   readonly troubled?: boolean;
   /** Whether the badge reports a warning, in amber. */
   readonly warning?: boolean;
+  /** Whether the badge counts something that the user has not seen yet. */
+  readonly isNews?: boolean;
 }
 
 export type BadgesByViewName = Partial<Record<ViewName, ViewBadge>>;

@@ -108,6 +108,8 @@ watch(overview, (current) => {
         >
       </template>
     </template>
+    <!-- Snapshots need no backup, so they must not look like a part of “No backups configured”. -->
+    <SlotOutlet v-if="loaded && !archive && !failure" :of="backupSectionSlot" :props="{ connectionId }" />
     <LoadingIndicator v-if="!loaded && !failure" />
     <EmptyState v-else-if="loaded && !archive" drawing="empty" :title="t('backup.none')" :text="t('backup.noneText')">
       <Button variant="primary" @click="dialog = 'setup'">{{ t('backup.setUp') }}</Button>
@@ -135,7 +137,7 @@ watch(overview, (current) => {
         "
       />
     </template>
-    <SlotOutlet v-if="loaded || failure" :of="backupSectionSlot" :props="{ connectionId }" />
+    <SlotOutlet v-if="archive || failure" :of="backupSectionSlot" :props="{ connectionId }" />
     <BackupSetupDialog
       v-if="dialog === 'setup' && loaded?.setups"
       :profile-id="profileId"

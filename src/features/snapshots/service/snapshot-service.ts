@@ -79,7 +79,13 @@ export class SnapshotService {
     const atMs = ports.clock.wallMs();
     const suffix = createRandomId(ports.random).slice(0, FILE_SUFFIX_LENGTH);
     const fileName = `${formatExportFileStem(connectionName, path, atMs)}-${suffix}.jsonl.gz`;
-    const options = { compression: 'gzip', overwriteFile: false, acl: true, ephemerals: false } as const;
+    const options = {
+      compression: 'gzip',
+      overwriteFile: false,
+      acl: true,
+      ephemerals: false,
+      isSnapshot: true,
+    } as const;
     const file = this.#folder.resolve(fileName);
     const { jobId: id } = await transfers.start({ kind: 'export', connectionId, path, file, ...options }, false, null);
     await refreshed;

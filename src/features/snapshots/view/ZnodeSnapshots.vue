@@ -10,15 +10,21 @@ import { useOwnSnapshots, useSnapshotsStore } from './store.ts';
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t, count } = useText();
 const store = useSnapshotsStore();
-const { own, failure: checkFailure } = useOwnSnapshots(connectionId);
+const { own, isKnown, failure: checkFailure } = useOwnSnapshots(connectionId);
 const covering = computed(() => own.value.filter((snapshot) => isInSubtree(path, snapshot.path)));
 const failure = computed(() => store.failure ?? checkFailure.value);
+const isUnfolded = computed(() => store.unfoldedPath === path);
+
+function onToggle({ target }: Event): void {
+  store.unfoldedPath = (target as HTMLDetailsElement).open ? path : null;
+}
 </script>
 
 <template>
-  <div v-if="failure || covering.length > 0" class="znode-snapshots">
+  <div v-if="failure || covering.length > 0 || (isUnfolded && isKnown)" class="znode-snapshots">
     <ErrorNote v-if="failure" :failure="failure" :title="t('snapshots.listFailed')" />
-    <details v-else>
+    <p v-else-if="covering.length === 0" class="text-note">{{ t('snapshots.noneCovers', { path }) }}</p>
+    <details v-else :open="isUnfolded" @toggle="onToggle">
       <summary class="text-sm">{{ count('snapshots.covering', covering.length) }}</summary>
       <SnapshotTable :connection-id="connectionId" :snapshots="covering" :path="path" />
     </details>

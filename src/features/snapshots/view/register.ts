@@ -1,6 +1,6 @@
 /** Adds subtree snapshots to the UI. */
 
-import { Camera, RotateCcw } from '@lucide/vue';
+import { Camera, RotateCcw, History } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { reviewNoticeSlot, reviewSourceSlot, type ReviewSlotProps } from '#app/compare/view/review/extensions.ts';
 import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
@@ -23,6 +23,7 @@ declare module '#app/shared/view/base/commands.ts' {
   interface FeatureNodeCommands {
     snapshotNode: true;
     restoreSnapshot: true;
+    showSnapshots: true;
   }
 }
 
@@ -68,4 +69,14 @@ registerNodeCommand('restoreSnapshot', {
   live: true,
   when: hasCommandTargetZnode,
   run: ({ connectionId, path }) => void loadActions().then(({ restoreNewest }) => restoreNewest(connectionId, path)),
+});
+registerNodeCommand('showSnapshots', {
+  title: 'snapshots.command.showSnapshots',
+  keywords: ['list', '列表'],
+  icon: History,
+  menu: 'node:subtree',
+  order: 7,
+  live: true,
+  when: hasCommandTargetZnode,
+  run: ({ connectionId, path }) => void loadActions().then(({ showList }) => showList(connectionId, path)),
 });

@@ -4,9 +4,9 @@ import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { describeConsistency } from '#app/jobs/view/consistency-text.ts';
 import { getBaseName } from '#app/jobs/view/job-display.ts';
-import { countWrittenNodes, isJobActive, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
+import { countWrittenNodes, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useZnodeOperationsStore } from '#app/jobs/view/stores/node-jobs.ts';
-import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
+import { useJobOutcomeReporter, waitForQuickJob, notifyOfJobProblem } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
@@ -20,6 +20,7 @@ import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, useLocalEnsemblesStore } from '../../lo
 import type { SubtreeSnapshot } from '../contract.ts';
 import { buildRestoreJob, canRestoreAt, placeSnapshot, toSnapshotSide } from './snapshot-jobs.ts';
 import { useSnapshotsStore } from './store.ts';
+import { nodeTabRequest } from '#app/explorer/view/node-tabs.ts';
 
 /** Locates a znode of the snapshot in a connection. Without `path`, that is the snapshot's root. */
 function locate(snapshot: SubtreeSnapshot, connectionId: string, path: string | undefined) {
@@ -42,19 +43,16 @@ async function restoreNewest(connectionId: string, path: string): Promise<void> 
   else useToastsStore().show(useText().t('snapshots.noneCovers', { path }), 'info', undefined, connectionId);
 }
 
-/** A slow or incomplete snapshot opens its job, which shows the progress or the problem. */
+/** A snapshot stays in the background. The status bar shows that it runs, and a notification gives its result. */
 async function take(connectionId: string, path: string): Promise<void> {
   const { t, count } = useText();
   const jobs = useJobsStore();
   const { id } = await useSnapshotsStore().take(connectionId, path);
-  const started = jobs.byId.get(id);
-  const quick = started && (await waitForQuickJob(started));
-  if (quick === undefined) return;
-  const isIncomplete = quick.counts.fail + (quick.leftOut['unreadable'] ?? 0) > 0;
-  const mayBeOutdated = quick.warnings?.some(({ kind }) => kind === 'readOnlyServer') === true;
-  if (quick.state !== 'done' || isIncomplete || mayBeOutdated) useActivityStore().showJob(id);
-  const job = isJobActive(quick) ? await jobs.waitForEnd(id) : quick;
-  if (job?.state !== 'done') return;
+  const job = await jobs.waitForEnd(id);
+  if (job === undefined || job.state === 'cancelled') return;
+  const isIncomplete = job.counts.fail + (job.leftOut['unreadable'] ?? 0) > 0;
+  const mayBeOutdated = job.warnings?.some(({ kind }) => kind === 'readOnlyServer') === true;
+  if (job.state !== 'done' || isIncomplete || mayBeOutdated) return notifyOfJobProblem(job);
   const masked = job.warnings?.find(({ kind }) => kind === 'aclNotSaved')?.count ?? 0;
   const notes = [
     ...(masked > 0 ? [count('snapshots.aclsNotSaved', masked)] : []),
@@ -62,10 +60,16 @@ async function take(connectionId: string, path: string): Promise<void> {
   ];
   useToastsStore().show(
     [count('snapshots.taken', countWrittenNodes(job), { path }), ...notes].join(t('common.sentences')),
-    masked > 0 ? 'warning' : notes.length > 0 ? 'info' : 'success',
+    job.consistency?.consistent === false ? 'info' : 'success',
     { label: t('snapshots.addName'), run: () => useDialogsStore().open({ kind: 'nameSnapshot', id, name: '' }) },
     connectionId,
   );
+}
+
+function showList(connectionId: string, path: string): void {
+  useSnapshotsStore().unfoldedPath = path;
+  useWorkbenchStore().openNode(connectionId, path);
+  nodeTabRequest.value = { connectionId, path, tab: 'history' };
 }
 
 async function compare(snapshot: SubtreeSnapshot, connectionId: string, path?: string): Promise<void> {
@@ -114,6 +118,7 @@ export function useSnapshotActions() {
       void action(...args).catch((thrown: unknown) => useToastsStore().showError(title, thrown));
   return {
     restore,
+    showList,
     take: guard(take, t('snapshots.takeFailed')),
     restoreNewest: guard(restoreNewest, t('snapshots.listFailed')),
     compare: guard(compare),

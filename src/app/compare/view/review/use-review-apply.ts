@@ -7,6 +7,7 @@ import {
   getProductionConfirmation,
   useConnectionsStore,
   getWriteUnlock,
+  MAX_VALUES_WITHOUT_NAME,
 } from '#app/connections/view/stores/connections.ts';
 import { useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
 import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-outcome-reporter.ts';
@@ -16,21 +17,41 @@ import { findAtomicityObstacle, isSelectable, planReviewedJob } from './review-s
 import { useReviewsStore, type ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import type { useReviewPreview } from './use-review-preview.ts';
 import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
+import { isRestoreJobSpec } from '#app/jobs/view/job-display.ts';
+import { isUncomparedKind } from '#core/model/job-warnings.ts';
 
 /** The review stays open until an atomic job of at most this size ends, so that a refusal keeps the user's choices. */
 const MAX_NODES_TO_AWAIT = 2_000;
 
 type PreviewState = ReturnType<typeof useReviewPreview>;
 
+/**
+ * A restore that only changes a few values is no riskier than Save all. All rows count, whether selected or not, so that
+ * the field for the name does not appear under the pointer.
+ */
+function restoresFewValues({ preview }: PreviewState): boolean {
+  if (preview.value === null) return false;
+  const { work, job, isCut, rows } = preview.value;
+  const writes = rows.filter(isSelectable);
+  return (
+    isRestoreJobSpec(work) &&
+    !isCut &&
+    !work.keepCounters &&
+    (job.warnings ?? []).every(({ kind }) => isUncomparedKind(kind)) &&
+    writes.length <= MAX_VALUES_WITHOUT_NAME &&
+    writes.every(({ action, review }) => action === 'change' && review?.acl === undefined)
+  );
+}
+
 /** Checks the connections that a job writes to. A move also writes to its source. */
-function useWriteConsent(getRequest: () => ReviewRequest) {
+function useWriteConsent(getRequest: () => ReviewRequest, state: PreviewState) {
   const connections = useConnectionsStore();
   const sides = computed(() => {
     const { work } = getRequest();
     return work.kind === 'move' ? [work, work.from] : [work];
   });
   const confirmation = computed(() =>
-    sides.value
+    (restoresFewValues(state) ? [] : sides.value)
       .map(({ connectionId, path }) => getProductionConfirmation(connectionId, getZnodeName(path) || '/'))
       .find((each) => each !== undefined),
   );
@@ -82,7 +103,7 @@ export function useReviewApply(subject: string, getRequest: () => ReviewRequest,
   const reviews = useReviewsStore();
   const reportOutcome = useJobOutcomeReporter();
   const { busy, failure, attempt } = useRequest();
-  const consent = useWriteConsent(getRequest);
+  const consent = useWriteConsent(getRequest, state);
   const summary = useSelectionSummary(getRequest, state);
   const hasWork = computed(() => {
     const preview = state.preview.value;

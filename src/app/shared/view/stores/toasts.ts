@@ -20,7 +20,15 @@ export interface Toast {
    * While the user looks at another connection, the toast is hidden unless it reports an error.
    */
   readonly connectionId?: string | undefined;
-  readonly action?: { readonly label: string; readonly run: () => void } | undefined;
+  readonly action?: ToastAction | undefined;
+}
+
+interface ToastAction {
+  readonly label: string;
+  readonly run: () => void;
+  readonly isDisabled?: () => boolean;
+  /** Whether the user's work would be lost with the toast. No newer toast replaces it then. */
+  readonly holdsWork?: boolean;
 }
 
 type NewToast = Omit<Toast, 'id' | 'atMs'>;
@@ -54,7 +62,8 @@ export const useToastsStore = defineStore('toasts', () => {
   /** Adds a toast, replacing any earlier toast for the same kind of action. */
   function add(toast: NewToast): number {
     const added = { ...toast, id: ++lastId, atMs: Date.now() };
-    toasts.value = [...toasts.value.filter((other) => !isDuplicate(other, toast)), added].slice(-MAX_TOASTS);
+    const newest = toasts.value.filter((other) => !isDuplicate(other, toast)).slice(1 - MAX_TOASTS);
+    toasts.value = [...toasts.value.filter((other) => other.action?.holdsWork || newest.includes(other)), added];
     // An error that is still shown stays in the list, however many confirmations follow it.
     recent.value = [added, ...recent.value].filter((each, index) => index < MAX_RECENT || toasts.value.includes(each));
     return added.id;

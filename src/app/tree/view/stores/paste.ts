@@ -4,7 +4,7 @@
  */
 
 import { defineStore } from 'pinia';
-import { shallowRef } from 'vue';
+import { shallowRef, shallowReactive } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
 import type { ZnodeCommandTarget } from '#app/shared/view/base/commands.ts';
@@ -206,7 +206,8 @@ function postponeTransfer(transfer: TreeTransfer, resume: () => void): void {
     resume();
   }
   const text = t(`tree.paste.waiting.${transfer.kind}`, { what: describeSources(transfer) });
-  toasts.showSticky(text, { label: t('tree.paste.review'), run }, transfer.connectionId);
+  const isDisabled = (): boolean => usePasteStore().blocks('pasteNodes', transfer.connectionId);
+  toasts.showSticky(text, { label: t('tree.paste.review'), run, isDisabled, holdsWork: true }, transfer.connectionId);
 }
 
 const hasOpenConnections = ({ connectionId, sourceConnectionId }: TreeTransfer): boolean =>
@@ -259,7 +260,8 @@ export const usePasteStore = defineStore('paste', () => {
   const trees = useTreeStore();
   const nameRequest = shallowRef<NameRequest | null>(null);
   /** The connections with a paste in flight. A second one would only conflict with it. */
-  const busy = new Set<string>();
+  const busy = shallowReactive(new Set<string>());
+  const blocks = (command: string, connectionId: string): boolean => command === 'pasteNodes' && busy.has(connectionId);
 
   onConnectionClosed((connectionId) => {
     if (znodeClipboard.value?.connectionId === connectionId) znodeClipboard.value = null;
@@ -268,8 +270,8 @@ export const usePasteStore = defineStore('paste', () => {
 
   async function start(transfer: TreeTransfer): Promise<void> {
     const { connectionId, mappings } = transfer;
-    if (mappings.length === 0 || busy.has(connectionId)) return;
-    const problem = describeLostConnection(connectionId);
+    if (mappings.length === 0) return;
+    const problem = busy.has(connectionId) ? t('tree.paste.busy') : describeLostConnection(connectionId);
     if (problem !== null) return toasts.show(problem, 'info', undefined, connectionId);
     busy.add(connectionId);
     try {
@@ -310,5 +312,5 @@ export const usePasteStore = defineStore('paste', () => {
     else toasts.show(problem, 'info');
   }
 
-  return { nameRequest, setClipboard, start, duplicate, rename, drop, paste };
+  return { nameRequest, blocks, setClipboard, start, duplicate, rename, drop, paste };
 });

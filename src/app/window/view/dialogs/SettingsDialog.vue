@@ -53,6 +53,7 @@ const pollProblem = computed(() =>
 
 async function save(): Promise<void> {
   const next: AppSettings = {
+    ...app.settings,
     ...form,
     editorFontSize: Number(form.editorFontSize),
     wideNodeChildren: Number(form.wideNodeChildren),

@@ -42,7 +42,7 @@ describe('commands', () => {
       'refreshBranch readNewest searchBelow spaceBelow',
       'createChild renameNode watchNode deleteNode',
       'cutNodes copyNodes pasteNodes duplicateNodes undoLastWrite',
-      'snapshotNode restoreSnapshot exportNode importNode copyNode moveNode compareNode setAclBelow editQuota asConfiguration subtreeHistory',
+      'snapshotNode restoreSnapshot showSnapshots exportNode importNode copyNode moveNode compareNode setAclBelow editQuota asConfiguration subtreeHistory',
       'copyPath copyName',
       'collapseAll',
     ]);
@@ -59,7 +59,7 @@ describe('commands', () => {
     );
   });
 
-  test('cannot write on a read-only connection, and cannot remove the root', () => {
+  test('write on a read-only connection only through a dialog that allows it, and cannot remove the root', () => {
     const listEnabled = (path: string | null, readOnly: boolean): string[] =>
       listCommandIds().filter(
         (id) => getCommandDefinition(id)?.when !== undefined && canRunCommand(id, { path, readOnly }),
@@ -68,13 +68,18 @@ describe('commands', () => {
       'readNewest',
       'searchBelow',
       'spaceBelow',
+      'createChild',
+      'renameNode',
       'watchNode',
+      'deleteNode',
       'copyNodes',
       'snapshotNode',
       'restoreSnapshot',
+      'showSnapshots',
       'exportNode',
       'copyNode',
       'compareNode',
+      'setAclBelow',
       'editQuota',
       'asConfiguration',
       'subtreeHistory',

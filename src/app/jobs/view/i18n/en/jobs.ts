@@ -12,6 +12,7 @@ export const jobsMessages = {
     compare: 'Compare',
     undo: 'Undo',
     putBack: 'Restore',
+    snapshot: 'Snapshot',
   },
   form: {
     to: 'To',
@@ -291,7 +292,9 @@ export const jobsMessages = {
     download: 'Download',
     downloadFailed: 'Could not download the export',
     /** The notification for a job that finished quickly. */
+    needsAttention: '{kind} {path}: check the result',
     ended: {
+      snapshot: 'Saved a snapshot of {n} {n|znode|znodes}',
       putBack: 'Restored {n} {n|znode|znodes}',
       export: 'Exported {n} {n|znode|znodes}',
       import: 'Imported {n} {n|znode|znodes}',

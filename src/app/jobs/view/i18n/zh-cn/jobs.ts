@@ -15,6 +15,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     compare: '比较',
     undo: '撤销',
     putBack: '恢复',
+    snapshot: '快照',
   },
   form: {
     to: '目标',
@@ -252,7 +253,9 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     forget: '移除任务',
     download: '下载',
     downloadFailed: '无法下载导出文件',
+    needsAttention: '{kind} {path}：请查看结果',
     ended: {
+      snapshot: '已保存 {n} 个节点的快照',
       putBack: '已恢复 {n} 个节点',
       export: '已导出 {n} 个节点',
       import: '已导入 {n} 个节点',

@@ -9,6 +9,8 @@ import Badge from '../base/Badge.vue';
 const { readAtMs = undefined } = defineProps<{
   /** Shows the weaker mark of a subscription that is live, but whose polling is delayed. */
   delayed?: boolean;
+  /** Set this while disconnected. The banner is the warning then, and the badge only gives the age. */
+  isQuiet?: boolean;
   /** When the content was last known to be current. The badge then shows its age. */
   readAtMs?: number | undefined;
 }>();
@@ -26,5 +28,5 @@ const label = computed(() =>
 
 <template>
   <Badge v-if="delayed" :title="t('common.delayedHint')">{{ t('common.delayed') }}</Badge>
-  <Badge v-else variant="warning" data-stale :title="t('common.staleHint')">{{ label }}</Badge>
+  <Badge v-else :variant="isQuiet ? undefined : 'warning'" data-stale :title="t('common.staleHint')">{{ label }}</Badge>
 </template>

@@ -52,6 +52,7 @@ export const treeMessages = {
       rename: 'Nothing has been renamed yet. Confirm the rename of {what}.',
     },
     review: 'Review…',
+    busy: 'Another copy or move is still running. Try again when it has finished.',
     nameTaken: 'Nothing was written, because {path} already exists.',
   },
   question: {

@@ -54,6 +54,7 @@ export const treeMessages: TranslationOf<typeof en> = {
       rename: '尚未重命名 {what}，需要您确认。',
     },
     review: '查看…',
+    busy: '另一项复制或移动仍在进行，请在完成后重试。',
     nameTaken: '{path} 已存在，未写入任何内容。',
   },
   question: {

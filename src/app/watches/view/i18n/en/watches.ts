@@ -5,6 +5,12 @@ export const watchesMessages = {
   none: 'No active watches',
   interrupted: 'Disconnected: no events are being received',
   eventsSince: '{n} {n|event|events} since {time}',
+  unseen: '{n} unseen {n|event|events}',
+  notification: {
+    toggle: 'Notify me while the window is in the background',
+    body: '{n|A change|{n} changes, most recently} at {path}',
+    denied: 'Desktop notifications are blocked. Allow them for this page, which needs HTTPS or localhost.',
+  },
   emptyHint: 'Select a znode and click Watch to see its changes here',
   yours: 'Your watches',
   notWatched: 'You are not watching this znode.',
@@ -91,6 +97,7 @@ export const watchesMessages = {
   },
   gap: {
     disconnected: 'Disconnected for {duration}, until {time}. Events may have been missed.',
+    unchanged: 'Disconnected for {duration}, until {time}. No net changes to the watched znodes.',
     newSession: 'New session at {time}. Events may have been missed.',
     dropped: '{n} older {n|event was|events were} dropped.',
   },

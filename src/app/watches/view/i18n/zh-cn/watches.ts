@@ -8,6 +8,12 @@ export const watchesMessages: TranslationOf<typeof en> = {
   none: '没有生效的监听',
   interrupted: '连接已断开，无法接收事件',
   eventsSince: '自 {time} 起共 {n} 个事件',
+  unseen: '{n} 个未读事件',
+  notification: {
+    toggle: '窗口在后台时通知我',
+    body: '{n} 次变更，最近一次位于 {path}',
+    denied: '桌面通知已被阻止。请允许此页面发送通知（需要 HTTPS 或 localhost）。',
+  },
   emptyHint: '选择节点并点击“监听”，即可在此查看节点的变更',
   yours: '我的监听',
   notWatched: '尚未监听该节点。',
@@ -82,6 +88,7 @@ export const watchesMessages: TranslationOf<typeof en> = {
   },
   gap: {
     disconnected: '连接中断 {duration}，于 {time} 恢复。可能遗漏了事件。',
+    unchanged: '连接中断 {duration}，于 {time} 恢复。被监听的节点没有净变化。',
     newSession: '{time} 建立了新会话。可能遗漏了事件。',
     dropped: '已丢弃 {n} 个较早的事件。',
   },

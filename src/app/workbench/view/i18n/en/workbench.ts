@@ -111,6 +111,9 @@ export const workbenchMessages = {
   queued: '{n} queued',
   watches: '{n} {n|watch|watches}',
   copySession: 'Click to copy the session ID',
+  electingTitle: 'Electing a leader',
+  electingText: 'Reads and writes resume afterwards. Your edits are kept.',
+  newLeader: 'Server {name} is the new leader',
   lostTitle: 'Not connected',
   lostText: '{reason}. Zooscope keeps retrying. Your edits are kept, and the data shown may be stale.',
   behindText:

@@ -109,6 +109,9 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   queued: '{n} 个排队中',
   watches: '{n} 个监听',
   copySession: '点击复制会话 ID',
+  electingTitle: '正在选举 Leader',
+  electingText: '选举结束后即可继续读写。未保存的修改会保留。',
+  newLeader: '服务器 {name} 成为新的 Leader',
   lostTitle: '未连接',
   lostText: '{reason}。Zooscope 将持续重试。未保存的修改会保留，当前显示的数据可能不是最新的。',
   behindText:

@@ -9,6 +9,7 @@ export const nodeMessages = {
   toolbar: {
     label: 'Znode toolbar',
     watchNode: 'Watch',
+    snapshots: 'Earlier snapshots',
     snapshotNode: 'Snapshot',
   },
   status: {
@@ -70,7 +71,6 @@ export const nodeMessages = {
   actions: 'More znode actions',
   readInfo: 'Version {version}, read at {time} from {server}',
   newestInfo: 'Version {version}, synced with the leader, read at {time} from {server}',
-  staleInfo: 'Not connected. Last read at {time} from {server}',
   newest: {
     done: '{server} is in sync with the leader. {path} is at version {version}.',
     noLeader: 'The server has no quorum, so it cannot sync with a leader. The data on this server may be outdated.',

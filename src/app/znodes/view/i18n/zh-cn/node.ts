@@ -11,6 +11,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
   toolbar: {
     label: '节点工具栏',
     watchNode: '监听',
+    snapshots: '已有快照',
     snapshotNode: '快照',
   },
   status: {
@@ -70,7 +71,6 @@ export const nodeMessages: TranslationOf<typeof en> = {
   actions: '更多节点操作',
   readInfo: '版本 {version}，于 {time} 从 {server} 读取',
   newestInfo: '版本 {version}，已与 Leader 同步，于 {time} 从 {server} 读取',
-  staleInfo: '未连接。当前数据于 {time} 从 {server} 读取',
   newest: {
     done: '{server} 已与 Leader 同步，{path} 的版本为 {version}。',
     noLeader: '该服务器未加入 Quorum，无法与 Leader 同步，数据可能不是最新的。',

@@ -1,7 +1,7 @@
 /** Messages for subtree snapshots. */
 
 export const snapshotsMessages = {
-  command: { snapshotNode: 'Take snapshot', restoreSnapshot: 'Restore snapshot…' },
+  command: { snapshotNode: 'Take snapshot', showSnapshots: 'Show snapshots', restoreSnapshot: 'Restore snapshot…' },
   title: 'Subtree snapshots',
   covering: 'Restore the whole subtree: {n} {n|snapshot|snapshots}',
   note: '{n} {n|snapshot|snapshots} on this machine, {size}',

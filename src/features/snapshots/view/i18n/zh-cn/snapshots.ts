@@ -6,7 +6,7 @@ import type { snapshotErrors } from '#features/snapshots/core/messages.ts';
 import type * as en from '../en/snapshots.ts';
 
 export const snapshotsMessages: TranslationOf<typeof en.snapshotsMessages> = {
-  command: { snapshotNode: '创建快照', restoreSnapshot: '恢复快照…' },
+  command: { snapshotNode: '创建快照', showSnapshots: '查看快照', restoreSnapshot: '恢复快照…' },
   title: '子树快照',
   covering: '恢复整个子树：{n} 个快照',
   note: '本机有 {n} 个快照，共 {size}',

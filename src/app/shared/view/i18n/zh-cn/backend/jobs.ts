@@ -95,6 +95,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     compare: '比较',
     undo: '撤销',
     putBack: '恢复',
+    snapshot: '快照',
     running: '运行中',
     paused: '已暂停',
     waiting: '等待连接',
