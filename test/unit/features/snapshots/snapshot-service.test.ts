@@ -6,6 +6,7 @@ import { parseStoredJob, parseStoredSelection } from '#app/jobs/service/job-reco
 import { placeSnapshot } from '#features/snapshots/view/snapshot-jobs.ts';
 import { UndoSimulation } from '#test/sim/undo/world.ts';
 import { createMemoryDocumentStore, createServiceHarness } from '../../app/shared/service/service-harness.ts';
+import { getTransferJobKind } from '#app/jobs/contract/jobs.ts';
 
 const readSample = (name: string, commit = 'e92f4f9e'): string =>
   readFileSync(new URL(`../../../vectors/stored/${commit}/${name}`, import.meta.url), 'utf8');
@@ -117,4 +118,10 @@ test.each([
   expect(await h.call('snapshots.list', {})).toHaveLength(kept);
   if (kept > 0) await h.call('snapshots.delete', { id: snapshot.id });
   expect(await h.call('snapshots.list', {})).toEqual([]);
+});
+
+test('the job of a snapshot is named as one, also once it is stored', async () => {
+  const { job } = await (await setUp()).take('/t');
+  const stored = parseStoredJob(readSample('snapshot.job', '56f751fd'))!.record;
+  expect([job.work, stored.work].map(getTransferJobKind)).toEqual(['snapshot', 'snapshot']);
 });

@@ -23,6 +23,11 @@ test('the favourites and watches of 19ceb302 open', async () => {
   ]);
 });
 
+test('the setting for watch notifications of 56f751fd opens', async () => {
+  const harness = createServiceHarness({ stores: { settings: loadSample('56f751fd/settings.json') } });
+  expect(await harness.call('settings.get', {})).toMatchObject({ notifyOfWatchEvents: true });
+});
+
 // A harness is seeded, so its first saved connection and its znodes are those of the sample.
 async function listSampleDrafts(host: 'electron' | 'web', commit = '77d445b4') {
   const harness = createServiceHarness({ host, stores: { drafts: loadSample(`${commit}/drafts.json`) } });
