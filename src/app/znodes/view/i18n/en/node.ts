@@ -9,6 +9,7 @@ export const nodeMessages = {
   toolbar: {
     label: 'Znode toolbar',
     watchNode: 'Watch',
+    snapshots: 'Earlier snapshots',
     snapshotNode: 'Snapshot',
   },
   status: {
@@ -70,7 +71,6 @@ export const nodeMessages = {
   actions: 'More znode actions',
   readInfo: 'Version {version}, read at {time} from {server}',
   newestInfo: 'Version {version}, synced with the leader, read at {time} from {server}',
-  staleInfo: 'Not connected. Last read at {time} from {server}',
   newest: {
     done: '{server} is in sync with the leader. {path} is at version {version}.',
     noLeader: 'The server has no quorum, so it cannot sync with a leader. The data on this server may be outdated.',
@@ -236,7 +236,7 @@ export const nodeMessages = {
     text: 'The ID is computed locally from the user name and password. The password is not stored.',
     user: 'User',
     password: 'Password',
-    result: 'ID',
+    restrict: 'Restrict to this user',
     add: 'Add read-only',
     addAll: 'Add with all permissions',
     userColon: 'A user name cannot contain a colon.',
@@ -256,11 +256,9 @@ export const nodeMessages = {
       ttlSequential: 'TTL, sequential',
     },
     kindTexts: {
-      persistent: 'The znode exists until it is deleted.',
       ephemeral:
         'The znode is deleted when this session ends, for example when you close the connection. It cannot have children.',
-      persistentSequential:
-        'The znode exists until it is deleted. The server appends a ten-digit sequence number to the name.',
+      persistentSequential: 'The server appends a ten-digit sequence number to the name.',
       ephemeralSequential:
         'The znode is deleted when this session ends. The server appends a ten-digit sequence number to the name.',
       container: 'The server deletes the znode some time after its last child is deleted.',

@@ -11,6 +11,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
   toolbar: {
     label: '节点工具栏',
     watchNode: '监听',
+    snapshots: '已有快照',
     snapshotNode: '快照',
   },
   status: {
@@ -70,7 +71,6 @@ export const nodeMessages: TranslationOf<typeof en> = {
   actions: '更多节点操作',
   readInfo: '版本 {version}，于 {time} 从 {server} 读取',
   newestInfo: '版本 {version}，已与 Leader 同步，于 {time} 从 {server} 读取',
-  staleInfo: '未连接。当前数据于 {time} 从 {server} 读取',
   newest: {
     done: '{server} 已与 Leader 同步，{path} 的版本为 {version}。',
     noLeader: '该服务器未加入 Quorum，无法与 Leader 同步，数据可能不是最新的。',
@@ -229,7 +229,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     text: '授权对象在本地根据用户名和密码计算得出，密码不会被保存。',
     user: '用户名',
     password: '密码',
-    result: '授权对象',
+    restrict: '仅限此用户',
     add: '添加为只读',
     addAll: '添加并授予全部权限',
     userColon: '用户名不能包含冒号。',
@@ -249,9 +249,8 @@ export const nodeMessages: TranslationOf<typeof en> = {
       ttlSequential: 'TTL 顺序节点',
     },
     kindTexts: {
-      persistent: '节点一直存在，直到被主动删除。',
       ephemeral: '当前会话结束（例如关闭连接）时，节点自动删除。临时节点不能有子节点。',
-      persistentSequential: '节点一直存在，直到被主动删除。服务器会在名称后追加 10 位序号。',
+      persistentSequential: '服务器会在名称后追加 10 位序号。',
       ephemeralSequential: '当前会话结束时，节点自动删除。服务器会在名称后追加 10 位序号。',
       container: '最后一个子节点被删除后，服务器会在稍后自动删除该节点。',
       ttl: '如果节点没有子节点，且在 TTL 内没有修改，服务器会自动删除该节点。服务器需开启 extendedTypesEnabled。',
