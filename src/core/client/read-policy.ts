@@ -17,6 +17,9 @@ import {
   HUGE_LIST_NOTICE_MS,
   isWideParent,
   TYPICAL_NAME_BYTES,
+  VIEWER_BURST_BYTES,
+  VIEWER_BYTES_PER_MINUTE,
+  VIEWER_CLICK_RESERVE_BYTES,
   WIDE_PARENT_CHILDREN,
   type AutomaticPurpose,
   type ReadPurpose,
@@ -100,11 +103,18 @@ export class ReadPolicy {
   #unknownNames = 0;
   readonly #hugeListNotices = new Map<{ cancel(): void }, HugeListNotice>();
   #isAdmitting = false;
+  /** The monotonic time at which the requested reads so far are paid for, or null if they have no budget. */
+  #requestsPaidAtMs: number | null = null;
 
   constructor(clock: Clock) {
     this.#clock = clock;
     this.#budget = new AutomaticBudget(clock);
     this.backoff = new LossBackoff(clock);
+  }
+
+  /** A viewer's request is no consent. It gets no wide list and no large read during a pause, and has a budget. */
+  limitRequestedReads(): void {
+    this.#requestsPaidAtMs ??= -Infinity;
   }
 
   /** Returns the error for an unattended large read, while those are paused. */
@@ -185,6 +195,8 @@ export class ReadPolicy {
   admit(read: PolicyRead, proceed: WaitingRead['proceed']): void {
     const { account } = read;
     this.backoff.update();
+    if (!isAutomaticPurpose(account.purpose) && this.#requestsPaidAtMs !== null)
+      return proceed(this.#checkViewerRead(read, this.#requestsPaidAtMs));
     if (!isAutomaticPurpose(account.purpose))
       return proceed(
         account.purpose === 'watch' ? this.#checkSize(read) : this.#checkLostList(read.path, read.size.childCount),
@@ -230,6 +242,25 @@ export class ReadPolicy {
       }
       proceed(refusal);
     }
+  }
+
+  #checkViewerRead(read: PolicyRead, paidAtMs: number): ReadWithheldError | null {
+    const { bytes, childCount } = read.size;
+    if (isWideParent(childCount))
+      return new ReadWithheldError(
+        'wideParent',
+        bytes,
+        clientMessages.viewerWideParent({ path: read.path ?? '', count: formatCount(childCount) }),
+      );
+    const refusal = this.#checkSize(read);
+    if (refusal !== null) return refusal;
+    const nowMs = this.#clock.monotonicMs();
+    const bytesPerMs = VIEWER_BYTES_PER_MINUTE / MS_PER_MINUTE;
+    const usedBytes = Math.max(0, paidAtMs - nowMs) * bytesPerMs + bytes;
+    if (usedBytes > VIEWER_BURST_BYTES - (read.account.purpose === 'interactive' ? 0 : VIEWER_CLICK_RESERVE_BYTES))
+      return new ReadWithheldError('budget', bytes, clientMessages.viewerBudgetSpent());
+    this.#requestsPaidAtMs = nowMs + usedBytes / bytesPerMs;
+    return null;
   }
 
   /** Not even a click repeats the list during which a server was lost, until the user has allowed large reads again. */

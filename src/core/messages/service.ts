@@ -8,6 +8,9 @@ export const serviceMessages = defineMessages('service', {
   featureNotLoaded: 'cannot load the feature {name}. If Zooscope was updated, restart it. Otherwise, reinstall it',
   connectionNotOpen: 'connection {id} is not open',
   connectionClosed: 'connection {id} was closed',
+  viewOnly: 'this is not available with a view-only link',
+  viewerLacksPassword:
+    'a password of this connection is not saved, or the saved passwords are locked. Ask the person who shares it',
   readOnly: '{command} is not allowed because the connection is read-only',
   tooManyConnections: 'cannot open more than {max} connections. Close a connection first',
   tooManyFiles: 'cannot open more than {max} files. Close a file first',

@@ -4,6 +4,7 @@ import { defineMessages } from '../base/keyed-message.ts';
 
 export const storedFileMessages = defineMessages('storedFile', {
   connections: 'connections',
+  sharedConnections: 'shared connections',
   settings: 'settings',
   drafts: 'drafts',
   bookmarks: 'favourites and watches',

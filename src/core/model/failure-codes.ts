@@ -130,6 +130,7 @@ type RequestCode =
   | 'NothingWritten'
   | 'CountersNotKept'
   | 'ReadOnlyConnection'
+  | 'ViewOnly'
   | 'InvalidParams'
   | 'NotANumber'
   | 'NotLocal'

@@ -18,6 +18,12 @@ export const AUTOMATIC_BYTES_PER_MINUTE = 5_000_000;
 /** One live report or table may take this much of the burst. */
 export const MAX_AUTOMATIC_RESULT_BYTES = 1_500_000;
 
+/** The clicks, searches and watches of all viewers of a connection share this budget. */
+export const VIEWER_BURST_BYTES = 40_000_000;
+export const VIEWER_BYTES_PER_MINUTE = 10_000_000;
+/** Only clicks may use this much of it. */
+export const VIEWER_CLICK_RESERVE_BYTES = 10_000_000;
+
 export const isWideParent = (childCount: number): boolean => childCount > WIDE_PARENT_CHILDREN;
 
 /** The size to reserve for a child list that has not been read yet. */

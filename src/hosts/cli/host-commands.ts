@@ -50,6 +50,7 @@ export interface ParsedServeCommand {
   readonly host: string;
   readonly port: number | null;
   readonly publicUrl?: PublicUrl;
+  readonly share?: readonly string[];
   readonly connect: string | null;
   readonly environment?: ProfileEnvironment;
   readonly access?: ConnectionAccessArguments;
@@ -73,6 +74,7 @@ interface RawServeOptions extends RawConnectionCliOptions {
   readonly host: string;
   readonly port?: number;
   readonly publicUrl?: PublicUrl;
+  readonly share?: readonly string[];
   readonly connect?: string;
   readonly environment?: ProfileEnvironment;
 }
@@ -105,8 +107,8 @@ export const serveCommandRegistration: CliCommandRegistration<ParsedServeCommand
   define: addServeCommand,
   async run(command, { deps, files, env }) {
     const { runServeCommand } = await import('./serve.ts');
-    const token = (await import('./access-token.ts')).readSuppliedToken(env);
-    return runServeCommand({ ...deps, ...command, files, env, token, signal: createTerminationSignal() });
+    const tokens = (await import('./access-token.ts')).readSuppliedTokens(env, command.share !== undefined);
+    return runServeCommand({ ...deps, ...command, files, env, ...tokens, signal: createTerminationSignal() });
   },
 };
 
@@ -212,6 +214,11 @@ function addServeCommand(program: Command, onParsed: (command: ParsedServeComman
     .option('--port <port>', 'port to listen on, or 0 for any free port (default: 7181 if free)', parsePort)
     .option('--public-url <url>', 'URL at which browsers reach the app through a reverse proxy', parsePublicUrlArgument)
     .option('--connect <hosts>', 'connection string of an ensemble to open at startup', parseConnectArgument)
+    .option(
+      '--share <name>',
+      'let viewers read this saved connection during this run, with its saved credentials (repeatable)',
+      (name: string, earlier: readonly string[] = []) => [...earlier, name],
+    )
     .addOption(
       new Option(
         '--environment <name>',
@@ -220,16 +227,17 @@ function addServeCommand(program: Command, onParsed: (command: ParsedServeComman
     )
     .addHelpText(
       'after',
-      '\nEach start prints a new access token. To keep one, set ZOOSCOPE_TOKEN or\nZOOSCOPE_TOKEN_FILE.\n\nDocumentation: docs/server.md\n',
+      '\nEach start prints a new access token. To keep one, set ZOOSCOPE_TOKEN or\nZOOSCOPE_TOKEN_FILE. For a view-only link, also set ZOOSCOPE_VIEWER_TOKEN or\nZOOSCOPE_VIEWER_TOKEN_FILE.\n\nDocumentation: docs/server.md\n',
     )
     .allowExcessArguments(false)
-    .action(({ host, port, publicUrl, connect, environment, ...options }: RawServeOptions) => {
+    .action(({ host, port, publicUrl, share, connect, environment, ...options }: RawServeOptions) => {
       const environmentField = environment === undefined ? {} : { environment };
       onParsed({
         kind: 'serve',
         host,
         port: port ?? null,
         ...(publicUrl && { publicUrl }),
+        ...(share && { share }),
         connect: connect ?? null,
         ...environmentField,
         ...parseAccess(connect, options, '--connect'),

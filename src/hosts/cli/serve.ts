@@ -30,6 +30,9 @@ export interface ServeCommandOptions {
   readonly publicUrl?: PublicUrl;
   /** The access token that an administrator supplied. */
   readonly token?: string | undefined;
+  readonly viewerToken?: string | undefined;
+  /** The names of the saved connections that viewers can open during this run. */
+  readonly share?: readonly string[];
   readonly connect: string | null;
   /** The environment of the saved connection for `connect`. */
   readonly environment?: ProfileEnvironment;
@@ -85,6 +88,7 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
     secrets: openAppSecrets({ dataDirectory, logger }),
     logger,
     serverEnv: getRunAsNodeEnv(),
+    hasViewers: options.viewerToken !== undefined,
   });
   try {
     const host = await listen(options, app);
@@ -100,6 +104,7 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
         waitForAbort(signal),
       ]);
       if (!signal.aborted) {
+        for (const name of options.share ?? []) await app.share(name);
         const removeAddress = await writeWebAppAddressFile(dataDirectory, host);
         options.stdout(`Zooscope: ${host.url}\n`);
         await options.ready?.(host);
@@ -117,23 +122,32 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
 }
 
 /** Prints who can reach the app, if that is more than this machine, and what the printed URL lacks. */
-function describeExposure({ host, publicUrl, token, stderr }: ServeCommandOptions, { origin }: WebHost): void {
+function describeExposure(
+  { host, publicUrl, token, viewerToken, stderr }: ServeCommandOptions,
+  { origin }: WebHost,
+): void {
   if (!isLoopback(host))
     stderr(`zooscope: warning: ${host} is reachable from other machines, and the traffic is not encrypted\n`);
   if (token !== undefined) stderr('zooscope: to sign in, add ?token= and your token to the URL below\n');
+  if (viewerToken !== undefined)
+    stderr(
+      'zooscope: the view-only token can read everything that the saved credentials of a shared connection can. Masks are not access control\n',
+    );
   if (!isLoopback(host) && publicUrl === undefined && isInContainer())
     stderr('zooscope: this is a container. In the URL below, use localhost and the port that you published\n');
   if (publicUrl === undefined) return;
-  stderr(`zooscope: listening on ${origin} for the reverse proxy. Anyone who signs in can run commands as this user\n`);
+  stderr(
+    `zooscope: listening on ${origin} for the reverse proxy. Anyone with the owner's token can run commands as this user\n`,
+  );
   if (publicUrl.origin.startsWith('http:'))
     stderr(`zooscope: warning: the traffic to ${publicUrl.origin} is not encrypted. Use an https URL\n`);
 }
 
 async function listen(
   options: ServeCommandOptions,
-  { createDispatcher, exportFolder }: ComposedApp,
+  { createDispatcher, createViewerDispatcher, exportFolder }: ComposedApp,
 ): Promise<WebHost | null> {
-  const { files, host, publicUrl, token, logger } = options;
+  const { files, host, publicUrl, token, viewerToken, logger } = options;
   const icon = join(files.resources, 'icon.png');
   // A reverse proxy is configured with one port, so the app must not fall back to another.
   const fixedPort = options.port ?? (publicUrl === undefined ? null : DEFAULT_WEB_PORT);
@@ -147,6 +161,10 @@ async function listen(
       port,
       publicUrl,
       token,
+      viewers:
+        viewerToken !== undefined && createViewerDispatcher
+          ? { token: viewerToken, createDispatcher: createViewerDispatcher }
+          : undefined,
       logger,
     });
   try {

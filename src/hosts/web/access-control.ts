@@ -7,6 +7,9 @@
  * The second is a key, which is required for every WebSocket and therefore for all of the app's functions. The page
  * obtains it in exchange for a single-use code in the URL fragment, and keeps it in its origin's storage.
  *
+ * The owner's token and the optional view-only token each have their own pair. That of a supplied token is derived from
+ * it, so that it survives a restart.
+ *
  * Host and Origin are checked on every request, to block DNS rebinding and requests from other sites. Secrets are
  * compared in constant time, and a refusal says what to do but reveals nothing about the secret.
  */
@@ -19,15 +22,16 @@ import {
   FILE_TRANSFER_URL_PATH,
   KEY_EXCHANGE_URL_PATH,
   SESSION_CHECK_URL_PATH,
+  VIEWER_KEY_PREFIX,
   formatBearerHeader,
   parseAccessKeyFromSubprotocols,
 } from '../../app/shared/contract/wire-api.ts';
 import type { PublicUrl } from './public-url.ts';
-import { generateSecret, secretsEqual } from './secret.ts';
+import { deriveSecret, generateSecret, secretsEqual } from './secret.ts';
 import { SingleUseTickets } from './tickets.ts';
 
 export type WebAccessDecision =
-  | { readonly kind: 'allowed' }
+  | { readonly kind: 'allowed'; readonly isOwner: boolean }
   /**
    * The access token in the request is valid. The caller must set the cookie and redirect the browser to `location`.
    */
@@ -44,12 +48,33 @@ export interface WebAccessOptions {
   readonly publicUrl?: PublicUrl | undefined;
   /** The access token. If it is omitted, a random one is generated. */
   readonly token?: string | undefined;
+  readonly viewerToken?: string | undefined;
+}
+
+interface Role {
+  readonly isOwner: boolean;
+  readonly token: string;
+  readonly session: string;
+  readonly key: string;
+  readonly codes: SingleUseTickets<true>;
+}
+
+function createRole(name: 'owner' | 'viewer', token: string | undefined): Role {
+  const create = (purpose: string): string =>
+    token === undefined ? generateSecret() : deriveSecret(token, `${name} ${purpose}`);
+  const key = (name === 'viewer' ? VIEWER_KEY_PREFIX : '') + create('key');
+  return {
+    isOwner: name === 'owner',
+    token: token ?? generateSecret(),
+    session: create('cookie'),
+    key,
+    codes: new SingleUseTickets(),
+  };
 }
 
 /** The URL path for health checks. It needs no credentials, so its response must be empty. */
 export const HEALTH_CHECK_URL_PATH = '/healthz';
 
-const ALLOWED: WebAccessDecision = { kind: 'allowed' };
 const NOT_AUTHENTICATED_MESSAGE = 'This browser is not authorised to access Zooscope.';
 const WRONG_HOST_MESSAGE =
   'Zooscope does not accept the host name in this URL. Use localhost, or start Zooscope with this URL as --public-url.';
@@ -64,15 +89,15 @@ export class WebAccessControl {
    * browser can also sign in.
    */
   readonly token: string;
-  readonly #session = generateSecret();
-  readonly #key = generateSecret();
+  readonly #roles: readonly Role[];
   readonly #options: WebAccessOptions;
   readonly #tickets = new SingleUseTickets<true>();
-  readonly #codes = new SingleUseTickets<true>();
 
   constructor(options: WebAccessOptions) {
     this.#options = options;
-    this.token = options.token ?? generateSecret();
+    const owner = createRole('owner', options.token);
+    this.token = owner.token;
+    this.#roles = options.viewerToken === undefined ? [owner] : [owner, createRole('viewer', options.viewerToken)];
   }
 
   /**
@@ -91,24 +116,27 @@ export class WebAccessControl {
   checkRequest(message: IncomingMessage, url: URL): WebAccessDecision {
     const refusal = this.#checkHost(message) ?? this.#checkOrigin(message, false);
     if (refusal !== null) return refusal;
-    if (url.pathname === HEALTH_CHECK_URL_PATH) return ALLOWED;
+    if (url.pathname === HEALTH_CHECK_URL_PATH) return { kind: 'allowed', isOwner: false };
     const tokens = url.searchParams.getAll('token');
     if (url.pathname === '/' && tokens.length > 0) {
       // A base64 token is pasted into the URL unescaped, and URL parsing turns each of its plus signs into a space.
       const token = (tokens[0] ?? '').replaceAll(' ', '+');
-      const isValid = tokens.length === 1 && (secretsEqual(token, this.token) || this.#tickets.redeem(token) === true);
-      return isValid ? this.#enter(message) : refused(401, 'The token in this URL is wrong or has expired.');
+      const entering =
+        tokens.length === 1 &&
+        this.#roles.find((each) => secretsEqual(token, each.token) || (each.isOwner && this.#tickets.redeem(token)));
+      return entering ? this.#enter(message, entering) : refused(401, 'The token in this URL is wrong or has expired.');
     }
-    const cookieRefusal = this.#checkCookie(message);
-    if (cookieRefusal !== null) return cookieRefusal;
+    const role = this.#findRoleByCookie(message);
+    if (role === undefined) return refused(401, NOT_AUTHENTICATED_MESSAGE);
     const secret = readSecretHeader(message);
-    if (url.pathname === KEY_EXCHANGE_URL_PATH) return this.#exchangeCodeForKey(secret);
+    if (url.pathname === KEY_EXCHANGE_URL_PATH)
+      return role.codes.redeem(secret) ? { kind: 'key', key: role.key } : refused(401, NOT_AUTHENTICATED_MESSAGE);
     // Downloads do not require the access key, because the browser cannot add a header to a download request. Each
     // download is authorized by a single-use code instead.
     const needsKey =
       url.pathname === SESSION_CHECK_URL_PATH || (url.pathname === FILE_TRANSFER_URL_PATH && message.method === 'POST');
-    if (needsKey && !secretsEqual(secret, this.#key)) return refused(401, NOT_AUTHENTICATED_MESSAGE);
-    return ALLOWED;
+    if (needsKey && !secretsEqual(secret, role.key)) return refused(401, NOT_AUTHENTICATED_MESSAGE);
+    return { kind: 'allowed', isOwner: role.isOwner };
   }
 
   /**
@@ -116,29 +144,26 @@ export class WebAccessControl {
    * WebSockets.
    */
   checkUpgrade(message: IncomingMessage): WebAccessDecision {
-    const refusal = this.#checkHost(message) ?? this.#checkOrigin(message, true) ?? this.#checkCookie(message);
+    const refusal = this.#checkHost(message) ?? this.#checkOrigin(message, true);
     if (refusal !== null) return refusal;
     const key = parseAccessKeyFromSubprotocols(message.headers['sec-websocket-protocol'] ?? '');
-    return key !== null && secretsEqual(key, this.#key) ? ALLOWED : refused(401, NOT_AUTHENTICATED_MESSAGE);
+    const role = this.#findRoleByCookie(message);
+    return key !== null && role !== undefined && secretsEqual(key, role.key)
+      ? { kind: 'allowed', isOwner: role.isOwner }
+      : refused(401, NOT_AUTHENTICATED_MESSAGE);
   }
 
-  #enter(message: IncomingMessage): WebAccessDecision {
+  #enter(message: IncomingMessage, role: Role): WebAccessDecision {
     return {
       kind: 'enter',
-      cookie: this.#setCookie(message),
-      location: `${this.#options.publicUrl?.basePath ?? '/'}${ENTRY_CODE_URL_FRAGMENT_PREFIX}${this.#codes.issue(true)}`,
+      cookie: this.#setCookie(message, role),
+      location: `${this.#options.publicUrl?.basePath ?? '/'}${ENTRY_CODE_URL_FRAGMENT_PREFIX}${role.codes.issue(true)}`,
     };
   }
 
-  #exchangeCodeForKey(code: string): WebAccessDecision {
-    const isValid = this.#codes.redeem(code) === true;
-    return isValid ? { kind: 'key', key: this.#key } : refused(401, NOT_AUTHENTICATED_MESSAGE);
-  }
-
-  #checkCookie(message: IncomingMessage): WebAccessDecision | null {
+  #findRoleByCookie(message: IncomingMessage): Role | undefined {
     const values = cookieValues(message.headers.cookie ?? '', this.#getCookieName(message));
-    const isValid = values.length === 1 && secretsEqual(values[0] ?? '', this.#session);
-    return isValid ? null : refused(401, NOT_AUTHENTICATED_MESSAGE);
+    return this.#roles.find(({ session }) => values.length === 1 && secretsEqual(values[0] ?? '', session));
   }
 
   /**
@@ -151,10 +176,11 @@ export class WebAccessControl {
     return `zooscope-${parseHostHeader(host)?.port ?? port}`;
   }
 
-  #setCookie(message: IncomingMessage): string {
-    const cookie = `${this.#getCookieName(message)}=${this.#session}`;
+  #setCookie(message: IncomingMessage, { session, isOwner }: Role): string {
+    const cookie = `${this.#getCookieName(message)}=${session}`;
     const { publicUrl } = this.#options;
-    if (publicUrl === undefined) return `${cookie}; Path=/; HttpOnly; SameSite=Strict`;
+    // Viewers follow links from a chat, for which a browser omits a Strict cookie.
+    if (publicUrl === undefined) return `${cookie}; Path=/; HttpOnly; SameSite=${isOwner ? 'Strict' : 'Lax'}`;
     // A browser omits a Strict cookie when a single sign-on page on another site redirects it to the app.
     const secure = publicUrl.origin.startsWith('https:') ? '; Secure' : '';
     return `${cookie}; Path=${publicUrl.basePath}; HttpOnly; SameSite=Lax${secure}`;

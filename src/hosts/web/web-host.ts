@@ -48,6 +48,8 @@ export interface WebHostOptions {
   readonly publicUrl?: PublicUrl | undefined;
   /** The access token. If it is omitted, a random one is generated. */
   readonly token?: string | undefined;
+  /** The view-only token, and the backend of those who sign in with it. */
+  readonly viewers?: { readonly token: string; readonly createDispatcher: RendererDispatcherFactory } | undefined;
   readonly logger: Logger;
   readonly limits?: Partial<SocketChannelLimits>;
 }
@@ -66,18 +68,21 @@ export interface WebHost {
   close(): Promise<void>;
 }
 
-/** The maximum number of connected browser windows. Further connections are refused. */
+/** The maximum number of connected browser windows, of the owner and of viewers each. Further connections are refused. */
 export const MAX_BROWSER_CLIENTS = 64;
 /** A WebSocket close code from RFC 6455, section 7.4.1. */
 const GOING_AWAY = 1001;
 const CLOSE_TIMEOUT_MS = 500;
-const API_PATHS = [
+export const API_PATHS = [
   WEBSOCKET_URL_PATH,
   SESSION_CHECK_URL_PATH,
   KEY_EXCHANGE_URL_PATH,
   FILE_TRANSFER_URL_PATH,
   HEALTH_CHECK_URL_PATH,
 ];
+/** Apart from these, a viewer gets only the page's own files. */
+const VIEWER_PATHS = [SESSION_CHECK_URL_PATH, KEY_EXCHANGE_URL_PATH, HEALTH_CHECK_URL_PATH];
+const MAX_VIEWER_FRAME_BYTES = 1024 * 1024;
 
 /**
  * Starts the web host.
@@ -94,14 +99,10 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     requestTimeout: 0,
   });
   const port = await listenExclusively(server, { host: options.host, port: options.port });
-  const { publicUrl, token } = options;
-  const access = new WebAccessControl({ host: options.host, port, publicUrl, token });
-  const sockets = new WebSocketServer({
-    noServer: true,
-    maxPayload: MAX_RENDERER_FRAME_BYTES,
-    perMessageDeflate: false,
-    clientTracking: true,
-  });
+  const { publicUrl, token, viewers } = options;
+  const access = new WebAccessControl({ host: options.host, port, publicUrl, token, viewerToken: viewers?.token });
+  const owner = createAudience(options.createDispatcher, MAX_RENDERER_FRAME_BYTES);
+  const viewer = viewers && createAudience(viewers.createDispatcher, MAX_VIEWER_FRAME_BYTES);
   const limits = { ...DEFAULT_SOCKET_CHANNEL_LIMITS, ...options.limits };
   const site: Site = {
     access,
@@ -115,13 +116,10 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   });
   server.on('upgrade', (message: IncomingMessage, stream: Duplex, head: Buffer) => {
     stream.on('error', () => stream.destroy());
-    const refusal = checkUpgrade(message, site, sockets.clients.size);
-    if (refusal !== null) {
-      refuseUpgrade(stream, refusal);
-      return;
-    }
-    sockets.handleUpgrade(message, stream, head, (socket) => {
-      serveRendererRpc(createWebSocketChannel(socket, limits), options.createDispatcher, options.logger);
+    const audience = checkUpgrade(message, site, (isOwner) => (isOwner ? owner : viewer));
+    if ('status' in audience) return refuseUpgrade(stream, audience);
+    audience.sockets.handleUpgrade(message, stream, head, (socket) => {
+      serveRendererRpc(createWebSocketChannel(socket, limits), audience.createDispatcher, options.logger);
     });
   });
 
@@ -137,16 +135,23 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     ticketUrl: () => `${startPageUrl}?token=${access.issueTicket()}`,
     origin,
     port,
-    hasWindows: () => sockets.clients.size > 0,
+    hasWindows: () => owner.sockets.clients.size > 0,
     async close() {
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-      await closeSockets([...sockets.clients]);
-      sockets.close();
+      await closeSockets([...owner.sockets.clients, ...(viewer?.sockets.clients ?? [])]);
+      for (const audience of [owner, viewer]) audience?.sockets.close();
       server.closeAllConnections();
       await closed;
     },
   };
 }
+
+/** The windows of one role. */
+const createAudience = (createDispatcher: RendererDispatcherFactory, maxPayload: number) => ({
+  createDispatcher,
+  sockets: new WebSocketServer({ noServer: true, maxPayload, perMessageDeflate: false, clientTracking: true }),
+});
+type Audience = ReturnType<typeof createAudience>;
 
 async function loadStaticFiles({ folder, icon }: WebHostOptions): Promise<StaticFilesByUrlPath> {
   const files = await listStaticFiles(folder);
@@ -207,6 +212,13 @@ async function route(message: IncomingMessage, response: ServerResponse, site: S
     const title = decision.status === 401 ? 'Authorisation required' : 'Access denied';
     return sendPage(response, site, decision.status, title, decision.reason);
   }
+  if (
+    decision.kind === 'allowed' &&
+    !decision.isOwner &&
+    !files.has(url.pathname) &&
+    !VIEWER_PATHS.includes(url.pathname)
+  )
+    return sendPage(response, site, 403, 'Access denied', 'This is not available with a view-only link.');
   if (
     fileTransfers !== null &&
     url.pathname === FILE_TRANSFER_URL_PATH &&
@@ -301,19 +313,24 @@ interface UpgradeRefusal {
   readonly reason: string;
 }
 
-function checkUpgrade(message: IncomingMessage, site: Site, clientCount: number): UpgradeRefusal | null {
+function checkUpgrade(
+  message: IncomingMessage,
+  site: Site,
+  getAudience: (isOwner: boolean) => Audience | undefined,
+): UpgradeRefusal | Audience {
   const decision = site.access.checkUpgrade(message);
   if (decision.kind === 'refused') {
     return { status: decision.status === 401 ? '401 Unauthorized' : '403 Forbidden', reason: decision.reason };
   }
-  if (parseRequestTarget(message.url ?? '', site)?.pathname !== WEBSOCKET_URL_PATH)
+  const audience = getAudience(decision.kind === 'allowed' && decision.isOwner);
+  if (audience === undefined || parseRequestTarget(message.url ?? '', site)?.pathname !== WEBSOCKET_URL_PATH)
     return { status: '404 Not Found', reason: 'Not found.' };
-  if (clientCount >= MAX_BROWSER_CLIENTS)
+  if (audience.sockets.clients.size >= MAX_BROWSER_CLIENTS)
     return {
       status: '503 Service Unavailable',
       reason: `The limit of ${MAX_BROWSER_CLIENTS} open windows has been reached.`,
     };
-  return null;
+  return audience;
 }
 
 function refuseUpgrade(stream: Duplex, { status, reason }: UpgradeRefusal): void {

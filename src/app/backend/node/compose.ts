@@ -47,6 +47,8 @@ import type { StartupConnectionOrFile } from '../../shared/service/shell/app-ser
 import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import type { RendererWindowBridge } from '../../shared/service/shell/window-bridge.ts';
 import { createServices, type AppServices } from '../service/services.ts';
+import { VIEWER_FEATURES } from '../service/viewer-access.ts';
+import { createViewerServices } from '../service/viewer-services.ts';
 import type { AppFilePaths } from '../../shared/node/app-files.ts';
 import { createFilterRunner } from '../../values/node/filter-runner.ts';
 import { createCallDispatcher } from './dispatcher.ts';
@@ -69,6 +71,7 @@ export interface ComposeAppOptions {
   /** Shows the system's file dialog. Omitted if the host has none. */
   readonly chooseFile?: ExportFileSystem['choose'];
   readonly window?: NativeWindowFunctions;
+  readonly hasViewers?: boolean;
 }
 
 /** Additional options for what the app opens at startup. */
@@ -97,6 +100,10 @@ export interface StartupTarget extends Omit<StartupOptions, 'onFirstRun'> {
 
 export interface ComposedApp {
   readonly createDispatcher: RendererDispatcherFactory;
+  /** Undefined without `hasViewers`. */
+  readonly createViewerDispatcher: RendererDispatcherFactory | undefined;
+  /** Lets viewers open a saved connection during this run. @throws UsageError UnknownProfile or AmbiguousProfile. */
+  share(name: string): Promise<void>;
   readonly window: RendererWindowBridge;
   readonly notices: UserNotificationService;
   /** The default folder for exports. */
@@ -167,16 +174,21 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
     initial.flat(),
     features.filter(({ when }) => when !== 'start'),
   );
+  const loadViewerFeatures = () =>
+    Promise.all(features.filter(({ name }) => VIEWER_FEATURES.includes(name)).map(({ load }) => load()));
+  const viewers = options.hasViewers ? createViewerServices(services, (await loadViewerFeatures()).flat()) : undefined;
   let closing: Promise<void> | null = null;
   return {
     createDispatcher: () => createCallDispatcher(services),
+    createViewerDispatcher: viewers && (() => createCallDispatcher(viewers)),
+    share: async (name) => services.graph.sharing.shareForThisRun(await services.getProfileIdByName(name)),
     window: services.window,
     notices: services.notices,
     exportFolder: getExportFolder(),
     selectStartupTarget: (connect, startup = {}) => selectStartupTarget(services, connect, startup, logger),
     acceptEnsembleRequests,
     close() {
-      closing ??= waitAtMost(CLOSE_TIMEOUT_MS, services.close())
+      closing ??= waitAtMost(CLOSE_TIMEOUT_MS, Promise.all([services.close(), viewers?.close()]))
         .catch((error: unknown) => logger.log('warn', `error during shutdown: ${String(error)}`))
         .then(() => lock.release());
       return closing;
@@ -200,6 +212,7 @@ function createPorts({
   serverEnv,
   chooseFile,
   window,
+  hasViewers,
 }: ComposeAppOptions): PlatformAdapters {
   return {
     app: {
@@ -208,6 +221,7 @@ function createPorts({
       platform: process.platform,
       serversMayStay: canServersOutliveApp(process.env),
       zstd: isZstdSupported,
+      ...(hasViewers && { hasViewers }),
     },
     openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),
     listSetAside: (name) => listSetAsideFiles(join(dataDirectory, `${name}.json`)),
@@ -284,7 +298,7 @@ async function selectStartupTarget(
   });
 }
 
-function waitAtMost(ms: number, work: Promise<void>): Promise<void> {
+function waitAtMost(ms: number, work: Promise<unknown>): Promise<unknown> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<void>((resolve) => {
     timer = setTimeout(resolve, ms);

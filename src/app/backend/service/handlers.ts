@@ -41,6 +41,8 @@ import type { JobService } from '../../jobs/service/job-service.ts';
 import { createCustomFormatHandlers } from '../../values/service/format-handlers.ts';
 import { createWatchHandlers } from '../../watches/service/watch-handlers.ts';
 import { createBookmarkHandlers } from '../../workbench/service/bookmark-handlers.ts';
+import type { SharedProfiles } from '../../connections/service/profiles/shared-profiles.ts';
+import type { WindowConnections } from '../../connections/service/window-connections.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
 
 /** The dependencies that handlers share: the platform interfaces and the services that live as long as the app. */
@@ -62,6 +64,8 @@ export interface BackendHandlerDeps {
   readonly profiles: ProfilesService;
   readonly logins: RecentSshLogins;
   readonly connections: ConnectionsService;
+  readonly sharing: SharedProfiles;
+  readonly windows: WindowConnections;
   readonly sources: NodeSourceRegistry;
   readonly journal: UndoJournal;
   readonly timelineSources: TimelineDeps['timelineSources'];
@@ -82,13 +86,15 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     ...createProfileHandlers(profiles, needs),
     ...createKerberosAndKubeLookupHandlers(ports, questions),
     ...createConnectionTestHandlers({ ports, openClient, needs, helpers: { profiles, questions }, logins }, emit),
-    ...createConnectionHandlers(connections),
+    ...createConnectionHandlers(connections, deps.windows),
+    'sharing.list': () => deps.sharing.list(),
+    'sharing.set': ({ profileId, isShared }) => deps.sharing.set(profileId, isShared).then(() => null),
     ...createRoutePromptHandlers(questions),
     ...createBookmarkHandlers(deps),
     ...createDraftHandlers(deps),
     ...createCustomFormatHandlers(deps),
     // The handlers that read znodes.
-    ...createSourceHandlers(sources, connections),
+    ...createSourceHandlers(sources, connections, deps.windows),
     ...createWatchHandlers(connections, ports),
     // The handlers that change znodes.
     ...createNodeWriteHandlers(connections, createDeletionService(ports, connections, writer, emit), deps),

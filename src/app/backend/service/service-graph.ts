@@ -26,6 +26,8 @@ import { createTransferJob } from '#core/transfer/job.ts';
 import { restoreUserWatches } from '../../watches/service/watches-service.ts';
 import { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import { ServiceRegistry } from '../../shared/service/service-registry.ts';
+import { createSharedProfiles } from '../../connections/service/profiles/shared-profiles.ts';
+import { WindowConnections } from '../../connections/service/window-connections.ts';
 import { ChangeWriter } from '../../writes/service/change-writer.ts';
 
 /** The app's services, which each feature receives when it is activated. */
@@ -79,7 +81,21 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
   const registry = new ServiceRegistry();
   const extensions = { hooks, registry, timelineSources: new Map() };
-  return { ...core, ...jobDeps, ...extensions, journal, identityDeps, sources, transfers, cluster, events };
+  const sharing = createSharedProfiles(ports.openStore('shared-connections'), notices, emit);
+  const windows = new WindowConnections(ports.clock, connections, ports.app.isViewer === true);
+  return {
+    ...core,
+    ...jobDeps,
+    ...extensions,
+    sharing,
+    windows,
+    journal,
+    identityDeps,
+    sources,
+    transfers,
+    cluster,
+    events,
+  };
 }
 
 /** Returns the subtrees in which the app has finished writing. A job can write without an entry in the history. */

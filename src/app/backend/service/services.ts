@@ -31,7 +31,7 @@ import { normalizeConnectString } from '#core/model/connect-string.ts';
 import type { DigestLogin } from '../../connections/service/profiles/credentials.ts';
 import { getProfileByName, findProfileByServersAndAccess } from '../../connections/service/profiles/find-profile.ts';
 import type { TargetBinding } from '../../connections/service/target-binding.ts';
-import { createServiceGraph } from './service-graph.ts';
+import { createServiceGraph, type SharedBackendServices } from './service-graph.ts';
 
 /** The connection's setting that is checked before a call from the UI is allowed to write. */
 export interface ConnectionWritePolicy {
@@ -40,6 +40,7 @@ export interface ConnectionWritePolicy {
 }
 
 export interface AppServices {
+  readonly graph: SharedBackendServices;
   /** The schemas of all backend calls and events, including those of the active features. */
   readonly commands: Commands;
   readonly eventSchemas: Events;
@@ -107,6 +108,7 @@ export function createServices(
   const active = new ActiveFeatures(graph, createAllHandlers({ ...graph, start: () => start }), deferred);
   for (const feature of features) active.activate(feature);
   return {
+    graph,
     commands: active.commands,
     eventSchemas: active.eventSchemas,
     handlers: active.handlers,
@@ -137,6 +139,7 @@ export function createServices(
       logins.closeAll();
       await Promise.all([tasks.close(), hooks.runShutdown('beforeConnections')]);
       await Promise.all([hooks.runShutdown('withConnections'), connections.closeAll()]);
+      graph.windows.stop();
       await hooks.runShutdown('afterConnections');
     },
   };

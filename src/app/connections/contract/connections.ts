@@ -228,6 +228,8 @@ export const SessionCloseImpact = v.object({
   ephemerals: EphemeralSampleSchema,
   outdated: v.boolean(),
   retargeted: v.optional(v.boolean()),
+  /** Whether another window keeps the session open. */
+  isShownElsewhere: v.optional(v.boolean()),
 });
 export type SessionCloseImpact = v.InferOutput<typeof SessionCloseImpact>;
 

@@ -2,10 +2,12 @@
 
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
 import type { ConnectionsService } from './connections-service.ts';
+import type { WindowConnections } from './window-connections.ts';
 
 /** Creates the `connections.*` handlers that need a ZooKeeper session. Listing and closing are handled elsewhere. */
 export function createConnectionHandlers(
   connections: ConnectionsService,
+  windows: WindowConnections,
 ): CommandHandlersFor<
   | 'connections.open'
   | 'connections.reopen'
@@ -16,6 +18,7 @@ export function createConnectionHandlers(
   | 'connections.allowWrites'
   | 'connections.resumeLargeReads'
   | 'connections.declineHugeLists'
+  | 'window.setClosedConnections'
 > {
   return {
     'connections.resumeLargeReads': ({ connectionId }) => {
@@ -35,7 +38,14 @@ export function createConnectionHandlers(
     'connections.reopen': ({ connectionId }) => connections.reopen(connectionId),
     'connections.allowReadOnlyServer': ({ connectionId }) => connections.allowReadOnlyServer(connectionId),
     'connections.createChroot': ({ connectionId }, { signal }) => connections.createChroot(connectionId, signal),
-    'connections.closeImpact': ({ connectionId }, { signal }) => connections.previewSessionEnd(connectionId, signal),
+    'connections.closeImpact': async ({ connectionId }, { signal, caller }) => ({
+      ...(await connections.previewSessionEnd(connectionId, signal)),
+      ...(windows.isShownElsewhere(caller, connectionId) && { isShownElsewhere: true }),
+    }),
+    'window.setClosedConnections': ({ connectionIds }, { caller }) => {
+      windows.setClosed(caller, connectionIds);
+      return null;
+    },
     'connections.addAuth': async ({ connectionId, scheme, user, secret }, { signal }) => {
       await connections.addAuth(connectionId, { scheme, user, secret }, signal);
       return null;

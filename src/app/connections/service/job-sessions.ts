@@ -22,7 +22,8 @@ export interface JobSessionDeps {
   readonly ports: Pick<
     PlatformAdapters,
     'transport' | 'openRoute' | 'digests' | 'clock' | 'random' | 'logger' | 'hash'
-  >;
+  > &
+    Partial<Pick<PlatformAdapters, 'app'>>;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
   readonly askServer: MonitoringCommandSender;
 }
@@ -55,15 +56,17 @@ export async function createJobSessionProvider(
     routes.set(client, route);
     return client;
   };
+  // Viewers share one session.
+  const isShared = ports.app?.isViewer === true;
   return {
     name: profile.name,
     network: getNetworkKey(settings.access),
     requestBytesMax: profile.juteMaxBuffer,
     identities: await computeDigestIdentities(ports, credentials),
-    open: () => Promise.resolve(open()),
+    open: () => Promise.resolve(isShared ? connection.client : open()),
     verify: createSessionVerifier(connection),
     async close(client) {
-      await client.close();
+      if (!isShared) await client.close();
       routes.get(client)?.close();
       routes.delete(client);
     },

@@ -18,6 +18,9 @@ export const AppInfoSchema = v.object({
   startFile: v.optional(v.string()),
   /** Whether `startProfileId` is the sample ensemble, which this launch has created. */
   isFirstRun: v.optional(v.boolean()),
+  /** Whether `zooscope serve` has a view-only token, and whether the caller has signed in with it. */
+  hasViewers: v.optional(v.boolean()),
+  isViewer: v.optional(v.boolean()),
 });
 
 export const EDITOR_FONT_SIZE_LIMITS = { min: 8, max: 32 };

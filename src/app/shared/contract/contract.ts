@@ -6,6 +6,7 @@ import { aclEditorCommands } from '../../acl/contract/acl-editor.ts';
 import { appCommands, appEvents } from './app.ts';
 import { clusterCommands, clusterEvents } from '../../ensemble/contract/cluster.ts';
 import { connectionCommands, connectionEvents } from '../../connections/contract/connections.ts';
+import { sharingCommands, sharingEvents } from '../../connections/contract/sharing.ts';
 import type { InferCommandParams, InferCommandResult } from './define.ts';
 import { historyCommands, historyEvents } from '../../history/contract/history.ts';
 import { timelineCommands, timelineEvents } from '../../history/contract/timeline.ts';
@@ -29,6 +30,7 @@ import { exportFileCommands } from '../../jobs/contract/export-files.ts';
 export const APP_COMMANDS = {
   ...appCommands,
   ...connectionCommands,
+  ...sharingCommands,
   ...kerberosAndKubeLookupCommands,
   ...secretCommands,
   ...nodeCommands,
@@ -51,6 +53,7 @@ export const APP_COMMANDS = {
 export const APP_EVENTS = {
   ...appEvents,
   ...connectionEvents,
+  ...sharingEvents,
   ...secretEvents,
   ...nodeEvents,
   ...subscriptionEvents,

@@ -80,6 +80,9 @@ export function parseAccessKeyFromSubprotocols(header: string): string | null {
   return key.startsWith(KEY_PROTOCOL_PREFIX) ? key.slice(KEY_PROTOCOL_PREFIX.length) : null;
 }
 
+/** A viewer's key begins with this, so that the page knows which controls to show. The backend does not rely on it. */
+export const VIEWER_KEY_PREFIX = 'viewer.';
+
 /** The maximum size of a message from the UI, in bytes. A larger message closes the UI's connection. */
 export const MAX_RENDERER_FRAME_BYTES = 64 * 1024 * 1024;
 

@@ -130,6 +130,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   RequestTooLarge: advice('request', 'hint.tooBig'),
   QueueFull: advice('request', 'hint.later'),
   ReadWithheld: advice('app', null),
+  ViewOnly: advice('app', null),
   TooManyCalls: advice('app', 'hint.later'),
   WatchConflict: advice('request', 'hint.olderServer'),
   TooManyWatches: advice('app', null),

@@ -169,6 +169,9 @@ export interface AppRuntimeInfo {
    * exists after the exit.
    */
   readonly serversMayStay: boolean;
+  readonly hasViewers?: boolean;
+  /** Set in the backend that serves viewers. */
+  readonly isViewer?: boolean;
 }
 
 export type { NativeWindowFunctions };

@@ -11,6 +11,8 @@ export const SubtreeScanCounters = v.object({
   /** The number of unreadable znodes, which may hide matches or children. `unreadablePaths` lists the first few. */
   unreadable: CountSchema,
   unreadablePaths: v.array(v.string()),
+  /** The first wide parent that a viewer's search has skipped. */
+  unlistedPath: v.optional(v.string()),
   /** The number of compressed values that were too large or too corrupt to search, and the path of the first one. */
   unopened: v.optional(v.object({ count: CountSchema, path: v.string() })),
   /**

@@ -11,6 +11,7 @@ import type { TransferSourceOrTarget, TransferJobSpec } from '../../jobs/contrac
 import type { SubscriptionParam } from '../../subscriptions/contract/subscriptions.ts';
 import type { SessionIdentityLookupDeps } from '../../connections/service/identities.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
+import type { WindowConnections } from '../../connections/service/window-connections.ts';
 import type { CommandHandlersFor, RendererCallContext, ServiceEventEmitFn } from '../../shared/service/context.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import { readZnodeDataSummaries } from './value-summaries.ts';
@@ -145,6 +146,7 @@ function listChildrenForView(
 export function createSourceHandlers(
   sources: NodeSourceRegistry,
   connections: ConnectionsService,
+  windows: WindowConnections,
 ): CommandHandlersFor<SourceCommandName> {
   const { files } = sources;
   return {
@@ -175,8 +177,8 @@ export function createSourceHandlers(
     },
     'connections.list': () => [...connections.list(), ...files.list()],
     'connections.openFile': ({ file, edited = false }, { signal }) => files.open(file, edited, signal),
-    'connections.close': async ({ connectionId }) => {
-      if (!files.close(connectionId)) await connections.close(connectionId);
+    'connections.close': async ({ connectionId }, { caller }) => {
+      if (!files.close(connectionId)) await windows.close(caller, connectionId);
       return null;
     },
   };

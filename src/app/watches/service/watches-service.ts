@@ -12,6 +12,7 @@ import { setWatchOnServer, type WatchedConnection } from '../../connections/serv
 import type { UserWatch } from '../../connections/service/watches/user-watches.ts';
 
 export const MAX_USER_WATCHES = 1_000;
+export const MAX_VIEWER_WATCHES = 50;
 
 /**
  * Sets a watch for the user.
@@ -25,13 +26,14 @@ export async function addWatch(
   path: string,
   kind: UserWatchStatus['kind'],
   signal: CancelSignal,
+  max = MAX_USER_WATCHES,
 ): Promise<UserWatchStatus> {
   const { watches, client } = connection;
   await rejectConflictingWatch(connection, path, kind);
-  if (watches.size + watches.pendingCount >= MAX_USER_WATCHES) {
-    throw new UsageError('TooManyWatches', serviceMessages.tooManyWatches({ max: MAX_USER_WATCHES }), {
+  if (watches.size + watches.pendingCount >= max) {
+    throw new UsageError('TooManyWatches', serviceMessages.tooManyWatches({ max }), {
       key: 'reason.limit.watches',
-      params: { most: MAX_USER_WATCHES },
+      params: { most: max },
     });
   }
   const watch = watches.prepare(watchId, path, kind);

@@ -29,6 +29,7 @@ import { FilterPreviewCollector } from '#core/filter/preview.ts';
 import { findSessionIdsForFilteredHosts } from './host-sessions.ts';
 import { measureSpaceUsage } from './measure-space.ts';
 import { createScanProgressSender } from './progress-sender.ts';
+import { restrictToViewer } from './viewer-scan.ts';
 import { estimateSpaceUsage } from './sample-space.ts';
 
 export const MAX_CONCURRENT_SCANS = 4;
@@ -178,9 +179,17 @@ export class TreeScanService {
                 { onWaiting },
               )),
             );
-      return await work({ source, control, counts, onStep: () => progress.request() }, (hit) => {
-        if (counts.found <= MAX_SEARCH_HITS) progress.add(hit);
-      });
+      return await work(
+        {
+          source: this.#deps.ports.app.isViewer ? restrictToViewer(source, counts) : source,
+          control,
+          counts,
+          onStep: () => progress.request(),
+        },
+        (hit) => {
+          if (counts.found <= MAX_SEARCH_HITS) progress.add(hit);
+        },
+      );
     } finally {
       // Cancel first, so that reads still in flight do not open another session.
       void task.cancel();

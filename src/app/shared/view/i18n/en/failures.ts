@@ -55,6 +55,7 @@ export const errorMessages = {
   RequestTooLarge: 'The request exceeds the size limit (jute.maxbuffer)',
   QueueFull: 'The request queue is full',
   ReadWithheld: 'Not read, to protect the servers',
+  ViewOnly: 'Not available with a view-only link',
   TooManyCalls: 'Too many operations are in progress',
   ReadOnlyConnection: 'This connection is read-only',
   MaskedAcl: 'The ACL contains masked password hashes',

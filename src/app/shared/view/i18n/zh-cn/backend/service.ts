@@ -9,6 +9,8 @@ export const service: BackendTranslations<typeof serviceMessages> = {
     featureNotLoaded: '无法加载功能 {name}。如果 Zooscope 已更新，请重新启动；否则请重新安装',
     connectionNotOpen: '连接 {id} 未打开',
     connectionClosed: '连接 {id} 已关闭',
+    viewOnly: '通过仅查看链接无法使用此功能',
+    viewerLacksPassword: '此连接的密码未保存，或已保存的密码尚未解锁。请联系共享此连接的人',
     readOnly: '连接为只读，不允许执行 {command}',
     tooManyConnections: '最多只能打开 {max} 个连接。请先关闭一个连接',
     tooManyFiles: '最多只能打开 {max} 个文件。请先关闭一个文件',

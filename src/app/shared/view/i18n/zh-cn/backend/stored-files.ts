@@ -5,6 +5,7 @@ export const storedFile: BackendTranslations<typeof storedFileMessages> = {
   area: 'storedFile',
   messages: {
     connections: '连接',
+    sharedConnections: '共享的连接',
     settings: '设置',
     drafts: '草稿',
     bookmarks: '收藏和监听',

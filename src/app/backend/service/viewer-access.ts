@@ -1,0 +1,95 @@
+/** Lists everything that a viewer may call and receive. A call or an event that is not listed here is denied. */
+
+import { serviceMessages } from '#core/messages/service.ts';
+import { maskDigestHashes } from '#core/model/acl-comparison.ts';
+import { hasMaskedDigest } from '#core/model/acl.ts';
+import { UsageError } from '#core/model/errors.ts';
+import { createPlainTcpAccessSettings } from '../../connections/contract/access.ts';
+import type { ConnectionProfile, ConnectionState } from '../../connections/contract/connections.ts';
+import type {
+  CommandName,
+  CommandParams,
+  CommandResult,
+  EventName,
+  EventPayload,
+} from '../../shared/contract/contract.ts';
+
+const MAX_SEARCH_NODES_PER_SECOND = 2_000;
+
+/** Wraps the handler of a call, to limit its parameters or to remove a part of its result. */
+export type ViewerCallRule<N extends CommandName> = (
+  params: CommandParams<N>,
+  run: (params: CommandParams<N>) => Promise<CommandResult<N>>,
+) => Promise<CommandResult<N>>;
+
+/** The features that are loaded for viewers. */
+export const VIEWER_FEATURES = ['search', 'lenses', 'overview'];
+
+const hideLogin = (profile: ConnectionProfile): ConnectionProfile => ({
+  ...profile,
+  auth: [],
+  keptSecrets: [],
+  access: createPlainTcpAccessSettings(),
+});
+const hideRoute = ({ target: _target, ...state }: ConnectionState): ConnectionState => state;
+const limitRate = <P extends { nodesPerSecondMax: number | null }, R>(params: P, run: (params: P) => R): R =>
+  run({ ...params, nodesPerSecondMax: Math.min(params.nodesPerSecondMax ?? Infinity, MAX_SEARCH_NODES_PER_SECOND) });
+
+export const VIEWER_CALLS: { readonly [N in CommandName]?: true | ViewerCallRule<N> } = {
+  'app.info': true,
+  // These are the defaults, with the owner's stored language and theme.
+  'settings.get': true,
+  'window.setClosedConnections': true,
+  'profiles.list': async (params, run) => (await run(params)).map(hideLogin),
+  'connections.list': async (params, run) => (await run(params)).map(hideRoute),
+  'connections.open': (params, run) =>
+    run(params).then(hideRoute, (error: unknown) => {
+      const isMissing = error instanceof UsageError && error.code === 'SecretsMissing';
+      throw isMissing ? new UsageError('ViewOnly', serviceMessages.viewerLacksPassword()) : error;
+    }),
+  'connections.close': true,
+  'tree.children': true,
+  'tree.stats': true,
+  'node.read': true,
+  'node.stat': true,
+  'node.summaries': true,
+  async 'acl.read'(params, run) {
+    const value = await run(params);
+    const acl = [...maskDigestHashes(value.acl)];
+    return { ...value, acl, masked: hasMaskedDigest(acl), identities: null };
+  },
+  'subscriptions.readAhead': true,
+  'subscriptions.end': true,
+  'watches.add': true,
+  'watches.remove': true,
+  'watches.list': true,
+  'feed.history': true,
+  // A refresh would repeat the commands that the servers have refused.
+  'cluster.status': ({ connectionId }, run) => run({ connectionId }),
+  'cluster.watch': true,
+  'search.run': limitRate,
+  'search.control': limitRate,
+  'search.getRoundTripMs': true,
+  'overview.detectUsages': true,
+  'lenses.find': async (params, run) => ({ ...(await run(params)), own: { folder: '', names: [], problems: [] } }),
+  'lenses.read': (params, run) => run({ ...params, all: false }),
+  'lenses.readSample': true,
+  'lenses.readRevisions': true,
+  'lenses.listSecretPatterns': true,
+  'lenses.explain': true,
+};
+
+export const VIEWER_EVENTS: { readonly [N in EventName]?: true | ((payload: EventPayload<N>) => EventPayload<N>) } = {
+  'profiles.changed': (profiles) => profiles.map(hideLogin),
+  'connections.changed': hideRoute,
+  'connections.closed': true,
+  'subscriptions.polling': true,
+  'subscriptions.outdated': true,
+  'subscriptions.values': true,
+  'subscriptions.invalidated': true,
+  'watches.changed': true,
+  'feed.entries': true,
+  'cluster.changed': true,
+  'search.progress': true,
+  'lenses.progress': true,
+};

@@ -1,0 +1,139 @@
+/**
+ * Creates a second backend for viewers. It has its own sessions, budgets and events, no files and no commands, and knows
+ * only the shared connections with their saved passwords. `viewer-access.ts` then decides what of it they can reach.
+ */
+
+import { Emitter } from '#core/base/emitter.ts';
+import { connectZooKeeper } from '#core/client/connect-zookeeper.ts';
+import { serviceMessages } from '#core/messages/service.ts';
+import { UsageError } from '#core/model/errors.ts';
+import type { ConnectionProfile } from '../../connections/contract/connections.ts';
+import { openProfileRoute } from '../../connections/service/route.ts';
+import type { CommandName } from '../../shared/contract/contract.ts';
+import type { CommandHandler, CommandHandlers, ServiceEvent } from '../../shared/service/context.ts';
+import type { PlatformAdapters } from '../../shared/service/ports.ts';
+import type { BackendFeature } from './feature.ts';
+import type { SharedBackendServices } from './service-graph.ts';
+import { createServices, type AppServices } from './services.ts';
+import { VIEWER_CALLS, VIEWER_EVENTS, type ViewerCallRule } from './viewer-access.ts';
+
+const createDenial = (): UsageError => new UsageError('ViewOnly', serviceMessages.viewOnly());
+const ignore = (): Promise<void> => Promise.resolve();
+function deny(): never {
+  throw createDenial();
+}
+
+function createViewerPorts(ports: PlatformAdapters): PlatformAdapters {
+  const { app, secrets, transport, resolver, hash, digests, clock, random, logger, kerberos, kubernetes, askServer } =
+    ports;
+  const folder = { log: deny, names: () => Promise.resolve([]), remove: ignore };
+  const files = {
+    folder: '',
+    input: deny,
+    output: deny,
+    list: deny,
+    bytes: deny,
+    exists: deny,
+    isAbsolute: deny,
+    expandHome: deny,
+    choose: deny,
+  };
+  return {
+    transport,
+    resolver,
+    hash,
+    digests,
+    clock,
+    random,
+    logger,
+    ...(kerberos && { kerberos }),
+    ...(kubernetes && { kubernetes }),
+    ...(askServer && { askServer }),
+    app: { ...app, isViewer: true },
+    openStore: () => ({ load: () => Promise.resolve({ kind: 'none' }), save: ignore, setAside: deny }),
+    // Reading a locked store would open a prompt in the owner's window.
+    secrets: {
+      get: async (key) => ((await secrets.storage?.state())?.locked ? null : secrets.get(key)),
+      set: deny,
+      remove: ignore,
+    },
+    transfer: { tools: ports.transfer.tools, files, jobs: folder, history: folder },
+    openRoute: (route) => openProfileRoute(ports, { name: route.name, access: route.access, secrets: route.secrets }),
+    openClient(options) {
+      options.scheduler?.readPolicy.limitRequestedReads();
+      // The clicks of many people must neither fill the server's caches nor all be in flight at once.
+      return (ports.openClient ?? connectZooKeeper)({ ...options, checkWrite: createDenial }).bulk.forPurpose(
+        'interactive',
+      );
+    },
+  };
+}
+
+const toViewerProfile = (profile: ConnectionProfile): ConnectionProfile => ({
+  ...profile,
+  auth: profile.auth.filter(({ scheme, hasSecret }) => hasSecret || scheme !== 'digest'),
+  readOnly: true,
+  labId: null,
+  lastOpenedMs: null,
+});
+
+/** Keeps the viewers' connections equal to the shared ones. Returns a function that waits for the latest update. */
+function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices): () => Promise<void> {
+  // An edit may have changed only a password, which the profile does not show.
+  const editedIds = new Set<string>();
+  async function update(): Promise<void> {
+    const edited = new Set(editedIds);
+    editedIds.clear();
+    const sharedIds = await owner.sharing.list();
+    for (const { id } of await viewer.profiles.list()) {
+      if (sharedIds.includes(id) && !edited.has(id)) continue;
+      await viewer.profiles.remove(id);
+      await viewer.connections.closeByProfile(id);
+    }
+    await viewer.profiles.restore(
+      (await owner.profiles.list()).filter(({ id }) => sharedIds.includes(id)).map(toViewerProfile),
+    );
+    const { theme, language } = await owner.settings.get();
+    await viewer.settings.set({ theme, language });
+  }
+  let latest = Promise.resolve();
+  const schedule = (): void => {
+    // After a failed update, every call of a viewer fails too.
+    latest = latest.then(update, update);
+    latest.catch((error: unknown) =>
+      owner.ports.logger.log('error', 'cannot update the shared connections', { error }),
+    );
+  };
+  owner.events.on(({ name }) => name === 'sharing.changed' && schedule());
+  owner.profiles.changed.on(({ before }) => {
+    if (before !== null) editedIds.add(before.id);
+    schedule();
+  });
+  schedule();
+  return () => latest;
+}
+
+export function createViewerServices(owner: AppServices, features: readonly BackendFeature[]): AppServices {
+  const services = createServices(createViewerPorts(owner.graph.ports), features);
+  const waitForUpdate = followOwner(owner.graph, services.graph);
+  const handlers = Object.entries(VIEWER_CALLS).map(([name, rule]): [string, CommandHandler<CommandName>] => {
+    const handler = services.handlers[name as CommandName] as CommandHandler<CommandName>;
+    if (rule === true) return [name, handler];
+    return [
+      name,
+      (params, call) => (rule as ViewerCallRule<CommandName>)(params, async (limited) => handler(limited, call)),
+    ];
+  });
+  const events = new Emitter<ServiceEvent>();
+  services.events.on(({ name, payload }) => {
+    const rule = VIEWER_EVENTS[name];
+    if (rule !== undefined)
+      events.emit({ name, payload: rule === true ? payload : rule(payload as never) } as ServiceEvent);
+  });
+  return {
+    ...services,
+    events,
+    handlers: Object.fromEntries(handlers) as unknown as CommandHandlers,
+    prepareCall: (name) => (Object.hasOwn(VIEWER_CALLS, name) ? waitForUpdate() : deny()),
+  };
+}
