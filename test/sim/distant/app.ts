@@ -3,6 +3,7 @@
 import type { TransferJob } from '#app/jobs/contract/jobs.ts';
 import type { CommandName, CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import { createCallDispatcher, type CallDispatcher } from '#app/backend/node/dispatcher.ts';
+import type { AppServices } from '#app/backend/service/services.ts';
 import { createTestServices, type TestBackendPorts } from '../../support/features.ts';
 import { createInMemoryTransferStorage } from '../../unit/app/shared/service/memory-logs.ts';
 import { createProfileDraft, createServiceHarness } from '../../unit/app/shared/service/service-harness.ts';
@@ -14,6 +15,7 @@ const ROUND_TRIP_MS = 100;
 export class DistantApp {
   readonly server: DistantServer;
   readonly dispatcher: CallDispatcher;
+  readonly services: AppServices;
   connectionId = '';
   readonly #jobs = new Map<string, TransferJob>();
   #calls = 0;
@@ -27,7 +29,8 @@ export class DistantApp {
     delete fakes.openClient;
     delete fakes.askServer;
     const transfer = createInMemoryTransferStorage();
-    this.dispatcher = createCallDispatcher(createTestServices({ ...fakes, clock, transfer, transport }));
+    this.services = createTestServices({ ...fakes, clock, transfer, transport });
+    this.dispatcher = createCallDispatcher(this.services);
     this.dispatcher.onEvent((name, payload) => {
       if (name === 'jobs.changed') this.#jobs.set((payload as TransferJob).jobId, payload as TransferJob);
     });

@@ -83,6 +83,7 @@ export const VIEWER_EVENTS: { readonly [N in EventName]?: true | ((payload: Even
   'profiles.changed': (profiles) => profiles.map(hideLogin),
   'connections.changed': hideRoute,
   'connections.closed': true,
+  'settings.changed': true,
   'subscriptions.polling': true,
   'subscriptions.outdated': true,
   'subscriptions.values': true,

@@ -94,7 +94,8 @@ function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices
       (await owner.profiles.list()).filter(({ id }) => sharedIds.includes(id)).map(toViewerProfile),
     );
     const { theme, language } = await owner.settings.get();
-    await viewer.settings.set({ theme, language });
+    const shown = await viewer.settings.get();
+    if (theme !== shown.theme || language !== shown.language) await viewer.settings.set({ theme, language });
   }
   let latest = Promise.resolve();
   const schedule = (): void => {
@@ -104,7 +105,7 @@ function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices
       owner.ports.logger.log('error', 'cannot update the shared connections', { error }),
     );
   };
-  owner.events.on(({ name }) => name === 'sharing.changed' && schedule());
+  owner.events.on(({ name }) => (name === 'sharing.changed' || name === 'settings.changed') && schedule());
   owner.profiles.changed.on(({ before }) => {
     if (before !== null) editedIds.add(before.id);
     schedule();

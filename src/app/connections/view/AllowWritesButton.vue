@@ -10,6 +10,7 @@ import { useConnectionsStore, TEMPORARY_WRITE_ACCESS_MINUTES } from './stores/co
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import ConfirmDialog from '../../shared/view/components/base/ConfirmDialog.vue';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -31,7 +32,7 @@ async function allowWrites(): Promise<void> {
 </script>
 
 <template>
-  <template v-if="connection?.readOnly && !connection.source">
+  <template v-if="connection?.readOnly && !connection.source && !isViewer()">
     <slot :ask="ask"
       ><Button size="small" :icon="LockOpen" @click="ask">{{ t('connection.permit.offer') }}</Button></slot
     >

@@ -22,6 +22,7 @@ import ServerInspector from './ServerInspector.vue';
 import { clusterActionSlot, clusterSectionSlot } from './extensions.ts';
 import { useMembershipChanges } from './use-membership-changes.ts';
 import { listDisabledCommands, useDisplayedServers } from './use-displayed-servers.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -89,7 +90,7 @@ runWhileOnScreen(
       </EnsembleStatusLine>
     </template>
     <div ref="sections" class="stack gap-4">
-      <MembershipNotices :connection-id="connectionId" />
+      <MembershipNotices v-if="!isViewer()" :connection-id="connectionId" />
       <template v-if="state.status">
         <ViewSection :title="t('cluster.members')" :note="membersNote">
           <MemberTable
@@ -109,7 +110,7 @@ runWhileOnScreen(
     </div>
     <template #detail>
       <ServerInspector
-        v-if="selected"
+        v-if="selected && !isViewer()"
         :key="selected.address"
         :connection-id="connectionId"
         :server="selected"

@@ -21,6 +21,7 @@ import {
 } from './server-fields.ts';
 import { useFittingColumns } from './use-fitting-columns.ts';
 import type { DisplayedServer } from './use-displayed-servers.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const LEADING_COLUMNS = ['myid', 'server', 'role'] as const;
 const COLUMNS = [...LEADING_COLUMNS, ...VALUE_FIELDS] as const;
@@ -128,7 +129,12 @@ function moveFocus(event: KeyboardEvent, step: number): void {
             <p>
               <strong>{{ server.stateLabel }}</strong>
               <span v-if="server.reason">{{ server.reason }}</span>
-              <button v-if="server.unreached" type="button" class="link" @click.stop="emit('enterAddress', server)">
+              <button
+                v-if="server.unreached && !isViewer()"
+                type="button"
+                class="link"
+                @click.stop="emit('enterAddress', server)"
+              >
                 {{ t('cluster.unreached.enter') }}
               </button>
               <span v-if="server.lastKnownText" class="last-known"

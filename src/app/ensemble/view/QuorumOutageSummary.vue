@@ -12,6 +12,7 @@ import LostQuorumLink from './LostQuorumLink.vue';
 import { useHealthTextFormatter } from './status/use-health-text-formatter.ts';
 import { useClusterStore } from './stores/cluster.ts';
 import { useEnsembleStatusStore } from './stores/status-store.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -63,7 +64,9 @@ function editConnection(): void {
     <dd>
       {{ content.next }}
       <div class="links hstack wrap">
-        <button type="button" class="link" @click="editConnection">{{ t('command.editConnection') }}</button>
+        <button v-if="!isViewer()" type="button" class="link" @click="editConnection">
+          {{ t('command.editConnection') }}
+        </button>
         <button
           v-for="{ name, label } in listStandaloneViews()"
           :key="name"

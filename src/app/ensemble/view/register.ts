@@ -36,7 +36,7 @@ registerView('cluster', {
   component: defineAsyncComponent(() => import('./ClusterView.vue')),
 });
 
-viewListBadgeProviders.add((connection) =>
+viewListBadgeProviders.addForAll((connection) =>
   computed((): BadgesByViewName => {
     const summary = useEnsembleStatusStore().of(connection().connectionId);
     if (summary === null || summary.isStopped || summary.health.all < 2) return {};

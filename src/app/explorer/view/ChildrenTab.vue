@@ -39,6 +39,7 @@ import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
 import { useZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 import StaleBadge from '../../shared/view/components/patterns/StaleBadge.vue';
+import { isListOffered } from '../../shared/view/base/viewer.ts';
 
 const ROW_PX = 30;
 /**
@@ -160,8 +161,12 @@ watch(
     <ErrorNote v-if="failure" compact :failure="failure" :title="t('node.children.failed')"
       ><Button size="small" @click="table.list()">{{ t('common.retry') }}</Button></ErrorNote
     >
-    <EmptyState v-if="isWide" :title="count('node.children.wide', table.count.value)" :text="t('tree.listedOnRequest')">
-      <Button @click="table.list(true)">{{ listLabel }}</Button>
+    <EmptyState
+      v-if="isWide"
+      :title="count('node.children.wide', table.count.value)"
+      :text="t(isListOffered(table.count.value) ? 'tree.listedOnRequest' : 'error.ViewOnly')"
+    >
+      <Button v-if="isListOffered(table.count.value)" @click="table.list(true)">{{ listLabel }}</Button>
     </EmptyState>
     <template v-else-if="table.names.value">
       <div class="head table-head row">

@@ -29,6 +29,7 @@ import { useValueErrorFormatter } from '../../values/view/use-value-error-format
 import type { TabFormat } from './use-tab-format.ts';
 import type { ValueLayersModel } from './use-value-layers.ts';
 import type { ValueViewSettings } from '../../values/view/use-value-view-settings.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { layers, choosing, format, reader, readOnly } = defineProps<{
   path: string;
@@ -114,8 +115,7 @@ const formatItems = computed<MenuItem[]>(() => [
 ]);
 
 const readMenu = computed<MenuItem[]>(() => [
-  heading('custom'),
-  ...formatItems.value,
+  ...(isViewer() ? [] : [heading('custom'), ...formatItems.value]),
   heading('encoding'),
   ...createLayerItems(ENCODINGS, (name) => readAs([...binaryLayers.value, name]), names.value.at(-1)),
   heading('scalar'),

@@ -22,6 +22,7 @@ import { useCopyLink } from '../../workbench/view/use-copy-link.ts';
 import { CLIPBOARD_COMMANDS, layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
 import { getNodeCommandMenuLabel, useNodeCommands } from './use-node-commands.ts';
 import { usePasteStore } from '../../tree/view/stores/paste.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, more: Ellipsis };
 
@@ -123,7 +124,7 @@ export function useNodeMenu() {
       items: [
         ...ids.map((id) => createAction(id, target, inTree)),
         ...(name === 'copy' ? createLinkItems(target) : []),
-        ...(name === 'more' ? [createFavouriteItem(target)] : []),
+        ...(name === 'more' && !isViewer() ? [createFavouriteItem(target)] : []),
       ],
     }));
     return { main: layout.main.map((id) => createAction(id, target, inTree)), submenus };

@@ -15,6 +15,7 @@ import type { TreeBadge } from './decorations.ts';
 import type { TreeRowViewModel } from './tree-row-view.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
 import { isProblemStatus, type EditStatus } from '../../znodes/core/save-state.ts';
+import { isListOffered } from '../../shared/view/base/viewer.ts';
 
 const { view, chroot } = defineProps<{
   view: TreeRowViewModel;
@@ -50,6 +51,7 @@ const noteText = computed(() => {
 const listBytes = computed(() => (view.note !== null && 'bytes' in view.note ? view.note.bytes : undefined));
 const action = computed(() => {
   const kind = view.note?.kind;
+  if (view.note?.kind === 'wide' && !isListOffered(view.note.count)) return null;
   if (listBytes.value !== undefined) return t('tree.listSized', { size: bytes(listBytes.value) });
   if (kind === 'stale') return t('common.refresh');
   if (kind === 'failed') return t('common.retry');

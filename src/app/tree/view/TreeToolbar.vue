@@ -8,6 +8,7 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { ZnodeTreeController } from './stores/tree.ts';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import StaleBadge from '../../shared/view/components/patterns/StaleBadge.vue';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { connection, findAction } = defineProps<{
   connection: ConnectionState;
@@ -37,7 +38,7 @@ const transferCommands = computed(() =>
     />
     <StaleBadge v-else-if="tree.isDelayed.value" delayed />
     <IconButton
-      v-if="!connection.source"
+      v-if="!connection.source && !isViewer()"
       size="small"
       :icon="Plus"
       :label="t('tree.create')"

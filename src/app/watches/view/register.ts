@@ -36,7 +36,7 @@ registerView('feed', {
   component: defineAsyncComponent(() => import('./WatchEventsPanel.vue')),
 });
 
-viewListBadgeProviders.add((connection) => {
+viewListBadgeProviders.addForAll((connection) => {
   const watches = useWatchesStore();
   const figure = computed(() => watches.of(connection().connectionId).filter(({ ended }) => ended === null).length);
   const unseen = useUnseenEventsStore();

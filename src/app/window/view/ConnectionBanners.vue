@@ -12,6 +12,7 @@ import LargeReadsPausedBanner from './LargeReadsPausedBanner.vue';
 import ProductionAliasBanner from './ProductionAliasBanner.vue';
 import ReadOnlyServerOffer from './ReadOnlyServerOffer.vue';
 import SessionBanner from './SessionBanner.vue';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState; isUnreachable: boolean }>();
 const emit = defineEmits<{ edit: [] }>();
@@ -24,7 +25,7 @@ provide(EDITOR_GROUP_KEY, {
   isFocused: computed(() => workbench.shownId === connection.connectionId),
   showsConnection: computed(() => workbench.isMixed),
 });
-useUnresolvedHostsToast(() => connection.connectionId);
+if (!isViewer()) useUnresolvedHostsToast(() => connection.connectionId);
 </script>
 
 <template>
@@ -34,7 +35,7 @@ useUnresolvedHostsToast(() => connection.connectionId);
     :source="connection.source"
   />
   <SessionBanner v-else-if="!connection.source && !isUnreachable" :connection="connection" @edit="emit('edit')" />
-  <ReadOnlyServerOffer v-if="connection.state === 'connecting'" :connection="connection" />
+  <ReadOnlyServerOffer v-if="connection.state === 'connecting' && !isViewer()" :connection="connection" />
   <LargeReadsPausedBanner
     v-if="connection.largeReadLoss"
     :connection-id="connection.connectionId"

@@ -21,6 +21,7 @@ import { useRegionLabel } from '../../shared/view/base/editor-group-context.ts';
 import { isConnectionSafeToAutoTest } from '../../connections/view/auto-test-rules.ts';
 import ConnectionTestSteps from '../../connections/view/ConnectionTestSteps.vue';
 import { useConnectionTest } from '../../connections/view/use-connection-test.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const QuorumOutageSummary = defineAsyncComponent(() => import('../../ensemble/view/QuorumOutageSummary.vue'));
 
@@ -65,7 +66,8 @@ async function runTest(): Promise<void> {
  * already retrying the same steps. The test only adds a report that shows which step fails.
  */
 function runTestIfSafe(): void {
-  if (!hasOutage.value && profile.value !== undefined && isConnectionSafeToAutoTest(profile.value)) void runTest();
+  if (!isViewer() && !hasOutage.value && profile.value !== undefined && isConnectionSafeToAutoTest(profile.value))
+    void runTest();
 }
 
 /** Reopens the connection without a confirmation, because there is no session to lose yet. */
@@ -110,7 +112,7 @@ onBeforeUnmount(() => cluster.unsubscribe(connection.connectionId));
         </p>
       </div>
       <QuorumOutageSummary v-if="hasOutage" class="actions" :connection-id="connection.connectionId" />
-      <div v-else class="actions hstack wrap">
+      <div v-else-if="!isViewer()" class="actions hstack wrap">
         <Button variant="primary" :icon="RotateCw" :busy="busy" @click="reconnectNow">{{
           t('workbench.reconnectNow')
         }}</Button>

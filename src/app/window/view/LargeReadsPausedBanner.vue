@@ -7,6 +7,7 @@ import Button from '../../shared/view/components/base/Button.vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { connectionId } = defineProps<{ connectionId: string; server: string; atMs: number }>();
 const { t } = useText();
@@ -24,7 +25,7 @@ const resume = () =>
   <Banner :icon="CirclePause" severity="warning">
     <strong>{{ t('workbench.largeReads.paused') }}{{ t('common.sentences') }}</strong>
     {{ t('workbench.largeReads.reason', { server, time: time(atMs) }) }}
-    <template #actions>
+    <template v-if="!isViewer()" #actions>
       <Button size="small" @click="resume">{{ t('workbench.largeReads.resume') }}</Button>
     </template>
   </Banner>

@@ -22,6 +22,7 @@ import { areServerZxidsOlderThanSession } from './servers-behind-session.ts';
 import { useEndSession } from './use-end-session.ts';
 import { useHasLasted } from '../../shared/view/base/use-has-lasted.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 /**
  * How long a disconnection must last before the banner appears. The banner shifts the whole layout, so it is not shown
@@ -272,7 +273,7 @@ useCommandHandler(
     <template v-if="unlistedServingMembers.length > 0">{{
       t('workbench.addServingMembers', { servers: unlistedServingMembers.join(',') })
     }}</template>
-    <template #actions>
+    <template v-if="!isViewer()" #actions>
       <Button v-if="switchToSasl" size="small" variant="primary" @click="switchToSasl">{{
         t('login.offerSasl')
       }}</Button>

@@ -25,6 +25,7 @@ import { statusBarWarningProviders } from '../../workbench/view/extensions.ts';
 import RunningJobsIndicator from './RunningJobsIndicator.vue';
 import StatusBarServers from './StatusBarServers.vue';
 import UnsavedEditsIndicator from './UnsavedEditsIndicator.vue';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t, translateBackend, count } = useText();
@@ -131,6 +132,9 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
     >
       <EnsembleStatusLine :connection-id="connection.connectionId" compact />
     </button>
+    <span v-if="isViewer()" class="read-only"
+      ><Lock :size="13" aria-hidden="true" />{{ t('start.sharing.viewOnly') }}</span
+    >
     <AllowWritesButton v-slot="{ ask }" :connection-id="connection.connectionId">
       <button type="button" class="read-only" :title="t('connection.permit.offer')" @click="ask">
         <Lock :size="13" aria-hidden="true" />{{ t('common.readOnly') }}

@@ -44,6 +44,7 @@ import TitleBarNavigation from './TitleBarNavigation.vue';
 import { useEndSession } from './use-end-session.ts';
 import { useCommandMenuItems } from './use-command-menu-items.ts';
 import WaitingConnections from './WaitingConnections.vue';
+import { isCommandOffered, isViewer } from '../../shared/view/base/viewer.ts';
 
 const { t } = useText();
 const app = useAppStore();
@@ -59,7 +60,11 @@ const toMenuItems = useCommandMenuItems();
 const THEMES = ['themeSystem', 'themeLight', 'themeDark'] as const;
 const LANGUAGES = getMenuGroup('view:language');
 const settings = computed(() =>
-  toMenuItems([THEMES, LANGUAGES, ['settings', 'showPalette'] as const].map((group) => group.map(menus.toMenuEntry))),
+  toMenuItems(
+    [THEMES, LANGUAGES, ['settings', 'showPalette'] as const].map((group) =>
+      group.filter(isCommandOffered).map(menus.toMenuEntry),
+    ),
+  ),
 );
 
 const help = computed(() => toMenuItems(menus.buildMenu('help').groups));
@@ -204,7 +209,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       user may have just the sample ensemble open, and needs to see how to connect to a real one.
     -->
     <Button
-      v-if="connections.list.length === 1 && workbench.shownId !== null"
+      v-if="!isViewer() && connections.list.length === 1 && workbench.shownId !== null"
       class="another"
       size="small"
       variant="ghost"
@@ -213,7 +218,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
       >{{ t('command.newConnection') }}</Button
     >
     <IconButton
-      v-else
+      v-else-if="!isViewer()"
       class="another"
       :icon="Plus"
       :label="t('command.newConnection')"
@@ -223,7 +228,7 @@ useResizeObserver(stripAndTabs, revealActiveTab);
     <span class="grow" />
     <TitleBarNavigation />
     <IconButton
-      v-if="workbench.shownId === null"
+      v-if="workbench.shownId === null && !isViewer()"
       :icon="History"
       :label="t('view.activity.name')"
       :pressed="activity.shown"

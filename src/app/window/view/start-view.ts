@@ -33,6 +33,7 @@ import '../../shared/view/theme/fonts.css';
 import '../../shared/view/theme/tokens.css';
 import '../../shared/view/theme/base.css';
 import { usePreviousConnectionsStore } from './stores/previous-connections.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 /**
  * Mounts the UI on an element, then shows a connection that is already open or the one requested on the command line.
@@ -58,13 +59,13 @@ export async function startUi(link: BackendConnection, element: Element): Promis
     useProfilesStore().start(),
     useConnectionsStore().start(),
     ...appStartHooks.items.map(async (hook) => hook()),
-    useJobsStore().start(),
-    useRoutePromptsStore().start(),
+    ...(isViewer() ? [] : [useJobsStore().start(), useRoutePromptsStore().start()]),
   ];
   // The first page does not wait for the keychain, which may be slow.
-  usePasswordStorageStore()
-    .start()
-    .catch((thrown: unknown) => toasts.showError(useText().t('start.loadFailed'), thrown));
+  if (!isViewer())
+    usePasswordStorageStore()
+      .start()
+      .catch((thrown: unknown) => toasts.showError(useText().t('start.loadFailed'), thrown));
   useHistoryStore();
   for (const result of await Promise.allSettled(started)) {
     if (result.status === 'rejected') toasts.showError(useText().t('start.loadFailed'), result.reason);
@@ -77,7 +78,8 @@ export async function startUi(link: BackendConnection, element: Element): Promis
   if (isRestart) void previous.reopenAll();
   else previous.isRestoring = false;
   useAppStore().isStartingUp = false;
-  await useRequestsToOpenStore().start();
+  if (useAppStore().info?.host === 'web') (await import('./report-other-windows.ts')).reportOtherWindows();
+  if (!isViewer()) await useRequestsToOpenStore().start();
   return app;
 }
 
@@ -92,6 +94,7 @@ async function showInitialPage(toasts: ReturnType<typeof useToastsStore>): Promi
   const connections = useConnectionsStore();
   const address = useBrowserAddressStore();
   const { startProfileId = null, startFile, host } = useAppStore().info ?? {};
+  const [only, another] = useProfilesStore().profiles;
   const open = connections.list.at(-1);
   // Restore the active connection, so that a reload never switches the user to a different ensemble.
   const previousId = sessionStorage.getItem(ACTIVE_CONNECTION_KEY);
@@ -110,6 +113,7 @@ async function showInitialPage(toasts: ReturnType<typeof useToastsStore>): Promi
       await usePreviousConnectionsStore().openChosen(startProfileId);
     else if (startProfileId !== null) await workbench.openProfile(startProfileId);
     else if (open !== undefined) workbench.show(open.connectionId);
+    else if (isViewer() && only !== undefined && another === undefined) await workbench.openProfile(only.id);
   } catch (error) {
     toasts.showError(useText().t('start.openFailed'), error);
   } finally {

@@ -54,9 +54,12 @@ export function useEndSession(): EndSessionActions {
       try {
         // A connection that shows a file has no ZooKeeper session, so it can be closed without confirmation.
         if (connections.byId.get(connectionId)?.source !== undefined) return await connections.close(connectionId);
-        const { ephemerals } = await connections.getCloseImpact(connectionId);
+        const { isShownElsewhere = false, ...impact } = await connections.getCloseImpact(connectionId);
+        const ephemerals = isShownElsewhere ? { count: 0, first: [] } : impact.ephemerals;
         const wouldLoseState =
-          unsaved.of(connectionId).length > 0 || watches.getActive(connectionId).length > 0 || ephemerals.count > 0;
+          unsaved.of(connectionId).length > 0 ||
+          (!isShownElsewhere && watches.getActive(connectionId).length > 0) ||
+          ephemerals.count > 0;
         if (wouldLoseState) confirm({ connectionId, renew: false, ephemerals });
         else await connections.close(connectionId);
       } catch (thrown) {

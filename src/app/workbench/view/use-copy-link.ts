@@ -1,6 +1,7 @@
 /** Copies a `zk://` link to a znode or view. */
 
-import { formatZkLink, toLinkableTab } from './links.ts';
+import { useAppStore } from '../../shared/view/stores/app.ts';
+import { formatPageFragment, formatZkLink, toLinkableTab } from './links.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useProfilesStore } from '../../connections/view/stores/profiles.ts';
@@ -16,7 +17,10 @@ export function useCopyLink(): (connectionId: string, tab: string) => void {
     const state = connections.byId.get(connectionId);
     if (state === undefined || state.source !== undefined) return;
     const connectString = profiles.getConnectString(state);
-    const link = formatZkLink(connectString, tab);
+    // Viewers have no desktop app that could open a zk:// link.
+    const link = useAppStore().info?.hasViewers
+      ? location.origin + location.pathname + formatPageFragment({ connection: state.profileId, tab })
+      : formatZkLink(connectString, tab);
     if (link !== null)
       void copyText(link, t(toLinkableTab(tab) === tab ? 'workbench.link.copied' : 'workbench.link.copiedAncestor'));
   };

@@ -10,6 +10,7 @@ import {
   getConnectionHealth,
   useConnectionsStore,
 } from '../../connections/view/stores/connections.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 export interface ZnodeEditRestrictions {
   /** Whether the connection or its server is read-only, regardless of whether it is connected. */
@@ -62,7 +63,7 @@ export function useZnodeEditRestrictions(
       readOnly,
       readOnlyReason: readOnly
         ? text.t(
-            !capabilities.write
+            !capabilities.write && !isViewer()
               ? 'file.readOnly'
               : serverReadOnly
                 ? 'node.data.readOnlyServer'

@@ -9,6 +9,7 @@ import { usePerConnectionState } from '#app/connections/view/stores/connection-s
 import type { LeaderElection } from '../contract.ts';
 import { findLatestLeader, keepUnobservedElections, listElectionRows, type ElectionRow } from '../core/elections.ts';
 import { useHealthStore } from './store.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const useElectionsStore = defineStore('elections', () => {
   const { of, put } = usePerConnectionState<{
@@ -30,7 +31,7 @@ export function useLeaderElections(connectionId: string): ComputedRef<readonly L
     [onScreen, () => healthStore.of(connectionId)?.atMs],
     () => {
       // After a failure the previous list stays, and the next sample causes another attempt.
-      if (onScreen.value) store.load(connectionId).catch(() => undefined);
+      if (onScreen.value && !isViewer()) store.load(connectionId).catch(() => undefined);
     },
     { immediate: true },
   );

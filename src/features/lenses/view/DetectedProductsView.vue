@@ -19,6 +19,7 @@ import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import { openDetectedApplication, useDetectedApplications } from './detected-applications.ts';
 import { missingApplicationSlot, type DetectedApplication } from './extensions.ts';
 import ScanApplicationsButton from './ScanApplicationsButton.vue';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count, translateBackend } = useText();
@@ -27,7 +28,7 @@ const applications = useDetectedApplications(() => connectionId, true);
 const getPathProblem = usePathValidator();
 
 const state = computed(() => lenses.of(connectionId));
-const customLenses = computed(() => state.value.search?.own);
+const customLenses = computed(() => (isViewer() ? undefined : state.value.search?.own));
 const title = computed(() => {
   const { search } = state.value;
   if (search === null) return t('lenses.reading');

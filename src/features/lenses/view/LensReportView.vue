@@ -32,6 +32,7 @@ import { describeSampleOrigin, describeWithheldReport } from './report-offer.ts'
 import { findSameRow } from './same-row.ts';
 import LensSourceLinks from './LensSourceLinks.vue';
 import LensReportTable from './LensReportTable.vue';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const { connectionId, subject } = defineProps<{ connectionId: string; subject: string }>();
 const { t, count } = useText();
@@ -101,8 +102,9 @@ const rowTitle = computed(() => {
 });
 
 function describeFinding(code: string, text: LocalizedText): string {
-  const origin = describeSampleOrigin(reportState.value, code);
-  return origin === null ? localizeLensText(text) : joinText(origin, localizeLensText(text));
+  // Without an earlier report, the notice above the findings says what is missing.
+  const origin = reportState.value.lastRead && describeSampleOrigin(reportState.value, code);
+  return joinText(origin ?? '', localizeLensText(text));
 }
 
 const read = (all?: boolean): void => void lenses.read(connectionId, productRef.value, all);
@@ -178,7 +180,7 @@ lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [prod
       <IncompleteNote
         :reasons="limits"
         :text="offer ? undefined : count(reportState.all ? 'lenses.beyond' : 'lenses.partly', report.unread)"
-        :action="reportState.all || running || offer ? undefined : t('lenses.readAll')"
+        :action="reportState.all || running || offer || isViewer() ? undefined : t('lenses.readAll')"
         @action="read(true)"
       />
       <ul :aria-label="t('lenses.findings')">

@@ -29,9 +29,9 @@ declare module '#app/shared/view/base/views.ts' {
   }
 }
 
-znodeViewBannerSlot.add(LensNodeExplanation);
-treeDecorators.add(useLensProblemDecorations);
-sensitiveZnodeDetectors.add((connectionId, path) => useLensesStore().isSecret(connectionId, path));
+znodeViewBannerSlot.add(LensNodeExplanation, { isForAll: true });
+treeDecorators.addForAll(useLensProblemDecorations);
+sensitiveZnodeDetectors.addForAll((connectionId, path) => useLensesStore().isSecret(connectionId, path));
 
 pointInTimeChangedListeners.add((connectionId) => {
   const lenses = useLensesStore();
@@ -56,4 +56,4 @@ registerView('products', {
   component: defineAsyncComponent(() => import('./DetectedProductsView.vue')),
 });
 
-viewListRowProviders.add(useDetectedSidebarRows);
+viewListRowProviders.addForAll(useDetectedSidebarRows);

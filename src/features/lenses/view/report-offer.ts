@@ -4,6 +4,7 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { WithheldReport } from '../contract.ts';
 import type { LensReportState } from './report-follower.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 /** Returns null unless the finding comes from a sample. */
 export function describeSampleOrigin({ report, sample }: LensReportState, code: string): string | null {
@@ -23,9 +24,9 @@ export function describeWithheldReport(
   const size = useFormat().bytes(bytes);
   return {
     title: t(`lenses.withheld.${reason}`, { name }),
-    text: t(`lenses.withheld.${reason}Text`, { server: lostServer ?? '' }),
+    text: t(`lenses.withheld.${isViewer() && reason === large ? 'viewer' : reason}Text`, { server: lostServer ?? '' }),
     action:
-      reason === 'delayed'
+      reason === 'delayed' || isViewer()
         ? undefined
         : t(bytes === 0 ? 'lenses.readReport' : isLowerBound ? 'lenses.readAtLeast' : 'lenses.readSized', { size }),
   };

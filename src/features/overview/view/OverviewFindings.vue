@@ -11,6 +11,7 @@ import { useLensesStore } from '../../lenses/view/store.ts';
 import { listUncheckedProducts } from './product-findings.ts';
 import { useOverviewStore } from './store.ts';
 import { useOverviewFindings } from './use-overview-findings.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const { connectionId, servers, queryFailed } = defineProps<{
   connectionId: string;
@@ -47,7 +48,7 @@ const emptyText = computed(() => {
     :note="findings.length > 0 ? number(findings.length) : undefined"
     :empty-text="emptyText"
   >
-    <template #actions>
+    <template v-if="!isViewer()" #actions>
       <button type="button" class="link" @click="health.show(connectionId, 'checks')">
         {{ t('overview.openChecks') }}
       </button>

@@ -28,6 +28,7 @@ import OverviewServerCard from './OverviewServerCard.vue';
 import OverviewTotals from './OverviewTotals.vue';
 import { listFollowedProducts } from './product-findings.ts';
 import { useOverviewStore } from './store.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -142,7 +143,7 @@ watch(isConnected, (connected) => {
         />
         <DetectedApplications :connection-id="connectionId" />
       </div>
-      <ViewSection :title="t('overview.activity')" plain>
+      <ViewSection v-if="!isViewer()" :title="t('overview.activity')" plain>
         <template #actions>
           <button type="button" class="link" @click="commands.run('openFile')">{{ t('overview.recover') }}</button>
           <button type="button" class="link" @click="workbench.openView(connectionId, 'activity')">

@@ -44,7 +44,7 @@ applicationPathProviders.add((connectionId) => [
 
 const OverviewView = defineAsyncComponent(() => import('./OverviewView.vue'));
 
-connectionHomePageProviders.add(({ connectionId, source }) =>
+connectionHomePageProviders.addForAll(({ connectionId, source }) =>
   source ? undefined : bindComponentProps(OverviewView, { connectionId }),
 );
 viewListBadgeProviders.add(useViewCountBadges);

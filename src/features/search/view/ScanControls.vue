@@ -7,6 +7,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { THROTTLED_SCAN_NODES_PER_SECOND, type ScanController } from './scan-controller.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const { walk } = defineProps<{ walk: ScanController }>();
 const { t } = useText();
@@ -23,6 +24,7 @@ const paused = computed(() => walk.state.phase === 'paused');
 
 <template>
   <SegmentedSwitch
+    v-if="!isViewer()"
     :model-value="walk.state.pace"
     :label="t('search.walk.pace')"
     :options="speedOptions"

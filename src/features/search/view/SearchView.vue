@@ -109,8 +109,8 @@ const summary = computed(() =>
     : count(byName.value ? 'search.foundByName' : 'search.found', state.counts.found),
 );
 const noneTitle = computed(() => {
-  const { unreadable, unopened, ownerUnknown } = state.counts;
-  if (unreadable > 0 || unopened !== undefined || ownerUnknown !== undefined) return t('search.noneRead');
+  const { unreadable, unopened, ownerUnknown, unlistedPath } = state.counts;
+  if (unreadable > 0 || (unopened ?? ownerUnknown ?? unlistedPath) !== undefined) return t('search.noneRead');
   return t(byName.value ? 'search.noName' : 'search.none');
 });
 const noneText = computed(() =>

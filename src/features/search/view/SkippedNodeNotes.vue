@@ -14,7 +14,13 @@ const tree = useTreeStore();
 </script>
 
 <template>
-  <ul v-if="counts.unreadable > 0 || counts.unopened || counts.ownerUnknown">
+  <ul v-if="counts.unreadable > 0 || counts.unopened || counts.ownerUnknown || counts.unlistedPath">
+    <FindingRow
+      v-if="counts.unlistedPath"
+      severity="info"
+      :title="t('search.walk.unlisted')"
+      :text="formatZnodePath(counts.unlistedPath)"
+    />
     <FindingRow
       v-if="counts.ownerUnknown"
       severity="info"

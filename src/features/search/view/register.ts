@@ -38,7 +38,7 @@ declare module '#app/shared/view/base/commands.ts' {
   }
 }
 
-pathSuggestionProviders.add((connectionId) => {
+pathSuggestionProviders.addForAll((connectionId) => {
   const { search } = useSearchStore().of(connectionId);
   return search.hits.map(({ path }) => path);
 });
@@ -93,9 +93,12 @@ registerNodeCommand('spaceBelow', {
   run: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
 });
 
-treeFilterSlot.add(defineAsyncComponent(() => import('./TreeSearchBar.vue')));
+treeFilterSlot.add(
+  defineAsyncComponent(() => import('./TreeSearchBar.vue')),
+  { isForAll: true },
+);
 
-nodeNameSearchProviders.add({
+nodeNameSearchProviders.addForAll({
   label: 'search.wholeTree',
   run: (connectionId, filter) => useSearchStore().showSearch(connectionId, filter, 'run'),
 });

@@ -10,6 +10,7 @@ import { createEmptyScanCounts, type SubtreeScanCounters } from '#app/sources/co
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 export const THROTTLED_SCAN_NODES_PER_SECOND = 2_000;
 export type ScanSpeed = 'gentle' | 'quick';
@@ -78,6 +79,7 @@ export class ScanController {
    * @throws ApiError
    */
   async countNodes(path: string): Promise<number | null> {
+    if (isViewer()) return null;
     if (this.#cachedCount?.path === path && Date.now() - this.#cachedCount.atMs < NODE_COUNT_CACHE_TTL_MS)
       return this.#cachedCount.nodes;
     const connectionId = this.#connectionId;

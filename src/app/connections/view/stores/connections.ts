@@ -16,11 +16,13 @@ import { activeLanguage } from '#app/shared/view/i18n/i18n.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
 import type { NameToConfirm } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
+import { ClosedConnections } from './closed-connections.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { WriteUnlock } from '#app/shared/view/components/base/write-unlock.ts';
 
 export { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 /**
  * A simplified connection state for the UI. `waiting` means that there has been no session yet, and `lost` means that
@@ -34,12 +36,14 @@ export function getConnectionHealth({ state, sessionId }: ConnectionState): Conn
   return 'ended';
 }
 
+const VIEWER_CAPABILITIES = { ...LIVE_ENSEMBLE_CAPABILITIES, write: false };
+
 /**
  * Returns the operations other than reading that an open ensemble or file supports. If `state` describes no file
  * source, all operations are assumed to be supported, as on a live ensemble.
  */
 export const getSourceCapabilities = (state: ConnectionState | undefined): ZnodeSourceCapabilities =>
-  state?.source?.can ?? LIVE_ENSEMBLE_CAPABILITIES;
+  state?.source?.can ?? (isViewer() ? VIEWER_CAPABILITIES : LIVE_ENSEMBLE_CAPABILITIES);
 
 /**
  * Maps connection IDs to session IDs, for all connections that are currently connected. If no session has changed, the
@@ -107,8 +111,10 @@ async function readFile(
  *
  * @throws ApiError if the call fails.
  */
-const getCloseImpact = (connectionId: string): Promise<SessionCloseImpact> =>
-  getBackend().call('connections.closeImpact', { connectionId });
+const getCloseImpact = async (connectionId: string): Promise<SessionCloseImpact> =>
+  isViewer()
+    ? { ephemerals: { count: 0, first: [] }, outdated: false, isShownElsewhere: true }
+    : getBackend().call('connections.closeImpact', { connectionId });
 
 const toComparableText = (value: unknown): string =>
   JSON.stringify(value, (_key, each: unknown) => (typeof each === 'bigint' ? `${each}n` : each));
@@ -128,8 +134,10 @@ function tryUpdateCounters(shown: ConnectionState, next: ConnectionState): boole
 function createConnectionRegistry() {
   const byId = shallowRef<ReadonlyMap<string, ConnectionState>>(new Map());
   const closedListeners = new Set<(connectionId: string) => void>();
+  const closed = new ClosedConnections();
 
   function upsert(state: ConnectionState): ConnectionState {
+    if (closed.ids.has(state.connectionId)) return state;
     const next = withTranslatedLocalName(state);
     const previous = byId.value.get(state.connectionId);
     if (previous !== undefined && tryUpdateCounters(previous, next)) return previous;
@@ -141,7 +149,9 @@ function createConnectionRegistry() {
   watch(activeLanguage, () => [...byId.value.values()].forEach(upsert));
 
   function drop(connectionId: string): void {
-    if (!byId.value.has(connectionId)) return;
+    const state = byId.value.get(connectionId);
+    if (state === undefined) return;
+    closed.onEnding(state);
     deleteFromMapRef(byId, connectionId);
     // A dialog's preview was made for one target, so it must not outlive its connection.
     useDialogsStore().closeFor(connectionId);
@@ -167,6 +177,7 @@ function createConnectionRegistry() {
     const ids = new Set(open.map(({ connectionId }) => connectionId));
     for (const id of byId.value.keys()) if (!ids.has(id)) drop(id);
     for (const state of open) upsert(state);
+    closed.update((id) => ids.has(id));
   }
 
   /** Calls `listener` with the ID of each connection that closes. Returns a function that removes the listener. */
@@ -175,7 +186,7 @@ function createConnectionRegistry() {
     return () => closedListeners.delete(listener);
   }
 
-  return { byId, upsert, drop, start, onClosed };
+  return { byId, closed, upsert, drop, start, onClosed };
 }
 
 /** Ends the pause of large automatic reads. An event delivers the new state. */
@@ -189,12 +200,15 @@ const allowReadOnlyServer = (connectionId: string) =>
   getBackend().call('connections.allowReadOnlyServer', { connectionId });
 
 export const useConnectionsStore = defineStore('connections', () => {
-  const { byId, upsert, drop, start, onClosed } = createConnectionRegistry();
+  const { byId, closed, upsert, drop, start, onClosed } = createConnectionRegistry();
   const list = computed(() => [...byId.value.values()]);
   const liveSessions = computed<ReadonlyMap<string, bigint>>((before) => collectLiveSessions(list.value, before));
 
   /** Stores a reply only if the connection is not known yet, because an event may have delivered a newer state. */
-  const add = (state: ConnectionState): ConnectionState => byId.value.get(state.connectionId) ?? upsert(state);
+  function add(state: ConnectionState): ConnectionState {
+    if (closed.ids.has(state.connectionId)) closed.update((id) => id !== state.connectionId);
+    return byId.value.get(state.connectionId) ?? upsert(state);
+  }
   /**
    * Opens a saved connection.
    *
@@ -208,8 +222,11 @@ export const useConnectionsStore = defineStore('connections', () => {
     upsert(await readFile(...args));
   /** Closes a connection and removes it from the store. @throws ApiError if it cannot be closed. */
   async function close(connectionId: string): Promise<void> {
-    await getBackend().call('connections.close', { connectionId });
-    drop(connectionId);
+    await closed.runOwn(connectionId, async () => {
+      await getBackend().call('connections.close', { connectionId });
+      if (byId.value.get(connectionId)?.source === undefined && byId.value.has(connectionId)) closed.add(connectionId);
+      drop(connectionId);
+    });
   }
 
   /**
@@ -218,7 +235,7 @@ export const useConnectionsStore = defineStore('connections', () => {
    * @throws ApiError if the call fails.
    */
   const reopen = async (connectionId: string): Promise<ConnectionState> => {
-    const state = await getBackend().call('connections.reopen', { connectionId });
+    const state = await closed.runOwn(connectionId, () => getBackend().call('connections.reopen', { connectionId }));
     return state.connectionId === connectionId ? upsert(state) : add(state);
   };
   /**
@@ -254,6 +271,7 @@ export const useConnectionsStore = defineStore('connections', () => {
     allowReadOnlyServer,
     getCloseImpact,
     onClosed,
+    onEndedElsewhere: (listener: (state: ConnectionState) => void) => closed.endedElsewhere.on(listener),
   };
 });
 

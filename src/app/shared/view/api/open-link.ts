@@ -6,6 +6,7 @@ import {
   ACCESS_KEY_HEADER,
   PRELOAD_BRIDGE_NAME,
   SESSION_CHECK_URL_PATH,
+  VIEWER_KEY_PREFIX,
   WEBSOCKET_URL_PATH,
   type PreloadBridge,
 } from '../../contract/wire-api.ts';
@@ -14,6 +15,7 @@ import { createElectronHostLink } from './electron-link.ts';
 import type { BackendConnection } from './link.ts';
 import { PageAccessKey } from './page-access-key.ts';
 import { createWebSocketLink } from './websocket-link.ts';
+import { markAsViewer } from '../base/viewer.ts';
 
 const PROBE_TIMEOUT_MS = 4_000;
 
@@ -36,6 +38,7 @@ export async function openLinkToBackendHost(
     page.location.replace(basePath + SESSION_CHECK_URL_PATH);
     return null;
   }
+  if (key.current.startsWith(VIEWER_KEY_PREFIX)) markAsViewer();
   const { protocol, host, origin } = page.location;
   return createWebSocketLink({
     url: `${protocol === 'https:' ? 'wss' : 'ws'}://${host}${basePath}${WEBSOCKET_URL_PATH}`,

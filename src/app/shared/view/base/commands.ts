@@ -12,6 +12,7 @@ import {
   type BuiltInNodeCommandId,
   type CommandTargetZnode,
 } from './app-commands.ts';
+import { isCommandOffered, isViewer } from './viewer.ts';
 
 /** A feature adds the ID of each of its commands here by declaration merging. */
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type
@@ -90,13 +91,15 @@ export const canRunCommand = (id: RegisteredCommandId, target: CommandTargetZnod
 
 /** Returns whether a command is offered for an offline source, such as a file or a data directory. */
 export const isCommandAvailableOffline = (id: RegisteredCommandId, format?: string): boolean =>
-  getCommandDefinition(id)?.live !== true || getCommandDefinition(id)?.fileFormats?.includes(format ?? '') === true;
+  isViewer() ||
+  getCommandDefinition(id)?.live !== true ||
+  getCommandDefinition(id)?.fileFormats?.includes(format ?? '') === true;
 
 /** Groups the command IDs by their `menu` value, and sorts each group by `order`. */
 function groupCommands(): CommandGroups {
   const groups = new Map<string, RegisteredCommandId[]>();
   for (const [id, { menu = '' }] of definitions)
-    groups.set(menu, [...(groups.get(menu) ?? []), id as RegisteredCommandId]);
+    if (isCommandOffered(id)) groups.set(menu, [...(groups.get(menu) ?? []), id as RegisteredCommandId]);
   const orderOf = (id: string): number => getCommandDefinition(id)?.order ?? 0;
   return [...groups].map(([menuGroup, ids]) => [menuGroup, ids.sort((a, b) => orderOf(a) - orderOf(b))]);
 }

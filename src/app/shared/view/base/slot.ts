@@ -19,6 +19,8 @@ export type ComponentIfPropsMatch<Candidate, Props> = Candidate extends new () =
 export interface SlotRegistrationOptions<Props> {
   /** Components with a lower order come first. The default is 0. */
   readonly order?: number;
+  /** Whether someone with a view-only link sees the component too. */
+  readonly isForAll?: boolean;
   /** The component is rendered only while this returns true. A lazy component is not loaded before that. */
   readonly when?: (props: Props) => boolean;
 }
@@ -37,7 +39,11 @@ export function defineSlot<Props extends object = Record<never, never>>(): Compo
     SlotRegistrationOptions<Props> & { readonly key: number; readonly component: Component }
   >();
   return {
-    add: (component, options = {}) => entries.add({ ...options, key: entries.items.length, component }, options.order),
+    add: (component, options = {}) =>
+      entries[options.isForAll ? 'addForAll' : 'add'](
+        { ...options, key: entries.items.length, component },
+        options.order,
+      ),
     select: (props) => entries.items.filter(({ when }) => when?.(props) ?? true),
   };
 }

@@ -9,6 +9,7 @@ import { InvariantError } from '#core/base/invariant.ts';
 import type { ConnectionState } from '#app/connections/contract/connections.ts';
 import type { MessageKey } from '../i18n/i18n.ts';
 import { defineExtensionPoint } from './extension-point.ts';
+import { isCommandOffered } from './viewer.ts';
 
 /** A feature adds the name of each of its views here by declaration merging. Saved layouts store these names. */
 export interface Views {
@@ -90,7 +91,7 @@ const getShowViewCommandId = <Name extends ViewName>(view: Name): `show${Capital
 const views = defineExtensionPoint<RegisteredView>();
 
 export function registerView(name: ViewName, definition: ViewDefinition): void {
-  views.add({ ...definition, name, command: getShowViewCommandId(name) }, definition.order);
+  views.addForAll({ ...definition, name, command: getShowViewCommandId(name) }, definition.order);
 }
 
 export const findView = (name: unknown): RegisteredView | undefined => views.items.find((view) => view.name === name);
@@ -102,7 +103,7 @@ export const listStandaloneViews = (): {
   label: MessageKey;
 }[] =>
   views.items.flatMap(({ name, command, icon, standaloneLabel: label }) =>
-    label ? [{ name, command, icon, label }] : [],
+    label && isCommandOffered(command) ? [{ name, command, icon, label }] : [],
   );
 
 export function getView(name: ViewName): RegisteredView {
@@ -122,6 +123,7 @@ export const listConnectionViews = (
 ): readonly RegisteredView[] =>
   views.items.filter(
     (view) =>
+      isCommandOffered(view.command) &&
       (location === undefined || view.location === location) &&
       (connection === undefined || (view.isAvailable?.(connection) ?? true)),
   );

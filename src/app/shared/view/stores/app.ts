@@ -9,8 +9,10 @@ import { applyLanguage } from '../i18n/i18n.ts';
 import { useText } from '../i18n/use-text.ts';
 import { applyTheme } from '../theme/theme.ts';
 import type { BackendConnectionState } from '../api/api-client.ts';
-import { getBackend } from './backend.ts';
+import { loadAppearance, saveAppearance } from './appearance.ts';
+import { getBackend, onHostReconnect } from './backend.ts';
 import { useToastsStore } from './toasts.ts';
+import { isViewer } from '../base/viewer.ts';
 
 export type AppInfo = CommandResult<'app.info'>;
 
@@ -75,6 +77,12 @@ function reconnect(): void {
   getBackend().reconnect();
 }
 
+/** A page stays signed in across a restart, which may have been an upgrade. Another tab may also have changed the token. */
+async function reloadIfOutdated(before: AppInfo): Promise<void> {
+  const now = await getBackend().call('app.info', {});
+  if (now.version !== before.version || now.isViewer !== before.isViewer) location.reload();
+}
+
 export const useAppStore = defineStore('app', () => {
   const info = shallowRef<AppInfo | null>(null);
   const settings = shallowRef<AppSettings>(DEFAULT_APP_SETTINGS);
@@ -84,7 +92,11 @@ export const useAppStore = defineStore('app', () => {
   /** The current time, updated every 20 seconds, for relative times such as "3 minutes ago". */
   const nowMs = ref<number>(Date.now());
 
-  async function applySettings(next: AppSettings): Promise<void> {
+  /** The settings that only this browser has. */
+  let own = loadAppearance();
+
+  async function applySettings(shared: AppSettings): Promise<void> {
+    const next = { ...shared, ...own };
     settings.value = next;
     applyTheme(next.theme);
     await applyLanguage(next.language).catch((error: unknown) =>
@@ -111,7 +123,8 @@ export const useAppStore = defineStore('app', () => {
     const [initialSettings, appInfo] = await Promise.all([api.call('settings.get', {}), api.call('app.info', {})]);
     await applySettings(initialSettings);
     info.value = appInfo;
-    for (const notice of await api.call('app.notices', {})) showNotice(notice);
+    if (appInfo.host === 'web') onHostReconnect(() => void reloadIfOutdated(appInfo).catch(() => undefined));
+    if (!isViewer()) for (const notice of await api.call('app.notices', {})) showNotice(notice);
   }
 
   /**
@@ -121,9 +134,16 @@ export const useAppStore = defineStore('app', () => {
    */
   async function updateSettings(changes: Partial<AppSettings>): Promise<void> {
     const before = settings.value;
+    const { theme = before.theme, language = before.language, ...others } = changes;
+    const isWeb = info.value?.host === 'web';
+    if (isWeb)
+      saveAppearance(
+        (own = { ...own, ...(theme !== before.theme && { theme }), ...(language !== before.language && { language }) }),
+      );
     void applySettings({ ...before, ...changes });
+    if (isViewer()) return;
     try {
-      await applySettings(await getBackend().call('settings.set', changes));
+      await applySettings(await getBackend().call('settings.set', isWeb ? others : changes));
     } catch (error) {
       await applySettings(before);
       throw error;

@@ -20,6 +20,7 @@ import { useAppStore } from './app.ts';
 import { setInMapRef } from './map-ref.ts';
 
 export type { CommandId } from '../i18n/command-name.ts';
+import { isCommandOffered } from '../base/viewer.ts';
 
 export interface UiCommandHandler {
   readonly run: () => void;
@@ -44,6 +45,7 @@ export const useCommandsStore = defineStore('commands', () => {
 
   /** Registers a handler, and returns a function that removes it. */
   function register(id: CommandId, handler: UiCommandHandler): () => void {
+    if (!isCommandOffered(id)) return () => undefined;
     setInMapRef(handlers, id, [...(handlers.value.get(id) ?? []), handler]);
     return () => {
       const remaining = (handlers.value.get(id) ?? []).filter((other) => other !== handler);

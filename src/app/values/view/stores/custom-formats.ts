@@ -6,6 +6,7 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { getBackend, onHostReconnect, toUiFailure } from '#app/shared/view/stores/backend.ts';
 import type { CustomFormat, CustomFormatDraft } from '../../contract/custom-formats.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 export type { CustomFormat, CustomFormatDraft };
 type Bytes = Uint8Array<ArrayBuffer>;
@@ -22,6 +23,7 @@ function useFormatList() {
   let loading = Promise.resolve();
 
   async function load(): Promise<void> {
+    if (isViewer()) return;
     try {
       const { formats, ...reply } = await getBackend().call('customFormats.list', {});
       loaded.value = formats.length === 0 ? null : { formats, rules: await import('../../core/custom-formats.ts') };

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** One saved connection on the start page. A click opens it, and its menu has the other actions. */
-import { Copy, Ellipsis, FilePen, FolderOpen, Link2, Lock, Trash2 } from '@lucide/vue';
-import { computed } from 'vue';
+import { Copy, Ellipsis, FilePen, FolderOpen, Link2, Lock, Trash2, Users } from '@lucide/vue';
+import { computed, ref } from 'vue';
 import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
 import { abbreviateConnectString } from '#app/connections/view/connect-string.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
@@ -9,6 +9,8 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.ts';
 import ColourDot from '#app/shared/view/components/base/ColourDot.vue';
+import { useSharingStore } from '#app/connections/view/stores/sharing.ts';
+import ConfirmDialog from '#app/shared/view/components/base/ConfirmDialog.vue';
 import ContextMenu from '#app/shared/view/components/base/ContextMenu.vue';
 import EnvironmentBadge from '#app/shared/view/components/base/EnvironmentBadge.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
@@ -16,6 +18,7 @@ import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import type { MenuItem } from '#app/shared/view/components/base/menu-item.ts';
 import HealthSummaryLine from '#app/ensemble/view/status/HealthSummaryLine.vue';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const { profile } = defineProps<{
   profile: ConnectionProfile;
@@ -39,12 +42,27 @@ const lastOpenedText = computed(() =>
  */
 const ensemble = computed(() => healthStore.ofProfile(profile.id));
 const openedAt = computed(() => (profile.lastOpenedMs === null ? undefined : dateTime(profile.lastOpenedMs)));
-const menu = computed<MenuItem[]>(() => [
+const sharing = useSharingStore();
+const isShared = computed(() => sharing.profileIds.includes(profile.id));
+const isConfirming = ref<boolean>(false);
+function setShared(shared: boolean): void {
+  isConfirming.value = false;
+  sharing.set(profile.id, shared);
+}
+const shareItem = computed(() => ({
+  id: 'share',
+  label: t(isShared.value ? 'start.sharing.stop' : 'start.sharing.offer'),
+  icon: Users,
+  run: () => (isShared.value ? setShared(false) : (isConfirming.value = true)),
+}));
+const menu = computed(() => ownerMenu.value.filter(({ id }) => !isViewer() || id === 'open' || id === 'copy'));
+const ownerMenu = computed<MenuItem[]>(() => [
   { id: 'open', label: t('start.open'), icon: FolderOpen, run: () => emit('open') },
   { kind: 'separator', id: 's1' },
   { id: 'edit', label: t('start.edit'), icon: FilePen, run: () => emit('edit') },
   { id: 'duplicate', label: t('start.duplicate'), icon: Copy, run: () => emit('duplicate') },
   { id: 'copy', label: t('start.copyConnectString'), icon: Link2, run: () => emit('copy') },
+  ...(sharing.isAvailable ? [shareItem.value] : []),
   { kind: 'separator', id: 's2' },
   { id: 'remove', label: t('start.remove'), icon: Trash2, danger: true, run: () => emit('remove') },
 ]);
@@ -60,6 +78,7 @@ const menu = computed<MenuItem[]>(() => [
           <span class="truncate" :title="profile.name">{{ profile.name }}</span>
           <span v-if="group" class="of truncate">{{ group }}</span>
         </button>
+        <span v-if="isShared" class="is-open">{{ t('start.sharing.shared') }}</span>
         <span v-if="isOpen" class="is-open">{{ t('start.opened') }}</span>
       </td>
       <td class="servers">
@@ -77,6 +96,14 @@ const menu = computed<MenuItem[]>(() => [
         <DropdownMenu :items="menu" align="end">
           <IconButton size="small" :icon="Ellipsis" :label="t('common.more')" />
         </DropdownMenu>
+        <ConfirmDialog
+          v-if="isConfirming"
+          v-model:open="isConfirming"
+          :title="t('start.sharing.title', { name: profile.name })"
+          :text="t('start.sharing.text')"
+          :confirm="t('start.sharing.confirm')"
+          @confirm="setShared(true)"
+        />
       </td>
     </tr>
   </ContextMenu>

@@ -28,6 +28,7 @@ import {
 } from '#app/connections/view/stores/profiles.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { usePreviousConnectionsStore } from '../stores/previous-connections.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const { t } = useText();
 const copyText = useCopyToClipboard();
@@ -126,8 +127,10 @@ async function copy(profile: ConnectionProfile): Promise<void> {
           @click="commands.run(command)"
           >{{ t(label) }}</Button
         >
-        <Button v-if="!isEmpty" :icon="FolderOpen" @click="openFile">{{ t('file.open') }}</Button>
-        <Button v-if="!isEmpty" variant="primary" :icon="Plus" @click="create">{{ t('start.newConnection') }}</Button>
+        <Button v-if="!isEmpty && !isViewer()" :icon="FolderOpen" @click="openFile">{{ t('file.open') }}</Button>
+        <Button v-if="!isEmpty && !isViewer()" variant="primary" :icon="Plus" @click="create">{{
+          t('start.newConnection')
+        }}</Button>
       </header>
       <div class="columns" :class="{ nothing: isEmpty }">
         <section class="connections" :aria-label="t('start.connections')">
@@ -148,9 +151,9 @@ async function copy(profile: ConnectionProfile): Promise<void> {
             class="first"
             drawing="empty"
             :title="t('start.emptyTitle')"
-            :text="t(emptyText)"
+            :text="t(isViewer() ? 'start.sharing.none' : emptyText)"
           >
-            <template v-if="isEmpty">
+            <template v-if="isEmpty && !isViewer()">
               <Button
                 v-for="{ icon, label, isPrimary, run } in sections.flatMap(({ welcomeActions }) => welcomeActions)"
                 :key="label"
@@ -186,7 +189,7 @@ async function copy(profile: ConnectionProfile): Promise<void> {
             >
           </p>
         </section>
-        <aside v-if="!app.isStartingUp">
+        <aside v-if="!app.isStartingUp && !isViewer()">
           <template v-if="!isEmpty">
             <component
               :is="content.component"

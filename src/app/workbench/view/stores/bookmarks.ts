@@ -9,6 +9,7 @@ import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts'
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { applyBookmarksChange, NO_BOOKMARKS, type Bookmarks, type BookmarksChange } from '../../core/bookmarks.ts';
 import { loadLegacyBookmarks, removeLegacyBookmarks } from './legacy-bookmarks.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 /** Moves a profile's entries from localStorage to the backend. After a failure they stay, for the next start. */
 async function migrateBookmarks(profileId: string): Promise<void> {
@@ -57,7 +58,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
   /** Shows a change immediately, and reverts it if it cannot be stored. */
   function change(connectionId: string, step: BookmarksChange): void {
     const profileId = getProfileId(connectionId);
-    if (profileId === '') return;
+    if (profileId === '' || isViewer()) return;
     byProfile.set(profileId, applyBookmarksChange(of(connectionId), step));
     getBackend()
       .call('bookmarks.change', { profileId, ...step })

@@ -51,6 +51,7 @@ const CHANGES: Record<StoreName, (harness: ServiceHarness) => Promise<unknown>> 
   settings: (h) => h.call('settings.set', { theme: 'dark' }),
   bookmarks: (h) => h.call('bookmarks.change', { profileId: 'p', add: { favourites: ['/a'] } }),
   drafts: (h) => h.call('drafts.remove', { ids: [] }),
+  'shared-connections': (h) => h.call('sharing.set', { profileId: 'a', isShared: true }),
   'custom-formats': (h) =>
     h.call('customFormats.save', { id: null, profileId: null, name: 'a', decoder: 'cat', encoder: null, paths: [] }),
   snapshots: async (h) => h.call('snapshots.take', { connectionId: await h.open(), path: '/' }),

@@ -45,7 +45,16 @@ import { createInMemoryTransferStorage, type InMemoryTransferStorage } from './m
 import { FakeEnsemble, FakeZooKeeper } from './fake-zookeeper.ts';
 import { createTestServices, type TestBackendPorts } from '#test/support/features.ts';
 
-type StoreName = 'profiles' | 'settings' | 'lab' | 'backups' | 'snapshots' | 'bookmarks' | 'drafts' | 'custom-formats';
+type StoreName =
+  | 'profiles'
+  | 'settings'
+  | 'lab'
+  | 'backups'
+  | 'snapshots'
+  | 'bookmarks'
+  | 'drafts'
+  | 'custom-formats'
+  | 'shared-connections';
 
 export interface MemoryDocumentStore extends DocumentStore {
   stored: DocumentLoadResult;
@@ -337,6 +346,7 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
     bookmarks: createMemoryDocumentStore(),
     drafts: createMemoryDocumentStore(),
     'custom-formats': createMemoryDocumentStore(),
+    'shared-connections': createMemoryDocumentStore(),
     ...options.stores,
   };
   const secrets = createMemorySecretStore();

@@ -14,6 +14,17 @@ export const startMessages = {
   remove: 'Remove…',
   copyConnectString: 'Copy connection string',
   copyOf: '{name} (copy)',
+  sharing: {
+    offer: 'Share with viewers…',
+    stop: 'Stop sharing',
+    shared: 'Shared',
+    title: 'Share “{name}” with viewers?',
+    text: 'Everyone with the view-only link can read whatever the saved credentials can, including passwords in values. Masks are not access control.',
+    confirm: 'Share',
+    failed: 'Failed to load or change the shared connections',
+    viewOnly: 'View only',
+    none: 'No connection is shared with this view-only link. Ask the person who runs Zooscope to share one.',
+  },
   removeTitle: 'Remove “{name}”?',
   removeText:
     'The connection and its saved passwords will be deleted from Zooscope. Data on the servers is not affected.',

@@ -176,6 +176,12 @@ export const workbenchMessages = {
   stopped: 'Stopped',
   identity: 'Credentials for this connection',
   sessionTimeout: 'Timeout {time}',
+  elsewhere: {
+    ended: '“{name}” was closed by a change in another window, or by a restart of Zooscope.',
+    removed: '“{name}” was removed from the saved connections. It stays open until you close it.',
+    unsaved: 'Your edit of {path} was not saved, because “{name}” was closed.',
+    copy: 'Copy my text',
+  },
   link: {
     follow: 'Open link',
     matches: 'The link points to the same servers as the connection “{name}”.',

@@ -171,6 +171,12 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   stopped: '已停止',
   identity: '此连接的认证身份',
   sessionTimeout: '超时时间 {time}',
+  elsewhere: {
+    ended: '“{name}”已因其他窗口中的更改或 Zooscope 重启而关闭。',
+    removed: '“{name}”已从已保存的连接中移除。在您关闭之前，它会保持打开。',
+    unsaved: '“{name}”已关闭，您对 {path} 的修改未保存。',
+    copy: '复制我的文本',
+  },
   link: {
     follow: '打开链接',
     matches: '此链接中的服务器与连接“{name}”的服务器相同。',

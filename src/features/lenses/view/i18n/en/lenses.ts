@@ -10,7 +10,7 @@ export const lensesMessages = {
   live: 'Live',
   followsDecisive: 'Large report: read again when one of {n} key {n|znode|znodes} changes, or on Refresh',
   changedSince: 'Changed since the check at {time}',
-  sampled: 'Found in a sample at {time}, so the counts can be higher.',
+  sampled: 'Found in a sample at {time}.',
   summaryNow: '{name} now has {now}',
   summaryBefore: 'At {time}, it had {before}.',
   partly:
@@ -24,10 +24,11 @@ export const lensesMessages = {
   withheld: {
     large: 'The {name} report is too large to read automatically',
     largeText: 'To protect the server, Zooscope reads this report only when you ask for it.',
+    viewerText: 'A view-only link shows only a part of it.',
     notUpdated: 'The {name} report was read, but is too large to keep up to date',
     notUpdatedText: 'Zooscope follows only its key znodes. Click Read report for a newer result.',
     delayed: 'The {name} report is being read slowly',
-    delayedText: 'This limits the load on the server. Refresh reads it at once.',
+    delayedText: 'Slow reading spares the server. Refresh reads the report at once.',
     paused: 'The {name} report is paused',
     pausedText:
       'The connection to {server} was lost during a large read. Check that server before you read the report.',

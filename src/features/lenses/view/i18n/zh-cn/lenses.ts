@@ -13,7 +13,7 @@ export const lensesMessages: TranslationOf<typeof en.lensesMessages> = {
   live: '实时更新',
   followsDecisive: '报告较大，仅在 {n} 个关键节点变化或手动刷新时重新读取',
   changedSince: '{time} 检查之后已有变化',
-  sampled: '来自 {time} 的抽样，实际数量可能更多。',
+  sampled: '来自 {time} 的抽样。',
   summaryNow: '{name} 现有 {now}',
   summaryBefore: '{time} 时为 {before}。',
   partly:
@@ -27,10 +27,11 @@ export const lensesMessages: TranslationOf<typeof en.lensesMessages> = {
   withheld: {
     large: '{name} 报告过大，不会自动读取',
     largeText: '大量读取会增加服务器负载，因此 Zooscope 仅在您每次要求时读取一次。',
+    viewerText: '通过仅查看链接只能查看其中一部分。',
     notUpdated: '{name} 报告已读取，但因过大不会自动更新',
     notUpdatedText: 'Zooscope 仅跟踪其关键节点。如需最新结果，请点击“读取报告”。',
     delayed: '正在低速读取 {name} 报告',
-    delayedText: '这样可以降低服务器负载。点击“刷新”可立即读取。',
+    delayedText: '低速读取可以降低服务器负载。点击“刷新”可立即读取。',
     paused: '{name} 报告已暂停',
     pausedText: '与 {server} 的连接在大量读取期间断开。读取报告前，请先检查该服务器。',
   },

@@ -1,0 +1,30 @@
+/**
+ * Says what the page offers to someone with a view-only link. This only hides controls; the backend decides what they can
+ * do (`viewer-access.ts`). An extension point gives them only the items of `addForAll`.
+ */
+
+import { isWideParent } from '#core/model/read-cost.ts';
+
+let hasViewerKey = false;
+
+/** It does not change while the page is open. */
+export const isViewer = (): boolean => hasViewerKey;
+
+export function markAsViewer(): void {
+  hasViewerKey = true;
+}
+
+export const isListOffered = (childCount: number): boolean => !hasViewerKey || !isWideParent(childCount);
+
+/** A view is offered if the command that shows it is. */
+const VIEWER_COMMANDS: ReadonlySet<string> = new Set(
+  `showOverview showCluster showSearch showWatches showFeed showProducts
+  refreshBranch readNewest watchNode searchBelow copyPath copyName copyLink collapseAll
+  reopenTab closeTab closeConnection showMenu showPalette refresh toggleTree togglePanel showNotifications
+  splitEditor focusOtherGroup joinGroups closeGroup themeSystem themeLight themeDark languageSystem
+  goToPath back forward goToParent focusTree find filterTree focusNode showDataTab showChildrenTab showAclTab
+  nextTab previousTab startPage nextConnection previousConnection showShortcuts showAbout`.split(/\s+/),
+);
+
+export const isCommandOffered = (id: string): boolean =>
+  !hasViewerKey || VIEWER_COMMANDS.has(id) || id.startsWith('language.');

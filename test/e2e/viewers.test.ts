@@ -1,0 +1,223 @@
+/** Owners and viewers work at once behind nginx, on the tight rig. The set-up needs no window, as in a container. */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { connect } from '#hosts/library/client.ts';
+import { findFirstCodeBlock } from '../support/manual/pages.ts';
+import { pickFreePorts } from '../support/ports.ts';
+import { createTemporaryDirectory } from '../support/process-guard.ts';
+import { RIG_USERS } from '../support/production-rig.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import { TIGHT_PATHS } from '../support/tight-rig-tree.ts';
+import { connectToWebHost } from '../support/web-host-client.ts';
+import { parsePrintedUrl, spawnCli, type CliProcess } from './cli-process.ts';
+import { captureScreenshot, captureScreenshotOnFailure, launchBrowser } from './support/browser.ts';
+import { PROXY_CREDENTIALS, startNginx } from './support/nginx.ts';
+import * as ui from './support/workbench.ts';
+import { HarmMonitor, TEST_TREE } from './tight/harm-monitor.ts';
+
+const ENV = {
+  ZOOSCOPE_TOKEN: 'owner-8f2c61d09ab34e75',
+  ZOOSCOPE_VIEWER_TOKEN: 'viewer-31b7e9a4c6d2058f',
+  ZOOSCOPE_PASSPHRASE: 'correct horse battery',
+  ZOOSCOPE_KEYCHAIN: 'no',
+};
+const CONFIG = '/apps/shop/config.json';
+const OWNER_CONTROLS =
+  /^(Save|New |Edit|Delete|Rename|Import|Export|Snapshot|Allow writes|Read report|Console|Health|Activity|Sessions|Custom format|Open file|Replace|List )/;
+const home = createTemporaryDirectory();
+/** The replies in which the backend has denied a page's call. */
+const denials: string[] = [];
+let cli: CliProcess | undefined;
+let browser: Browser;
+let publicUrl = '';
+let port = 0;
+let page: Page;
+
+async function serve(...args: string[]): Promise<string> {
+  cli?.child.kill();
+  await cli?.ended;
+  const started = (cli = spawnCli(home, ['serve', '--port', String(port), '--share', 'prod', ...args], ENV));
+  await vi.waitFor(() => expect(started.out(), started.err()).toContain('Zooscope: '), 120_000);
+  return parsePrintedUrl(started.out()) ?? '';
+}
+
+async function signIn(token: string): Promise<Page> {
+  const permissions = ['clipboard-read', 'clipboard-write'];
+  const context = await browser.newContext({
+    ignoreHTTPSErrors: true,
+    httpCredentials: PROXY_CREDENTIALS,
+    locale: 'en',
+    permissions,
+  });
+  page = await context.newPage();
+  page.on('pageerror', (error) => denials.push(String(error.stack)));
+  page.on('websocket', (socket) =>
+    socket.on('framereceived', ({ payload }) => /ViewOnly/.test(String(payload)) && denials.push(String(payload))),
+  );
+  await page.goto(`${publicUrl}/?token=${token}`);
+  return page;
+}
+
+async function expectOnlyViewerControls(name: string): Promise<void> {
+  await captureScreenshot(page, `viewer-${name}`);
+  for (const role of ['button', 'menuitem', 'tab', 'option'] as const)
+    expect.soft(await page.getByRole(role, { name: OWNER_CONTROLS }).allInnerTexts(), name).toEqual([]);
+  expect.soft(denials.splice(0), name).toEqual([]);
+}
+
+const readClipboard = (from: Page) => from.evaluate(() => navigator.clipboard.readText());
+
+describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'openssl'], 'a team behind nginx', () => {
+  const monitor = new HarmMonitor(TEST_TREE);
+  let stopNginx: () => Promise<void>;
+  let owner: Page;
+  let viewer: Page;
+  captureScreenshotOnFailure(() => page);
+  beforeAll(async () => {
+    const lines = [
+      `CONN=${monitor.rig.address}`,
+      'NAME=prod',
+      'AUTH_1_SCHEME=digest',
+      `AUTH_1_ID=${RIG_USERS.operator}`,
+    ];
+    writeFileSync(join(home, 'prod.env'), lines.map((line) => `CONNECTION_PROD_${line}\n`).join(''));
+    expect(await spawnCli(home, ['connections', 'import', join(home, 'prod.env')], ENV).ended).toBe(0);
+    const [proxyPort = 0, ownPort = 0] = await pickFreePorts(2);
+    [port, publicUrl] = [ownPort, `https://localhost:${proxyPort}/zooscope`];
+    stopNginx = await startNginx(proxyPort, findFirstCodeBlock('nginx').replace(':7181', `:${port}`));
+    await serve('--public-url', publicUrl, '--connection', 'prod');
+    browser = await launchBrowser();
+    owner = await signIn(ENV.ZOOSCOPE_TOKEN);
+    viewer = await signIn(ENV.ZOOSCOPE_VIEWER_TOKEN);
+  }, 300_000);
+  afterAll(async () => {
+    await browser?.close();
+    cli?.child.kill();
+    await Promise.all([cli?.ended, stopNginx?.()]);
+  });
+
+  test('a viewer gets the tree, reports, search and watches, and no other control', async () => {
+    await viewer.getByText('3 brokers').first().waitFor();
+    await expectOnlyViewerControls('overview');
+    for (const name of ['Cluster', 'Watches', 'Search']) {
+      await viewer.getByRole('navigation', { name: 'Views' }).getByRole('button', { name }).click();
+      await monitor.waitUntilQuiet();
+      await expectOnlyViewerControls(name);
+    }
+    await viewer.keyboard.type('below /apps name config.json\n');
+    await viewer.getByText(CONFIG).first().waitFor();
+    await expectOnlyViewerControls('hits');
+    await ui.openApplication(viewer, 'Solr');
+    await viewer.getByText('shows only a part').filter({ visible: true }).waitFor();
+    await expectOnlyViewerControls('report');
+    for (const [path, tab] of [
+      [TIGHT_PATHS.locks, 'Children'],
+      ['/apps', 'Children'],
+      [CONFIG, 'ACL'],
+      [CONFIG, 'Data'],
+    ] as const) {
+      await ui.navigateToNode(viewer, path);
+      await ui.selectNodeTab(viewer, tab);
+      await monitor.waitUntilQuiet();
+      await expectOnlyViewerControls(tab + path.replaceAll('/', '-'));
+    }
+    await ui.getTreeRow(viewer, CONFIG).click({ button: 'right' });
+    await expectOnlyViewerControls('menu');
+    await viewer.getByRole('menuitem', { name: /^Watch/ }).click();
+    const other = await connect(monitor.rig.ensemble.connectString);
+    await other.addAuth('digest', Buffer.from(RIG_USERS.operator));
+    await other.setData(CONFIG, Buffer.from('changed'), -1).finally(() => other.close());
+    await ui.waitForEditorText(viewer, CONFIG, 'changed');
+    await viewer.getByText('NodeDataChanged').or(viewer.getByText('Data changed')).first().click();
+    await expectOnlyViewerControls('watch');
+  });
+
+  test("a second viewer follows a link, shares the first one's session, and has their own language", async () => {
+    await ui.navigateToNode(owner, CONFIG);
+    await ui.runPaletteCommand(owner, 'Copy link');
+    await expect.poll(() => readClipboard(owner)).toContain(`${publicUrl}/#connection=`);
+    const second = await signIn(ENV.ZOOSCOPE_VIEWER_TOKEN);
+    await ui.waitUntilConnected(second);
+    await second.goto(await readClipboard(owner));
+    await ui.waitForEditorText(second, CONFIG, 'changed');
+    const [own, ...shared] = await Promise.all([owner, viewer, second].map(ui.readDisplayedSessionId));
+    expect([shared[0] === shared[1], shared[0] === own]).toEqual([true, false]);
+    await ui.runPaletteCommand(second, 'dark');
+    await ui.runPaletteCommand(second, '中文');
+    await second.reload();
+    await second.getByText('仅查看').waitFor();
+    await expectOnlyViewerControls('chinese');
+    await second.context().close();
+  });
+
+  test("another owner's theme, and closing the connection, leave an unsaved edit alone", async () => {
+    await ui.pasteIntoEditor(owner, CONFIG, 'my unsaved text');
+    const colleague = await signIn(ENV.ZOOSCOPE_TOKEN);
+    await ui.waitUntilConnected(colleague);
+    await ui.runPaletteCommand(colleague, 'dark');
+    await ui.runPaletteCommand(colleague, 'Close connection');
+    await ui.getConnectionTab(colleague, 'prod').waitFor({ state: 'detached' });
+    expect(await ui.readEditorText(owner, CONFIG)).toBe('my unsaved text');
+    expect(await owner.locator('html').getAttribute('data-theme')).toBe('light');
+
+    const choose = async (name: string) => {
+      await colleague.getByRole('row', { name: /prod/ }).first().click({ button: 'right' });
+      await colleague.getByRole('menuitem', { name }).click();
+    };
+    await choose('Stop sharing');
+    await viewer.getByText('No connection is shared').waitFor();
+    await captureScreenshot(viewer, 'viewer-unshared');
+    await choose('Share with viewers');
+    await colleague.getByText('Masks are not access control').waitFor();
+    await captureScreenshot(colleague, 'viewer-sharing');
+    await colleague.getByRole('button', { name: 'Share', exact: true }).click();
+    await viewer.getByRole('button', { name: 'prod', exact: true }).waitFor();
+    await colleague.context().close();
+  });
+
+  test('after a restart, everyone is still signed in, and the unsaved text can be copied', async () => {
+    page = owner;
+    await serve('--public-url', publicUrl);
+    const copy = owner.getByRole('button', { name: 'Copy my text' });
+    await copy.waitFor();
+    await captureScreenshot(owner, 'viewer-restart');
+    await copy.click();
+    await expect.poll(() => readClipboard(owner)).toBe('my unsaved text');
+    await viewer.reload();
+    await ui.waitUntilConnected(viewer);
+    await browser.close();
+  });
+
+  test('ten viewers who ask for everything at once harm no server', async () => {
+    const url = `${await serve()}?token=${ENV.ZOOSCOPE_VIEWER_TOKEN}`;
+    const view = async (_: unknown, n: number): Promise<void> => {
+      const api = await connectToWebHost(url);
+      const { connectionId } = await api.call('connections.open', {
+        profileId: (await api.call('profiles.list', {}))[0]!.id,
+      });
+      const options = { signal: AbortSignal.timeout(20_000) };
+      const paths = Array.from(
+        { length: TEST_TREE.largeValues },
+        (_each, at) => `/blobs/model-${String(at).padStart(4, '0')}`,
+      );
+      await Promise.allSettled([
+        ...paths.map((path) => api.call('node.read', { connectionId, path }, options)),
+        api.call('tree.children', { connectionId, path: TIGHT_PATHS.locks, wideAbove: null }, options),
+        api.call('lenses.read', { connectionId, lens: 'solr', root: '/solr', all: true }, options),
+        api.call('watches.add', { connectionId, path: '/', kind: 'recursive' }, options),
+        api.call(
+          'search.run',
+          { connectionId, scanId: `${n}`, filter: 'value absent', zoneMinutes: 0, nodesPerSecondMax: null },
+          options,
+        ),
+      ]);
+      api.close();
+    };
+    const { bytesToClient } = await monitor.check('ten viewers', () => Promise.all(Array.from({ length: 10 }, view)));
+    expect(bytesToClient).toSatisfy((bytes) => bytes > 20e6 && bytes < 55e6);
+    await monitor.checkAllServers();
+  });
+});
