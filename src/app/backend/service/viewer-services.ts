@@ -26,7 +26,8 @@ function deny(): never {
 function createViewerPorts(ports: PlatformAdapters): PlatformAdapters {
   const { app, secrets, transport, resolver, hash, digests, clock, random, logger, kerberos, kubernetes, askServer } =
     ports;
-  const folder = { log: deny, names: () => Promise.resolve([]), remove: ignore };
+  const log = () => ({ async *read() {}, append: deny, replace: deny, remove: ignore, close: ignore });
+  const folder = { log, names: () => Promise.resolve([]), remove: ignore };
   const files = {
     folder: '',
     input: deny,

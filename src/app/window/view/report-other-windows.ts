@@ -47,7 +47,11 @@ export function reportOtherWindows(): void {
     // Stopping or deleting a local ensemble closes its connection, and says so itself.
     if (profiles.byId(profileId)?.labId == null || edits.length > 0) warn(t('workbench.elsewhere.ended', { name }));
     for (const { path, data } of edits) {
-      const run = (): void => void copy(decodeValueAsText(data ?? new Uint8Array()).text);
+      const bytes = data ?? new Uint8Array();
+      const run = (): void =>
+        void copy(
+          decodeValueAsText(bytes).text ?? Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' '),
+        );
       warn(t('workbench.elsewhere.unsaved', { name, path: formatZnodePath(path) }), {
         label: t('workbench.elsewhere.copy'),
         run,

@@ -294,7 +294,7 @@ export class ReportFollower {
       this.#onRevisions(this.#revisionsDuringRead);
     } else {
       // The next server may already have taken over, so no further reconnect would repeat the read.
-      const isRetried = isPaced && outcome.failure?.category === 'transient';
+      const isRetried = isPaced && outcome.failure?.kind === 'transient';
       this.#isSuspended = !isRetried;
       this.#retryAtMs = isRetried ? performance.now() + RETRY_MS : Infinity;
       this.update({ withheld: isRetried ? DELAYED : withheld });
