@@ -164,6 +164,7 @@ export const HealthCheckResult = v.object({
       'noServer',
       'oneServer',
       'partial',
+      'sampled',
       'untold',
       'noReply',
       'unreported',

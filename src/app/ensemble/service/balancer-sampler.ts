@@ -19,11 +19,9 @@ const HEALTHY_ROUND_INTERVAL_MS = 20_000;
 
 type SamplerDeps = Omit<StatusQueryDeps, 'current' | 'figures'>;
 
-function sample(deps: SamplerDeps, address: ServerAddress, config: string): Promise<ServerStatus[]> {
+function sample(deps: SamplerDeps, address: ServerAddress, config: string, figures = false): Promise<ServerStatus[]> {
   const length = Math.min(MAX_SAMPLES, Math.max(MIN_SAMPLES, SAMPLES_PER_MEMBER * parseMemberList(config).length));
-  return Promise.all(
-    Array.from({ length }, () => queryServerStatus(address, { ...deps, current: false, figures: false })),
-  );
+  return Promise.all(Array.from({ length }, () => queryServerStatus(address, { ...deps, current: false, figures })));
 }
 
 const isFaulty = (reply: ServerStatus): boolean => isListeningButFaulty(deriveMemberState(reply));
@@ -75,8 +73,10 @@ export class BalancerSampler {
     const nowMs = deps.clock.monotonicMs();
     const isRecent = nowMs - (this.#healthyAtMs.get(status.server) ?? -Infinity) < HEALTHY_ROUND_INTERVAL_MS;
     if (isRecent && !deps.retry && isServingInEnsemble(status)) return [status];
-    const round = [status, ...(status.reach === 'down' ? [] : await sample(deps, address, config))];
     const before = this.#lastRounds.get(status.server) ?? [];
+    // A round has `mntr` if the poll had it, except during a fault, when every poll has a round.
+    const figures = status.watchCount !== null && before.every(isServingInEnsemble);
+    const round = [status, ...(status.reach === 'down' ? [] : await sample(deps, address, config, figures))];
     this.#lastRounds.set(status.server, round);
     const isStillServing = round.some(isServingInEnsemble) && before.some(isServingInEnsemble);
     const replies = [...round, ...(isStillServing ? before.filter(isFaulty) : [])];

@@ -13,6 +13,7 @@ import {
   isEnsembleUnreachable,
   type EnsembleStatus,
 } from '#app/ensemble/core/ensemble-status.ts';
+import { isServingInEnsemble } from '#app/ensemble/core/match-members.ts';
 import { isServerUnavailable } from '#app/ensemble/core/member-state.ts';
 import type { MemberState } from '#core/model/ensemble-poll.ts';
 import { HEALTH_METRIC_NAMES, roundMetricValue, type HealthMetricName, type HealthSample } from './metrics.ts';
@@ -99,6 +100,46 @@ export function computeMetricsSinceServerStart(status: ServerStatus, packetBytes
       (100 * maxOrNaN(withoutNaN(MNTR_SIZE_METRIC_NAMES.map((name) => getMntrMetric(status, `max_${name}`))))) /
       packetBytesMax,
   };
+}
+
+/** The metrics in one reply through a load balancer. It is unknown which member sent it. */
+export interface BalancerReading {
+  readonly balancer: string;
+  readonly values: ServerMetricValues;
+}
+
+/**
+ * Reads the metrics that need no earlier reply, because two replies through a balancer may come from different servers.
+ *
+ * @param period `sinceStart` adds totals, means and the last packet's size. They suit a single check, but would keep an
+ *   alert firing long after its cause has ended.
+ */
+export function listBalancerReadings(
+  { balancerReplies = [] }: ClusterStatus,
+  packetBytesMax: number,
+  period: 'now' | 'sinceStart',
+): BalancerReading[] {
+  return balancerReplies.filter(isServingInEnsemble).map((reply) => {
+    const values = computeMetricValues(reply, undefined, packetBytesMax);
+    if (period === 'now') return { balancer: reply.server, values: { ...values, errors: NaN } };
+    const lastSizes = MNTR_SIZE_METRIC_NAMES.map((name) => getMntrMetric(reply, `last_${name}`));
+    const packet = (100 * maxOrNaN(withoutNaN(lastSizes))) / packetBytesMax;
+    return {
+      balancer: reply.server,
+      values: { ...values, ...computeMetricsSinceServerStart(reply, packetBytesMax), packet },
+    };
+  });
+}
+
+/** Returns the highest value of a metric, or undefined if no reading has that metric. */
+export function findHighestReading(
+  readings: readonly BalancerReading[],
+  metric: HealthMetricName,
+): { readonly balancer: string; readonly value: number } | undefined {
+  return readings
+    .map(({ balancer, values }) => ({ balancer, value: roundMetricValue(values[metric] ?? NaN) }))
+    .filter(({ value }) => Number.isFinite(value))
+    .sort((a, b) => b.value - a.value)[0];
 }
 
 /** A server's state, as the kind of the event that announces it. */

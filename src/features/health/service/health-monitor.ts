@@ -15,7 +15,7 @@ import {
   type AlertRulesConfig,
 } from '../core/rules/rules.ts';
 import { listAlertRulesLackingMetrics } from '../core/rules/unmeasured.ts';
-import { getMntrMetric, HealthSampler } from '../core/sampler.ts';
+import { getMntrMetric, HealthSampler, listBalancerReadings } from '../core/sampler.ts';
 import { createCancelSource, throwIfCancelled } from '#core/tasks/cancel.ts';
 import { BackgroundHealthChecks } from './background-checks.ts';
 import { BackupArchiveReader } from './backup-reader.ts';
@@ -130,6 +130,7 @@ export class HealthMonitor {
       states,
       previous,
       sample,
+      balancerReadings: listBalancerReadings(status, packetBytesMax, 'now'),
       recent,
       probes,
       paths: backgroundChecks.paths,

@@ -22,7 +22,12 @@ import { toEnsemblePollResult } from '#app/ensemble/core/poll-result.ts';
 import { HEALTH_METRIC_NAMES, getMetricValueFromSample, type HealthSample } from '../core/metrics.ts';
 import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
-import { computeMetricsSinceServerStart, HealthSampler, type HealthSamplerInput } from '../core/sampler.ts';
+import {
+  computeMetricsSinceServerStart,
+  HealthSampler,
+  listBalancerReadings,
+  type HealthSamplerInput,
+} from '../core/sampler.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled, withTimeout } from '#core/tasks/cancel.ts';
 import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
 import { listQuotas, MAX_LISTED_QUOTA_NODES } from '../../quotas/service/quota-handlers.ts';
@@ -104,6 +109,9 @@ export async function runHealthCheck(
     previous: first.status.servers,
     paths,
     sample: { ...recent, values },
+    balancerReadings: [first.status, status].flatMap((each) =>
+      listBalancerReadings(each, packetBytesMax, 'sinceStart'),
+    ),
     recent: [],
     probes: new Map(),
     busiest: null,

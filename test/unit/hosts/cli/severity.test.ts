@@ -93,6 +93,7 @@ test.each(LEVELS)('the metrics page labels an alert with the tone %s', (tone, se
     probes: new Map(),
     paths: new Map(),
     busiest: null,
+    balancerReadings: [],
     backup: null,
   };
   expect(formatHealthMetricsPage({ paths: [] } as never, input as never, [alert])).toContain(

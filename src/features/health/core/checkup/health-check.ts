@@ -20,7 +20,7 @@ import {
   type AlertRuleName,
   type AlertRulesConfig,
 } from '../rules/rules.ts';
-import { getMntrMetric } from '../sampler.ts';
+import { findHighestReading, getMntrMetric } from '../sampler.ts';
 import { HEALTH_CHECK_NAMES, type HealthCheckName } from '../messages/health-checks.ts';
 import type { HealthCheckOutcome, HealthCheckInput, InconclusiveHealthCheckReason } from './check-input.ts';
 import { isForecastCheck, runForecastCheck } from './forecast-checks.ts';
@@ -203,9 +203,12 @@ function checkRule(
  */
 function checkRuleInput(
   check: AlertRuleName,
-  { details, health, sample, states, status }: HealthCheckInput,
+  { details, health, sample, states, status, balancerReadings }: HealthCheckInput,
 ): HealthCheckOutcome {
   const { metric } = BUILT_IN_ALERT_RULES[check];
+  // All members have the same tree, so any reply shows its size.
+  if (details.length === 0 && metric !== undefined && findHighestReading(balancerReadings, metric) !== undefined)
+    return check === 'nodes' || check === 'data' ? [] : 'sampled';
   const measured = details
     .map((detail) => detail.status)
     .filter(({ server }) => metric === undefined || !Number.isNaN(getMetricValueFromSample(sample, server, metric)));
@@ -315,7 +318,11 @@ function explainMissingInput(
   )
     return { reason: 'release', needs: release };
   if (['voters', 'hosts', 'listed'].includes(check)) return { reason: session === 'stands' ? 'members' : 'noSession' };
-  if (details.length === 0) return { reason: 'noServer' };
+  if (details.length === 0) {
+    if (input.balancerReadings.length === 0) return { reason: 'noServer' };
+    const isRefused = status.balancerReplies?.some(({ refused }) => refused.includes(command));
+    return isRefused ? { reason: 'untold', needs: command } : { reason: 'partial' };
+  }
   const missing = command.split(', ').filter((each) => !isAnsweredByAll(each, input));
   if (missing.length === 0) return { reason: 'unreported', needs: command };
   const refused = missing.filter((each) => [...details, ...status.servers].some((own) => own.refused.includes(each)));

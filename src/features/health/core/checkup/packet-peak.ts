@@ -11,6 +11,8 @@ export function markPastPacketPeak(
   finding: HealthFinding,
   { status, previous, sample }: HealthCheckInput,
 ): HealthFinding {
+  // A reading through a balancer has the size of the last packet, not the peak.
+  if (finding.facts['via'] === 'balancer') return finding;
   const isCurrent = status.servers.some((now) => {
     const before = previous.find(({ server }) => server === now.server);
     const peakBytes = Math.max(...MNTR_SIZE_METRIC_NAMES.map((name) => getMntrMetric(now, `max_${name}`) || 0));

@@ -38,7 +38,7 @@ const formatList = (names: readonly string[]): string =>
  * that ends in `PerSecond` becomes `rate`.
  */
 export function getFindingTemplateParams(
-  { facts, servers, paths }: HealthFinding,
+  { code, facts, servers, paths }: HealthFinding,
   formatServerName = (server: string): string =>
     facts['via'] === 'balancer' ? formatServerBehindBalancer(server) : server,
   formatValue = formatMetricValue,
@@ -54,7 +54,8 @@ export function getFindingTemplateParams(
   const server = formatServerName(servers[0] ?? '') + (servers.length > 1 ? ` (+${servers.length - 1})` : '');
   return {
     ...Object.fromEntries(params),
-    server,
+    // These two titles have “A server behind …” in the middle of the sentence.
+    server: code === 'latency' || code === 'fsync' ? server.replace(/^A /, 'a ') : server,
     servers: formatList(servers.map(formatServerName)),
     paths: formatList(paths.map(escapeForDisplay)),
   };

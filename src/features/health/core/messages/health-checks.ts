@@ -45,6 +45,7 @@ export const HEALTH_CHECK_UNKNOWN_REASON_TEXTS = {
   noServer: 'no server reports that it is serving requests',
   oneServer: 'only one server reported its state',
   partial: 'this check requires every ensemble member to be reachable and to report its state',
+  sampled: 'no reply through the load balancer exceeds the threshold, but the balancer may have skipped a server',
   untold: 'a server does not allow {needs}',
   noReply: 'no usable response to {needs} arrived from a server in time',
   unreported: 'a server’s response to {needs} does not include the required metric',

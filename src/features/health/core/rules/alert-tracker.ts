@@ -29,6 +29,8 @@ const UNMEASURED_MS = 10 * MS_PER_MINUTE;
  * that the disk was slow in between.
  */
 const UNMEASURED_PENDING_MS = MS_PER_MINUTE;
+/** A load balancer gets a round of queries about every 20 seconds, and one round can miss the affected server. */
+const BALANCER_LULL_MS = 50 * MS_PER_SECOND;
 
 interface TrackedAlert {
   breach: AlertRuleViolation;
@@ -170,8 +172,9 @@ function shouldKeepAlert(
     : firing
       ? UNMEASURED_MS
       : UNMEASURED_PENDING_MS;
+  const { lullMs = 0, metric } = getRuleDefinition(violation);
+  const balancerLullMs = metric !== undefined && facts['via'] === 'balancer' ? BALANCER_LULL_MS : 0;
   return (
-    Math.abs(input.sample.atMs - seenMs) <
-    Math.max(getRuleDefinition(violation).lullMs ?? 0, firing ? RESOLVE_DELAY_MS : 0, unmeasuredMs)
+    Math.abs(input.sample.atMs - seenMs) < Math.max(lullMs, balancerLullMs, firing ? RESOLVE_DELAY_MS : 0, unmeasuredMs)
   );
 }

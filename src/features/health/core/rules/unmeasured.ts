@@ -2,9 +2,9 @@
 
 import type { ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import { getMetricValueFromSample, type HealthMetricName } from '../metrics.ts';
-import { getMntrMetric } from '../sampler.ts';
+import { findHighestReading, getMntrMetric } from '../sampler.ts';
 import type { AlertRuleInput } from './violations.ts';
-import { ALERT_RULE_NAMES, type AlertRuleName, type AlertRulesConfig } from './rules.ts';
+import { ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from './rules.ts';
 
 /**
  * Lists the enabled rules that cannot fire, because no running server reports their metric.
@@ -14,7 +14,7 @@ import { ALERT_RULE_NAMES, type AlertRuleName, type AlertRulesConfig } from './r
  */
 export function listAlertRulesLackingMetrics(
   rules: AlertRulesConfig,
-  { status, sample }: AlertRuleInput,
+  { status, sample, balancerReadings }: AlertRuleInput,
   hasResources: boolean,
 ): AlertRuleName[] {
   const lacks = (metric: HealthMetricName, { server }: ServerStatus): boolean =>
@@ -32,6 +32,11 @@ export function listAlertRulesLackingMetrics(
     disk: (server) => hasResources && lacks('disk', server),
   };
   const serving = status.servers.filter(({ reach }) => reach === 'up');
-  if (serving.length === 0) return [];
-  return ALERT_RULE_NAMES.filter((rule) => rules.settings[rule].on && serving.every((server) => tests[rule]?.(server)));
+  if (serving.length === 0 && balancerReadings.length === 0) return [];
+  return ALERT_RULE_NAMES.filter((rule) => {
+    const { metric } = BUILT_IN_ALERT_RULES[rule];
+    if (!rules.settings[rule].on || (metric && findHighestReading(balancerReadings, metric))) return false;
+    if (serving.length > 0) return serving.every((server) => tests[rule]?.(server));
+    return rule === 'delivery' ? rules.probe !== null : rule === 'flood' || metric !== undefined;
+  });
 }

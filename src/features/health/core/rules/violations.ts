@@ -7,7 +7,7 @@ import { formatHexId } from '#core/model/zxid.ts';
 import { isEnsembleLeaderless, isEnsembleUnreachable, isQuorumLost } from '#app/ensemble/core/ensemble-status.ts';
 import { listRefusingMembers } from '#app/ensemble/core/match-members.ts';
 import { HEALTH_METRICS, getMetricValueFromSample, type HealthSample } from '../metrics.ts';
-import type { HealthSamplerInput } from '../sampler.ts';
+import { findHighestReading, type BalancerReading, type HealthSamplerInput } from '../sampler.ts';
 import type { HealthFindingCode } from '../messages/format-findings.ts';
 import { compareNodeCounts } from '#app/ensemble/core/divergence.ts';
 import { evaluateBackupRule, type BackupReading } from './backup-findings.ts';
@@ -68,6 +68,8 @@ export interface AlertRuleInput extends Pick<HealthSamplerInput, 'status' | 'hea
   /** The servers' status in the previous poll. */
   readonly previous: readonly ServerStatus[];
   readonly sample: HealthSample;
+  /** The metrics of servers that are reachable only through a load balancer. They are not part of the samples. */
+  readonly balancerReadings: readonly BalancerReading[];
   /** The samples in the last ALERT_RULE_WINDOW_MS, including the current one. */
   readonly recent: readonly HealthSample[];
   /** The results of the write probe, keyed by server. */
@@ -153,12 +155,15 @@ function mayStillDiverge({ servers }: HealthFinding, { status, previous, states 
  * a server that had nothing to write reports no fsync time.
  */
 export function isAlertRuleMetricMissingFromSample(
-  { rule, finding: { code, servers } }: AlertRuleViolation,
-  { sample, probes }: AlertRuleInput,
+  { rule, finding: { code, servers, facts } }: AlertRuleViolation,
+  { sample, probes, balancerReadings }: AlertRuleInput,
 ): boolean {
   const metric = rule === 'path' || code === 'diverged' ? undefined : BUILT_IN_ALERT_RULES[rule].metric;
   if (metric === undefined || servers.length === 0 || (metric === 'probe' && probes.size === 0)) return false;
-  return servers.every((server) => Number.isNaN(getMetricValueFromSample(sample, server, metric)));
+  const lacksMetric = (server: string): boolean => Number.isNaN(getMetricValueFromSample(sample, server, metric));
+  if (facts['via'] !== 'balancer') return servers.every(lacksMetric);
+  // A balancer is no longer sampled once all members have been found.
+  return findHighestReading(balancerReadings, metric) === undefined && sample.servers.every(lacksMetric);
 }
 
 function evaluateRule(rule: AlertRuleName, { limit }: AlertRuleSetting, input: AlertRuleInput): HealthFinding[] {
@@ -297,7 +302,7 @@ function checkThreshold(
   code: HealthFindingCode,
   { metric, severity }: AlertRuleDefinition,
   limit: number,
-  { sample, recent }: AlertRuleInput,
+  { sample, recent, balancerReadings }: AlertRuleInput,
 ): HealthFinding[] {
   if (metric === undefined) return [];
   const { unit, thin } = HEALTH_METRICS[metric];
@@ -318,9 +323,14 @@ function checkThreshold(
   const overLimit = sample.servers
     .filter((server) => getValue(server) > limit)
     .sort((a, b) => getValue(b) - getValue(a));
-  return overLimit[0] === undefined
-    ? []
-    : [createHealthFinding(code, severity, overLimit, { value: getValue(overLimit[0]), limit, unit })];
+  if (overLimit[0] !== undefined)
+    return [createHealthFinding(code, severity, overLimit, { value: getValue(overLimit[0]), limit, unit })];
+  // A reply through a balancer may come from a known server, so it is reported only if none of those is.
+  const highest = findHighestReading(balancerReadings, metric);
+  if (highest === undefined || highest.value <= limit) return [];
+  return [
+    createHealthFinding(code, severity, [highest.balancer], { value: highest.value, limit, unit, via: 'balancer' }),
+  ];
 }
 
 /**

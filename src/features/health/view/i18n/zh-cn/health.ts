@@ -85,6 +85,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     noServer: '没有服务器报告自己处于服务状态',
     oneServer: '只有一台服务器报告了状态',
     partial: '此项检查要求每个成员都可访问并报告状态',
+    sampled: '经负载均衡器收到的响应均未超过阈值，但负载均衡器可能跳过了某台服务器',
     untold: '有服务器未启用四字命令 {needs}',
     noReply: '未能及时收到某台服务器对 {needs} 的有效响应',
     unreported: '有服务器对 {needs} 的响应中缺少所需指标',
