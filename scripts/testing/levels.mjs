@@ -14,6 +14,7 @@ const FULL_LEVEL_FILES = [
   'test/sim/**/planted*.test.ts',
   'test/sim/{week,recipes,quorum/ensemble,quorum/first-start}.test.ts',
   // Further walkthroughs of a feature whose main test is in the core level.
+  'test/e2e/healthy-ensemble.test.ts',
   'test/e2e/{backups-ssh,comparisons,connection-tabs,digest-for-sasl,ensemble-status,focus,lab-walkthroughs}.test.ts',
   'test/e2e/{lock-comparison,moving-ensemble,shortcuts,start-empty,trouble-secrets}.test.ts',
   'test/e2e/{explorer,hosts-cli,keeper,languages,local-ensemble,lost-majority,reverse-proxy}.test.ts',

@@ -24,7 +24,6 @@ export const checkMessages = defineMessages('maintenanceCheck', {
   notCompared: '{name} cannot be compared with the leader',
   severalLeaders: '{names} each report that they are the leader',
   changed: 'the leader or the configuration changed during the check. Check again',
-  expired: 'the last check is too old. Refresh to check again',
   membersUnknown:
     'the member list is unknown. Allow reading /zookeeper/config or the conf command. For ZooKeeper 3.4, use --zoo-cfg',
   membersDiffer: '{name} has a different member list',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The Cluster view's checks for stopping the selected server. It keeps the checks of all servers up to date. */
+/** The Cluster view's checks for stopping the selected server. It also starts the checks of all servers. */
 import { computed, onBeforeUnmount, watch } from 'vue';
 import { getShortServerName } from '#app/ensemble/core/server-names.ts';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
@@ -42,12 +42,14 @@ const note = computed(() => {
   if (verdict.value == null || state.value.checks === null) return undefined;
   const { checks } = verdict.value;
   const failed = checks.filter((check) => check.state === 'failed' || check.state === 'unknown').length;
+  const checkedAt = t('maintenance.stop.checkedAt', { time: time(state.value.checks.atMs) });
   return failed > 0
-    ? t('maintenance.stop.failedCount', { failed, total: checks.length })
-    : t('maintenance.stop.checkedAt', { time: time(state.value.checks.atMs) });
+    ? `${t('maintenance.stop.failedCount', { failed, total: checks.length })} · ${checkedAt}`
+    : checkedAt;
 });
 const emptyText = computed(() => {
   if (verdict.value != null || state.value.failure !== null) return undefined;
+  if (store.isOutdated(connectionId)) return t('maintenance.stop.outdatedHint');
   return t(verdict.value === null ? 'maintenance.stop.notMatched' : 'maintenance.stop.checking');
 });
 
@@ -76,8 +78,18 @@ onBeforeUnmount(() => store.clear(connectionId));
     :note="note"
     :empty-text="emptyText"
   >
-    <template v-if="verdict && state.checks?.fallback === null" #actions>
-      <button type="button" class="link" @click="copyCommand(verdict.serverId)">{{ t('common.copyAsCommand') }}</button>
+    <template #actions>
+      <button
+        v-if="verdict && state.checks?.fallback === null"
+        type="button"
+        class="link"
+        @click="copyCommand(verdict.serverId)"
+      >
+        {{ t('common.copyAsCommand') }}
+      </button>
+      <button type="button" class="link" @click="store.checkAgain(connectionId)">
+        {{ t('maintenance.stop.checkAgain') }}
+      </button>
     </template>
     <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('maintenance.stop.failed')" />
     <CheckList

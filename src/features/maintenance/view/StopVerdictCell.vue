@@ -14,12 +14,15 @@ const verdict = computed(() => {
   const found = store.findVerdict(connectionId, address);
   return found === undefined && store.of(connectionId).failure === null ? null : (found?.verdict ?? 'unknown');
 });
+const pendingKey = computed(() =>
+  store.isOutdated(connectionId) ? 'maintenance.stop.outdated' : 'maintenance.stop.checking',
+);
 </script>
 
 <template>
   <span class="verdict">
     <CheckIcon :state="verdict === null ? 'pending' : ICON_STATES[verdict]" />
-    {{ t(verdict === null ? 'maintenance.stop.checking' : `maintenance.stop.verdict.${verdict}`) }}
+    {{ t(verdict === null ? pendingKey : `maintenance.stop.verdict.${verdict}`) }}
   </span>
 </template>
 

@@ -1,20 +1,20 @@
-/** Holds the latest stop checks of each connection. */
+/**
+ * Holds the latest stop checks of each connection. A check opens a session on every server, which advances the zxid, so
+ * no timer repeats it.
+ */
 
 import { defineStore } from 'pinia';
 import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { getBackend, isCallCancelledError, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { findServerOutliers } from '#app/ensemble/view/stores/cluster-outliers.ts';
 import { usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
 import type { StopChecks } from '../contract.ts';
 import type { StopVerdict } from '../contract/stop-verdict.ts';
-import { checkMessages } from '../core/check-messages.ts';
 
-/** A check opens a session on every server, so it is repeated less often than the servers are polled. */
-const MAX_AGE_MS = 30_000;
-const MAX_AGE_WHILE_UNHEALTHY_MS = 10_000;
-/** Without polls, nothing would withdraw a verdict. It is then shown as unknown after this time. */
+/** Polls cannot renew a verdict, because only a transaction shows that a follower still writes to its disk. */
 const EXPIRY_MS = 45_000;
 
 interface StopChecksState {
@@ -24,9 +24,8 @@ interface StopChecksState {
   readonly topology: string;
   /** The lags that existed when the checks were requested and have not ended since. */
   readonly checkedLags: readonly string[];
-  /** Whether the latest poll shows a lag that began, or became large, after the checks were requested. */
+  /** Whether a poll has shown a lag that began, or became large, after the checks were requested. */
   readonly hasNewLag: boolean;
-  readonly requestedAtMs: number;
   /** When `checks` was received, by the browser's clock. */
   readonly checkedAtMs: number;
 }
@@ -54,7 +53,7 @@ function listVoterLags({ servers }: ClusterStatus): string[] {
 export const useStopChecksStore = defineStore('stopChecks', () => {
   const requests = new Map<string, AbortController>();
   const { of, put } = usePerConnectionState<StopChecksState>(
-    { checks: null, failure: null, topology: '', checkedLags: [], hasNewLag: false, requestedAtMs: 0, checkedAtMs: 0 },
+    { checks: null, failure: null, topology: '', checkedLags: [], hasNewLag: false, checkedAtMs: 0 },
     clearRequest,
   );
 
@@ -63,31 +62,33 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     requests.delete(connectionId);
   }
 
-  /** Repeats the checks if `status` shows a change or a new lag, if they are old, or if `force` is set. */
+  /** Whether the last verdicts have been withdrawn, because of their age or a new lag. */
+  function isOutdated(connectionId: string): boolean {
+    const { checks, hasNewLag, checkedAtMs } = of(connectionId);
+    return checks !== null && (hasNewLag || useAppStore().nowMs - checkedAtMs > EXPIRY_MS);
+  }
+
+  /** Runs the checks if `status` shows other roles or members than before, or if `force` is set. */
   async function update(status: ClusterStatus, force: boolean): Promise<void> {
     const { connectionId } = status;
-    const { checks, topology: before, checkedLags, requestedAtMs } = of(connectionId);
+    const { topology: before, checkedLags, hasNewLag } = of(connectionId);
     const topology = summarizeTopology(status);
-    const isAllSafe = checks?.members.every(({ verdict }) => verdict.verdict === 'safe') === true;
     const lags = listVoterLags(status);
-    const maxAgeMs = isAllSafe && lags.length === 0 ? MAX_AGE_MS : MAX_AGE_WHILE_UNHEALTHY_MS;
-    const isOld = Date.now() - requestedAtMs >= maxAgeMs;
-    const hasNewLag = lags.some((lag) => !checkedLags.includes(lag));
-    // A lag that has ended is forgotten, so that it counts as new when it returns.
-    put(connectionId, { hasNewLag, checkedLags: checkedLags.filter((lag) => lags.includes(lag)) });
+    put(connectionId, {
+      hasNewLag: hasNewLag || lags.some((lag) => !checkedLags.includes(lag)),
+      // A lag that has ended is forgotten, so that it counts as new when it returns.
+      checkedLags: checkedLags.filter((lag) => lags.includes(lag)),
+    });
+    if (topology === before && (!force || requests.has(connectionId))) return;
     // A verdict about an earlier state of the ensemble must not stay on the screen.
-    if (topology !== before || hasNewLag) put(connectionId, { checks: null });
-    // A lag that comes and goes does not cancel a request, because no request would then finish.
-    if (topology === before && (requests.has(connectionId) || !(force || isOld || hasNewLag))) return;
+    if (topology !== before || isOutdated(connectionId)) put(connectionId, { checks: null });
     clearRequest(connectionId);
     const request = new AbortController();
     requests.set(connectionId, request);
-    put(connectionId, { topology, checkedLags: lags, hasNewLag: false, requestedAtMs: Date.now() });
+    put(connectionId, { topology, checkedLags: lags, hasNewLag: false, failure: null });
     try {
-      const result = await getBackend().call('maintenance.stopChecks', { connectionId }, { signal: request.signal });
-      // The result may predate a lag that began during the request. The next poll then repeats the checks.
-      if (!request.signal.aborted && !of(connectionId).hasNewLag)
-        put(connectionId, { checks: result, failure: null, checkedAtMs: Date.now() });
+      const checks = await getBackend().call('maintenance.stopChecks', { connectionId }, { signal: request.signal });
+      if (!request.signal.aborted) put(connectionId, { checks, checkedAtMs: Date.now() });
     } catch (error) {
       if (!request.signal.aborted && !isCallCancelledError(error))
         put(connectionId, { checks: null, failure: toUiFailure(error) });
@@ -96,23 +97,22 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     }
   }
 
+  function checkAgain(connectionId: string): void {
+    const { status } = useClusterStore().of(connectionId);
+    if (status !== null) void update(status, true);
+  }
+
   function clear(connectionId: string): void {
     clearRequest(connectionId);
     put(connectionId, { checks: null, failure: null, topology: '' });
   }
 
-  /** Returns undefined while no checks have run, and null if the address is not a member's. */
+  /** Returns undefined while there are no current checks, and null if the address is not a member's. */
   function findVerdict(connectionId: string, address: string): StopVerdict | null | undefined {
-    const { checks, checkedAtMs } = of(connectionId);
-    if (checks === null) return undefined;
-    const found = checks.members.find(({ addresses }) => addresses.includes(address))?.verdict ?? checks.fallback;
-    if (found === null || useAppStore().nowMs - checkedAtMs <= EXPIRY_MS) return found;
-    return {
-      ...found,
-      verdict: 'unknown',
-      checks: found.checks.map(({ name }) => ({ name, state: 'unknown', detail: checkMessages.expired() })),
-    };
+    const { checks } = of(connectionId);
+    if (checks === null || isOutdated(connectionId)) return undefined;
+    return checks.members.find(({ addresses }) => addresses.includes(address))?.verdict ?? checks.fallback;
   }
 
-  return { of, update, clear, findVerdict };
+  return { of, isOutdated, update, checkAgain, clear, findVerdict };
 });

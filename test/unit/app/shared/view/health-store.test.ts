@@ -266,57 +266,57 @@ describe('a voter that begins to lag', () => {
     return { ...status, servers: [leader, { ...follower, lag: 0 }, third] };
   }
 
-  it('withdraws the stop verdicts immediately, and repeats the checks once', async () => {
-    await openConnection();
-    api.stub('maintenance.stopChecks', () => ({ atMs: 0, members: [], fallback: null }));
-    const countChecks = () => api.calls.filter(({ name }) => name === 'maintenance.stopChecks').length;
-    const store = useStopChecksStore();
-    await store.update(createStatus(0), false);
-    await store.update(createStatus(150, true), false);
-    expect(countChecks()).toBe(1);
-    const update = store.update(createStatus(3), false);
-    expect(store.of('c').checks).toBeNull();
-    await update;
-    await store.update(createStatus(5), false);
-    expect(store.of('c').checks).not.toBeNull();
-    expect(countChecks()).toBe(2);
-  });
-
-  it.each([
-    ['returns after it has ended', [300, 0], 205],
-    ['returns as a small lag', [3, 0], 3],
-    ['becomes large', [3], 205],
-  ])('withdraws the stop verdicts when its lag %s', async (_title, earlierLags, lag) => {
-    await openConnection();
-    api.stub('maintenance.stopChecks', () => ({ atMs: 0, members: [], fallback: null }));
-    const store = useStopChecksStore();
-    for (const earlierLag of earlierLags) await store.update(createStatus(earlierLag), false);
-    expect(store.of('c').checks).not.toBeNull();
-    const update = store.update(createStatus(lag), false);
-    expect(store.of('c').checks).toBeNull();
-    await update;
-    expect(store.of('c').checks).not.toBeNull();
-  });
-
-  it('discards the stop verdicts of a request that was in flight when the lag began', async () => {
-    await openConnection();
-    api.stub('maintenance.stopChecks', () => ({ atMs: 0, members: [], fallback: null }));
-    const store = useStopChecksStore();
-    await Promise.all([store.update(createStatus(0), false), store.update(createStatus(205), false)]);
-    expect(store.of('c').checks).toBeNull();
-    await store.update(createStatus(205), false);
-    expect(store.of('c').checks).not.toBeNull();
-  });
-
-  it('is not needed to withdraw a verdict, which expires without polls', async () => {
+  async function openStopChecks() {
     await openConnection();
     const verdict = { serverId: 1n, verdict: 'safe' as const, isLeader: false, checks: [] };
     api.stub('maintenance.stopChecks', () => ({ atMs: 0, members: [{ addresses: ['a'], verdict }], fallback: null }));
     const store = useStopChecksStore();
+    return {
+      store,
+      getVerdict: () => store.findVerdict('c', 'a')?.verdict,
+      countChecks: () => api.calls.filter(({ name }) => name === 'maintenance.stopChecks').length,
+    };
+  }
+
+  it.each([
+    ['begins', [0], 3],
+    ['returns after it has ended', [300, 0], 205],
+    ['returns as a small lag', [3, 0], 3],
+    ['becomes large', [3, 5], 205],
+  ])('withdraws the stop verdicts until the next request when its lag %s', async (_title, earlierLags, lag) => {
+    const { store, getVerdict, countChecks } = await openStopChecks();
+    for (const earlierLag of earlierLags) await store.update(createStatus(earlierLag), false);
+    expect(getVerdict()).toBe('safe');
+    for (const laterLag of [lag, 0]) {
+      await store.update(createStatus(laterLag), false);
+      expect([getVerdict(), countChecks()]).toEqual([undefined, 1]);
+    }
+    const update = store.update(createStatus(lag), true);
+    expect(getVerdict()).toBeUndefined();
+    await update;
+    expect(getVerdict()).toBe('safe');
+  });
+
+  it('differs from an observer, whose lag leaves the stop verdicts valid', async () => {
+    const { store, getVerdict } = await openStopChecks();
+    for (const lag of [0, 150]) await store.update(createStatus(lag, true), false);
+    expect(getVerdict()).toBe('safe');
+  });
+
+  it('withdraws the stop verdicts of a request that was in flight when the lag began', async () => {
+    const { store, getVerdict } = await openStopChecks();
+    await Promise.all([store.update(createStatus(0), false), store.update(createStatus(205), false)]);
+    expect([getVerdict(), store.isOutdated('c')]).toEqual([undefined, true]);
+  });
+
+  it('is not needed to withdraw a verdict, which expires without a new check', async () => {
+    const { store, getVerdict, countChecks } = await openStopChecks();
     await store.update(createStatus(0), false);
-    expect(store.findVerdict('c', 'a')?.verdict).toBe('safe');
-    useAppStore().nowMs = Date.now() + 46_000;
-    expect(store.findVerdict('c', 'a')?.verdict).toBe('unknown');
+    const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 46_000);
+    onTestFinished(() => now.mockRestore());
+    useAppStore().nowMs = Date.now();
+    await store.update(createStatus(0), false);
+    expect([getVerdict(), countChecks()]).toEqual([undefined, 1]);
   });
 
   it('is named instead of the number of tolerated failures', async () => {

@@ -17,7 +17,6 @@ export const checkTranslations: BackendTranslations<typeof checkMessages> = {
     name: '{name}',
     offline: '{name} 未在处理请求',
     behind: '{name} 未同步',
-    expired: '上次检查已过期。请刷新以重新检查',
     noAddress: '未找到服务器 {id}，它已宕机或无法从本机访问。请将它的客户端地址加入连接字符串',
     noStatus: '{name} 的状态未知（{reason}）',
     noServer: '没有服务器报告状态（{reason}）',
