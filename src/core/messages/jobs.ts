@@ -59,6 +59,8 @@ export const jobMessages = defineMessages('job', {
     'the exclusion {pattern} matches no znode, but nearly matches {path}. Patterns are case-sensitive and relative to the root of the subtree. To exclude that znode, use {path}',
   importWithoutVersions:
     'this source has no znode versions, so it cannot show which znodes have changed since the export. Preview the differences, and then overwrite or skip the existing znodes',
+  importMayRecreate:
+    'another client may have deleted {path}: its parent may have lost children, and this source has no znode versions to show which. To create it anyway, use the policy "skip"',
   importPartial:
     'cannot delete extra znodes, because the export omitted znodes that were not selected or not readable. Import the file without deleting extra znodes',
   archiveElsewhere:

@@ -23,6 +23,7 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - strayFile: a new znode comes from a file that git ignores, or that an editor or the system created.
  * - lineEndings: a file in a folder differs from its znode only in its line endings.
  * - exposesValue: a new znode may have the value of a private znode, but inherits an ACL with more readers.
+ * - replacesPrivate: a new znode inherits more readers than an extra private znode has, but their values differ.
  * - erasesData: the znode loses its data only because its folder has no data file.
  * - unmatchedExclusion: an exclusion matches no znode. The warning has patterns instead of paths.
  * - keptAsTyped: the znode has the text of a configuration file, which Spring would convert if it read that file.
@@ -36,6 +37,7 @@ export const ADDED_WARNING_KINDS = [
   'strayFile',
   'lineEndings',
   'exposesValue',
+  'replacesPrivate',
   'erasesData',
   'unmatchedExclusion',
   'keptAsTyped',
@@ -83,7 +85,14 @@ const DELETION_WARNING_KINDS = [
   'notRestorable',
 ] as const;
 
-export const JOB_WARNING_KINDS = [...WRITE_WARNING_KINDS, ...DELETION_WARNING_KINDS] as const;
+/**
+ * The kinds of warning that only a command's dry run reports.
+ * - needsAuth: the session has no credentials, and an ACL forbids the write.
+ * - permissionUnknown: the parent of a new znode is unreadable, so the create may be forbidden.
+ */
+const PREVIEW_WARNING_KINDS = ['needsAuth', 'permissionUnknown'] as const;
+
+export const JOB_WARNING_KINDS = [...WRITE_WARNING_KINDS, ...DELETION_WARNING_KINDS, ...PREVIEW_WARNING_KINDS] as const;
 export type JobWarningKind = (typeof JOB_WARNING_KINDS)[number];
 
 export const isWriteWarningKind = (kind: JobWarningKind): kind is (typeof WRITE_WARNING_KINDS)[number] =>

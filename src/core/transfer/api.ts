@@ -147,7 +147,13 @@ export type JobSpec =
       readonly review?: 'list' | ReviewSelection | undefined;
       readonly archive?: ExportOutput | undefined;
     })
-  | { readonly kind: 'delete'; readonly at: LiveSubtreeRef; readonly archive?: ExportOutput | undefined }
+  | {
+      readonly kind: 'delete';
+      readonly at: LiveSubtreeRef;
+      /** Deletes only this znode, and is refused if it has children. */
+      readonly isLeaf?: true | undefined;
+      readonly archive?: ExportOutput | undefined;
+    }
   | MatchDeletionSpec
   | {
       readonly kind: 'setAcl';
@@ -213,6 +219,8 @@ export interface JobNodeResult {
   /** The path relative to the job's root. */
   readonly path: string;
   readonly action: TransferZnodeAction;
+  /** The write that a dry run reports as failed, because an ACL forbids it. */
+  readonly plannedAction?: TransferZnodeAction | undefined;
   readonly differences: readonly NodeDifference[];
   readonly reason: TransferZnodeActionReason | null;
   /** A human-readable message from the server or the client. */
@@ -325,7 +333,7 @@ export interface TransferJobDeps {
    * resumed job first reports the results that it had logged, such as skipped and failed znodes.
    */
   readonly onItems: (items: readonly JobNodeResult[]) => void;
-  /** Receives the warnings of a batch before it is written. Only a filtered deletion and a job with `planCheck` call it. */
+  /** Receives the warnings of a batch before it is written. Only deletions and jobs with `planCheck` call it. */
   readonly onWarnings?: ((warnings: readonly JobWarning[]) => void) | undefined;
   readonly planCheck?: WritePlanCheck | undefined;
   readonly confirmLocalDeletion?: LocalDeletionConfirmer | undefined;
@@ -366,8 +374,10 @@ export interface WritePlanSummary {
 export interface WritePlanCheck {
   /** Whether the user has accepted such ACLs in advance. */
   readonly acceptsAcls: boolean;
-  /** Whether `confirm` asks the user. The plan then includes those znodes, with warnings. */
+  /** Whether `confirm` asks the user. The plan then includes those znodes, and a conflict ends the job. */
   readonly asks: boolean;
+  /** Whether to plan even a script's large job into an empty target. */
+  readonly isRequired?: boolean;
   /** Receives the planned results. */
   onItems(items: readonly JobNodeResult[]): void;
   /** Returns whether the user has accepted those ACLs, or throws to end the job. A resumed job plans only its rest. */

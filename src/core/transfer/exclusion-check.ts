@@ -34,19 +34,35 @@ function listNames(run: TransferJobRun, side: LiveSubtreeRef) {
   );
 }
 
-/**
- * Lists the subtrees until each pattern has matched. Those that never do become a warning of the job.
- *
- * @param sides A file must be opened. A side that is not listed only contributes the name of its root.
- * @throws UsageError BadOptions if a pattern matches nothing, but another spelling of it does.
- */
-export async function checkExclusions(
-  run: TransferJobRun,
-  sides: readonly { readonly side: SubtreeRef; readonly opened?: OpenedSubtree; readonly isListed?: boolean }[],
-  writes = false,
-): Promise<void> {
+/** A file must be opened. A side that is not listed only contributes the name of its root. */
+type Sides = readonly { readonly side: SubtreeRef; readonly opened?: OpenedSubtree; readonly isListed?: boolean }[];
+
+export interface ExclusionCheck {
+  /** Whether a pattern looks misspelled. */
+  readonly isSuspect: boolean;
+  /**
+   * Makes the patterns without a match a warning of the job.
+   *
+   * @param hasReadAll Whether the job has read its sides. Otherwise they are listed until each pattern has matched.
+   * @throws UsageError BadOptions if a pattern matches nothing, but another spelling of it does.
+   */
+  finish(hasReadAll: boolean): Promise<void>;
+}
+
+/** Checks the exclusions of a job that only reads, before it starts. Throws like `ExclusionCheck.finish`. */
+export async function checkExclusions(run: TransferJobRun, sides: Sides): Promise<void> {
+  const check = await watchExclusions(run, sides);
+  if (check === null) return;
+  for (const { side } of check.isSuspect ? [] : sides)
+    if (side.kind === 'live' && ((await run.countSubtree(side)) ?? 0) > MAX_UNSUSPECTED_ZNODES)
+      return run.exclusions.unmatched.forEach((state) => (state.nearlyMatches = null));
+  await check.finish(false);
+}
+
+/** Tests each pattern and its other spellings on the paths that the job reads from now on. */
+export async function watchExclusions(run: TransferJobRun, sides: Sides): Promise<ExclusionCheck | null> {
   const { exclude = [] } = run.options;
-  if (exclude.length === 0) return;
+  if (exclude.length === 0) return null;
   const { unmatched } = run.exclusions;
   const paths = sides.flatMap(({ side }) => (side.kind === 'live' ? [side.path] : []));
   const roots: string[] = [];
@@ -58,30 +74,37 @@ export async function checkExclusions(
     );
   const derived = exclude.flatMap((pattern) => addRelativePatterns([pattern], paths).slice(1));
   const typed = exclude.filter((pattern) => !derived.includes(pattern));
-  const checks = typed.map((pattern) => {
+  let isSuspect = false;
+  for (const pattern of typed) {
     const forms = addRelativePatterns([pattern], paths);
     const respellings = listRespellings(pattern, roots).filter((each) => !forms.includes(each));
-    unmatched.set(pattern, createExclusionMatcher(forms));
     const nearlyMatches = createExclusionMatcher([...forms, ...respellings], true);
-    return { pattern, isSuspect: respellings.length > 0, nearlyMatches };
-  });
-  const isThorough = writes || checks.some(({ isSuspect }) => isSuspect);
-  for (const { side } of isThorough ? [] : sides)
-    if (side.kind === 'live' && ((await run.countSubtree(side)) ?? 0) > MAX_UNSUSPECTED_ZNODES) return;
-  const nearMisses = new Map<string, string>();
-  for (const { side, opened } of sides.filter(({ isListed }) => isListed !== false)) {
-    for await (const batch of side.kind === 'live' ? listNames(run, side) : (opened?.source.read(null) ?? [])) {
-      for (const { path } of batch) {
-        if (unmatched.size === 0) return;
-        if (side.kind === 'live' && !run.canStepImmediately()) await run.step();
-        for (const { pattern, nearlyMatches } of checks)
-          if (!nearMisses.has(pattern) && nearlyMatches(path) && !run.exclusions.has(path))
-            nearMisses.set(pattern, path);
-      }
-    }
+    unmatched.set(pattern, { matches: createExclusionMatcher(forms), nearlyMatches });
+    isSuspect ||= respellings.length > 0;
   }
-  for (const [pattern, path] of nearMisses)
-    if (unmatched.has(pattern))
-      throw new UsageError('BadOptions', jobMessages.exclusionNearMiss({ pattern, path: toAbsolutePath('/', path) }));
-  for (const pattern of sides.flatMap(({ opened }) => opened?.file?.metadata.excluded ?? [])) unmatched.delete(pattern);
+  return {
+    isSuspect,
+    async finish(hasReadAll) {
+      if (!hasReadAll) await listUntilMatched(run, sides);
+      for (const [pattern, state] of unmatched) {
+        state.nearlyMatches = null;
+        if (state.nearMiss !== undefined)
+          throw new UsageError(
+            'BadOptions',
+            jobMessages.exclusionNearMiss({ pattern, path: toAbsolutePath('/', state.nearMiss) }),
+          );
+      }
+      for (const pattern of sides.flatMap(({ opened }) => opened?.file?.metadata.excluded ?? []))
+        unmatched.delete(pattern);
+    },
+  };
+}
+
+async function listUntilMatched(run: TransferJobRun, sides: Sides): Promise<void> {
+  for (const { side, opened } of sides.filter(({ isListed }) => isListed !== false))
+    for await (const batch of side.kind === 'live' ? listNames(run, side) : (opened?.source.read(null) ?? []))
+      for (const _entry of batch) {
+        if (run.exclusions.unmatched.size === 0) return;
+        if (side.kind === 'live' && !run.canStepImmediately()) await run.step();
+      }
 }

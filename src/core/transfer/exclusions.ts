@@ -49,11 +49,18 @@ export function createExclusionMatcher(patterns: readonly string[], ignoreCase =
   return (relative) => relative !== '' && globs.some((glob) => glob.find(`/${relative}/`) !== null);
 }
 
+interface UnmatchedPattern {
+  readonly matches: ExclusionMatcher;
+  /** Tests the other spellings of the pattern, until the job has checked for near misses. */
+  nearlyMatches: ExclusionMatcher | null;
+  nearMiss?: string;
+}
+
 /** The exclusions of a job. They apply to all its subtrees, so add them before the job reads any of those. */
 export class JobExclusions {
   readonly #matchers: ExclusionMatcher[] = [];
-  /** The user's patterns that have not matched a znode yet. `checkExclusions` adds them. */
-  readonly unmatched = new Map<string, ExclusionMatcher>();
+  /** The user's patterns that have not matched a znode yet. `watchExclusions` adds them. */
+  readonly unmatched = new Map<string, UnmatchedPattern>();
 
   constructor(patterns: readonly string[] = []) {
     if (patterns.length > 0) this.add(createExclusionMatcher(patterns));
@@ -64,9 +71,12 @@ export class JobExclusions {
   }
 
   readonly has: ExclusionMatcher = (relative) => {
-    if (relative === '' || !this.#matchers.some((matches) => matches(relative))) return false;
-    for (const [pattern, matches] of this.unmatched) if (matches(relative)) this.unmatched.delete(pattern);
-    return true;
+    const isExcluded = relative !== '' && this.#matchers.some((matches) => matches(relative));
+    for (const [pattern, state] of this.unmatched) {
+      if (isExcluded && state.matches(relative)) this.unmatched.delete(pattern);
+      if (!isExcluded && state.nearlyMatches?.(relative) === true) state.nearMiss ??= relative;
+    }
+    return isExcluded;
   };
 
   /** Replaces each excluded subtree of a file with one skipped entry. A live walk does that itself, without reading. */

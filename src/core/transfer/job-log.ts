@@ -127,7 +127,7 @@ export class JobResumeLog {
   }
 
   /**
-   * Reads an existing log, or starts a new one. A log without a header only hands over the archive of another job.
+   * Reads an existing log, or starts a new one. Release b38d5c57 can leave one that has only an archive line.
    *
    * @throws UsageError LogMismatch if the log belongs to another job, or FileFailed if it cannot be read.
    */

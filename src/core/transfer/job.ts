@@ -97,6 +97,7 @@ const NON_RESUMABLE_CODES = new Set([
   'LogMismatch',
   'BadPath',
   'BadOptions',
+  'InvalidParams',
   'NoNode',
   'NothingWritten',
   'NotConsistent',

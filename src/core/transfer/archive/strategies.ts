@@ -38,7 +38,10 @@ export function createRestoreStrategy(rules: WriteDecisionRules, tools: Transfer
       const current = asNodeRecord(b);
       if (write?.action === 'create') {
         const isChanged =
-          current !== null && (!isWrittenZnode(a, current) || hashNodeData(tools, current.data) !== write.dataHash);
+          current !== null &&
+          (!isWrittenZnode(a, current) ||
+            hashNodeData(tools, current.data) !== write.dataHash ||
+            hasLaterAcl(a, current));
         return rules.removeExtra && keepsLaterChanges && isChanged
           ? skipChanged(false)
           : copy.choose(path, null, b, false);
@@ -59,6 +62,12 @@ export function createRestoreStrategy(rules: WriteDecisionRules, tools: Transfer
     },
   };
 }
+
+/** Whether another client has set the ACL of a znode that the archived job created. */
+const hasLaterAcl = (created: NodeRecord, current: NodeRecord): boolean =>
+  created.write?.aclHash === undefined &&
+  (current.stat?.aversion ?? 0) > 0 &&
+  compareNodeRecords(created, current, { kinds: false, acl: true }).differences.includes('acl');
 
 /** Returns false if the current znode is certainly not the one that the archived job created or updated. */
 function isWrittenZnode({ write, stat: old }: NodeRecord, { stat }: NodeRecord): boolean {

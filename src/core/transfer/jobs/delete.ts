@@ -3,6 +3,8 @@
  * parents.
  */
 
+import { UsageError } from '../../model/errors.ts';
+import { isEphemeralStat } from '../../model/stat.ts';
 import { findExcludedAncestors } from '../../model/path-exclusions.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
@@ -10,6 +12,7 @@ import { toAbsolutePath } from '../../model/relative-path.ts';
 import { openSubtreeForReading, type SubtreeReadOptions } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
+import { NodeReader } from '../walk/node-reader.ts';
 import { toOneSidedEntryPairs } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
 import { createAclChangeStrategy, createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
@@ -18,17 +21,36 @@ type SetAclSpec = Extract<JobSpec, { kind: 'setAcl' }>;
 
 export async function runDeleteJob(
   run: TransferJobRun,
-  { at }: Extract<JobSpec, { kind: 'delete' }>,
+  { at, isLeaf }: Extract<JobSpec, { kind: 'delete' }>,
   checkpoint: JobCheckpoint | null,
 ): Promise<void> {
   throwIfRootPath(at.path, 'deleted');
+  if (isLeaf) await checkLeaf(run, at);
   await applyToSubtree(
     run,
     at,
     createDeleteStrategy(run.options.ephemerals, run.deps.before !== null),
     checkpoint,
-    'unread',
+    // A child that appears after the check is never read, and makes the server refuse the deletion.
+    { needsRoot: 'unread', ...(isLeaf && { within: () => false, nodesTotal: 1 }) },
   );
+}
+
+/** Only the command line deletes a single znode with a job, so the messages name its options. */
+async function checkLeaf(run: TransferJobRun, at: LiveSubtreeRef): Promise<void> {
+  throwIfSystemPath(await run.prepare(at), at.path);
+  const head = await new NodeReader(run.endpoint(at), true).readMetadata(at.path);
+  const isArchived = run.deps.before !== null;
+  const refuse = (problem: string) => new UsageError('InvalidParams', `${at.path} ${problem}`);
+  if (head.absent === 'unreadable' && isArchived)
+    throw refuse('is unreadable (NoAuth), so its deletion could not be undone. Add credentials, or use --no-archive');
+  if (head.absent !== null) return;
+  if (head.stat.numChildren > 0) throw refuse('has children. To delete them too, add --recursive');
+  const isEphemeral = isEphemeralStat(head.stat);
+  if (isEphemeral && !run.options.ephemerals)
+    throw refuse('is ephemeral, so it belongs to a live session. To delete it, add --ephemerals');
+  if (isArchived && (isEphemeral || head.masked))
+    run.deps.onWarnings?.([{ kind: 'notRestorable', count: 1, paths: [at.path] }]);
 }
 
 export async function runSetAclJob(
@@ -43,7 +65,7 @@ export async function runSetAclJob(
     findExcludedAncestors(excluded, toAbsolutePath(spec.at.path, path)).length > 0
       ? null
       : strategy.choose(path, a, b, isOwnChange);
-  await applyToSubtree(run, spec.at, { ...strategy, choose }, checkpoint, true);
+  await applyToSubtree(run, spec.at, { ...strategy, choose }, checkpoint, { needsRoot: true });
 }
 
 async function applyToSubtree(
@@ -51,7 +73,7 @@ async function applyToSubtree(
   at: LiveSubtreeRef,
   strategy: NodeWriteStrategy,
   checkpoint: JobCheckpoint | null,
-  root: SubtreeReadOptions['needsRoot'],
+  scope: Pick<SubtreeReadOptions, 'needsRoot' | 'within' | 'nodesTotal'>,
 ): Promise<void> {
   throwIfSystemPath(await run.prepare(at), at.path);
   const { data, acl } = strategy;
@@ -60,7 +82,8 @@ async function applyToSubtree(
     data,
     acl,
     ephemerals: true,
-    needsRoot: run.resumed ? false : root,
+    ...scope,
+    needsRoot: !run.resumed && scope.needsRoot,
   });
   run.begin('running', nodesTotal, checkpoint?.nodes ?? 0);
   await executeWritePlan(run, toOneSidedEntryPairs(source.read(checkpoint?.at ?? null), 'b'), {

@@ -23,24 +23,33 @@ import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { DeniedWritePredictor } from '../write/denied-writes.ts';
 import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
 import { ExtraZnodeQueue, keepExtraZnodes } from '../write/extra-znodes.ts';
-import { keepLaterChanges } from '../write/later-changes.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import type { PrivateValueIndex } from '../write/private-values.ts';
 import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 import { guardUnstatedAcls } from '../write/unstated-acls.ts';
 
+/**
+ * The purpose of a pass.
+ * - write: a job that sends its writes, or a dry run that leaves permissions to the server.
+ * - plan, preview: a command's check before it writes, and its `--dry-run`. Both predict forbidden writes.
+ * - review: lists the writes for the user. It predicts nothing, because a server with skipACL accepts every write.
+ * - reviewed: makes the writes that the user has selected.
+ *
+ * For `acceptsAcls`, see `WritePlanCheck`.
+ */
+export type WriteMode =
+  | { readonly kind: 'write' | 'plan' | 'preview'; readonly acceptsAcls: boolean }
+  | { readonly kind: 'review' }
+  | { readonly kind: 'reviewed'; readonly selection: ReviewSelection };
+
 export interface WriteSubtreeOptions extends WriteOptions {
   readonly to: LiveSubtreeRef;
   readonly only: readonly SelectedTransferZnode[] | null;
   readonly from: JobCheckpoint | null;
   readonly counters: SequenceCounterCopier;
-  /** The zxid after which other clients' deletions and creations are kept. */
-  readonly exportZxid: bigint | null;
   readonly privateValues: PrivateValueIndex | null;
-  /** See `WritePlanCheck.acceptsAcls`. */
-  readonly acceptsAcls: boolean;
-  readonly review?: 'list' | ReviewSelection | undefined;
+  readonly mode: WriteMode;
   readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
 }
 
@@ -50,23 +59,24 @@ export async function writeSubtree(
   opened: OpenedSubtree,
   options: WriteSubtreeOptions,
 ): Promise<UncopiedNodeSummary> {
-  const { to, from, counters, review, privateValues } = options;
+  const { to, from, counters, mode, privateValues } = options;
   const acls = run.options.acl && opened.source.acls;
   const session = await run.endpoint(to).readIdentities();
-  const predictor = predictsDenials(run)
-    ? new DeniedWritePredictor(session, acls && policyAllowsRemoval(options.policy))
+  const predictor = predictsDenials(mode)
+    ? new DeniedWritePredictor(session, acls && policyAllowsRemoval(options.policy), mode.kind === 'preview')
     : null;
   const unpredicted = await createStrategy(run, opened, options, session);
   const strategy = predictor?.adapt(unpredicted) ?? unpredicted;
-  const selection = review === 'list' ? undefined : review;
+  const selection = mode.kind === 'reviewed' ? mode.selection : undefined;
   const plan = { target: to, strategy, acls, from, counters, selection };
   const read = (after: JobCheckpoint | null, isFirstPass: boolean): ZnodePairStream => {
-    const pairs = readPairs(run, opened, { ...options, from: after }, isFirstPass);
-    const checked = (isFirstPass && privateValues?.loadOnDemand(pairs)) || pairs;
+    const pairs = readPairs(run, opened, options, after?.at ?? null, isFirstPass);
+    const readAgain = (at: string | null) => readPairs(run, opened, options, at, false);
+    const checked = (isFirstPass && privateValues?.observe(pairs, readAgain)) || pairs;
     return predictor?.observe(checked, () => readParentAcl(run, to)) ?? checked;
   };
   // A review lists every deletion for the user to select, and a multi makes all of its writes or none.
-  if (!options.removeExtra || review === 'list' || selection?.atomic === true)
+  if (!options.removeExtra || mode.kind === 'review' || selection?.atomic === true)
     return executeWritePlan(run, read(from, true), plan);
 
   const extras = new ExtraZnodeQueue(session, acls, from !== null);
@@ -90,8 +100,7 @@ export async function writeSubtree(
   return missing;
 }
 
-/** A review does not, because a server with skipACL accepts these writes, and the user could not select them. */
-const predictsDenials = ({ options, deps }: TransferJobRun): boolean => options.dryRun && deps.planCheck !== undefined;
+const predictsDenials = ({ kind }: WriteMode): boolean => kind === 'plan' || kind === 'preview';
 
 async function readParentAcl(run: TransferJobRun, to: LiveSubtreeRef): Promise<readonly Acl[] | null> {
   const head = await new NodeReader(run.endpoint(to), true).readMetadata(getParentPath(to.path) ?? '/');
@@ -104,7 +113,8 @@ async function createStrategy(
   options: WriteSubtreeOptions,
   session: SessionIdentities,
 ): Promise<NodeWriteStrategy> {
-  const { to, policy, removeExtra, only, review } = options;
+  const { to, policy, removeExtra, only, mode } = options;
+  const isReviewed = mode.kind === 'review' || mode.kind === 'reviewed';
   const acl = run.options.acl && source.acls;
   const rules = { policy, acl, removeExtra, kinds: false, isOwnChange: run.log.isOwnChange.bind(run.log) };
   let strategy =
@@ -112,34 +122,34 @@ async function createStrategy(
       ? ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined)
       : createRestoreStrategy(rules, run.deps.tools);
   const format = file?.metadata.format;
-  if (isConfigFormat(format)) strategy = ignoreConfigFileLosses(strategy, format, review !== undefined);
-  if (format === 'dir' && (review !== undefined || !removeExtra))
-    strategy = guardUnstatedData(strategy, review !== undefined);
-  if (options.exportZxid !== null) strategy = keepLaterChanges(strategy, options.exportZxid);
+  if (isConfigFormat(format)) strategy = ignoreConfigFileLosses(strategy, format, isReviewed);
+  if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
   strategy = options.adaptStrategy?.(strategy) ?? strategy;
   const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
-  if (review === 'list')
+  if (mode.kind === 'review')
     strategy = describeWritesForReview(strategy, tokenRules, (await run.prepare(to)).chroot + to.path);
-  else if (review !== undefined) strategy = limitToReviewedWrites(strategy, tokenRules, review, rules.isOwnChange);
-  return guardUnstatedAcls(strategy, options.privateValues, session, !options.acceptsAcls);
+  else if (mode.kind === 'reviewed')
+    strategy = limitToReviewedWrites(strategy, tokenRules, mode.selection, rules.isOwnChange);
+  return guardUnstatedAcls(strategy, options.privateValues, session, !isReviewed && !mode.acceptsAcls);
 }
 
 function readPairs(
   run: TransferJobRun,
   { source, file, incompleteParents }: OpenedSubtree,
   options: WriteSubtreeOptions,
+  after: string | null,
   isFirstPass: boolean,
 ): ZnodePairStream {
-  const { to, removeExtra, only, from, counters } = options;
-  const stored = adaptEntriesToTargetStorage(run, to, source.read(from?.at ?? null));
+  const { to, removeExtra, only, counters } = options;
+  const stored = adaptEntriesToTargetStorage(run, to, source.read(after));
   const entries = filterSelectedEntries(countChanged(isFirstPass ? run : null, stored), only);
   // Undo needs the ACL of each deleted znode, and a preview must say if it is hidden, even if ACLs are not copied.
-  const savesAcl = removeExtra && (run.deps.before !== null || run.options.dryRun);
-  const acl = (run.options.acl && source.acls) || savesAcl || predictsDenials(run);
+  const savesAcl = removeExtra && (run.deps.before !== null || run.options.dryRun || options.privateValues !== null);
+  const acl = (run.options.acl && source.acls) || savesAcl || predictsDenials(options.mode);
   // A change archive names the znodes to delete, so the rest of the target is never read.
   const pairs =
     removeExtra && file?.metadata.changes === undefined
-      ? pairWithWholeTarget(run, entries, options, acl)
+      ? pairWithWholeTarget(run, entries, options, after, acl)
       : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
   return markOmittedZnodes(isFirstPass ? counters.observe(pairs) : pairs, 'a', incompleteParents);
 }
@@ -166,7 +176,8 @@ const isUnreadable = ({ b }: ZnodeEntryPair): boolean => b !== null && isSkipped
 async function* pairWithWholeTarget(
   run: TransferJobRun,
   entries: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
-  { to, only, from }: WriteSubtreeOptions,
+  { to, only }: WriteSubtreeOptions,
+  after: string | null,
   acl: boolean,
 ): AsyncGenerator<readonly ZnodeEntryPair[]> {
   const options = {
@@ -179,7 +190,7 @@ async function* pairWithWholeTarget(
     since: null,
   };
   const walk = new LiveSubtreeWalker(run.endpoint(to), to.path, options);
-  const existing = filterSelectedEntries(dropVanished(walk.read(from?.at ?? null)), only);
+  const existing = filterSelectedEntries(dropVanished(walk.read(after)), only);
   const readZnode = createNodeRereader(run, to, options);
   let unreadable: string | null = null;
   // The walk cannot list the descendants of an unreadable znode, but they may exist and be readable.

@@ -14,7 +14,7 @@ import { assertArchiveTarget } from '../archive/archive-target.ts';
 import { warnAboutConvertedKeys } from '../config-files/job-rules.ts';
 import { validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
-import { checkExclusions } from '../exclusion-check.ts';
+import { watchExclusions, type ExclusionCheck } from '../exclusion-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { selectMappedTargets } from '../mapped-subtrees.ts';
 import { pickWriteOptions, policyAllowsRemoval } from '../options.ts';
@@ -33,15 +33,16 @@ import { excludeStrayFiles } from '../stray-files.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { createMissingParents, deleteCreatedParents } from '../write/create-parents.ts';
-import { findOwnExportZxid } from '../write/later-changes.ts';
+import { findOwnExportZxid, keepLaterChanges, rejectPossibleReverts } from '../write/later-changes.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
-import { writeSubtree, type WriteSubtreeOptions } from './write-subtree.ts';
+import type { NodeWriteStrategy } from '../write/strategy.ts';
+import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-subtree.ts';
 
 /** Planning a file of this size for an empty target takes no noticeable time. */
 const SMALL_FILE_ZNODES = 10_000;
 
-type PlanFn = (dryRun: TransferJobRun, acceptsAcls: boolean) => Promise<void>;
+type PlanFn = (dryRun: TransferJobRun, pass: Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy'>) => Promise<void>;
 type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> & Pick<WriteSubtreeOptions, 'adaptStrategy'>;
 
 export async function runWriteJob(
@@ -167,7 +168,13 @@ export async function copySubtree(
   const { acl, ephemerals } = run.options;
   const parts = { data: true, acl, ephemerals, includesCreated: true, counterpart: to };
   const opened = await openSubtreeForReading(run, from, { ...parts, ...scope, needsRoot: true });
-  await validateSource(run, opened, { ...spec, only }, checkpoint !== null);
+  const isWholeJob = only === null && checkpoint === null && typeof spec.review !== 'object';
+  const sides = [
+    { side: from, opened },
+    { side: to, isListed: spec.removeExtra },
+  ];
+  const exclusions = isWholeJob ? await watchExclusions(run, sides) : null;
+  await validateSource(run, opened, { ...spec, only });
   if (checkpoint === null) await warnAboutConvertedKeys(run, opened, only, to.path);
   const exportZxid =
     from.kind === 'file' && spec.policy === 'unchanged' ? await findOwnExportZxid(run, opened, from.below, to) : null;
@@ -177,30 +184,35 @@ export async function copySubtree(
   const targetNodes = spec.removeExtra && seesPart ? await run.countSubtree(to) : null;
   // Without `acl`, the user has chosen the ACL of new znodes. A review has already checked those that it listed.
   const checksValues = acl && (typeof spec.review !== 'object' || spec.review.createsAfter !== null);
-  const privateValues = checksValues ? new PrivateValueIndex(run, opened, to, spec.removeExtra && !seesPart) : null;
-  const options = { ...spec, only, from: checkpoint, exportZxid, privateValues };
+  const privateValues = checksValues
+    ? new PrivateValueIndex(run, opened.source, to, spec.removeExtra && !seesPart)
+    : null;
+  const options = { ...spec, only, from: checkpoint, privateValues };
+  // Only a move has its own `adaptStrategy`, and its source is never a file.
+  if (exportZxid !== null) options.adaptStrategy = (strategy) => keepLaterChanges(strategy, exportZxid);
   const measureTarget = (pass: TransferJobRun): void => {
     if (spec.removeExtra && pass.report.counts.remove > 0)
       pass.targetNodes = (targetNodes ?? countComparedZnodes(pass)) - 1;
   };
-  const plan: PlanFn = async (dryRun, accepts) => {
+  const plan: PlanFn = async (dryRun, pass) => {
     const predicted = new SequenceCounterCopier(dryRun, from, to, counters.keeps);
     // A dry run must not make the postponed writes of the interrupted run.
     const rest = checkpoint && { ...checkpoint, postponed: [] };
-    await writeSubtree(dryRun, opened, { ...options, from: rest, counters: predicted, acceptsAcls: accepts });
+    await writeSubtree(dryRun, opened, { ...options, from: rest, counters: predicted, ...pass });
     // After a checkpoint, the plan covers only a part of the target, and the first run has confirmed the deletions.
     if (checkpoint === null) measureTarget(dryRun);
   };
   const lacksVersions = opened.file !== undefined && opened.file.metadata.format !== 'zooscope';
   if (spec.policy === 'unchanged' && lacksVersions && !run.resumed && typeof spec.review !== 'object')
-    await rejectDifferences(run, to, plan);
-  const acceptsAcls = checkpoint?.phase !== 'counters' && (await checkPlan(run, opened, to, plan));
+    await rejectDifferences(run, spec, plan);
+  const acceptsAcls = checkpoint?.phase !== 'counters' && (await checkPlan(run, opened, to, plan, exclusions));
   if (spec.parents === true) await createMissingParents(run, to);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
+  const write = () => writeSubtree(run, opened, { ...options, counters, mode: chooseMode(run, spec, acceptsAcls) });
   const missing =
     checkpoint?.phase === 'counters'
       ? { nodes: 0, first: null }
-      : await writeSubtree(run, opened, { ...options, counters, acceptsAcls });
+      : await finishAfter(write(), run.options.dryRun ? exclusions : null);
   measureTarget(run);
   // A review does not list the parents, so it keeps them.
   if (spec.removeExtra && only === null && spec.review === undefined)
@@ -214,22 +226,25 @@ export async function copySubtree(
   return { missing, counterFailures: counters.failures };
 }
 
-async function validateSource(
-  run: TransferJobRun,
-  opened: OpenedSubtree,
-  spec: CopySpec,
-  isResumed: boolean,
-): Promise<void> {
+function chooseMode({ options, deps }: TransferJobRun, { review }: CopySpec, acceptsAcls: boolean): WriteMode {
+  if (review !== undefined) return review === 'list' ? { kind: 'review' } : { kind: 'reviewed', selection: review };
+  return { kind: options.dryRun && deps.planCheck !== undefined ? 'preview' : 'write', acceptsAcls };
+}
+
+const isConflict = (error: unknown): boolean => error instanceof UsageError && error.code === 'Exists';
+
+/** Checks the exclusions against the paths that a dry run has read. */
+async function finishAfter<T>(pass: Promise<T>, exclusions: ExclusionCheck | null): Promise<T> {
+  const result = await pass.catch(async (error: unknown) => {
+    if (isConflict(error)) await exclusions?.finish(false);
+    throw error;
+  });
+  await exclusions?.finish(true);
+  return result;
+}
+
+async function validateSource(run: TransferJobRun, opened: OpenedSubtree, spec: CopySpec): Promise<void> {
   const { from, to, only, review } = spec;
-  if (only === null && !isResumed && typeof review !== 'object')
-    await checkExclusions(
-      run,
-      [
-        { side: from, opened },
-        { side: to, isListed: spec.removeExtra },
-      ],
-      true,
-    );
   await excludeStrayFiles(run, opened, [from, to], review !== undefined);
   if (from.kind !== 'file' || opened.file === undefined) return;
   const { targets } = opened.file.metadata;
@@ -257,16 +272,11 @@ async function isTargetEmpty(run: TransferJobRun, to: LiveSubtreeRef): Promise<b
   return numChildren === 0 || (to.path === '/' && numChildren === 1 && (await listChildNames(run, to)).length === 0);
 }
 
-/** Without versions, a difference may be the user's edit or another client's, so `unchanged` cannot decide it. */
-async function rejectDifferences(run: TransferJobRun, to: LiveSubtreeRef, plan: PlanFn): Promise<void> {
-  if (await isTargetEmpty(run, to)) return;
-  let differs = false;
-  const dryRun = run.createDryRun((items) => {
-    differs ||= items.some(({ action, reason }) => (action === 'leave' ? reason === 'changed' : action !== 'same'));
-  }, true);
-  await plan(dryRun, true);
-  dryRun.report.flush();
-  if (differs) throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
+async function rejectDifferences(run: TransferJobRun, spec: CopySpec, plan: PlanFn): Promise<void> {
+  if (await isTargetEmpty(run, spec.to)) return;
+  const adaptStrategy = (strategy: NodeWriteStrategy) => rejectPossibleReverts(strategy, spec.to.path);
+  const dryRun = run.createDryRun(() => undefined, true);
+  await plan(dryRun, { mode: chooseMode(run, spec, true), adaptStrategy });
 }
 
 /** Plans the whole job for `deps.planCheck`, and returns whether the job may write ACLs that nobody has stated. */
@@ -275,18 +285,23 @@ async function checkPlan(
   { file, nodesTotal }: OpenedSubtree,
   to: LiveSubtreeRef,
   plan: PlanFn,
+  exclusions: ExclusionCheck | null,
 ): Promise<boolean> {
   const check = run.deps.planCheck;
-  if (check === undefined || run.options.dryRun) return check?.acceptsAcls ?? true;
-  const isEmpty = await isTargetEmpty(run, to);
+  if (run.options.dryRun) return check?.acceptsAcls ?? true;
+  const isEmpty = check !== undefined && (await isTargetEmpty(run, to));
   const isQuick = file === undefined ? nodesTotal === 1 : file.nodes <= SMALL_FILE_ZNODES;
-  if (isEmpty && !check.asks && !isQuick) return check.acceptsAcls;
+  if (check === undefined || (isEmpty && !check.asks && !check.isRequired && !isQuick)) {
+    await exclusions?.finish(false);
+    return check?.acceptsAcls ?? true;
+  }
   run.begin('checking', nodesTotal);
   const readsEnsemble = !isEmpty || file === undefined;
   const dryRun = run.createDryRun((items) => check.onItems(items), readsEnsemble);
-  await plan(dryRun, check.acceptsAcls || check.asks).catch((error: unknown) => {
-    // The conflict is one of the plan's failures, and the real job stops at the same znode.
-    if (!(error instanceof UsageError) || error.code !== 'Exists') throw error;
+  const mode = { kind: 'plan', acceptsAcls: check.acceptsAcls || check.asks } as const;
+  await finishAfter(plan(dryRun, { mode }), exclusions).catch((error: unknown) => {
+    // Released scripts rely on the writes before the conflict, at which the real job stops too.
+    if (!isConflict(error) || check.asks) throw error;
   });
   const { report, warnings, targetNodes } = dryRun;
   report.flush();

@@ -15,6 +15,7 @@ import { aclExposesData, DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
 
 export interface NodeWriteDecision {
   readonly action: TransferZnodeAction;
+  readonly plannedAction?: TransferZnodeAction;
   readonly differences: readonly NodeDifference[];
   readonly reason: TransferZnodeActionReason | null;
   readonly message: string | null;

@@ -1,11 +1,13 @@
 /** Lets a dry run report the writes that the target's ACLs forbid. A real job sends them, and the server decides. */
 
-import type { SessionIdentities } from '../../model/acl-rights.ts';
+import { listAuthenticatedIdentities, type SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
+import type { JobNodeResult } from '../api.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
 import { aclExposesData, getSessionPermissions, getStatedAcl } from './acl-rules.ts';
+import { addReportWarnings } from './node-reports.ts';
 import { blocksWritesToChildren } from './plan-change.ts';
 import type { NodeWriteStrategy, WriteStrategyResult } from './strategy.ts';
 
@@ -13,20 +15,17 @@ type Permission = 'create' | 'delete' | 'write' | 'admin';
 /** Null if it is unknown. */
 type KnownAcl = readonly Acl[] | null;
 
-function describeDenial(missing: Permission) {
-  const object = missing === 'create' || missing === 'delete' ? 'its parent' : 'the znode';
-  const message = `this session has no ${missing.toUpperCase()} permission on ${object}`;
-  return { action: 'fail', reason: 'NoAuth', message } as const;
-}
-
 export class DeniedWritePredictor {
   readonly #session: SessionIdentities;
   readonly #overwritesAcls: boolean;
+  readonly #isPreview: boolean;
   /** The ACLs that the parent of a missing or existing znode has during the job. */
   readonly #parentAcls = new WeakMap<ZnodeRecordOrSkippedEntry, readonly KnownAcl[]>();
   #skipsAclChecks = false;
 
-  constructor(session: SessionIdentities, overwritesAcls: boolean) {
+  /** @param isPreview Whether no job follows on this session. */
+  constructor(session: SessionIdentities, overwritesAcls: boolean, isPreview: boolean) {
+    this.#isPreview = isPreview;
     this.#session = session;
     this.#overwritesAcls = overwritesAcls;
   }
@@ -60,16 +59,26 @@ export class DeniedWritePredictor {
         const missing = choice && b && this.#findMissingPermission(choice, b);
         return choice === null || missing === null
           ? choice
-          : { ...choice, decision: { ...choice.decision, ...describeDenial(missing) } };
+          : { ...choice, decision: this.#deny(choice.decision, missing) };
       },
       // The real job never sends a create that the strategy skips.
       reviewCreate: (path, planned, want, acl, source) => {
         const report = strategy.reviewCreate?.(path, planned, want, acl, source) ?? planned;
-        return report.action === 'create' && this.#isDeniedByParent(source, 'create')
-          ? { ...report, ...describeDenial('create') }
-          : report;
+        if (report.action !== 'create') return report;
+        if (this.#isDeniedByParent(source, 'create')) return this.#deny(report, 'create');
+        const isUnknown = this.#isPreview && this.#parentAcls.get(source)?.[0] === null;
+        return addReportWarnings(report, isUnknown ? ['permissionUnknown'] : []);
       },
     };
+  }
+
+  /** A preview without credentials, as for a pull request, shows the changes that a job with credentials would make. */
+  #deny<Write extends Pick<JobNodeResult, 'action' | 'warnings'>>(write: Write, missing: Permission): Write {
+    if (this.#isPreview && listAuthenticatedIdentities(this.#session).length === 0)
+      return { ...write, warnings: [...(write.warnings ?? []), 'needsAuth'] };
+    const object = missing === 'create' || missing === 'delete' ? 'its parent' : 'the znode';
+    const message = `this session has no ${missing.toUpperCase()} permission on ${object}`;
+    return { ...write, action: 'fail', plannedAction: write.action, reason: 'NoAuth', message };
   }
 
   /**

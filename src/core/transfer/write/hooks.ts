@@ -114,7 +114,7 @@ function reportZnode(
   step: NoRequestPlanStep | WriteStep,
   report: NodeWriteReport,
 ): void {
-  const { action, differences, reason, message, kind, dataLength, review } = report;
+  const { action, differences, reason, message, kind, dataLength, review, plannedAction } = report;
   const path = step.relative;
   const isWritten = action === 'create' || action === 'change' || action === 'remove';
   const warnings = isWritten || (action === 'same' && step.kind === 'note') ? report.warnings : undefined;
@@ -128,6 +128,6 @@ function reportZnode(
   const isSilent = (step.kind === 'note' && step.silent) || (action === 'same' && !listsIdentical);
   const item = { path, action, differences, reason, message, kind, dataLength, ...(warnings && { warnings }) };
   if (isSilent) run.report.count(action, leftOut ? reason : null);
-  else run.report.add(review === undefined ? item : { ...item, review }, leftOut);
+  else run.report.add({ ...item, ...(review && { review }), ...(plannedAction && { plannedAction }) }, leftOut);
   run.count(path, dataLength);
 }

@@ -2,6 +2,8 @@
 
 import { countDeletedChildren, isSameZnode } from '../../client/ensemble-fingerprint.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
+import { jobMessages } from '../../messages/jobs.ts';
+import { UsageError } from '../../model/errors.ts';
 import { getRelativeParent, splitRelativePath, toAbsolutePath } from '../../model/relative-path.ts';
 import { includesServer } from '../../model/server-address.ts';
 import { getParentPath } from '../../model/znode-path.ts';
@@ -43,6 +45,30 @@ export async function findOwnExportZxid(
   // The whole subtree may have been deleted. Its parent has then changed since the export, unlike on a rebuilt ensemble.
   if (!isSamePath || !includesServer(servers, server ?? '')) return null;
   return ((await readStat(getParentPath(to.path) ?? '/'))?.pzxid ?? 0n) > zxid ? zxid : null;
+}
+
+/**
+ * Without versions, a difference may be the user's edit or another client's. Only a new child of a parent that has never
+ * lost one is certain to revert nothing. The strategy throws UsageError BadOptions for any other difference.
+ */
+export function rejectPossibleReverts(strategy: NodeWriteStrategy, root: string): NodeWriteStrategy {
+  /** For each depth, the last znode that has lost no child. */
+  const intactParents: string[] = [];
+  return {
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const choice = strategy.choose(path, a, b, isOwnChange);
+      const { action, reason } = choice?.decision ?? {};
+      const depth = splitRelativePath(path).length;
+      if (action === 'change' || action === 'remove' || reason === 'changed')
+        throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
+      if (action === 'create' && intactParents[depth - 1] !== getRelativeParent(path))
+        throw new UsageError('BadOptions', jobMessages.importMayRecreate({ path: toAbsolutePath(root, path) }));
+      const now = getStat(b);
+      if (action === 'create' || (now !== null && countDeletedChildren(now) === 0)) intactParents[depth] = path;
+      return choice;
+    },
+  };
 }
 
 /** Makes a strategy neither recreate the znodes that were deleted after `zxid`, nor delete those written after it. */

@@ -26,12 +26,13 @@ export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
 }
 
 export function toNodeWriteReport(
-  { action, differences, reason, message, warnings, review }: NodeWriteDecision,
+  { action, plannedAction, differences, reason, message, warnings, review }: NodeWriteDecision,
   record: NodeRecord | null,
 ): NodeWriteReport {
   const dataLength = record?.data?.length ?? record?.stat?.dataLength ?? 0;
   return {
     action,
+    plannedAction,
     differences,
     reason,
     message,

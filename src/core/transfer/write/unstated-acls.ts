@@ -8,7 +8,7 @@ import { addReportWarnings } from './node-reports.ts';
 import type { PrivateValueIndex } from './private-values.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 
-const INHERITS = "but would inherit its parent's more permissive ACL";
+const EXPOSED = "the znode has the value of a private znode, but would inherit its parent's more permissive ACL";
 const HIDDEN = "the digest hashes in the znode's ACL are hidden without ADMIN permission, and a substitute ACL";
 
 function describeSubstituteHarm(
@@ -22,12 +22,6 @@ function describeSubstituteHarm(
   return addsReader(original, substitute) ? `${HIDDEN} would let this session's user read it` : null;
 }
 
-function describeExposure(values: PrivateValueIndex, path: string, data: Uint8Array | null, acl: readonly Acl[]) {
-  if (values.isExposedBy(data, acl)) return `the znode has the value of a private znode, ${INHERITS}`;
-  const renamed = values.findRenamed(path, data, acl);
-  return renamed === null ? null : `the znode may be the private znode ${renamed} under a new name, ${INHERITS}`;
-}
-
 /** @param skips Whether to skip such a znode. Otherwise it only gets a warning. */
 export function guardUnstatedAcls(
   strategy: NodeWriteStrategy,
@@ -39,11 +33,12 @@ export function guardUnstatedAcls(
     ...strategy,
     reviewCreate(path, planned, want, acl, source) {
       const isSubstitute = planned.reason === 'aclMasked';
-      const isInherited = !isSubstitute && want.defaultAcl === true;
-      const exposure = isInherited && privateValues ? describeExposure(privateValues, path, want.data, acl) : null;
-      const message = isSubstitute ? describeSubstituteHarm(source.acl, acl, session) : exposure;
+      const value = !isSubstitute && want.defaultAcl === true && want.data?.length ? want.data : null;
+      const isExposed = value !== null && privateValues?.isExposedBy(path, value, acl) === true;
+      const message = isSubstitute ? describeSubstituteHarm(source.acl, acl, session) : isExposed ? EXPOSED : null;
       if (skips && message !== null) return { ...planned, action: 'leave', reason: 'aclNotStated', message };
-      const report = exposure !== null ? addReportWarnings(planned, ['exposesValue']) : planned;
+      const mayBeExposed = value !== null && privateValues?.isWiderThanExtra(acl) === true;
+      const report = addReportWarnings(planned, isExposed ? ['exposesValue'] : mayBeExposed ? ['replacesPrivate'] : []);
       return strategy.reviewCreate?.(path, report, want, acl, source) ?? report;
     },
   };

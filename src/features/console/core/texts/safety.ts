@@ -64,6 +64,8 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The znodes {paths} ({nodes} in total) come from files that git ignores, or that an editor or the system created.',
   'warning.exposesValue':
     '{paths} ({nodes} in total) may have the value of a private znode under a more permissive ACL.',
+  'warning.replacesPrivate':
+    'More clients can read {paths} ({nodes} in total) than a private znode that the source lacks.',
   'warning.erasesData': 'The data of {paths} ({nodes} in total) is erased.',
   'warning.unmatchedExclusion': 'No znode matches {paths} ({nodes} in total).',
   'warning.keptAsTyped': 'Spring would convert the text of {paths} ({nodes} in total) if it read the file.',

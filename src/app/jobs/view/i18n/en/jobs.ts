@@ -141,6 +141,10 @@ export const jobsMessages = {
       '{n} new {n|znode comes from a file|znodes come from files} that git ignores, or that an editor or the system created: {paths}.',
     exposesValue:
       '{n} new {n|znode|znodes} may have the value of a private znode, but {n|inherits|inherit} a more permissive ACL: {paths}.',
+    replacesPrivate:
+      '{n} new {n|znode has|znodes have} more readers than a private znode that the source lacks: {paths}.',
+    needsAuth: 'Writing {n} {n|znode|znodes} needs credentials: {paths}.',
+    permissionUnknown: 'The permission to create {n} {n|znode|znodes} could not be checked: {paths}.',
     erasesData:
       'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
     unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
@@ -181,6 +185,9 @@ export const jobsMessages = {
     dataNotCompared: 'the file or folder does not store the data',
     strayFile: 'uploads a git-ignored or temporary file',
     exposesValue: 'may expose a private value',
+    replacesPrivate: 'may replace a private znode',
+    needsAuth: 'needs credentials',
+    permissionUnknown: 'permission not checked',
     erasesData: 'erases the data',
     unmatchedExclusion: 'matches no znode',
     keptAsTyped: 'kept as typed',

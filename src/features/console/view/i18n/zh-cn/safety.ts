@@ -53,6 +53,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.widerThanParent': '{paths} 的 ACL 可能比其父节点更宽松（共 {nodes} 个节点）。',
     'warning.strayFile': '{paths} 来自 git 忽略的文件，或编辑器、系统生成的文件（共 {nodes} 个节点）。',
     'warning.exposesValue': '{paths} 可能含有私有节点的值，但 ACL 更宽松（共 {nodes} 个节点）。',
+    'warning.replacesPrivate': '{paths} 的读取权限比来源中缺少的私有节点更宽松（共 {nodes} 个节点）。',
     'warning.erasesData': '{paths} 的数据会被清空（共 {nodes} 个节点）。',
     'warning.unmatchedExclusion': '{paths} 未匹配任何节点（共 {nodes} 条）。',
     'warning.keptAsTyped': 'Spring 直接读取该文件时会转换 {paths} 的文本（共 {nodes} 个节点）。',

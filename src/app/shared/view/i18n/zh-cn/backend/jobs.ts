@@ -52,6 +52,8 @@ export const job: BackendTranslations<typeof jobMessages> = {
       '排除规则 {pattern} 未匹配任何节点，但与 {path} 相近。规则区分大小写，且相对于子树的根节点。如需排除该节点，请使用 {path}',
     importWithoutVersions:
       '该来源不含节点版本，无法判断哪些节点在导出后发生了变化。请先预览差异，再选择覆盖或跳过现有节点',
+    importMayRecreate:
+      '{path} 可能已被其他客户端删除：其父节点可能删除过子节点，而该来源不含节点版本，无法判断是哪些。如仍要创建，请使用“skip”策略',
     importPartial: '导出时略过了未选中或不可读的节点，无法删除多余节点。请在导入时保留多余节点',
     archiveElsewhere:
       '该归档用于还原 {hosts} 上 {path} 的更改。请导入到该位置，或使用“跳过”冲突策略在其他位置查看归档的节点',
