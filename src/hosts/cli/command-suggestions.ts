@@ -32,6 +32,7 @@ const COMMAND_SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   sessions: ['session', 'clients', 'cons', 'watches'],
   set: ['put', 'write'],
   sh: ['shell', 'console', 'cli', 'zkcli', 'repl', 'connect', 'exec'],
+  undo: ['revert', 'rollback'],
   who: ['owner'],
 };
 

@@ -35,6 +35,7 @@ const COMMANDS = [
     names: ['export', 'import', 'copy', 'move', 'delete', 'diff'],
     load: async () => (await import('#features/transfer/cli/register.ts')).transferCli,
   },
+  { names: ['undo'], load: async () => (await import('./undo/register.ts')).undoCli },
   { names: ['sessions', 'who'], load: async () => (await import('#features/sessions/cli/register.ts')).sessionsCli },
   { names: ['top'], load: async () => (await import('#features/traffic/cli/register.ts')).trafficCli },
   { names: ['locks'], load: async () => (await import('#features/coordination/cli/register.ts')).coordinationCli },

@@ -36,17 +36,16 @@ const RECENT_MS = MS_PER_HOUR;
 const BLOCK_BYTES = 4096;
 const OWNER_ONLY = 0o700;
 /** A subfolder's name has its UTC time and its size, so pruning does not have to read any content. */
-const ENTRY_PATTERN = /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6}(?:-(\d+)k|(\.writes)?\.jsonl\.gz(\.part)?)$/;
+const ENTRY_PATTERN =
+  /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6,8}(?:-(\d+)k|\.json|(\.writes)?\.jsonl\.gz(\.part)?)$/;
 
 const toBlockBytes = (size: number): number => (Math.floor(size / BLOCK_BYTES) + 1) * BLOCK_BYTES;
-const createEntryName = (suffix: string): string =>
-  `${new Date().toISOString().replace(/:|\.\d+/g, '')}-${randomBytes(3).toString('hex')}${suffix}`;
+export const createEntryName = (suffix: string, idBytes = 3): string =>
+  `${new Date().toISOString().replace(/:|\.\d+/g, '')}-${randomBytes(idBytes).toString('hex')}${suffix}`;
 
 /** Returns the name for an archive without deleted znodes. Such archives only get the room that other entries leave. */
 export const toWritesArchivePath = (file: string): string =>
   file.replace(/(\.writes)?\.jsonl\.gz$/, '.writes.jsonl.gz');
-
-export const toDeletionsArchivePath = (file: string): string => file.replace(/\.writes(?=\.jsonl\.gz$)/, '');
 
 export class Trash {
   readonly #folder: string;

@@ -19,6 +19,8 @@ export const HistoryOperation = v.object({
   profileId: v.string(),
   /** Where the operation wrote. Operations recorded by older releases lack it. */
   target: v.optional(EnsembleTarget),
+  /** The arguments with which a command reached the target, for `zooscope undo`. They contain no credentials. */
+  connectArguments: v.optional(v.array(v.string())),
   kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo', 'create']),
   /** The affected znode, or the root of the affected subtree. */
   path: NodePathSchema,
@@ -51,7 +53,7 @@ export type HistoryOperation = v.InferOutput<typeof HistoryOperation>;
 export const isAtomicOperation = ({ atomic, renamedTo, moved }: HistoryOperation): boolean =>
   (atomic ?? renamedTo ?? moved) !== undefined;
 
-export type OperationOrigin = Pick<HistoryOperation, 'ensemble' | 'profileId' | 'target'>;
+export type OperationOrigin = Pick<HistoryOperation, 'ensemble' | 'profileId' | 'target' | 'connectArguments'>;
 
 export const HistoryEntry = v.object({
   /** The zero-based position of the entry in its operation. */

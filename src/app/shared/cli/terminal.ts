@@ -40,6 +40,10 @@ export const createControlCharEscapingPrinter =
   (text: string): void =>
     write(escapeControlCharacters(text));
 
+/** A CI job may have a pseudo-terminal, at which nobody answers. */
+export const isCi = (env: Readonly<Record<string, string | undefined>>): boolean =>
+  !/^(?:0|false)?$/i.test(env['CI'] ?? '');
+
 /** Returns the terminal of this process. Prompts are written to standard error. */
 export function createProcessTerminal(): Terminal {
   return {

@@ -4,11 +4,14 @@
  */
 
 import type { Translation } from '#core/base/keyed-message.ts';
+import { CONSOLE_TEXTS_EN } from '../core/texts/output.ts';
 import type { ConsoleTextKey } from '../service/texts/texts.ts';
 
 type Templates = Partial<Record<ConsoleTextKey, string>>;
 
 const SASL_OPTIONS = '--sasl USER or --kerberos';
+
+const UNDO_ADVICE_KEYS = ['undoConflict', 'undoAllOrNothing', 'undoInterrupted', 'undoUnconfirmed'] as const;
 
 const SH_TEMPLATES = {
   saslAcl: `The ACL of {path} names the SASL user {saslUser}. Digest credentials do not count as a SASL login. Connect with ${SASL_OPTIONS}.`,
@@ -27,7 +30,11 @@ const SINGLE_COMMAND_TEMPLATES = {
   noServer: 'Cannot connect to any server of {name}. Run "zooscope check" to check the servers.',
   sessionOver:
     'The session has ended ({reason}). Its ephemeral znodes and watches were removed. Run the command again.',
-  written: 'Saved as version {version}. To revert the change, run "undo --list" in "zooscope sh".',
+  written: 'Saved as version {version}.',
+  unknownOperation: 'Operation {id} was recorded for other servers than its connection has now.',
+  ...Object.fromEntries(
+    UNDO_ADVICE_KEYS.map((key) => [key, CONSOLE_TEXTS_EN[key].replaceAll('"undo ', '"zooscope undo ')]),
+  ),
 } satisfies Templates;
 
 export const SH_ADVICE: Translation = { language: 'en', templates: SH_TEMPLATES };

@@ -4,16 +4,13 @@
 
 import { setMaxListeners } from 'node:events';
 import { createReadStream } from 'node:fs';
-import { join } from 'node:path';
 import { addAbortSignal } from 'node:stream';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
 import { createNodeJsConsoleEnvironment, readStreamWithLimit } from '../node/console-machine.ts';
-import { createMultiProcessLogFolder } from '../node/shared-log.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeSha1Hasher } from '#platform/runtime/node-hash.ts';
-import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { Trash } from '#platform/files/trash.ts';
 import { toFileError } from '#platform/files/file-error.ts';
@@ -21,7 +18,7 @@ import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { describeCommandError, type CommandOutcome } from '../service/console-error.ts';
 import type { ConsolePlatformDeps } from '../service/ports.ts';
 import { ConsoleShell } from '../service/shell.ts';
-import { HISTORY_INDEX_FILE, UndoJournal } from '#app/history/service/journal.ts';
+import { getUndoId, isUndoable, openCommandLineJournal } from './journal.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import type { OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { checkPipedInput } from '#app/shared/cli/windows-pipes.ts';
@@ -79,19 +76,8 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
           maxBytes,
         ));
   let hasReportedEviction = false;
-  const journal = new UndoJournal({
-    // The command-line console has its own directory for the undo history, because only one process may write to the
-    // app's undo history.
-    folder: createMultiProcessLogFolder(
-      join(dataDirectory, 'console', 'history'),
-      (name) => name === HISTORY_INDEX_FILE,
-    ),
-    base64: nodeJsTransferPlatformUtils.base64,
-    clock: nodeJsClock,
-    random: cryptoRandomGenerator,
+  const journal = openCommandLineJournal(dataDirectory, {
     logger,
-    onChanged: () => undefined,
-    onForgotten: () => undefined,
     onEvicted({ text }) {
       // Once the history is full, each further write of a long script would repeat the notice.
       const isInteractive = readsCommandsFromStdin(command) && terminal.isTty;
@@ -243,6 +229,13 @@ async function runScript(
   return firstFailure;
 }
 
+async function printUndoCommand({ state }: ConsoleShell, stderr: RunShOptions['stderr']): Promise<void> {
+  const operationId = state.writes.at(-1)?.operationId;
+  // The write has been made, so an unreadable record must not fail the command.
+  if (operationId != null && (await isUndoable(state.host.journal, operationId).catch(() => false)))
+    stderr(`To undo this, run:\n  zooscope undo ${getUndoId({ operationId })}\n`);
+}
+
 /** Runs `zooscope sh` and returns the exit code. */
 export async function runShCommand(options: RunShOptions): Promise<number> {
   const { command, terminal, stderr, reportError } = options;
@@ -264,6 +257,7 @@ export async function runShCommand(options: RunShOptions): Promise<number> {
       : readsCommandsFromStdin(command) && terminal.isTty
         ? runInteractive(shell, output, interrupts)
         : runScript(shell, options, signal));
+    if (command.kind === 'basic' && !command.at.json) await printUndoCommand(shell, stderr);
     return signal.aborted ? interrupts.exitCode : EXIT_CODES[outcome];
   } catch (error) {
     if (signal.aborted) return interrupts.exitCode;

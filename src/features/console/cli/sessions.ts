@@ -20,7 +20,11 @@ import type { EnsembleConnectionArguments } from '#app/connections/cli/one-ensem
 import { connectEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { ParsedConsoleCommand } from './command.ts';
 import { disconnectOnSuspend } from './suspend.ts';
-import { parseConnectionCliOptions } from '#app/connections/cli/access/access-options.ts';
+import {
+  formatAccessOptions,
+  formatConnectArgument,
+  parseConnectionCliOptions,
+} from '#app/connections/cli/access/access-options.ts';
 import { formatProxyUrl, type ProxyAddress } from '#core/model/proxy-url.ts';
 import { createTarget } from '#app/connections/service/target.ts';
 import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
@@ -42,6 +46,11 @@ const keepOnlyProxy = (proxy: ProxyAddress | undefined): Pick<EnsembleConnection
   access: parseConnectionCliOptions(proxy === undefined ? {} : { proxy: formatProxyUrl(proxy) }, ''),
   auth: [],
 });
+
+const formatConnection = ({ connect, access }: EnsembleConnectionArguments): string[] => [
+  ...formatConnectArgument(connect, access),
+  ...formatAccessOptions(access),
+];
 
 function describeConnectError(ensemble: CliEnsembleConnection): string | null {
   const { sessionId, state } = ensemble.client;
@@ -77,10 +86,8 @@ export function createConsoleSessionOpener(
     const parsed = tryParseConnectString(first?.connect ?? at.connect);
     const isInitialEnsemble = hosts === null || (parsed.ok && areHostsInEnsemble(hosts, parsed.target.servers));
     const proxy = first?.access?.proxy ?? (at.access?.connection === null ? at.access.proxy : undefined);
-    const ensemble = await open(
-      isInitialEnsemble ? { ...at, connect: hosts ?? at.connect } : { ...at, connect: hosts, ...keepOnlyProxy(proxy) },
-      signal,
-    );
+    const opened = { ...at, connect: hosts ?? at.connect, ...(!isInitialEnsemble && keepOnlyProxy(proxy)) };
+    const ensemble = await open(opened, signal);
     if (hosts === null) first ??= ensemble;
     const { client, serverQueries, profile, connect } = ensemble;
     const source = createProviderForExistingSession(client, {
@@ -94,6 +101,7 @@ export function createConsoleSessionOpener(
     const isProduction = profile === undefined ? isTunneled || isRemote : profile.environment === 'production';
     const servers = [...serverQueries.servers, ...(isInitialEnsemble && parsed.ok ? parsed.target.servers : [])];
     let target = createTarget({ servers, chroot: client.chroot }, ensemble.access ?? createPlainTcpAccessSettings());
+    const original = isInitialEnsemble && first?.client.chroot === client.chroot ? first : null;
     const restoreSuspend = disconnectOnSuspend(client);
     return {
       client,
@@ -105,9 +113,8 @@ export function createConsoleSessionOpener(
       close: () => ensemble.close().finally(restoreSuspend),
       name: profile?.name ?? connect,
       usesSasl: (ensemble.access?.sasl ?? ensemble.access?.kerberos) !== undefined,
-      profileId:
-        profile?.id ??
-        computeEnsembleId(isInitialEnsemble && first?.client.chroot === client.chroot ? first : ensemble),
+      profileId: profile?.id ?? computeEnsembleId(original ?? ensemble),
+      connectArguments: formatConnection(original === null ? opened : at),
       readOnly: readOnly || ensemble.past !== undefined || first?.profile?.readOnly === true,
       production: isProduction || (isInteractive && check.isProduction),
       async beforeWrite() {

@@ -21,6 +21,8 @@ export interface ConsoleSession {
   /** The id under which History records the operations on this ensemble. */
   readonly profileId: string;
   readonly target: EnsembleTarget;
+  /** See `HistoryOperation.connectArguments`. */
+  readonly connectArguments?: string[] | undefined;
   readonly name: string;
   readonly production: boolean;
   readonly readOnly: boolean;

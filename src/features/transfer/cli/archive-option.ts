@@ -7,8 +7,11 @@ import type { RawTransferOptions } from './raw-options.ts';
 export const createArchiveOption = (): Option =>
   new Option(
     '--archive <file>',
-    'save each znode to this new file before changing it, and print the command that restores it (compressed if the name ends with .gz or .zst)',
+    'save each znode to this new file before changing it, and print the command that undoes the job (compressed if the name ends with .gz or .zst)',
   );
+
+export const createNoArchiveOption = (): Option =>
+  new Option('--no-archive', 'do not save the previous values, which can include secrets, in the data folder');
 
 /** Returns the absolute path of the archive, if the command has one. */
 export function parseArchiveOption({ archive }: RawTransferOptions): { archive?: string } {

@@ -1,10 +1,9 @@
 /** Implements `--archive`: the checks of its file, and the commands that restore from that file. */
 
 import { lstat } from 'node:fs/promises';
-import { getServersOption, type ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
+import { formatAccessOptions, formatConnectArgument } from '#app/connections/cli/access/access-options.ts';
 import { quoteFileArgument, quoteZnodePath } from '#app/shared/cli/shell-quoting.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { formatProxyUrl } from '#core/model/proxy-url.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { MOVE_ARCHIVE_SUBTREES } from '#core/transfer/format/layout.ts';
 import type { ExportOutput } from '#core/transfer/ports.ts';
@@ -18,6 +17,8 @@ export interface ArchiveSummary {
   readonly restore: readonly string[];
   /** Whether the job used credentials that the commands need too. */
   readonly needsAuth: boolean;
+  /** The argument of `zooscope undo`. It is absent if the job could not be recorded. */
+  readonly undoId?: string;
 }
 
 export function getArchiveFile(task: TransferOperationAndOperands): string | null {
@@ -46,64 +47,63 @@ export async function assertArchiveIsNew(file: string): Promise<void> {
     );
 }
 
-/** Returns null if the job has left no archive. */
-export async function summarizeArchive(
-  { task, settings }: TransferCommand,
-  { state, failure, deletedParents }: JobResult,
-): Promise<ArchiveSummary | null> {
-  const name = getArchiveFile(task);
-  if (name === null || settings.dryRun || task.verb === 'export' || task.verb === 'diff') return null;
-  const file = state === 'done' ? name : getPartialExportPath(name);
-  if (state !== 'done' && (await readStats(file)) === null) return null;
-  const { accessFrom, accessTo, requestBytesMax, auth, authFrom, authTo } = settings;
-  const format = (at: EnsembleSubtreeArgument, access: ConnectionAccessArguments | undefined, flags: string): string =>
-    [
-      `zooscope import ${quoteFileArgument(file)}`,
-      ...(getServersOption(access) !== null ? [] : [quoteValue(at.connect)]),
-      quoteZnodePath(at.path),
-      flags,
-      // After a failed write, for example to a full disk, the file has no trailer.
-      ...(failure?.code === 'FileFailed' ? ['--allow-edited'] : []),
-      ...(requestBytesMax === null ? [] : [`--jute-maxbuffer ${requestBytesMax}`]),
+/** An import that reverts a job, or one side of a move. */
+export interface RestoreStep {
+  readonly side: 'FROM' | 'TO';
+  /** The connection string, unless an option replaces it. */
+  readonly connect: string[];
+  readonly path: string;
+  readonly options: string[];
+}
+
+export function listRestoreSteps({ task, settings }: TransferCommand, result?: JobResult): RestoreStep[] {
+  const { accessFrom, accessTo, requestBytesMax } = settings;
+  const toStep = (
+    { connect, path }: EnsembleSubtreeArgument,
+    side: RestoreStep['side'],
+    flags: string,
+  ): RestoreStep => {
+    const access = side === 'FROM' ? accessFrom : accessTo;
+    const options = [
+      ...flags.split(' '),
+      // After a crash or a failed write, for example to a full disk, the file has no trailer.
+      ...(result === undefined || result.failure?.code === 'FileFailed' ? ['--allow-edited'] : []),
+      ...(requestBytesMax === null ? [] : ['--jute-maxbuffer', `${requestBytesMax}`]),
       ...formatAccessOptions(access),
-    ].join(' ');
+    ];
+    return { side, connect: formatConnectArgument(connect, access), path, options };
+  };
   const revert = '--policy unchanged --remove-extra';
-  const restore =
-    task.verb === 'move'
-      ? [
-          format(task.from, accessFrom, `--subpath /${MOVE_ARCHIVE_SUBTREES.from} --policy unchanged`),
-          format(task.to, accessTo, `--subpath /${MOVE_ARCHIVE_SUBTREES.to} ${revert}`),
-        ]
-      : task.verb === 'delete'
-        ? [format(task.at, accessTo, task.where === undefined ? '--policy unchanged' : '--policy skip')]
-        : [format(task.to, accessTo, deletedParents === undefined ? revert : `${revert} --parents`)];
+  if (task.verb === 'move')
+    return [
+      toStep(task.from, 'FROM', `--subpath /${MOVE_ARCHIVE_SUBTREES.from} --policy unchanged`),
+      toStep(task.to, 'TO', `--subpath /${MOVE_ARCHIVE_SUBTREES.to} ${revert}`),
+    ];
+  if (task.verb === 'delete')
+    return [toStep(task.at, 'TO', task.where === undefined ? '--policy unchanged' : '--policy skip')];
+  return 'to' in task
+    ? [toStep(task.to, 'TO', result?.deletedParents === undefined ? revert : `${revert} --parents`)]
+    : [];
+}
+
+/** Returns null if the job has left no archive. */
+export async function summarizeArchive(command: TransferCommand, result: JobResult): Promise<ArchiveSummary | null> {
+  const { task, settings } = command;
+  const name = getArchiveFile(task);
+  if (name === null || settings.dryRun) return null;
+  const file = result.state === 'done' ? name : getPartialExportPath(name);
+  if (result.state !== 'done' && (await readStats(file)) === null) return null;
+  const restore = listRestoreSteps(command, result).map(({ connect, path, options }) =>
+    [
+      'zooscope import',
+      quoteFileArgument(file),
+      ...connect.map(quoteValue),
+      quoteZnodePath(path),
+      ...options.map(quoteValue),
+    ].join(' '),
+  );
+  const { auth, authFrom, authTo } = settings;
   return { file, restore, needsAuth: auth.length + authTo.length + (task.verb === 'move' ? authFrom.length : 0) > 0 };
 }
 
 const quoteValue = (text: string): string => (/^[\w.:/-]+$/.test(text) ? text : quoteFileArgument(text));
-
-/** Without these options, the same connection string could lead to another ensemble. */
-function formatAccessOptions(access: ConnectionAccessArguments | undefined): string[] {
-  if (access === undefined) return [];
-  if (access.connection !== null) return [`--connection ${quoteValue(access.connection)}`];
-  const { kerberos, kubernetes, proxy, appConfig, appConfigKey, clientConfig, ...direct } = access;
-  const options = {
-    ...direct,
-    proxy: proxy && formatProxyUrl(proxy),
-    kerberos: kerberos != null,
-    principal: kerberos?.principal,
-    keytab: kerberos?.keytab,
-    'server-principal': kerberos?.serverPrincipal,
-    'krb5-conf': kerberos?.configFile,
-    kubernetes: kubernetes != null,
-    'kube-context': kubernetes?.context,
-    'kube-namespace': kubernetes?.namespace,
-    kubeconfig: kubernetes?.kubeconfig,
-    'app-config': appConfig,
-    'app-config-key': appConfigKey,
-    'client-config': clientConfig,
-  };
-  return Object.entries(options).flatMap(([name, value]) =>
-    typeof value === 'string' ? [`--${name} ${quoteValue(value)}`] : value === true ? [`--${name}`] : [],
-  );
-}

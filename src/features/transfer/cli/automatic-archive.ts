@@ -1,26 +1,28 @@
 /**
- * Gives an import or a copy an archive in the trash, if the user has named none. A job that deletes needs its archive.
- * Any other continues with a warning if the archive cannot be written.
+ * Gives an import, a copy or the deletion of one znode an archive in the trash, if the user has named none. A job that
+ * deletes needs its archive. Any other continues with a warning if the archive cannot be written.
  */
 
-import { lstat, readFile, rm } from 'node:fs/promises';
+import { lstat, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
-import { planLogRestart, setLoggedArchiveSize, type RestartedLog } from '#core/transfer/job-log.ts';
+import { planLogRestart, setLoggedArchiveSize } from '#core/transfer/job-log.ts';
 import type { ExportOutput } from '#core/transfer/ports.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
 import { renameWithRetry } from '#platform/files/rename.ts';
-import { pruneTrash, toDeletionsArchivePath, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
+import { pruneTrash, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
+import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { createArchiveOutput, getArchiveFile } from './archive.ts';
-import { isTargetReplaced } from './bind-ensembles.ts';
-import { openEarlierJobFolder, type TransferJobFolder } from './job-folder.ts';
+import { isTargetReplaced, loadJobFingerprint } from './bind-ensembles.ts';
+import { markJobEnds, openEarlierJobFolder, type TransferJobFolder } from './job-folder.ts';
 import type { TransferCommand } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
+import { detachUndoRecord, readUndoId } from './undo-records.ts';
 
 type Print = (text: string) => void;
 
@@ -42,57 +44,52 @@ export async function addAutomaticArchive(
 ): Promise<TransferCommand> {
   const { command } = sides;
   const { task, settings } = command;
-  if ((task.verb !== 'import' && task.verb !== 'copy') || task.archive !== undefined) return command;
+  const isArchived = task.verb === 'import' || task.verb === 'copy' || (task.verb === 'delete' && task.isLeaf === true);
+  if (!isArchived || task.archive !== undefined) return command;
+  const deletes = task.verb === 'delete' || task.removeExtra;
   const pathFile = getPathFile(folder);
-  let hasEarlierRun = folder.interrupted;
+  const hasEarlierRun = (await folder.log.size()) > 0;
   try {
-    if ((await folder.log.size()) === 0) {
+    if (!hasEarlierRun) {
       await rm(pathFile, { force: true });
       if (settings.noArchive) return command;
-      if (await takeOverEarlierArchive(sides, folder, task.removeExtra)) hasEarlierRun = true;
-      else {
-        const file = await new Trash(dataDirectory).chooseArchiveFile();
-        await replaceFileAtomically(pathFile, task.removeExtra ? file : toWritesArchivePath(file));
-      }
+      await markJobEnds(folder, command);
+      const file = await new Trash(dataDirectory).chooseArchiveFile();
+      await replaceFileAtomically(pathFile, deletes ? file : toWritesArchivePath(file));
     }
   } catch (error) {
-    if (task.removeExtra) throw toFileError(pathFile, error);
+    if (deletes) throw toFileError(pathFile, error);
     warnAboutArchive(stderr, toFileError(pathFile, error));
   }
   const archive = await readStoredPath(folder);
   if (archive === null) return command;
-  if (!task.removeExtra) await replaceLostArchive(folder, archive, stderr);
+  if (!deletes) await replaceLostArchive(folder, archive, stderr);
   return { ...command, task: { ...task, archive }, hasAutomaticArchive: true, hasEarlierRun };
 }
 
 /**
  * After an interruption or a conflict, users often correct the input or add an option, which makes it another job. That
- * job replaces the earlier one and appends to its archive, so that one command undoes both.
+ * job ends the earlier one. It never continues its archive, because other clients may rely on those writes by now.
  */
-async function takeOverEarlierArchive(
-  sides: TransferSourceAndTarget,
+export async function abandonEarlierJob(
   folder: TransferJobFolder,
-  deletes: boolean,
-): Promise<boolean> {
-  const earlier = await openEarlierJobFolder(folder, sides.command);
-  if (earlier === null) return false;
-  const file = await readStoredPath(earlier);
-  const bytes = (await planLogRestart(earlier.log).catch(() => null))?.archiveBytes ?? 0;
-  const isUsable = file !== null && bytes > 0 && (await canContinueArchive(sides, earlier, file, bytes));
-  // The earlier job goes first, because resuming it would cut off what this one appends.
-  await earlier.release(!isUsable);
-  if (!isUsable) return false;
-  const archive = deletes ? toDeletionsArchivePath(file) : file;
-  if (archive !== file) await renameWithRetry(getPartialExportPath(file), getPartialExportPath(archive));
-  await replaceFileAtomically(getPathFile(folder), archive);
-  await setLoggedArchiveSize(folder.log, bytes);
-  return true;
+  command: TransferCommand,
+  stderr: Print,
+): Promise<void> {
+  const earlier = await openEarlierJobFolder(folder, command);
+  if (earlier === null) return;
+  await nameAbandonedArchive(earlier, stderr);
+  await earlier.release(false);
 }
 
-/** Whether the job has only inherited an archive so far. Its folder then stays for the next attempt, even if it fails. */
-export async function holdsEarlierArchive(folder: TransferJobFolder): Promise<boolean> {
-  const restart = await planLogRestart(folder.log).catch(() => null);
-  return restart?.dropsProgress === false && (await readStoredPath(folder)) !== null;
+async function nameAbandonedArchive(folder: TransferJobFolder, stderr: Print): Promise<void> {
+  const archive = await readStoredPath(folder);
+  const file = archive === null ? null : getPartialExportPath(archive);
+  if (file === null || !(await lstat(file).catch(() => null))?.size) return;
+  const id = await readUndoId(folder.folder);
+  stderr(
+    `zooscope: undoing this run keeps the writes of an earlier, unfinished one, which has its own archive${id === undefined ? '' : ` (undo ID ${id})`}: ${file}\n`,
+  );
 }
 
 /** The interrupted run may have given up its archive on a full disk, which must not prevent resuming. */
@@ -104,19 +101,29 @@ async function replaceLostArchive({ log }: TransferJobFolder, archive: string, s
 }
 
 /**
- * Lets a job that starts over append to the archive of its interrupted run, so that one command undoes both runs. The
- * result has no lines if that archive is damaged or belongs to another ensemble.
+ * Makes an interrupted job start over. Only `--restart` with unchanged input appends to the job's archive, so that one
+ * command undoes both runs.
+ *
+ * @throws UsageError Interrupted if the job has made progress, and the user has not asked to drop it.
  */
-export async function planArchiveRestart(
+export async function restartJob(
   sides: TransferSourceAndTarget,
   folder: TransferJobFolder,
-): Promise<RestartedLog | null> {
-  const { task, settings } = sides.command;
+  stderr: Print,
+): Promise<void> {
   const file = await readStoredPath(folder);
-  if (file === null || !('to' in task)) return null;
-  const restart = await planLogRestart(folder.log).catch(() => null);
-  if (restart === null || (settings.resume === 'none' && restart.dropsProgress)) return restart;
-  return (await canContinueArchive(sides, folder, file, restart.archiveBytes)) ? restart : { ...restart, lines: [] };
+  const restart = file === null ? null : await planLogRestart(folder.log).catch(() => null);
+  // An automatic archive alone must not make a script need --resume.
+  if (sides.command.settings.resume === 'none' && restart?.dropsProgress !== false)
+    throw new UsageError(
+      'Interrupted',
+      'an earlier run of this command was interrupted. Use --resume to continue, or --restart to start over',
+    );
+  if (file !== null && restart !== null && (await canContinueArchive(sides, folder, file, restart.archiveBytes)))
+    return folder.log.replace(restart.lines);
+  await nameAbandonedArchive(folder, stderr);
+  await detachUndoRecord(folder.folder);
+  await folder.log.replace([]);
 }
 
 async function canContinueArchive(
@@ -127,12 +134,26 @@ async function canContinueArchive(
 ): Promise<boolean> {
   const { task, settings } = sides.command;
   return (
-    'to' in task &&
+    task.verb === 'import' &&
+    settings.resume === 'restart' &&
     !settings.noArchive &&
     !folder.isRouteUnknown &&
+    (await isInputUnchanged(task.from.file, folder).catch(() => false)) &&
     (await hasBytes(file, bytes).catch(() => false)) &&
-    !(await isTargetReplaced(sides, task.to, folder.folder))
+    // The job reports a connection error itself.
+    !(await isTargetReplaced(sides, task.to, await loadJobFingerprint(folder.folder)).catch(() => false))
   );
+}
+
+/** A job's name does not cover the files inside a folder. A pipe, like a live source, cannot be shown to be unchanged. */
+async function isInputUnchanged(input: string, folder: TransferJobFolder): Promise<boolean> {
+  if (input === STANDARD_STREAM_ARGUMENT) return false;
+  const startedMs = (await stat(getPathFile(folder))).mtimeMs;
+  const root = await stat(input);
+  if (!root.isDirectory()) return root.isFile() && root.ctimeMs <= startedMs;
+  for (const name of ['', ...(await readdir(input, { recursive: true }))])
+    if ((await stat(join(input, name))).ctimeMs > startedMs) return false;
+  return true;
 }
 
 async function hasBytes(archive: string, bytes: number): Promise<boolean> {
@@ -148,7 +169,7 @@ export function createWriteArchiveOutput(
   const file = getArchiveFile(task);
   if (file === null) return undefined;
   const output = createArchiveOutput(file);
-  // Any other archive may hold the only copy of deleted znodes, also those of an earlier job.
+  // Any other archive may hold the only copy of deleted znodes.
   if (!hasAutomaticArchive || toWritesArchivePath(file) !== file) return output;
   let hasFailed = false;
   const attempt = async (step: () => Promise<void>): Promise<void> => {
@@ -190,7 +211,8 @@ export async function settleAutomaticArchive(
   { state, progress: { counts } }: JobResult,
 ): Promise<TransferCommand | null> {
   const { task, hasAutomaticArchive, hasEarlierRun } = command;
-  if (!hasAutomaticArchive || !('to' in task) || task.archive === undefined) return command;
+  if (!hasAutomaticArchive || task.verb === 'export' || task.verb === 'diff' || task.archive === undefined)
+    return command;
   let { archive } = task;
   if (state === 'done' && (await lstat(archive).catch(() => null)) === null) return null;
   if (state === 'done' && !hasEarlierRun && counts.remove === 0) {

@@ -21,6 +21,8 @@ const loadFingerprint = (file: string): Promise<EnsembleFingerprint | undefined>
     .then((text) => v.parse(EnsembleFingerprint, JSON.parse(text)))
     .catch(() => undefined);
 
+export const loadJobFingerprint = (folder: string) => loadFingerprint(join(folder, 'fingerprint-to.json'));
+
 /** Makes each side store its ensemble's fingerprint in the job folder, and check later sessions against it. */
 export function bindEnsembles(
   sides: TransferSourceAndTarget,
@@ -57,21 +59,36 @@ export function bindEnsembles(
   };
 }
 
-/** Returns whether the target is provably another ensemble than that of the interrupted run. */
+/** Returns whether the target is provably another ensemble than the one with this fingerprint. */
 export async function isTargetReplaced(
   sides: TransferSourceAndTarget,
   to: EnsembleSubtreeArgument,
-  folder: string,
+  fingerprint: EnsembleFingerprint | undefined,
 ): Promise<boolean> {
-  const source = await bindEnsembles(sides, folder, true, () => undefined).createSource(to, 'TO');
+  if (fingerprint === undefined) return false;
+  const source = await sides.createSource(to, 'TO');
   const connection = new TransferEnsembleConnection(source, nodeJsClock, new AbortController().signal, {});
   try {
     await connection.prepare();
-    return false;
-  } catch (error) {
-    // The job reports any other error itself.
-    return error instanceof UsageError && error.code === 'OtherEnsemble';
+    return (await connection.read((client) => compareWithFingerprint(client, fingerprint))) === 'other';
   } finally {
     await connection.close();
   }
+}
+
+/**
+ * Checks what an archive does not. A saved connection or kubectl's current context may lead elsewhere by now.
+ *
+ * @throws UsageError OtherEnsemble
+ */
+export async function assertUndoTarget(sides: TransferSourceAndTarget): Promise<void> {
+  const { task, undoes, networks } = sides.command;
+  if (undoes === undefined || task.verb !== 'import') return;
+  if (undoes.network !== networks?.[1])
+    throw new UsageError(
+      'OtherEnsemble',
+      `the ${undoes.name} reached ${task.to.connect} through another SSH host, proxy or Kubernetes context. Switch back to that one first`,
+    );
+  if (await isTargetReplaced(sides, task.to, undoes.fingerprint))
+    throw new UsageError('OtherEnsemble', jobMessages.targetReplaced({ now: task.to.connect }));
 }

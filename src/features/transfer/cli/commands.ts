@@ -26,14 +26,14 @@ import {
 } from '#app/connections/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { createYesOption } from '#app/shared/cli/yes-option.ts';
-import { createArchiveOption, parseArchiveOption } from './archive-option.ts';
+import { createArchiveOption, createNoArchiveOption, parseArchiveOption } from './archive-option.ts';
 import { applyConfigFileOptions, createConfigFileOptions } from './config-options.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
 import { addDeleteCommand } from './delete-command.ts';
 import { createExcludeOption, createSkipIgnoredOption, parseExcludeOption } from './exclude-option.ts';
 import { addExportCommand } from './export-command.ts';
-import { addTransferHelp } from './help.ts';
+import { addTransferHelp, groupOptions } from './help.ts';
 import type {
   EnsembleSubtreeArgument,
   SubtreeOrExportFileArgument,
@@ -79,7 +79,7 @@ export function addTransferCommands(
       .allowExcessArguments(false);
     if (['export', 'copy', 'diff'].includes(command.name())) command.addOption(createAllowReadOnlyOption());
     addTransferHelp(command, spec.hasTwoEnsembles);
-    for (const option of [...spec.options, ...createSharedOptions(spec)]) command.addOption(option);
+    for (const option of groupOptions([...spec.options, ...createSharedOptions(spec)])) command.addOption(option);
     command.action((...values: unknown[]) => {
       // Commander passes the positional arguments, then the options, then the command itself.
       const positionals = values.slice(0, -2).flat().map(String);
@@ -157,7 +157,7 @@ function addMirrorCommands(add: AddTransferCommand): void {
     ),
     createExcludeOption(),
     ...createWriteOptions(),
-    new Option('--no-archive', 'do not save the previous values, which can include secrets, in the data folder'),
+    createNoArchiveOption(),
   ];
   add(
     {

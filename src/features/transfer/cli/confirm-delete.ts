@@ -10,7 +10,7 @@ import type { TransferCommand } from './parsed-command.ts';
  * @throws UsageError NotConfirmed, also if a confirmation is needed and there is no terminal.
  */
 export async function confirmIfDeleting({ task, settings }: TransferCommand, terminal: Terminal): Promise<void> {
-  if (task.verb !== 'delete' || task.yes || settings.dryRun) return;
+  if (task.verb !== 'delete' || task.isLeaf || task.yes || settings.dryRun) return;
   if (!terminal.isTty)
     throw new UsageError(
       'NotConfirmed',

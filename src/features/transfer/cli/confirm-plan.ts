@@ -1,6 +1,7 @@
 /** Names the hazards of an import or a copy before its first write. A terminal also asks about them. */
 
-import type { Terminal } from '#app/shared/cli/terminal.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
+import { isCi, type Terminal } from '#app/shared/cli/terminal.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { hasAclRisk } from '#core/model/job-warnings.ts';
@@ -17,19 +18,21 @@ const MAX_EXAMPLES = 10;
 interface PlanCheckOptions {
   readonly command: TransferCommand;
   readonly terminal: Terminal;
+  readonly env: EnvironmentVariables;
   readonly stderr: (text: string) => void;
 }
 
 /** @param withoutProgress Hides the progress line while a question is open. */
 export function createPlanCheck(
-  { command: { task, settings }, terminal, stderr }: PlanCheckOptions,
+  { command: { task, settings, undoes }, terminal, env, stderr }: PlanCheckOptions,
   printer: JobWarningPrinter,
   withoutProgress: <T>(ask: () => Promise<T>) => Promise<T>,
   isResuming: boolean,
   unencoded: UnencodedValueCheck | undefined,
 ): WritePlanCheck | undefined {
   if (task.verb !== 'import' && task.verb !== 'copy') return undefined;
-  const asks = terminal.isTty && !task.yes;
+  const asks = terminal.isTty && !task.yes && !isCi(env);
+  const verb = undoes === undefined ? task.verb : 'undo';
   const acceptsAcls = settings.acceptAcl === true;
   const unchanged = isResuming ? 'Nothing more' : 'Nothing';
   const deleted = new DeletedZnodeList();
@@ -44,21 +47,23 @@ export function createPlanCheck(
     const bypassesFormat = unencoded?.warn() === true;
     // A question needs its reasons, even with --quiet.
     if (asks && settings.quiet) for (const each of hazards) stderr(`zooscope: ${formatCliJobWarning(each)}\n`);
-    if (unwritten.count > 0 && (asks || !settings.quiet))
-      stderr(
-        `zooscope: warning: the plan shows that ${formatNodeCount(unwritten.count)} cannot be written:\n${unwritten.lines}`,
-      );
     const writes = counts.create + counts.change + counts.remove;
-    if (asks && writes > 0 && (hazards.length + unwritten.count > 0 || bypassesFormat)) {
-      const answer = await terminal.prompt(`${unchanged} has been written yet. Continue the ${task.verb}? [y/N] `);
-      if (!/^\s*y(?:es)?\s*$/i.test(answer ?? ''))
+    if (asks && writes > 0 && (hazards.length + unwritten.count > 0 || bypassesFormat || undoes !== undefined)) {
+      if (unwritten.count > 0)
+        stderr(`zooscope: warning: ${formatNodeCount(unwritten.count)} cannot be written:\n${unwritten.lines}`);
+      const question =
+        undoes === undefined
+          ? `${unchanged} has been written yet. Continue the ${verb}?`
+          : `Undo the ${undoes.name} in ${task.to.connect} ${task.to.path} (${formatNodeCount(writes - counts.remove)} to restore, ${counts.remove} to delete)?`;
+      if (!/^\s*y(?:es)?\s*$/i.test((await terminal.prompt(`${question} [y/N] `)) ?? ''))
         throw new UsageError(
           'NotConfirmed',
-          `the ${task.verb} was not confirmed, so ${unchanged.toLowerCase()} was changed`,
+          `the ${verb} was not confirmed, so ${unchanged.toLowerCase()} was changed`,
         );
     }
+    await undoes?.begin();
     const share = { deleted: counts.remove, total: targetNodes, paths: deleted.paths };
-    await confirmMassDeletion(terminal, task.yes === true, {
+    await confirmMassDeletion(terminal, task.yes === true || undoes !== undefined, {
       ...share,
       unit: 'znode',
       target: `${task.to.connect} ${task.to.path}`,
@@ -69,6 +74,7 @@ export function createPlanCheck(
 
   return {
     asks,
+    isRequired: undoes !== undefined,
     acceptsAcls,
     onItems(items) {
       deleted.addResults(task, items);

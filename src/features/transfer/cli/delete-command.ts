@@ -1,7 +1,7 @@
-/** Defines the command-line syntax of `delete`, which deletes either a whole subtree or the matches of a filter. */
+/** Defines the command-line syntax of `delete`, which deletes a znode, a whole subtree or the matches of a filter. */
 
 import { InvalidArgumentError, Option } from 'commander';
-import { createArchiveOption, parseArchiveOption } from './archive-option.ts';
+import { createArchiveOption, createNoArchiveOption, parseArchiveOption } from './archive-option.ts';
 import { parseEnsembleSubtreeArguments } from './arguments.ts';
 import type { AddTransferCommand } from './command-spec.ts';
 import type { DeletionFilterArguments } from './parsed-command.ts';
@@ -12,11 +12,11 @@ export function addDeleteCommand(add: AddTransferCommand): void {
   add(
     {
       usage: 'delete <connect> <path>',
-      description: 'delete a subtree, or the znodes in it that match a filter',
+      description: 'delete a znode, a subtree, or the znodes that match a filter',
       hasTwoEnsembles: false,
       isResumable: true,
       options: [
-        new Option('-r, --recursive', 'delete the znode and all its descendants (required without --where)'),
+        new Option('-r, --recursive', 'delete the znode and all its descendants'),
         new Option(
           '--where <filter>',
           "delete only the descendants that match this filter, such as 'age > 30 d'. A match is skipped if any of its descendants remains",
@@ -26,6 +26,7 @@ export function addDeleteCommand(add: AddTransferCommand): void {
           'with --where, keep the newest matches under each parent, by creation order and by sequence number, with their descendants',
         ).argParser(parseKeepNewest),
         createArchiveOption(),
+        createNoArchiveOption(),
         new Option('--include-in-use', 'with --where, also delete entries that a ClickHouse replica still needs'),
         createYesOption(),
         new Option('--ephemerals', 'also delete ephemeral znodes'),
@@ -33,15 +34,12 @@ export function addDeleteCommand(add: AddTransferCommand): void {
     },
     ([connect = '', path = ''], options) => {
       const where = parseDeletionFilterOptions(options);
-      if (where === null && options.recursive !== true)
-        throw new InvalidArgumentError(
-          'delete requires --recursive, because it deletes the znode and all its descendants. To delete only some descendants, use --where',
-        );
       const at = parseEnsembleSubtreeArguments(connect, path);
       return {
         verb: 'delete',
         at,
         yes: options.yes === true,
+        ...(where === null && options.recursive !== true && { isLeaf: true }),
         ...(where === null ? parseArchiveOption(options) : { where }),
       };
     },

@@ -33,6 +33,7 @@ const USAGE_CODES = [
   'BadPath',
   'InvalidPath',
   'BadOptions',
+  'InvalidParams',
   'AlreadyRunning',
   'LogMismatch',
   'NotInFile',
@@ -86,6 +87,8 @@ export function getTransferExitCode({
   const { state, failure, resumable, progress } = end;
   const { counts, leftOut } = progress;
   if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;
+  // A dry run finds a misspelled exclusion only at its end.
+  if (dryRun && failure?.code === 'BadOptions') return EXIT_USAGE;
   if (state === 'stopped' || state === 'cancelled') {
     // Return the exit code for a usage error only if the job wrote nothing. The same errors can also occur after some
     // writes, for example if the file changes during an import.

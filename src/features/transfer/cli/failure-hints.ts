@@ -4,7 +4,8 @@ import { omitRepeatedAddresses, withLikelyCause } from '#app/connections/cli/acc
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { EXPORT_WAS_EDITED_MESSAGE_KEY } from '#core/transfer/format/layout.ts';
-import type { TransferOperationAndOperands } from './parsed-command.ts';
+import { hasStoppedOnConflict } from './exit-code.ts';
+import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
 /**
@@ -62,6 +63,19 @@ function addOptionHint(jobResult: JobResult, verb: TransferOperationAndOperands[
       failure.reason,
     ),
   };
+}
+
+/** Returns the sentence that follows the message of a conflict. Resuming would only stop there again. */
+export function formatConflictAdvice(
+  { task, hasAutomaticArchive }: TransferCommand,
+  result: JobResult,
+  hasArchive: boolean,
+): string {
+  const lacksAdmin = result.failure instanceof UsageError && result.failure.reason?.key === 'reason.moveAclMasked';
+  if (!hasStoppedOnConflict(result) || lacksAdmin) return '';
+  const skip = task.verb === 'move' ? '' : ', or --policy skip to skip them';
+  const archive = hasArchive && !hasAutomaticArchive ? ', with another --archive file' : '';
+  return `. Use --policy overwrite to overwrite conflicting znodes${skip}${archive}`;
 }
 
 export async function addFailureHints(

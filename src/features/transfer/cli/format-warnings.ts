@@ -1,6 +1,5 @@
 /** Formats the warnings that transfer commands print on standard error. */
 
-import { dirname } from 'node:path';
 import { fillTemplate, toEnglish } from '#core/base/keyed-message.ts';
 import { describeFilterPreview } from '#core/filter/describe-preview.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
@@ -32,6 +31,11 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `the source's ACLs of ${nodes} cannot be written, because digest hashes are hidden without ADMIN permission: ${paths}. Digest users may be locked out, because a new znode grants all permissions to this session's user instead of them. Use setAcl to add them again.`,
   exposesValue: (nodes, paths) =>
     `a private value may get more readers in ${nodes}, through the ACL of the parent: ${paths}. To keep an ACL, rename the znode with "zooscope move" first.`,
+  replacesPrivate: (nodes, paths) =>
+    `the source lacks a private znode, and adds ${nodes} with more readers: ${paths}. If that is a rename, restrict the new ACL.`,
+  needsAuth: (nodes, paths) => `without credentials, writing ${nodes} would fail (NoAuth): ${paths}.`,
+  permissionUnknown: (nodes, paths) =>
+    `the permission to create ${nodes} could not be checked, because the parent is unreadable: ${paths}.`,
   unmatchedExclusion: (_nodes, patterns) => `--exclude matches no znode: ${patterns}`,
   readOnlyServer: (_nodes, paths) =>
     `the data of ${paths} may be outdated, because it was read from a server without a quorum.`,
@@ -126,9 +130,9 @@ export function listFilterWarnings({ task, settings }: TransferCommand, { filter
 }
 
 /** Returns the warning about a job that deletes most of its target, unless the user has agreed to that. */
-export function listMassDeletionWarnings({ task, settings }: TransferCommand, result: JobResult): string[] {
+export function listMassDeletionWarnings({ task, settings, undoes }: TransferCommand, result: JobResult): string[] {
   const share = { deleted: result.progress.counts.remove, total: result.targetNodes ?? Infinity };
-  if ((task.verb !== 'import' && task.verb !== 'copy') || task.yes || !isMostOfTarget(share)) return [];
+  if ((task.verb !== 'import' && task.verb !== 'copy') || task.yes || undoes || !isMostOfTarget(share)) return [];
   const deleted = formatDeletionShare({ ...share, unit: 'znode', target: `${task.to.connect} ${task.to.path}` });
   const advice = settings.dryRun && 'config' in task.from ? '. A script needs --yes for that' : '';
   return [
@@ -153,17 +157,12 @@ function listFormatHints(file: string): string[] {
 }
 
 /** Returns the notices that the user must see before a command starts to write. */
-export function listWarningsBeforeTransferWrites({ task, settings, hasAutomaticArchive }: TransferCommand): string[] {
+export function listWarningsBeforeTransferWrites({ task, settings }: TransferCommand): string[] {
   if (task.verb === 'export') return task.format === undefined ? listFormatHints(task.file) : [];
   if (task.verb === 'diff') return [];
   const notices: string[] = [];
   if (!settings.dryRun && getArchiveFile(task) === null)
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
-  // The file gets its final name when the job ends, and the undo command has that name.
-  if (hasAutomaticArchive)
-    notices.push(
-      `saving each znode to an archive in ${dirname(getArchiveFile(task) ?? '')} before changing it. The archive can hold secrets. To write none, use --no-archive`,
-    );
   if (task.verb === 'move' && settings.dataDir === null)
     notices.push('container and TTL znodes become persistent. To keep their create mode, use --data-dir');
   if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {

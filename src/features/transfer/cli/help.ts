@@ -1,6 +1,6 @@
 /** The examples and notes in the help of the transfer commands. */
 
-import type { Command } from 'commander';
+import type { Command, Option } from 'commander';
 import { addHelpExamples, type HelpExample } from '#app/shared/cli/help-examples.ts';
 
 const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
@@ -28,6 +28,7 @@ const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
   ],
   move: [['Rename /app to /app-old', 'zooscope move zk-1:2181 /app zk-1:2181 /app-old']],
   delete: [
+    ['Delete a znode without children', 'zooscope delete zk-1:2181 /app/flag'],
     ['List the znodes that would be deleted', 'zooscope delete zk-1:2181 /app-old --recursive --dry-run'],
     ['Archive and delete old jobs', "zooscope delete zk-1:2181 /jobs --where 'age > 30 d' --archive jobs.jsonl.gz"],
     ['Keep the five newest releases', "zooscope delete zk-1:2181 /releases --where 'age > 7 d' --keep-newest 5"],
@@ -50,6 +51,20 @@ progress), 4 stopped and cannot be resumed, 130 interrupted.`;
 const DIFF_EXIT_CODES = `Exit codes: 0 no visible differences, 1 differences found, some znodes are
 unreadable or, with --strict, could not be compared in full, 2 usage error,
 4 stopped early, 130 interrupted.`;
+
+const ADVANCED_FLAGS = new Set(
+  `--accept-acl --inherit-acl --no-acl --keep-counters --archive --no-archive --skip-ignored --subpath --allow-edited
+  --document --resume --restart --rate --timeout --jute-maxbuffer --data-dir --identity --undo-session --include-in-use`.split(
+    /\s+/,
+  ),
+);
+
+/** Moves the options that few commands need under their own heading. */
+export const groupOptions = (options: readonly Option[]): Option[] =>
+  options
+    .map((option) => (ADVANCED_FLAGS.has(option.long ?? '') ? option.helpGroup('Advanced options:') : option))
+    // The headings follow the order of their first options.
+    .sort((a, b) => Number(a.helpGroupHeading !== undefined) - Number(b.helpGroupHeading !== undefined));
 
 /** Adds the examples, the exit codes and the link to the manual to a transfer command's help. */
 export function addTransferHelp(command: Command, hasTwoEnsembles: boolean): void {

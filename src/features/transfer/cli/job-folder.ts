@@ -89,18 +89,28 @@ export async function openTransferJobFolder(home: string, command: TransferComma
   return toJobFolder(folder, lock, isRouteUnknown);
 }
 
+function hashEnds({ task, networks }: TransferCommand): string | null {
+  if (task.verb !== 'import' && task.verb !== 'copy') return null;
+  const from = task.from.kind === 'file' ? [resolve(task.from.file), task.from.part] : task.from;
+  return hashIdentity([from, task.to, networks]);
+}
+
+/** Lets `openEarlierJobFolder` find this job later. */
+export async function markJobEnds({ folder }: TransferJobFolder, command: TransferCommand): Promise<void> {
+  const ends = hashEnds(command);
+  if (ends !== null) await writeFile(join(folder, ENDS_FILE), ends, { mode: 0o600 });
+}
+
 /**
  * Finds and locks an unfinished job from the same source to the same target, but with other options or with an input
- * that has changed since. It also marks `own`, so that the next such job finds it.
+ * that has changed since.
  */
 export async function openEarlierJobFolder(
   own: TransferJobFolder,
-  { task, networks }: TransferCommand,
+  command: TransferCommand,
 ): Promise<TransferJobFolder | null> {
-  if (task.verb !== 'import' && task.verb !== 'copy') return null;
-  const from = task.from.kind === 'file' ? [resolve(task.from.file), task.from.part] : task.from;
-  const ends = hashIdentity([from, task.to, networks]);
-  await writeFile(join(own.folder, ENDS_FILE), ends, { mode: 0o600 });
+  const ends = hashEnds(command);
+  if (ends === null) return null;
   for (const name of await readdir(dirname(own.folder))) {
     const folder = join(dirname(own.folder), name);
     if (folder === own.folder || (await readFile(join(folder, ENDS_FILE), 'utf8').catch(() => null)) !== ends) continue;

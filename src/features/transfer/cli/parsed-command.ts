@@ -6,6 +6,7 @@ import type { CopyOptions, ExclusionOptions, RemovalOptions, TransferOptions } f
 import type { ExportCompression } from '#core/transfer/ports.ts';
 import type { ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
 import type { PointInTimeArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
+import type { EnsembleFingerprint } from '#app/connections/contract/target.ts';
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
 
 /**
@@ -73,7 +74,9 @@ export type TransferOperationAndOperands =
       readonly verb: 'delete';
       readonly at: EnsembleSubtreeArgument;
       readonly yes: boolean;
-      /** The archive of a recursive delete. A filtered deletion has its own in `where`. */
+      /** Set without `--recursive` and `--where`. */
+      readonly isLeaf?: true;
+      /** A filtered deletion has its archive in `where`. */
       readonly archive?: string;
       readonly where?: DeletionFilterArguments;
     }
@@ -129,10 +132,21 @@ export interface TransferCommandSettings {
   readonly quiet: boolean;
 }
 
+/** The job that an import reverts for `zooscope undo`. */
+export interface UndoneJob {
+  /** Such as `import 1a2b3c4d`. */
+  readonly name: string;
+  readonly network: string | undefined;
+  readonly fingerprint: EnsembleFingerprint | undefined;
+  /** Called after the checks and questions, before the first write. */
+  readonly begin: () => Promise<void>;
+}
+
 export interface TransferCommand {
   readonly kind: 'transfer';
   readonly task: TransferOperationAndOperands;
   readonly settings: TransferCommandSettings;
+  readonly undoes?: UndoneJob;
   /** Set if Zooscope, and not the user, has chosen the task's archive. */
   readonly hasAutomaticArchive?: true;
   /** Whether that archive continues an earlier run, whose writes the job's counts may miss. */

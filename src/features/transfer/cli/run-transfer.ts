@@ -16,17 +16,12 @@ import { parseDeletionFilter } from '#core/transfer/cleanup/match-filter.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
-import { assertArchiveIsNew, getArchiveFile, summarizeArchive } from './archive.ts';
-import {
-  addAutomaticArchive,
-  holdsEarlierArchive,
-  planArchiveRestart,
-  settleAutomaticArchive,
-} from './automatic-archive.ts';
+import { assertArchiveIsNew, getArchiveFile, summarizeArchive, type ArchiveSummary } from './archive.ts';
+import { abandonEarlierJob, addAutomaticArchive, restartJob, settleAutomaticArchive } from './automatic-archive.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { createPlanCheck } from './confirm-plan.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
-import { addFailureHints } from './failure-hints.ts';
+import { addFailureHints, formatConflictAdvice } from './failure-hints.ts';
 import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
@@ -51,7 +46,8 @@ import {
 import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
 import { createUnencodedValueCheck } from './unencoded-values.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
-import { bindEnsembles } from './bind-ensembles.ts';
+import { removeUndoRecord, saveUndoRecord } from './undo-records.ts';
+import { assertUndoTarget, bindEnsembles } from './bind-ensembles.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 
 export interface TransferCliRunOptions {
@@ -119,6 +115,7 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
 
 async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
   await confirmIfDeleting(options.command, options.terminal);
+  await assertUndoTarget(sides);
   warnAboutFormatLimits(options);
   const folder = await openFolderIfResumable(options);
   if (folder === null) await checkArchive(options.command, false);
@@ -128,8 +125,7 @@ async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions)
     await checkArchive(options.command, folder.interrupted);
     await applyResumeOption(sides, options, folder);
     const outcome = await runJob(sides, options, folder);
-    const isRefused = outcome.exitCode === EXIT_USAGE && outcome.result?.failure?.code !== 'LogMismatch';
-    keep = outcome.keep || (isRefused && (await holdsEarlierArchive(folder)));
+    keep = outcome.keep;
     const isUnverified = folder.isRouteUnknown && isResumedRun(options.command, folder) && outcome.exitCode === 0;
     return isUnverified ? await verifyResumedJob(sides, options) : outcome.exitCode;
   } catch (error) {
@@ -176,16 +172,7 @@ async function applyResumeOption(
 ): Promise<void> {
   if (settings.resume === 'resume' && !folder.interrupted)
     stderr('zooscope: no interrupted run of this command was found. Starting from the beginning\n');
-  if (!folder.interrupted || settings.resume === 'resume') return;
-  const restart = await planArchiveRestart(sides, folder);
-  // An automatic archive alone must not make a script need --resume.
-  if (settings.resume === 'none' && restart?.dropsProgress !== false) {
-    throw new UsageError(
-      'Interrupted',
-      'an earlier run of this command was interrupted. Use --resume to continue, or --restart to start over',
-    );
-  }
-  await folder.log.replace(restart?.lines ?? []);
+  if (folder.interrupted && settings.resume !== 'resume') await restartJob(sides, folder, stderr);
 }
 
 /** Returns whether the export is written to standard output, which is then not available for the report. */
@@ -217,7 +204,8 @@ function printWarningsAndFailure(
       stderr(`zooscope: warning: ${text}\n`);
   if (!settings.quiet) for (const text of listCautions(command, jobResult, hasArchive)) stderr(`zooscope: ${text}\n`);
   for (const text of listSkippedAclHints(jobResult)) stderr(`zooscope: ${text}\n`);
-  if (failure !== null && state === 'stopped') stderr(`zooscope: ${toSingleLine(failure.message)}\n`);
+  if (failure !== null && state === 'stopped')
+    stderr(`zooscope: ${toSingleLine(failure.message)}${formatConflictAdvice(command, jobResult, hasArchive)}\n`);
 }
 
 interface JobRunResult {
@@ -282,11 +270,17 @@ async function executeJob(
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
   const report =
     jsonOutput ??
-    createTextTransferReport({ task, dryRun: settings.dryRun, write: exportsToStdout(task) ? stderr : stdout });
+    createTextTransferReport({
+      task,
+      dryRun: settings.dryRun,
+      undoes: command.undoes?.name,
+      write: exportsToStdout(task) ? stderr : stdout,
+    });
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const deleted = new DeletedZnodeList();
   const idleTimer = createJobIdleTimer(nowMs);
   const unencoded = await createUnencodedValueCheck(options, sides.targetProfileId);
+  if (folder !== null) await saveUndoRecord(options.dataDirectory, folder.folder, command);
   const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
     clock: nodeJsClock,
     tools: nodeJsTransferPlatformUtils,
@@ -347,6 +341,19 @@ interface EndedJob {
   readonly warnings: JobWarningPrinter;
 }
 
+async function settleArchive(
+  { command, dataDirectory }: RunOptions,
+  folder: TransferJobFolder | null,
+  result: JobResult,
+): Promise<ArchiveSummary | null> {
+  if (folder === null) return null;
+  const archived = await settleAutomaticArchive(command, result);
+  const archive = archived && (await summarizeArchive(archived, result));
+  if (archived === null || archive === null) return removeUndoRecord(dataDirectory, folder.folder).then(() => null);
+  const undoId = await saveUndoRecord(dataDirectory, folder.folder, archived, result);
+  return { ...archive, ...(undoId !== undefined && { undoId }) };
+}
+
 async function reportJobEnd(
   sides: TransferSourceAndTarget,
   options: RunOptions,
@@ -355,6 +362,7 @@ async function reportJobEnd(
 ): Promise<JobRunResult> {
   const { command } = options;
   const { task, settings } = command;
+  const archive = await settleArchive(options, folder, ended);
   if (ended.failure?.code === 'NotConfirmed') throw ended.failure;
   const jobResult = await addFailureHints(ended, sides, task);
   // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
@@ -362,11 +370,10 @@ async function reportJobEnd(
   const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());
   const exitCode = chooseExitCode(command, jobResult, interrupted, count);
   // If a usage error prevented the job from starting, print only the error and no summary.
-  const hasStarted = Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
-  const archived = await settleAutomaticArchive(command, jobResult);
-  const archive = archived && (await summarizeArchive(archived, jobResult));
+  const hasStarted = !settings.dryRun && Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
     report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
   printWarningsAndFailure(jobResult, warnings, options, archive !== null);
+  if (folder !== null && hasStarted) await abandonEarlierJob(folder, command, options.stderr);
   return { exitCode, keep, result: jobResult };
 }

@@ -2,7 +2,6 @@
  * Writes the human-readable report of a transfer: a line for each znode that needs attention, followed by the totals.
  */
 
-import { UsageError } from '#core/model/errors.ts';
 import { formatByteSize, formatCount, formatElapsedTime } from '#core/base/units.ts';
 import { countUncompared, formatWarningPaths, type JobWarningKind } from '#core/model/job-warnings.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
@@ -32,6 +31,8 @@ export interface TransferReport {
 export interface TextTransferReportOptions {
   readonly task: TransferOperationAndOperands;
   readonly dryRun: boolean;
+  /** The name of the job that this one reverts. */
+  readonly undoes?: string | undefined;
   readonly write: (text: string) => void;
 }
 
@@ -62,6 +63,8 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
   widensAccess: 'more permissive ACL',
   widerThanParent: 'more permissive than its parent',
   exposesValue: 'may expose a private value',
+  needsAuth: 'needs credentials',
+  permissionUnknown: 'permission not checked',
   strayFile: 'stray file',
   lineEndings: 'only line endings',
   counterReset: 'resets a sequence counter',
@@ -72,10 +75,13 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
 };
 
 /** Creates a report that writes plain text lines. */
-export function createTextTransferReport({ task, dryRun, write }: TextTransferReportOptions): TransferReport {
+export function createTextTransferReport(options: TextTransferReportOptions): TransferReport {
+  const { task, dryRun, write } = options;
   return {
     items(items) {
       for (const item of items) {
+        // The job's error names the conflict at which it stops.
+        if (item.action === 'fail' && item.reason === 'exists') continue;
         const line = formatTransferItem(item, task, dryRun);
         if (line !== null) write(`${line}\n`);
       }
@@ -83,9 +89,11 @@ export function createTextTransferReport({ task, dryRun, write }: TextTransferRe
     end: (end, isResumable, archive = null, deleted) =>
       write(
         [
-          ...formatSummary(end, task, dryRun, isResumable),
-          ...formatDeleted(end, deleted, archive),
-          ...formatArchive(archive),
+          ...formatSummary(end, options, isResumable),
+          ...('isLeaf' in task ? [] : formatDeleted(end, deleted, archive)),
+          ...('isLeaf' in task && end.state === 'done' && end.progress.counts.remove === 0
+            ? []
+            : formatArchive(archive)),
         ]
           .map((line) => `${line}\n`)
           .join(''),
@@ -109,9 +117,10 @@ function formatDeleted(
 function formatArchive(archive: ArchiveSummary | null): string[] {
   if (archive === null) return [];
   return [
-    `  archive: ${escapeForDisplay(archive.file)}`,
-    `  to restore the previous state, run${archive.needsAuth ? ' with the same credentials' : ''}:`,
-    ...archive.restore.map((command) => `    ${command}`),
+    `  to undo this, run${archive.needsAuth ? ' with the same credentials' : ''}:`,
+    ...(archive.undoId === undefined ? archive.restore : [`zooscope undo ${archive.undoId}`]).map(
+      (command) => `    ${command}`,
+    ),
   ];
 }
 
@@ -168,21 +177,34 @@ function formatReason(reason: string | null, message: string | null): string {
   return [reason, message === null ? null : toSingleLine(message)].filter((text) => text !== null).join(': ');
 }
 
-function formatSummary(
-  end: JobResult,
-  task: TransferOperationAndOperands,
-  dryRun: boolean,
-  isResumable: boolean,
-): string[] {
-  const { progress, state, changed, zxidBefore, zxidAfter } = end;
-  const { leftOut, nodes, bytes, elapsedMs, sessionsLost } = progress;
+/** The summary of a write is brief, because the undo command follows it. */
+const isWrite = ({ task, dryRun }: TextTransferReportOptions): boolean =>
+  !dryRun && task.verb !== 'export' && task.verb !== 'diff';
+
+function formatOutcome(end: JobResult, options: TextTransferReportOptions): string[] {
+  const { task, dryRun, undoes } = options;
+  const {
+    state,
+    progress: { nodes, bytes, elapsedMs },
+  } = end;
+  const title = undoes !== undefined && 'to' in task ? `undo ${undoes} in ${formatSide(task.to)}` : formatTitle(task);
+  const counts =
+    formatCounts(task, end, state === 'done' && !dryRun) ||
+    (state === 'done' ? 'nothing to do' : 'no znodes were processed');
+  if (isWrite(options)) return [`${title}: ${state} (${counts})`];
   const rate = elapsedMs > 0 ? `, ${formatCount((nodes * 1000) / elapsedMs)}/s` : '';
-  const noCounts = state === 'done' ? 'nothing to do' : 'no znodes were processed';
-  let lines = [
-    `${formatTitle(task)}: ${dryRun && hasStoppedOnConflict(end) ? 'would stop at a conflict' : state}${dryRun ? ' (dry run, nothing was written)' : ''}`,
+  return [
+    `${title}: ${dryRun && hasStoppedOnConflict(end) ? 'would stop at a conflict' : state}${dryRun ? ' (dry run, nothing was written)' : ''}`,
     `  ${formatNodeCount(nodes)}, ${formatByteSize(bytes)}, in ${formatElapsedTime(elapsedMs)}${rate}`,
-    `  ${formatCounts(task, end, state === 'done' && !dryRun) || noCounts}`,
+    `  ${counts}`,
   ];
+}
+
+function formatSummary(end: JobResult, options: TextTransferReportOptions, isResumable: boolean): string[] {
+  const { task, dryRun, undoes } = options;
+  const { progress, changed, zxidBefore, zxidAfter } = end;
+  const { leftOut, sessionsLost } = progress;
+  let lines = formatOutcome(end, options);
   if (dryRun && end.filterPreview !== undefined) {
     const { notes, warnings } = describeFilterPreview(end.filterPreview, 'deletion', formatLocalDateTimeWithOffset);
     lines.push(...notes.map(({ text }) => `  ${toSingleLine(text)}`));
@@ -206,19 +228,15 @@ function formatSummary(
   if (task.verb === 'export') lines = lines.concat(formatLocalFileChanges(end.localFiles, task.file));
   lines.push(...formatCounterSummary(task, end.counters, dryRun).map((line) => `  ${line}`));
   if (end.consistency?.consistent === true) lines.push(`  consistent at zxid ${formatHexId(end.consistency.zxid)}`);
-  else if (zxidBefore !== null && zxidAfter !== null)
+  else if (zxidBefore !== null && zxidAfter !== null && !isWrite(options))
     lines.push(`  read from zxid ${formatHexId(zxidBefore)} to ${formatHexId(zxidAfter)}`);
   if (changed > 0)
     lines.push(
       `  ${formatNodeCount(changed)} changed during the run, so the result is not a consistent snapshot${task.verb === 'export' && (task.format ?? 'dir') === 'dir' ? '. Use --consistent to get one' : ''}`,
     );
   if (sessionsLost > 0) lines.push(`  sessions expired during the run: ${formatCount(sessionsLost)}`);
-  const lacksAdmin = end.failure instanceof UsageError && end.failure.reason?.key === 'reason.moveAclMasked';
-  if (hasStoppedOnConflict(end) && !lacksAdmin)
-    lines.push(
-      `  use --policy overwrite to overwrite conflicting znodes${task.verb === 'move' ? '' : ', or --policy skip to skip them'}`,
-    );
-  if (isResumable) lines.push('  to continue, run the same command with --resume');
+  if (isResumable && !hasStoppedOnConflict(end))
+    lines.push(`  to continue, run the same command ${undoes === undefined ? 'with --resume' : 'again'}`);
   return lines;
 }
 
@@ -233,6 +251,7 @@ function formatCounts(
   isWritten: boolean,
 ): string {
   const exported = isWritten ? 'written' : 'read';
+  const created = warnings?.some(({ kind }) => kind === 'permissionUnknown') ? 'to create if permitted' : 'created';
   const unknown = countUncompared(warnings);
   const equal = [
     [counts.same - unknown, 'identical'],
@@ -249,7 +268,7 @@ function formatCounts(
           [counts.fail, 'failed'],
         ]
       : [
-          [counts.create, task.verb === 'export' ? exported : 'created'],
+          [counts.create, task.verb === 'export' ? exported : created],
           [counts.change, 'updated'],
           [counts.remove, 'deleted'],
           ...equal,

@@ -100,7 +100,7 @@ export async function openTransferSourceAndTarget(
   const routes: ConnectionRoute[] = [];
   const sources: Partial<Record<TransferSourceOrTargetLabel, CliSessionProvider>> = {};
   return {
-    command: { kind: 'transfer', settings, ...identifyNetworks([access.FROM, access.TO]), task: resolvedTask },
+    command: { ...options.command, ...identifyNetworks([access.FROM, access.TO]), task: resolvedTask },
     targetProfileId: access.TO?.profile?.id ?? null,
     async createSource({ connect }, which) {
       const side = access[which];

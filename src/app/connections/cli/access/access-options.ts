@@ -9,7 +9,7 @@ import { InvalidArgumentError, Option } from 'commander';
 import type { AccessSettings } from '../../contract/access.ts';
 import { DNS_LABEL_PATTERN } from '#core/model/kubernetes-names.ts';
 import { SERVER_PRINCIPAL_PATTERN } from '#core/model/kerberos-principal.ts';
-import { parseProxyUrl } from '#core/model/proxy-url.ts';
+import { formatProxyUrl, parseProxyUrl } from '#core/model/proxy-url.ts';
 import { validateSshDestination } from '#platform/routes/ssh/ssh-command.ts';
 
 export interface ConfigFileArguments {
@@ -176,6 +176,38 @@ export function parseConnectionCliOptions(
     ...parseConfigFileOptions(mergedOptions),
   };
 }
+
+/** Reverses `parseConnectionCliOptions`. Without these options, a connection string could lead to another ensemble. */
+export function formatAccessOptions(access: ConnectionAccessArguments | null | undefined): string[] {
+  if (access == null) return [];
+  if (access.connection !== null) return ['--connection', access.connection];
+  const { kerberos, kubernetes, proxy, appConfig, appConfigKey, clientConfig, ...direct } = access;
+  const options = {
+    ...direct,
+    proxy: proxy && formatProxyUrl(proxy),
+    kerberos: kerberos != null,
+    principal: kerberos?.principal,
+    keytab: kerberos?.keytab,
+    'server-principal': kerberos?.serverPrincipal,
+    'krb5-conf': kerberos?.configFile,
+    kubernetes: kubernetes != null,
+    'kube-context': kubernetes?.context,
+    'kube-namespace': kubernetes?.namespace,
+    kubeconfig: kubernetes?.kubeconfig,
+    'app-config': appConfig,
+    'app-config-key': appConfigKey,
+    'client-config': clientConfig,
+  };
+  return Object.entries(options).flatMap(([name, value]) =>
+    typeof value === 'string' ? [`--${name}`, value] : value === true ? [`--${name}`] : [],
+  );
+}
+
+/** Returns the connection string as an argument, unless an option supplies the servers. */
+export const formatConnectArgument = (
+  connect: string,
+  access: ConnectionAccessArguments | null | undefined,
+): string[] => (getServersOption(access) === null ? [connect] : []);
 
 const toStringOrNull = (value: string | true | undefined): string | null => (typeof value === 'string' ? value : null);
 const toAbsolutePathOrNull = (value: string | true | undefined): string | null =>

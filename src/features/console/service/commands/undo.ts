@@ -78,8 +78,9 @@ const getConflictChoice = (call: CommandInvocation): 'leave' | 'overwrite' =>
 
 /** Previews an undo that may create parents or split a transaction, and warns if it will. */
 async function announceUndo(call: CommandInvocation, operation: HistoryOperation | null): Promise<UndoPreview | null> {
-  if (operation === null || !(isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind)))
-    return null;
+  if (operation === null) return null;
+  const mayWarn = isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind);
+  if (!mayWarn && !call.scope.flags.dryRun) return null;
   const { journal, tools } = call.host;
   const { identities, requestBytesMax } = toLiveSubtreeRef(call, operation.path).source;
   const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };

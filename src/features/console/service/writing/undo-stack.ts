@@ -16,10 +16,11 @@ export const toConsoleWriteSession = ({
   name,
   profileId,
   target,
+  connectArguments,
 }: ConsoleSession): WriteSession => ({
   client,
   connection,
-  origin: { ensemble: name, profileId, target },
+  origin: { ensemble: name, profileId, target, ...(connectArguments && { connectArguments }) },
 });
 
 /**

@@ -1,0 +1,57 @@
+/** Registers `zooscope undo`. It belongs to the host, because it joins the console's journal and the transfers' archives. */
+
+import { createEnsembleConnectionOptions, readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
+import { parseAuthArguments, type AuthArgument } from '#app/shared/cli/arguments.ts';
+import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
+import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
+import { createYesOption } from '#app/shared/cli/yes-option.ts';
+
+type UndoFlags = Readonly<
+  Partial<Record<'dryRun' | 'yes' | 'json' | 'overwrite' | 'partial' | 'confirmTarget' | 'acceptAcl', boolean>>
+>;
+
+export interface ParsedUndoCommand extends UndoFlags {
+  readonly kind: 'undo';
+  readonly id: string | undefined;
+  readonly auth: readonly AuthArgument[];
+  /** In milliseconds. */
+  readonly timeout?: number;
+}
+
+const HELP_FOOTER = `
+The undo connects as the original command did, and needs its credentials again.
+
+Exit codes: 0 success, 1 not or only partly undone, 2 usage error or refused,
+3 connection failed or stopped early, 130 interrupted.
+Documentation: docs/undo.md
+`;
+
+export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
+  kind: 'undo',
+  group: 'Znodes:',
+  order: 195,
+  define(program, onParsed, _argv, env) {
+    const command = program
+      .command('undo')
+      .description('revert the change of an earlier command, or list those changes')
+      .argument('[id]', 'the ID that the command printed (default: only list the changes)')
+      .option('--dry-run', 'preview the result without writing anything')
+      .addOption(createYesOption())
+      .option('--overwrite', "also revert the znodes that have changed since, which discards other clients' changes")
+      .option('--partial', 'undo a part of a transaction if the rest has changed since')
+      .option('--confirm-target', 'undo a create, a set or a console command even if the ensemble may be another one')
+      .option('--accept-acl', 'restore a znode from an archive even if its ACL was not known in full')
+      .addHelpText('after', HELP_FOOTER);
+    for (const option of createEnsembleConnectionOptions())
+      if (['auth', 'timeout', 'json'].includes(option.name())) command.addOption(option);
+    addHelpExamples(command, [
+      ['List the recent changes', 'zooscope undo'],
+      ['Preview the undo of one', 'zooscope undo 1a2b3c4d --dry-run'],
+    ]).action((id: string | undefined, options: UndoFlags & { auth?: string[] }) => {
+      const auth =
+        options.auth === undefined ? readAuthFromEnv(env, 'ZOOSCOPE_AUTH') : parseAuthArguments(options.auth);
+      onParsed({ ...options, kind: 'undo', id, auth });
+    });
+  },
+  run: async (command, context) => (await import('./run-undo.ts')).runUndo(command, context),
+};

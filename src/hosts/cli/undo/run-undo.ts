@@ -1,0 +1,161 @@
+/** Runs `zooscope undo`. It finds the change, and leaves the writes to the console's `undo` or to `import`. */
+
+import type { HistoryOperation } from '#app/history/contract/history.ts';
+import { toJsonOutputLine } from '#app/shared/cli/json.ts';
+import type { CommandSyntax, ParsedCommand } from '#app/shared/cli/registration.ts';
+import { createClientCommandDeps, type CliRunContext, type EnvironmentVariables } from '#app/shared/cli/run-context.ts';
+import { formatTextTable } from '#app/shared/cli/table.ts';
+import { isCi } from '#app/shared/cli/terminal.ts';
+import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
+import { formatCount } from '#core/base/units.ts';
+import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { UsageError } from '#core/model/errors.ts';
+import { getUndoId, openCommandLineJournal } from '#features/console/cli/journal.ts';
+import { consoleCli } from '#features/console/cli/register.ts';
+import { transferCli } from '#features/transfer/cli/register.ts';
+import { listArchivedJobs, trackUndo, type ArchivedJob } from '#features/transfer/cli/undo-records.ts';
+import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
+import { parseCommandLineArguments } from '../program.ts';
+import type { ParsedUndoCommand } from './register.ts';
+
+const MAX_LISTED = 20;
+
+export async function runUndo(command: ParsedUndoCommand, context: CliRunContext): Promise<number> {
+  const { id } = command;
+  const { dataDirectory, logger, reportError } = context.deps;
+  const jobs = await listArchivedJobs(dataDirectory, id);
+  const job = jobs.find((each) => each.id === id);
+  if (job !== undefined) return undoJob(job, command, context);
+  const operations = await openCommandLineJournal(dataDirectory, { logger }).operations();
+  if (id === undefined) return printChanges(jobs, operations, command, context);
+  const operation = operations.find((each) => getUndoId(each) === id);
+  if (operation?.connectArguments !== undefined) return undoOperation(id, operation.connectArguments, command, context);
+  const message =
+    operation === undefined
+      ? `no recorded change has the ID '${id}'. Run "zooscope undo" to list the changes`
+      : `an older release recorded ${id} without its connection options. Run "undo ${id}" in "zooscope sh" on ${operation.ensemble}`;
+  reportError({ code: 'UnknownOperation', message });
+  return EXIT_USAGE;
+}
+
+function printChanges(
+  jobs: readonly ArchivedJob[],
+  operations: readonly HistoryOperation[],
+  { json }: ParsedUndoCommand,
+  { deps: { stdout, stderr } }: CliRunContext,
+): number {
+  const changes = [
+    ...jobs.flatMap(({ id, record, file }) => (file === null ? [] : { ...record, id, archive: file })),
+    ...operations.map((each) => ({
+      ...each,
+      id: getUndoId(each),
+      kind: each.kind === 'setData' ? 'set' : (each.job ?? each.kind),
+      state: each.state === 'kept' ? 'unfinished' : each.state,
+      archive: undefined,
+    })),
+  ].sort((a, b) => b.atMs - a.atMs);
+  if (json === true) {
+    for (const { id, atMs, kind, state, ensemble, path, archive } of changes)
+      stdout(toJsonOutputLine({ id, atMs, kind, state, ensemble, path, archive }));
+    return 0;
+  }
+  const rows = changes
+    .slice(0, MAX_LISTED)
+    .map(({ id, atMs, kind, state, ensemble, path }) => [
+      id,
+      formatLocalDateTime(atMs),
+      kind,
+      state,
+      ensemble,
+      escapeForDisplay(path),
+    ]);
+  if (rows.length === 0) stderr('zooscope: no command has recorded a change\n');
+  else stdout(formatTextTable(['ID', 'TIME', 'COMMAND', 'STATE', 'ENSEMBLE', 'PATH'], rows));
+  if (changes.length > rows.length)
+    stderr(`and ${formatCount(changes.length - rows.length)} more (--json lists all)\n`);
+  return 0;
+}
+
+const toFlags = (flags: Readonly<Record<string, boolean | undefined>>): string[] =>
+  Object.keys(flags).filter((flag) => flags[flag]);
+
+/** Parses a recorded command line, together with the options that both kinds of undo take. */
+function parseRecorded<Parsed extends ParsedCommand>(
+  syntax: CommandSyntax<Parsed>,
+  recorded: readonly string[],
+  { dryRun, yes, json, timeout }: ParsedUndoCommand,
+  env: EnvironmentVariables,
+): Parsed {
+  const argv = [
+    ...recorded,
+    ...toFlags({ '--dry-run': dryRun, '--yes': yes, '--json': json }),
+    ...(timeout === undefined ? [] : ['--timeout', `${timeout}ms`]),
+  ];
+  // The file has been read already, and may be a pipe.
+  const rest = { ...env, ZOOSCOPE_AUTH: undefined, ZOOSCOPE_AUTH_FILE: undefined };
+  const parsed = parseCommandLineArguments([{ ...syntax, names: argv.slice(0, 1) }], argv, '', rest);
+  if (parsed !== undefined && !('err' in parsed)) return parsed;
+  throw new UsageError(
+    'BadOptions',
+    `cannot use the recorded options: ${parsed?.err.replace('zooscope: ', '').trim()}`,
+  );
+}
+
+async function undoOperation(
+  id: string,
+  connectArguments: readonly string[],
+  command: ParsedUndoCommand,
+  context: CliRunContext,
+): Promise<number> {
+  const { overwrite, partial, confirmTarget, auth } = command;
+  const sh = parseRecorded(consoleCli, ['sh', ...connectArguments], command, context.env);
+  const flags = toFlags({ '--overwrite': overwrite, '--partial': partial, '--confirm-target': confirmTarget });
+  const { terminal, ...deps } = createClientCommandDeps(context);
+  const { runShCommand } = await import('#features/console/cli/run-sh.ts');
+  return runShCommand({
+    ...deps,
+    terminal: { ...terminal, isTty: terminal.isTty && !isCi(context.env) },
+    version: context.files.version,
+    command: { ...sh, kind: 'basic', at: { ...sh.at, auth }, words: ['undo', ...flags, id] },
+  });
+}
+
+/** The source of a move is the target of its undo. It must get its own credentials, and never those of the other side. */
+const swapSides = (env: EnvironmentVariables): EnvironmentVariables =>
+  Object.fromEntries(
+    Object.entries(env).map(([name, value]) => [
+      name.replace(/(?<=^ZOOSCOPE_\w+_)(?:FROM|TO)(?=(?:_FILE)?$)/, (side) => (side === 'TO' ? 'FROM' : 'TO')),
+      value,
+    ]),
+  );
+
+function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunContext): Promise<number> {
+  const { id, record, file } = job;
+  const name = `${record.kind} ${id}`;
+  if (record.state === 'undone') throw new UsageError('BadOptions', `the ${name} has already been undone`);
+  if (file === null)
+    throw new UsageError(
+      'FileFailed',
+      `cannot undo the ${name}, because ${record.archive} has been deleted or replaced`,
+    );
+  return trackUndo(context.deps.dataDirectory, job, async ({ fingerprint, begin }) => {
+    for (const { side, connect, path, options, network } of record.steps) {
+      const env = side === 'FROM' ? swapSides(context.env) : context.env;
+      // The archive of a filtered deletion has the policy `skip`, because it includes ancestors that were not changed.
+      const overwrites = command.overwrite === true && options[options.indexOf('--policy') + 1] === 'unchanged';
+      const flags = toFlags({ '--restart': true, '--policy=overwrite': overwrites, '--accept-acl': command.acceptAcl });
+      const parsed = parseRecorded(
+        transferCli,
+        ['import', file, ...connect, escapeForDisplay(path), ...options, ...flags],
+        command,
+        env,
+      );
+      const undoes = { name, network, begin, fingerprint: record.kind === 'delete' ? fingerprint : undefined };
+      const settings = { ...parsed.settings, auth: command.auth };
+      const exitCode = await transferCli.run({ ...parsed, settings, undoes }, { ...context, env });
+      // The copy that a move has made stays unless its source is restored in full.
+      if (exitCode !== 0) return exitCode;
+    }
+    return 0;
+  });
+}
