@@ -45,6 +45,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   create: unreachable('CLOSED /a', 3),
   set: unreachable('CLOSED /a data', 3),
   tail: unreachable('CLOSED /a', 3),
+  undo: { args: '1a2b3c4d', exits: 2, error: 'UnknownOperation' },
   export: unreachable('CLOSED /a -o MISSING.export', 3),
   diff: unreachable('CLOSED /a CLOSED /b', 4),
   import: unreachable('EXPORT CLOSED /a', 3),

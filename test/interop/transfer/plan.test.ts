@@ -1,7 +1,7 @@
 /** Tests on Apache's server that an import or a copy is checked before it writes, deletes last, and can be undone. */
 
 import { existsSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { connect, type ZooKeeper } from '#hosts/library/client.ts';
 import { runCommandLineScenario } from '../../sim/review/command-line-model.ts';
@@ -71,7 +71,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
 
   test.each([[MIRROR], [OVERWRITE]])('an import that only overwrites can be undone (%j)', async (flags) => {
     const { undo, err } = await run([...importFiles({ a: 'staging', b: 'new' }), ...flags]);
-    expect(err).toContain(`saving each znode to an archive in ${dirname(undo[1] ?? '')} before`);
+    expect(err).toBe('');
     expect(undo[1]).toMatch(/\.writes\.jsonl\.gz$/);
     expect([(await run(undo)).code, await readValues()]).toEqual([0, { a: 'old' }]);
   });
@@ -94,7 +94,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     expect(await read()).toEqual(before);
   });
 
-  test('the undo covers an interrupted run whose input and options have changed since', async () => {
+  test('an interrupted run whose input and options have changed since keeps its own undo', async () => {
     await create({ b: 'old', c: 'old', d: 'old' });
     const before = await read();
     const command = [...importFiles({ 0: 'first', a: 'first', b: 'first', c: 'first' }), ...OVERWRITE];
@@ -102,9 +102,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     for (const name of ['a', 'added']) writeFileSync(join(command[1]!, name), 'second');
     const misspelled = [...command, '--remove-extra', '--exclude', 'D'];
     expect((await run(misspelled)).code).toBe(2);
-    const { code, undo } = await run([...command, '--remove-extra']);
+    const { code, undo, earlierUndo } = await run([...command, '--remove-extra']);
     expect([code, undo[1], (await read()).has('d')]).toEqual([0, expect.not.stringContaining('.writes'), false]);
-    expect([(await run(undo)).code, await read()]).toEqual([0, before]);
+    expect([(await run(undo)).code, await readValues()]).toMatchObject([0, { 0: 'first', d: 'old' }]);
+    expect([(await run(earlierUndo)).code, await read()]).toEqual([0, before]);
   });
 
   test('the undo deletes the parents that --parents created, unless they are in use', async () => {
@@ -165,24 +166,54 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     expect(await run(command)).toMatchObject({ code: 1, writes: 0, undo: [] });
   });
 
-  test('the search for private values skips a huge parent, and continues after it', async () => {
-    await create({ 'a/huge': '' });
-    await Promise.all(Array.from({ length: 10_100 }, (_, at) => superuser.create(`${root}/a/huge/${at}`, null)));
+  test.each([
+    [100, 1],
+    [101, 0],
+  ])('a private value among %i siblings that the source lacks gives exit code %i', async (siblings, code) => {
+    await Promise.all(Array.from({ length: siblings - 1 }, (_, at) => superuser.create(`${root}/${at}`, null)));
     await create({ db: 'password=hunter2' }, PRIVATE);
-    const { code, out } = await run([...importFiles({ database: 'password=hunter2' }), '--json']);
-    const requests = Number([...out.matchAll(/"requests":(\d+)/g)].at(-1)?.[1]);
-    expect([code, requests < 100]).toEqual([1, true]);
+    expect((await run(importFiles({ a: 'old', database: 'password=hunter2' }))).code).toBe(code);
   });
 
-  test('an import that stopped at a conflict can be repeated without --resume', async () => {
+  test('a private value is no evidence below another parent, or while the source has its znode', async () => {
+    await create({ dev: '', prod: '' });
+    await create({ 'prod/port': '5432', 'dev/kept': '5432' }, PRIVATE);
+    expect((await run(importFiles({ 'dev/port': '5432', 'dev/kept': '5432', 'prod/host': 'db-1' }))).code).toBe(0);
+  });
+
+  test.each([1, 100_000])(
+    'a moved value is recognised although its old znode follows 900 of %i bytes',
+    async (bytes) => {
+      await create({ z: '' });
+      await Promise.all(
+        Array.from({ length: 900 }, (_, at) => superuser.create(`${root}/z/${at}`, Buffer.alloc(bytes))),
+      );
+      await create({ 'z/db': 'hunter2' }, PRIVATE);
+      const { out } = await run([...importFiles({ a: 'old', b: 'hunter2' }), ...MIRROR, '--dry-run']);
+      expect(out).toContain(`${root}/b  aclNotStated`);
+      await Promise.all(Array.from({ length: 900 }, (_, at) => superuser.delete(`${root}/z/${at}`, -1)));
+    },
+  );
+
+  test('an import that stopped at a conflict can be repeated without --resume, and gets a new archive', async () => {
     const command = importFiles({ 0: 'new', a: 'new' });
-    expect(await run(command)).toMatchObject({
-      code: 3,
-      errBeforeWrites: expect.stringContaining(`${root}/a  exists`),
-    });
+    expect(await run(command, { answer: 'y' })).toMatchObject({ code: 3, writes: 0, asked: '', undo: [] });
+    expect((await run(command)).code).toBe(3);
     await superuser.delete(`${root}/a`, -1);
     await run((await run(command)).undo);
-    expect(await readValues()).toEqual({});
+    expect(await readValues()).toEqual({ 0: 'new' });
+  });
+
+  test('a conflict neither hides a misspelled exclusion, nor makes a later match look like one', async () => {
+    const files = {
+      Key: 'secret',
+      a: 'new',
+      ...Object.fromEntries(Array.from({ length: 3_000 }, (_, at) => [`b${at}`, ''])),
+    };
+    const command = [...importFiles(files), '--exclude', 'key'];
+    expect(await run(command)).toMatchObject({ code: 2, writes: 0 });
+    writeFileSync(join(command[1]!, 'key'), '');
+    expect((await run(command)).code).toBe(3);
   });
 
   test('a folder without zknode.data erases data only with --remove-extra, and an export states empty data', async () => {
@@ -209,8 +240,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     await create({ db: 'password=hunter2\n' }, PRIVATE);
     const command = [...importFiles({ a: 'new', database: `password=hunter2\n${edit}`, other: 'public' }), ...flags];
     expect(await run(command, { answer: 'n' })).toMatchObject({ code: 2, writes: 0 });
-    const { code, err, errBeforeWrites } = await run(command);
-    expect([code, err, errBeforeWrites]).toEqual([
+    const { code, err, out } = await run(command);
+    expect([code, err, out]).toEqual([
       1,
       expect.stringContaining('--accept-acl'),
       expect.stringContaining(`${root}/database`),
@@ -226,14 +257,17 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     ['renamed', 'team/database', PRIVATE],
     ['moved', 'other/db', PRIVATE],
     ['unreadable and renamed', 'team/database', `${toDigestId('app:one')}:cdrwa`],
-  ])('a private znode that is %s with a new value is not exposed', async (_title, path, acl) => {
-    await create({ team: '', other: '' });
-    await create({ 'team/db': 'hunter2' }, acl);
-    const files = { a: 'old', 'team/zknode.data': '', 'other/unrelated': 'public', [path]: 'rotated' };
-    const { code, errBeforeWrites } = await run([...importFiles(files), ...MIRROR]);
-    expect([code, errBeforeWrites]).toEqual([1, expect.stringContaining(`the private znode ${root}/team/db under`)]);
-    expect(Object.keys(await readValues()).sort()).toEqual(['a', 'other', 'other/unrelated', 'team', 'team/db']);
-  });
+  ])(
+    'a private znode that is %s with a new value causes a warning before the first write',
+    async (_title, path, acl) => {
+      await create({ team: '', other: '' });
+      await create({ 'team/db': 'hunter2' }, acl);
+      const files = { a: 'old', 'team/zknode.data': '', 'other/unrelated': 'public', [path]: 'rotated' };
+      const { err, errBeforeWrites } = await run([...importFiles(files), ...MIRROR]);
+      for (const text of [errBeforeWrites, err]) expect(text.match(/lacks a private znode/g)).toHaveLength(1);
+      expect(await readValues()).toMatchObject({ [path]: 'rotated' });
+    },
+  );
 
   test('a misspelled exclusion stops a job before it writes, and one without any match only warns', async () => {
     await create({ secrets: 'key' });
@@ -257,8 +291,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
 
   test('the old znode stays if its renamed file cannot be created', async () => {
     await create({ locked: '' }, 'world:anyone:r');
-    const { code, errBeforeWrites } = await run([...importFiles({ 'locked/a': 'old' }), ...MIRROR]);
-    expect(errBeforeWrites).toContain(`${root}/locked/a  NoAuth`);
+    const { code, out } = await run([...importFiles({ 'locked/a': 'old' }), ...MIRROR]);
+    expect(out).toContain(`${root}/locked/a  NoAuth`);
     expect([code, await readValues()]).toEqual([1, { a: 'old', locked: '' }]);
   });
 
@@ -298,6 +332,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     const flags = ['--policy', 'unchanged', '--remove-extra'];
     expect((await run([...importFiles({ a: 'old' }), ...flags])).code).toBe(0);
     await create({ colleague: 'new' });
+    expect(await run([...importFiles({ a: 'old' }), ...flags])).toMatchObject({ code: 2, writes: 0 });
     expect(await run([...importFiles({ a: 'edit' }), ...flags])).toMatchObject({
       code: 2,
       writes: 0,

@@ -14,7 +14,7 @@ import type { ServerGroupHandle } from '../../support/server-group.ts';
 import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
 
 const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-const CLI = process.env['ZOOSCOPE_CLI'] ?? resolvePath('../../../bin/zooscope.js');
+export const CLI = process.env['ZOOSCOPE_CLI'] ?? resolvePath('../../../bin/zooscope.js');
 
 /**
  * The credentials of the super user. A complete export needs them, because this user can read every znode and sees ACLs
@@ -58,7 +58,7 @@ export interface RunningCliProcess {
   readonly ended: Promise<CliExitResult>;
 }
 
-function spawnProcess(
+export function spawnProcess(
   command: string,
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},

@@ -7,7 +7,7 @@ import { utimesSync } from 'node:fs';
 import { expect } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
-import { isInRelativeSubtree, toAbsolutePath } from '#core/model/relative-path.ts';
+import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '#core/model/relative-path.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
 import { parseAclList, RandomScenarioGenerator } from '../undo/choices.ts';
 import { createFolder, runCommand } from './command-line.ts';
@@ -89,12 +89,16 @@ function toFiles(tree: Tree, original: Tree): Record<string, string> {
 
 /**
  * @param stated The source, if it has ACLs.
- * @param renamed The former state of each renamed znode that must be recognised even if its value has changed.
+ * @param isExtra Selects the znodes that the job would delete. A value is also recognised beside its former znode.
  */
-function checkReaders(before: Tree, after: Tree, stated: Tree | null, renamed: Tree = new Map()): void {
+function checkReaders(before: Tree, after: Tree, stated: Tree | null, isExtra = (_path: string) => true): void {
   for (const [path, { data, acl }] of after) {
     if (before.has(path) || stated?.get(path)?.acl === acl) continue;
-    const original = stated?.get(path) ?? renamed.get(path) ?? [...before.values()].find((each) => each.data === data);
+    const [, renamed] =
+      [...before].find(
+        ([old, each]) => each.data === data && (isExtra(old) || getRelativeParent(old) === getRelativeParent(path)),
+      ) ?? [];
+    const original = stated?.get(path) ?? renamed;
     const gained = listGrantees(acl, 'r').filter((id) => !grants(original?.acl ?? acl, 'r', id));
     expect(gained, `the new readers of ${path}`).toEqual([]);
   }
@@ -124,19 +128,13 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   ];
   const isExtra = (path: string): boolean =>
     command.includes('--remove-extra') && (excluded === null || !isInRelativeSubtree(path, excluded));
-  const renamed: Tree = new Map(
-    [...edited.keys()].flatMap((path) => {
-      const old = path.replace('2', '');
-      return old !== path && isExtra(old) ? [[path, before.get(old)!]] : [];
-    }),
-  );
   const preview = await runCommand(home, [...command, '--dry-run']);
   const planned = parseItems(preview.out);
   const seen = planned.flatMap(({ action, reason }) => [action, `${reason}`]);
   let result = await runCommand(home, [...command, '--rate', '200'], { interruptAt: choices.pick([0, 0, 1, 2, 4]) });
   if (result.code === 130) {
     const flag = choices.pick(['--resume', '--restart']);
-    checkReaders(before, await readTree(superuser, target), stated, renamed);
+    checkReaders(before, await readTree(superuser, target), stated, isExtra);
     const changesInput = stated === null && choices.chance(40);
     if (changesInput) utimesSync(command[1]!, 1, 1);
     result = await runCommand(home, [...command, flag]);
@@ -148,12 +146,12 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   const after = await readTree(superuser, target);
   const changes = listChanges(before, after);
   expect(changes, 'the result of the dry run').toEqual(listActions(planned, WRITES));
-  checkReaders(before, after, stated, renamed);
+  checkReaders(before, after, stated, isExtra);
   const changed = changes.map((each) => each.slice(each.indexOf(' ') + 1));
   if (excluded !== null) expect(changed.filter((path) => isInRelativeSubtree(path, excluded))).toEqual([]);
   if (planned.some(({ action, path }) => action === 'fail' && edited.has(path)))
     expect(listActions(planned, ['remove']), 'the deletions after a failure').toEqual([]);
-  return changes.length > 0 && (await checkUndo(world, result.undo, target, before, changed))
+  return changes.length > 0 && (await checkUndo(world, [result.undo, result.earlierUndo], target, before, changed))
     ? [...seen, 'restored']
     : seen;
 }
@@ -161,13 +159,17 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
 /** Returns whether the whole tree was restored. */
 async function checkUndo(
   { home, superuser }: CommandLineWorld,
-  command: readonly string[],
+  commands: readonly (readonly string[])[],
   target: string,
   before: Tree,
   changed: readonly string[],
 ): Promise<boolean> {
   const after = await readTree(superuser, target);
-  const undo = await runCommand(home, [...command, '--json']);
+  const undo = { code: 0, out: '' };
+  for (const command of commands.filter(({ length }) => length > 0)) {
+    const { code, out } = await runCommand(home, [...command, '--json']);
+    Object.assign(undo, { code: undo.code || code, out: undo.out + out });
+  }
   const restored = await readTree(superuser, target);
   checkReaders(after, restored, before);
   // Without ADMIN, the operator can neither read the hashes of a deleted znode nor set an ACL back.

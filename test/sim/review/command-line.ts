@@ -7,6 +7,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import type { JobSpec } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
+import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 
 export interface CommandOptions {
@@ -66,7 +67,16 @@ export async function runCommand(home: string, argv: readonly string[], { answer
     exitNow: () => undefined,
     createJob: (spec, options, deps) => createTransferJob(observeWrites(spec, onWrite), options, deps),
   });
-  return { ...seen, code, undo: /zooscope (import [^"\n]+)/.exec(seen.out)?.[1]?.split(' ') ?? [] };
+  const undo = await findRestoreCommand(home, /(?:zooscope undo |"undoId":")(\w+)/.exec(seen.out)?.[1]);
+  return { ...seen, code, undo, earlierUndo: await findRestoreCommand(home, /undo ID (\w+)/.exec(seen.err)?.[1]) };
+}
+
+/** Returns the import that `zooscope undo` would run. */
+async function findRestoreCommand(home: string, id: string | undefined): Promise<string[]> {
+  const job = id === undefined ? undefined : (await listArchivedJobs(home)).find((each) => each.id === id);
+  return (
+    job?.record.steps.flatMap(({ connect, path, options }) => ['import', job.file!, ...connect, path, ...options]) ?? []
+  );
 }
 
 /** Creates a new folder with these files, and returns its path. */

@@ -275,8 +275,16 @@ async function isTargetEmpty(run: TransferJobRun, to: LiveSubtreeRef): Promise<b
 async function rejectDifferences(run: TransferJobRun, spec: CopySpec, plan: PlanFn): Promise<void> {
   if (await isTargetEmpty(run, spec.to)) return;
   const adaptStrategy = (strategy: NodeWriteStrategy) => rejectPossibleReverts(strategy, spec.to.path);
-  const dryRun = run.createDryRun(() => undefined, true);
+  // Only the planner knows whether an extra znode stays for its descendants.
+  let deletes = false;
+  const dryRun = run.createDryRun((items) => {
+    deletes ||= items.some(
+      ({ action, plannedAction = action, reason }) => plannedAction === 'remove' || reason === 'writesFailed',
+    );
+  }, true);
   await plan(dryRun, { mode: chooseMode(run, spec, true), adaptStrategy });
+  dryRun.report.flush();
+  if (deletes) throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
 }
 
 /** Plans the whole job for `deps.planCheck`, and returns whether the job may write ACLs that nobody has stated. */

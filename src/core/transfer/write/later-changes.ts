@@ -49,7 +49,7 @@ export async function findOwnExportZxid(
 
 /**
  * Without versions, a difference may be the user's edit or another client's. Only a new child of a parent that has never
- * lost one is certain to revert nothing. The strategy throws UsageError BadOptions for any other difference.
+ * lost one is certain to revert nothing. The strategy throws UsageError BadOptions for any other create or update.
  */
 export function rejectPossibleReverts(strategy: NodeWriteStrategy, root: string): NodeWriteStrategy {
   /** For each depth, the last znode that has lost no child. */
@@ -60,7 +60,7 @@ export function rejectPossibleReverts(strategy: NodeWriteStrategy, root: string)
       const choice = strategy.choose(path, a, b, isOwnChange);
       const { action, reason } = choice?.decision ?? {};
       const depth = splitRelativePath(path).length;
-      if (action === 'change' || action === 'remove' || reason === 'changed')
+      if (action === 'change' || reason === 'changed')
         throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
       if (action === 'create' && intactParents[depth - 1] !== getRelativeParent(path))
         throw new UsageError('BadOptions', jobMessages.importMayRecreate({ path: toAbsolutePath(root, path) }));

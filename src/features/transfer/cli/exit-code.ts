@@ -117,6 +117,8 @@ function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
 export interface IncompleteNodeCounts {
   skipped: number;
   withoutAcl: number;
+  /** Whether a znode was skipped because another client has changed it. */
+  hasLaterChanges?: boolean;
 }
 
 export function countIncompleteNodes(
@@ -126,6 +128,7 @@ export function countIncompleteNodes(
 ): void {
   if ('policy' in task && task.policy === 'skip')
     count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
+  count.hasLaterChanges ||= items.some(({ reason }) => reason === 'changed');
   count.withoutAcl += items.filter(isWithoutAcl).length;
 }
 

@@ -374,6 +374,8 @@ async function reportJobEnd(
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
     report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
   printWarningsAndFailure(jobResult, warnings, options, archive !== null);
+  if (command.undoes && count.hasLaterChanges)
+    options.stderr('zooscope: to discard the later changes, add --overwrite\n');
   if (folder !== null && hasStarted) await abandonEarlierJob(folder, command, options.stderr);
   return { exitCode, keep, result: jobResult };
 }

@@ -178,7 +178,7 @@ describe('a usage error', () => {
     [['copy', 'a', '/x', 'b', '/y', '--rate', '0'], /positive number/],
     [['copy', 'a', '/x', 'b', '/y', '--resume', '--anew'], /cannot be used with/],
     [['copy', 'a', '/x', 'b', '/y', '--timeout', 'x'], /must be a duration/],
-    [['delete', 'a', '/x'], /requires --recursive/],
+    [['delete', 'a', '/x', '--keep-newest', '1'], /require --where/],
     [['diff', 'f'], /requires two operands/],
     [['diff', 'a', '/x', 'b', '/y', 'z'], /requires two operands/],
     [['diff', 'f', '/x', 'g', '/y/'], /must not end with \//],

@@ -95,7 +95,7 @@ test('a terminal asks with the numbers, and writes nothing unless the user agree
   );
   expect([declined.code, declined.out, ensemble.dump('/t')]).toEqual([2, '', before]);
   const agreed = await run(COPY, 'y');
-  expect(agreed.out).toContain('  deleted:\n    /t/a\n    /t/a/x\n  archive: ');
+  expect(agreed.out).toContain('  deleted:\n    /t/a\n    /t/a/x\n  to undo this');
   expect([agreed.code, ensemble.nodes.has('/t/a')]).toEqual([0, false]);
 });
 
@@ -160,7 +160,6 @@ test('a script proceeds, and its archive is on disk before the first deletion', 
   const end = JSON.parse(out.trimEnd().split('\n').at(-1) ?? '') as { archive: { file: string } };
   expect(end).toMatchObject({ deleted: { count: 2, paths: ['/t/a', '/t/b'] }, targetNodes: 3 });
   expect([code, archivesAtDeletion]).toEqual([0, [expect.stringMatching(/\.part$/)]]);
-  expect(err).toContain(`an archive in ${dirname(end.archive.file)} before`);
   expect(err).toContain('warning: --remove-extra deleted 2 of the 3 znodes');
   await run(['import', end.archive.file, 'a:1', '/t', '--policy', 'unchanged', '--remove-extra']);
   expect(ensemble.dump('/t')).toEqual(before);
@@ -256,7 +255,7 @@ test('the restore of an archive is measured against the whole target', async () 
 test.each([[[]], [['--resume']]])('a job without writes leaves the trash as it was (%j)', async (flags) => {
   await run([...COPY, '--no-archive']);
   mkdirSync(join(home, 'trash', EXPIRED), { recursive: true });
-  expect((await run([...COPY, ...flags])).out).not.toContain('archive');
+  expect((await run([...COPY, ...flags])).out).not.toContain('undo');
   expect(listArchives()).toEqual([EXPIRED]);
 });
 
@@ -279,8 +278,8 @@ posixTest('only the owner may read an archive, also if it has to go to the tempo
   vi.stubEnv('TMPDIR', home);
   writeFileSync(join(home, 'trash'), 'not a folder');
   put('/t/a');
-  const { code, out } = await run(COPY);
-  const file = /archive: (.*)/.exec(out)?.[1] ?? '';
+  const { code, out } = await run([...COPY, '--json']);
+  const file = /"file":"(.*?)"/.exec(out)?.[1] ?? '';
   expect([code, dirname(file)]).toEqual([0, join(home, `zooscope-${process.getuid?.()}`, 'trash')]);
   expect([file, dirname(file)].map((path) => statSync(path).mode & 0o777)).toEqual([0o600, 0o700]);
 });
@@ -363,7 +362,7 @@ posixTest('a job that deletes nothing warns and continues if its archive fails d
   ensemble.after = (operation) =>
     void (operation === 'setData' && rmSync(join(home, 'trash'), { recursive: true, force: true }));
   const { code, out, err } = await run(COPY.slice(0, -1));
-  expect([code, out.includes('archive'), err.includes('without an archive')]).toEqual([0, false, true]);
+  expect([code, out.includes('undo'), err.includes('without an archive')]).toEqual([0, false, true]);
 });
 
 test('a script reads the source only once for an empty target', async () => {

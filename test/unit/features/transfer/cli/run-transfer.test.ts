@@ -381,11 +381,8 @@ test('the report lists the failures and a summary', async () => {
   });
   expect(result.out).toBe(`failed   /y/a/b  NoAuth: not authorised | at all
 create   /y/a/b  aclMasked
-copy a:1 /x to b:2 /y: stopped
-  12,345 znodes, 2.5 MB, in 1:01, 202/s
-  12,000 created, 344 skipped, 1 failed
+copy a:1 /x to b:2 /y: stopped (12,000 created, 344 skipped, 1 failed)
   skipped: 344 ephemeral
-  read from zxid 0x1 to 0x10
   2 znodes changed during the run, so the result is not a consistent snapshot
   sessions expired during the run: 1
   to continue, run the same command with --resume
@@ -448,9 +445,7 @@ test('progress overwrites one line on a terminal, is sparse elsewhere, and is of
     return createJobResult();
   };
   const onTerminal = await run(COPY, runJob, { columns: 60 });
-  expect(
-    onTerminal.err.includes('--no-archive\n\r1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining\u001b[K'),
-  ).toBe(true);
+  expect(onTerminal.err.startsWith('\r1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining\u001b[K')).toBe(true);
   expect(onTerminal.err).toContain('verifying');
   expect(onTerminal.err.endsWith('\r\u001b[K')).toBe(true);
   expect((await run([...COPY, '--no-archive'], runJob)).err).toBe(
@@ -458,45 +453,6 @@ test('progress overwrites one line on a terminal, is sparse elsewhere, and is of
       'zooscope: verifying, 1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining, waiting for the ensemble\n',
   );
   expect((await run([...COPY, '--quiet'], runJob, { columns: 80 })).err).not.toContain('nodes');
-});
-
-test('an import announces its archive only if its file exists', async () => {
-  const file = join(home, 'app.jsonl');
-  const runImport = () => run(['import', file, 'zk:2181', '/app'], () => createJobResult());
-  expect((await runImport()).err).not.toContain('saving each znode');
-  writeFileSync(file, '');
-  expect((await runImport()).err).toContain('saving each znode');
-});
-
-describe('an unreachable ensemble', () => {
-  /** Uses the real job with a shorter connection timeout. */
-  const shortTimeout: Partial<TransferCliRunOptions> = {
-    createJob: (work, options, deps) => createTransferJob(work, options, { ...deps, patienceMs: 3_500 }),
-  };
-  const unusedJob: FakeJobRun = () => createJobResult();
-
-  test('is reported with its reason once while waiting, and again at the end', async () => {
-    installNodeUtf8Codec();
-    const server = `127.0.0.1:${await pickFreePort()}`;
-    const refused = `${server}: connection refused`;
-    const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], unusedJob, shortTimeout);
-    expect(code).toBe(3);
-    expect(err).toBe(
-      `zooscope: waiting: ${refused}\nzooscope: cannot connect to ${server} within 4 s: no server responded. Last error: connection refused\n`,
-    );
-    expect(out).toContain('no znodes were processed');
-    expect(out).not.toContain('cannot connect');
-  });
-
-  test('is identified as the first or the second ensemble', async () => {
-    installNodeUtf8Codec();
-    const one = `127.0.0.1:${await pickFreePort()}`;
-    const other = `127.0.0.1:${await pickFreePort()}`;
-    const { err } = await run(['diff', one, '/x', other, '/x'], unusedJob, { ...shortTimeout, columns: 200 });
-    expect(err).toMatch(
-      new RegExp(`\\rwaiting: (?:first ensemble: ${one}|second ensemble: ${other}): connection refused`),
-    );
-  });
 });
 
 test.each([

@@ -1,0 +1,245 @@
+/**
+ * Scripts that users write from the manual. Each asserts the exit code, the JSON, the resulting tree and a rough number
+ * of requests. They use only released commands, so ZOOSCOPE_CLI can point at a release to list its differences.
+ */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import {
+  ANONYMOUS,
+  at,
+  create,
+  FOREIGN,
+  importFiles,
+  MIRROR,
+  numbered,
+  OVERWRITE,
+  PRIVATE,
+  read,
+  READABLE,
+  readValues,
+  run,
+  runAtTerminal,
+  runJson,
+  set,
+  useScriptServer,
+  world,
+} from './script-support.ts';
+
+type Result = Awaited<ReturnType<typeof runJson>>;
+type Expected = Partial<Pick<Result, 'code' | 'items' | 'warnings' | 'error' | 'requests'>> & {
+  /** The default is an unchanged tree. */
+  readonly tree?: Record<string, string>;
+};
+
+async function check(args: readonly string[], { tree, requests = 50, ...json }: Expected, env = {}): Promise<Result> {
+  const values = tree ?? (await readValues());
+  const result = await runJson(args, env);
+  expect.soft(result).toMatchObject({ code: 0, warnings: [], ...json });
+  expect.soft(await readValues()).toEqual(values);
+  expect.soft(result.requests, 'requests').toBeLessThanOrEqual(requests);
+  return result;
+}
+
+const toRollback = ({ archive }: Result): string[] => archive?.restore[0]?.split(' ').slice(1) ?? ['no-rollback'];
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
+  useScriptServer();
+
+  test('deploys a folder twice, and rolls it back', async () => {
+    await create({ url: 'v1', old: 'v1' });
+    await create({ token: 'v1' }, PRIVATE);
+    const before = await read();
+    const tree = { url: 'v2', token: 'v2', pool: '5' };
+    const deploy = [...importFiles(tree), ...MIRROR];
+    const first = await check(deploy, { items: ['change token', 'change url', 'create pool', 'remove old'], tree });
+    await check(deploy, { items: [] });
+    await check(toRollback(first), { tree: { url: 'v1', old: 'v1', token: 'v1' }, requests: 60 });
+    expect(await read()).toEqual(before);
+  });
+
+  test.each([
+    ['other options', MIRROR],
+    ['--restart', ['--restart']],
+  ])('rolls back only release 2, deployed with %s after a conflict and another machine', async (_title, flags) => {
+    await create({ conf: '', 'conf/url': 'v0', 'conf/zone': 'eu' });
+    const files = { 'conf/added': 'v1', 'conf/url': 'v1', 'conf/zone': 'eu' };
+    const release1 = { conf: '', ...files };
+    const deploy = importFiles(files);
+    await check(deploy, { code: 3, error: 'Exists', tree: { ...release1, 'conf/url': 'v0' } });
+    await check([...deploy, ...MIRROR], { tree: release1 }, { ZOOSCOPE_HOME: join(world.home, 'other') });
+    writeFileSync(join(deploy[1]!, 'conf/pool'), 'v2');
+    const second = await check([...deploy, ...flags], { tree: { ...release1, 'conf/pool': 'v2' }, requests: 60 });
+    expect.soft(second.err).toMatch(/its own archive.*\.part\n/);
+    await check(toRollback(second), { items: ['remove conf/pool'], tree: release1 });
+  });
+
+  test('adds a value that a private environment has too', async () => {
+    await create({ dev: '' });
+    await create({ prod: '', 'prod/db.port': '5432' }, PRIVATE);
+    const files = { 'dev/db.port': '5432', 'prod/db.port': '5432' };
+    await check([...importFiles(files), ...MIRROR], {
+      items: ['create dev/db.port'],
+      tree: { dev: '', prod: '', ...files },
+    });
+  });
+
+  test('removes a token while it adds an unrelated key', async () => {
+    await create({ url: 'v1' });
+    await create({ token: 's3cr3t-token' }, PRIVATE);
+    const tree = { url: 'v1', timeout: '30000' };
+    await check([...importFiles(tree), ...MIRROR], {
+      items: ['create timeout', 'remove token'],
+      warnings: ['replacesPrivate'],
+      tree,
+    });
+  });
+
+  test('replaces a token below a private parent', async () => {
+    await create({ prod: '', 'prod/token': 's3cr3t-token' }, PRIVATE);
+    await check([...importFiles({ 'prod/key': 'rotated' }), ...MIRROR], { tree: { prod: '', 'prod/key': 'rotated' } });
+  });
+
+  test('renames the file of a private znode', async () => {
+    await create({ url: 'v1' });
+    await create({ token: 's3cr3t-token' }, PRIVATE);
+    await check([...importFiles({ url: 'v1', key: 's3cr3t-token' }), ...MIRROR], {
+      code: 1,
+      items: ['leave key aclNotStated', 'leave token writesFailed'],
+    });
+  });
+
+  test('imports five bytes beside 3,000 private znodes', async () => {
+    const secrets = numbered(3_000, 'private');
+    await create(secrets, PRIVATE);
+    await check(importFiles({ flag: 'hello' }), {
+      items: ['create flag'],
+      tree: { ...secrets, flag: 'hello' },
+      requests: 35,
+    });
+  });
+
+  test('previews a pull request without credentials', async () => {
+    await create({ conf: '', 'conf/url': 'v1', 'conf/old': 'v1' }, READABLE);
+    const preview = [...importFiles({ 'conf/url': 'v2', pool: '5' }), ...MIRROR, '--dry-run'];
+    await check(
+      preview,
+      { items: ['change conf/url', 'create pool', 'remove conf/old'], warnings: ['needsAuth'] },
+      ANONYMOUS,
+    );
+  });
+
+  test('previews a new file below a protected parent without credentials', async () => {
+    await create({ conf: '' }, READABLE);
+    await check(
+      [...importFiles({ 'conf/url': 'v1' }), '--dry-run'],
+      { items: ['create conf/url'], warnings: ['needsAuth'] },
+      ANONYMOUS,
+    );
+  });
+
+  test('previews with credentials that may not write', async () => {
+    await create({ url: 'v1' }, `${FOREIGN},world:anyone:r`);
+    const { lines } = await check([...importFiles({ url: 'v2' }), ...OVERWRITE, '--dry-run'], {
+      code: 1,
+      items: ['fail url NoAuth'],
+    });
+    expect(lines.find(({ path }) => path === 'url')?.plannedAction).toBe('change');
+  });
+
+  test('previews below an unreadable parent', async () => {
+    await create({ url: 'v1' });
+    await create({ vault: '' }, FOREIGN);
+    await check(['copy', ...at('/url'), ...at('/vault/url'), '--dry-run'], {
+      items: ['create'],
+      warnings: ['widerThanParent', 'permissionUnknown'],
+    });
+  });
+
+  test('deploys without credentials', async () => {
+    await create({ url: 'v1' }, READABLE);
+    await check([...importFiles({ url: 'v2' }), ...OVERWRITE], { code: 1, items: ['fail url NoAuth'] }, ANONYMOUS);
+  });
+
+  test('copies a wider ACL in CI with a pseudo-terminal', async () => {
+    await create({ staging: 'v2' });
+    await create({ prod: 'v1' }, PRIVATE);
+    const shown = await runAtTerminal(['copy', ...at('/staging'), ...at('/prod'), ...OVERWRITE, '--json'], 'n', {
+      CI: 'true',
+    });
+    expect.soft(shown).toMatchObject({ code: 0, out: expect.stringMatching(/"state":"done".*"requests":\d\d,/) });
+    expect(await readValues()).toEqual({ staging: 'v2', prod: 'v2' });
+  });
+
+  test('is still asked about a mass deletion in CI with a pseudo-terminal', async () => {
+    await create({ a: '1', b: '1', c: '1' });
+    const shown = await runAtTerminal([...importFiles({ a: '1' }), ...MIRROR, '--json'], 'n', { CI: 'true' });
+    expect.soft(shown).toMatchObject({ code: 2, out: expect.stringMatching(/Delete them\?[^]*"NotConfirmed"/) });
+    expect(await readValues()).toEqual({ a: '1', b: '1', c: '1' });
+  });
+
+  test('adds a file with --policy unchanged', async () => {
+    await create({ url: 'v1' }, READABLE);
+    await check([...importFiles({ url: 'v1', 'db/pool': '5' }), '--policy', 'unchanged'], {
+      tree: { url: 'v1', db: '', 'db/pool': '5' },
+    });
+  });
+
+  test('has a file for a znode that a colleague has deleted, with --policy unchanged', async () => {
+    await create({ url: 'v1', pool: '5' });
+    await world.superuser.delete(`${world.root}/pool`, -1);
+    const { err } = await check([...importFiles({ url: 'v1', pool: '5' }), '--policy', 'unchanged'], {
+      code: 2,
+      error: 'BadOptions',
+    });
+    expect(err).toMatch(/may have deleted \S+pool.*"skip"/);
+  });
+
+  test('mirrors 2,000 znodes with an exclusion that matches nothing', async () => {
+    await create(numbered(2_000, 'v1'), READABLE);
+    const tree = { ...numbered(2_000, 'v1'), added: 'value' };
+    const mirror = [...importFiles(tree), ...MIRROR, '--exclude', '*.tmp'];
+    await check([...mirror, '--dry-run'], { warnings: ['unmatchedExclusion'], requests: 2_300 });
+    await check(mirror, { items: ['create added'], warnings: ['unmatchedExclusion'], tree, requests: 4_600 });
+  });
+
+  test('misspells an exclusion', async () => {
+    await create({ url: 'v1' });
+    await create({ secrets: 'key' }, PRIVATE);
+    const mirror = [...importFiles({ url: 'v2' }), ...MIRROR, '--exclude', './secrets'];
+    for (const flags of [['--dry-run'], []]) await check([...mirror, ...flags], { code: 2, error: 'BadOptions' });
+  });
+
+  test('backs up, detects drift and restores what is missing', async () => {
+    await create({ url: 'v1', token: 'key' }, PRIVATE);
+    const file = join(world.home, 'backup.jsonl.gz');
+    await check(['export', ...at(), '-o', file], {});
+    await set('url', 'v2');
+    await world.superuser.delete(`${world.root}/token`, -1);
+    await check(['diff', file, ...at()], { code: 1, items: ['change url', 'remove token'] });
+    await check(['import', file, ...at(), '--policy', 'skip'], {
+      items: ['create token', 'leave url exists'],
+      tree: { url: 'v2', token: 'key' },
+    });
+    expect((await read()).get('token')?.acl).toBe(PRIVATE);
+  });
+
+  test('moves a subtree aside, deletes it and restores it', async () => {
+    await create({ v1: '', 'v1/token': 'key' }, PRIVATE);
+    const tree = { old: '', 'old/token': 'key' };
+    await check(['move', ...at('/v1'), ...at('/old')], { tree, requests: 80 });
+    await check(['delete', ...at('/old'), '--yes'], { code: 2, error: 'InvalidParams' });
+    const deleted = await check(['delete', ...at('/old'), '-r', '--yes', '--archive', join(world.home, 'old.jsonl')], {
+      tree: {},
+    });
+    await check(toRollback(deleted), { tree });
+  });
+
+  test('creates, sets and deletes a flag', async () => {
+    expect(await run(['create', ...at('/flag'), 'on'])).toMatchObject({ code: 0, out: `Created ${world.root}/flag\n` });
+    expect(await run(['set', ...at('/flag'), 'off'])).toMatchObject({ code: 0, out: '' });
+    await check(['delete', ...at('/flag')], { items: ['remove'], tree: {} });
+  });
+});

@@ -1,0 +1,200 @@
+/** Tests `zooscope undo`, the deletion of one znode and the length of the reports, on Apache's server. */
+
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
+import { connect, CreateMode } from '#hosts/library/client.ts';
+import { parseAclList } from '../../sim/undo/choices.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import {
+  ANONYMOUS,
+  at,
+  AUTH,
+  create,
+  FOREIGN,
+  importFiles,
+  MIRROR,
+  numbered,
+  OVERWRITE,
+  PRIVATE,
+  read,
+  readValues,
+  run,
+  runAtTerminal,
+  runJson,
+  set,
+  start,
+  useScriptServer,
+  world,
+} from './script-support.ts';
+import { startStandaloneForTransferTests } from './support.ts';
+
+const archive = (): string[] => ['--archive', join(world.home, 'old.jsonl')];
+const listLines = ({ out, err }: { out: string; err: string }): string[] => (out + err).trimEnd().split('\n');
+
+function saveConnection(connectString: string): void {
+  const profiles = [{ ...PROFILE_DEFAULTS, labId: null, lastOpenedMs: null, id: 'a', name: 'orders', connectString }];
+  writeFileSync(join(world.home, 'profiles.json'), JSON.stringify({ schema: 3, profiles }));
+}
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', () => {
+  useScriptServer();
+
+  test.each([
+    ['set', () => ['set', ...at('/a'), 'new']],
+    ['create', () => ['create', ...at('/x/y'), 'new', '-p']],
+    ['import', () => [...importFiles({ a: 'new' }), ...MIRROR]],
+    ['copy', () => ['copy', ...at('/a'), ...at('/c')]],
+    ['move', () => ['move', ...at('/a'), ...at('/c'), ...archive()]],
+    ['delete', () => ['delete', ...at('/a')]],
+    ['delete', () => ['delete', ...at(), '--where', 'children = 0', '--yes', ...archive()]],
+  ])('lists and previews the undo of %s, and makes it once (%#)', async (kind, getCommand) => {
+    await create({ a: 'old', b: 'old' }, PRIVATE);
+    const before = await read();
+    const { undo } = await run([...getCommand(), '--auth', AUTH], ANONYMOUS);
+    const after = await read();
+    expect((await runJson(['undo'])).lines).toMatchObject([{ id: undo[1], kind, state: 'done' }]);
+    expect([(await run([...undo, '--dry-run'])).code, await read()]).toEqual([0, after]);
+    expect([await run(undo), await read()]).toEqual([expect.objectContaining({ code: 0 }), before]);
+    expect(await run(undo)).toMatchObject({ code: 1, err: expect.stringContaining('already been undone') });
+    for (const entry of readdirSync(world.home, { recursive: true, withFileTypes: true }))
+      if (entry.isFile()) expect(readFileSync(join(entry.parentPath, entry.name), 'utf8')).not.toContain('hunter2');
+  });
+
+  test.each([
+    ['set', () => ['set', ...at('/a'), 'new']],
+    ['import', () => [...importFiles({ a: 'new' }), ...OVERWRITE]],
+  ])('keeps a change that followed %s, unless told to overwrite it', async (_kind, getCommand) => {
+    await create({ a: 'old' });
+    const { undo } = await run(getCommand());
+    await set('a', 'later');
+    expect(listLines(await run([...undo, '--dry-run'])).join()).toMatch(/has changed|was modified/);
+    expect([await run(undo), await readValues()]).toMatchObject([
+      { code: 1, err: expect.stringContaining('--overwrite') },
+      { a: 'later' },
+    ]);
+    expect([(await run([...undo, '--overwrite'])).code, await readValues()]).toEqual([0, { a: 'old' }]);
+  });
+
+  test('keeps a created znode whose ACL another client has set', async () => {
+    const { undo } = await run(importFiles({ a: 'new', b: 'new' }));
+    await world.superuser.setACL(`${world.root}/a`, parseAclList(PRIVATE), -1);
+    expect([(await run(undo)).code, await readValues()]).toEqual([1, { a: 'new' }]);
+  });
+
+  test('asks before an undo at a terminal, but not in CI', async () => {
+    const { undo } = await run(importFiles({ a: 'new' }));
+    expect([(await runAtTerminal(undo, 'n')).out, await readValues()]).toEqual([
+      expect.stringContaining('1 to delete'),
+      { a: 'new' },
+    ]);
+    expect([(await runAtTerminal(undo, 'n', { CI: '1' })).out, await readValues()]).toEqual([
+      expect.not.stringContaining('y/N'),
+      {},
+    ]);
+  });
+
+  test('undoes nothing while a saved connection leads to another ensemble', async () => {
+    await create({ a: 'old', b: 'old', c: '', 'c/d': 'old' });
+    const before = await read();
+    saveConnection(world.address);
+    const undos = [];
+    for (const command of [
+      ['set', `${world.root}/a`, 'new'],
+      ['delete', `${world.root}/b`],
+      ['delete', `${world.root}/c`, '--where', 'children = 0', '--yes', ...archive()],
+    ])
+      undos.push((await run([...command, '--connection', 'orders'])).undo);
+    const other = await startStandaloneForTransferTests();
+    const client = await connect(other.connectString);
+    try {
+      await client.create(world.root, null);
+      const { stat } = await client.create(`${world.root}/a`, Buffer.from('new'));
+      saveConnection(other.connectString);
+      for (const undo of undos) expect((await run(undo)).code).not.toBe(0);
+      expect([(await client.getChildren(world.root)).children, (await client.getData(`${world.root}/a`)).stat]).toEqual(
+        [['a'], stat],
+      );
+    } finally {
+      await client.close();
+      await other.stopAll();
+    }
+    saveConnection(world.address);
+    for (const undo of undos) await run(undo);
+    expect(await read()).toEqual(before);
+  });
+
+  test('refuses an undo through another route', async () => {
+    const { undo } = await run(importFiles({ a: 'new' }));
+    const file = join(world.home, 'undo', readdirSync(join(world.home, 'undo'))[0]!);
+    writeFileSync(file, readFileSync(file, 'utf8').replace('"side"', '"network":"staging","side"'));
+    expect([(await runJson(undo)).error, await readValues()]).toEqual(['OtherEnsemble', { a: 'new' }]);
+  });
+
+  test("restores a move's source with the credentials of the source, and otherwise keeps the copy", async () => {
+    await create({ private: '' }, PRIVATE);
+    await create({ 'private/a': 'old' });
+    const { undo } = await run(['move', ...at('/private/a'), ...at('/a'), ...archive()]);
+    await run(undo, { ...ANONYMOUS, ZOOSCOPE_AUTH_TO: AUTH });
+    expect(await readValues()).toEqual({ private: '', a: 'old' });
+    await run(undo, { ...ANONYMOUS, ZOOSCOPE_AUTH_FROM: AUTH });
+    expect(await readValues()).toEqual({ private: '', 'private/a': 'old' });
+  });
+
+  test('does not take a later archive with the same name for that of an earlier job', async () => {
+    const first = await run([...importFiles({ a: 'new' }), ...archive()]);
+    rmSync(archive()[1]!);
+    await run([...importFiles({ b: 'new' }), ...archive()]);
+    expect([(await runJson(first.undo)).error, await readValues()]).toEqual(['FileFailed', { a: 'new', b: 'new' }]);
+  });
+
+  test('undoes a killed job but not a running one, and then cannot resume it', async () => {
+    await create(numbered(300, 'old'));
+    const command = [...importFiles(numbered(300, 'new')), ...OVERWRITE];
+    const { child, ended } = start([...command, '--rate', '100']);
+    await expect
+      .poll(async () => (await world.superuser.getData(`${world.root}/n0`)).stat.version, { timeout: 60_000 })
+      .toBe(1);
+    child.kill('SIGSTOP');
+    const undo = ['undo', /^(\w{8}) .* unfinished/m.exec((await run(['undo'])).out)?.[1] ?? ''];
+    expect.soft((await runJson(undo)).error).toBe('AlreadyRunning');
+    child.kill('SIGKILL');
+    await ended;
+    expect([(await run(undo)).code, await readValues()]).toEqual([0, numbered(300, 'old')]);
+    expect((await run([...command, '--resume'])).err).toContain('no interrupted run');
+  });
+
+  test('prints no undo command for a write that has none', async () => {
+    await create({ blind: 'old' }, 'world:anyone:w');
+    for (const command of [
+      ['set', ...at('/blind'), 'new'],
+      ['create', ...at('/e'), '-e'],
+    ])
+      expect(await run(command)).toMatchObject({ code: 0, undo: ['no-undo'] });
+  });
+
+  test('deletes an ephemeral or unreadable znode only with the option that its error names', async () => {
+    await create({ unreadable: 'old' }, FOREIGN);
+    await world.superuser.create(`${world.root}/ephemeral`, null, { mode: CreateMode.EPHEMERAL });
+    for (const name of ['/ephemeral', '/unreadable']) {
+      const { code, err } = await run(['delete', ...at(name)]);
+      expect([code, (await run(['delete', ...at(name), /--[\w-]+/.exec(err)![0]])).code]).toEqual([2, 0]);
+    }
+    expect(await readValues()).toEqual({});
+  });
+
+  test('reports a success in three lines, and the cause of a failure once', async () => {
+    await create({ b: 'old' });
+    const command = importFiles({ a: 'new', b: 'new' });
+    expect(listLines(await run(command))).toEqual([
+      expect.stringContaining('stopped (1 created'),
+      expect.stringContaining('to undo this'),
+      expect.stringContaining('zooscope undo'),
+      expect.stringMatching(/already exists.*--policy overwrite/),
+    ]);
+    expect(listLines(await run([...importFiles({ b: 'new' }), ...OVERWRITE]))).toHaveLength(3);
+    writeFileSync(join(world.home, 'bad.jsonl'), '{"broken');
+    expect(listLines(await run(['import', join(world.home, 'bad.jsonl'), ...at()]))).toHaveLength(1);
+  });
+});
