@@ -50,7 +50,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
 
     const rerun = await runCliCommand(options, ...copy, '--policy', 'skip', '--json');
     expect(rerun.code).toBe(0);
-    expect(rerun.err).toContain('saving each znode to');
+    expect(rerun.err).toContain('has its own archive');
     expect(parseFinalJsonReport(rerun)['warnings']).toEqual([
       { kind: 'lockout', count: 1, paths: ['/killed/frozen'] },
       expect.objectContaining({ kind: 'widerThanParent' }),

@@ -61,9 +61,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'archives and round tr
       const { out, err } = await run(...command, '--resume');
       expect(err).not.toContain('cannot be undone');
       expect(await dump(`/${verb}`)).not.toEqual(before);
-      const script = ['zooscope() { "$NODE" "$CLI" "$@"; }', ...(out.match(/^ +zooscope import .*/gm) ?? [])].join(
-        '\n',
-      );
+      const script = ['zooscope() { "$NODE" "$CLI" "$@"; }', ...(out.match(/^ +zooscope undo .*/gm) ?? [])].join('\n');
       const env = {
         ...process.env,
         ZOOSCOPE_HOME: options.home,

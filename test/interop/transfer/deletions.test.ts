@@ -48,10 +48,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
     expect(await runCliAndKillAfterZnodeCount(3, fixture.options, ...command, '--rate', '3')).toBe(true);
     const { out, err } = await run(...command, '--resume');
     expect(err).toMatch(/--remove-extra deleted \d+ of the \d+ znodes/);
-    expect(out).toMatch(/ {2}deleted:\n(?: {4}\/wrong\/n\d+\n)+ {2}archive: /);
+    expect(out).toMatch(/ {2}deleted:\n(?: {4}\/wrong\/n\d+\n)+ {2}to undo this/);
     expect(await list('/wrong')).toEqual(['config']);
     expect(readdirSync(join(fixture.options.home, 'trash'))).toHaveLength(1);
-    await runShell(/^ +zooscope import .*/m.exec(out)?.[0] ?? 'false');
+    await runShell(/^ +zooscope undo .*/m.exec(out)?.[0] ?? 'false');
     expect(await dump('/wrong')).toEqual(before);
   });
 

@@ -14,6 +14,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
+import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
 import { parseCliArguments } from '../../support/command-line.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../support/process-guard.ts';
@@ -292,11 +293,12 @@ class Workflow {
     const deleted = [...before.keys()].filter((path) => !after.has(path));
     if (caller !== 'script' && deleted.length * 2 > before.size - 1)
       expect([caller, asked]).toEqual(['y', expect.stringContaining(`deletes ${deleted.length} of`)]);
+    const job = (await listArchivedJobs(this.#home)).find(({ id }) => out.includes(`zooscope undo ${id}`));
     for (const path of deleted) {
       reached.archived++;
       expect(preview.out).toContain(`delete   ${this.#root}/${path} `);
       expect(out).toContain(`    ${this.#root}/${path}\n`);
-      expect(gunzipSync(readFileSync(/ archive: (.*)/.exec(out)?.[1] ?? '')).toString()).toContain(`"path":"${path}"`);
+      expect(gunzipSync(readFileSync(job?.file ?? '')).toString()).toContain(`"path":"${path}"`);
     }
     if (skipsIgnored) expect(this.#findIgnored(deleted)).toEqual([]);
     const created = [...after.keys()].filter((path) => !before.has(path));

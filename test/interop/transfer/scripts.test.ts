@@ -131,11 +131,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     );
   });
 
-  test('previews a new file below a protected parent without credentials', async () => {
+  test('previews a new file that would inherit a hidden ACL', async () => {
     await create({ conf: '' }, READABLE);
     await check(
       [...importFiles({ 'conf/url': 'v1' }), '--dry-run'],
-      { items: ['create conf/url'], warnings: ['needsAuth'] },
+      { code: 1, items: ['fail conf/url parentAclUnknown'] },
       ANONYMOUS,
     );
   });

@@ -216,6 +216,8 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   },
   'zooscope delete zk1 /jobs': { given: CREATE_JOBS_COMMAND, says: /2 deleted, 5 skipped/ },
   "zooscope delete zk1 /jobs --where 'name job-*' --keep-newest 5 --archive": { says: /2 deleted, 5 skipped/ },
+  'zooscope undo': { given: 'zooscope create zk1 /undo-example', says: /create +done .*\/undo-example/ },
+  'zooscope undo 1a2b3c4d': { why: 'each ID is random', by: 'test/interop/transfer/undo-command.test.ts' },
   'zooscope import jobs.jsonl.gz': {
     given: `zooscope sh zk1 create -p /jobs/old; zooscope delete zk1 /jobs --where 'name = old' --archive jobs.jsonl.gz --yes`,
     says: /1 created/,

@@ -1,0 +1,24 @@
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { openCommandLineJournal } from '#features/console/cli/journal.ts';
+import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
+import { createTemporaryDirectory, removeTemporaryDirectory } from '#test/support/process-guard.ts';
+
+const home = createTemporaryDirectory();
+cpSync(join(import.meta.dirname, '../../../../vectors/stored/4edffeb7'), home, { recursive: true });
+afterAll(() => removeTemporaryDirectory(home));
+
+test('the records of 4edffeb7 open with their connection options', async () => {
+  const steps = [{ connect: ['zk1:2181'], path: '/app/flag', options: ['--policy', 'unchanged'] }];
+  expect(await listArchivedJobs(home)).toMatchObject([{ file: null, record: { kind: 'delete', steps } }]);
+  const journal = openCommandLineJournal(home, { logger: { log: () => undefined } });
+  expect(await journal.operations()).toMatchObject([{ kind: 'create', connectArguments: ['zk1:2181'] }]);
+});
+
+test("a newer release's record is refused, and neither it nor a damaged one hides the others", async () => {
+  writeFileSync(join(home, 'undo/2030-01-01T000000Z-aaaaaaaa.json'), '{"version":2}');
+  writeFileSync(join(home, 'undo/2030-01-01T000000Z-bbbbbbbb.json'), '{"ver');
+  expect(await listArchivedJobs(home)).toHaveLength(1);
+  await expect(listArchivedJobs(home, 'aaaaaaaa')).rejects.toMatchObject({ code: 'StoreFailed' });
+});
