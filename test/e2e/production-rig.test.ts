@@ -51,7 +51,7 @@ const READING_COMMANDS: Readonly<Record<string, readonly [args: string, output: 
 };
 /** These commands write, read only files, or start something. */
 const OTHER_COMMANDS =
-  /^(open|serve|server|create|set|connections .*|formats .*|completion|version|rules|diagnose|log|inspect|backup .*|ensemble|demo|lab)$/;
+  /^(open|serve|server|create|set|undo|connections .*|formats .*|completion|version|rules|diagnose|log|inspect|backup .*|ensemble|demo|lab)$/;
 const CONCURRENT_COMMANDS = 8;
 
 /**

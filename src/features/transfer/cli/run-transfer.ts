@@ -264,18 +264,12 @@ async function executeJob(
   folder: TransferJobFolder | null,
 ): Promise<JobRunResult> {
   const { command, createJob, stdout, stderr, writeRawStderr, columns, listsItems = true } = options;
-  const { task, settings } = command;
+  const { task, settings, undoes } = command;
   const warnings = createJobWarningPrinter(stderr, settings.quiet);
   const progressDisplay = createTransferProgressLine({ columns, write: writeRawStderr, nowMs });
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
-  const report =
-    jsonOutput ??
-    createTextTransferReport({
-      task,
-      dryRun: settings.dryRun,
-      undoes: command.undoes?.name,
-      write: exportsToStdout(task) ? stderr : stdout,
-    });
+  const write = exportsToStdout(task) ? stderr : stdout;
+  const report = jsonOutput ?? createTextTransferReport({ task, dryRun: settings.dryRun, undoes: undoes?.name, write });
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const deleted = new DeletedZnodeList();
   const idleTimer = createJobIdleTimer(nowMs);

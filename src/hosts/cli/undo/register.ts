@@ -1,22 +1,11 @@
 /** Registers `zooscope undo`. It belongs to the host, because it joins the console's journal and the transfers' archives. */
 
 import { createEnsembleConnectionOptions, readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
-import { parseAuthArguments, type AuthArgument } from '#app/shared/cli/arguments.ts';
+import { parseAuthArguments } from '#app/shared/cli/arguments.ts';
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { createYesOption } from '#app/shared/cli/yes-option.ts';
-
-type UndoFlags = Readonly<
-  Partial<Record<'dryRun' | 'yes' | 'json' | 'overwrite' | 'partial' | 'confirmTarget' | 'acceptAcl', boolean>>
->;
-
-export interface ParsedUndoCommand extends UndoFlags {
-  readonly kind: 'undo';
-  readonly id: string | undefined;
-  readonly auth: readonly AuthArgument[];
-  /** In milliseconds. */
-  readonly timeout?: number;
-}
+import type { ParsedUndoCommand, UndoFlags } from './run-undo.ts';
 
 const HELP_FOOTER = `
 The undo connects as the original command did, and needs its credentials again.

@@ -1,6 +1,7 @@
 /** Runs `zooscope undo`. It finds the change, and leaves the writes to the console's `undo` or to `import`. */
 
 import type { HistoryOperation } from '#app/history/contract/history.ts';
+import type { AuthArgument } from '#app/shared/cli/arguments.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import type { CommandSyntax, ParsedCommand } from '#app/shared/cli/registration.ts';
 import { createClientCommandDeps, type CliRunContext, type EnvironmentVariables } from '#app/shared/cli/run-context.ts';
@@ -16,7 +17,18 @@ import { transferCli } from '#features/transfer/cli/register.ts';
 import { listArchivedJobs, trackUndo, type ArchivedJob } from '#features/transfer/cli/undo-records.ts';
 import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 import { parseCommandLineArguments } from '../program.ts';
-import type { ParsedUndoCommand } from './register.ts';
+
+export type UndoFlags = Readonly<
+  Partial<Record<'dryRun' | 'yes' | 'json' | 'overwrite' | 'partial' | 'confirmTarget' | 'acceptAcl', boolean>>
+>;
+
+export interface ParsedUndoCommand extends UndoFlags {
+  readonly kind: 'undo';
+  readonly id: string | undefined;
+  readonly auth: readonly AuthArgument[];
+  /** In milliseconds. */
+  readonly timeout?: number;
+}
 
 const MAX_LISTED = 20;
 
