@@ -33,6 +33,7 @@ const USAGE_CODES = [
   'BadPath',
   'InvalidPath',
   'BadOptions',
+  'InvalidParams',
   'AlreadyRunning',
   'LogMismatch',
   'NotInFile',
@@ -86,6 +87,8 @@ export function getTransferExitCode({
   const { state, failure, resumable, progress } = end;
   const { counts, leftOut } = progress;
   if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;
+  // A dry run finds a misspelled exclusion only at its end.
+  if (dryRun && failure?.code === 'BadOptions') return EXIT_USAGE;
   if (state === 'stopped' || state === 'cancelled') {
     // Return the exit code for a usage error only if the job wrote nothing. The same errors can also occur after some
     // writes, for example if the file changes during an import.
@@ -114,6 +117,8 @@ function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
 export interface IncompleteNodeCounts {
   skipped: number;
   withoutAcl: number;
+  /** Whether a znode was skipped because another client has changed it. */
+  hasLaterChanges?: boolean;
 }
 
 export function countIncompleteNodes(
@@ -123,6 +128,7 @@ export function countIncompleteNodes(
 ): void {
   if ('policy' in task && task.policy === 'skip')
     count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
+  count.hasLaterChanges ||= items.some(({ reason }) => reason === 'changed');
   count.withoutAcl += items.filter(isWithoutAcl).length;
 }
 
