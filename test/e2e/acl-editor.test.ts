@@ -154,7 +154,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await lock('/vault/unreadable').waitFor();
   });
 
-  test('a preview cannot be applied while read-only or outdated, and a later change by others is kept', async () => {
+  test('a preview cannot be applied without allowing writes or while outdated, and a later change by others is kept', async () => {
     await suite.other.run("for name in ['a', 'b']: zk.create('/plain/' + name, makepath=True)");
     const { page, app } = await suite.openShared(undefined, { readOnly: true });
     await navigateToNode(page, '/plain');
@@ -172,7 +172,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await checkbox(page, 'Write permission for entry 1').click();
     await expectEnabled(true);
     await allowWrites(false);
-    await expectEnabled(false);
+    await apply.click();
+    await page.getByRole('button', { name: 'Allow writes and apply to 3 znodes' }).waitFor();
+    await page.keyboard.press('Escape');
     await allowWrites(true);
 
     const text = 'setAcl /plain/a world:anyone:cdrwa';
@@ -204,7 +206,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await dialog.getByText('The first such znode is /apps/masked.').waitFor();
     await clickButton(dialog, 'Add entry');
     await selectDropdownOption(dialog, 'Scheme of entry 1', 'world');
-    await dialog.getByText('You lose ADMIN on 2 znodes.').waitFor();
+    await dialog.getByText('Nobody keeps ADMIN on 2 znodes.').waitFor();
     await captureScreenshotVariants(app, page, 'acl-selection');
     await checkbox(dialog, 'Admin permission for entry 1').click();
     await clickButton(dialog, 'Exclude 1 znode');

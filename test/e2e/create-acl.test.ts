@@ -109,7 +109,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
 
   test('a form dialog writes once, only after its confirmation, and always reports a failure', async () => {
     await using proxy = await startFaultProxy({ port: suite.server.clientPort });
-    for (const path of ['/draft', '/taken']) await suite.other.create(path, '');
+    for (const path of ['/draft', '/draft/child', '/taken']) await suite.other.create(path, '');
     const { page, app } = await suite.openShared(proxy.connectString, { environment: 'production', readOnly: false });
     await clickTreeRowMenuItem(page, '/draft', 'Rename');
     const dialog = page.getByRole('dialog', { name: 'Rename draft' });
@@ -203,6 +203,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
 
   test('Enter submits from a path field, leads to the production prompt, and does nothing while held', async () => {
     const page = await openAt('/keys');
+    await suite.other.create('/keys/child', '');
     const dialog = page.getByRole('dialog');
     await runPaletteCommand(page, 'Rename…');
     const prompt = dialog.getByLabel(/to confirm on the production connection/);
@@ -254,7 +255,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
     await page.getByRole('textbox', { name: /^Value of/ }).focus();
     await page.keyboard.press('x');
     await page.getByRole('button', { name: 'Review 1 change…' }).click();
-    await dialog.getByLabel(/to confirm on the production connection/).fill('late');
     await submitAndClose(dialog.getByRole('button', { name: 'Change 1 value' }));
     await getToast(page, 'Withdrew the save of /late').waitFor();
   });

@@ -151,7 +151,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the text 
     // The review lists the changed secret, although both lines look the same.
     await dialog.getByText('password=••••••').nth(1).waitFor();
     await captureScreenshotVariants(app, page, 'mask-save-all');
-    await submit('Keep editing');
+    await dialog.getByText('Applications would read these dots').waitFor();
+    await dialog.locator('[data-cancel]:focus').click();
     await expectStored('/asks', 'password=hunter2');
     await suite.other.set('/asks', 'theirs');
     await click(page, 'Save');

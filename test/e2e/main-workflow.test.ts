@@ -317,8 +317,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await save(XML);
     await page.getByText(/^Disconnected for .* No net changes/).waitFor();
     await getToast(page, /Saved/).waitFor();
-    // The click's checks fail if the notification has pushed the server out of sight.
-    await getStatusLine(page).getByText('Down').click({ trial: true });
+    const isInSight = (server: Element): boolean => {
+      const { right, y, height } = server.getBoundingClientRect();
+      return document.elementFromPoint(right - 2, y + height / 2) === server;
+    };
+    expect(await getStatusLine(page).getByText('Down').evaluate(isInSight)).toBe(true);
   });
 
   job('take a snapshot', [], async () => {

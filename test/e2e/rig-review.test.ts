@@ -180,7 +180,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     await create({ '/part': SHARED, '/part/vault': APP });
     await navigateToNode(page, '/part');
     await clickTreeRowMenuItem(page, '/part', 'Take snapshot');
-    await page.getByText('Saved a snapshot of /part').waitFor();
+    await page.getByText(/Saved a snapshot of .part.* 1 unreadable znode is missing/).waitFor();
     await create({ '/part/new': OPEN_ACL_TEXT });
     await clickTreeRowMenuItem(page, '/part', 'Restore snapshot…');
     await getDifferenceRow(page, 'new').getByText('Created').waitFor();

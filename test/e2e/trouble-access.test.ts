@@ -158,7 +158,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await getTreeRow(page, '/mixed/a/below').waitFor();
   });
 
-  test('a read-only connection offers no writes in the UI, and the backend rejects them too', async () => {
+  test('a read-only connection takes a draft, but the backend rejects writes until they are allowed', async () => {
     const { other } = suite;
     await other.create('/look', 'but do not touch');
     const { page, app } = await suite.openShared(undefined, { readOnly: true, environment: 'production' });
@@ -166,14 +166,15 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await getStatusLine(page).getByText('Read-only').waitFor();
     await navigateToNode(page, '/look');
     await waitForEditorText(page, '/look', 'but do not touch');
-    expect(await getSaveButton(page, '/look').count()).toBe(0);
     await getValueEditor(page, '/look').focus();
     await page.keyboard.type('x');
-    await page.getByText('This connection is read-only.').first().waitFor();
+    await getSaveButton(page, '/look').click();
+    await page.getByRole('button', { name: 'Allow writes and save' }).waitFor();
     await captureScreenshot(page, 'trouble-read-only');
+    await page.keyboard.press('Enter');
     expect(await other.get('/look')).toMatchObject({ data: Buffer.from('but do not touch') });
     await getTreeRow(page, '/look').click({ button: 'right' });
-    for (const command of ['New child…', 'Delete…']) {
+    for (const command of ['Cut', 'Import']) {
       expect(await page.getByRole('menuitem', { name: command }).getAttribute('aria-disabled')).toBe('true');
     }
     await page.keyboard.press('Escape');

@@ -59,7 +59,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await network.refuse();
     network.cut();
     await getStatusLine(page)
-      .getByText(/^Reconnecting/)
+      .getByText(/^Disconnected$/)
       .waitFor();
     await getZnodeDetailPane(page, path)
       .getByText(/^Not connected. Last read/)
@@ -182,7 +182,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     network.blackhole();
     await network.halfOpen();
     await getStatusLine(page)
-      .getByText(/^Reconnecting/)
+      .getByText(/^Disconnected$/)
       .waitFor();
     await waitForEditorText(page, path, 'hours of typing');
     await network.heal();

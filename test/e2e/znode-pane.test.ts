@@ -303,7 +303,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the znode
     await navigateToNode(page, '/secret-a');
     await page.getByRole('button', { name: 'Show secrets' }).click();
     await waitForEditorText(page, '/secret-a', 'hunter-a');
-    await getZnodeDetailPane(page, '/secret-a').locator('.node-header [aria-haspopup]:visible').click();
+    await getZnodeDetailPane(page, '/secret-a').locator('.node-header [aria-haspopup]:visible').last().click();
     await page.getByRole('menu').waitFor();
     for (const path of ['/secret-b', '/secret-a']) {
       await getTab(page, path).dispatchEvent('click');

@@ -26,14 +26,20 @@ export async function waitForQuickJob(job: TransferJob): Promise<TransferJob> {
 }
 
 /** Says in a lasting notification that a job has not ended as intended. */
-export function notifyOfJobProblem(job: TransferJob): void {
+export function notifyOfJobProblem(job: TransferJob, description?: string): void {
   const { t } = useText();
   const text = t('jobs.job.needsAttention', {
     kind: t(`jobs.kinds.${getJobKind(job)}`),
     path: getJobRootZnode(job)?.path ?? '',
   });
   const action = { label: t('jobs.job.show'), run: () => useActivityStore().showJob(job.jobId) };
-  useToastsStore().showSticky(text, action, undefined, job.failure ? 'error' : 'warning', job.failure ?? undefined);
+  useToastsStore().showSticky(
+    description ?? text,
+    action,
+    undefined,
+    job.failure ? 'error' : 'warning',
+    job.failure ?? undefined,
+  );
 }
 
 /** Returns a function that waits briefly for a job, unless `hasWaited`, and then shows a toast or the job's tab. */

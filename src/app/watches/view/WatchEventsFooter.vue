@@ -21,7 +21,7 @@ const warning = computed(() => {
 </script>
 
 <template>
-  <p v-if="warning" class="events-footer numeric warning">
+  <p v-if="warning" class="events-footer numeric text-warning">
     <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
   </p>
 </template>
@@ -35,11 +35,6 @@ const warning = computed(() => {
   min-height: 26px;
   padding: 2px var(--s-6);
   border-top: 1px solid var(--line);
-  color: var(--text-muted);
   font-size: var(--text-xs);
-}
-
-.warning {
-  color: var(--warning);
 }
 </style>

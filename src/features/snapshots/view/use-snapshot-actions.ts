@@ -50,16 +50,22 @@ async function take(connectionId: string, path: string): Promise<void> {
   const { id } = await useSnapshotsStore().take(connectionId, path);
   const job = await jobs.waitForEnd(id);
   if (job === undefined || job.state === 'cancelled') return;
-  const isIncomplete = job.counts.fail + (job.leftOut['unreadable'] ?? 0) > 0;
+  const unreadable = job.leftOut['unreadable'] ?? 0;
   const mayBeOutdated = job.warnings?.some(({ kind }) => kind === 'readOnlyServer') === true;
-  if (job.state !== 'done' || isIncomplete || mayBeOutdated) return notifyOfJobProblem(job);
+  if (job.state !== 'done' || job.counts.fail > 0) return notifyOfJobProblem(job);
+  const taken = count('snapshots.taken', countWrittenNodes(job), { path });
+  const gaps = [
+    ...(unreadable > 0 ? [count('snapshots.unreadable', unreadable)] : []),
+    ...(mayBeOutdated ? [t('snapshots.mayBeOutdated')] : []),
+  ];
+  if (gaps.length > 0) return notifyOfJobProblem(job, [taken, ...gaps].join(t('common.sentences')));
   const masked = job.warnings?.find(({ kind }) => kind === 'aclNotSaved')?.count ?? 0;
   const notes = [
     ...(masked > 0 ? [count('snapshots.aclsNotSaved', masked)] : []),
     ...(job.consistency?.consistent === false ? [describeConsistency(job.consistency)] : []),
   ];
   useToastsStore().show(
-    [count('snapshots.taken', countWrittenNodes(job), { path }), ...notes].join(t('common.sentences')),
+    [taken, ...notes].join(t('common.sentences')),
     job.consistency?.consistent === false ? 'info' : 'success',
     { label: t('snapshots.addName'), run: () => useDialogsStore().open({ kind: 'nameSnapshot', id, name: '' }) },
     connectionId,
