@@ -161,7 +161,7 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
     await ui.runPaletteCommand(colleague, 'Close connection');
     await ui.getConnectionTab(colleague, 'prod').waitFor({ state: 'detached' });
     expect(await ui.readEditorText(owner, CONFIG)).toBe('my unsaved text');
-    expect(await owner.locator('html').getAttribute('data-theme')).toBe('light');
+    expect(await owner.locator('html').getAttribute('data-theme')).toBeNull();
 
     const choose = async (name: string) => {
       await colleague.getByRole('row', { name: /prod/ }).first().click({ button: 'right' });

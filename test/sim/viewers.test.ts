@@ -1,5 +1,6 @@
 /** Tests what viewers can reach, and several windows on one backend, with the real services and a simulated server. */
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createCallDispatcher } from '#app/backend/node/dispatcher.ts';
 import type { AppServices } from '#app/backend/service/services.ts';
@@ -11,7 +12,11 @@ import { OPEN_ACL } from '#core/model/acl.ts';
 import { createLensesFeature } from '#features/lenses/service/register.ts';
 import { createBackend as createOverviewFeature } from '#features/overview/service/register.ts';
 import { createBackend as createSearchFeature } from '#features/search/service/register.ts';
-import { createProfileDraft } from '../unit/app/shared/service/service-harness.ts';
+import {
+  createMemoryDocumentStore,
+  createProfileDraft,
+  createServiceHarness,
+} from '../unit/app/shared/service/service-harness.ts';
 import { DistantApp } from './distant/app.ts';
 import { listTreePaths } from './distant/server.ts';
 
@@ -19,7 +24,7 @@ import { listTreePaths } from './distant/server.ts';
 const CALLS =
   `acl.read app.info cluster.status cluster.watch connections.close connections.list connections.open feed.history
   lenses.explain lenses.find lenses.listSecretPatterns lenses.read lenses.readRevisions lenses.readSample node.read node.stat
-  node.summaries overview.detectUsages profiles.list search.control search.getRoundTripMs search.run settings.get
+  node.summaries overview.detectUsages profiles.list search.run settings.get
   subscriptions.end subscriptions.readAhead tree.children tree.stats watches.add watches.list watches.remove
   window.setClosedConnections`.split(/\s+/);
 const EVENTS = `cluster.changed connections.changed connections.closed feed.entries lenses.progress profiles.changed
@@ -165,7 +170,7 @@ test.each(['unsharing', 'removing', 'editing', 'the last viewer leaving'])('%s e
 });
 
 test('viewers get no wide list, 50 watches, and a budget that leaves room for clicks', async () => {
-  const { owner, viewer, connectionId } = await start([...listTreePaths('/wide', [20_001]), '/large']);
+  const { owner, viewer, profile, connectionId } = await start([...listTreePaths('/wide', [20_001]), '/large']);
   await expect(viewer.call('tree.children', { connectionId, path: '/wide', wideAbove: null })).rejects.toThrow(
     'too many',
   );
@@ -186,6 +191,19 @@ test('viewers get no wide list, 50 watches, and a budget that leaves room for cl
   expect(clicks).toBeOneOf([11, 12]);
   await owner.sleep(10_000);
   expect((await click()).ok).toBe(true);
+  await viewer.call('connections.close', { connectionId });
+  const again = await viewer.call('connections.open', { profileId: profile.id });
+  await expect(viewer.call('search.run', { ...SEARCH, connectionId: again.connectionId, filter: 'a' })).rejects.toThrow(
+    'budget',
+  );
+});
+
+test('the stored sample of shared connections opens', async () => {
+  const value: unknown = JSON.parse(readFileSync('test/vectors/stored/d8b5a662/shared-connections.json', 'utf8'));
+  const h = createServiceHarness({
+    stores: { 'shared-connections': createMemoryDocumentStore({ kind: 'document', value }) },
+  });
+  expect(await h.call('sharing.list', {})).toEqual(['3f9a1c07b2d84e65']);
 });
 
 test('in a random sequence, a session lasts exactly while a window shows it', async () => {

@@ -64,6 +64,8 @@ export class LossBackoff {
   readonly #clock: Clock;
   readonly #stops = new WeakMap<LargeReadLoss, Promise<MessageText | null>>();
   readonly #away = new Map<string, LargeReadLoss>();
+  /** A list whose loss has another likely cause is repeated once. */
+  readonly #doubtedLists = new Set<string>();
   #evidence: { readonly loss: LargeReadLoss; readonly cause: LossCause }[] = [];
   #endedPause: LargeReadPause | null = null;
   #undecided = 0;
@@ -119,6 +121,7 @@ export class LossBackoff {
   /** The user has checked the servers. */
   reset(): void {
     this.lostLists.clear();
+    this.#doubtedLists.clear();
     this.#away.clear();
     this.#evidence = [];
     this.loss = this.#endedPause = null;
@@ -128,10 +131,14 @@ export class LossBackoff {
   async #decide(loss: LargeReadLoss): Promise<MessageText | null> {
     const { server, wideParent } = loss;
     const cause = await this.#findCause(loss);
-    const isHarmless = cause === 'link' || cause === 'election';
+    // With one address, a server that pauses for garbage collection looks like both of these.
+    const hasOthers = loss.others.length > 0;
+    const isHarmless = hasOthers && (cause === 'link' || cause === 'election');
     const reason = isHarmless ? null : await this.#addEvidence(loss, cause);
     if (wideParent !== null) {
-      if (isHarmless) this.lostLists.delete(wideParent);
+      const mayBeDown = cause === 'serverDown' || (cause === 'unexplained' && !hasOthers);
+      if (isHarmless || (!mayBeDown && !this.#doubtedLists.has(wideParent))) this.lostLists.delete(wideParent);
+      if (!isHarmless) this.#doubtedLists.add(wideParent);
       return jobMessages.lostDuringList({ server, path: wideParent });
     }
     if (reason !== null) {
@@ -160,7 +167,8 @@ export class LossBackoff {
       // The link may have returned between two of the probes.
       const own =
         isLinkUp && !isRunning(first) && (wasLinkDown || first === 'silent') ? await loss.probe(loss.server) : first;
-      if (isRunning(own)) return wasLinkDown ? 'link' : own === 'notServing' ? 'election' : 'unexplained';
+      const isElection = own === 'notServing' && !others.includes('serving');
+      if (isRunning(own)) return wasLinkDown ? 'link' : isElection ? 'election' : 'unexplained';
       // Only a closed tunnel makes several servers refuse at the same moment.
       if (isLinkUp || (own === 'closed' && loss.others.every((other) => this.#away.has(other)))) return 'serverDown';
       if (loss.hasSessionEnded()) return 'link';
@@ -180,9 +188,8 @@ export class LossBackoff {
     if (cause === 'serverDown') this.#away.set(server, loss);
     if (cause === 'serverDown' && other !== undefined) return jobMessages.lostSecondServer({ server, other });
     const repeats = earlier.filter((each) => each.loss.server === server && each.cause === cause).length;
-    const isRepeated = loss.mayBeCached
-      ? earlier.length > 0
-      : repeats >= (cause === 'serverDown' ? 1 : MAX_UNEXPLAINED_LOSSES);
+    const hasFilledCaches = loss.mayBeCached && cause !== 'link' && earlier.some((each) => each.cause !== 'link');
+    const isRepeated = hasFilledCaches || repeats >= (cause === 'serverDown' ? 1 : MAX_UNEXPLAINED_LOSSES);
     return isRepeated ? jobMessages.lostAgain({ server }) : null;
   }
 

@@ -208,7 +208,9 @@ export class ReadPolicy {
   }
 
   /** Ends the reservation of a read that was answered or has failed. */
-  release(read: PolicyRead): void {
+  release(read: PolicyRead, bytesIn = 0): void {
+    if (this.#requestsPaidAtMs !== null && !isAutomaticPurpose(read.account.purpose))
+      this.#requestsPaidAtMs += (Math.max(0, bytesIn - read.size.bytes) * MS_PER_MINUTE) / VIEWER_BYTES_PER_MINUTE;
     if (!this.#admitted.delete(read)) return;
     this.#reservedBytes -= read.size.reservedBytes;
     this.#unknownNames -= read.size.unknownNames;
@@ -257,7 +259,8 @@ export class ReadPolicy {
     const nowMs = this.#clock.monotonicMs();
     const bytesPerMs = VIEWER_BYTES_PER_MINUTE / MS_PER_MINUTE;
     const usedBytes = Math.max(0, paidAtMs - nowMs) * bytesPerMs + bytes;
-    if (usedBytes > VIEWER_BURST_BYTES - (read.account.purpose === 'interactive' ? 0 : VIEWER_CLICK_RESERVE_BYTES))
+    const reserveBytes = VIEWER_CLICK_RESERVE_BYTES / (read.account.purpose === 'watch' ? 2 : 1);
+    if (usedBytes > VIEWER_BURST_BYTES - (read.account.purpose === 'interactive' ? 0 : reserveBytes))
       return new ReadWithheldError('budget', bytes, clientMessages.viewerBudgetSpent());
     this.#requestsPaidAtMs = nowMs + usedBytes / bytesPerMs;
     return null;

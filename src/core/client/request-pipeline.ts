@@ -336,7 +336,7 @@ export class RequestPipeline {
     if (read === null) return;
     const { readPolicy } = this.#options.scheduler;
     if (xid !== 0) readPolicy.record(read.account, bytesOut, bytesIn);
-    readPolicy.release(read);
+    readPolicy.release(read, bytesIn);
   }
 
   #record(call: ClientCall, bytesIn: number, err: number | null, failure: string | null, zxid: bigint | null): void {

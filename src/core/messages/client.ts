@@ -40,7 +40,7 @@ export const clientMessages = defineMessages('client', {
   notFourLetters: "'{command}' is not a four-letter command",
   queueFull: 'the request queue is full ({n} {n|request|requests}). Retry later',
   viewerBudgetSpent:
-    'the viewers of this connection have used their shared read budget. Try again in a minute, or search a smaller subtree',
+    'the viewers of this connection have used their shared read budget. It refills within four minutes. A large search must be limited to a smaller subtree',
   viewerWideParent: '{path} has {count} children, which is too many to list with a view-only link',
   overBudget: 'reading up to {size} would exceed the budget for automatic reads',
   wideParentSkipped: '{path} has {count} children, and is listed only on request',

@@ -21,7 +21,7 @@ export const MAX_AUTOMATIC_RESULT_BYTES = 1_500_000;
 /** The clicks, searches and watches of all viewers of a connection share this budget. */
 export const VIEWER_BURST_BYTES = 40_000_000;
 export const VIEWER_BYTES_PER_MINUTE = 10_000_000;
-/** Only clicks may use this much of it. */
+/** Searches leave this much of it for clicks, and watches half as much. */
 export const VIEWER_CLICK_RESERVE_BYTES = 10_000_000;
 
 export const isWideParent = (childCount: number): boolean => childCount > WIDE_PARENT_CHILDREN;

@@ -71,12 +71,12 @@ export class MasterKeyProvider {
    * @param forcePrompt Prompt even if the user declined before.
    * @throws UsageError with code KeychainFailed if the keychain denies access.
    */
-  async getKey(location: MasterKeyLocation, forcePrompt: boolean): Promise<Buffer | null> {
+  async getKey(location: MasterKeyLocation, forcePrompt: boolean, mayPrompt = true): Promise<Buffer | null> {
     if (this.#cached !== null && this.isCached(location)) return this.#cached.key;
     if (location.by === 'memory') return null;
     const key =
       location.by === 'passphrase'
-        ? await this.#loadWithPassphrase(location.lock, forcePrompt)
+        ? await this.#loadWithPassphrase(location.lock, forcePrompt, mayPrompt)
         : await this.#loadFromKeychain(location.by, location.held);
     if (key !== null) this.cacheKey(location, key);
     return key;
@@ -163,7 +163,11 @@ export class MasterKeyProvider {
     return text === null ? null : Buffer.from(text, 'base64');
   }
 
-  async #loadWithPassphrase(lock: PassphraseEncryptedKey, forcePrompt: boolean): Promise<Buffer | null> {
+  async #loadWithPassphrase(
+    lock: PassphraseEncryptedKey,
+    forcePrompt: boolean,
+    mayPrompt: boolean,
+  ): Promise<Buffer | null> {
     const { readPassphrase, logger, canPrompt, onPromptOpened } = this.#options;
     const configuredPassphrase = await readPassphrase();
     if (configuredPassphrase !== null && this.#mismatchedLock !== lock.sealed) {
@@ -175,6 +179,7 @@ export class MasterKeyProvider {
         'the passphrase in ZOOSCOPE_PASSPHRASE or ZOOSCOPE_PASSPHRASE_FILE does not unlock the saved passwords',
       );
     }
+    if (!mayPrompt) return null;
     if (this.#prompt !== null) return this.#prompt.answer;
     if (!canPrompt() || (this.#declined && !forcePrompt)) return null;
     let settle: (key: Buffer | null) => void = () => undefined;

@@ -99,14 +99,14 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
     });
   }
 
-  async get(name: string): Promise<string | null> {
+  async get(name: string, mayPrompt = true): Promise<string | null> {
     const inMemory = this.#memory.get(name);
     if (inMemory !== undefined) return inMemory;
     const legacy = await this.#migrateLegacy();
     const document = await this.#file.load();
     const sealed = document?.secrets[name];
     if (document === null || sealed === undefined) return legacy.get(name) ?? null;
-    const key = await this.#keys.getKey(document.key, false).catch((error: unknown) => this.#warn(error));
+    const key = await this.#keys.getKey(document.key, false, mayPrompt).catch((error: unknown) => this.#warn(error));
     const secret = key === null ? null : decryptSecret(key, name, sealed);
     if (key !== null && secret === null)
       this.#options.logger.log('warn', 'a saved password is corrupt and must be entered again');

@@ -127,6 +127,12 @@ test.each<[string, Fault[], RegExp, Partial<ClientOptions>?]>([
   ['a second goes down while the first is away', [CRASH, RESTART], /b:2181 went down.*a:2181 was still down/],
   ['both of its addresses go down', [CRASH, CRASH], /still down/, { connectString: 'a:2181,b:2181' }],
   ['a balancer keeps losing servers', Array<Fault>(MAX_UNEXPLAINED_LOSSES + 1).fill(CUT), /repeatedly/, ONE_ADDRESS],
+  [
+    'its only server keeps falling silent',
+    Array<Fault>(MAX_UNEXPLAINED_LOSSES + 1).fill(['vpn', 6_000]),
+    /repeatedly/,
+    ONE_ADDRESS,
+  ],
   ['a server with a cache stays away', [CRASH], /has not answered/, UNKNOWN_VERSION],
   ['a second server with a cache is lost', [RESTART, RESTART], /repeatedly/, UNKNOWN_VERSION],
   ['the link stays down', [VPN_DROP, ['vpn', Infinity]], /cannot connect/],
@@ -161,11 +167,12 @@ test('a pause withholds only large unattended reads, and ends by itself', async 
 });
 
 test.each([
-  [RESTART, 'rejected'],
-  [CUT, 'rejected'],
-  [VPN_DROP, 'fulfilled'],
-])('a wide list stops its job at %j, and after the pause it is %s', async (fault, status) => {
-  const { end, large, connect, wait, backoff } = await exportWith([fault], {}, '/wide');
+  [RESTART, {}, 'rejected'],
+  [CUT, ONE_ADDRESS, 'rejected'],
+  [CUT, {}, 'fulfilled'],
+  [VPN_DROP, {}, 'fulfilled'],
+])('a wide list stops its job at %j with %j, and after the pause it is %s', async (fault, options, status) => {
+  const { end, large, connect, wait, backoff } = await exportWith([fault], options, '/wide');
   expect(end.failure?.message).toMatch(/lost while it listed \/wide/);
   expect(large).toEqual([]);
   await wait(FIRST_PAUSE_MS);

@@ -14,7 +14,7 @@ import type {
   EventPayload,
 } from '../../shared/contract/contract.ts';
 
-const MAX_SEARCH_NODES_PER_SECOND = 2_000;
+const SEARCH_NODES_PER_SECOND = 2_000;
 
 /** Wraps the handler of a call, to limit its parameters or to remove a part of its result. */
 export type ViewerCallRule<N extends CommandName> = (
@@ -32,8 +32,6 @@ const hideLogin = (profile: ConnectionProfile): ConnectionProfile => ({
   access: createPlainTcpAccessSettings(),
 });
 const hideRoute = ({ target: _target, ...state }: ConnectionState): ConnectionState => state;
-const limitRate = <P extends { nodesPerSecondMax: number | null }, R>(params: P, run: (params: P) => R): R =>
-  run({ ...params, nodesPerSecondMax: Math.min(params.nodesPerSecondMax ?? Infinity, MAX_SEARCH_NODES_PER_SECOND) });
 
 export const VIEWER_CALLS: { readonly [N in CommandName]?: true | ViewerCallRule<N> } = {
   'app.info': true,
@@ -67,9 +65,7 @@ export const VIEWER_CALLS: { readonly [N in CommandName]?: true | ViewerCallRule
   // A refresh would repeat the commands that the servers have refused.
   'cluster.status': ({ connectionId }, run) => run({ connectionId }),
   'cluster.watch': true,
-  'search.run': limitRate,
-  'search.control': limitRate,
-  'search.getRoundTripMs': true,
+  'search.run': (params, run) => run({ ...params, nodesPerSecondMax: SEARCH_NODES_PER_SECOND }),
   'overview.detectUsages': true,
   'lenses.find': async (params, run) => ({ ...(await run(params)), own: { folder: '', names: [], problems: [] } }),
   'lenses.read': (params, run) => run({ ...params, all: false }),

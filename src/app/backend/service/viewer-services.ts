@@ -5,6 +5,7 @@
 
 import { Emitter } from '#core/base/emitter.ts';
 import { connectZooKeeper } from '#core/client/connect-zookeeper.ts';
+import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
@@ -26,7 +27,8 @@ function deny(): never {
 function createViewerPorts(ports: PlatformAdapters): PlatformAdapters {
   const { app, secrets, transport, resolver, hash, digests, clock, random, logger, kerberos, kubernetes, askServer } =
     ports;
-  const log = () => ({ async *read() {}, append: deny, replace: deny, remove: ignore, close: ignore });
+  const schedulers = new Map<string, RequestScheduler>();
+  const log = () => ({ async *read() {}, append: deny, replace: deny, size: deny, close: ignore });
   const folder = { log, names: () => Promise.resolve([]), remove: ignore };
   const files = {
     folder: '',
@@ -52,16 +54,22 @@ function createViewerPorts(ports: PlatformAdapters): PlatformAdapters {
     ...(askServer && { askServer }),
     app: { ...app, isViewer: true },
     openStore: () => ({ load: () => Promise.resolve({ kind: 'none' }), save: ignore, setAside: deny }),
-    // Reading a locked store would open a prompt in the owner's window.
+    // A viewer must not open a prompt in the owner's window.
     secrets: {
-      get: async (key) => ((await secrets.storage?.state())?.locked ? null : secrets.get(key)),
+      get: (key) => secrets.get(key, false),
       set: deny,
       remove: ignore,
     },
     transfer: { tools: ports.transfer.tools, files, jobs: folder, history: folder },
     openRoute: (route) => openProfileRoute(ports, { name: route.name, access: route.access, secrets: route.secrets }),
+    // Opening a connection again must neither refill its budget nor forget a lost server.
+    getScheduler(profileId) {
+      const scheduler = schedulers.get(profileId) ?? new RequestScheduler(clock);
+      schedulers.set(profileId, scheduler);
+      scheduler.readPolicy.limitRequestedReads();
+      return scheduler;
+    },
     openClient(options) {
-      options.scheduler?.readPolicy.limitRequestedReads();
       // The clicks of many people must neither fill the server's caches nor all be in flight at once.
       return (ports.openClient ?? connectZooKeeper)({ ...options, checkWrite: createDenial }).bulk.forPurpose(
         'interactive',
@@ -86,14 +94,14 @@ function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices
     const edited = new Set(editedIds);
     editedIds.clear();
     const sharedIds = await owner.sharing.list();
-    for (const { id } of await viewer.profiles.list()) {
-      if (sharedIds.includes(id) && !edited.has(id)) continue;
+    const shared = (await owner.profiles.list()).filter(({ id }) => sharedIds.includes(id));
+    for (const { id, keptSecrets } of await viewer.profiles.list()) {
+      // A password can also be saved from a prompt, which is no edit.
+      if (shared.find((each) => each.id === id)?.keptSecrets.length === keptSecrets.length && !edited.has(id)) continue;
       await viewer.profiles.remove(id);
       await viewer.connections.closeByProfile(id);
     }
-    await viewer.profiles.restore(
-      (await owner.profiles.list()).filter(({ id }) => sharedIds.includes(id)).map(toViewerProfile),
-    );
+    await viewer.profiles.restore(shared.map(toViewerProfile));
     const { theme, language } = await owner.settings.get();
     const shown = await viewer.settings.get();
     if (theme !== shown.theme || language !== shown.language) await viewer.settings.set({ theme, language });
@@ -106,7 +114,9 @@ function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices
       owner.ports.logger.log('error', 'cannot update the shared connections', { error }),
     );
   };
-  owner.events.on(({ name }) => (name === 'sharing.changed' || name === 'settings.changed') && schedule());
+  owner.events.on(
+    ({ name }) => ['sharing.changed', 'settings.changed', 'profiles.changed'].includes(name) && schedule(),
+  );
   owner.profiles.changed.on(({ before }) => {
     if (before !== null) editedIds.add(before.id);
     schedule();

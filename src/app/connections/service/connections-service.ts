@@ -313,9 +313,6 @@ class Connections implements ConnectionsService {
       this.#heldReadOnly.has(profileId) || (isIndirect && connection.profile.environment === 'production');
     this.#open.set(connection.id, connection);
     reportSkippedCredentials(connection, skippedCredentials);
-    connection.scheduler.readPolicy.hugeLists.on(() => {
-      if (this.#open.has(connection.id)) emit('connections.changed', connection.state());
-    });
     emit('connections.changed', connection.state());
     await profiles.touch(profileId, ports.clock.wallMs()).catch((error: unknown) => {
       ports.logger.log('warn', 'failed to save the time when the connection was last opened', {

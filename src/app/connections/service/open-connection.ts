@@ -31,6 +31,7 @@ import { ProductionServerMatchTracker } from './production-alias.ts';
 import { SessionRenewer } from './session-renewer.ts';
 import { requiresUserAction } from './route.ts';
 import { RequestLog } from './request-log.ts';
+import { observeReadPolicy } from './observe-read-policy.ts';
 import { SessionStateFeedRecorder } from './watches/session-feed.ts';
 import { ZnodeSubscriptions } from '../../subscriptions/service/znode-subscriptions.ts';
 import { formatServer, parseConnectString } from '#core/client/connect-string.ts';
@@ -48,7 +49,7 @@ const STATE_INTERVAL_MS = 250;
 
 export interface OpenConnectionDeps {
   readonly id: string;
-  readonly ports: Pick<PlatformAdapters, 'clock' | 'logger' | 'resolver'>;
+  readonly ports: Pick<PlatformAdapters, 'clock' | 'logger' | 'resolver' | 'getScheduler'>;
   readonly emit: ServiceEventEmitFn;
   /** Opens the route to the servers. `onFailure` is called for each failed connection attempt. */
   readonly openRoute: (settings: RouteSettings, onFailure: (failure: ConnectAttemptFailure) => void) => ConnectionRoute;
@@ -106,7 +107,7 @@ export class ActiveEnsembleConnection {
     const { clock } = ports;
     this.id = id;
     this.#deps = deps;
-    this.scheduler = new RequestScheduler(clock);
+    this.scheduler = ports.getScheduler?.(settings.profile.id) ?? new RequestScheduler(clock);
     this.binding = new TargetBinding(settings, {
       connectionId: id,
       clock,
@@ -324,10 +325,7 @@ export class ActiveEnsembleConnection {
     const client = this.#deps.openSession(this);
     this.#unsubscribes = [
       client.stateChanges.on((change) => this.#onStateChange(change)),
-      this.scheduler.readPolicy.backoff.changes.on((change) => {
-        this.#stateThrottle.request();
-        if (change === 'resumed') this.subscriptions.onSessionChanged();
-      }),
+      ...observeReadPolicy(this, this.#deps.emit),
       client.watchEvents.on((event) => this.#onWatchEvent(event)),
       client.requests.on((record) => {
         if (client.chroot !== '') this.#chrootMissing = indicatesMissingChroot(record) ?? this.#chrootMissing;

@@ -6,6 +6,7 @@
 
 import type { MessageText } from '#core/base/keyed-message.ts';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
+import type { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { FourLetterOptions } from '#core/client/four-letter.ts';
 import type { ServerAddress, Transport } from '#core/client/transport.ts';
 import type { Clock } from '#core/base/clock.ts';
@@ -60,7 +61,7 @@ export interface SecretStore {
    * Returns a secret. Returns null if the secret is missing or cannot be decrypted, or if the user does not enter the
    * passphrase.
    */
-  get(key: string): Promise<string | null>;
+  get(key: string, mayPrompt?: boolean): Promise<string | null>;
   /** @throws UsageError SecretsLocked, KeychainFailed or StoreFailed. The secret is then not stored. */
   set(key: string, secret: string): Promise<void>;
   /** Deletes a secret. A missing key is ignored. */
@@ -249,4 +250,6 @@ export interface PlatformAdapters extends ConnectionPlatformAdapters {
    * Sends an AdminServer command. Tests set this field to a fake. If it is omitted, the real implementation is used.
    */
   readonly askAdmin?: MonitoringCommandSender;
+  /** By default, each open connection has a new scheduler. */
+  readonly getScheduler?: (profileId: string) => RequestScheduler;
 }

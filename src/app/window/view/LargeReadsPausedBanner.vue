@@ -24,7 +24,7 @@ const resume = () =>
 <template>
   <Banner :icon="CirclePause" severity="warning">
     <strong>{{ t('workbench.largeReads.paused') }}{{ t('common.sentences') }}</strong>
-    {{ t('workbench.largeReads.reason', { server, time: time(atMs) }) }}
+    {{ isViewer() ? '' : t('workbench.largeReads.reason', { server, time: time(atMs) }) }}
     <template v-if="!isViewer()" #actions>
       <Button size="small" @click="resume">{{ t('workbench.largeReads.resume') }}</Button>
     </template>

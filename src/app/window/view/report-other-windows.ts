@@ -1,6 +1,7 @@
 /** In a browser, says what another window or a restart has done to a connection, and keeps its unsaved text to copy. */
 
 import { watch } from 'vue';
+import { toHex } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { formatAcl } from '#core/model/acl.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
@@ -42,16 +43,13 @@ export function reportOtherWindows(): void {
   const warn = (...[text, action]: Parameters<typeof toasts.showSticky>) =>
     toasts.showSticky(text, action, undefined, 'warning');
 
-  connections.onEndedElsewhere(({ connectionId, name, profileId }) => {
+  connections.closed.endedElsewhere.on(({ connectionId, name, profileId }) => {
     const edits = listEdits(connectionId);
     // Stopping or deleting a local ensemble closes its connection, and says so itself.
     if (profiles.byId(profileId)?.labId == null || edits.length > 0) warn(t('workbench.elsewhere.ended', { name }));
     for (const { path, data } of edits) {
       const bytes = data ?? new Uint8Array();
-      const run = (): void =>
-        void copy(
-          decodeValueAsText(bytes).text ?? Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' '),
-        );
+      const run = (): void => void copy(decodeValueAsText(bytes).text ?? toHex(bytes));
       warn(t('workbench.elsewhere.unsaved', { name, path: formatZnodePath(path) }), {
         label: t('workbench.elsewhere.copy'),
         run,
@@ -59,6 +57,9 @@ export function reportOtherWindows(): void {
       });
     }
   });
+  connections.closed.leftOpen.on(
+    ({ name }) => !isViewer() && toasts.show(t('workbench.elsewhere.leftOpen', { name }), 'info'),
+  );
   watch(
     () => profiles.profiles,
     (_now, before) => {

@@ -38,6 +38,7 @@ const emptyText = computed(() => {
     usages !== null &&
     incomplete.length === 0 &&
     (detection.failure ?? failure) === null;
+  if (isComplete && isViewer()) return t('overview.noFindingsForViewer');
   return t(isComplete ? 'overview.noFindings' : 'overview.noFindingsInPart');
 });
 </script>

@@ -31,9 +31,13 @@ const paused = computed(() => walk.state.phase === 'paused');
     @update:model-value="walk.setSpeed($event)"
   />
   <template v-if="walk.isActive">
-    <Button size="small" :icon="paused ? Play : Pause" @click="walk.setSpeed(walk.state.pace, !paused)">{{
-      t(paused ? 'search.walk.resume' : 'search.walk.pause')
-    }}</Button>
+    <Button
+      v-if="!isViewer()"
+      size="small"
+      :icon="paused ? Play : Pause"
+      @click="walk.setSpeed(walk.state.pace, !paused)"
+      >{{ t(paused ? 'search.walk.resume' : 'search.walk.pause') }}</Button
+    >
     <Button size="small" @click="walk.stop()">{{ t('search.walk.stop') }}</Button>
   </template>
 </template>

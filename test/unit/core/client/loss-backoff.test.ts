@@ -41,3 +41,23 @@ test('in random sequences, only a server that goes down twice, or beside another
   }
   expect(outcomes.size).toBe(2);
 });
+
+test('a wide list during which the server left a working quorum is repeated only once', async () => {
+  vi.useFakeTimers();
+  const backoff = new LossBackoff(nodeJsClock);
+  const probe = (name: string) => Promise.resolve(name === 'a' ? ('notServing' as const) : ('serving' as const));
+  for (const isBlocked of [false, true]) {
+    backoff.record({
+      server: 'a',
+      others: ['b'],
+      probe,
+      atMs: Date.now(),
+      connectedAtMs: Date.now(),
+      wideParent: '/w',
+      mayBeCached: false,
+      hasSessionEnded: () => false,
+    });
+    await vi.advanceTimersByTimeAsync(2_000);
+    expect(backoff.lostLists.has('/w')).toBe(isBlocked);
+  }
+});

@@ -9,6 +9,7 @@ const STORAGE_KEY = 'zooscope.closed';
 export class ClosedConnections {
   /** Fires while the connection's drafts still exist. */
   readonly endedElsewhere = new Emitter<ConnectionState>();
+  readonly leftOpen = new Emitter<ConnectionState>();
   /** The connections that stay open for other windows. A reload keeps them closed here. */
   readonly ids = new Set(globalThis.sessionStorage?.getItem(STORAGE_KEY)?.split(' '));
   readonly #ownIds = new Set<string>();
@@ -23,8 +24,9 @@ export class ClosedConnections {
     if (!this.#ownIds.has(state.connectionId)) this.endedElsewhere.emit(state);
   }
 
-  add(connectionId: string): void {
-    this.ids.add(connectionId);
+  add(state: ConnectionState): void {
+    this.leftOpen.emit(state);
+    this.ids.add(state.connectionId);
     this.update(() => true);
   }
 

@@ -4,7 +4,7 @@
  */
 
 import { defineStore } from 'pinia';
-import { computed, shallowReactive, shallowRef, toRaw, watch, type Ref, nextTick } from 'vue';
+import { computed, markRaw, shallowReactive, shallowRef, toRaw, watch, type Ref, nextTick } from 'vue';
 import {
   type ConnectionState,
   type SessionCloseImpact,
@@ -224,7 +224,9 @@ export const useConnectionsStore = defineStore('connections', () => {
   async function close(connectionId: string): Promise<void> {
     await closed.runOwn(connectionId, async () => {
       await getBackend().call('connections.close', { connectionId });
-      if (byId.value.get(connectionId)?.source === undefined && byId.value.has(connectionId)) closed.add(connectionId);
+      // The event of a connection that has ended precedes this reply.
+      const state = byId.value.get(connectionId);
+      if (state !== undefined && state.source === undefined) closed.add(state);
       drop(connectionId);
     });
   }
@@ -271,7 +273,7 @@ export const useConnectionsStore = defineStore('connections', () => {
     allowReadOnlyServer,
     getCloseImpact,
     onClosed,
-    onEndedElsewhere: (listener: (state: ConnectionState) => void) => closed.endedElsewhere.on(listener),
+    closed: markRaw(closed),
   };
 });
 

@@ -18,7 +18,7 @@ export const getDecoderKey = ({ id, decoder }: CustomFormat): string => `${id} $
 /** Mirrors the backend's list. The matcher of paths is large, so it is loaded only if there is a format. */
 function useFormatList() {
   const loaded = shallowRef<{ formats: readonly CustomFormat[]; rules: FormatRules } | null>(null);
-  const canDefine = shallowRef<boolean | null>(null);
+  const canDefine = shallowRef<boolean | null>(isViewer() ? false : null);
   const failure = shallowRef<Failure | null>(null);
   let loading = Promise.resolve();
 

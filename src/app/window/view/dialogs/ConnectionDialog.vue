@@ -10,6 +10,7 @@ import { suggestConnectionName } from '#app/connections/view/default-connection-
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
+import { useSharingStore } from '#app/connections/view/stores/sharing.ts';
 import { useSecretsStore } from '#app/secrets/view/stores/secrets.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -48,6 +49,7 @@ const {
   saslSwitch?: SaslSwitch | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
+const sharing = useSharingStore();
 const { t } = useText();
 const profiles = useProfilesStore();
 const workbench = useWorkbenchStore();
@@ -178,6 +180,7 @@ const hasUnsavedInput = (): boolean => JSON.stringify(form) !== initialFormJson;
   >
     <div class="columns">
       <div ref="body" class="stack gap-4">
+        <p v-if="sharing.profileIds.includes(form.id ?? '')" class="text-warning">{{ t('start.sharing.text') }}</p>
         <!-- Enter in the servers field saves the form, because a connect string needs no line breaks. -->
         <div
           @paste="appConfig.onPaste"

@@ -177,6 +177,7 @@ export const workbenchMessages = {
   identity: 'Credentials for this connection',
   sessionTimeout: 'Timeout {time}',
   elsewhere: {
+    leftOpen: 'Another window keeps the session of “{name}” open, with its ephemeral znodes and any write period.',
     ended: '“{name}” was closed by a change in another window, or by a restart of Zooscope.',
     removed: '“{name}” was removed from the saved connections. It stays open until you close it.',
     unsaved: 'Your edit of {path} was not saved, because “{name}” was closed.',

@@ -172,6 +172,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   identity: '此连接的认证身份',
   sessionTimeout: '超时时间 {time}',
   elsewhere: {
+    leftOpen: '其他窗口仍在使用“{name}”的会话，其临时节点和写入时段保持不变。',
     ended: '“{name}”已因其他窗口中的更改或 Zooscope 重启而关闭。',
     removed: '“{name}”已从已保存的连接中移除。在您关闭之前，它会保持打开。',
     unsaved: '“{name}”已关闭，您对 {path} 的修改未保存。',

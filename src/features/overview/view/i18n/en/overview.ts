@@ -17,6 +17,7 @@ export const overviewMessages = {
   },
   findings: 'Findings',
   noFindings: 'No findings. To also check settings, ACLs and limits, open the checks.',
+  noFindingsForViewer: 'No findings. A view-only link does not show alerts.',
   noFindingsYet: 'No findings so far. Not checked yet: {names}.',
   noFindingsInPart: 'No findings so far. The search for applications is not complete.',
   checkedInPart: '{name} was checked only in part',

@@ -40,7 +40,7 @@ export const client: BackendTranslations<typeof clientMessages> = {
     noAdminServer: '{server} 不是 AdminServer，或拒绝了 {command} 命令',
     notFourLetters: '“{command}”不是四字命令',
     queueFull: '请求队列已满（{n} 个请求）。请稍后重试',
-    viewerBudgetSpent: '此连接的查看者已用完共用的读取额度。请一分钟后重试，或搜索更小的子树',
+    viewerBudgetSpent: '此连接的查看者已用完共用的读取额度。额度将在四分钟内恢复。范围较大的搜索请限定到更小的子树',
     viewerWideParent: '{path} 有 {count} 个子节点，数量过多，无法通过仅查看链接列出',
     overBudget: '读取最多 {size} 会超出自动读取的流量预算',
     wideParentSkipped: '{path} 有 {count} 个子节点，仅在明确请求时列出',
