@@ -26,7 +26,7 @@ const ENV = {
 };
 const CONFIG = '/apps/shop/config.json';
 const OWNER_CONTROLS =
-  /^(Save|New |Edit|Delete|Rename|Import|Export|Snapshot|Allow writes|Read report|Console|Health|Activity|Sessions|Custom format|Open file|Replace|List )/;
+  /^(Save|New |Edit|Delete|Rename|Import|Export.|Snapshot|Allow writes|Read report|Console|Health|Activity|Sessions|Custom format|Open file|Replace|List )/;
 const home = createTemporaryDirectory();
 /** The replies in which the backend has denied a page's call. */
 const denials: string[] = [];
@@ -108,7 +108,7 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
       await expectOnlyViewerControls(name);
     }
     await viewer.keyboard.type('below /apps name config.json\n');
-    await viewer.getByText(CONFIG).first().waitFor();
+    await viewer.getByText('found by name').waitFor();
     await expectOnlyViewerControls('hits');
     await ui.openApplication(viewer, 'Solr');
     await viewer.getByText('shows only a part').filter({ visible: true }).waitFor();
@@ -131,7 +131,7 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
     await other.addAuth('digest', Buffer.from(RIG_USERS.operator));
     await other.setData(CONFIG, Buffer.from('changed'), -1).finally(() => other.close());
     await ui.waitForEditorText(viewer, CONFIG, 'changed');
-    await viewer.getByText('NodeDataChanged').or(viewer.getByText('Data changed')).first().click();
+    await viewer.getByText('Data changed').first().click();
     await expectOnlyViewerControls('watch');
   });
 

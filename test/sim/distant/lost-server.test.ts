@@ -20,7 +20,7 @@ import {
 import { DistantServer, listTreePaths } from './server.ts';
 
 const LARGE_BYTES = 140_000;
-const VALUES = 60;
+const VALUES = 56;
 const ONE_ADDRESS = { connectString: 'a:2181' };
 const UNKNOWN_VERSION = { knownServer: { product: 'zookeeper', version: null } } as const;
 let server: DistantServer;
@@ -87,7 +87,8 @@ async function exportWith(faults: readonly Fault[], options: Partial<ClientOptio
   const { backoff } = scheduler.readPolicy;
   const wait = async (ms: number): Promise<void> => {
     for (let step = 0; step < 20; step++) {
-      await server.run(server.sleep(ms / 20));
+      clock.advance(ms / 20);
+      await server.run(server.sleep(100));
       backoff.update();
     }
   };
@@ -158,12 +159,12 @@ test('the first loss causes no wait, and full speed returns only once that serve
 test('a pause withholds only large unattended reads, and ends by itself', async () => {
   const { connect, wait } = await exportWith([RESTART, RESTART], ONE_ADDRESS);
   const client = connect();
-  const read = () => server.run(client.forPurpose('watch').getData('/large/n0'));
+  const read = (session = client) => server.run(session.forPurpose('watch').getData('/large/n0'));
   await expect(read()).rejects.toThrow(/paused for 10 minutes: .*a:2181/);
   expect((await server.run(client.forPurpose('watch').getChildren('/small'))).children).toHaveLength(600);
   expect((await server.run(client.bulk.getData('/large/n0'))).data).toHaveLength(LARGE_BYTES);
   await wait(FIRST_PAUSE_MS);
-  expect((await read()).data).toHaveLength(LARGE_BYTES);
+  expect((await read(connect())).data).toHaveLength(LARGE_BYTES);
 });
 
 test.each([

@@ -16,9 +16,9 @@ import {
   createMemoryDocumentStore,
   createProfileDraft,
   createServiceHarness,
-} from '../unit/app/shared/service/service-harness.ts';
-import { DistantApp } from './distant/app.ts';
-import { listTreePaths } from './distant/server.ts';
+} from '../../unit/app/shared/service/service-harness.ts';
+import { DistantApp } from './app.ts';
+import { listTreePaths } from './server.ts';
 
 /** These lists are stated here, so that a change in src cannot widen them unnoticed. */
 const CALLS =
