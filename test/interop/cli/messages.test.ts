@@ -135,11 +135,11 @@ describe('the basic commands', () => {
 
   test('write and read, with options in any position and data that looks like an option or a file', async () => {
     const lines = [
-      'zooscope create -p $ZK /basic/a -5',
+      'zooscope create -p $ZK /basic/a -5 2>/dev/null',
       'zooscope get $ZK /basic/a',
-      'printf file | zooscope set $ZK /basic/a @- -v 0',
+      'printf file | zooscope set $ZK /basic/a @- -v 0 2>/dev/null',
       'zooscope get --connection scratch /basic/a',
-      'zooscope set $ZK /basic/a -- --json',
+      'zooscope set $ZK /basic/a -- --json 2>/dev/null',
       'zooscope get $ZK /basic/a',
       'zooscope ls $ZK /basic -1',
       'zooscope tree $ZK /basic',

@@ -134,45 +134,6 @@ const counts = (overrides: Partial<JobCounts>): Partial<JobResult> => ({
 });
 
 describe('the exit code', () => {
-  test('an import says that it cannot be undone only if its file exists', async () => {
-    const file = join(home, 'app.jsonl');
-    const runImport = () => run(['import', file, 'zk:2181', '/app', '--no-archive'], () => createJobResult());
-    expect((await runImport()).err).not.toContain('cannot be undone');
-    writeFileSync(file, '');
-    expect((await runImport()).err).toContain('cannot be undone');
-  });
-
-  describe('an unreachable ensemble', () => {
-    /** Uses the real job with a shorter connection timeout. */
-    const shortTimeout: Partial<TransferCliRunOptions> = {
-      createJob: (work, options, deps) => createTransferJob(work, options, { ...deps, patienceMs: 3_500 }),
-    };
-    const unusedJob: FakeJobRun = () => createJobResult();
-
-    test('is reported with its reason once while waiting, and again at the end', async () => {
-      installNodeUtf8Codec();
-      const server = `127.0.0.1:${await pickFreePort()}`;
-      const refused = `${server}: connection refused`;
-      const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], unusedJob, shortTimeout);
-      expect(code).toBe(3);
-      expect(err).toBe(
-        `zooscope: waiting: ${refused}\nzooscope: cannot connect to ${server} within 4 s: no server responded. Last error: connection refused\n`,
-      );
-      expect(out).toContain('no znodes were processed');
-      expect(out).not.toContain('cannot connect');
-    });
-
-    test('is identified as the first or the second ensemble', async () => {
-      installNodeUtf8Codec();
-      const one = `127.0.0.1:${await pickFreePort()}`;
-      const other = `127.0.0.1:${await pickFreePort()}`;
-      const { err } = await run(['diff', one, '/x', other, '/x'], unusedJob, { ...shortTimeout, columns: 200 });
-      expect(err).toMatch(
-        new RegExp(`\\rwaiting: (?:first ensemble: ${one}|second ensemble: ${other}): connection refused`),
-      );
-    });
-  });
-
   test.each([
     ['all done', COPY, createJobResult(), 0],
     ['a node failed', COPY, createJobResult(counts({ create: 5, fail: 1 })), 1],
@@ -492,6 +453,45 @@ test('progress overwrites one line on a terminal, is sparse elsewhere, and is of
       'zooscope: verifying, 1,234 znodes of 5,000 (24%), 800/s, 1.5 MB, 1:01 remaining, waiting for the ensemble\n',
   );
   expect((await run([...COPY, '--quiet'], runJob, { columns: 80 })).err).not.toContain('nodes');
+});
+
+test('an import says that it cannot be undone only if its file exists', async () => {
+  const file = join(home, 'app.jsonl');
+  const runImport = () => run(['import', file, 'zk:2181', '/app', '--no-archive'], () => createJobResult());
+  expect((await runImport()).err).not.toContain('cannot be undone');
+  writeFileSync(file, '');
+  expect((await runImport()).err).toContain('cannot be undone');
+});
+
+describe('an unreachable ensemble', () => {
+  /** Uses the real job with a shorter connection timeout. */
+  const shortTimeout: Partial<TransferCliRunOptions> = {
+    createJob: (work, options, deps) => createTransferJob(work, options, { ...deps, patienceMs: 3_500 }),
+  };
+  const unusedJob: FakeJobRun = () => createJobResult();
+
+  test('is reported with its reason once while waiting, and again at the end', async () => {
+    installNodeUtf8Codec();
+    const server = `127.0.0.1:${await pickFreePort()}`;
+    const refused = `${server}: connection refused`;
+    const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], unusedJob, shortTimeout);
+    expect(code).toBe(3);
+    expect(err).toBe(
+      `zooscope: waiting: ${refused}\nzooscope: cannot connect to ${server} within 4 s: no server responded. Last error: connection refused\n`,
+    );
+    expect(out).toContain('no znodes were processed');
+    expect(out).not.toContain('cannot connect');
+  });
+
+  test('is identified as the first or the second ensemble', async () => {
+    installNodeUtf8Codec();
+    const one = `127.0.0.1:${await pickFreePort()}`;
+    const other = `127.0.0.1:${await pickFreePort()}`;
+    const { err } = await run(['diff', one, '/x', other, '/x'], unusedJob, { ...shortTimeout, columns: 200 });
+    expect(err).toMatch(
+      new RegExp(`\\rwaiting: (?:first ensemble: ${one}|second ensemble: ${other}): connection refused`),
+    );
+  });
 });
 
 test.each([
