@@ -98,7 +98,9 @@ export function runAtTerminal(args: readonly string[], answer: string, env: Valu
 
 export async function runJson(args: readonly string[], env: Values = {}) {
   const { code, out, err } = await run([...args, '--json'], env);
-  const lines = (out.match(/.+/g) ?? []).map((line) => JSON.parse(line) as JobNodeResult & EndLine & { type?: string });
+  const lines = (out.match(/.+/g) ?? []).map(
+    (line) => JSON.parse(line) as Omit<JobNodeResult, 'warnings'> & EndLine & { type?: string },
+  );
   const { progress, warnings = [], error, archive } = lines.at(-1) ?? {};
   return {
     ...{ code, err, lines, archive },
