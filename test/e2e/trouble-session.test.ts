@@ -62,7 +62,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
       .getByText(/^Disconnected$/)
       .waitFor();
     await getZnodeDetailPane(page, path)
-      .getByText(/^Not connected. Last read/)
+      .getByText(/^Stale/)
       .waitFor();
     const banner = page.getByRole('alert').filter({ hasText: /Not connected .*edits are kept/ });
     await banner.getByText('connection refused').waitFor();

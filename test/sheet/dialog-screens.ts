@@ -104,7 +104,7 @@ export function listWriteScreens(isProduction: boolean): Screens {
       runCommand('Set ACL recursively…'),
       waitForVisibleText(/znodes scanned/),
       toggleAdmin,
-      waitForVisibleText(/^You lose ADMIN on/),
+      waitForVisibleText(/^Nobody keeps ADMIN on/),
     ],
     aclApply: [clickButton(/^Apply to/)],
     review: [
@@ -126,7 +126,7 @@ export function listWriteScreens(isProduction: boolean): Screens {
       waitForVisibleText(/^Undo 2/),
     ],
     ...(isProduction && {
-      saveReview: [...editValue('/edit'), pressKey('ControlOrMeta+s'), waitForVisibleText(/^Review the changes/)],
+      saveReview: [...editValue('/edit'), pressKey('ControlOrMeta+s'), waitForVisibleText(/^After saving/)],
     }),
   };
 }

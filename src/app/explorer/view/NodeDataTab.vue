@@ -36,6 +36,7 @@ import SaveReviewDialog from '../../znodes/view/SaveReviewDialog.vue';
 import ViewModeSelect from './ViewModeSelect.vue';
 import type { ZnodeTab } from './znode-tab.ts';
 import { getWriteUnlock } from '../../connections/view/stores/connections.ts';
+import { listDraftWarnings } from './use-save-node-value.ts';
 
 const CustomFormatNotes = defineAsyncComponent(() => import('./CustomFormatNotes.vue'));
 
@@ -214,7 +215,7 @@ useNodeSaveAction({
       :key="tab.id"
       :problem="model.problem"
       :title="t('review.title', { name: escapeForDisplay(doc.path) })"
-      :warnings="model.warnings"
+      :warnings="listDraftWarnings(doc)"
       :unlock="getWriteUnlock(doc.connectionId)"
       :before="doc.base?.data ?? null"
       :after="model.data"

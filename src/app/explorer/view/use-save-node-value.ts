@@ -47,7 +47,7 @@ export const confirmDraft = async (doc: NodeEditorState, draft: NodeDraft): Prom
   confirmUnencoded(doc.connectionId, [{ ...draft, path: doc.path }]);
 
 /** Returns what `confirmDraft` would ask about. */
-function listDraftWarnings(doc: NodeEditorState): string[] {
+export function listDraftWarnings(doc: NodeEditorState): string[] {
   const { connectionId, path, draft } = doc;
   if (draft === null) return [];
   return [describeIntroducedMask([toChange(doc, draft)]), describeUnencoded(connectionId, [{ ...draft, path }])].filter(
@@ -126,6 +126,5 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, syntax, isShown 
   }
 
   const isBusy = computed(() => isSaving.value || busyCount.value > 0);
-  const warnings = computed(() => listDraftWarnings(doc.value));
-  return { canSave, isBusy, warnings, reviewing, review, save, write };
+  return { canSave, isBusy, reviewing, review, save, write };
 }

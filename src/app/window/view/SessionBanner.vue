@@ -135,43 +135,46 @@ const isElecting = computed(
     healthStore.of(connection.connectionId)?.health.verdict === 'electing',
 );
 
+function describeDisconnection(): BannerContent | null {
+  if (!showsConnectionLost.value) return null;
+  if (managed.value?.stoppedTitle)
+    return {
+      icon: CirclePause,
+      severity: 'info',
+      title: managed.value.stoppedTitle,
+      text: managed.value.downReason ?? '',
+    };
+  if (isElecting.value)
+    return {
+      icon: Vote,
+      severity: 'warning',
+      title: t('workbench.electingTitle'),
+      text: t('workbench.electingText'),
+    };
+  const wasConnected = getConnectionHealth(connection) === 'lost';
+  const reason =
+    connection.reason === null
+      ? t('workbench.noAnswerYet')
+      : translateBackend(connection.reasonKeyed ?? connection.reason);
+  const explanation = areServersBehind.value
+    ? t('workbench.behindText')
+    : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason: toSentenceStart(reason) });
+  return {
+    icon: Unplug,
+    severity: 'warning',
+    title: t(wasConnected ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
+    text: managed.value?.downReason ?? explanation,
+  };
+}
+
 const banner = computed<BannerContent | null>(() => {
   if (lacksLogin.value) {
     const text = t(switchToSasl.value ? 'login.digestRefused' : 'login.requiredText');
     return { icon: KeyRound, severity: 'error', title: t('login.required'), text };
   }
   switch (connection.state) {
-    case 'connecting': {
-      if (!showsConnectionLost.value) return null;
-      if (managed.value?.stoppedTitle)
-        return {
-          icon: CirclePause,
-          severity: 'info',
-          title: managed.value.stoppedTitle,
-          text: managed.value.downReason ?? '',
-        };
-      if (isElecting.value)
-        return {
-          icon: Vote,
-          severity: 'warning',
-          title: t('workbench.electingTitle'),
-          text: t('workbench.electingText'),
-        };
-      const wasConnected = getConnectionHealth(connection) === 'lost';
-      const reason =
-        connection.reason === null
-          ? t('workbench.noAnswerYet')
-          : translateBackend(connection.reasonKeyed ?? connection.reason);
-      const explanation = areServersBehind.value
-        ? t('workbench.behindText')
-        : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason: toSentenceStart(reason) });
-      return {
-        icon: Unplug,
-        severity: 'warning',
-        title: t(wasConnected ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
-        text: managed.value?.downReason ?? explanation,
-      };
-    }
+    case 'connecting':
+      return describeDisconnection();
     case 'expired':
       return {
         icon: TimerOff,
