@@ -26,7 +26,7 @@ const ENV = {
 };
 const CONFIG = '/apps/shop/config.json';
 const OWNER_CONTROLS =
-  /^(Save|New |Edit|Delete|Rename|Import|Export.|Snapshot|Allow writes|Read report|Console|Health|Activity|Sessions|Custom format|Open file|Replace|List )/;
+  /^(Save|New |Edit|Delete|Rename|Import|Export.|Snapshot|Allow writes|Read report|Console|Health|Activity|Sessions|Custom format|Open file|Replace|Add credentials|List )/;
 const home = createTemporaryDirectory();
 /** The replies in which the backend has denied a page's call. */
 const denials: string[] = [];
@@ -108,7 +108,7 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
       await expectOnlyViewerControls(name);
     }
     await viewer.keyboard.type('below /apps name config.json\n');
-    await viewer.getByText('found by name').waitFor();
+    await viewer.getByText('1 found by name').waitFor();
     await expectOnlyViewerControls('hits');
     await ui.openApplication(viewer, 'Solr');
     await viewer.getByText('shows only a part').filter({ visible: true }).waitFor();

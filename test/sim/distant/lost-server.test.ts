@@ -87,7 +87,7 @@ async function exportWith(faults: readonly Fault[], options: Partial<ClientOptio
   const { backoff } = scheduler.readPolicy;
   const wait = async (ms: number): Promise<void> => {
     for (let step = 0; step < 20; step++) {
-      clock.advance(ms / 20);
+      await clock.advance(ms / 20);
       await server.run(server.sleep(100));
       backoff.update();
     }

@@ -40,6 +40,7 @@ import { toEditRef } from '#app/znodes/core/save-state.ts';
 import { runWhileOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { getWriteUnlock } from '../../connections/view/stores/connections.ts';
 import AclHolders from './AclHolders.vue';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { connectionId, path, access, gone } = defineProps<{
   connectionId: string;
@@ -175,7 +176,7 @@ useNodeSaveAction({
         <Button v-if="dirty" size="small" @click="acls.revert(connectionId, path)">{{ t('node.acl.revert') }}</Button>
       </NodeTabToolbar>
       <NoticeBar v-if="doc.gone && !gone" severity="error" :text="t('node.acl.gone')" />
-      <NoticeBar v-if="base.masked" severity="warning" :text="t('node.acl.masked')">
+      <NoticeBar v-if="base.masked && !isViewer()" severity="warning" :text="t('node.acl.masked')">
         <AddCredentialsButton small :connection-id="connectionId" :path="path" />
       </NoticeBar>
       <NoticeBar v-if="multipleLoginsWarning" severity="warning" :text="multipleLoginsWarning" />

@@ -17,6 +17,7 @@ import Select from '../../shared/view/components/base/Select.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
 import { validateAuthScheme } from '../../connections/view/validate-auth-scheme.ts';
 import PasswordStorageNote from '../../secrets/view/PasswordStorageNote.vue';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const {
   connectionId,
@@ -92,6 +93,7 @@ function acceptSaslOffer(): void {
 
 <template>
   <Button
+    v-if="!isViewer()"
     :size="small ? 'small' : undefined"
     :variant="primary ? 'primary' : undefined"
     :icon="KeyRound"

@@ -50,6 +50,7 @@ import { formatScanProgress } from './scan-progress-text.ts';
 import ScanControls from './ScanControls.vue';
 import { onSearchResultsEdited } from './on-results-edited.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -251,7 +252,7 @@ watch(
         <ScanControls v-if="access.capabilities.servers || walk.isActive" :walk="walk" />
       </SearchFilterInput>
       <SearchCostEstimate
-        v-if="state.phase === 'idle' || search.typed.trim() !== search.ran"
+        v-if="!isViewer() && (state.phase === 'idle' || search.typed.trim() !== search.ran)"
         v-bind="cost"
         :walk="walk"
         :live="access.capabilities.servers"

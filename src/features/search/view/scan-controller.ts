@@ -53,7 +53,7 @@ export class ScanController {
     this.#connectionId = connectionId;
     this.state = shallowReactive({
       phase: 'idle',
-      pace,
+      pace: isViewer() ? 'gentle' : pace,
       counts: createEmptyScanCounts(),
       total: null,
       perSecond: 0,

@@ -6,6 +6,7 @@
 import { shallowRef, watch, type ShallowRef } from 'vue';
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 /**
  * Provides the session's identities, which are null until they have loaded. Callers must not offer to write until then.
@@ -20,7 +21,7 @@ export function useSessionIdentities(
   watch(
     trigger,
     async (value) => {
-      if (value === null) return;
+      if (value === null || isViewer()) return;
       // The call fails only if the connection is closed or the app is unreachable, which the window already shows.
       identities.value = await getBackend()
         .call('acl.identities', { connectionId })
