@@ -59,6 +59,15 @@ test('the banner suggests no other address if a listed server is serving', async
   expect(document.body.textContent).not.toContain('connection string');
 });
 
+test('during an election, the banner says only that', async () => {
+  const failure = { ...down.failure!, code: 'NotServing' };
+  const looking = [leader, follower].map(({ server }) => ({ ...down, server, reach: 'silent', failure }) as const);
+  const { show, banners } = await openWithStatus(follower.server, 'connecting', { servers: [...looking, down] });
+  await show(banners);
+  await waitForText('Electing a leader');
+  expect(document.body.textContent).not.toMatch(/Not connected|No leader yet/);
+});
+
 test('the offer and the tab name a read-only server behind a balancer', async () => {
   const fields = behindBalancer({ ...follower, role: 'read-only' });
   const { connectionId, show, banners } = await openWithStatus(BALANCER, 'connecting', fields);

@@ -136,7 +136,12 @@ const EDITOR_ACTIONS: ModelActions<TargetDriver> = {
       await navigateToNode(page, path);
       await waitForEditorText(page, path, selected.draft!);
       await page.keyboard.press('ControlOrMeta+s');
-      if (!selected.canWrite) return;
+      if (!selected.canWrite) {
+        // Enter must leave the review without allowing writes.
+        await page.getByRole('button', { name: 'Allow writes and save' }).waitFor();
+        await page.keyboard.press('Enter');
+        return page.getByRole('dialog').waitFor({ state: 'detached' });
+      }
       await getEditedBadge(page, path).waitFor({ state: 'detached' });
       model.expectWrite(selected.active.address, path, selected.draft);
       selected.draft = null;
@@ -175,14 +180,17 @@ const DIALOG_ACTIONS: ModelActions<TargetDriver> = {
     async run(driver) {
       const request = driver.model.dialog!;
       const dialog = driver.page.getByRole('dialog');
-      const button = dialog.getByRole('button', { name: `${request.kind} 2` });
-      const isPermitted = isAtSameLocation(request) && request.connection.canWrite;
+      const { connection } = request;
+      const name = new RegExp(`^${connection.canWrite ? '' : 'Allow writes and '}${request.kind} 2`, 'i');
+      const button = dialog.getByRole('button', { name });
+      const isPermitted = isAtSameLocation(request);
       if (isAtSameLocation(request) && !isAtSameAddress(request)) await dialog.getByRole('checkbox').check();
       if (isPermitted || (await button.isEnabled())) await button.click();
       else await dialog.getByRole('button', { name: 'Cancel' }).click();
       await dialog.waitFor({ state: 'detached' });
       driver.model.dialog = null;
       if (!isPermitted) return;
+      if (!connection.canWrite) connection.hasPermit = true;
       if (request.kind === 'Undo') expectUndone(driver, request);
       else await completeDeletion(driver, request);
     },
