@@ -118,7 +118,7 @@ export const hasAclRisk = (warnings: readonly JobWarningKind[] = []): boolean =>
 
 /** Whether a review makes a write only if the user selects it. */
 export const needsExplicitSelection = (warnings: readonly JobWarningKind[] = []): boolean =>
-  hasAclRisk(warnings) || warnings.includes('strayFile') || warnings.includes('erasesData');
+  hasAclRisk(warnings) || warnings.some((kind) => ['strayFile', 'erasesData', 'replacesPrivate'].includes(kind));
 
 /** Lists the paths of a warning for display. */
 export function formatWarningPaths({ count, paths }: Omit<JobWarning, 'kind'>): string {

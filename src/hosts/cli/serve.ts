@@ -7,6 +7,7 @@ import { getRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
 import { isInContainer } from '../../platform/runtime/container.ts';
 import { waitForAbort } from '../../core/tasks/cancel.ts';
 import type { PublicUrl } from '../web/public-url.ts';
+import { VIEWER_ACCESS } from '../web/viewer-access.ts';
 import { startWebHost, type WebHost } from '../web/web-host.ts';
 import { resolveStartupTarget } from './startup-target.ts';
 import type { EnvironmentVariables } from '../../app/shared/cli/run-context.ts';
@@ -88,7 +89,7 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
     secrets: openAppSecrets({ dataDirectory, logger }),
     logger,
     serverEnv: getRunAsNodeEnv(),
-    hasViewers: options.viewerToken !== undefined,
+    viewerAccess: options.viewerToken === undefined ? undefined : VIEWER_ACCESS,
   });
   try {
     const host = await listen(options, app);

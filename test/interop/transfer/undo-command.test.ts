@@ -174,6 +174,18 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
       expect(await run(command)).toMatchObject({ code: 0, undo: ['no-undo'] });
   });
 
+  test('keeps a znode whose ACL an undo could not restore', async () => {
+    await create({ hidden: 'a' }, [
+      { perms: 31, id: { scheme: 'digest', id: 'app:aGFzaA==' } },
+      { perms: 1, id: { scheme: 'world', id: 'anyone' } },
+    ]);
+    const [connect = '', root] = at();
+    expect([(await runJson(['delete', connect, `${root}/hidden`])).error, await readValues()]).toEqual([
+      'InvalidParams',
+      { hidden: 'a' },
+    ]);
+  });
+
   test('deletes an ephemeral or unreadable znode only with the option that its error names', async () => {
     await create({ unreadable: 'old' }, FOREIGN);
     await world.superuser.create(`${world.root}/ephemeral`, null, { mode: CreateMode.EPHEMERAL });

@@ -12,6 +12,7 @@ import { OPEN_ACL } from '#core/model/acl.ts';
 import { createLensesFeature } from '#features/lenses/service/register.ts';
 import { createBackend as createOverviewFeature } from '#features/overview/service/register.ts';
 import { createBackend as createSearchFeature } from '#features/search/service/register.ts';
+import { VIEWER_ACCESS } from '#hosts/web/viewer-access.ts';
 import {
   createMemoryDocumentStore,
   createProfileDraft,
@@ -54,7 +55,7 @@ async function start(paths = ['/a']) {
   ];
   const draft = createProfileDraft({ name: 'shared', connectString: 'zk:2181', auth });
   const profile = await owner.call('profiles.save', draft);
-  const services = createViewerServices(owner.services, [
+  const services = createViewerServices(owner.services, VIEWER_ACCESS, [
     createSearchFeature(),
     createLensesFeature(undefined),
     createOverviewFeature(),

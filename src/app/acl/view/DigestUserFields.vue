@@ -15,6 +15,7 @@ const { t } = useText();
 const acls = useAclStore();
 
 const user = ref<string>('');
+const showsReminder = ref<boolean>(false);
 const password = ref<string>('');
 const { result: id, failure, load, clear } = useRequest<string>();
 const userProblem = computed(() => (user.value.includes(':') ? t('node.digest.userColon') : undefined));
@@ -34,12 +35,21 @@ onMounted(() => fields.value?.querySelector('input')?.focus());
 </script>
 
 <template>
-  <div class="digest-user stack" role="group" :aria-label="t('node.digest.title')" @keydown.escape.stop="emit('close')">
+  <div
+    class="digest-user stack"
+    role="group"
+    tabindex="-1"
+    :data-unfinished="user === '' ? undefined : ''"
+    @focus="showsReminder = true"
+    :aria-label="t('node.digest.title')"
+    @keydown.escape.stop="emit('close')"
+  >
     <div ref="fields" class="fields" :title="t('node.digest.text')" @keydown.enter.prevent.stop="add(Perms.READ)">
       <TextField v-model="user" :label="t('node.digest.user')" :problem="userProblem" />
       <TextField v-model="password" type="password" :label="t('node.digest.password')" />
     </div>
     <ErrorNote v-if="failure" :failure="failure" :title="t('node.digest.failed')" />
+    <p v-if="showsReminder" class="text-warning" role="alert">{{ t('node.digest.unfinished') }}</p>
     <div class="hstack wrap">
       <Button variant="primary" :disabled="id === null" @click="add(Perms.READ)">{{ t('node.digest.add') }}</Button>
       <Button :disabled="id === null" @click="add(Perms.ALL)">{{ t('node.digest.addAll') }}</Button>

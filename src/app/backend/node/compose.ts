@@ -47,8 +47,7 @@ import type { StartupConnectionOrFile } from '../../shared/service/shell/app-ser
 import type { UserNotificationService } from '../../shared/service/shell/notices.ts';
 import type { RendererWindowBridge } from '../../shared/service/shell/window-bridge.ts';
 import { createServices, type AppServices } from '../service/services.ts';
-import { VIEWER_FEATURES } from '../service/viewer-access.ts';
-import { createViewerServices } from '../service/viewer-services.ts';
+import { createViewerServices, type ViewerAccess } from '../service/viewer-services.ts';
 import type { AppFilePaths } from '../../shared/node/app-files.ts';
 import { createFilterRunner } from '../../values/node/filter-runner.ts';
 import { createCallDispatcher } from './dispatcher.ts';
@@ -71,7 +70,7 @@ export interface ComposeAppOptions {
   /** Shows the system's file dialog. Omitted if the host has none. */
   readonly chooseFile?: ExportFileSystem['choose'];
   readonly window?: NativeWindowFunctions;
-  readonly hasViewers?: boolean;
+  readonly viewerAccess?: ViewerAccess | undefined;
 }
 
 /** Additional options for what the app opens at startup. */
@@ -100,7 +99,7 @@ export interface StartupTarget extends Omit<StartupOptions, 'onFirstRun'> {
 
 export interface ComposedApp {
   readonly createDispatcher: RendererDispatcherFactory;
-  /** Undefined without `hasViewers`. */
+  /** Undefined without `viewerAccess`. */
   readonly createViewerDispatcher: RendererDispatcherFactory | undefined;
   /** Lets viewers open a saved connection during this run. @throws UsageError UnknownProfile or AmbiguousProfile. */
   share(name: string): Promise<void>;
@@ -142,7 +141,7 @@ const CLOSE_TIMEOUT_MS = 12_000;
  * @throws A system error if the directory cannot be created.
  */
 export async function composeApp(options: ComposeAppOptions): Promise<ComposedApp> {
-  const { dataDirectory, logger } = options;
+  const { dataDirectory, logger, viewerAccess } = options;
   let acceptEnsembleRequests: ComposedApp['acceptEnsembleRequests'] = () => undefined;
   const accepting = new Promise<() => unknown>((accept) => (acceptEnsembleRequests = accept));
   const onRequest = createEnsembleRequestHandler(async (request) => {
@@ -174,9 +173,10 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
     initial.flat(),
     features.filter(({ when }) => when !== 'start'),
   );
-  const loadViewerFeatures = () =>
-    Promise.all(features.filter(({ name }) => VIEWER_FEATURES.includes(name)).map(({ load }) => load()));
-  const viewers = options.hasViewers ? createViewerServices(services, (await loadViewerFeatures()).flat()) : undefined;
+  const forViewers = await Promise.all(
+    features.filter(({ name }) => viewerAccess?.features.includes(name)).map(({ load }) => load()),
+  );
+  const viewers = viewerAccess && createViewerServices(services, viewerAccess, forViewers.flat());
   let closing: Promise<void> | null = null;
   return {
     createDispatcher: () => createCallDispatcher(services),
@@ -212,7 +212,7 @@ function createPorts({
   serverEnv,
   chooseFile,
   window,
-  hasViewers,
+  viewerAccess,
 }: ComposeAppOptions): PlatformAdapters {
   return {
     app: {
@@ -221,7 +221,7 @@ function createPorts({
       platform: process.platform,
       serversMayStay: canServersOutliveApp(process.env),
       zstd: isZstdSupported,
-      ...(hasViewers && { hasViewers }),
+      ...(viewerAccess && { hasViewers: true }),
     },
     openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),
     listSetAside: (name) => listSetAsideFiles(join(dataDirectory, `${name}.json`)),

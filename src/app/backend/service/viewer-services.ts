@@ -1,6 +1,6 @@
 /**
  * Creates a second backend for viewers. It has its own sessions, budgets and events, no files and no commands, and knows
- * only the shared connections with their saved passwords. `viewer-access.ts` then decides what of it they can reach.
+ * only the shared connections with their saved passwords. `ViewerAccess` then decides what of it they can reach.
  */
 
 import { Emitter } from '#core/base/emitter.ts';
@@ -10,13 +10,31 @@ import { serviceMessages } from '#core/messages/service.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
 import { openProfileRoute } from '../../connections/service/route.ts';
-import type { CommandName } from '../../shared/contract/contract.ts';
+import type {
+  CommandName,
+  CommandParams,
+  CommandResult,
+  EventName,
+  EventPayload,
+} from '../../shared/contract/contract.ts';
 import type { CommandHandler, CommandHandlers, ServiceEvent } from '../../shared/service/context.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import type { BackendFeature } from './feature.ts';
 import type { SharedBackendServices } from './service-graph.ts';
 import { createServices, type AppServices } from './services.ts';
-import { VIEWER_CALLS, VIEWER_EVENTS, type ViewerCallRule } from './viewer-access.ts';
+
+/** Wraps the handler of a call, to limit its parameters or to remove a part of its result. */
+type ViewerCallRule<N extends CommandName> = (
+  params: CommandParams<N>,
+  run: (params: CommandParams<N>) => Promise<CommandResult<N>>,
+) => Promise<CommandResult<N>>;
+
+export interface ViewerAccess {
+  /** The features that are loaded for viewers. */
+  readonly features: readonly string[];
+  readonly calls: { readonly [N in CommandName]?: true | ViewerCallRule<N> };
+  readonly events: { readonly [N in EventName]?: true | ((payload: EventPayload<N>) => EventPayload<N>) };
+}
 
 const createDenial = (): UsageError => new UsageError('ViewOnly', serviceMessages.viewOnly());
 const ignore = (): Promise<void> => Promise.resolve();
@@ -125,10 +143,14 @@ function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices
   return () => latest;
 }
 
-export function createViewerServices(owner: AppServices, features: readonly BackendFeature[]): AppServices {
+export function createViewerServices(
+  owner: AppServices,
+  access: ViewerAccess,
+  features: readonly BackendFeature[],
+): AppServices {
   const services = createServices(createViewerPorts(owner.graph.ports), features);
   const waitForUpdate = followOwner(owner.graph, services.graph);
-  const handlers = Object.entries(VIEWER_CALLS).map(([name, rule]): [string, CommandHandler<CommandName>] => {
+  const handlers = Object.entries(access.calls).map(([name, rule]): [string, CommandHandler<CommandName>] => {
     const handler = services.handlers[name as CommandName] as CommandHandler<CommandName>;
     if (rule === true) return [name, handler];
     return [
@@ -138,7 +160,7 @@ export function createViewerServices(owner: AppServices, features: readonly Back
   });
   const events = new Emitter<ServiceEvent>();
   services.events.on(({ name, payload }) => {
-    const rule = VIEWER_EVENTS[name];
+    const rule = access.events[name];
     if (rule !== undefined)
       events.emit({ name, payload: rule === true ? payload : rule(payload as never) } as ServiceEvent);
   });
@@ -146,6 +168,6 @@ export function createViewerServices(owner: AppServices, features: readonly Back
     ...services,
     events,
     handlers: Object.fromEntries(handlers) as unknown as CommandHandlers,
-    prepareCall: (name) => (Object.hasOwn(VIEWER_CALLS, name) ? waitForUpdate() : deny()),
+    prepareCall: (name) => (Object.hasOwn(access.calls, name) ? waitForUpdate() : deny()),
   };
 }

@@ -163,10 +163,7 @@ export const ConnectionState = v.object({
   chroot: v.string(),
   /** Whether the chroot znode is missing. Nothing can be read until it is created. */
   chrootMissing: v.optional(v.boolean()),
-  /**
-   * The servers that the session may connect to. If the ensemble's configuration can be read, this list is kept up to
-   * date with it.
-   */
+  /** The servers that the session may connect to. They follow the ensemble's configuration, if that can be read. */
   servers: v.array(v.string()),
   ensemble: EnsembleMembershipDiff,
   state: SessionStateSchema,

@@ -15,6 +15,7 @@ import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
 import { useSaslOffer } from '../../acl/view/use-sasl-offer.ts';
 import { useWrongPasswordHint } from '../../acl/view/use-wrong-password-hint.ts';
 import type { ZnodeTab } from './znode-tab.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const { tab } = defineProps<{ tab: ZnodeTab }>();
 const { t } = useText();
@@ -46,7 +47,7 @@ const saslOffer = useSaslOffer(() =>
       {{ t('node.gone.create') }}
     </Button>
     <Button
-      v-if="!connections.byId.get(connectionId)?.source"
+      v-if="!connections.byId.get(connectionId)?.source && !isViewer()"
       @click="dialogs.open({ kind: 'openFile', file: null })"
       >{{ t('file.recoverFromLogs') }}</Button
     >

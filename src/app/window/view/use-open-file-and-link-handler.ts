@@ -17,6 +17,7 @@ import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import { useLinksStore } from './stores/links.ts';
 import { usePreviousConnectionsStore } from './stores/previous-connections.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const DRAG_EVENTS = ['dragover', 'drop'] as const;
 /** Kafka's zookeeper.properties is a zoo.cfg, which opens as a data directory. */
@@ -76,7 +77,7 @@ export function useOpenFileAndLinkHandler(): void {
     if (event.defaultPrevented || event.dataTransfer?.types.includes('Files') !== true) return;
     // Without this, the browser would navigate to the dropped file.
     event.preventDefault();
-    if (event.type !== 'drop') return;
+    if (event.type !== 'drop' || isViewer()) return;
     const { files, items } = event.dataTransfer;
     const file = files.length === 1 ? files[0] : undefined;
     if (file !== undefined && items[0]?.webkitGetAsEntry()?.isDirectory === true) {

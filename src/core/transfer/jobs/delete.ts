@@ -49,8 +49,11 @@ async function checkLeaf(run: TransferJobRun, at: LiveSubtreeRef): Promise<void>
   const isEphemeral = isEphemeralStat(head.stat);
   if (isEphemeral && !run.options.ephemerals)
     throw refuse('is ephemeral, so it belongs to a live session. To delete it, add --ephemerals');
-  if (isArchived && (isEphemeral || head.masked))
-    run.deps.onWarnings?.([{ kind: 'notRestorable', count: 1, paths: [at.path] }]);
+  if (isArchived && head.masked && !isEphemeral)
+    throw refuse(
+      'has hidden digest hashes, so an undo could not restore its ACL. Add credentials with ADMIN, or use --recursive',
+    );
+  if (isArchived && isEphemeral) run.deps.onWarnings?.([{ kind: 'notRestorable', count: 1, paths: [at.path] }]);
 }
 
 export async function runSetAclJob(

@@ -66,7 +66,7 @@ async function take(connectionId: string, path: string): Promise<void> {
   ];
   useToastsStore().show(
     [taken, ...notes].join(t('common.sentences')),
-    job.consistency?.consistent === false ? 'info' : 'success',
+    notes.length > 0 ? 'info' : 'success',
     { label: t('snapshots.addName'), run: () => useDialogsStore().open({ kind: 'nameSnapshot', id, name: '' }) },
     connectionId,
   );

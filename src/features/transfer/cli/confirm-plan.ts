@@ -34,7 +34,7 @@ export function createPlanCheck(
   const asks = terminal.isTty && !task.yes && !isCi(env);
   const verb = undoes === undefined ? task.verb : 'undo';
   const acceptsAcls = settings.acceptAcl === true;
-  const unchanged = isResuming ? 'Nothing more' : 'Nothing';
+  const unchanged = isResuming || undoes?.isLaterStep ? 'Nothing more' : 'Nothing';
   const deleted = new DeletedZnodeList();
   const unwritten = { count: 0, lines: '' };
 
@@ -61,7 +61,8 @@ export function createPlanCheck(
           `the ${verb} was not confirmed, so ${unchanged.toLowerCase()} was changed`,
         );
     }
-    await undoes?.begin();
+    // An undo that can write nothing must leave its job resumable.
+    if (writes > 0 || counts.fail + counts.leave === 0) await undoes?.begin();
     const share = { deleted: counts.remove, total: targetNodes, paths: deleted.paths };
     await confirmMassDeletion(terminal, task.yes === true || undoes !== undefined, {
       ...share,

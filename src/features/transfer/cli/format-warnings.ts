@@ -110,9 +110,8 @@ export interface JobWarningPrinter {
 export function createJobWarningPrinter(write: (text: string) => void, isQuiet: boolean): JobWarningPrinter {
   const printedCounts = new Map<JobWarningKind, number>();
   const print = (warning: JobWarning): void => {
-    // A znode that still has its temporary ACL grants more access than the user requested, and a stray file may hold a
-    // secret. Print those warnings even with --quiet.
-    const isUrgent = warning.kind === 'temporaryAcl' || warning.kind === 'strayFile';
+    // Each of these may expose a secret, so it is printed even with --quiet.
+    const isUrgent = ['temporaryAcl', 'strayFile', 'replacesPrivate'].includes(warning.kind);
     if (!(warning.kind in WARNING_FORMATTERS) || (isQuiet && !isUrgent)) return;
     printedCounts.set(warning.kind, warning.count);
     write(`zooscope: ${formatCliJobWarning(warning)}\n`);

@@ -134,6 +134,8 @@ export interface TransferCommandSettings {
 
 /** The job that an import reverts for `zooscope undo`. */
 export interface UndoneJob {
+  /** Whether this undo has already restored the source of a move. */
+  readonly isLaterStep: boolean;
   /** Such as `import 1a2b3c4d`. */
   readonly name: string;
   readonly network: string | undefined;

@@ -151,7 +151,7 @@ function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunCo
       `cannot undo the ${name}, because ${record.archive} has been deleted or replaced`,
     );
   return trackUndo(context.deps.dataDirectory, job, async ({ fingerprint, begin }) => {
-    for (const { side, connect, path, options, network } of record.steps) {
+    for (const [step, { side, connect, path, options, network }] of record.steps.entries()) {
       const env = side === 'FROM' ? swapSides(context.env) : context.env;
       // The archive of a filtered deletion has the policy `skip`, because it includes ancestors that were not changed.
       const overwrites = command.overwrite === true && options[options.indexOf('--policy') + 1] === 'unchanged';
@@ -162,7 +162,13 @@ function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunCo
         command,
         env,
       );
-      const undoes = { name, network, begin, fingerprint: record.kind === 'delete' ? fingerprint : undefined };
+      const undoes = {
+        name,
+        network,
+        begin,
+        isLaterStep: step > 0,
+        fingerprint: record.kind === 'delete' ? fingerprint : undefined,
+      };
       const settings = { ...parsed.settings, auth: command.auth };
       const exitCode = await transferCli.run({ ...parsed, settings, undoes }, { ...context, env });
       // The copy that a move has made stays unless its source is restored in full.

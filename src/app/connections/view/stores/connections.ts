@@ -199,8 +199,23 @@ const declineHugeLists = (connectionId: string) => getBackend().call('connection
 const allowReadOnlyServer = (connectionId: string) =>
   getBackend().call('connections.allowReadOnlyServer', { connectionId });
 
+/** Closes a connection and removes it from the store. @throws ApiError if it cannot be closed. */
+async function closeConnection(
+  { byId, closed, drop }: ReturnType<typeof createConnectionRegistry>,
+  connectionId: string,
+): Promise<void> {
+  await closed.runOwn(connectionId, async () => {
+    await getBackend().call('connections.close', { connectionId });
+    // The event of a connection that has ended precedes this reply.
+    const state = byId.value.get(connectionId);
+    if (state !== undefined && state.source === undefined) closed.add(state);
+    drop(connectionId);
+  });
+}
+
 export const useConnectionsStore = defineStore('connections', () => {
-  const { byId, closed, upsert, drop, start, onClosed } = createConnectionRegistry();
+  const registry = createConnectionRegistry();
+  const { byId, closed, upsert, start, onClosed } = registry;
   const list = computed(() => [...byId.value.values()]);
   const liveSessions = computed<ReadonlyMap<string, bigint>>((before) => collectLiveSessions(list.value, before));
 
@@ -220,16 +235,6 @@ export const useConnectionsStore = defineStore('connections', () => {
 
   const openFile = async (...args: Parameters<typeof readFile>): Promise<ConnectionState> =>
     upsert(await readFile(...args));
-  /** Closes a connection and removes it from the store. @throws ApiError if it cannot be closed. */
-  async function close(connectionId: string): Promise<void> {
-    await closed.runOwn(connectionId, async () => {
-      await getBackend().call('connections.close', { connectionId });
-      // The event of a connection that has ended precedes this reply.
-      const state = byId.value.get(connectionId);
-      if (state !== undefined && state.source === undefined) closed.add(state);
-      drop(connectionId);
-    });
-  }
 
   /**
    * Reopens a connection with a new session. The result has another ID if the connection was retargeted.
@@ -264,7 +269,7 @@ export const useConnectionsStore = defineStore('connections', () => {
     start,
     open,
     openFile,
-    close,
+    close: (connectionId: string) => closeConnection(registry, connectionId),
     reopen,
     createChroot,
     allowWrites,

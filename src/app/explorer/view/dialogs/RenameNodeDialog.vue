@@ -144,6 +144,7 @@ loadPreview();
         {{ count(preview.isAtomic ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}
       </p>
       <HistorySpaceWarning v-if="preview.isAtomic" :bytes="estimateUndoBytes(2 * preview.nodes)" />
+      <p v-if="preview.nodes > 1" class="text-note">{{ t('rename.resets') }}</p>
       <p class="text-note" :title="t('rename.resets')">{{ t('rename.others') }}</p>
     </template>
   </FormDialog>

@@ -9,7 +9,7 @@ import { applyLanguage } from '../i18n/i18n.ts';
 import { useText } from '../i18n/use-text.ts';
 import { applyTheme } from '../theme/theme.ts';
 import type { BackendConnectionState } from '../api/api-client.ts';
-import { loadAppearance, saveAppearance } from './appearance.ts';
+import { BrowserAppearance } from './appearance.ts';
 import { getBackend, onHostReconnect } from './backend.ts';
 import { useToastsStore } from './toasts.ts';
 import { isViewer } from '../base/viewer.ts';
@@ -91,12 +91,10 @@ export const useAppStore = defineStore('app', () => {
   const isStartingUp = ref<boolean>(true);
   /** The current time, updated every 20 seconds, for relative times such as "3 minutes ago". */
   const nowMs = ref<number>(Date.now());
-
-  /** The settings that only this browser has. */
-  let own = loadAppearance();
+  const appearance = new BrowserAppearance();
 
   async function applySettings(shared: AppSettings): Promise<void> {
-    const next = { ...shared, ...own };
+    const next = { ...shared, ...appearance.settings };
     settings.value = next;
     applyTheme(next.theme);
     await applyLanguage(next.language).catch((error: unknown) =>
@@ -134,31 +132,16 @@ export const useAppStore = defineStore('app', () => {
    */
   async function updateSettings(changes: Partial<AppSettings>): Promise<void> {
     const before = settings.value;
-    const { theme = before.theme, language = before.language, ...others } = changes;
-    const isWeb = info.value?.host === 'web';
-    if (isWeb)
-      saveAppearance(
-        (own = { ...own, ...(theme !== before.theme && { theme }), ...(language !== before.language && { language }) }),
-      );
+    const shared = info.value?.host === 'web' ? appearance.take(before, changes) : changes;
     void applySettings({ ...before, ...changes });
     if (isViewer()) return;
     try {
-      await applySettings(await getBackend().call('settings.set', isWeb ? others : changes));
+      await applySettings(await getBackend().call('settings.set', shared));
     } catch (error) {
       await applySettings(before);
       throw error;
     }
   }
 
-  return {
-    info,
-    settings,
-    link,
-    isStartingUp,
-    nowMs,
-    start,
-    updateSettings,
-    ...windowActions,
-    reconnect,
-  };
+  return { info, settings, link, isStartingUp, nowMs, start, updateSettings, ...windowActions, reconnect };
 });

@@ -15,6 +15,7 @@ import { createEmptyProfileDraft, useProfilesStore } from '#app/connections/view
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 
 const MAX_OFFERED_CONNECTIONS = 3;
 
@@ -66,6 +67,7 @@ export const useLinksStore = defineStore('links', () => {
       toasts.showSticky(t('workbench.link.matches', { name }), { label: t('workbench.link.open', { name }), run });
     }
     if (matches.length > 0) return;
+    if (isViewer()) return toasts.show(t('workbench.link.notOpen'), 'info');
     pendingLink = link;
     const draft = { ...createEmptyProfileDraft(), connectString: link.connectString };
     useDialogsStore().open({ kind: 'connection', draft, savedAuth: [] });

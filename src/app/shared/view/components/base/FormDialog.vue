@@ -88,6 +88,9 @@ const getFailureTitle = (cause: Failure): string | undefined =>
 /** Runs the main action or that of another button, unless one is running or the name has not been typed. */
 async function run(work: Action | undefined): Promise<void> {
   if (isBlocked.value || work === undefined) return;
+  // Fields with their own buttons, such as a new digest user's, must not be dropped silently.
+  const unfinished = document.getElementById(formId)?.querySelector<HTMLElement>('[data-unfinished]');
+  if (unfinished) return unfinished.focus();
   const focused = document.activeElement as HTMLElement | null;
   // A write continues after its dialog has closed, and its failure must not go unnoticed.
   await request.attempt(async () => {

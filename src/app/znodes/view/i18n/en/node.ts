@@ -238,6 +238,7 @@ export const nodeMessages = {
     password: 'Password',
     restrict: 'Restrict to this user',
     add: 'Add read-only',
+    unfinished: 'Add this user, or cancel, before you continue.',
     addAll: 'Add with all permissions',
     userColon: 'A user name cannot contain a colon.',
     failed: 'The digest ID could not be computed',

@@ -231,6 +231,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     password: '密码',
     restrict: '仅限此用户',
     add: '添加为只读',
+    unfinished: '请先添加此用户或取消，再继续。',
     addAll: '添加并授予全部权限',
     userColon: '用户名不能包含冒号。',
     failed: '无法生成授权对象',

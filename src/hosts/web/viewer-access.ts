@@ -4,26 +4,11 @@ import { serviceMessages } from '#core/messages/service.ts';
 import { maskDigestHashes } from '#core/model/acl-comparison.ts';
 import { hasMaskedDigest } from '#core/model/acl.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { createPlainTcpAccessSettings } from '../../connections/contract/access.ts';
-import type { ConnectionProfile, ConnectionState } from '../../connections/contract/connections.ts';
-import type {
-  CommandName,
-  CommandParams,
-  CommandResult,
-  EventName,
-  EventPayload,
-} from '../../shared/contract/contract.ts';
+import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
+import type { ConnectionProfile, ConnectionState } from '#app/connections/contract/connections.ts';
+import type { ViewerAccess } from '#app/backend/service/viewer-services.ts';
 
 const SEARCH_NODES_PER_SECOND = 2_000;
-
-/** Wraps the handler of a call, to limit its parameters or to remove a part of its result. */
-export type ViewerCallRule<N extends CommandName> = (
-  params: CommandParams<N>,
-  run: (params: CommandParams<N>) => Promise<CommandResult<N>>,
-) => Promise<CommandResult<N>>;
-
-/** The features that are loaded for viewers. */
-export const VIEWER_FEATURES = ['search', 'lenses', 'overview'];
 
 const hideLogin = (profile: ConnectionProfile): ConnectionProfile => ({
   ...profile,
@@ -33,7 +18,7 @@ const hideLogin = (profile: ConnectionProfile): ConnectionProfile => ({
 });
 const hideRoute = ({ target: _target, ...state }: ConnectionState): ConnectionState => state;
 
-export const VIEWER_CALLS: { readonly [N in CommandName]?: true | ViewerCallRule<N> } = {
+const calls: ViewerAccess['calls'] = {
   'app.info': true,
   // These are the defaults, with the owner's stored language and theme.
   'settings.get': true,
@@ -75,7 +60,7 @@ export const VIEWER_CALLS: { readonly [N in CommandName]?: true | ViewerCallRule
   'lenses.explain': true,
 };
 
-export const VIEWER_EVENTS: { readonly [N in EventName]?: true | ((payload: EventPayload<N>) => EventPayload<N>) } = {
+const events: ViewerAccess['events'] = {
   'profiles.changed': (profiles) => profiles.map(hideLogin),
   'connections.changed': hideRoute,
   'connections.closed': true,
@@ -90,3 +75,5 @@ export const VIEWER_EVENTS: { readonly [N in EventName]?: true | ((payload: Even
   'search.progress': true,
   'lenses.progress': true,
 };
+
+export const VIEWER_ACCESS: ViewerAccess = { features: ['search', 'lenses', 'overview'], calls, events };
