@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { ConnectionLostError } from '#core/model/errors.ts';
-import { click, isDisabled, waitFor, waitForText } from './support/controls.ts';
+import { click, fill, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 test('an unconfirmed write is counted, and the preview is read again after the outage', async () => {
@@ -27,4 +27,16 @@ test('an unconfirmed write is counted, and the preview is read again after the o
   harness.client.connect();
   await harness.clock.advance(2_000);
   expect(await isDisabled('Change 1 znode')).toBe(false);
+});
+
+test('a digest user that was typed but not added keeps the dialog from writing', async () => {
+  const { harness, connectionId, create, showDialog } = await openWindow();
+  create('/a', 'world:anyone:cdrwa');
+  await showDialog({ kind: 'changeAcls', connectionId, paths: ['/a'] });
+  await click(/write perm/i);
+  await click(/digest user/i);
+  await fill('User', 'ann');
+  await click('Change 1 znode');
+  await waitForText('Add this user, or cancel');
+  expect(harness.ensemble.node('/a').stat.aversion).toBe(0);
 });
