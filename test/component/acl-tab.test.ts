@@ -57,7 +57,7 @@ test('saving the ACL of one znode warns of wider access and of a lockout, and a 
   expect(preview?.querySelector('.right.no')?.textContent).toContain('Admin');
   await click('Save');
   expect(document.querySelector('[role=dialog] .callout.error')?.textContent).toContain(
-    'Nobody keeps ADMIN on 1 znode.',
+    'No client keeps ADMIN on 1 znode.',
   );
   await click('Keep editing');
   await click('Admin permission for entry 1');
@@ -87,7 +87,7 @@ test('on production, a change that removes ADMIN needs an acknowledgement and th
   for (const name of ['Admin', 'Read', 'Write', 'Create', 'Delete']) await click(`${name} permission for entry 1`);
   await waitForText('This change would remove every ACL entry');
   for (const name of ['Read', 'Write', 'Create', 'Delete']) await click(`${name} permission for entry 1`);
-  await waitForText('Nobody keeps ADMIN on 4 znodes.');
+  await waitForText('No client keeps ADMIN on 4 znodes.');
   await waitForText('You lose ADMIN on 1 znode.');
 
   await click('Apply to 5 znodes…');

@@ -206,7 +206,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await dialog.getByText('The first such znode is /apps/masked.').waitFor();
     await clickButton(dialog, 'Add entry');
     await selectDropdownOption(dialog, 'Scheme of entry 1', 'world');
-    await dialog.getByText('Nobody keeps ADMIN on 2 znodes.').waitFor();
+    await dialog.getByText('No client keeps ADMIN on 2 znodes.').waitFor();
     await captureScreenshotVariants(app, page, 'acl-selection');
     await checkbox(dialog, 'Admin permission for entry 1').click();
     await clickButton(dialog, 'Exclude 1 znode');

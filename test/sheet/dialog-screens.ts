@@ -104,7 +104,7 @@ export function listWriteScreens(isProduction: boolean): Screens {
       runCommand('Set ACL recursively…'),
       waitForVisibleText(/znodes scanned/),
       toggleAdmin,
-      waitForVisibleText(/^Nobody keeps ADMIN on/),
+      waitForVisibleText(/^No client keeps ADMIN on/),
     ],
     aclApply: [clickButton(/^Apply to/)],
     review: [

@@ -157,7 +157,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     subtree: [openNode('/config'), runCommand(command.setAclBelow), waitForVisibleText(/znodes scanned/)],
     lockout: [
       ({ page }) => page.getByRole('checkbox', { name: 'Admin permission for entry 1' }).click(),
-      waitForVisibleText(/^Nobody keeps ADMIN on/),
+      waitForVisibleText(/^No client keeps ADMIN on/),
     ],
     cancelled: [clickButton(englishMessages.common.cancel)],
   },

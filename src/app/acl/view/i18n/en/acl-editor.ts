@@ -109,10 +109,10 @@ export const aclEditorMessages = {
   appliedPartly: 'The job stopped early. Znodes changed: {changed} of {expected}.',
   showJob: 'Show job',
   lastAdmin: {
-    title: 'Nobody keeps ADMIN on {n} {n|znode|znodes}.',
+    title: 'No client keeps ADMIN on {n} {n|znode|znodes}.',
     text: 'Only a superuser can then change the ACL or undo this change.',
   },
-  holders: { READ: 'Can read', WRITE: 'Can write', ADMIN: 'Can change the ACL', nobody: 'Nobody' },
+  holders: { READ: 'Can read', WRITE: 'Can write', ADMIN: 'Can change the ACL', nobody: 'No client' },
   saveUnconfirmed:
     'The server did not confirm the save, so the ACL may or may not have changed. Your changes are still in the editor.',
   differentAcls: 'The selected znodes have different ACLs. Enter the ACL that you want all of these znodes to have.',
