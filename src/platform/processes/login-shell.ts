@@ -32,13 +32,16 @@ const PRINT_COMMAND = `echo ${MARKER}; /bin/sh -c '/usr/bin/env -0 || /usr/bin/e
 const IMPORTED_NAME =
   /^(?:PATH|SSH_AUTH_SOCK|(?:KUBE|KRB5|AWS_|AZURE_|AAD_|GOOGLE_|CLOUDSDK_|USE_GKE_|OCI_|ALIBABA_CLOUD_|TENCENTCLOUD_|DIGITALOCEAN_|TELEPORT_|VAULT_|SSL_CERT_|ASDF_|MISE_)\w*|REQUESTS_CA_BUNDLE|(?:HTTPS?|NO)_PROXY|(?:https?|no)_proxy|ZOOSCOPE_(?:KUBECTL|SSH|SSH_CONFIG))$/;
 
-/** Reads the login shell's environment, and merges it into `env`. Never rejects. */
+/** These describe the shell that printed them. */
+const SHELL_STATE = new Set(['PWD', 'OLDPWD', 'SHLVL', '_']);
+
+/** Merges the imported variables into `env`, and returns all those that it lacked. Never rejects. */
 export function importLoginEnvironment({
   platform,
   env,
   logger,
   timeoutMs = TIMEOUT_MS,
-}: LoginEnvironmentOptions): Promise<void> {
+}: LoginEnvironmentOptions): Promise<Record<string, string>> {
   const isMac = platform === 'darwin';
   const shell = env['SHELL'] || (isMac ? '/bin/zsh' : '/bin/sh');
   const startedMs = Date.now();
@@ -47,7 +50,7 @@ export function importLoginEnvironment({
     if ('problem' in result) {
       if (isMac) env['PATH'] = mergePaths(own, FALLBACK_PATH);
       logger.log('warn', `cannot read the environment of the login shell ${shell}: ${result.problem}`);
-      return;
+      return {};
     }
     const { PATH: path = '', SSH_AUTH_SOCK: agent, ...others } = result.variables;
     // On Linux, the session has its own PATH, whose order is kept.
@@ -55,10 +58,12 @@ export function importLoginEnvironment({
     // A variable that the app was started with, such as the KUBECONFIG of one launcher, is more specific than the profile.
     const ownNames = new Set(Object.keys(env).flatMap((name) => (env[name] ? [name.toUpperCase()] : [])));
     const missing = Object.entries(others).filter(([name]) => !ownNames.has(name.toUpperCase()));
-    Object.assign(env, Object.fromEntries(missing), { PATH: mergePaths(...added, own) });
+    const imported = missing.filter(([name]) => IMPORTED_NAME.test(name));
+    Object.assign(env, Object.fromEntries(imported), { PATH: mergePaths(...added, own) });
     // An agent that this shell has just started holds no keys, unlike that of the session.
     if (agent !== undefined && (env['SSH_AUTH_SOCK'] === undefined || !isCreatedSince(agent, startedMs)))
       env['SSH_AUTH_SOCK'] = agent;
+    return Object.fromEntries(missing);
   });
 }
 
@@ -75,7 +80,7 @@ function parseVariables(text: string): Record<string, string> {
     const [, name = '', value = ''] = /^(\w+)=(.*)$/s.exec(entry) ?? [];
     return [name, value] as const;
   });
-  return Object.fromEntries(entries.filter(([name]) => IMPORTED_NAME.test(name)));
+  return Object.fromEntries(entries.filter(([name]) => name !== '' && !SHELL_STATE.has(name)));
 }
 
 /**

@@ -4,7 +4,7 @@ import { spawn, type StdioOptions } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
-import { waitForLoginEnvironment } from './login-environment.ts';
+import { getLoginVariables, waitForLoginEnvironment } from './login-environment.ts';
 import { ProcessTree } from './process-tree.ts';
 import { prepareSpawnArguments } from './windows-command.ts';
 
@@ -83,7 +83,7 @@ export function spawnUserCommand(
   command: UserCommand,
   { output, env: added, cwd = process.cwd(), input }: SpawnOptions,
 ) {
-  const env = { ...process.env, ...added };
+  const env = { ...getLoginVariables(), ...process.env, ...added };
   const stdin = input === undefined ? 'ignore' : 'pipe';
   const modes: Record<string, StdioOptions> = {
     terminal: 'inherit',

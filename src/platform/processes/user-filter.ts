@@ -5,7 +5,7 @@ import type { FilterOutcome, FilterRequest } from '../../app/shared/service/filt
 import { concatBytes } from '../../core/base/bytes.ts';
 import { onCancel } from '../../core/base/signal.ts';
 import { decodeUtf8 } from '../../core/base/utf8.ts';
-import { waitForLoginEnvironment } from './login-environment.ts';
+import { getLoginVariables, waitForLoginEnvironment } from './login-environment.ts';
 import { ProcessTree } from './process-tree.ts';
 import { killAtExit, OUTPUT_DRAIN_MS, spawnUserCommand } from './user-command.ts';
 
@@ -88,9 +88,11 @@ async function runInTurn(
   options: UserFilterOptions,
   stopped: Promise<StopReason>,
 ): Promise<FilterOutcome> {
+  // Python would otherwise use the Windows code page for pipes, and garble text in a way that survives a round trip.
+  const PYTHONUTF8 = process.env['PYTHONUTF8'] ?? getLoginVariables()['PYTHONUTF8'] ?? '1';
   let child: ChildProcess;
   try {
-    child = spawnUserCommand(commandLine, { ...options, output: 'bytes' });
+    child = spawnUserCommand(commandLine, { ...options, env: { PYTHONUTF8, ...options.env }, output: 'bytes' });
   } catch (error) {
     return { kind: 'notStarted', error, stderr: '' };
   }

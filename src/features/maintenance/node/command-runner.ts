@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { getSystemErrorCode } from '#core/base/error-info.ts';
 import { InvariantError } from '#core/base/invariant.ts';
 import { makeDirectoryRecursive } from '#platform/files/make-directory.ts';
-import { waitForLoginEnvironment } from '#platform/processes/login-environment.ts';
+import { getLoginVariables, waitForLoginEnvironment } from '#platform/processes/login-environment.ts';
 import { processExists, queryProcessInfo } from '#platform/processes/process-info.ts';
 import { getRunAsNodeEnv } from '#platform/processes/run-as-node.ts';
 import { readLogTail } from '#platform/processes/server-process.ts';
@@ -47,7 +47,7 @@ const trim = () => {
   } catch {} // The exit code must be recorded even if the disk is full.
 };
 setInterval(trim, 1000).unref();
-const options = { shell: true, env, windowsHide: true, stdio: ['ignore', output, output] };
+const options = { shell: true, env: { ...JSON.parse(job).loginVariables, ...env }, windowsHide: true, stdio: ['ignore', output, output] };
 const child = require('child_process').spawn(command, options);
 if (child.pid) report('pid ' + child.pid);
 child.on('error', (error) => (fs.writeSync(output, error.message), report('exit 127')));
@@ -87,7 +87,7 @@ export function createRestartCommandRunner(directory: string): RestartCommandRun
       const env = scope && {
         KUBECONFIG: await writeScopedKubeconfig(join(directory, `${token}.kubeconfig`), scope, login),
       };
-      await startSupervisor(JSON.stringify({ ...getFiles(token), command }), env);
+      await startSupervisor(JSON.stringify({ ...getFiles(token), command, loginVariables: getLoginVariables() }), env);
     },
     async findRunning() {
       for (const name of await readdir(directory).catch(() => [])) {
