@@ -6,7 +6,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { maskSecretsInLines } from '#core/values/secrets.ts';
 import { listConnectionFormats } from '#app/values/core/custom-formats.ts';
 import { decodeWithFormat, encodeWithFormat, type FormatContext } from '#app/values/service/format-codec.ts';
-import { createUsageError } from './console-error.ts';
+import { createCommandError, createUsageError } from './console-error.ts';
 import type { CommandInvocation } from './invocation.ts';
 import { confirmWrite } from './writing/confirm-write.ts';
 import { printLineDiff, type DecodedWrite } from './writing/single-node.ts';
@@ -56,6 +56,7 @@ export async function encodeWithNamedFormat(
       return await decodeWithFormat(context, stored);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
+      if (call.args.isEnabled('--strict')) throw createCommandError('undecodableValue', { path, name });
       call.warn('notInFormat', { path, name });
       return null;
     }

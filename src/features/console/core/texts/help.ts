@@ -30,7 +30,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.create':
     'Creates a znode. Use @FILE to read the data from a file, or @- for standard input.\n  -s  create a sequential znode\n  -e  create an ephemeral znode\n  -c  create a container znode\n  -t  set a TTL, in milliseconds or with a unit (30s, 1h)\n  -p  create missing parents (their ACL grants no more access than the ACL of the nearest existing ancestor)\n  -b  decode the data from Base64\n  --acl  set this ACL, such as world:anyone:r,auth::cdrwa',
   'help.set':
-    'Sets the data of a znode. Use @FILE to read the data from a file, or @- for standard input.\n  -v        write only if the znode has this version\n  -s        print the stat\n  -b        decode the data from Base64\n  -p        create the znode and its parents if they are missing\n  --encode  compress and encode the data in the same way as the stored data\n  --format  encode the data with this custom format',
+    'Sets the data of a znode. Use @FILE to read the data from a file, or @- for standard input.\n  -v        write only if the znode has this version\n  -s        print the stat\n  -b        decode the data from Base64\n  -p        create the znode and its parents if they are missing\n  --encode  compress and encode the data in the same way as the stored data\n  --format  encode the data with this custom format\n  --strict  with --format, write nothing if the current data cannot be decoded',
   'help.zero': 'Sets the data of a znode to null.',
   'help.fill': 'Sets the data of a znode to one character, repeated the given number of times.',
   'help.edit': 'Opens the decoded data of a znode in $VISUAL or $EDITOR, and saves your changes.',

@@ -124,7 +124,11 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   formatChangesValue: 'After the format {name} has encoded and decoded the data, it differs from yours.',
   formatAddsNewline: 'After the format {name} has encoded and decoded the data, it has an additional final newline.',
   willWriteChanged: 'This writes the changed data to {path}.',
-  notInFormat: 'The format {name} cannot decode the current data of {path}. Check that it is the right format and key.',
+  notInFormat:
+    'The format {name} cannot decode the current data of {path}. The key or the format may be wrong. Use --strict to refuse such a write.',
+  undecodableValue:
+    'The format {name} cannot decode the current data of {path}, so nothing was written. The key or the format may be wrong. To replace the data anyway, omit --strict.',
+  strictNeedsFormat: '--strict requires --format.',
   bypassesFormat:
     '{path} uses the custom format {name}, but this data would be stored as it is. To encode it, use "set --format".',
   formatsUnknown:

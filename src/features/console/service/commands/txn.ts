@@ -15,7 +15,7 @@ async function parseOperation(subcommand: CommandInvocation): Promise<ChangeOper
   const { name, args } = subcommand;
   if (
     !['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) ||
-    args.isEnabled('-p', 'recursive', '--encode') ||
+    args.isEnabled('-p', 'recursive', '--encode', '--strict') ||
     args.has('--format')
   )
     throw createUsageError('notInTxn');

@@ -282,6 +282,7 @@ async function set(call: CommandInvocation): Promise<void> {
   let data = await readValueArgument(call);
   let decoded: DecodedWrite | undefined;
   if (call.args.has('--format')) ({ data, decoded } = await encodeWithNamedFormat(call, path, data ?? EMPTY_BYTES));
+  else if (call.args.isEnabled('--strict')) throw createUsageError('strictNeedsFormat');
   else if (call.args.isEnabled('--encode')) data = await encodeLikeStored(call, path, data ?? EMPTY_BYTES);
   if (call.args.isEnabled('-p')) return setValueOrCreateZnode(call, path, data, decoded);
   return setNodeValue(call, path, data, version, 'one', decoded);

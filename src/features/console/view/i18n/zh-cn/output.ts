@@ -109,7 +109,10 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     formatChangesValue: '数据经格式 {name} 编码再解码后，与输入的内容不同。',
     formatAddsNewline: '数据经格式 {name} 编码再解码后，末尾多了一个换行符。',
     willWriteChanged: '将把改变后的数据写入 {path}。',
-    notInFormat: '格式 {name} 无法解码 {path} 的现有数据。请确认格式和密钥是否正确。',
+    notInFormat: '格式 {name} 无法解码 {path} 的现有数据。密钥或格式可能有误。使用 --strict 可拒绝此类写入。',
+    undecodableValue:
+      '格式 {name} 无法解码 {path} 的现有数据，因此未写入任何内容。密钥或格式可能有误。如仍要替换，请去掉 --strict。',
+    strictNeedsFormat: '--strict 需要与 --format 一起使用。',
     bypassesFormat: '{path} 使用自定义格式 {name}，但此数据将按原样存储。如需编码，请使用“set --format”。',
     formatsUnknown:
       '无法读取自定义格式，因此不确定 {path} 是否使用某个格式。此数据将按原样存储。可运行“zooscope formats list”查看原因。',

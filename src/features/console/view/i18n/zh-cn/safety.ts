@@ -57,6 +57,8 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.erasesData': '{paths} 的数据会被清空（共 {nodes} 个节点）。',
     'warning.unmatchedExclusion': '{paths} 未匹配任何节点（共 {nodes} 条）。',
     'warning.keptAsTyped': 'Spring 直接读取该文件时会转换 {paths} 的文本（共 {nodes} 个节点）。',
+    'warning.leftoverItem': '文件中的列表已不含 {paths}（共 {nodes} 个节点）。',
+    'warning.flatKeys': '新键采用扁平结构，与 {paths} 的现有键一致。',
     'warning.pathNotKept': '文件无法区分 {paths} 中的点和斜杠（共 {nodes} 个节点）。',
     'warning.lineEndings': '{paths} 仅换行符发生变化（共 {nodes} 个节点）。',
     'warning.aclNotCopied': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法写入 {paths} 的源 ACL（共 {nodes} 个节点）。',
