@@ -31,7 +31,11 @@ export const configFileMessages = defineMessages('configFile', {
   unsupportedTag: 'the tag {tag} is not supported. Put a value that starts with ! in quotes',
   keyTooLong: 'a key exceeds the limit of {limit} characters, including its parents. Shorten it',
   slashInKey:
-    'the key {key} contains a slash, which a znode name cannot have and Spring would read as a dot. Rename or remove the key',
+    'the key {key} contains a slash, which a znode name cannot have and Spring would read as a dot. Keep the key in the file of the application',
+  mavenPlaceholder:
+    'the key {key} has a placeholder that Maven replaces. Use the built file in target/classes, or put the text in quotes',
+  excludeKeys:
+    '{problem}. To leave out the {n} {n|key|keys} that cannot be stored, use --exclude with each of these: {patterns}',
   invalidKey: 'the key {key} cannot be a znode: {problem}. Rename or remove the key',
   emptyName: 'a name is empty',
   loneSurrogate: 'the value of {key} has a \\u escape for half of a character. Correct the escape',

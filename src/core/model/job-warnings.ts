@@ -27,6 +27,8 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - erasesData: the znode loses its data only because its folder has no data file.
  * - unmatchedExclusion: an exclusion matches no znode. The warning has patterns instead of paths.
  * - keptAsTyped: the znode has the text of a configuration file, which Spring would convert if it read that file.
+ * - leftoverItem: the znode belongs to a list that a configuration file sets, but the file's list lacks it.
+ * - flatKeys: new keys get flat names, because the target at this path looks flat.
  * - pathNotKept: a configuration file has the znode's key, but does not say which of its dots are slashes.
  */
 export const ADDED_WARNING_KINDS = [
@@ -41,6 +43,8 @@ export const ADDED_WARNING_KINDS = [
   'erasesData',
   'unmatchedExclusion',
   'keptAsTyped',
+  'leftoverItem',
+  'flatKeys',
   'pathNotKept',
   ...UNCOMPARED_KINDS,
 ] as const;

@@ -38,6 +38,7 @@ export async function validateImport(file: ValidatedExportFile, placement: Impor
     throw new UsageError('BadOptions', jobMessages.importMoveArchive(MOVE_ARCHIVE_SUBTREES));
   if (isConfigFormat(format)) {
     if (file.nodes === 1) throw createBadExportError(0, configFileMessages.noKeys());
+    if (isPartial && placement.trimLists) throw new UsageError('BadOptions', jobMessages.importPartial());
   } else if (format !== 'zooscope' && format !== 'dir' && below === '') await validateThirdPartyRoot(file, placement);
   if (!removeExtra) return;
   if (exportedSubtree !== undefined && exportedSubtree !== below && isInRelativeSubtree(exportedSubtree, below)) {

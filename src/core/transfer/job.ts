@@ -149,6 +149,8 @@ function computeFingerprint(spec: JobSpec, { acl, ephemerals, exclude, skipIgnor
         to: describeSubtree(spec.to),
         policy,
         removeExtra,
+        trimLists: spec.trimLists,
+        keys: spec.from.kind === 'file' ? spec.from.input.config?.keys : undefined,
         only,
         mappings: spec.mappings,
         archive: spec.archive?.name,

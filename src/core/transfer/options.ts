@@ -39,13 +39,22 @@ export interface CopyOptions {
 export interface WriteOptions extends CopyOptions, RemovalOptions {
   /** Whether to create the missing ancestors of the target. */
   readonly parents?: boolean | undefined;
+  /** Whether to delete the items that the lists of a configuration file no longer have. */
+  readonly trimLists?: boolean | undefined;
 }
 
 export type TransferOptions = WriteOptions & ExclusionOptions;
 
-export const pickWriteOptions = ({ policy, keepCounters, removeExtra, parents }: WriteOptions): WriteOptions => ({
+export const pickWriteOptions = ({
   policy,
   keepCounters,
   removeExtra,
   parents,
+  trimLists,
+}: WriteOptions): WriteOptions => ({
+  policy,
+  keepCounters,
+  removeExtra,
+  parents,
+  ...(trimLists && { trimLists }),
 });

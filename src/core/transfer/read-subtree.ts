@@ -1,10 +1,11 @@
 /** Reads the source or target of a job as a stream of znodes. */
 
 import { exportFileMessages } from '../messages/export-file.ts';
+import type { KeyLayout } from '../model/config-formats.ts';
 import { CancelledError, UsageError } from '../model/errors.ts';
 import { waitForBoth } from '../tasks/pool.ts';
 import type { SelectedTransferZnode, ExportFileSubtreeRef, LiveSubtreeRef, SubtreeMapping, SubtreeRef } from './api.ts';
-import { matchKeysToZnodes } from './config-files/match-keys.ts';
+import { matchKeysToZnodes, type MatchedKeys } from './config-files/match-keys.ts';
 import { createExclusionMatcher } from './exclusions.ts';
 import { MOVE_ARCHIVE_SUBTREES } from './format/layout.ts';
 import { validateExportFile } from './format/open.ts';
@@ -31,6 +32,8 @@ export interface OpenedSubtree {
   readonly nodesTotal: number | null;
   /** Absent for a live subtree. */
   readonly file?: ValidatedExportFile;
+  /** Set for a configuration file. */
+  readonly keys?: MatchedKeys | undefined;
   /** Set for an export that could not read some znodes. See `markOmittedZnodes`. */
   readonly incompleteParents?: IncompleteParents;
 }
@@ -56,6 +59,8 @@ export interface SubtreeReadOptions {
   readonly within?: ((relative: string) => boolean) | null;
   /** The job's other side. The keys of a configuration file take the paths that they have there. */
   readonly counterpart?: SubtreeRef | undefined;
+  /** The layout that an interrupted run chose for those keys. */
+  readonly keyLayout?: KeyLayout | undefined;
   /** Reads only these subtrees, and streams each under its target path. It replaces `within`. */
   readonly mappings?: readonly SubtreeMapping[] | undefined;
 }
@@ -123,10 +128,11 @@ async function openFile(
     run.scheduleProgress();
     if (run.control.cancelled) throw new CancelledError();
   });
-  const checked =
-    subtree.input.config === undefined || options.counterpart === undefined
-      ? validated
-      : await matchKeysToZnodes(run, validated, subtree.below, options.counterpart);
+  const { config } = subtree.input;
+  const keys =
+    config &&
+    (await matchKeysToZnodes(run, validated, subtree.below, options.counterpart, config.keys ?? options.keyLayout));
+  const checked = keys?.file ?? validated;
   const { kinds, acls, changes, lacksUnreadable, excluded, mayBeOutdated, root } = checked.metadata;
   if (mayBeOutdated) run.report.warnOnce('readOnlyServer', root ?? '/');
   const toPathInFile = (relative: string): string => [subtree.below, relative].filter(Boolean).join('/');
@@ -147,6 +153,7 @@ async function openFile(
   return {
     source: { kinds, acls, read: (after) => run.exclusions.mark(read(after)) },
     file: checked,
+    keys,
     nodesTotal: subtree.below === '' && changes === undefined ? checked.nodes : null,
     ...(incomplete && {
       incompleteParents: { ...incomplete, paths: toTargetPaths(options.mappings, incomplete.paths) },

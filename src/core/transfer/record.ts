@@ -1,5 +1,6 @@
 /** Defines the record that represents a znode in a transfer, and functions to compare such records. */
 
+import type { KeyedMessage } from '../base/keyed-message.ts';
 import { areBytesEqual } from '../base/bytes.ts';
 import { isAclHidden, matchAcls } from '../model/acl-comparison.ts';
 import type { Acl } from '../model/acl.ts';
@@ -50,6 +51,8 @@ export interface NodeRecord extends ZnodeKindAndTtl {
   readonly isStray?: true;
   /** Set for a key that Spring would read differently from its configuration file, such as `010` or `no`. */
   readonly isConvertedBySpring?: true;
+  /** Why a key of a configuration file cannot be stored. A job must exclude it. */
+  readonly keyProblem?: KeyedMessage;
   /** Set in a change archive. The rest of the record is the znode's state before this write. */
   readonly write?: ArchivedWrite;
 }

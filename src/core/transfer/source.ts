@@ -126,6 +126,8 @@ export interface ValidatedExportFile {
   readonly bytes: number;
   /** Present for a folder. */
   readonly strays?: FolderStrays | undefined;
+  /** Present for a configuration file. See `findListNames`. */
+  readonly lists?: ReadonlySet<string> | undefined;
   /**
    * Streams the znodes in traversal order, starting with the root (path ''). Each call starts a new stream.
    *

@@ -1,14 +1,15 @@
 /** Defines the calls that name, list and choose export files. */
 
 import * as v from 'valibot';
-import { CONFIG_FORMATS } from '#core/model/config-formats.ts';
+import { CONFIG_FORMATS, KEY_LAYOUTS } from '#core/model/config-formats.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { CountSchema, Int64Schema, NodePathSchema } from '../../shared/contract/shapes.ts';
 
-/** Reads a file as a configuration file. `document` starts at 1, and is required if the file has several. */
+/** Reads a file as a configuration file. See `ConfigFileChoice`. */
 export const ConfigFileChoiceSchema = v.object({
   format: v.picklist(CONFIG_FORMATS),
   document: v.optional(v.pipe(CountSchema, v.minValue(1))),
+  keys: v.optional(v.picklist(KEY_LAYOUTS)),
 });
 
 /** The metadata at the start of an export file. */
@@ -23,7 +24,11 @@ export const ExportFileSummary = v.object({
   /** Set if the export shows its subtree exactly as it was at `zxid`. */
   consistent: v.optional(v.literal(true)),
   /** The documents of a configuration file, each with the line of its first key and its Spring profiles. */
-  documents: v.optional(v.array(v.object({ line: CountSchema, profile: v.nullable(v.string()) }))),
+  documents: v.optional(
+    v.array(v.object({ line: CountSchema, profile: v.nullable(v.string()), isConditional: v.boolean() })),
+  ),
+  /** The levels of one nested key of a configuration file. */
+  sampleKey: v.optional(v.array(v.string())),
 });
 export type ExportFileSummary = v.InferOutput<typeof ExportFileSummary>;
 
@@ -49,7 +54,7 @@ export const exportFileCommands = {
    */
   'files.info': defineCommand(
     'read',
-    v.object({ file: v.string(), configFormat: v.optional(v.picklist(CONFIG_FORMATS)) }),
+    v.object({ file: v.string(), configFormat: v.optional(v.picklist([...CONFIG_FORMATS, 'infer'])) }),
     ExportFileSummary,
   ),
   /** Opens the system's file dialog. `supported` is false in a browser, where the user must type the path. */

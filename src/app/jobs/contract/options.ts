@@ -3,8 +3,8 @@
 import * as v from 'valibot';
 import { CONFLICT_POLICIES, type TransferOptions } from '#core/transfer/options.ts';
 
-/** A review replaces `skipIgnored`, and undo does not cover `parents`. Any other new option needs a schema to compile. */
-type WindowOptions = Omit<TransferOptions, 'skipIgnored' | 'parents'>;
+/** A review replaces `skipIgnored` and `trimLists`, and undo does not cover `parents`. Any other new option needs a schema to compile. */
+type WindowOptions = Omit<TransferOptions, 'skipIgnored' | 'trimLists' | 'parents'>;
 
 export const transferOptionFields = {
   policy: v.picklist(CONFLICT_POLICIES),

@@ -9,7 +9,7 @@ import type { ExportFileSystem, TransferStorageAdapters } from '../../shared/ser
 import type { ConfigFormat } from '#core/model/config-formats.ts';
 import { parseConfigFile } from '#core/transfer/config-files/read-config-file.ts';
 import { normalizeTextStream } from '#core/transfer/format/normalize-text.ts';
-import { validateExportFile } from '#core/transfer/format/open.ts';
+import { inferConfigFormat, validateExportFile } from '#core/transfer/format/open.ts';
 import { ExportReader } from '#core/transfer/format/read.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
 
@@ -26,14 +26,26 @@ const MAX_STEM_LENGTH = 60;
 export async function readExportFileMetadata(
   { files, tools }: TransferStorageAdapters,
   entered: string,
-  configFormat?: ConfigFormat,
+  requested?: ConfigFormat | 'infer',
 ): Promise<ExportFileSummary> {
   const file = resolveEnteredPath(files, entered);
   const bytes = await files.bytes(file);
-  if (configFormat !== undefined) {
+  const configFormat = requested === 'infer' ? await inferConfigFormat(files.input(file)) : requested;
+  if (configFormat) {
     const parsed = await parseConfigFile(files.input(file), configFormat, tools);
-    const documents = parsed.documents.map(({ line, profile }) => ({ line, profile }));
-    return { file, bytes, format: configFormat, source: null, root: null, atMs: null, zxid: null, documents };
+    const documents = parsed.documents.map(({ line, profile, isConditional }) => ({ line, profile, isConditional }));
+    const sampleKey = parsed.documents[0]?.keys.find(({ names }) => names.length > 1)?.names.slice();
+    return {
+      file,
+      bytes,
+      format: configFormat,
+      source: null,
+      root: null,
+      atMs: null,
+      zxid: null,
+      documents,
+      ...(sampleKey && { sampleKey }),
+    };
   }
   const input = { ...files.input(file), edited: true };
   // Accept a file that was modified after the export. The modification is reported later, when a job reads the file and

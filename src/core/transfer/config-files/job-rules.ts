@@ -8,7 +8,8 @@ import { asNodeRecord, type ExportFileMetadata } from '../source.ts';
 import { createImpliedParentRecord } from '../third-party/node-sorter.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
-import { isConfigFormat, type ConfigFormat } from '../../model/config-formats.ts';
+import { isConfigFormat, type ConfigFormat, type KeyLayout } from '../../model/config-formats.ts';
+import type { MatchedKeys } from './match-keys.ts';
 import { findUnsupportedReason } from './unsupported.ts';
 
 /**
@@ -51,14 +52,39 @@ export function implyUnsupportedZnode(
     : { ...pair, [side]: createImpliedParentRecord(pair.path) };
 }
 
-/** Names the keys that Spring would read differently from the file than from their znodes. */
-export async function warnAboutConvertedKeys(
+/** Marks the deletions that a review selects from the start. */
+export function markLeftoverItems(strategy: NodeWriteStrategy, leftovers: ReadonlySet<string>): NodeWriteStrategy {
+  return {
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const choice = strategy.choose(path, a, b, isOwnChange);
+      return choice?.decision.action === 'remove' && leftovers.has(path)
+        ? { ...choice, decision: { ...choice.decision, warnings: ['leftoverItem'] } }
+        : choice;
+    },
+  };
+}
+
+/** Selects the part of a target in which only the leftover items of lists are extra. */
+export const selectKeysAndLeftovers = ({ paths, leftovers }: MatchedKeys): SelectedTransferZnode[] =>
+  [...paths, ...leftovers].map((path) => ({ path, below: leftovers.has(path) }));
+
+/** A job's own writes can change how its target looks, so a resumed job takes the layout from its checkpoint. */
+export const getResumedKeyLayout = ({ report }: TransferJobRun): KeyLayout =>
+  report.warnings.some(({ kind }) => kind === 'flatKeys') ? 'flat' : 'nested';
+
+/** Reports an inferred layout, and the znodes that Spring would read differently from the file. */
+export async function warnAboutKeys(
   run: TransferJobRun,
-  { source, file }: OpenedSubtree,
+  { source, keys }: OpenedSubtree,
   only: readonly SelectedTransferZnode[] | null,
   target: string,
+  deletesLeftovers: boolean,
 ): Promise<void> {
-  if (!isConfigFormat(file?.metadata.format)) return;
+  if (keys === undefined) return;
+  if (keys.followsFlatTarget) run.report.warn('flatKeys', target);
+  if (!deletesLeftovers)
+    for (const path of keys.leftovers) run.report.warn('leftoverItem', toAbsolutePath(target, path));
   for await (const batch of filterSelectedEntries(source.read(null), only))
     for (const entry of batch)
       if (asNodeRecord(entry)?.isConvertedBySpring) run.report.warn('keptAsTyped', toAbsolutePath(target, entry.path));

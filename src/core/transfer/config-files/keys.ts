@@ -19,7 +19,11 @@ export interface ConfigKey {
   readonly value: string | null;
   readonly line: number;
   /** Whether Spring reads another name or value from the file than the one that was typed. */
-  readonly isConvertedBySpring: boolean;
+  readonly isConvertedBySpring?: boolean;
+  /** Whether it is at or below the key 0 of a YAML map, which has the same name as the first item of a list. */
+  readonly isInNumberedMap?: boolean;
+  /** Whether the value is an unquoted `@name@`, which is valid YAML only after Maven has replaced it. */
+  readonly isPlaceholder?: boolean;
 }
 
 export const toPropertyName = (relativePath: string): string => relativePath.replaceAll('/', '.');

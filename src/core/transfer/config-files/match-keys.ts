@@ -5,16 +5,20 @@
  */
 
 import { equalAcls, type Acl } from '../../model/acl.ts';
+import type { KeyLayout } from '../../model/config-formats.ts';
 import { getRelativeParent, isInRelativeSubtree, toRelativePath } from '../../model/relative-path.ts';
 import { getInvalidPathText } from '../../model/znode-path.ts';
-import type { SubtreeRef } from '../api.ts';
+import type { LiveSubtreeRef, SubtreeRef } from '../api.ts';
 import { toValidatedExportFile, validateExportFile } from '../format/open.ts';
+import type { NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry, type ValidatedExportFile } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { addsReader } from '../write/acl-rules.ts';
 import { toPropertyName } from './keys.ts';
+import { findEnclosingList } from './lists.ts';
 import { addParents } from './read-config-file.ts';
+import { assertUnusableKeysExcluded } from './unusable-keys.ts';
 
 interface ExistingZnode {
   readonly path: string;
@@ -23,6 +27,19 @@ interface ExistingZnode {
   readonly isProperty: boolean;
   /** Whether it restricts access more than its parent. A parent that the import creates never does. */
   readonly isProtected?: boolean;
+  readonly isEphemeral?: boolean;
+  readonly isLeaf?: boolean;
+}
+
+/** The paths are relative to the job's root. */
+export interface MatchedKeys {
+  readonly file: ValidatedExportFile;
+  /** The keys and their parents. */
+  readonly paths: ReadonlySet<string>;
+  /** The znodes that belong to one of the file's lists, but are not in the file. */
+  readonly leftovers: ReadonlySet<string>;
+  /** Whether new keys are flat only because the other side is. */
+  readonly followsFlatTarget: boolean;
 }
 
 /** @param below The subtree of the file that corresponds to the root of `other`. */
@@ -30,34 +47,100 @@ export async function matchKeysToZnodes(
   run: TransferJobRun,
   file: ValidatedExportFile,
   below: string,
-  other: SubtreeRef,
-): Promise<ValidatedExportFile> {
-  const records = await listRecords(file);
-  const toName = (path: string): string | null =>
-    path !== below && isInRelativeSubtree(path, below) ? toPropertyName(toRelative(below, path)) : null;
-  const toPathInFile = (path: string): string => (below === '' ? path : `${below}/${path}`);
+  other: SubtreeRef | undefined,
+  layout: KeyLayout | undefined,
+): Promise<MatchedKeys> {
+  const selectBelow = (all: readonly NodeRecord[]): NodeRecord[] =>
+    all.flatMap((each) =>
+      isInRelativeSubtree(each.path, below) ? { ...each, path: toRelative(below, each.path) } : [],
+    );
+  const records = selectBelow(await listRecords(file));
   const keys = records.filter(({ implied }) => implied !== true);
   const parents = new Set(records.flatMap(({ path, implied }) => (implied ? path : [])));
+  const names = new Set(keys.flatMap(({ path }) => toPropertyName(path) || []));
+  const lists = new Set(listNamesBelow(below, file.lists ?? []));
+  const existing: ExistingZnode[] = [];
+  for await (const znode of other ? listZnodes(run, other, names, lists) : []) existing.push(znode);
+
+  const locate = createKeyLocator(keys, parents, existing);
+  // A key keeps a path that the user has excluded, so that the pattern still applies.
+  const locateFlat = (path: string): string => locate(run.exclusions.has(path) ? path : toPropertyName(path));
+  const followsFlatTarget =
+    layout === undefined &&
+    other?.kind === 'live' &&
+    keys.some(({ path }) => locate(path) !== locateFlat(path)) &&
+    // An interrupted import of nested keys may have left an empty parent.
+    !existing.some(({ path, hasData, isProtected }) => path !== '' && parents.has(path) && !hasData && !isProtected) &&
+    (await isFlat(run, other));
+  const place = layout === 'flat' || followsFlatTarget ? locateFlat : locate;
+  const moved = keys.map((key) => ({ ...key, path: place(key.path) }));
+  assertUnusableKeysExcluded(
+    run.exclusions,
+    moved,
+    lists,
+    existing.map(({ path }) => path),
+  );
+
+  const inFile = moved.map((key) => ({ ...key, path: [below, key.path].filter(Boolean).join('/') }));
+  const sorted = await addParents(inFile, run.deps.tools);
+  const paths = new Set(selectBelow(sorted).map(({ path }) => path));
+  const leftovers = existing.flatMap(({ path, isLeaf, isEphemeral }) => {
+    const name = toPropertyName(path);
+    // Spring prefers a single value with the name of a list to its items.
+    const isInList = findEnclosingList(name, lists) !== undefined || (isLeaf && lists.has(name) && !names.has(name));
+    return isInList && !paths.has(path) && !isEphemeral && !run.exclusions.has(path) ? path : [];
+  });
+  return {
+    // The job reports a subtree that the file lacks.
+    file: keys.length === 0 ? file : toValidatedExportFile({ metadata: file.metadata, records: sorted }),
+    paths,
+    leftovers: new Set(leftovers),
+    followsFlatTarget,
+  };
+}
+
+/** Returns a function that gives the final path of a key, from the path that a new znode would have. */
+function createKeyLocator(
+  keys: readonly NodeRecord[],
+  parents: ReadonlySet<string>,
+  existing: readonly ExistingZnode[],
+): (path: string) => string {
   const matches = new Map<string, ExistingZnode>();
   // Spring would ignore an empty key that has children.
-  const emptyKeys = new Set(keys.flatMap(({ path, data }) => (data?.length ? [] : toName(path))));
+  const emptyKeys = new Set(keys.flatMap(({ path, data }) => (data?.length ? [] : toPropertyName(path))));
   const protectedParents = new Map<string, string[]>();
-  for await (const znode of listZnodes(run, other, new Set(keys.flatMap(({ path }) => toName(path) ?? [])))) {
+  for (const znode of existing) {
     const name = toPropertyName(znode.path);
     if (znode.isProtected && !emptyKeys.has(name))
       protectedParents.set(name, [...(protectedParents.get(name) ?? []), znode.path]);
     // An interrupted run may have created this parent. The resumed run must give each key the same path as before.
-    if (!znode.hasData && parents.has(toPathInFile(znode.path))) continue;
+    if (!znode.hasData && parents.has(znode.path)) continue;
     const first = matches.get(name);
     if (first === undefined || (znode.isProperty && !first.isProperty)) matches.set(name, znode);
   }
-  const moved = keys.map((record) => {
-    const name = toName(record.path);
-    if (name === null) return record;
-    const path = matches.get(name)?.path ?? moveBelowProtectedParent(toRelative(below, record.path), protectedParents);
-    return { ...record, path: toPathInFile(path) };
-  });
-  return toValidatedExportFile({ metadata: file.metadata, records: await addParents(moved, run.deps.tools) });
+  return (path) => matches.get(toPropertyName(path))?.path ?? moveBelowProtectedParent(path, protectedParents);
+}
+
+/** Whether the root has only leaves, some with dotted names. A wide parent is not listed, and does not count as flat. */
+async function isFlat(run: TransferJobRun, side: LiveSubtreeRef): Promise<boolean> {
+  const options = { data: false, acl: false, ephemerals: false, kinds: null, since: null, candidates: () => [] };
+  // The other children need to be read only if one has a dotted name.
+  for (const isDotted of [true, false]) {
+    const scope = {
+      within: (path: string) => path.includes('.') === isDotted,
+      descends: (path: string) => path === '',
+    };
+    let hasLeaf = false;
+    for await (const batch of new LiveSubtreeWalker(run.endpoint(side), side.path, { ...options, ...scope }).read(null))
+      for (const entry of batch) {
+        await run.step();
+        if (entry.path === '' || (isSkippedEntry(entry) && entry.left !== 'unreadable')) continue;
+        if ((isSkippedEntry(entry) ? entry.head : entry)?.stat?.numChildren) return false;
+        hasLeaf = true;
+      }
+    if (isDotted && !hasLeaf) return false;
+  }
+  return true;
 }
 
 /** @param protectedParents The paths of the protected znodes, by property name. */
@@ -85,18 +168,21 @@ async function listRecords(file: ValidatedExportFile) {
   return batches.flat();
 }
 
-/** Returns the names that a child of `parent` needs in order to have one of these property names. */
-function listCandidateChildren(parent: string, names: ReadonlySet<string>): string[] {
+/** Returns the rest of each property name that extends the name of `parent`. */
+function listNamesBelow(parent: string, names: Iterable<string>): string[] {
   const start = parent === '' ? '' : `${toPropertyName(parent)}.`;
-  const children = [...names].flatMap((name) => (name.startsWith(start) ? name.slice(start.length) : []));
-  return children.filter((child) => child !== '' && getInvalidPathText(`/${child}`) === null);
+  return [...names].flatMap((name) => (name.startsWith(start) && name.slice(start.length)) || []);
 }
 
-/** Yields the znodes with these property names in traversal order. For an ensemble, it includes their possible parents. */
+/**
+ * Yields the znodes with these property names in traversal order. For an ensemble, it includes their possible parents,
+ * and everything in these lists.
+ */
 async function* listZnodes(
   run: TransferJobRun,
   side: SubtreeRef,
   names: ReadonlySet<string>,
+  lists: ReadonlySet<string>,
 ): AsyncGenerator<ExistingZnode> {
   if (side.kind === 'file') {
     // The job reports an invalid file when it opens that side.
@@ -112,6 +198,8 @@ async function* listZnodes(
   }
   const prefixes = new Set(['']);
   for (const name of names) for (const { index } of name.matchAll(/\./g)) prefixes.add(name.slice(0, index));
+  const wanted = new Set([...names, ...prefixes, ...lists]);
+  const isInList = (path: string): boolean => findEnclosingList(toPropertyName(path), lists) !== undefined;
   await run.prepare(side);
   const walker = new LiveSubtreeWalker(run.endpoint(side), side.path, {
     data: false,
@@ -119,9 +207,9 @@ async function* listZnodes(
     ephemerals: true,
     kinds: null,
     since: null,
-    within: (path) => names.has(toPropertyName(path)) || prefixes.has(toPropertyName(path)),
-    descends: (path) => prefixes.has(toPropertyName(path)),
-    candidates: (path) => listCandidateChildren(path, new Set([...names, ...prefixes])),
+    within: (path) => wanted.has(toPropertyName(path)) || isInList(path),
+    descends: (path) => prefixes.has(toPropertyName(path)) || isInList(path),
+    candidates: (path) => listNamesBelow(path, wanted).filter((child) => getInvalidPathText(`/${child}`) === null),
   });
   const acls = new Map<string | null, readonly Acl[] | null>();
   for await (const batch of walker.read(null))
@@ -135,6 +223,8 @@ async function* listZnodes(
       const isProtected = isSkippedEntry(entry)
         ? entry.left === 'unreadable'
         : !stat?.ephemeralOwner && parentAcl != null && entry.acl !== null && restrictsAccess(parentAcl, entry.acl);
-      yield { path: entry.path, hasData, isProperty: hasData || stat.numChildren === 0, isProtected };
+      const isLeaf = stat?.numChildren === 0;
+      const isEphemeral = entry.kind === 'ephemeral';
+      yield { path: entry.path, hasData, isProperty: hasData || isLeaf, isProtected, isLeaf, isEphemeral };
     }
 }

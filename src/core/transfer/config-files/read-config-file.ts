@@ -1,7 +1,7 @@
 /** Reads a configuration file as a tree of znodes. It states no ACLs, and no data for a znode that is only a parent. */
 
 import { concatBytes } from '../../base/bytes.ts';
-import { joinMessages } from '../../base/keyed-message.ts';
+import { joinMessages, type KeyedMessage } from '../../base/keyed-message.ts';
 import { decodeTextFile } from '../../base/text-file.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
@@ -19,12 +19,14 @@ import {
 } from '../third-party/node-sorter.ts';
 import type { ConfigFileChoice, ConfigFormat } from '../../model/config-formats.ts';
 import { assertZnodeCount, MAX_CONFIG_FILE_BYTES, type ConfigKey } from './keys.ts';
+import { findListNames, mergeDocuments } from './lists.ts';
 import { readJsonKeys } from './read-json.ts';
 import { readPropertiesDocuments } from './read-properties.ts';
 
 const MAX_NAMED_DOCUMENTS = 20;
 /** The second form is that of Spring Boot before 2.4. */
 const PROFILE_KEY = /^spring\.(?:config\.activate\.on-?profile|profiles)(?:\[\d+\])?$/i;
+const CONDITION_KEY = /^spring\.config\.activate[.[]/i;
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
 export interface ConfigDocument {
@@ -32,6 +34,8 @@ export interface ConfigDocument {
   readonly line: number;
   /** The Spring profiles for which it is active, if it names any. */
   readonly profile: string | null;
+  /** Whether it applies only to some profiles or platforms. */
+  readonly isConditional: boolean;
   readonly keys: readonly ConfigKey[];
 }
 
@@ -82,12 +86,14 @@ async function readBytes(input: ExportInput): Promise<Uint8Array> {
 
 function toDocument(keys: readonly ConfigKey[]): ConfigDocument {
   const profiles = keys.flatMap(({ names, value }) => (value && PROFILE_KEY.test(names.join('.')) ? value : []));
-  return { line: keys[0]?.line ?? 0, profile: profiles.join(', ') || null, keys };
+  const isConditional = profiles.length > 0 || keys.some(({ names }) => CONDITION_KEY.test(names.join('.')));
+  return { line: keys[0]?.line ?? 0, profile: profiles.join(', ') || null, isConditional, keys };
 }
 
 function selectKeys(documents: readonly ConfigDocument[], chosen: number | undefined): readonly ConfigKey[] {
   const n = documents.length;
   if (chosen === undefined && n > 1) {
+    if (!documents.some(({ isConditional }) => isConditional)) return mergeDocuments(documents.map(({ keys }) => keys));
     const labels = documents.slice(0, MAX_NAMED_DOCUMENTS).map(({ line, profile }, index) => {
       const params = { number: index + 1, line };
       return profile === null
@@ -106,13 +112,19 @@ export async function toConfigRecords(
   { documents, isPartial }: ParsedConfigFile,
   { format, document }: ConfigFileChoice,
   tools: TransferPlatformUtils,
-): Promise<{ readonly metadata: ExportFileMetadata; readonly records: readonly NodeRecord[] }> {
+): Promise<{
+  readonly metadata: ExportFileMetadata;
+  readonly records: readonly NodeRecord[];
+  readonly lists: ReadonlySet<string>;
+}> {
   // As in Spring, the last value of a property wins.
-  const keys = new Map(selectKeys(documents, document).map((key) => [key.names.join('.'), key]));
+  const keys = new Map(selectKeys(documents, document).map((key) => [escapeSlashes(key.names.join('.')), key]));
   const paths = new Set<string>();
   const records = [...keys.values()].map((key): NodeRecord => {
-    validateKey(key);
-    const { names, value, isConvertedBySpring } = key;
+    const { value, isConvertedBySpring } = key;
+    const names = key.names.map(escapeSlashes);
+    validateKey({ ...key, names });
+    const keyProblem = findKeyProblem(key);
     // Spring Cloud Zookeeper ignores an empty znode that has children, so its would-be children become its siblings.
     const path = names.reduce((parent, name, index) => {
       const parentKey = keys.get(names.slice(0, index).join('.'));
@@ -122,10 +134,16 @@ export async function toConfigRecords(
     });
     assertZnodeCount(paths.add(path).size, key.line);
     const record = createThirdPartyZnodeRecord(path, value === null ? null : encodeUtf8(value));
-    return isConvertedBySpring ? { ...record, isConvertedBySpring } : record;
+    return { ...record, ...(isConvertedBySpring && { isConvertedBySpring }), ...(keyProblem && { keyProblem }) };
   });
   const metadata = { format, source: null, root: null, atMs: null, zxid: null, kinds: false, acls: false };
-  return { metadata: { ...metadata, ...(isPartial && { isPartial }) }, records: await addParents(records, tools) };
+  // A partial export may lack items that its lists still have.
+  const lists = new Set(isPartial ? [] : findListNames([...keys.values()]));
+  return {
+    metadata: { ...metadata, ...(isPartial && { isPartial }) },
+    records: await addParents(records, tools),
+    lists,
+  };
 }
 
 /** Sorts the znodes of keys, and adds the root and their other parents. */
@@ -135,9 +153,18 @@ export function addParents(keys: readonly NodeRecord[], tools: TransferPlatformU
   return sorter.toSortedRecords();
 }
 
+/** Gives a key with a slash a path by which the user can exclude it. No znode is ever created there. */
+const escapeSlashes = (name: string): string => name.replaceAll('/', '%2F');
+
+function findKeyProblem({ names, line, isPlaceholder }: ConfigKey): KeyedMessage | null {
+  const name = names.join('.');
+  if (!isPlaceholder && !name.includes('/')) return null;
+  const describe = isPlaceholder ? configFileMessages.mavenPlaceholder : configFileMessages.slashInKey;
+  return exportFileMessages.atLine({ line, problem: describe({ key: escapeForDisplay(name) }) });
+}
+
 function validateKey({ names, value, line }: ConfigKey): void {
   const key = escapeForDisplay(names.join('.'));
-  if (key.includes('/')) throw createBadExportError(line, configFileMessages.slashInKey({ key }));
   const problem = names.includes('') ? configFileMessages.emptyName() : getInvalidPathText(`/${names.join('/')}`);
   if (problem !== null) throw createBadExportError(line, configFileMessages.invalidKey({ key, problem }));
   if (LONE_SURROGATE.test(value ?? '')) throw createBadExportError(line, configFileMessages.loneSurrogate({ key }));

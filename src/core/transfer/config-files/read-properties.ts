@@ -50,9 +50,7 @@ export function readPropertiesDocuments({ text, encoding }: TextFile): ConfigKey
       throw createBadExportError(each.line, exportFileMessages.notUtf8());
     if (startsDocument) documents.push([]);
     startsDocument = false;
-    // Spring reads the file as Latin-1, whatever its encoding.
-    const isGarbled = encoding !== 'latin-1' && /[^\0-\x7f]/.test(each.text);
-    for (const key of readEntry(each, isGarbled)) {
+    for (const key of readEntry(each)) {
       assertZnodeCount(++keyCount, each.line);
       documents.at(-1)?.push(key);
     }
@@ -60,7 +58,7 @@ export function readPropertiesDocuments({ text, encoding }: TextFile): ConfigKey
   return documents;
 }
 
-function* readEntry({ text, line }: PropertyLine, isConvertedBySpring: boolean): Generator<ConfigKey> {
+function* readEntry({ text, line }: PropertyLine): Generator<ConfigKey> {
   const unescape = (raw: string): string => {
     const decoded = unescapeProperty(raw);
     if (decoded === null) throw createBadExportError(line, configFileMessages.invalidEscape());
@@ -68,7 +66,7 @@ function* readEntry({ text, line }: PropertyLine, isConvertedBySpring: boolean):
   };
   const toKey = (name: string, raw: string): ConfigKey => {
     assertKeyLength([name], line);
-    return { names: splitPropertyName(name), value: unescape(raw), line, isConvertedBySpring };
+    return { names: splitPropertyName(name), value: unescape(raw), line };
   };
   const [rawKey, rawValue] = splitPropertyLine(text);
   const key = unescape(rawKey).replace(/^ +|(?<! ) +$/g, '');

@@ -2,31 +2,35 @@
 
 import {
   isAlias,
+  isCollection,
   isMap,
   isNode,
   isScalar,
   isSeq,
   LineCounter,
-  parseAllDocuments,
   visit,
   type Document,
   type Scalar,
+  type YAMLError,
   type YAMLMap,
 } from 'yaml';
 import type { KeyedMessage } from '../../base/keyed-message.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
 import { createBadExportError } from '../format/layout.ts';
 import { appendKey, assertZnodeCount, type ConfigKey } from './keys.ts';
+import { parseYamlDocuments } from './parse-yaml.ts';
 import { classifyPlainScalar, type PlainScalarKind } from './spring-scalars.ts';
 
-const OPTIONS = { schema: 'failsafe', uniqueKeys: false, prettyErrors: false, logLevel: 'silent' } as const;
 const SUPPORTED_TAG = /^(?:!|tag:yaml\.org,2002:(?:str|int|float|bool|null|map|seq|merge))$/;
 /** SnakeYAML accepts `"text"#comment`. */
 const TOLERATED_ERROR = /^Comments must be separated/;
+const MAVEN_PLACEHOLDER = /^@[\w.-]+@/;
 /** Aliases can multiply a small file. Each node costs its length plus NODE_COST, whenever it is used. */
 const MAX_EXPANDED_COST = 64_000_000;
 const NODE_COST = 50;
 const MAX_MERGE_DEPTH = 100;
+
+type InheritedFlags = Pick<ConfigKey, 'isConvertedBySpring' | 'isInNumberedMap'>;
 
 interface MapEntry {
   readonly key: Scalar;
@@ -38,7 +42,7 @@ export function readYamlDocuments(text: string): ConfigKey[][] {
   const lineCounter = new LineCounter();
   const flattener = new YamlFlattener(lineCounter);
   try {
-    return parseAllDocuments(text, { ...OPTIONS, lineCounter }).map((document) => flattener.flatten(document));
+    return parseYamlDocuments(text, lineCounter).map((document) => flattener.flatten(document, text));
   } catch (error) {
     // The parser is recursive, so deep nesting overflows the stack.
     if (error instanceof RangeError) throw createBadExportError(0, configFileMessages.tooComplex());
@@ -52,6 +56,24 @@ function classifyScalar({ type, tag, source = '' }: Scalar): PlainScalarKind {
   return isText ? 'string' : classifyPlainScalar(source);
 }
 
+const isPlaceholder = (node: unknown): boolean =>
+  isScalar(node) && node.type === 'PLAIN' && MAVEN_PLACEHOLDER.test(node.source ?? '');
+
+/** An unclosed quote or bracket causes an error many lines later, so this returns the offset at which it opens. */
+function locateError(document: Document, { message, pos: [at] }: YAMLError): number {
+  let offset = at;
+  visit(document, {
+    Node(_key, node) {
+      const [start = at, end = at] = node.range ?? [];
+      const mayBeUnclosed = isCollection(node)
+        ? node.flow && /end with|within flow/.test(message)
+        : isScalar(node) && node.type?.startsWith('QUOTE');
+      if (mayBeUnclosed && start <= at && at <= end) offset = start;
+    },
+  });
+  return offset;
+}
+
 class YamlFlattener {
   readonly #lineCounter: LineCounter;
   readonly #aliasTargets = new Map<unknown, unknown>();
@@ -63,16 +85,19 @@ class YamlFlattener {
     this.#lineCounter = lineCounter;
   }
 
-  flatten(document: Document): ConfigKey[] {
-    const error = document.errors.find(({ message }) => !TOLERATED_ERROR.test(message));
+  flatten(document: Document, text: string): ConfigKey[] {
+    const error = document.errors.find(
+      ({ message, code, pos }) =>
+        !TOLERATED_ERROR.test(message) && !(code === 'BAD_SCALAR_START' && MAVEN_PLACEHOLDER.test(text.slice(pos[0]))),
+    );
     if (error !== undefined) {
-      const { line } = this.#lineCounter.linePos(error.pos[0]);
+      const { line } = this.#lineCounter.linePos(locateError(document, error));
       throw createBadExportError(line, configFileMessages.invalidYaml({ detail: error.message }));
     }
     this.#resolveAliases(document);
     const root = document.contents;
     this.#keys = [];
-    if (isMap(root)) this.#add([], root, 0, false);
+    if (isMap(root)) this.#add([], root, 0, {});
     else if (root !== null && !(isScalar(root) && classifyScalar(root) === 'null'))
       this.#fail(root, configFileMessages.notMap());
     return this.#keys;
@@ -92,23 +117,27 @@ class YamlFlattener {
     });
   }
 
-  #add(names: readonly string[], item: unknown, line: number, hasConvertedKey: boolean): void {
+  #add(names: readonly string[], item: unknown, line: number, flags: InheritedFlags): void {
     const node = this.#follow(item);
     this.#cost += names.reduce((sum, name) => sum + name.length, 0);
     if (isMap(node)) {
       for (const [name, { key, value }] of this.#listEntries(node, 0)) {
         const keyLine = this.#getLine(key);
-        const isConverted = hasConvertedKey || classifyScalar(key) === 'converted';
-        this.#add(appendKey(names, name, keyLine), value, keyLine, isConverted);
+        this.#add(appendKey(names, name, keyLine), value, keyLine, {
+          ...flags,
+          ...(classifyScalar(key) === 'converted' && { isConvertedBySpring: true }),
+          ...(key.source === '0' && name === '[0]' && { isInNumberedMap: true }),
+        });
       }
     } else if (isSeq(node) && node.items.length > 0) {
       for (const [index, each] of node.items.entries())
-        this.#add(appendKey(names, `[${index}]`, line), each, line, hasConvertedKey);
+        this.#add(appendKey(names, `[${index}]`, line), each, line, flags);
     } else {
       const kind = isScalar(node) ? classifyScalar(node) : isSeq(node) ? 'string' : 'null';
       const value = kind === 'null' ? null : isScalar(node) ? (node.source ?? '') : '';
       assertZnodeCount(++this.#keyCount, line);
-      this.#keys.push({ names, value, line, isConvertedBySpring: hasConvertedKey || kind === 'converted' });
+      const isConvertedBySpring = flags.isConvertedBySpring === true || kind === 'converted';
+      this.#keys.push({ ...flags, names, value, line, isConvertedBySpring, isPlaceholder: isPlaceholder(node) });
     }
   }
 
@@ -121,6 +150,7 @@ class YamlFlattener {
       const key = this.#follow(pair.key);
       if (!isScalar(key)) return this.#fail(key ?? map, configFileMessages.complexKey());
       const text = key.source ?? '';
+      if (isPlaceholder(key)) this.#fail(key, configFileMessages.mavenPlaceholder({ key: text }));
       if (text === '<<' && key.type === 'PLAIN') {
         for (const [name, entry] of this.#listMergedEntries(key, pair.value, depth))
           if (!entries.has(name)) entries.set(name, entry);

@@ -9,8 +9,9 @@ import { concatBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { explainFileConversion } from '../../values/file-conversion.ts';
 import { detectTextKind } from '../../values/text-kind.ts';
+import { UsageError } from '../../model/errors.ts';
 import { ChangeArchiveSorter } from '../archive/archive-sorter.ts';
-import { isConfigFormat, suggestConfigFormat } from '../../model/config-formats.ts';
+import { isConfigFormat, suggestConfigFormat, type ConfigFormat } from '../../model/config-formats.ts';
 import { parseConfigFile, toConfigRecords } from '../config-files/read-config-file.ts';
 import { enforceStreamSizeLimit } from '../third-party/bytes.ts';
 import { readThirdPartyExport } from '../third-party/third-party-export.ts';
@@ -49,11 +50,13 @@ export const validateExportFile: ExportFileValidator = async (input, tools, onNo
   return toValidatedExportFile(loaded);
 };
 
-type LoadedExport = Pick<ValidatedExportFile, 'metadata' | 'strays'> & { readonly records: readonly NodeRecord[] };
+type LoadedExport = Pick<ValidatedExportFile, 'metadata' | 'strays' | 'lists'> & {
+  readonly records: readonly NodeRecord[];
+};
 
-export function toValidatedExportFile({ metadata, records, strays }: LoadedExport): ValidatedExportFile {
+export function toValidatedExportFile({ metadata, records, strays, lists }: LoadedExport): ValidatedExportFile {
   const bytes = records.reduce((sum, { data }) => sum + (data?.length ?? 0), 0);
-  return { metadata, nodes: records.length, bytes, strays, records: () => toBatches(records) };
+  return { metadata, nodes: records.length, bytes, strays, lists, records: () => toBatches(records) };
 }
 
 /**
@@ -132,6 +135,24 @@ export function toExportFileInfo(
  * @throws UsageError BadExport if the format is unknown, or FileFailed if the file cannot be read.
  */
 export async function detectExportFormat(input: ExportInput): Promise<DetectedExportFormat> {
+  const format = await detectFormat(input);
+  if (isConfigFormat(format)) throw createBadExportError(1, configFileMessages.formatNotChosen({ format }));
+  return format;
+}
+
+/** Returns the format that the file's name suggests, unless it is a folder or an export, even a damaged one. */
+export async function inferConfigFormat(input: ExportInput): Promise<ConfigFormat | null> {
+  const named = suggestConfigFormat(input.name);
+  try {
+    return named !== null && (await detectFormat(input)) === named ? named : null;
+  } catch (error) {
+    // Whatever reads the file next reports the same error.
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
+}
+
+async function detectFormat(input: ExportInput): Promise<DetectedExportFormat | ConfigFormat> {
   if ((await input.folder?.exists()) === true) return 'dir';
   const parts: Uint8Array[] = [];
   let length = 0;
@@ -155,18 +176,18 @@ export async function detectExportFormat(input: ExportInput): Promise<DetectedEx
   if (/^\[\s*(\{\s*("[ht]"|$)|\]|$)/.test(text)) return 'zoonavigator';
   if (/^\[\s*\{[^{}]*"connectString"/.test(text)) return 'zk-migrator';
   if (/^\{\n[^]*"zooscope-export"/.test(text)) throw createBadExportError(1, exportFileMessages.prettyPrinted());
-  const kind = suggestConfigFormat(input.name) ?? detectTextKind(text);
-  if (/^\{(?![ \t]*[\r\n])/.test(text) && (kind !== 'json' || EXPORT_LINE_FIELD.test(text))) return 'zooscope';
-  // Many other formats also start with comments.
-  if (/^(?:#.*[\r\n]\s*)*(?:#.*$|-?\/|$)/.test(text) && /^(#|\/[^\n]*=|-\/)/.test(text)) return 'zkui';
+  const named = suggestConfigFormat(input.name);
+  const kind = named ?? detectTextKind(text);
+  if (/^\{(?![ \t]*[\r\n])/.test(text) && ((named === null && kind !== 'json') || EXPORT_LINE_FIELD.test(text)))
+    return 'zooscope';
+  // Many other formats also start with comments, and a licence can fill all the bytes that were read.
+  const mayBeZkui = named === null || /^-?\/|, as path=name=value$/m.test(text);
+  if (mayBeZkui && /^(?:#.*[\r\n]\s*)*(?:#.*$|-?\/|$)/.test(text) && /^(#|\/[^\n]*=|-\/)/.test(text)) return 'zkui';
   // The normalised text no longer shows how the file was encoded.
   const conversion = explainFileConversion(firstChunk);
   if (conversion !== null) throw createBadExportError(0, conversion);
-  const mayBeConfig = isConfigFormat(kind) && !text.startsWith('[');
-  throw createBadExportError(
-    1,
-    mayBeConfig ? configFileMessages.formatNotChosen({ format: kind }) : exportFileMessages.unknownFormat(),
-  );
+  if (isConfigFormat(kind) && !text.startsWith('[') && !text.includes('{"zooscope-export"')) return kind;
+  throw createBadExportError(1, exportFileMessages.unknownFormat());
 }
 
 async function validateZooscopeExport(

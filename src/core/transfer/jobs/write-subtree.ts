@@ -7,7 +7,7 @@ import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef, ReviewSelection, SelectedTransferZnode, SubtreeRef } from '../api.ts';
 import { createRestoreStrategy } from '../archive/strategies.ts';
 import { isConfigFormat } from '../../model/config-formats.ts';
-import { ignoreConfigFileLosses } from '../config-files/job-rules.ts';
+import { ignoreConfigFileLosses, markLeftoverItems, selectKeysAndLeftovers } from '../config-files/job-rules.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import { guardUnstatedData, ignoreFormatLosses } from '../import-guards.ts';
 import type { JobCheckpoint } from '../job-log.ts';
@@ -46,6 +46,8 @@ export type WriteMode =
 export interface WriteSubtreeOptions extends WriteOptions {
   readonly to: LiveSubtreeRef;
   readonly only: readonly SelectedTransferZnode[] | null;
+  /** The part of the target in which extra znodes are deleted. The default is `only`. */
+  readonly removalScope?: readonly SelectedTransferZnode[];
   readonly from: JobCheckpoint | null;
   readonly counters: SequenceCounterCopier;
   readonly privateValues: PrivateValueIndex | null;
@@ -59,6 +61,12 @@ export async function writeSubtree(
   opened: OpenedSubtree,
   options: WriteSubtreeOptions,
 ): Promise<UncopiedNodeSummary> {
+  if (options.trimLists && !options.removeExtra && opened.keys)
+    return writeSubtree(run, opened, {
+      ...options,
+      removeExtra: true,
+      removalScope: selectKeysAndLeftovers(opened.keys),
+    });
   const { to, from, counters, mode, privateValues } = options;
   const acls = run.options.acl && opened.source.acls;
   const session = await run.endpoint(to).readIdentities();
@@ -109,7 +117,7 @@ async function readParentAcl(run: TransferJobRun, to: LiveSubtreeRef): Promise<r
 
 async function createStrategy(
   run: TransferJobRun,
-  { source, file }: OpenedSubtree,
+  { source, file, keys }: OpenedSubtree,
   options: WriteSubtreeOptions,
   session: SessionIdentities,
 ): Promise<NodeWriteStrategy> {
@@ -123,6 +131,7 @@ async function createStrategy(
       : createRestoreStrategy(rules, run.deps.tools);
   const format = file?.metadata.format;
   if (isConfigFormat(format)) strategy = ignoreConfigFileLosses(strategy, format, isReviewed);
+  if (keys && mode.kind === 'review') strategy = markLeftoverItems(strategy, keys.leftovers);
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
   strategy = options.adaptStrategy?.(strategy) ?? strategy;
   const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
@@ -176,7 +185,7 @@ const isUnreadable = ({ b }: ZnodeEntryPair): boolean => b !== null && isSkipped
 async function* pairWithWholeTarget(
   run: TransferJobRun,
   entries: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
-  { to, only }: WriteSubtreeOptions,
+  { to, only, removalScope }: WriteSubtreeOptions,
   after: string | null,
   acl: boolean,
 ): AsyncGenerator<readonly ZnodeEntryPair[]> {
@@ -184,13 +193,13 @@ async function* pairWithWholeTarget(
     acl,
     data: true,
     ephemerals: false,
-    within: createSelectionWalkFilter(only),
+    within: createSelectionWalkFilter(removalScope ?? only),
     isExcluded: run.exclusions.has,
     kinds: null,
     since: null,
   };
   const walk = new LiveSubtreeWalker(run.endpoint(to), to.path, options);
-  const existing = filterSelectedEntries(dropVanished(walk.read(after)), only);
+  const existing = filterSelectedEntries(dropVanished(walk.read(after)), removalScope ?? only);
   const readZnode = createNodeRereader(run, to, options);
   let unreadable: string | null = null;
   // The walk cannot list the descendants of an unreadable znode, but they may exist and be readable.

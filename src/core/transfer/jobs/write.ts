@@ -11,7 +11,7 @@ import { getParentPath } from '../../model/znode-path.ts';
 import { waitForBoth } from '../../tasks/pool.ts';
 import type { SelectedTransferZnode, LiveSubtreeRef, SubtreeMapping, SubtreeRef, JobSpec } from '../api.ts';
 import { assertArchiveTarget } from '../archive/archive-target.ts';
-import { warnAboutConvertedKeys } from '../config-files/job-rules.ts';
+import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
 import { validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import { watchExclusions, type ExclusionCheck } from '../exclusion-check.ts';
@@ -166,16 +166,18 @@ export async function copySubtree(
   const only = mappings === undefined ? spec.only : selectMappedTargets(mappings);
   const scope = { within: createSelectionWalkFilter(only), mappings };
   const { acl, ephemerals } = run.options;
-  const parts = { data: true, acl, ephemerals, includesCreated: true, counterpart: to };
+  const keyLayout = checkpoint === null ? undefined : getResumedKeyLayout(run);
+  const parts = { data: true, acl, ephemerals, includesCreated: true, counterpart: to, keyLayout };
   const opened = await openSubtreeForReading(run, from, { ...parts, ...scope, needsRoot: true });
   const isWholeJob = only === null && checkpoint === null && typeof spec.review !== 'object';
+  const deletes = spec.removeExtra || spec.trimLists === true;
   const sides = [
     { side: from, opened },
-    { side: to, isListed: spec.removeExtra },
+    { side: to, isListed: deletes },
   ];
   const exclusions = isWholeJob ? await watchExclusions(run, sides) : null;
   await validateSource(run, opened, { ...spec, only });
-  if (checkpoint === null) await warnAboutConvertedKeys(run, opened, only, to.path);
+  if (checkpoint === null) await warnAboutKeys(run, opened, only, to.path, deletes);
   const exportZxid =
     from.kind === 'file' && spec.policy === 'unchanged' ? await findOwnExportZxid(run, opened, from.below, to) : null;
   const counters = new SequenceCounterCopier(run, from, to, spec.keepCounters === true);

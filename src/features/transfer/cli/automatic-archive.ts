@@ -46,7 +46,7 @@ export async function addAutomaticArchive(
   const { task, settings } = command;
   const isArchived = task.verb === 'import' || task.verb === 'copy' || (task.verb === 'delete' && task.isLeaf === true);
   if (!isArchived || task.archive !== undefined) return command;
-  const deletes = task.verb === 'delete' || task.removeExtra;
+  const deletes = task.verb === 'delete' || task.removeExtra || task.trimLists === true;
   const pathFile = getPathFile(folder);
   const hasEarlierRun = (await folder.log.size()) > 0;
   try {

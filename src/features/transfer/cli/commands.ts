@@ -27,7 +27,7 @@ import {
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { createYesOption } from '#app/shared/cli/yes-option.ts';
 import { createArchiveOption, createNoArchiveOption, parseArchiveOption } from './archive-option.ts';
-import { applyConfigFileOptions, createConfigFileOptions } from './config-options.ts';
+import { applyConfigFileOptions, createConfigFileOptions, createConfigImportOptions } from './config-options.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
 import { addDeleteCommand } from './delete-command.ts';
@@ -175,6 +175,7 @@ function addMirrorCommands(add: AddTransferCommand): void {
         createPartOption('import only this subtree of the file'),
         createEditedOption(),
         ...createConfigFileOptions(),
+        ...createConfigImportOptions(),
       ],
     },
     ([file = '', connect = '', path = ''], options) => ({
@@ -286,11 +287,12 @@ const createEditedOption = (): Option =>
 const createPartOption = (what: string): Option =>
   new Option('--subpath <path>', what).argParser(parseExportSubtreePath);
 
-function parseConflictOptions({ policy = 'stop', removeExtra }: RawTransferOptions): WriteOptions {
+function parseConflictOptions({ policy = 'stop', removeExtra, trimLists }: RawTransferOptions): WriteOptions {
   if (removeExtra === true && !policyAllowsRemoval(policy)) {
     throw new InvalidArgumentError('--remove-extra requires --policy overwrite or --policy unchanged');
   }
-  return { policy, removeExtra: removeExtra === true };
+  if (trimLists && policy !== 'overwrite') throw new InvalidArgumentError('--trim-lists requires --policy overwrite');
+  return { policy, removeExtra: removeExtra === true, ...(trimLists && { trimLists }) };
 }
 
 function createSharedOptions({ hasTwoEnsembles, isResumable }: TransferCommandSpec): Option[] {

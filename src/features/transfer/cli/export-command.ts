@@ -1,7 +1,7 @@
 /** Defines the command-line syntax of `export`. */
 
 import { InvalidArgumentError, Option } from 'commander';
-import { CONFIG_FORMATS } from '#core/model/config-formats.ts';
+import { createFormatOption } from './config-options.ts';
 import { isDataDirConnectArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import { createYesOption } from '#app/shared/cli/yes-option.ts';
 import { parseEnsembleSubtreeArguments, selectExportCompression } from './arguments.ts';
@@ -30,10 +30,10 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
           '--zstd',
           'compress with zstd (default if the file name ends with .zst, requires Node.js 22.15 or later)',
         ).conflicts('gzip'),
-        new Option(
-          '--format <format>',
+        createFormatOption(
           'dir writes a folder with a file for each znode, zkui writes path=name=value lines, and the others write a configuration file with a key for each znode. None keeps ACLs or create modes, and only dir keeps binary data',
-        ).choices(['dir', 'zkui', ...CONFIG_FORMATS]),
+          ['dir', 'zkui'],
+        ),
         new Option(
           '--overwrite-file',
           'overwrite the output file if it exists, or the files in the output folder. The previous content goes to the trash in the data folder',

@@ -46,7 +46,11 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   lineEndings: (nodes, paths) =>
     `only the line endings of ${nodes} change: ${paths}. If git converted them, add the line "* -text" to .gitattributes and check the files out again.`,
   keptAsTyped: (nodes, paths) =>
-    `keeping the text of ${nodes} as typed, although Spring would read it differently from the file: ${paths}. Spring converts YAML such as 010, no and 1.10, and reads a properties file as Latin-1.`,
+    `keeping the text of ${nodes} as typed, although Spring would read it differently from the file: ${paths}. Spring converts YAML such as 010, no and 1.10.`,
+  leftoverItem: (nodes, paths) =>
+    `keeping ${nodes} that the file's lists no longer have: ${paths}. To delete only those, use --policy overwrite --trim-lists.`,
+  flatKeys: (_nodes, paths) =>
+    `new keys are flat, like the existing keys of ${paths}. Use --keys to choose the layout.`,
   pathNotKept: (nodes, paths) =>
     `the file does not tell dots from slashes for ${nodes}: ${paths}. If such a znode is missing, an import creates its key at another path.`,
   temporaryAcl: (nodes, paths) =>

@@ -13,7 +13,7 @@ const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
   import: [
     ['Preview an import', 'zooscope import app.jsonl.gz zk-1:2181 /app --policy overwrite --dry-run'],
     ['Restore only the missing znodes', 'zooscope import app.jsonl.gz zk-1:2181 /app --policy skip'],
-    ['Create a znode for each key', 'zooscope import application.yml zk-1:2181 /config/shop --format yaml -p'],
+    ['Create a znode for each key', 'zooscope import application.yml zk-1:2181 /config/shop -p'],
   ],
   copy: [
     ['Copy /app to another ensemble', 'zooscope copy zk-1:2181 /app zk-9:2181 /app'],

@@ -1,4 +1,5 @@
 import type { RawConnectionCliOptions } from '#app/connections/cli/access/access-options.ts';
+import type { KeyLayout } from '#core/model/config-formats.ts';
 import type { ExportFormat } from '#core/transfer/api.ts';
 import type { TransferOptions } from '#core/transfer/options.ts';
 import type { PointInTimeOptions } from './data-dir-sides.ts';
@@ -12,6 +13,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly overwriteFile?: true;
   readonly format?: ExportFormat;
   readonly document?: number;
+  readonly keys?: KeyLayout;
   readonly consistent?: true;
   readonly subpath?: string;
   readonly allowEdited?: true;

@@ -44,6 +44,7 @@ import {
   type JobWarningPrinter,
 } from './format-warnings.ts';
 import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
+import { inferConfigFormats } from './infer-formats.ts';
 import { createUnencodedValueCheck } from './unencoded-values.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
 import { removeUndoRecord, saveUndoRecord } from './undo-records.ts';
@@ -99,7 +100,7 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
         nowMs: nodeJsClock.wallMs(),
         zoneMinutes: getUtcOffsetMinutes(),
       });
-    const sides = await openTransferSourceAndTarget(options);
+    const sides = await openTransferSourceAndTarget({ ...options, command: await inferConfigFormats(command) });
     try {
       return await runWithSides(sides, { ...options, command: sides.command });
     } finally {
@@ -143,9 +144,7 @@ function warnAboutFormatLimits({ command: { task, settings }, stderr }: Transfer
   if (task.format === 'dir')
     return stderr('zooscope: a folder does not store ACLs, stats or create modes, and stores null data as empty\n');
   const nullNote = task.format === 'zkui' || task.format === 'properties' ? ', and stores null data as empty' : '';
-  stderr(
-    `zooscope: the ${task.format} format does not store ACLs or create modes${nullNote}. Znodes with binary data are skipped${settings.dryRun ? '' : ' (use --dry-run to list them)'}\n`,
-  );
+  stderr(`zooscope: the ${task.format} format does not store ACLs or create modes${nullNote}\n`);
 }
 
 /** Opens the folder that records the job's progress. Returns null for a job that cannot be resumed. */

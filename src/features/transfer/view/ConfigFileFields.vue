@@ -1,7 +1,7 @@
 <script setup lang="ts">
-/** The choice to read a file as a configuration file, and the choice among its documents. */
+/** The choice to read a file as a configuration file, with its document and the layout of its keys. */
 import { computed } from 'vue';
-import { CONFIG_FORMATS, isConfigFormat, type ConfigFileChoice } from '#core/model/config-formats.ts';
+import { CONFIG_FORMATS, isConfigFormat, KEY_LAYOUTS, type ConfigFileChoice } from '#core/model/config-formats.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
@@ -9,8 +9,13 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import FormatListFailure from '#app/values/view/FormatListFailure.vue';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
 
-const { documents = [], targetId } = defineProps<{
+const {
+  documents = [],
+  sampleKey = ['server', 'port'],
+  targetId,
+} = defineProps<{
   documents?: ExportFileSummary['documents'];
+  sampleKey?: ExportFileSummary['sampleKey'];
   /** The connection that the values are written to, or null for a comparison. */
   targetId: string | null;
 }>();
@@ -30,7 +35,9 @@ const formats = computed(() => [
   ...CONFIG_FORMATS.map((value) => ({ value, label: t(`transferForm.exportFormats.${value}`) })),
 ]);
 const documentOptions = computed(() => [
-  { value: 'none', label: t('transferForm.chooseDocument'), disabled: true },
+  documents.some(({ isConditional }) => isConditional)
+    ? { value: 'none', label: t('transferForm.chooseDocument'), disabled: true }
+    : { value: 'none', label: t('transferForm.allDocuments') },
   ...documents.map(({ line, profile }, index) => ({
     value: String(index + 1),
     label:
@@ -39,13 +46,26 @@ const documentOptions = computed(() => [
         : t('transferForm.profileAt', { number: index + 1, line, profile }),
   })),
 ]);
+const layouts = computed(() =>
+  (['auto', ...KEY_LAYOUTS] as const).map((value) => ({ value, label: t(`transferForm.keyLayouts.${value}`) })),
+);
+const layoutHint = computed(() =>
+  t(`transferForm.keyHints.${config.value?.keys ?? 'auto'}`, {
+    flat: sampleKey.join('.'),
+    nested: sampleKey.join('/'),
+  }),
+);
+
+function setLayout(layout: string): void {
+  if (config.value !== undefined) config.value = { ...config.value, keys: KEY_LAYOUTS.find((each) => each === layout) };
+}
 
 function setFormat(format: string): void {
   config.value = isConfigFormat(format) ? { format } : undefined;
 }
 
 function setDocument(number: string): void {
-  if (config.value !== undefined) config.value = { format: config.value.format, document: Number(number) };
+  if (config.value !== undefined) config.value = { ...config.value, document: Number(number) || undefined };
 }
 </script>
 
@@ -63,6 +83,14 @@ function setDocument(number: string): void {
     :label="t('transferForm.document')"
     :options="documentOptions"
     @update:model-value="setDocument"
+  />
+  <Select
+    v-if="config && targetId !== null"
+    :model-value="config.keys ?? 'auto'"
+    :label="t('transferForm.keys')"
+    :options="layouts"
+    :hint="layoutHint"
+    @update:model-value="setLayout"
   />
   <NoticeBar
     v-if="bypassedNames"

@@ -2,7 +2,7 @@
 /** The form fields for one kind of transfer. */
 import { useTimeoutFn } from '@vueuse/core';
 import { computed, onBeforeMount, ref, watch } from 'vue';
-import { isConfigFormat } from '#core/model/config-formats.ts';
+import { isConfigFormat, suggestConfigFormat } from '#core/model/config-formats.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -126,8 +126,10 @@ const suggestedPaths = computed(() => {
 
 const lacksDocument = computed(() => {
   const { config } = form.value;
-  if (!readsFile.value || config === undefined || config.document !== undefined) return false;
-  return info.value === null || (info.value.documents?.length ?? 0) > 1;
+  if (!readsFile.value || config?.document !== undefined) return false;
+  if (info.value === null) return config !== undefined || suggestConfigFormat(form.value.file.trim()) !== null;
+  const { documents = [] } = info.value;
+  return documents.length > 1 && documents.some(({ isConditional }) => isConditional);
 });
 watch(
   () => fileFailure.value !== null || lacksDocument.value,
@@ -137,12 +139,18 @@ watch(
 const fileToRead = computed(() => (readsFile.value ? form.value.file.trim() : ''));
 // The pause is shorter than that of `loadDebounced`, because the default target of an import depends on the reply.
 const infoTimer = useTimeoutFn(
-  () => fileToRead.value !== '' && load(() => transfers.fileInfo(fileToRead.value, form.value.config?.format)),
+  () =>
+    fileToRead.value !== '' && load(() => transfers.fileInfo(fileToRead.value, form.value.config?.format ?? 'infer')),
   FILE_INFO_DEBOUNCE_MS,
 );
-watch([fileToRead, () => form.value.config?.format], ([, format]) => {
-  // The number of a document means nothing in another file.
-  if (format !== undefined) form.value.config = { format };
+watch(info, (summary) => {
+  if (isConfigFormat(summary?.format)) form.value.config ??= { format: summary.format };
+});
+watch([fileToRead, () => form.value.config?.format], ([file, format], [previousFile]) => {
+  if (file === previousFile && format !== undefined && format === info.value?.format) return;
+  // A format that came from the name, and the number of a document, mean nothing for another file.
+  const isOutdated = format === suggestConfigFormat(previousFile) && format !== suggestConfigFormat(file);
+  if (format !== undefined) form.value.config = isOutdated ? undefined : { format, keys: form.value.config?.keys };
   clear();
   infoTimer.start();
 });
@@ -177,6 +185,7 @@ watch([fileToRead, () => form.value.config?.format], ([, format]) => {
       v-if="readsFile"
       v-model="form.config"
       :documents="info?.documents"
+      :sample-key="info?.sampleKey"
       :target-id="kind === 'import' ? form.otherId : null"
     />
     <Select

@@ -18,6 +18,7 @@ import { isFromSnapshot } from './review-text.ts';
 import type { FinishedPreview } from './use-review-preview.ts';
 
 const MAX_WARNING_PATHS = 3;
+const WHOLE_JOB_WARNINGS = ['unmatchedExclusion', 'keptAsTyped', 'leftoverItem', 'flatKeys'];
 
 const { preview, selectedRows } = defineProps<{ preview: FinishedPreview; selectedRows: readonly ReviewRow[] }>();
 const emit = defineEmits<{ change: [work: ReviewableJobSpec]; refresh: [] }>();
@@ -27,7 +28,7 @@ const reasonKey = computed(() => preview.job.failure?.reason?.key);
 const warnings = computed((): readonly JobWarning[] => {
   if (preview.isCut) return preview.job.warnings ?? [];
   return JOB_WARNING_KINDS.flatMap((kind) => {
-    if (isUncomparedKind(kind) || kind === 'unmatchedExclusion' || kind === 'keptAsTyped')
+    if (isUncomparedKind(kind) || WHOLE_JOB_WARNINGS.includes(kind))
       return preview.job.warnings?.find((each) => each.kind === kind) ?? [];
     const rows = selectedRows.filter((row) => row.warnings?.includes(kind));
     const paths = rows.slice(0, MAX_WARNING_PATHS).map(({ path }) => toAbsolutePath(preview.work.path, path));

@@ -46,7 +46,9 @@ export function listShownRows(rows: readonly ReviewRow[], kind: ReviewableJobSpe
 }
 
 const isSafeDefault = (row: ReviewRow): boolean =>
-  isSelectable(row) && row.action !== 'remove' && !needsExplicitSelection(row.warnings);
+  isSelectable(row) &&
+  (row.action !== 'remove' || row.warnings?.includes('leftoverItem') === true) &&
+  !needsExplicitSelection(row.warnings);
 
 /** Removes each create whose parent stays missing, and each deletion whose child stays. */
 function dropIncomplete(rows: readonly ReviewRow[], selected: Set<string>): Set<string> {

@@ -117,7 +117,7 @@ const files = (): Promise<ExportFileList> => getBackend().call('files.list', {})
  *
  * @throws ApiError if the file cannot be read.
  */
-const fileInfo = (file: string, configFormat?: ConfigFormat): Promise<ExportFileSummary> =>
+const fileInfo = (file: string, configFormat?: ConfigFormat | 'infer'): Promise<ExportFileSummary> =>
   getBackend().call('files.info', { file, ...(configFormat && { configFormat }) });
 
 /**

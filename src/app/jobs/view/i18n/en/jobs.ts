@@ -149,6 +149,9 @@ export const jobsMessages = {
     erasesData:
       'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
     unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
+    leftoverItem:
+      'The lists in the file no longer have {n} {n|znode|znodes}, which applications can read until deleted: {paths}.',
+    flatKeys: 'New keys are flat, like the existing keys of {paths}.',
     keptAsTyped:
       '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',
     pathNotKept:
@@ -191,6 +194,8 @@ export const jobsMessages = {
     permissionUnknown: 'permission not checked',
     erasesData: 'erases the data',
     unmatchedExclusion: 'matches no znode',
+    leftoverItem: 'no longer in the list',
+    flatKeys: 'flat keys',
     keptAsTyped: 'kept as typed',
     pathNotKept: 'path not kept',
     lineEndings: 'only line endings',

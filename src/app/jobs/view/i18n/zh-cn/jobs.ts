@@ -120,6 +120,8 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     permissionUnknown: '无法检查创建 {n} 个节点的权限：{paths}。',
     erasesData: '{n} 个节点的文件夹中没有 zknode.data，其数据会被清空：{paths}。',
     unmatchedExclusion: '{n} 条排除规则未匹配任何节点：{paths}。',
+    leftoverItem: '文件中的列表已不含以下 {n} 个节点，删除前应用仍可读取它们：{paths}。',
+    flatKeys: '新键采用扁平结构，与 {paths} 的现有键一致。',
     keptAsTyped: '{n} 个节点保留了文件中的原始文本，而 Spring 直接读取该文件时会转换这些文本（如 010、no）：{paths}。',
     pathNotKept:
       '文件无法区分 {n} 个节点路径中的点和斜杠：{paths}。如果导入时这些节点不存在，对应的键会创建在其他路径。',
@@ -154,6 +156,8 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     permissionUnknown: '未检查权限',
     erasesData: '会清空数据',
     unmatchedExclusion: '未匹配任何节点',
+    leftoverItem: '已不在列表中',
+    flatKeys: '扁平键',
     keptAsTyped: '保留原始文本',
     pathNotKept: '未保留路径',
     lineEndings: '仅换行符不同',

@@ -16,6 +16,8 @@ registerWindowWording<typeof configFileMessages>('configFile', {
   formatNotChosen:
     'unrecognised file format. To read it as a configuration file, choose {format} as the Format of an import or a comparison',
   severalDocuments: 'the file has {n} documents: {list}. Choose one',
+  excludeKeys:
+    '{problem}. To leave out the {n} {n|key|keys} that cannot be stored, enter each of these without quotes under Advanced, Exclude: {patterns}',
 });
 
 registerWindowWording<typeof jobMessages>('job', {

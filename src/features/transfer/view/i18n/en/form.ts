@@ -15,6 +15,14 @@ export const transferFormMessages = {
   configUnencoded: 'The values are stored as plain text, also on the paths of {names}. An import does not encode them.',
   configLimits:
     'Each znode becomes a key. The file has no ACLs or create modes. Binary data and the data of the root are skipped and reported.',
+  keys: 'New keys',
+  keyLayouts: { auto: 'Follow target', flat: 'Flat', nested: 'Nested' },
+  keyHints: {
+    auto: 'For example, {flat} if the target has only flat keys, otherwise {nested}.',
+    flat: 'For example, {flat}. Config Toolkit and Seata need flat keys.',
+    nested: 'For example, {nested}.',
+  },
+  allDocuments: 'All, merged in order',
   document: 'Document',
   chooseDocument: 'Choose a document',
   documentAt: '{number}: line {line}',
