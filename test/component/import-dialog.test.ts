@@ -14,14 +14,12 @@ import { openWindow } from './support/window.ts';
 const FILE = '/exports/application.yml';
 const TEXT = 'db.port: 1\n---\nspring.config.activate.on-profile: prod\ndb:\n  port: 2\n';
 
-test('a configuration file needs its format and a document, which another file does not inherit', async () => {
+test('a configuration file with a profile needs a document, which another file does not inherit', async () => {
   const { harness, connectionId, create, showDialog } = await openWindow();
   create('/app', 'world:anyone:cdrwa');
-  for (const file of [FILE, `${FILE}.old`]) harness.transfer.files.contents.set(file, encodeUtf8(TEXT));
+  for (const file of [FILE, '/exports/other.yml']) harness.transfer.files.contents.set(file, encodeUtf8(TEXT));
   await showDialog({ kind: 'transfer', what: 'import', connectionId, path: '/app' });
   await fill(/^File/, FILE);
-  await waitForText('choose yaml as the Format');
-  await selectOption('Format', 'YAML configuration');
   await findControl('Document');
   expect(await isDisabled('Preview')).toBe(true);
   await selectOption('Document', '2: line 3, profile prod');
@@ -29,7 +27,7 @@ test('a configuration file needs its format and a document, which another file d
   await fill('Path', '/app,prod');
   await waitForText('Import as /app,prod');
   expect(document.body.textContent).not.toContain('Original path');
-  await fill(/^File/, `${FILE}.old`);
+  await fill(/^File/, '/exports/other.yml');
   await waitForText('Choose a document');
   expect(await isDisabled('Preview')).toBe(true);
 });
@@ -85,4 +83,14 @@ test('the import of a configuration file warns that it bypasses a custom format'
   expect(document.body.textContent).not.toContain('Vault');
   await selectOption('Format', 'YAML configuration');
   await waitForText('plain text, also on the paths of Vault');
+});
+
+test('an inferred format does not apply to the next file', async () => {
+  const { harness, connectionId, showDialog } = await openWindow();
+  for (const file of [FILE, `${FILE}.old`]) harness.transfer.files.contents.set(file, encodeUtf8('db:\n  port: 1\n'));
+  await showDialog({ kind: 'transfer', what: 'import', connectionId, path: '/' });
+  await fill(/^File/, FILE);
+  await waitForText('otherwise db/port');
+  await fill(/^File/, `${FILE}.old`);
+  await waitForText('choose yaml as the Format');
 });

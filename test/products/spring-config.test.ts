@@ -1,13 +1,13 @@
 /** Checks that Spring Cloud Zookeeper reads the same properties from znodes as Spring Boot reads from their file. */
 
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { CONFIG_FORMATS, type ConfigFormat } from '#core/model/config-formats.ts';
 import { spawnCliCommand } from '../interop/transfer/support.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { CONFIG_SAMPLES, createRandomConfigTree } from '../support/config-samples.ts';
+import { CONFIG_SAMPLES, createRandomConfigTree, UNINDENTED_YAML } from '../support/config-samples.ts';
 import { resolveClasspath } from '../support/maven.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { compileJavaLauncher, startCommandDrivenJvm, type CommandDrivenJvm } from './support/command-jvm.ts';
@@ -30,7 +30,7 @@ async function zooscope(...args: string[]): Promise<{ warnings?: { kind: string;
 
 /** Returns the file, its znode, and the names of the properties that the import has warned about. */
 async function importText(name: string, format: ConfigFormat, text: string, ...options: string[]) {
-  const file = join(folder, `${name}.${format}`);
+  const file = join(folder, `${name.replace('/', '-')}.${format}`);
   const path = `/config/${name}`;
   writeFileSync(file, text);
   const { warnings = [] } = await zooscope(
@@ -54,7 +54,11 @@ beforeAll(async () => {
       boms: ['org.springframework.boot:spring-boot-dependencies:3.5.0'],
     },
   );
-  const classpath = await compileJavaLauncher(libraries, 'test/products/spring-config/ConfigReader.java');
+  const toolkit = await resolveClasspath(['com.dangdang:config-toolkit:3.3.2-RELEASE']);
+  const classpath = await compileJavaLauncher(
+    libraries + delimiter + toolkit,
+    'test/products/spring-config/ConfigReader.java',
+  );
   zookeeper = await startApacheStandalone({});
   spring = startCommandDrivenJvm('spring-config', classpath, ['ConfigReader', zookeeper.connectString]);
 });
@@ -68,6 +72,8 @@ it.each(CONFIG_FORMATS)('an imported %s file differs only in the keys that the i
   const { file, path, warned } = await importText(format, format, CONFIG_SAMPLES[format].text);
   const [{ 'typed[true]': _convertedKey, ...fromFile } = {}] = await readFile(file);
   const fromZnodes = await readZnodes(path);
+  // Spring garbles UTF-8 in a properties file, but reads it correctly from a znode.
+  if (format === 'properties') fromFile['raw'] = '配置';
   const names = new Set([...Object.keys(fromFile), ...Object.keys(fromZnodes)]);
   expect([...names].filter((name) => fromFile[name] !== fromZnodes[name]).sort()).toEqual(warned);
   expect(warned).toHaveLength(CONFIG_SAMPLES[format].converted.length);
@@ -105,6 +111,35 @@ it('an application binds a list of objects from the znodes', async () => {
     { name: 'a', ports: [1, 2] },
     { name: 'b', ports: [] },
   ]);
+});
+
+it.each(['flat', 'nested'])('an application binds a trimmed list from %s keys', async (keys) => {
+  const first = 'servers: [{ name: a, ports: [1, 2] }, { name: eve }]\n';
+  await importText(keys, 'yaml', first, '--keys', keys);
+  await importText(
+    keys,
+    'yaml',
+    `${first}---\nservers: [{ name: b, ports: [3] }]`,
+    '--policy',
+    'overwrite',
+    '--trim-lists',
+  );
+  expect(JSON.parse(await spring.run('bind', keys))).toEqual([{ name: 'b', ports: [3] }]);
+});
+
+it.each(['flat', 'nested'])("unindented quotes and brackets have SnakeYAML's values in %s keys", async (keys) => {
+  const { file, path } = await importText(`unindented-${keys}`, 'yaml', UNINDENTED_YAML.text, '--keys', keys);
+  expect([await readZnodes(path)]).toEqual(await readFile(file));
+});
+
+it('Config Toolkit reads flat keys, and a key that is added beside them', async () => {
+  await importText('toolkit/db', 'yaml', 'jdbc: { url: db, pool: 5 }', '--keys', 'flat');
+  await importText('toolkit/db', 'properties', 'jdbc.user=张三');
+  expect(JSON.parse(await spring.run('toolkit', 'db'))).toEqual({
+    'jdbc.url': 'db',
+    'jdbc.pool': '5',
+    'jdbc.user': '张三',
+  });
 });
 
 it('Spring reads the same from an export as from its random znodes', async () => {

@@ -91,7 +91,7 @@ long=a,\
 odd..name=x
 raw=配置
 `,
-    converted: ['raw'],
+    converted: [],
   },
   json: {
     text: `{
@@ -104,3 +104,44 @@ raw=配置
     converted: ['typed/version'],
   },
 } as const;
+
+/** Continues quotes and brackets without indentation, which SnakeYAML accepts and YAML 1.2 does not. */
+export const UNINDENTED_YAML = {
+  text: `a:
+  sql: "select *
+  from t
+
+ # kept\\
+  joined"
+  single: 'it''s
+b: c'
+  list: [one, # comment
+  two
+words, "x
+  y", {k:
+v}
+]
+  block: |
+    "open
+    [
+  items:
+  - [p,
+  q]
+  - "r
+  s"
+z: end
+`,
+  values: {
+    'a/sql': 'select * from t\n# keptjoined',
+    'a/single': "it's b: c",
+    'a/list[0]': 'one',
+    'a/list[1]': 'two words',
+    'a/list[2]': 'x y',
+    'a/list[3]/k': 'v',
+    'a/block': '"open\n[\n',
+    'a/items[0][0]': 'p',
+    'a/items[0][1]': 'q',
+    'a/items[1]': 'r s',
+    z: 'end',
+  },
+};

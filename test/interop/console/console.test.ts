@@ -78,11 +78,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     ].map((format) => ({ id: format.name, profileId: null, paths: ['/fmt/*'], ...format }));
     await app.ports.openStore('custom-formats').save({ schema: 1, formats });
     const { ok, type, ids } = await open();
-    await ok('create /fmt; create /fmt/null; set --format gz /fmt old');
+    await ok(
+      'create /fmt; create /fmt/null; set /fmt ""; set --format gz --strict /fmt first; set --format gz --strict /fmt old',
+    );
     expect(await ok('get --format gz /fmt; get --format gz /fmt/null')).toEqual(['old', 'null']);
     expect((await type('get /fmt')).notes).toContain('gzip');
     const refusals = {
       'set --format broken /fmt new': /nothing was written.*not in gzip format/s,
+      'set --format plain --strict --yes /fmt new': /nothing was written. The key or the format may be wrong/,
+      'set --strict /fmt new': /--strict requires --format/,
       'set --format missing /fmt new': /no custom format missing/,
       'set --format foreign /fmt new': /another saved connection/,
       'set --format gz --encode /fmt new': /either --format or --encode/,

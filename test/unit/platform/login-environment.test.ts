@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { startImportingLoginEnvironment, waitForLoginEnvironment } from '#platform/processes/login-environment.ts';
 import type { LoginEnvironmentOptions } from '#platform/processes/login-shell.ts';
+import { runUserFilter } from '#platform/processes/user-filter.ts';
 import { runKubectlJson } from '#platform/routes/kubernetes/kubectl.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '#platform/routes/ssh/ssh-route.ts';
 import { loadSystemCaCertificates } from '#platform/routes/tls/ca-certificates.ts';
@@ -72,6 +73,23 @@ describe.skipIf(process.platform === 'win32')('the environment of the login shel
       expect(env).toEqual({ ...wanted, HOME: home, SHELL: '/bin/bash', PATH: path });
     },
   );
+
+  test.each([
+    ['', '1'],
+    ['PYTHONUTF8=0', '0'],
+  ])("reaches the user's commands in full, but not the app (%s)", async (setting, python) => {
+    vi.stubEnv('PYTHONUTF8', undefined);
+    vi.stubEnv('SHOP_OWN', 'app');
+    await start(`export SHOP_KEY=secret SHOP_OWN=profile ${setting}`);
+    const { signal } = new AbortController();
+    const options = { input: new Uint8Array(), env: {}, cwd: home, timeoutMs: 15_000, maxOutputBytes: 100, signal };
+    const { stderr } = await runUserFilter('echo $SHOP_KEY $SHOP_OWN $PYTHONUTF8 >&2', options);
+    expect([stderr, env['SHOP_KEY'], process.env['SHOP_KEY']]).toEqual([
+      `secret app ${python}\n`,
+      undefined,
+      undefined,
+    ]);
+  });
 
   test('does not replace a variable that the app was started with', async () => {
     const own = { KUBECONFIG: '/staging', https_proxy: 'http://own.test' };

@@ -71,7 +71,7 @@ export async function matchKeysToZnodes(
     keys.some(({ path }) => locate(path) !== locateFlat(path)) &&
     // An interrupted import of nested keys may have left an empty parent.
     !existing.some(({ path, hasData, isProtected }) => path !== '' && parents.has(path) && !hasData && !isProtected) &&
-    (await isFlat(run, other));
+    (await isFlat(run, other, existing));
   const place = layout === 'flat' || followsFlatTarget ? locateFlat : locate;
   const moved = keys.map((key) => ({ ...key, path: place(key.path) }));
   assertUnusableKeysExcluded(
@@ -122,7 +122,9 @@ function createKeyLocator(
 }
 
 /** Whether the root has only leaves, some with dotted names. A wide parent is not listed, and does not count as flat. */
-async function isFlat(run: TransferJobRun, side: LiveSubtreeRef): Promise<boolean> {
+async function isFlat(run: TransferJobRun, side: LiveSubtreeRef, existing: readonly ExistingZnode[]): Promise<boolean> {
+  // A run that ended before its first checkpoint may have put keys below these znodes.
+  const ignored = new Set(existing.flatMap(({ path, isProtected }) => (run.resumed && isProtected ? path : [])));
   const options = { data: false, acl: false, ephemerals: false, kinds: null, since: null, candidates: () => [] };
   // The other children need to be read only if one has a dotted name.
   for (const isDotted of [true, false]) {
@@ -135,7 +137,7 @@ async function isFlat(run: TransferJobRun, side: LiveSubtreeRef): Promise<boolea
       for (const entry of batch) {
         await run.step();
         if (entry.path === '' || (isSkippedEntry(entry) && entry.left !== 'unreadable')) continue;
-        if ((isSkippedEntry(entry) ? entry.head : entry)?.stat?.numChildren) return false;
+        if ((isSkippedEntry(entry) ? entry.head : entry)?.stat?.numChildren && !ignored.has(entry.path)) return false;
         hasLeaf = true;
       }
     if (isDotted && !hasLeaf) return false;

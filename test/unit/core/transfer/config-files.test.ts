@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
 import type { ConfigFormat } from '#core/model/config-formats.ts';
 import { MAX_CONFIG_FILE_BYTES } from '#core/transfer/config-files/keys.ts';
-import { validateExportFile } from '#core/transfer/format/open.ts';
+import { inferConfigFormat, validateExportFile } from '#core/transfer/format/open.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
-import { CONFIG_SAMPLES } from '#test/support/config-samples.ts';
+import { CONFIG_SAMPLES, UNINDENTED_YAML } from '#test/support/config-samples.ts';
 import { createInMemoryExportInput } from './memory-export.ts';
 
 async function readRecords(format: ConfigFormat, text: string | Uint8Array, document?: number) {
@@ -150,6 +150,34 @@ test('a properties file may have colons, empty values and indented lines', async
   expect(await read('properties', 'a:\nb: 1\nc:\n  d=e: f\n  g:\n  h: 2')).toMatchObject({ a: '', d: 'e: f', h: '2' });
 });
 
+test('quotes and brackets may continue without indentation', async () => {
+  expect(await read('yaml', UNINDENTED_YAML.text)).toEqual(UNINDENTED_YAML.values);
+});
+
+test.each([
+  ['yaml', 'a: {x: 1, y: 1}\n---\na.x: 2', { 'a.x': '2', 'a/y': '1' }],
+  ['yaml', 'a: [{x: 1}, b]\n---\na: [{y: 2}]', { 'a[0]/y': '2' }],
+  ['yaml', 'a: [x]\nb: []\n---\na: []\nb: [y]', { a: '', 'b[0]': 'y' }],
+  ['yaml', 'a: {1: x}\n---\na: {0: y}', { 'a[0]': 'y', 'a[1]': 'x' }],
+  ['yaml', 'spring.profiles.active: dev\n---\nb: 1', { 'spring.profiles.active': 'dev', b: '1' }],
+  ['properties', 'a[]=x,y\n#---\na[0]=z', { 'a[0]': 'z' }],
+] as const)('the sections of the %s file %j are merged', async (format, text, expected) => {
+  expect(await read(format, text)).toEqual(expected);
+});
+
+test.each([
+  ['a.yml', 'a: 1', 'yaml'],
+  ['flow.YAML', '{a: 1}', 'yaml'],
+  ['licence.properties', `${'# licence\n'.repeat(1_000)}a=1`, 'properties'],
+  ['zkui.properties', '# export\n/app=a=1', null],
+  ['export.yml', '{"zooscope-export":1}', null],
+  ['damaged.properties', 'Welcome\n{"zooscope-export":1}', null],
+  ['a.json', '{"a": 1}', null],
+  ['a.txt', 'a:\n  b: 1', null],
+])('the format of %s is inferred only from its name, and never for an export', async (name, text, format) => {
+  expect(await inferConfigFormat({ ...createInMemoryExportInput(encodeUtf8(text), 4096), name })).toBe(format);
+});
+
 const DEEP_KEYS = Array.from({ length: 10_000 }, (_, n) => `k${n}${'.a'.repeat(10)}=1`);
 const ALIAS_BOMB = Array.from(
   { length: 30 },
@@ -157,7 +185,13 @@ const ALIAS_BOMB = Array.from(
 );
 
 test.each<[string, ConfigFormat, string | Uint8Array, string]>([
-  ['a slash', 'yaml', 'a: 1\ncors:\n  "[/api/**]": x', 'line 3: the key cors[/api/**] contains a slash'],
+  ['an unclosed quote', 'yaml', 'a: 1\nb: "x\nc: 1\nd: 2\n', 'line 2: invalid YAML'],
+  ['a quote that another value closes', 'yaml', 'a: 1\nb: "x\nc: "y"\n', 'line 2: invalid YAML'],
+  ['an unclosed bracket', 'yaml', 'a: 1\nb: [x,\nc\n', 'line 2: invalid YAML'],
+  ['a separator in quotes', 'yaml', 'a: "x\n---\ny"', 'invalid YAML'],
+  ['a reserved character', 'yaml', 'a: @x', 'invalid YAML'],
+  ['a placeholder as a key', 'yaml', '@x@: 1', 'the key @x@ has a placeholder'],
+  ['a platform condition', 'yaml', 'a: 1\n---\nspring.config.activate.on-cloud-platform: kubernetes', 'Choose one'],
   ['a forbidden character', 'json', '{\n"a😀": 1}', 'line 2: the key a😀 cannot be a znode'],
   ['a relative name', 'properties', '..=1', 'line 1: the key .. cannot be a znode'],
   ['an empty key', 'yaml', '"": 1', 'a name is empty'],

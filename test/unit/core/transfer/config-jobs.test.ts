@@ -1,71 +1,18 @@
 /** Imports, compares and exports configuration files. */
 
 import { describe, expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
-import type { JobOptions, JobSpec, SubtreeRef } from '#core/transfer/api.ts';
-import { CONFIG_FORMATS, type ConfigFormat } from '#core/model/config-formats.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { CONFIG_FORMATS } from '#core/model/config-formats.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { ConfigFileWriter } from '#core/transfer/config-files/config-writer.ts';
 import { MAX_CONFIG_FILE_BYTES, MAX_CONFIG_ZNODES } from '#core/transfer/config-files/keys.ts';
 import { createThirdPartyZnodeRecord } from '#core/transfer/third-party/node-sorter.ts';
 import { createRandomConfigTree } from '#test/support/config-samples.ts';
 import { pickValueForRegularOrSoakRun } from '#test/support/soak.ts';
-import {
-  createExportFileSubtreeRef,
-  createLiveEnsembleSubtreeRef,
-  createSeededRandom,
-  FakeTransferEnsemble,
-  MemoryAppendLog,
-  MemoryExportFile,
-  runTransferJob,
-  startTransferJob,
-} from './engine-helpers.ts';
-import { createInMemoryExportInput } from './memory-export.ts';
+import { createApp, listDifferences, PRIVATE, toFile } from './config-app.ts';
+import { MemoryAppendLog, runTransferJob, startTransferJob } from './engine-helpers.ts';
 
-const ALICE = { scheme: 'digest', id: 'alice:hash' };
-const PRIVATE = [{ perms: 31, id: ALICE }];
 const BATCHES = Array.from({ length: pickValueForRegularOrSoakRun({ regular: 1, soak: 20 }) }, (_, index) => index);
-type WriteSpec = Extract<JobSpec, { kind: 'write' }>;
-
-function createApp(znodes: Iterable<readonly [string, string | Uint8Array | null]> = []) {
-  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
-  ensemble.put('/app', '');
-  for (const [path, data] of znodes) ensemble.put(`/app/${path}`, data);
-  const at = (path = '/app') => createLiveEnsembleSubtreeRef(ensemble.source({ ids: [ALICE] }), path);
-  const toImport = (from: SubtreeRef, spec: Partial<WriteSpec> = {}): WriteSpec => ({
-    ...{ kind: 'write', from, to: at(), policy: 'overwrite', removeExtra: false, only: null },
-    ...spec,
-  });
-  return {
-    ensemble,
-    at,
-    toImport,
-    import: (from: SubtreeRef, spec?: Partial<WriteSpec>) => runTransferJob(toImport(from, spec)),
-    async export(format: ConfigFormat, options: Partial<JobOptions> = {}, prefersAscii = false) {
-      const to = Object.assign(new MemoryExportFile(), { prefersAscii });
-      const run = await runTransferJob({ kind: 'export', from: at(), to, format }, options);
-      return { ...run, text: decodeUtf8(to.bytes) };
-    },
-    read(root = '/app'): Record<string, string | null> {
-      const below = [...ensemble.nodes].filter(([path]) => path.startsWith(`${root}/`));
-      return Object.fromEntries(
-        below.map(([path, { data }]) => [path.slice(root.length + 1), data && decodeUtf8(data)]),
-      );
-    },
-  };
-}
-
-const toFile = (format: ConfigFormat, text: string, below = '', document?: number): SubtreeRef =>
-  createExportFileSubtreeRef(
-    { ...createInMemoryExportInput(encodeUtf8(text), 4096), config: { format, document } },
-    below,
-  );
-
-async function listDifferences(a: SubtreeRef, b: SubtreeRef): Promise<string[]> {
-  const { end, items } = await runTransferJob({ kind: 'compare', a, b });
-  expect(end.failure).toBeNull();
-  return items.flatMap(({ action, path }) => (action === 'same' ? [] : `${action} ${path}`));
-}
 
 describe.each(CONFIG_FORMATS)('%s', (format) => {
   test.each(BATCHES)('random trees survive an export and an import (batch %i)', async (batch) => {
@@ -251,14 +198,14 @@ test('an empty parent that an interrupted import has created does not take over 
 
 test('an interrupted import resumes, but not with another document', async () => {
   const keys = Array.from({ length: 600 }, (_, index) => `g${index % 7}.k${index}`);
-  const text = `${keys.map((key) => `${key}=é`).join('\n')}\n#---\nother=1`;
+  const text = `${keys.map((key) => `${key}: no`).join('\n')}\n---\nother: 1`;
   const app = createApp();
   const log = new MemoryAppendLog();
-  const spec = app.toImport(toFile('properties', text, '', 1));
+  const spec = app.toImport(toFile('yaml', text, '', 1));
   const { job } = startTransferJob(spec, { nodesPerSecondMax: 2_000 }, { log });
   app.ensemble.after = () => void (app.ensemble.nodes.size > 200 && job.cancel());
   expect((await job.run()).state).toBe('cancelled');
-  const other = await runTransferJob(app.toImport(toFile('properties', text, '', 2)), {}, { log });
+  const other = await runTransferJob(app.toImport(toFile('yaml', text, '', 2)), {}, { log });
   expect(other.end.failure?.code).toBe('LogMismatch');
   const { end } = await runTransferJob(spec, {}, { log });
   expect(end.warnings).toMatchObject([{ kind: 'keptAsTyped', count: 600 }]);

@@ -211,7 +211,7 @@ test('the help of each transfer command lists the exit codes', () => {
 
 test('--format reads each file as a configuration file, except an export', () => {
   const config = { format: 'yaml', document: 2 };
-  const options = ['--format', 'yaml', '--document', '2'];
+  const options = ['--format', 'yml', '--document', '2'];
   expect(parseTask('import', 'a.yml', 'a:1', '/x', ...options)).toMatchObject({ from: { file: 'a.yml', config } });
   expect(parseTask('diff', 'a.jsonl.gz', 'a.yml', ...options)).toStrictEqual({
     verb: 'diff',
@@ -221,7 +221,10 @@ test('--format reads each file as a configuration file, except an export', () =>
 });
 
 test.each([
-  ['import a.yml a:1 /x --document 2', '--document requires --format'],
+  ['import a.txt a:1 /x --document 2', '--document requires --format'],
+  ['import a.yml a:1 /x --trim-lists', '--trim-lists requires --policy overwrite'],
+  ['import a.jsonl a:1 /x --trim-lists --policy overwrite', '--trim-lists requires --format'],
+  ['import a.yml a:1 /x --format toml', 'yaml, properties, json'],
   ['import a.yml a:1 /x --format yaml --document 0', 'starting at 1'],
   ['diff a:1 /x b:1 /x --format json', '--format requires a configuration file'],
   ['export a:1 /x -o a.yml --format yaml --consistent', '--consistent cannot be used with --format yaml'],

@@ -20,11 +20,7 @@ async function runImport(options: readonly string[], stored: object, answer?: st
     'app.yml': 'port: 1\ndb:\n  user: shop\n',
   });
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
-  const command = parseCliArguments(
-    ['import', join(home, 'app.yml'), 'a:1', '/app', '--format', 'yaml', ...options],
-    '1',
-    {},
-  );
+  const command = parseCliArguments(['import', join(home, 'app.yml'), 'a:1', '/app', ...options], '1', {});
   if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
   const seen = { out: '', err: '', asked: '' };
   const output = {

@@ -1,0 +1,110 @@
+/** Fits the lists and keys of a configuration file to an existing target. */
+
+import { describe, expect, test } from 'vitest';
+import { createApp, listDifferences, PRIVATE, toFile } from './config-app.ts';
+import { MemoryAppendLog, runTransferJob, startTransferJob } from './engine-helpers.ts';
+
+const createWith = (...paths: string[]) => createApp(paths.map((path) => [path, 'old']));
+const listPaths = (app: ReturnType<typeof createApp>) => Object.keys(app.read()).sort();
+
+describe('a list', () => {
+  test.each([
+    ['a: [ann, bob]', ['a[0]', 'a[1]', 'ab[2]', 'other'], ['a[2]']],
+    ['a: []', ['other'], ['a[0]', 'a[1]']],
+    ['a: [x]', ['other'], ['a']],
+    ['a: [x]', ['a', 'a/child'], []],
+    ['a: [{n: 1}]', ['a[0]', 'a[0]/n'], ['a[0]/role', 'a[1]', 'a[1]/n']],
+    ['x.a: [1]', ['x', 'x/other', 'x.a[0]'], ['x/a[1]']],
+    ['a: {0: x}', ['a[0]', 'a[1]'], []],
+    ['a[404]: x', ['a[500]'], []],
+  ])('%s keeps %j, and names or trims %j', async (text, kept, leftovers) => {
+    const app = createWith(...kept, ...leftovers);
+    const { end } = await app.import(toFile('yaml', text));
+    expect(end.warnings?.find(({ kind }) => kind === 'leftoverItem')?.paths ?? []).toEqual(
+      leftovers.map((path) => `/app/${path}`),
+    );
+    const before = listPaths(app);
+    expect(before).toEqual(expect.arrayContaining([...kept, ...leftovers]));
+    const trimmed = await app.import(toFile('yaml', text), { trimLists: true });
+    expect(trimmed.end.progress.counts).toMatchObject({ fail: 0, leave: 0 });
+    expect(trimmed.end.warnings?.map(({ kind }) => kind)).not.toContain('leftoverItem');
+    expect(before.filter((path) => !(path in app.read()))).toEqual(leftovers);
+  });
+
+  test('keeps an excluded item, also in a subtree of the file', async () => {
+    const app = createWith('a[0]', 'a[1]', 'a[2]');
+    await runTransferJob(app.toImport(toFile('yaml', 'x: {a: [1]}', 'x'), { trimLists: true }), { exclude: ['/a?1?'] });
+    expect(listPaths(app)).toEqual(['a[0]', 'a[1]']);
+  });
+
+  test('of a partial export has no leftovers', async () => {
+    const app = createWith('a[0]', 'a[1]');
+    const file = toFile('yaml', '# partial export\na: [x]');
+    expect((await app.import(file)).end.warnings).toEqual([]);
+    expect((await app.import(file, { trimLists: true })).end.failure?.message).toContain('omitted');
+  });
+});
+
+describe('a new key', () => {
+  test.each([
+    [['jdbc.url', 'name'], undefined, 'jdbc.user'],
+    [['jdbc.url'], 'nested', 'jdbc/user'],
+    [[], undefined, 'jdbc/user'],
+    [[], 'flat', 'jdbc.user'],
+    [['name'], undefined, 'jdbc/user'],
+    [['jdbc.url', 'log', 'log/level'], undefined, 'jdbc/user'],
+    [['jdbc', 'jdbc/user'], 'flat', 'jdbc/user'],
+  ] as const)('beside %j with the layout %s is %s', async (paths, keys, expected) => {
+    const app = createWith(...paths);
+    await app.import(toFile('properties', 'jdbc.user=new', '', undefined, keys));
+    expect(listPaths(app).filter((path) => app.read()[path] === 'new')).toEqual([expected]);
+  });
+
+  test('stays excluded in a flat target', async () => {
+    const app = createWith('a.b');
+    await runTransferJob(app.toImport(toFile('properties', 'db.key=s\nc.d=1')), { exclude: ['/db'] });
+    expect(listPaths(app)).toEqual(['a.b', 'c.d']);
+  });
+
+  test('goes below the empty parent that an interrupted import has created', async () => {
+    const app = createApp(Object.entries({ 'a.b': '1', c: '' }));
+    await app.import(toFile('yaml', 'a.b: 1\nc: {d: 2}'));
+    expect(listPaths(app)).toEqual(['a.b', 'c', 'c/d']);
+  });
+
+  test('goes below a private parent, and the others stay flat when the job resumes', async () => {
+    const app = createWith('a.b');
+    app.ensemble.put('/app/db', '', PRIVATE);
+    const keys = Array.from({ length: 600 }, (_, index) => `g.k${index}=1`);
+    const spec = app.toImport(toFile('properties', ['a.b=1', 'db.key=s', ...keys].join('\n')));
+    const log = new MemoryAppendLog();
+    const { job } = startTransferJob(spec, { nodesPerSecondMax: 2_000 }, { log });
+    app.ensemble.after = () => void (app.ensemble.nodes.size > 200 && job.cancel());
+    expect((await job.run()).state).toBe('cancelled');
+    await runTransferJob(spec, {}, { log });
+    expect(listPaths(app).filter((path) => path.includes('/'))).toEqual(['db/key']);
+    expect(await listDifferences(spec.from, app.at())).toEqual([]);
+  });
+});
+
+test.each([
+  ['cors:\n  "[/**]": {origins: x, methods: y}', 'line 3: the key cors[/**].methods contains a slash', []],
+  ['info:\n  version: @version@', 'line 3: the key info.version has a placeholder', []],
+  ['info:\n  version: @version@', 'target/classes', ['info', 'info/version']],
+  ['info:\n  version: @version@', '"/info.version"', ['info.version']],
+  ['x:\n  list: [a, @b@, c]', 'the key x.list[1]', []],
+])('%j is refused with a pattern that excludes the key (%s)', async (text, problem, existing) => {
+  const app = createWith('a', ...existing);
+  const before = app.read();
+  const spec = app.toImport(toFile('yaml', `a: "@quoted@"\n${text}`), { removeExtra: true });
+  const message = (await runTransferJob(spec)).end.failure?.message ?? '';
+  expect(message).toContain(problem);
+  expect(app.read()).toEqual(before);
+  const exclude = [/: "([^"]*)"$/.exec(message)![1]!];
+  const { end } = await runTransferJob(spec, { exclude });
+  expect([end.failure, end.progress.leftOut['excluded']]).toEqual([null, 1]);
+  expect(end.warnings?.map(({ kind }) => kind)).not.toContain('unmatchedExclusion');
+  expect(app.read()).toEqual({ ...before, a: '@quoted@' });
+  const compared = await runTransferJob({ kind: 'compare', a: spec.from, b: app.at() }, { exclude });
+  expect(compared.end).toMatchObject({ failure: null, progress: { counts: { create: 0, change: 0, remove: 0 } } });
+});
