@@ -1,6 +1,7 @@
 /** Fits the lists and keys of a configuration file to an existing target. */
 
 import { describe, expect, test } from 'vitest';
+import { PARTIAL_EXPORT_COMMENT } from '#core/transfer/format/layout.ts';
 import { createApp, listDifferences, PRIVATE, toFile } from './config-app.ts';
 import { MemoryAppendLog, runTransferJob, startTransferJob } from './engine-helpers.ts';
 
@@ -39,7 +40,7 @@ describe('a list', () => {
 
   test('of a partial export has no leftovers', async () => {
     const app = createWith('a[0]', 'a[1]');
-    const file = toFile('yaml', '# partial export\na: [x]');
+    const file = toFile('yaml', `${PARTIAL_EXPORT_COMMENT}\na: [x]`);
     expect((await app.import(file)).end.warnings).toEqual([]);
     expect((await app.import(file, { trimLists: true })).end.failure?.message).toContain('omitted');
   });
@@ -70,6 +71,21 @@ describe('a new key', () => {
     const app = createApp(Object.entries({ 'a.b': '1', c: '' }));
     await app.import(toFile('yaml', 'a.b: 1\nc: {d: 2}'));
     expect(listPaths(app)).toEqual(['a.b', 'c', 'c/d']);
+  });
+
+  test.each([
+    [[], 'z/a'],
+    [['a.b'], 'z.a'],
+  ])('beside %j is %s after a checkpoint, when the target looks flat', async (paths, expected) => {
+    const app = createWith(...paths);
+    const keys = Array.from({ length: 1_400 }, (_, index) => `g.k${index}: 1\n`);
+    const spec = app.toImport(toFile('yaml', `${keys.join('')}z: {a: new}`));
+    const log = new MemoryAppendLog();
+    const { job } = startTransferJob(spec, { nodesPerSecondMax: 2_000 }, { log });
+    app.ensemble.after = () => void (app.ensemble.nodes.size > 900 && job.cancel());
+    expect((await job.run()).state).toBe('cancelled');
+    await runTransferJob(spec, {}, { log });
+    expect(app.read()[expected]).toBe('new');
   });
 
   test('goes below a private parent, and the others stay flat when the job resumes', async () => {
