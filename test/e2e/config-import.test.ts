@@ -33,6 +33,7 @@ describeWithPrerequisites(['chromium'], 'the import of application.yml', () => {
     await captureScreenshotVariants(app, page, 'config-import');
     await dialog.getByRole('button', { name: 'Preview' }).click();
     await page.getByText('no longer in the list').waitFor();
+    expect(await page.getByText('Undo may be incomplete').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'config-review');
     await page.getByRole('button', { name: /^Import \d/ }).click();
     await retryUntilPasses(async () =>

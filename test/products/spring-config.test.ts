@@ -1,8 +1,8 @@
 /** Checks that Spring Cloud Zookeeper reads the same properties from znodes as Spring Boot reads from their file. */
 
 import { writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { CONFIG_FORMATS, type ConfigFormat } from '#core/model/config-formats.ts';
 import { spawnCliCommand } from '../interop/transfer/support.ts';
@@ -54,11 +54,7 @@ beforeAll(async () => {
       boms: ['org.springframework.boot:spring-boot-dependencies:3.5.0'],
     },
   );
-  const toolkit = await resolveClasspath(['com.dangdang:config-toolkit:3.3.2-RELEASE']);
-  const classpath = await compileJavaLauncher(
-    libraries + delimiter + toolkit,
-    'test/products/spring-config/ConfigReader.java',
-  );
+  const classpath = await compileJavaLauncher(libraries, 'test/products/spring-config/ConfigReader.java');
   zookeeper = await startApacheStandalone({});
   spring = startCommandDrivenJvm('spring-config', classpath, ['ConfigReader', zookeeper.connectString]);
 });
@@ -135,11 +131,11 @@ it.each(['flat', 'nested'])("unindented quotes and brackets have SnakeYAML's val
 it('Config Toolkit reads flat keys, and a key that is added beside them', async () => {
   await importText('toolkit/db', 'yaml', 'jdbc: { url: db, pool: 5 }', '--keys', 'flat');
   await importText('toolkit/db', 'properties', 'jdbc.user=张三');
-  expect(JSON.parse(await spring.run('toolkit', 'db'))).toEqual({
-    'jdbc.url': 'db',
-    'jdbc.pool': '5',
-    'jdbc.user': '张三',
-  });
+  const libraries = await resolveClasspath(['com.dangdang:config-toolkit:3.3.2-RELEASE']);
+  const classpath = await compileJavaLauncher(libraries, 'test/products/spring-config/ToolkitReader.java');
+  const toolkit = startCommandDrivenJvm('config-toolkit', classpath, ['ToolkitReader', zookeeper.connectString]);
+  onTestFinished(() => toolkit.process.stop('SIGKILL'));
+  expect(await toolkit.run('db')).toBe('{jdbc.pool=5, jdbc.url=db, jdbc.user=张三}');
 });
 
 it('Spring reads the same from an export as from its random znodes', async () => {

@@ -2,8 +2,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import com.dangdang.config.service.zookeeper.ZookeeperConfigGroup;
-import com.dangdang.config.service.zookeeper.ZookeeperConfigProfile;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -31,17 +29,8 @@ public class ConfigReader {
       case "file" -> readFile(words[0]);
       case "znodes" -> toMap(new ZookeeperPropertySource(words[0], curator));
       case "bind" -> bindServers(args[0], words[0]);
-      case "toolkit" -> readGroup(args[0], words[0]);
       default -> throw new IllegalArgumentException("Unknown command: " + command);
     }));
-  }
-
-  /** Reads the keys below /config/toolkit/GROUP with Config Toolkit. */
-  private static Map<String, String> readGroup(String connectString, String name) {
-    ZookeeperConfigProfile profile = new ZookeeperConfigProfile(connectString, "/config", "toolkit");
-    try (ZookeeperConfigGroup group = new ZookeeperConfigGroup(profile, name)) {
-      return new TreeMap<>(group);
-    }
   }
 
   /** Spring reads a JSON file with its YAML loader. */

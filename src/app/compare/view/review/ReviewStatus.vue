@@ -60,7 +60,9 @@ const hidesModes = computed(() => {
 const isUndoable = computed(
   () =>
     preview.job.warnings?.some(({ kind }) => kind === 'undoLimit') !== true &&
-    selectedRows.every(({ warnings = [] }) => warnings.every((kind) => needsExplicitSelection([kind]))),
+    selectedRows.every(({ warnings = [] }) =>
+      warnings.every((kind) => kind === 'leftoverItem' || needsExplicitSelection([kind])),
+    ),
 );
 </script>
 

@@ -150,7 +150,7 @@ export const jobsMessages = {
       'The data of {n} {n|znode is erased, because its folder has|znodes is erased, because their folders have} no zknode.data: {paths}.',
     unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
     leftoverItem:
-      'The lists in the file no longer have {n} {n|znode|znodes}, which applications can read until deleted: {paths}.',
+      '{n} {n|znode is|znodes are} no longer in the file’s lists. Applications can still read any that you keep: {paths}.',
     flatKeys: 'New keys are flat, like the existing keys of {paths}.',
     keptAsTyped:
       '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',
