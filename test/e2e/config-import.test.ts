@@ -37,7 +37,12 @@ describeWithPrerequisites(['chromium'], 'the import of application.yml', () => {
     await captureScreenshotVariants(app, page, 'config-review');
     await page.getByRole('button', { name: /^Import \d/ }).click();
     await retryUntilPasses(async () =>
-      expect((await other.children('/shop')).toSorted()).toEqual(['admins[0]', 'admins[1]', 'jdbc.url', 'jdbc.user']),
+      expect([...(await other.getChildren('/shop')).children].toSorted()).toEqual([
+        'admins[0]',
+        'admins[1]',
+        'jdbc.url',
+        'jdbc.user',
+      ]),
     );
   });
 });

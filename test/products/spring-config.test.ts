@@ -1,7 +1,10 @@
 /** Checks that Spring Cloud Zookeeper reads the same properties from znodes as Spring Boot reads from their file. */
 
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { CONFIG_FORMATS, type ConfigFormat } from '#core/model/config-formats.ts';
@@ -133,7 +136,15 @@ it('Config Toolkit reads flat keys, and a key that is added beside them', async 
   await importText('toolkit/db', 'properties', 'jdbc.user=张三');
   const libraries = await resolveClasspath(['com.dangdang:config-toolkit:3.3.2-RELEASE']);
   const classpath = await compileJavaLauncher(libraries, 'test/products/spring-config/ToolkitReader.java');
-  const toolkit = startCommandDrivenJvm('config-toolkit', classpath, ['ToolkitReader', zookeeper.connectString]);
+  // Config Toolkit adds its connection listener after it starts to connect, and hangs if the server replies first.
+  const port = Number(zookeeper.connectString.split(':')[1]);
+  const relay = createServer(
+    (socket) => void setTimeout(() => pipeline(socket, connect(port, '127.0.0.1'), socket, () => undefined), 3_000),
+  );
+  await once(relay.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void relay.close());
+  const address = `127.0.0.1:${(relay.address() as AddressInfo).port}`;
+  const toolkit = startCommandDrivenJvm('config-toolkit', classpath, ['ToolkitReader', address]);
   onTestFinished(() => toolkit.process.stop('SIGKILL'));
   expect(await toolkit.run('db')).toBe('{jdbc.pool=5, jdbc.url=db, jdbc.user=张三}');
 });
