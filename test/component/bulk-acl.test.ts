@@ -34,7 +34,7 @@ test('a digest user that was typed but not added keeps the dialog from writing',
   create('/a', 'world:anyone:cdrwa');
   await showDialog({ kind: 'changeAcls', connectionId, paths: ['/a'] });
   await click(/write perm/i);
-  await click(/digest user/i);
+  await click('Add user…');
   await fill('User', 'ann');
   await click('Change 1 znode');
   await waitForText('Add this user, or cancel');

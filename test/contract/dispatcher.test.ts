@@ -294,6 +294,7 @@ describe('events', () => {
       'questions.changed',
       'search.progress',
       'sessions.progress',
+      'sharing.changed',
       'snapshots.changed',
       'subscriptions.polling',
       'subscriptions.values',

@@ -13,8 +13,8 @@ export interface ErrorPageContent {
 }
 
 const SIGN_IN_HELP = [
-  'Open the URL that Zooscope printed in the terminal. Its access token changes at each start. If Zooscope was started with a fixed token, add ?token= and that token to the URL.',
-  '请打开 Zooscope 在终端中输出的地址。地址中的访问令牌每次启动都会更换。如果启动时指定了固定令牌，请在地址后加上 ?token= 和该令牌。',
+  'Open the URL that Zooscope printed in the terminal. Its access token changes at each start. If Zooscope was started with a fixed token, add ?token= and that token to the URL. If a colleague sent you this link, open your team’s link with the token first.',
+  '请打开 Zooscope 在终端中输出的地址。地址中的访问令牌每次启动都会更换。如果启动时指定了固定令牌，请在地址后加上 ?token= 和该令牌。如果此链接来自同事，请先打开团队带令牌的链接。',
 ] as const;
 
 /** Returns a complete HTML page that has no scripts and loads no resources. */

@@ -15,6 +15,9 @@ import { pickAndReadLocalFile, saveLocalFileOrShowError } from '../../shared/vie
 import { getTextFormatter } from './use-text-layout.ts';
 import type { ValueEditorModel } from './use-value-editor-model.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
+import { isViewer } from '../../shared/view/base/viewer.ts';
+
+const VIEWER_ITEMS = new Set(['layers', 'download', 'saveContent']);
 
 interface DataMenuOptions {
   readonly doc: Readonly<Ref<NodeEditorState>>;
@@ -30,7 +33,7 @@ interface DataMenuOptions {
 export function useDataTabMenu(options: DataMenuOptions): ComputedRef<MenuItem[]> {
   const { t } = useText();
   const { layerBar } = options;
-  return computed<MenuItem[]>(() => [
+  const items = computed<MenuItem[]>(() => [
     ...createFormatItems(options),
     ...createClearItems(options),
     { kind: 'separator', id: 's1' },
@@ -39,6 +42,7 @@ export function useDataTabMenu(options: DataMenuOptions): ComputedRef<MenuItem[]
     { kind: 'separator', id: 's2' },
     ...createFileItems(options),
   ]);
+  return isViewer() ? computed(() => items.value.filter(({ id }) => VIEWER_ITEMS.has(id))) : items;
 }
 
 function createFormatItems({ view, readOnly }: DataMenuOptions): MenuItem[] {

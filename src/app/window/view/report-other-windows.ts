@@ -46,7 +46,12 @@ export function reportOtherWindows(): void {
   connections.closed.endedElsewhere.on(({ connectionId, name, profileId }) => {
     const edits = listEdits(connectionId);
     // Stopping or deleting a local ensemble closes its connection, and says so itself.
-    if (profiles.byId(profileId)?.labId == null || edits.length > 0) warn(t('workbench.elsewhere.ended', { name }));
+    if (profiles.byId(profileId)?.labId == null || edits.length > 0) {
+      const toastId = warn(t('workbench.elsewhere.ended', { name }));
+      const isReopened = (): boolean =>
+        connections.list.some((each) => each.profileId === profileId && each.connectionId !== connectionId);
+      watch(isReopened, () => toasts.dismiss(toastId), { once: true });
+    }
     for (const { path, data } of edits) {
       const bytes = data ?? new Uint8Array();
       const run = (): void => void copy(decodeValueAsText(bytes).text ?? toHex(bytes));

@@ -3,7 +3,7 @@
 export const spaceUsageTexts = {
   measuring: 'Measuring…',
   total: '{size} in {n} {n|znode|znodes}',
-  atLeast: 'At least {size} in {n} {n|znode|znodes}',
+  atLeast: 'About {size} in {n} {n|znode|znodes}, plus the unknown parts',
   about: 'About {size} in {n} {n|znode|znodes}',
   estimated: 'Estimated from a sample of {n} {n|znode|znodes}. A few large znodes can distort the result.',
   notYet: 'Not measured yet',

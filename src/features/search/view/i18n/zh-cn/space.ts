@@ -6,7 +6,7 @@ import type { TranslationOf } from '#app/shared/view/i18n/message-types.ts';
 export const spaceUsageTexts: TranslationOf<typeof en.spaceUsageTexts> = {
   measuring: '正在统计…',
   total: '{n} 个节点，共 {size}',
-  atLeast: '至少 {n} 个节点，至少 {size}',
+  atLeast: '约 {n} 个节点，共约 {size}，另有未知部分',
   about: '约 {n} 个节点，共约 {size}',
   estimated: '根据 {n} 个抽样节点估算。个别大节点可能导致结果偏差较大。',
   notYet: '尚未统计',
