@@ -139,12 +139,12 @@ describeWithPrerequisites(PREREQUISITES, 'on the tight rig', () => {
 describeWithPrerequisites(PREREQUISITES, 'with a list that the server cannot send', () => {
   const monitor = new HarmMonitor(UNLISTABLE_LOCKS);
 
-  test.each([...rows.SURVEY_CLI_ROWS, ['du RIG / --sample', /unknown +at least 150,0.*leaked[^]*size unknown\n/] as const])(
-    '%s does no harm',
-    async (command, output) => {
-      await monitor.check(command, async () => (await run(monitor.rig, command)).expectOutput(output));
-    },
-  );
+  test.each([
+    ...rows.SURVEY_CLI_ROWS,
+    ['du RIG / --sample', /unknown +at least 150,0.*leaked[^]*size unknown\n/] as const,
+  ])('%s does no harm', async (command, output) => {
+    await monitor.check(command, async () => (await run(monitor.rig, command)).expectOutput(output));
+  });
 
   test('only a request for the list kills the server', async () => {
     await monitor.checkAllServers();

@@ -7,6 +7,8 @@ import { UsageError } from '#core/model/errors.ts';
 import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
 import type { ConnectionProfile, ConnectionState } from '#app/connections/contract/connections.ts';
 import type { ViewerAccess } from '#app/backend/service/viewer-services.ts';
+// No other Node code imports this contract, which adds its call to the call types.
+import type {} from '#features/overview/contract.ts';
 
 const SEARCH_NODES_PER_SECOND = 2_000;
 

@@ -2,10 +2,10 @@
 /** Renders the dialogs that unlock and configure password storage, on top of any other dialog. */
 import { defineAsyncComponent } from 'vue';
 import { usePasswordStorageStore } from './stores/password-storage.ts';
-import PasswordStorageDialog from './PasswordStorageDialog.vue';
 import UnlockPasswordsDialog from './UnlockPasswordsDialog.vue';
 
 const KeychainWaitDialog = defineAsyncComponent(() => import('./KeychainWaitDialog.vue'));
+const PasswordStorageDialog = defineAsyncComponent(() => import('./PasswordStorageDialog.vue'));
 const passwordStorage = usePasswordStorageStore();
 </script>
 

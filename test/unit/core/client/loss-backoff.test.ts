@@ -14,7 +14,8 @@ test('in random sequences, only a server that goes down twice, or beside another
     const random = createSeededRandom(seed);
     const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)]!;
     const backoff = new LossBackoff(nodeJsClock);
-    const [down, crashed] = [new Set<string>(), new Set<string>()];
+    const down = new Set<string>();
+    const crashed = new Set<string>();
     let state: 'serving' | 'notServing' | 'silent' = 'serving';
     const probe = (name: string) => Promise.resolve(state !== 'silent' && down.has(name) ? ('closed' as const) : state);
     let mustPause = false;

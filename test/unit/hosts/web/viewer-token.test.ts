@@ -18,7 +18,8 @@ const VIEWER = 'viewer-31b7e9a4c6d2058f';
 async function start(token = OWNER, viewerToken: string | null = VIEWER) {
   const folder = createTemporaryDirectory();
   writeFileSync(join(folder, 'index.html'), '<!doctype html>');
-  const [forOwner, forViewer] = [vi.fn(createFakeDispatchers().open), vi.fn(createFakeDispatchers().open)];
+  const forOwner = vi.fn(createFakeDispatchers().open);
+  const forViewer = vi.fn(createFakeDispatchers().open);
   const viewers = viewerToken === null ? undefined : { token: viewerToken, createDispatcher: forViewer };
   const host = await startWebHost({
     createDispatcher: forOwner,
@@ -63,7 +64,8 @@ test('of all routes, a viewer gets only the page and the checks', async () => {
 
 test('each token reaches its own backend, and their credentials cannot be mixed', async () => {
   const { connect, logIn } = await start();
-  const [owner, viewer] = [await logIn(OWNER), await logIn(VIEWER)];
+  const owner = await logIn(OWNER);
+  const viewer = await logIn(VIEWER);
   expect(JSON.stringify([owner, viewer])).not.toMatch(/8f2c61d0|31b7e9a4/);
   expect([await connect(owner), await connect(viewer)]).toEqual(['owner', 'viewer']);
   expect([await connect({ ...owner, key: viewer.key }), await connect({ ...viewer, key: owner.key })]).toEqual([
@@ -79,7 +81,8 @@ test.each([
   [VIEWER, OWNER, ['', '']],
 ])('after a restart with the tokens %s and %s, the browsers reach %j', async (token, viewerToken, expected) => {
   const { host, logIn } = await start();
-  const [owner, viewer] = [await logIn(OWNER), await logIn(VIEWER)];
+  const owner = await logIn(OWNER);
+  const viewer = await logIn(VIEWER);
   const next = await start(token, viewerToken);
   const move = ({ cookie, key }: WebHostCredentials) => ({
     key,

@@ -4,7 +4,6 @@ import { defineAsyncComponent } from 'vue';
 import RemoveConnectionDialog from '#app/connections/view/RemoveConnectionDialog.vue';
 import ConfirmTransferDialog from '#app/explorer/view/dialogs/ConfirmTransferDialog.vue';
 import CreateNodeDialog from '#app/explorer/view/dialogs/CreateNodeDialog.vue';
-import DeleteNodeDialog from '#app/explorer/view/dialogs/DeleteNodeDialog.vue';
 import RenameNodeDialog from '#app/explorer/view/dialogs/RenameNodeDialog.vue';
 import { dialogTitleSlot, registerDialog } from '#app/shared/view/stores/dialogs.ts';
 import MaskQuestionDialog from '#app/values/view/MaskQuestionDialog.vue';
@@ -15,6 +14,7 @@ import DialogConnectionBadge from './DialogConnectionBadge.vue';
 import OpenFileDialog from './OpenFileDialog.vue';
 
 const AboutDialog = defineAsyncComponent(() => import('#app/help/view/AboutDialog.vue'));
+const DeleteNodeDialog = defineAsyncComponent(() => import('#app/explorer/view/dialogs/DeleteNodeDialog.vue'));
 const EndSessionDialog = defineAsyncComponent(() => import('./EndSessionDialog.vue'));
 const ManualDialog = defineAsyncComponent(() => import('#app/help/view/ManualDialog.vue'));
 const CustomFormatsDialog = defineAsyncComponent(() => import('#app/explorer/view/dialogs/CustomFormatsDialog.vue'));
