@@ -297,7 +297,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
   });
 
   test('the Overview offers a large report with its size, and reads it after a click', async () => {
-    const states = Array.from({ length: 8 }, (_, at) =>
+    const states = Array.from({ length: 10 }, (_, at) =>
       Object.entries(createSolrCollectionTree(`c${at}`, 'lost', [[1, 'active']])),
     ).flat();
     const tree = { ...HEALTHY_PRODUCT_TREES.kafka, ...HEALTHY_PRODUCT_TREES.solr, ...Object.fromEntries(states) };
@@ -308,16 +308,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await page.getByText('The Solr report is too large to read automatically').waitFor();
     await captureScreenshotVariants(app, page, 'overview-offer');
     expect(await findAxeViolations(page)).toEqual([]);
-    await page.getByRole('button', { name: /^Read report \(at least 4\.4/ }).click();
+    await page.getByRole('button', { name: /^Read report \(at least 5\.5/ }).click();
     await page.getByText(/^The configsets of collections/).waitFor();
     await openApplication(page, 'Solr');
     await view(page, 'Solr')
-      .getByRole('button', { name: /^Read report \(4\.4/ })
+      .getByRole('button', { name: /^Read report \(5\.5/ })
       .waitFor();
     await captureScreenshotVariants(app, page, 'lens-offer');
   });
 
-  test('ignores look-alike trees, detects a large product at an unusual path from its znode, and reads it fully on request', async () => {
+  test('ignores look-alike trees, detects a large product at an unusual path from its znode, and reads it at once on Refresh', async () => {
     const large = {
       ...HEALTHY_PRODUCT_TREES.kafka,
       ...createKafkaTopicTree(
@@ -338,10 +338,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await captureScreenshotVariants(app, page, 'lens-none');
     await navigateToNode(page, '/eu/kafka/controller_epoch');
     await openApplication(page, 'Kafka');
-    await view(page, 'Kafka').getByText('The Kafka report is too large to read automatically').waitFor();
+    await view(page, 'Kafka').getByText('The Kafka report is being read slowly').waitFor();
     await captureScreenshotVariants(app, page, 'lens-partly');
     await view(page, 'Kafka')
-      .getByRole('button', { name: /^Read report \(at least/ })
+      .getByRole('button', { name: /^Refresh/ })
       .click();
     await getViewSummary(page, 'All 5,104 partitions have a leader').waitFor();
     await page.getByRole('searchbox', { name: 'Filter tables' }).fill('RETENTION');

@@ -328,7 +328,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     rig.link.configure({ roundTripMs: 600 });
     await clickTreeRowMenuItem(page, '/config/orders', 'Take snapshot');
     await doubleClickEditorText(getZnodeDetailPane(page, XML), '45');
-    await page.locator('.toast.success').getByRole('button', { name: 'Add name…' }).waitFor({ timeout: 60_000 });
+    // The server hides the ACLs' hashes from this user, which is a note and not a warning.
+    await page.locator('.toast.info').getByRole('button', { name: 'Add name…' }).waitFor({ timeout: 60_000 });
     rig.link.configure({ roundTripMs: 100 });
     await waitForEditorFocus();
     await click('Earlier snapshots');

@@ -138,6 +138,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'znode nam
     await checkView('services', getView('Services'));
     await checkTraffic(page, suite.server.dataDir);
 
+    // Only a subtree needs the typed name.
+    await suite.other.run('zk.create(args)', `${path}/child`);
     await getTreeRow(page, path).click();
     await page.keyboard.press('Delete');
     await dialog.getByRole('textbox').fill(ADDRESS);

@@ -127,7 +127,9 @@ const selectionActions = computed(() =>
   getBulkCommands(connectionId, [...selection.value.names].sort(), blocksWrites.value, () => ({
     ...toBulkEditSelection(executedFilter.value, search.hits),
     filterPreview: search.filterPreview,
-  })),
+  }))
+    // Read-only alone does not disable Delete, because its confirmation can allow writes.
+    .map((action) => (action.danger && search.nearMiss !== null ? { ...action, disabled: true } : action)),
 );
 const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
 
