@@ -161,7 +161,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Imported folder, third-party export, or edited export that needs sorting':
     formatMebibytes(MAX_IN_MEMORY_EXPORT_BYTES),
   'Znodes read by a path rule': formatNumber(MAX_NODES_PER_PATH_RULE),
-  'Children of wide parents that a path rule lists': formatNumber(HUGE_LIST_CHILDREN),
+  'Children of a znode that a path rule lists': `${formatNumber(HUGE_LIST_CHILDREN)} at its own path, ${formatNumber(WIDE_PARENT_CHILDREN)} below it`,
   'Children of a znode that a watch lists': formatNumber(WIDE_PARENT_CHILDREN),
   'Alert rules': `${formatNumber(MAX_RULES_FILE_BYTES)} bytes, ${MAX_PATH_ALERT_RULES} path rules, ${MAX_ALERT_RECEIVERS} webhooks, ${MAX_ALERT_RECEIVERS} commands`,
   'Health events per connection': formatNumber(MAX_HEALTH_EVENTS),

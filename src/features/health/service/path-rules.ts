@@ -14,7 +14,7 @@ import { createReadAccount } from '#core/client/read-policy.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { clientMessages } from '#core/messages/client.ts';
 import { formatCount } from '#core/base/units.ts';
-import { HUGE_LIST_CHILDREN, isWideParent } from '#core/model/read-cost.ts';
+import { HUGE_LIST_CHILDREN, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { PathAlertRule } from '../core/rules/rules.ts';
@@ -139,8 +139,8 @@ async function scanForRule(
  * Restricts a scan to the znodes that the alert rule covers: only direct children, unless the rule is `deep`. The test
  * znodes of the write probe are always skipped.
  *
- * A wide parent has more children than a rule may read. It is listed only if it is the rule's subject, or if paths can
- * rule its children out. Otherwise they would only keep the scan from reaching the rest of the tree.
+ * A wide parent has more children than a rule may read, so it is listed only if it is the rule's own path. The children
+ * of a deeper one would keep the scan from reaching the rest of the tree.
  */
 function restrictToRule(
   scanSource: ScanSource,
@@ -151,15 +151,8 @@ function restrictToRule(
   const counts = (node: string): boolean =>
     (deep || node === path || (!node.includes('/', path.length + 1) && mayMatch(node))) &&
     !getZnodeName(node).startsWith(PROBE_NODE_PREFIX);
-  const wideParents = new Map<string, boolean>();
-  let remainingNames = HUGE_LIST_CHILDREN;
-  const admitList = (node: string, count: number): boolean => {
-    const needsNames = listFilterConditions(filter).some(({ on }) => on === 'path' || node === path);
-    const isListed = needsNames && count <= remainingNames;
-    if (isListed) remainingNames -= count;
-    else onSkipped(node, count);
-    return isListed;
-  };
+  const needsNames = listFilterConditions(filter).length > 0;
+  const skipped = new Set<string>();
   return {
     ...scanSource,
     entries: (root, needs) =>
@@ -168,9 +161,11 @@ function restrictToRule(
         descends(relative, stat) {
           const node = toAbsolutePath(root, relative);
           if ((!deep && node !== path) || needs.descends?.(relative, stat) === false) return false;
-          if (!isWideParent(stat.numChildren)) return true;
-          if (!wideParents.has(node)) wideParents.set(node, admitList(node, stat.numChildren));
-          return wideParents.get(node) === true;
+          if (stat.numChildren <= (node === path && needsNames ? HUGE_LIST_CHILDREN : WIDE_PARENT_CHILDREN))
+            return true;
+          if (!skipped.has(node)) onSkipped(node, stat.numChildren);
+          skipped.add(node);
+          return false;
         },
         within: (relative) => counts(toAbsolutePath(root, relative)) && needs.within?.(relative) !== false,
       }),
