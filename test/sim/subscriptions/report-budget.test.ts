@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
 import { useDetectedApplications } from '#features/lenses/view/detected-applications.ts';
+import { listReportLimits } from '#features/lenses/view/report-offer.ts';
 import { useLensesStore } from '#features/lenses/view/store.ts';
 import {
   listFollowedProducts,
@@ -84,6 +85,16 @@ test('a report of 4 MB is read once, within the budget and without a button', as
   }
   expect([getState().report?.whole, listTitles()]).toEqual([true, []]);
   expect(network.receivedBytes).toBeLessThan(4_500_000);
+});
+
+test('a sample that stays on screen after Stop is marked as incomplete', async () => {
+  const { world, connectionId, getState } = await showOverview(createSolr(40, 100_000));
+  expect([getState().report?.whole, listReportLimits(getState())]).toEqual([false, []]);
+  void useLensesStore().read(connectionId, SOLR);
+  getState().running?.abort();
+  await world.advance(1_000);
+  expect(getState()).toMatchObject({ lastRead: undefined, withheld: null, running: null });
+  expect(listReportLimits(getState())).not.toEqual([]);
 });
 
 test('Refresh reads 10 MB of all reports at once, and the rest within the budget', async () => {

@@ -28,7 +28,7 @@ import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import { lensReportToolbarSlot } from './extensions.ts';
 import LensFindingDetail from './LensFindingDetail.vue';
 import { formatLensCell, localizeLensText } from './lens-text.ts';
-import { describeSampleOrigin, describeWithheldReport } from './report-offer.ts';
+import { describeSampleOrigin, describeWithheldReport, listReportLimits } from './report-offer.ts';
 import { findSameRow } from './same-row.ts';
 import LensSourceLinks from './LensSourceLinks.vue';
 import LensReportTable from './LensReportTable.vue';
@@ -54,8 +54,7 @@ const isStale = computed(
       ? reportState.value.hasChanged || !isConnected.value
       : !follower.value?.isCurrent.value && subscription.value?.status.value !== 'loading'),
 );
-/** Unreadable znodes have their own finding. */
-const limits = computed(() => reportState.value.lastRead?.incomplete.filter(({ kind }) => kind === 'limit') ?? []);
+const limits = computed(() => listReportLimits(reportState.value));
 const name = computed(() => localizeLensText(lenses.getProductTitle(connectionId, productRef.value)));
 const offer = computed(() => {
   const { withheld } = reportState.value;
@@ -101,11 +100,8 @@ const rowTitle = computed(() => {
     : localizeLensText(selectedRow.value?.table.title ?? '');
 });
 
-function describeFinding(code: string, text: LocalizedText): string {
-  // Without an earlier report, the notice above the findings says what is missing.
-  const origin = reportState.value.lastRead && describeSampleOrigin(reportState.value, code);
-  return joinText(origin ?? '', localizeLensText(text));
-}
+const describeFinding = (code: string, text: LocalizedText): string =>
+  joinText(describeSampleOrigin(reportState.value, code) ?? '', localizeLensText(text));
 
 const read = (all?: boolean): void => void lenses.read(connectionId, productRef.value, all);
 const open = (path: string): void => lenses.showNode(connectionId, path);

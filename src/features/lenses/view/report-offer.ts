@@ -2,6 +2,7 @@
 
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
+import type { IncompleteReasons } from '#core/model/completeness.ts';
 import type { WithheldReport } from '../contract.ts';
 import type { LensReportState } from './report-follower.ts';
 import { isViewer } from '#app/shared/view/base/viewer.ts';
@@ -10,6 +11,15 @@ import { isViewer } from '#app/shared/view/base/viewer.ts';
 export function describeSampleOrigin({ report, sample }: LensReportState, code: string): string | null {
   if (!sample?.findings.some((each) => each.code === code && report?.findings.includes(each))) return null;
   return useText().t('lenses.sampled', { time: useFormat().time(sample.atMs) });
+}
+
+/**
+ * Returns the limits that the shown tables have reached. Unreadable znodes have their own finding, and so has a sample
+ * while the report is withheld.
+ */
+export function listReportLimits({ lastRead, report, withheld }: LensReportState): IncompleteReasons {
+  const shown = lastRead ?? (withheld === null ? report : null);
+  return shown?.incomplete.filter(({ kind }) => kind === 'limit') ?? [];
 }
 
 /** @param isRead Whether the whole report is already shown, so that only its updates are withheld. */

@@ -63,7 +63,7 @@ export const kafkaLens: Lens = {
       headline: buildHeadline(cluster, tree),
       findings: findKafkaProblems(cluster, tree),
       answers: buildAnswers(cluster),
-      tables: buildTables(cluster, tree.reader.price.isExceeded || tree.reader.isSample),
+      tables: buildTables(cluster, tree.reader),
     };
   },
 };
@@ -150,7 +150,8 @@ function getReplicaSyncState(
   return isr.includes(broker) ? 'inSync' : 'behind';
 }
 
-function buildTables(cluster: KafkaClusterState, isWithheld: boolean): LensTable[] {
+function buildTables(cluster: KafkaClusterState, { isSample, price }: LensTree['reader']): LensTable[] {
+  const isWithheld = isSample || price.isExceeded;
   const partitionsByTopic = groupByKeys(cluster.partitions, ({ topic }) => topic);
   const deleted = new Set(cluster.deletions.map(({ name }) => name));
   const settings = cluster.overrides.flatMap(({ entity, path, config }) =>
@@ -170,7 +171,7 @@ function buildTables(cluster: KafkaClusterState, isWithheld: boolean): LensTable
           client: owner?.address,
           ageMs: node?.ageMs,
           leads: isWithheld ? null : holds.filter(({ leader }) => leader === name).length,
-          holds: isWithheld && holds.length === 0 ? null : holds.length,
+          holds: isSample || (isWithheld && holds.length === 0) ? null : holds.length,
         },
       };
     }),

@@ -2,6 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { MS_PER_MINUTE } from '#core/base/units.ts';
+import { toLensReportJson } from '#features/lenses/cli/format-lens.ts';
+import { LENS_READ_BUDGETS } from '#features/lenses/core/kit/reader.ts';
 import { listLensProblemCodes } from '#test/support/products/problems.ts';
 import {
   createEphemeralZnodeFixture,
@@ -262,4 +264,15 @@ describe('migration to KRaft', () => {
     expect(report?.headline).toMatchObject({ text: 'The cluster state in ZooKeeper may be out of date' });
     expect(report?.findings[0]).toMatchObject({ code: 'offline', confidence: 'inferred' });
   });
+});
+
+test('a sample of the topics does not count the replicas of a broker', async () => {
+  const topics = Array.from({ length: 60 }, (_, at) => createKafkaTopicTree(`t${at}`, [[[1, 2], 1, [1, 2]]]));
+  const tree = Object.assign({}, HEALTHY_PRODUCT_TREES.kafka, ...topics) as TreeFixture;
+  const countReplicas = async (purpose: 'sample' | 'first') => {
+    const report = await readFixtureReport('kafka', tree, {}, LENS_READ_BUDGETS[purpose]);
+    return toLensReportJson(report!).tables['brokers']?.[0]?.cells['holds'];
+  };
+  expect(await countReplicas('sample')).toBeNull();
+  expect(await countReplicas('first')).toBeGreaterThanOrEqual(60);
 });
