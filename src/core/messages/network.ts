@@ -28,7 +28,9 @@ export const isConnectionRefused = (reason: string): boolean => reason.includes(
 
 /** Returns whether an English failure, also one of a tunnel, says that the attempt reached no host. */
 export const isNetworkSilent = (failure: string): boolean =>
-  /timed out|no response|did not respond|unreachable|network is down|name not found|not resolve/i.test(failure);
+  /timed out|no response|did not respond|unreachable|network is down|name not found|not resolve/i.test(failure) ||
+  // A VPN client that loses its link may remove its address, or block all connections.
+  [networkMessages.addressUnavailable(), networkMessages.forbidden()].some(({ text }) => failure.includes(text));
 
 /**
  * Returns whether a failure says that the server accepted the connection and then dropped it without an explanation. If

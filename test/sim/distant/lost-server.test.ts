@@ -10,6 +10,7 @@ import {
 } from '#core/client/loss-backoff.ts';
 import { GENTLE_PAUSE_MS, RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { Transport } from '#core/client/transport.ts';
+import { networkMessages } from '#core/messages/network.ts';
 import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import {
   createLiveEnsembleSubtreeRef,
@@ -35,8 +36,15 @@ beforeAll(async () => {
   await server.populate(listTreePaths('/large', [VALUES]).slice(1), LARGE_BYTES);
 });
 
+/** The faults on this machine, each with the failure of every connection attempt. */
+const LOCAL_FAILURES = {
+  tunnel: networkMessages.refused(),
+  noAddress: networkMessages.addressUnavailable(),
+  firewall: networkMessages.forbidden(),
+};
+
 /** `server` is the one that the job uses at that moment. */
-type Fault = readonly [kind: 'server' | 'vpn' | 'tunnel', durationMs: number];
+type Fault = readonly [kind: 'server' | 'vpn' | keyof typeof LOCAL_FAILURES, durationMs: number];
 const RESTART: Fault = ['server', 1_500];
 const CRASH: Fault = ['server', Infinity];
 const CUT: Fault = ['server', 0];
@@ -50,8 +58,10 @@ async function exportWith(faults: readonly Fault[], options: Partial<ClientOptio
   const transport: Transport = {
     connect(address, events) {
       if (isDown('vpn')) return { write: () => undefined, close: () => undefined };
-      if (!isDown('tunnel') && !isDown(address.host)) return server.transport.connect(address, events);
-      return { write: () => undefined, close: clock.after(1, () => events.onClose('connection refused')) };
+      const [, failure] = Object.entries(LOCAL_FAILURES).find(([kind]) => isDown(kind)) ?? [];
+      if (failure === undefined && !isDown(address.host)) return server.transport.connect(address, events);
+      const reason = failure ?? networkMessages.refused();
+      return { write: () => undefined, close: clock.after(1, () => events.onClose(reason)) };
     },
   };
   const scheduler = new RequestScheduler(clock);
@@ -100,6 +110,8 @@ test.each<[string, Fault[], Partial<ClientOptions>?]>([
   ['a rolling restart', [RESTART, RESTART, RESTART]],
   ['three VPN drops', [VPN_DROP, VPN_DROP, VPN_DROP]],
   ['two VPN drops and a restart of its only address', [VPN_DROP, RESTART, VPN_DROP], ONE_ADDRESS],
+  ['two VPN drops that remove the local address', Array<Fault>(2).fill(['noAddress', 5_000]), ONE_ADDRESS],
+  ['two VPN drops that block all connections', Array<Fault>(2).fill(['firewall', 5_000]), ONE_ADDRESS],
   ['a VPN drop while a server is away', [CRASH, VPN_DROP]],
   [
     'a tunnel that closes twice',
@@ -142,6 +154,13 @@ test.each<[string, Fault[], RegExp, Partial<ClientOptions>?]>([
   expect(end).toMatchObject({ state: 'stopped', resumable: true });
   expect(end.failure?.message).toMatch(message);
   expect(large).toEqual([]);
+});
+
+test('the next server gets only uncached reads', async () => {
+  const { large } = await exportWith([CRASH]);
+  expect(new Set(large.map(({ operation, server: to }) => `${operation} ${to?.host}`))).toEqual(
+    new Set(['multiRead b']),
+  );
 });
 
 test('the first loss causes no wait, and full speed returns only once that server is back or retired', async () => {
