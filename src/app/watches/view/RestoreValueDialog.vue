@@ -14,6 +14,7 @@ import Button from '../../shared/view/components/base/Button.vue';
 import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
 import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
+import { useEditorGroup } from '../../shared/view/base/editor-group-context.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 import { useUndoToastAction } from '../../jobs/view/use-undo-toast-action.ts';
 import CreateNodeNotes from '../../acl/view/CreateNodeNotes.vue';
@@ -45,6 +46,9 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => path,
 );
+const group = useEditorGroup();
+/** The title names a production connection only in an editor group, and the bottom panel is in none. */
+const isNamedInTitle = computed(() => access.value.production && group.connectionId.value !== null);
 const preview = useRequest();
 const dialog = useTemplateRef<InstanceType<typeof FormDialog>>('dialog');
 
@@ -129,7 +133,7 @@ load();
     @close="emit('close')"
   >
     <p class="hstack">
-      <ConnectionBadge v-if="!access.production" :connection-id="connectionId" />
+      <ConnectionBadge v-if="!isNamedInTitle" :connection-id="connectionId" />
       {{ t(current === null ? 'watches.restore.createText' : 'watches.restore.text') }}
     </p>
     <NoticeBar v-if="access.connected && !access.canSubmit" severity="warning" :text="access.readOnlyReason" />
