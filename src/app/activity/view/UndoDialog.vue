@@ -25,7 +25,13 @@ import JobRoute from '../../jobs/view/JobRoute.vue';
 import { useJobOutcomeReporter } from '../../jobs/view/use-job-outcome-reporter.ts';
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
 import UndoPreviewList from './UndoPreviewList.vue';
-import { countUndoChanges, describeUndo, listUndoWarnings, mayHaveConflicts } from './undo-summary.ts';
+import {
+  countUndoChanges,
+  describeRecreation,
+  describeUndo,
+  listUndoWarnings,
+  mayHaveConflicts,
+} from './undo-summary.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
@@ -131,7 +137,7 @@ async function undo(): Promise<void> {
       ><ConnectionBadge :connection-id="connectionId"
     /></template>
     <JobRoute v-if="moveJob" :job="moveJob" />
-    <div v-if="preview">
+    <div v-if="preview" :title="describeRecreation(operation, preview)">
       <p v-for="warning in listUndoWarnings(operation, preview)" :key="warning" class="warning text-warning">
         {{ warning }}
       </p>

@@ -21,20 +21,24 @@ export const countUndoChanges = ({ items, total }: UndoPreview): number =>
 export const mayHaveConflicts = (preview: UndoPreview): boolean =>
   !isComplete(preview) || preview.items.some(({ reason }) => CONFLICT_REASONS.includes(reason));
 
-/** Returns what the undo will do, followed by the caveats that apply to it. */
+/** Returns what the undo will do. */
 export function describeUndo(operation: HistoryOperation, preview: UndoPreview): string[] {
   const { t, count } = useText();
   if (countUndoChanges(preview) === 0) return [t('history.outcome.nothing')];
   const countItems = (action: string): number => preview.items.filter((item) => item.action === action).length;
-  const effects = isComplete(preview)
+  return isComplete(preview)
     ? (['remove', 'create', 'change', 'same'] as const)
         .filter((action) => countItems(action) > 0)
         .map((action) => count(`history.outcome.${action}`, countItems(action)))
     : [formatUndoSummary(operation, countUndoChanges(preview))];
+}
+
+/** Servers do not report containers and TTLs, so this caveat applies to every recreated znode. It is only a tooltip. */
+export function describeRecreation(operation: HistoryOperation, preview: UndoPreview): string | undefined {
   const mayHaveDeleted = ['delete', 'transfer', 'undo'].includes(operation.kind) && operation.job !== 'setAcl';
-  // Servers do not report containers and TTLs, so the caveat applies to every recreated znode.
-  const mayRecreate = countItems('create') > 0 || (!isComplete(preview) && mayHaveDeleted);
-  return mayRecreate ? [...effects, t('history.outcome.recreated')] : effects;
+  const mayRecreate =
+    preview.items.some(({ action }) => action === 'create') || (!isComplete(preview) && mayHaveDeleted);
+  return mayRecreate ? useText().t('history.outcome.recreated') : undefined;
 }
 
 /** Returns the effects that the user would not expect of an undo, and accepts by confirming it. */

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import '../../shared/view/load-features.ts';
-import { describeUndo, mayHaveConflicts } from '#app/activity/view/undo-summary.ts';
+import { describeRecreation, describeUndo, mayHaveConflicts } from '#app/activity/view/undo-summary.ts';
 import type { HistoryOperation, UndoPreview } from '#app/history/contract/history.ts';
 
 type Item = UndoPreview['items'][number];
@@ -19,13 +19,11 @@ test('the undo of one copy takes one sentence, and offers no choice', () => {
   expect(mayHaveConflicts(createPreview(['remove'], ['leave', 'hasChildren']))).toBe(false);
 });
 
-test('a caveat appears only if it applies', () => {
+test('the caveat about recreated znodes is apart from the summary, and only there if it applies', () => {
   const preview = createPreview(['create'], ['change'], ['leave', 'changed']);
-  expect(describeUndo(COPY, preview)).toEqual([
-    'Recreates 1 znode.',
-    'Restores 1 znode to its previous state.',
-    expect.stringMatching(/^A recreated znode gets new versions/),
-  ]);
+  expect(describeUndo(COPY, preview)).toEqual(['Recreates 1 znode.', 'Restores 1 znode to its previous state.']);
+  expect(describeRecreation(COPY, preview)).toMatch(/^A recreated znode gets new versions/);
+  expect(describeRecreation(COPY, createPreview(['change']))).toBeUndefined();
   expect(mayHaveConflicts(preview)).toBe(true);
 });
 
