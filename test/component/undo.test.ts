@@ -1,10 +1,11 @@
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import DeletionPreviewPane from '#features/transfer/view/DeletionPreviewPane.vue';
-import { click, waitFor, waitForText } from './support/controls.ts';
+import { click, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 vi.mock('#app/jobs/view/NodeDiff.vue', () => ({
@@ -44,6 +45,27 @@ test("a toast's Undo of a deletion creates a missing parent only after the previ
   await click(/^Undo 1/);
   await waitFor(() => harness.ensemble.node('/p/a'));
 });
+
+test.for([true, false])(
+  'in production, the undo of a rename of a leaf focuses its button only while writes are allowed: %s',
+  async (isAllowed) => {
+    const { harness, connectionId, create, show } = await openWindow({ environment: 'production', readOnly: true });
+    create('/old', 'world:anyone:cdrwa');
+    const history = useHistoryStore();
+    await show();
+    await useConnectionsStore().allowWrites(connectionId, true);
+    await harness.call('node.rename', { connectionId, path: '/old', to: '/new' });
+    await waitFor(() => expect(history.newest).not.toBeNull());
+    await useConnectionsStore().allowWrites(connectionId, isAllowed);
+    useUndoToastAction()(connectionId, '/old', true)?.run();
+    await waitForText('Recreates 1 znode.');
+    const button = isAllowed ? /^Undo \d/ : /^Allow writes and undo/;
+    expect(await isDisabled(button)).toBe(false);
+    expect(document.activeElement?.textContent.trim()).toMatch(isAllowed ? button : 'Cancel');
+    await click(button);
+    await waitFor(() => harness.ensemble.node('/old'));
+  },
+);
 
 test.each([
   ['parent', 'exists afterwards'],
