@@ -131,7 +131,7 @@ describeWithPrerequisites(PREREQUISITES, 'on the tight rig', () => {
     const exported = run(rig, `export ${rig.address},${second.connectString} /blobs -o NEW`);
     await expect.poll(() => traffic.bytesToClient, { timeout: 60_000 }).toBeGreaterThan(3e6);
     await Promise.all([rig.ensemble.server(1).kill(), second.heal()]);
-    (await exported).expectOutput(/slower for now[^]*done/);
+    (await exported).expectOutput(/: done\n[^]*slower for now/);
     expect(rig.ensemble.servers.map(({ running }) => running)).toEqual([false, true, true]);
   });
 });

@@ -28,7 +28,7 @@ const CONFIG = '/apps/shop/config.json';
 const OWNER_CONTROLS =
   /^(Save|New |Edit|Delete|Rename|Import|Export.|Snapshot|Allow writes|Read report|Console|Health|Activity|Sessions|Custom format|Open file|Replace|Add credentials|List )/;
 const home = createTemporaryDirectory();
-/** The replies in which the backend has denied a page's call. */
+/** The pages' errors, and the calls that the backend has denied. */
 const denials: string[] = [];
 let cli: CliProcess | undefined;
 let browser: Browser;
@@ -54,9 +54,15 @@ async function signIn(token: string): Promise<Page> {
   });
   page = await context.newPage();
   page.on('pageerror', (error) => denials.push(String(error.stack)));
-  page.on('websocket', (socket) =>
-    socket.on('framereceived', ({ payload }) => /ViewOnly/.test(String(payload)) && denials.push(String(payload))),
-  );
+  page.on('websocket', (socket) => {
+    const calls: string[] = [];
+    socket.on('framesent', ({ payload }) => calls.push(String(payload)));
+    socket.on('framereceived', ({ payload }) => {
+      if (!String(payload).includes('ViewOnly')) return;
+      const id = /[\w-]{21}/.exec(String(payload))?.[0] ?? '';
+      denials.push(calls.find((call) => call.includes(id)) ?? String(payload));
+    });
+  });
   await page.goto(`${publicUrl}/?token=${token}`);
   return page;
 }

@@ -4,6 +4,7 @@
  */
 
 import { ref } from 'vue';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
@@ -20,7 +21,7 @@ export function useExportDownload(): ExportDownload {
   const toasts = useToastsStore();
   const jobs = useJobsStore();
   const folder = ref<string | null>(null);
-  if (useAppStore().info?.host === 'web')
+  if (useAppStore().info?.host === 'web' && !isViewer())
     jobs.files().then(
       (files) => (folder.value = files.folder),
       () => undefined,
