@@ -4,13 +4,13 @@ import type { ConfigKey } from './keys.ts';
 
 const INDEX = /\[(\d+)\]/g;
 
-/** Returns the names of the properties that replace a list. Spring also binds a single value, such as `a,b`, as one. */
+/** Returns the names of the properties that replace a list. Spring also binds a single value, such as `a,b` or null, as one. */
 export function findListNames(keys: readonly ConfigKey[]): string[] {
   const indexes = new Map<string, Set<number>>();
-  for (const { names, value, isInNumberedMap } of keys) {
+  for (const { names, isInNumberedMap } of keys) {
     if (isInNumberedMap) continue;
     const name = names.join('.');
-    if (value !== null && !indexes.has(name)) indexes.set(name, new Set());
+    if (!indexes.has(name)) indexes.set(name, new Set());
     for (const { 1: digits, index } of name.matchAll(INDEX)) {
       const list = name.slice(0, index);
       indexes.set(list, (indexes.get(list) ?? new Set<number>()).add(Number(digits)));

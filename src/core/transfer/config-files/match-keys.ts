@@ -18,7 +18,7 @@ import { addsReader } from '../write/acl-rules.ts';
 import { toPropertyName } from './keys.ts';
 import { findEnclosingList } from './lists.ts';
 import { addParents } from './read-config-file.ts';
-import { assertUnusableKeysExcluded } from './unusable-keys.ts';
+import { assertUnusableKeysExcluded, excludeChildlessParents } from './unusable-keys.ts';
 
 interface ExistingZnode {
   readonly path: string;
@@ -72,23 +72,28 @@ export async function matchKeysToZnodes(
     // An interrupted import of nested keys may have left an empty parent.
     !existing.some(({ path, hasData, isProtected }) => path !== '' && parents.has(path) && !hasData && !isProtected) &&
     (await isFlat(run, other, existing));
-  const place = layout === 'flat' || followsFlatTarget ? locateFlat : locate;
-  const moved = keys.map((key) => ({ ...key, path: place(key.path) }));
-  assertUnusableKeysExcluded(
+  const usesFlatKeys = layout === 'flat' || followsFlatTarget;
+  const moved = keys.map((key) => ({ ...key, path: (usesFlatKeys ? locateFlat : locate)(key.path) }));
+  assertUnusableKeysExcluded(run.exclusions, moved, lists);
+  const stored = moved.flatMap(({ path }) => (run.exclusions.has(path) ? [] : path));
+  excludeChildlessParents(
     run.exclusions,
-    moved,
-    lists,
-    existing.map(({ path }) => path),
+    moved.flatMap(({ path, keyProblem }) => (usesFlatKeys || keyProblem !== undefined ? path : [])),
+    [...stored, ...existing.map(({ path }) => path)],
   );
 
   const inFile = moved.map((key) => ({ ...key, path: [below, key.path].filter(Boolean).join('/') }));
   const sorted = await addParents(inFile, run.deps.tools);
   const paths = new Set(selectBelow(sorted).map(({ path }) => path));
+  // A list whose keys are all excluded replaces nothing.
+  const replaced = new Set(stored.map(toPropertyName).map((name) => findEnclosingList(name, lists) ?? name));
   const leftovers = existing.flatMap(({ path, isLeaf, isEphemeral }) => {
     const name = toPropertyName(path);
     // Spring prefers a single value with the name of a list to its items.
-    const isInList = findEnclosingList(name, lists) !== undefined || (isLeaf && lists.has(name) && !names.has(name));
-    return isInList && !paths.has(path) && !isEphemeral && !run.exclusions.has(path) ? path : [];
+    const list = findEnclosingList(name, lists) ?? (isLeaf && lists.has(name) && !names.has(name) ? name : null);
+    return list !== null && replaced.has(list) && !paths.has(path) && !isEphemeral && !run.exclusions.has(path)
+      ? path
+      : [];
   });
   return {
     // The job reports a subtree that the file lacks.

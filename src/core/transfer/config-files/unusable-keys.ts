@@ -29,29 +29,31 @@ function listWithAncestors(path: string): string[] {
 
 /**
  * @param keys The keys at their final paths, relative to the job's root.
- * @param existing The paths that the other side has.
  * @throws UsageError BadExport with the patterns that would exclude the keys.
  */
 export function assertUnusableKeysExcluded(
   exclusions: JobExclusions,
   keys: readonly NodeRecord[],
   lists: ReadonlySet<string>,
-  existing: readonly string[],
 ): void {
-  const unusable = keys.filter(({ keyProblem }) => keyProblem !== undefined);
-  if (unusable.length === 0) return;
-  const included = unusable.filter(({ path }) => !exclusions.has(path));
+  const included = keys.filter(({ path, keyProblem }) => keyProblem !== undefined && !exclusions.has(path));
   const problem = included[0]?.keyProblem;
-  if (problem !== undefined) {
-    const all = [...new Set(included.map(({ path }) => suggestPattern(path, lists)))];
-    const patterns = all.slice(0, MAX_PATTERNS).join(' ') + (all.length > MAX_PATTERNS ? ' …' : '');
-    throw createBadExportError(0, configFileMessages.excludeKeys({ problem, n: included.length, patterns }));
-  }
-  // Spring would read a new parent without children as an empty property.
-  const stored = keys.flatMap(({ path }) => (exclusions.has(path) ? [] : path));
-  const needed = new Set([...stored, ...existing].flatMap(listWithAncestors));
-  const childless = new Set(
-    unusable.flatMap(({ path }) => listWithAncestors(path)).filter((path) => !needed.has(path)),
-  );
-  exclusions.add((path) => listWithAncestors(path).some((each) => childless.has(each)));
+  if (problem === undefined) return;
+  const all = [...new Set(included.map(({ path }) => suggestPattern(path, lists)))];
+  const patterns = all.slice(0, MAX_PATTERNS).join(' ') + (all.length > MAX_PATTERNS ? ' …' : '');
+  throw createBadExportError(0, configFileMessages.excludeKeys({ problem, n: included.length, patterns }));
+}
+
+/**
+ * An application would read a new parent without children as an empty property, so the parents of these keys are
+ * excluded too, unless one of the `kept` paths needs them.
+ */
+export function excludeChildlessParents(
+  exclusions: JobExclusions,
+  keys: readonly string[],
+  kept: readonly string[],
+): void {
+  const needed = new Set(kept.flatMap(listWithAncestors));
+  const childless = new Set(keys.flatMap(listWithAncestors).filter((path) => !needed.has(path)));
+  if (childless.size > 0) exclusions.add((path) => listWithAncestors(path).some((each) => childless.has(each)));
 }

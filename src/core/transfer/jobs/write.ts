@@ -186,9 +186,7 @@ export async function copySubtree(
   const targetNodes = spec.removeExtra && seesPart ? await run.countSubtree(to) : null;
   // Without `acl`, the user has chosen the ACL of new znodes. A review has already checked those that it listed.
   const checksValues = acl && (typeof spec.review !== 'object' || spec.review.createsAfter !== null);
-  const privateValues = checksValues
-    ? new PrivateValueIndex(run, opened.source, to, spec.removeExtra && !seesPart)
-    : null;
+  const privateValues = checksValues ? new PrivateValueIndex(run, opened.source, to, deletes && !seesPart) : null;
   const options = { ...spec, only, from: checkpoint, privateValues };
   // Only a move has its own `adaptStrategy`, and its source is never a file.
   if (exportZxid !== null) options.adaptStrategy = (strategy) => keepLaterChanges(strategy, exportZxid);

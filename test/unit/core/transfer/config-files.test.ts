@@ -158,6 +158,7 @@ test.each([
   ['yaml', 'a: {x: 1, y: 1}\n---\na.x: 2', { 'a.x': '2', 'a/y': '1' }],
   ['yaml', 'a: [{x: 1}, b]\n---\na: [{y: 2}]', { 'a[0]/y': '2' }],
   ['yaml', 'a: [x]\nb: []\n---\na: []\nb: [y]', { a: '', 'b[0]': 'y' }],
+  ['yaml', 'a: [x]\n---\na:', { a: null }],
   ['yaml', 'a: {1: x}\n---\na: {0: y}', { 'a[0]': 'y', 'a[1]': 'x' }],
   ['yaml', 'spring.profiles.active: dev\n---\nb: 1', { 'spring.profiles.active': 'dev', b: '1' }],
   ['properties', 'a[]=x,y\n#---\na[0]=z', { 'a[0]': 'z' }],

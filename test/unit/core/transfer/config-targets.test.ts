@@ -12,6 +12,7 @@ describe('a list', () => {
   test.each([
     ['a: [ann, bob]', ['a[0]', 'a[1]', 'ab[2]', 'other'], ['a[2]']],
     ['a: []', ['other'], ['a[0]', 'a[1]']],
+    ['a:', ['other'], ['a[0]']],
     ['a: [x]', ['other'], ['a']],
     ['a: [x]', ['a', 'a/child'], []],
     ['a: [{n: 1}]', ['a[0]', 'a[0]/n'], ['a[0]/role', 'a[1]', 'a[1]/n']],
@@ -36,6 +37,26 @@ describe('a list', () => {
     const app = createWith('a[0]', 'a[1]', 'a[2]');
     await runTransferJob(app.toImport(toFile('yaml', 'x: {a: [1]}', 'x'), { trimLists: true }), { exclude: ['/a?1?'] });
     expect(listPaths(app)).toEqual(['a[0]', 'a[1]']);
+  });
+
+  test.each([
+    ['a: @list@', '/a', ['a[0]', 'a[1]']],
+    ['a: [x, @b@]', '/a?*', ['a']],
+  ])('%s deletes nothing if the pattern %s excludes all of it', async (text, pattern, existing) => {
+    const app = createWith(...existing);
+    const spec = app.toImport(toFile('yaml', `${text}\nb: 1`), { trimLists: true });
+    await runTransferJob(spec, { exclude: [pattern] });
+    expect(listPaths(app)).toEqual([...existing, 'b']);
+  });
+
+  test.each([
+    ['a: [{key: top-secret}]', ['exposesValue']],
+    ['a: [{name: ann}]', []],
+  ])('%s, which trims a private value, has the warnings %j', async (text, expected) => {
+    const app = createWith('a[0]', 'a[0]/name', 'a[1]');
+    app.ensemble.put('/app/a[1]/key', 'top-secret', PRIVATE);
+    const { end } = await app.import(toFile('yaml', text), { trimLists: true });
+    expect(end.warnings?.map(({ kind }) => kind).filter((kind) => kind !== 'dataNotCompared')).toEqual(expected);
   });
 
   test('of a partial export has no leftovers', async () => {
@@ -65,6 +86,14 @@ describe('a new key', () => {
     const app = createWith('a.b');
     await runTransferJob(app.toImport(toFile('properties', 'db.key=s\nc.d=1')), { exclude: ['/db'] });
     expect(listPaths(app)).toEqual(['a.b', 'c.d']);
+  });
+
+  test('that is excluded by its name leaves no empty parent in a flat target', async () => {
+    const app = createWith('a.b');
+    const spec = app.toImport(toFile('yaml', 'db: {password: s, user: u}'));
+    const { end } = await runTransferJob(spec, { exclude: ['password'] });
+    expect(listPaths(app)).toEqual(['a.b', 'db.user']);
+    expect(end.warnings?.map(({ kind }) => kind)).toEqual(['flatKeys']);
   });
 
   test('goes below the empty parent that an interrupted import has created', async () => {
@@ -123,4 +152,17 @@ test.each([
   expect(app.read()).toEqual({ ...before, a: '@quoted@' });
   const compared = await runTransferJob({ kind: 'compare', a: spec.from, b: app.at() }, { exclude });
   expect(compared.end).toMatchObject({ failure: null, progress: { counts: { create: 0, change: 0, remove: 0 } } });
+});
+
+// Release 1.0.0-rc.5 created these znodes in an empty target. The first tree looks flat.
+test.each([
+  ['yaml', 'a.b: 1\nc: [x]', { 'a.b': '1', 'c[0]': 'x' }],
+  ['yaml', 'a.b: 1\nc: {d.e: [{f: 2}]}', { 'a.b': '1', c: '', 'c/d.e[0]': '', 'c/d.e[0]/f': '2' }],
+  ['properties', 'a=\na.b=1\nc.d[]=x,y', { a: '', 'a.b': '1', c: '', 'c/d[0]': 'x', 'c/d[1]': 'y' }],
+  ['json', '{"a": {"b": null}, "c.d": []}', { a: '', 'a/b': null, 'c.d': '' }],
+] as const)('the released import of the %s file %j is identical with it', async (format, text, tree) => {
+  const app = createApp(Object.entries(tree));
+  expect(await listDifferences(toFile(format, text), app.at())).toEqual([]);
+  await app.import(toFile(format, text), { trimLists: true });
+  expect(app.read()).toEqual(tree);
 });
