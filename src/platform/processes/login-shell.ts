@@ -34,6 +34,8 @@ const IMPORTED_NAME =
 
 /** These describe the shell that printed them. */
 const SHELL_STATE = new Set(['PWD', 'OLDPWD', 'SHLVL', '_']);
+/** No child process may inherit Zooscope's own passwords. */
+const OWN_SECRET_NAME = /^ZOOSCOPE_(?:PASSPHRASE|AUTH|\w+_PASSWORD)(?:_FROM|_TO)?$/;
 
 /** Merges the imported variables into `env`, and returns all those that it lacked. Never rejects. */
 export function importLoginEnvironment({
@@ -63,7 +65,7 @@ export function importLoginEnvironment({
     // An agent that this shell has just started holds no keys, unlike that of the session.
     if (agent !== undefined && (env['SSH_AUTH_SOCK'] === undefined || !isCreatedSince(agent, startedMs)))
       env['SSH_AUTH_SOCK'] = agent;
-    return Object.fromEntries(missing);
+    return Object.fromEntries(missing.filter(([name]) => !OWN_SECRET_NAME.test(name)));
   });
 }
 

@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { createRestartCommandRunner } from '#features/maintenance/node/command-runner.ts';
 import { startImportingLoginEnvironment, waitForLoginEnvironment } from '#platform/processes/login-environment.ts';
 import type { LoginEnvironmentOptions } from '#platform/processes/login-shell.ts';
 import { runUserFilter } from '#platform/processes/user-filter.ts';
@@ -89,6 +90,14 @@ describe.skipIf(process.platform === 'win32')('the environment of the login shel
       undefined,
       undefined,
     ]);
+  });
+
+  test("reaches a restart command, without Zooscope's own passwords", async () => {
+    await start('export SHOP_KEY=key ZOOSCOPE_PASSPHRASE=a ZOOSCOPE_AUTH_TO=b ZOOSCOPE_SSH_PASSWORD=c');
+    const runner = createRestartCommandRunner(join(home, 'restart'));
+    await runner.start('t', 'echo $SHOP_KEY$ZOOSCOPE_PASSPHRASE$ZOOSCOPE_AUTH_TO$ZOOSCOPE_SSH_PASSWORD');
+    await vi.waitFor(async () => expect((await runner.readStatus('t')).state).toBe('exited'), 30_000);
+    expect(await runner.readStatus('t')).toMatchObject({ output: expect.stringMatching(/^key\s*$/) });
   });
 
   test('does not replace a variable that the app was started with', async () => {
