@@ -176,7 +176,8 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
   const forViewers = await Promise.all(
     features.filter(({ name }) => viewerAccess?.features.includes(name)).map(({ load }) => load()),
   );
-  const viewers = viewerAccess && createViewerServices(services, viewerAccess, forViewers.flat());
+  const openViewerRoute = createRouteFactory(dataDirectory, options.serverEnv);
+  const viewers = viewerAccess && createViewerServices(services, viewerAccess, forViewers.flat(), openViewerRoute);
   let closing: Promise<void> | null = null;
   return {
     createDispatcher: () => createCallDispatcher(services),
@@ -203,6 +204,13 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
 const canServersOutliveApp = (env: Readonly<Record<string, string | undefined>>): boolean =>
   (env['APPIMAGE'] ?? '') === '';
 
+/** The routes of one factory share their SSH logins. */
+const createRouteFactory = (dataDirectory: string, serverEnv: ComposeAppOptions['serverEnv']) =>
+  createNodeJsRouteFactory({
+    random: cryptoRandomGenerator,
+    openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory, serverEnv)),
+  });
+
 function createPorts({
   host,
   files,
@@ -227,10 +235,7 @@ function createPorts({
     listSetAside: (name) => listSetAsideFiles(join(dataDirectory, `${name}.json`)),
     secrets,
     transport: createNodeTcpTransport({ random: cryptoRandomGenerator }),
-    openRoute: createNodeJsRouteFactory({
-      random: cryptoRandomGenerator,
-      openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory, serverEnv)),
-    }),
+    openRoute: createRouteFactory(dataDirectory, serverEnv),
     kerberos: createNodeJsKerberosAdapter(files.root),
     kubernetes: kubectlContextAndServerLister,
     environmentProxy: findEnvironmentProxy(process.env),

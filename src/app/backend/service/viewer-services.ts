@@ -9,7 +9,6 @@ import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
-import { openProfileRoute } from '../../connections/service/route.ts';
 import type {
   CommandName,
   CommandParams,
@@ -42,7 +41,7 @@ function deny(): never {
   throw createDenial();
 }
 
-function createViewerPorts(ports: PlatformAdapters): PlatformAdapters {
+function createViewerPorts(ports: PlatformAdapters, openRoute: PlatformAdapters['openRoute']): PlatformAdapters {
   const { app, secrets, transport, resolver, hash, digests, clock, random, logger, kerberos, kubernetes, askServer } =
     ports;
   const schedulers = new Map<string, RequestScheduler>();
@@ -79,7 +78,7 @@ function createViewerPorts(ports: PlatformAdapters): PlatformAdapters {
       remove: ignore,
     },
     transfer: { tools: ports.transfer.tools, files, jobs: folder, history: folder },
-    openRoute: (route) => openProfileRoute(ports, { name: route.name, access: route.access, secrets: route.secrets }),
+    ...(openRoute && { openRoute: ({ name, access, secrets }) => openRoute({ name, access, secrets }) }),
     // Opening a connection again must neither refill its budget nor forget a lost server.
     getScheduler(profileId) {
       const scheduler = schedulers.get(profileId) ?? new RequestScheduler(clock);
@@ -143,12 +142,14 @@ function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices
   return () => latest;
 }
 
+/** @param openRoute Must not be the owner's, whose SSH logins may have used a typed password. */
 export function createViewerServices(
   owner: AppServices,
   access: ViewerAccess,
   features: readonly BackendFeature[],
+  openRoute?: PlatformAdapters['openRoute'],
 ): AppServices {
-  const services = createServices(createViewerPorts(owner.graph.ports), features);
+  const services = createServices(createViewerPorts(owner.graph.ports, openRoute), features);
   const waitForUpdate = followOwner(owner.graph, services.graph);
   const handlers = Object.entries(access.calls).map(([name, rule]): [string, CommandHandler<CommandName>] => {
     const handler = services.handlers[name as CommandName] as CommandHandler<CommandName>;

@@ -1,6 +1,6 @@
 /** Tests the whole backend on real files, without a UI: startup, API calls and shutdown. */
 
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import zlib from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -8,6 +8,7 @@ import { silentLogger } from '#core/base/logger.ts';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import { locateAppFiles } from '#app/shared/node/app-files.ts';
 import { composeApp, type ComposedApp } from '#app/backend/node/compose.ts';
+import type { ViewerAccess } from '#app/backend/service/viewer-services.ts';
 import { openInRunningApp } from '#app/backend/node/ensemble-requests.ts';
 import { acquireInstanceLock, askLockHolderToStop, sendToLockHolder } from '#platform/files/instance-lock.ts';
 import { posixTest } from '#test/support/platform.ts';
@@ -17,6 +18,7 @@ import { createBackendApiClient, type BackendApiClient } from '#app/shared/view/
 import { createMemoryLinkPair } from '#app/shared/view/api/memory-link.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
 import { BACKEND_FEATURES } from '#hosts/features.ts';
+import { VIEWER_ACCESS } from '#hosts/web/viewer-access.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -26,7 +28,7 @@ afterEach(() => removeTemporaryDirectory(folder));
 
 describe('the composed app', () => {
   const apps: ComposedApp[] = [];
-  const compose = async (): Promise<ComposedApp> => {
+  const compose = async (viewerAccess?: ViewerAccess): Promise<ComposedApp> => {
     const files = { ...locateAppFiles(import.meta.dirname), serverEntry: join(folder, 'missing.js') };
     const app = await composeApp({
       host: 'web',
@@ -35,13 +37,14 @@ describe('the composed app', () => {
       dataDirectory: join(folder, 'data'),
       secrets: createMemorySecretStore(),
       logger: silentLogger,
+      viewerAccess,
     });
     apps.push(app);
     return app;
   };
-  const connectApi = (app: ComposedApp): BackendApiClient => {
+  const connectApi = (app: ComposedApp, createDispatcher = app.createDispatcher): BackendApiClient => {
     const { link, host } = createMemoryLinkPair();
-    serveRendererRpc(host, app.createDispatcher, silentLogger);
+    serveRendererRpc(host, createDispatcher, silentLogger);
     return createBackendApiClient(link);
   };
   afterEach(async () => {
@@ -79,6 +82,24 @@ describe('the composed app', () => {
     await vi.waitFor(() => expect(themes).toStrictEqual(['dark']));
     await first.close();
     expect(await connectApi(await compose()).call('settings.get', {})).toMatchObject({ theme: 'dark' });
+  });
+
+  posixTest("gives viewers an SSH login of their own, apart from the owner's", async () => {
+    const [program, record] = [join(folder, 'ssh'), join(folder, 'ssh.log')];
+    writeFileSync(record, '');
+    writeFileSync(program, `#!/bin/sh\necho "$@" >> '${record}'\nexit 255\n`, { mode: 0o755 });
+    vi.stubEnv('ZOOSCOPE_SSH', program);
+    const app = await compose(VIEWER_ACCESS);
+    const owner = connectApi(app);
+    const access = { ...PROFILE_DEFAULTS.access, ssh: { destination: 'bastion.invalid', port: null } };
+    const draft = { ...PROFILE_DEFAULTS, id: null, name: 'prod', auth: [], access };
+    const { id: profileId } = await owner.call('profiles.save', draft);
+    await app.share('prod');
+    const countLogins = () => new Set(readFileSync(record, 'utf8').match(/(?<=ControlPath=)\S+\//g)).size;
+    for (const [index, api] of [owner, connectApi(app, app.createViewerDispatcher)].entries()) {
+      await api.call('connections.open', { profileId });
+      await vi.waitFor(() => expect(countLogins()).toBe(index + 1), 20_000);
+    }
   });
 
   test('rejects a call with invalid parameters', async () => {
