@@ -18,6 +18,12 @@ const hideLogin = (profile: ConnectionProfile): ConnectionProfile => ({
 });
 const hideRoute = ({ target: _target, ...state }: ConnectionState): ConnectionState => state;
 
+const openSession = <Params>(params: Params, run: (params: Params) => Promise<ConnectionState>) =>
+  run(params).then(hideRoute, (error: unknown) => {
+    const isMissing = error instanceof UsageError && error.code === 'SecretsMissing';
+    throw isMissing ? new UsageError('ViewOnly', serviceMessages.viewerLacksPassword()) : error;
+  });
+
 const calls: ViewerAccess['calls'] = {
   'app.info': true,
   // These are the defaults, with the owner's stored language and theme.
@@ -25,11 +31,9 @@ const calls: ViewerAccess['calls'] = {
   'window.setClosedConnections': true,
   'profiles.list': async (params, run) => (await run(params)).map(hideLogin),
   'connections.list': async (params, run) => (await run(params)).map(hideRoute),
-  'connections.open': (params, run) =>
-    run(params).then(hideRoute, (error: unknown) => {
-      const isMissing = error instanceof UsageError && error.code === 'SecretsMissing';
-      throw isMissing ? new UsageError('ViewOnly', serviceMessages.viewerLacksPassword()) : error;
-    }),
+  'connections.open': openSession,
+  // The owner cannot reach the viewers' session, so only they can replace one that has failed.
+  'connections.reopen': openSession,
   'connections.close': true,
   'tree.children': true,
   'tree.stats': true,

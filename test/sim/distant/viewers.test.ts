@@ -22,10 +22,9 @@ import { DistantApp } from './app.ts';
 import { listTreePaths } from './server.ts';
 
 /** These lists are stated here, so that a change in src cannot widen them unnoticed. */
-const CALLS =
-  `acl.read app.info cluster.status cluster.watch connections.close connections.list connections.open feed.history
-  lenses.explain lenses.find lenses.listSecretPatterns lenses.read lenses.readRevisions lenses.readSample node.read node.stat
-  node.summaries overview.detectUsages profiles.list search.run settings.get
+const CALLS = `acl.read app.info cluster.status cluster.watch connections.close connections.list connections.open
+  connections.reopen feed.history lenses.explain lenses.find lenses.listSecretPatterns lenses.read
+  lenses.readRevisions lenses.readSample node.read node.stat node.summaries overview.detectUsages profiles.list search.run settings.get
   subscriptions.end subscriptions.readAhead tree.children tree.stats watches.add watches.list watches.remove
   window.setClosedConnections`.split(/\s+/);
 const EVENTS = `cluster.changed connections.changed connections.closed feed.entries lenses.progress profiles.changed
@@ -168,6 +167,16 @@ test.each(['unsharing', 'removing', 'editing', 'the last viewer leaving'])('%s e
   expect(client.state).toBe('closed');
   const { ok } = await openWindow(owner, services).send('connections.open', { profileId: id });
   expect(ok).toBe(action !== 'unsharing' && action !== 'removing');
+});
+
+test('a viewer replaces the shared session, and the new one cannot write either', async () => {
+  const { owner, viewer, services, connectionId } = await start();
+  const before = services.graph.connections.get(connectionId).client;
+  const state = await viewer.call('connections.reopen', { connectionId });
+  expect([state.connectionId, state.target, before.state]).toEqual([connectionId, undefined, 'closed']);
+  await viewer.call('node.read', { connectionId, path: '/a' });
+  const { client } = services.graph.connections.get(connectionId);
+  await expect(owner.server.run(client.delete('/a', -1))).rejects.toMatchObject({ code: 'ViewOnly' });
 });
 
 test('viewers get no wide list, 50 watches, and a budget that leaves room for clicks', async () => {

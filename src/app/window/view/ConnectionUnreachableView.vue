@@ -112,22 +112,24 @@ onBeforeUnmount(() => cluster.unsubscribe(connection.connectionId));
         </p>
       </div>
       <QuorumOutageSummary v-if="hasOutage" class="actions" :connection-id="connection.connectionId" />
-      <div v-else-if="!isViewer()" class="actions hstack wrap">
+      <div v-else class="actions hstack wrap">
         <Button variant="primary" :icon="RotateCw" :busy="busy" @click="reconnectNow">{{
           t('workbench.reconnectNow')
         }}</Button>
-        <Button :icon="Pencil" @click="emit('edit')">{{ t('command.editConnection') }}</Button>
-        <Button v-if="test.running.value" :icon="Square" @click="test.stop">{{ t('connection.testStop') }}</Button>
-        <Button v-else :icon="Plug" @click="runTest">{{
-          t(test.ran.value ? 'connection.testAgain' : 'connection.test')
-        }}</Button>
-        <Button
-          v-for="{ name, icon, label } in listStandaloneViews()"
-          :key="name"
-          :icon="icon"
-          @click="workbench.openView(connection.connectionId, name)"
-          >{{ t(label) }}</Button
-        >
+        <template v-if="!isViewer()">
+          <Button :icon="Pencil" @click="emit('edit')">{{ t('command.editConnection') }}</Button>
+          <Button v-if="test.running.value" :icon="Square" @click="test.stop">{{ t('connection.testStop') }}</Button>
+          <Button v-else :icon="Plug" @click="runTest">{{
+            t(test.ran.value ? 'connection.testAgain' : 'connection.test')
+          }}</Button>
+          <Button
+            v-for="{ name, icon, label } in listStandaloneViews()"
+            :key="name"
+            :icon="icon"
+            @click="workbench.openView(connection.connectionId, name)"
+            >{{ t(label) }}</Button
+          >
+        </template>
       </div>
       <ConnectionTestSteps
         v-if="test.ran.value && !hasOutage"

@@ -276,17 +276,18 @@ useCommandHandler(
     <template v-if="unlistedServingMembers.length > 0">{{
       t('workbench.addServingMembers', { servers: unlistedServingMembers.join(',') })
     }}</template>
-    <template v-if="!isViewer()" #actions>
+    <template #actions>
       <Button v-if="switchToSasl" size="small" variant="primary" @click="switchToSasl">{{
         t('login.offerSasl')
       }}</Button>
       <Button
         v-if="
-          connection.state === 'authFailed' ||
-          lacksLogin ||
-          connection.needsUserAction ||
-          chrootMissing ||
-          unlistedServingMembers.length > 0
+          !isViewer() &&
+          (connection.state === 'authFailed' ||
+            lacksLogin ||
+            connection.needsUserAction ||
+            chrootMissing ||
+            unlistedServingMembers.length > 0)
         "
         size="small"
         @click="emit('edit')"
