@@ -1,0 +1,48 @@
+/** Imports a configuration file and sets a value in a custom format, as a script would. */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import { at, create, OVERWRITE, PRIVATE, read, readValues, run, useScriptServer, world } from './script-support.ts';
+
+function importYaml(text: string): string[] {
+  const file = join(world.home, 'application.yml');
+  writeFileSync(file, text);
+  return ['import', file, ...at(), ...OVERWRITE];
+}
+
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the command line', () => {
+  useScriptServer();
+
+  test('names a leftover item, deletes only that with --trim-lists, and can undo it', async () => {
+    await create({ 'admins[0]': 'ann', 'admins[1]': 'eve', other: 'kept' });
+    const before = await read();
+    const command = importYaml('admins: [ann]');
+    expect(await run(command)).toMatchObject({ code: 0, err: expect.stringMatching(/admins\[1\].*--trim-lists/) });
+    expect(await read()).toEqual(before);
+    const { code, undo } = await run([...command, '--format', 'yml', '--trim-lists']);
+    expect([code, Object.values(await readValues())]).toEqual([0, ['ann', 'kept']]);
+    expect([(await run(undo)).code, await read()]).toEqual([0, before]);
+  });
+
+  test('does not move a private item to a public one with --trim-lists', async () => {
+    await create({ 'users[0]': '', 'users[1]': '' });
+    await create({ 'users[1]/key': 'top-secret' }, PRIVATE);
+    const { code } = await run([...importYaml('users: [{ key: top-secret }]'), '--trim-lists']);
+    const holders = Object.entries(await readValues()).flatMap(([path, data]) => (data === 'top-secret' ? path : []));
+    expect([code, holders]).toEqual([1, [expect.stringContaining('users[1]/key')]]);
+  });
+
+  test('says that a key may be wrong and prints the undo command, or refuses with --strict', async () => {
+    await create({ db: 'not encrypted with this key' });
+    const before = await read();
+    const cipher = 'openssl enc -aes-256-cbc -pbkdf2 -pass pass:other';
+    await run(['formats', 'add', 'aes', '--decoder', `${cipher} -d`, '--encoder', cipher]);
+    const command = ['set', ...at('/db'), 'new', '--format', 'aes'];
+    expect([(await run([...command, '--strict'])).code, await read()]).toEqual([1, before]);
+    const { code, err, undo } = await run(command);
+    expect([code, err]).toEqual([0, expect.stringContaining('The key or the format may be wrong')]);
+    expect([(await run(undo)).code, await read()]).toEqual([0, before]);
+  });
+});
