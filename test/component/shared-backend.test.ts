@@ -1,7 +1,7 @@
 /** Tests what a window shows when several people use one backend. */
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { h } from 'vue';
+import { h, type Component } from 'vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import * as viewer from '#app/shared/view/base/viewer.ts';
 import ConnectionUnreachableView from '#app/window/view/ConnectionUnreachableView.vue';
@@ -13,10 +13,10 @@ import { openWindow } from './support/window.ts';
 const listButtons = () =>
   [...document.querySelectorAll('button')].flatMap(({ textContent }) => textContent.trim() || []);
 
-test.each([
+test.each<['authFailed' | 'connecting', Component, string]>([
   ['authFailed', SessionBanner, 'Reopen'],
   ['connecting', ConnectionUnreachableView, 'Retry now'],
-] as const)('in the state %s, a viewer can only reopen the connection', async (state, component, label) => {
+])('in the state %s, a viewer can only reopen the connection', async (state, component, label) => {
   const { harness, connectionId, show } = await openWindow();
   const spy = vi.spyOn(viewer, 'isViewer').mockReturnValue(true);
   onTestFinished(() => spy.mockRestore());
