@@ -103,6 +103,10 @@ import { MAX_UNDOABLE_CREATES_PER_JOB } from '../../src/core/transfer/write/crea
 import { MAX_AUTOMATIC_SCAN_NODES } from '../../src/features/sessions/service/query-clients.ts';
 import { MAX_FOLLOWED_PRODUCTS } from '../../src/features/overview/view/product-findings.ts';
 import { MAX_SUBSCRIBED_REQUESTS } from '../../src/features/lenses/view/report-follower.ts';
+import { MAX_MAPPED_SUBTREES } from '../../src/app/jobs/contract/mappings.ts';
+import { MAX_LOADED_DIFFERENCES } from '../../src/app/compare/view/use-differences.ts';
+import { MAX_WATCHED_ZNODES } from '../../src/app/subscriptions/service/subscription-reads.ts';
+import { MAX_STORED_DRAFT_BYTES, MAX_STORED_DRAFTS } from '../../src/app/znodes/contract/draft-limits.ts';
 
 const formatNumber = (value: number): string => value.toLocaleString('en');
 const formatMebibytes = (bytes: number): string => `${formatNumber(bytes / 1024 ** 2)} MiB`;
@@ -134,6 +138,10 @@ const LIMITS: Readonly<Record<string, string>> = {
   'JSON shown as a table': `${formatNumber(MAX_JSON_TABLE_TEXT_LENGTH)} characters`,
   'Concurrent jobs': formatNumber(MAX_RUNNING_JOBS),
   'Differences in a review': formatNumber(MAX_REVIEW_ROWS),
+  'Subtrees with new names or different parents in a review': formatNumber(MAX_MAPPED_SUBTREES),
+  'Differences listed in the Compare view': formatNumber(MAX_LOADED_DIFFERENCES),
+  'Watches that keep one view current': formatNumber(MAX_WATCHED_ZNODES),
+  'Stored drafts': `${MAX_STORED_DRAFTS} drafts, ${formatMebibytes(MAX_STORED_DRAFT_BYTES)}`,
   'Listed znodes per job': formatNumber(MAX_JOB_ITEMS),
   'User-created watches per connection': formatNumber(MAX_USER_WATCHES),
   'Znodes deleted without a job': formatNumber(MAX_DELETE_PREVIEW_NODES),
@@ -142,15 +150,14 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Detection of applications': `${formatDetectionLimits(LENS_READ_BUDGETS.glance)} automatically, ${formatDetectionLimits(LENS_READ_BUDGETS.search)} in a scan`,
   'Automatic read of an application': `${MAX_AUTOMATIC_REPORT_BYTES / 1e6} MB, or ${MAX_REFRESH_BYTES / 1e6} MB on Refresh, and ${formatNumber(MAX_AUTOMATIC_CHILDREN)} children per znode`,
   'Sample of a large report': formatLensLimits(LENS_READ_BUDGETS.sample),
-  'First read of an application by `zooscope lens`, or in a file': formatLensLimits(LENS_READ_BUDGETS.first),
+  'First read of an application by `zooscope lens`, or in a file': `${formatNumber(LENS_READ_BUDGETS.first.requests)} requests, ${LENS_READ_BUDGETS.first.bytes / 1e6} MB, no wide parents`,
   'Full read of an application': formatLensLimits(LENS_READ_BUDGETS.all),
   'Custom lenses': `${MAX_LENS_FILES} files of ${MAX_LENS_FILE_BYTES / 1_000} kB`,
   'Locks per scan': formatNumber(MAX_FOUND_RECIPES),
   'Lines in a merge': formatNumber(MAX_MERGE_LINES),
-  'Key/value table': `${formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT)} znodes, ${MAX_AUTOMATIC_RESULT_BYTES / 1e6} MB of values, ${formatNumber(WIDE_PARENT_CHILDREN)} children per znode`,
+  'Key/value table': `${formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT)} znodes, ${MAX_AUTOMATIC_RESULT_BYTES / 1e6} MB of values`,
   'Value in a key/value table': `${MAX_SETTING_VALUE_BYTES / 1024} KiB`,
   'Znodes per `deleteall`': formatNumber(MAX_ZNODES_PER_DELETION),
-  'Children for tab completion': formatNumber(WIDE_PARENT_CHILDREN),
   'Lines in the console panel': formatNumber(MAX_CONSOLE_LINES),
   'Concurrent searches and size analyses': formatNumber(MAX_CONCURRENT_SCANS),
   'Search filter': `${formatNumber(MAX_FILTER_LENGTH)} characters`,
@@ -158,11 +165,11 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Bulk edit of data or ACLs': `${formatNumber(MAX_BULK_EDIT_NODES)} znodes, ${formatMebibytes(MAX_BULK_EDIT_BYTES)}`,
   'Znodes in a size analysis sample': formatNumber(MAX_ZNODES_IN_SPACE_USAGE_SAMPLE),
   'Znodes under `/zookeeper/quota` listed per scan': formatNumber(MAX_LISTED_QUOTA_NODES),
-  'Imported folder, third-party export, or edited export that needs sorting':
+  'Imported folder, third-party export, edited export that needs sorting, or browsed change archive':
     formatMebibytes(MAX_IN_MEMORY_EXPORT_BYTES),
   'Znodes read by a path rule': formatNumber(MAX_NODES_PER_PATH_RULE),
-  'Children of a znode that a path rule lists': `${formatNumber(HUGE_LIST_CHILDREN)} at its own path, ${formatNumber(WIDE_PARENT_CHILDREN)} below it`,
-  'Children of a znode that a watch lists': formatNumber(WIDE_PARENT_CHILDREN),
+  'Children that Zooscope lists by itself': formatNumber(WIDE_PARENT_CHILDREN),
+  'Children that a command or a job lists without notice': formatNumber(HUGE_LIST_CHILDREN),
   'Alert rules': `${formatNumber(MAX_RULES_FILE_BYTES)} bytes, ${MAX_PATH_ALERT_RULES} path rules, ${MAX_ALERT_RECEIVERS} webhooks, ${MAX_ALERT_RECEIVERS} commands`,
   'Health events per connection': formatNumber(MAX_HEALTH_EVENTS),
   'Imported connections file': `${formatMebibytes(MAX_CONNECTION_FILE_BYTES)}, ${formatNumber(MAX_CONNECTIONS_PER_FILE)} connections`,

@@ -5,7 +5,7 @@ import { canCheckDifference, setDifferencesChecked } from './difference-selectio
 import { useJobsStore, type TransferAction, type TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 
-const MAX_LOADED_DIFFERENCES = 20_000;
+export const MAX_LOADED_DIFFERENCES = 20_000;
 const PAGE_SIZE = 1_000;
 
 export const DIFFERENCE_FILTERS = {

@@ -21,7 +21,7 @@ import {
 /** A larger result is not kept, so a repeated call reads it again. */
 const MAX_KEPT_BYTES = 2 * 1_024 * 1_024;
 /** A subscription's further znodes are only polled. */
-const MAX_WATCHED_ZNODES = 2_000;
+export const MAX_WATCHED_ZNODES = 2_000;
 /** The budget in bytes alone would allow hundreds of tiny reads per second, so each automatic one also takes this long. */
 const MS_PER_READ = 50;
 const BURST_MS = 250 * MS_PER_READ;
