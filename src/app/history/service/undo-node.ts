@@ -1,7 +1,8 @@
 /**
  * Undoes one journal entry. Before each write, the znode is read and its state is recorded in the journal. The write is
  * conditional on the version that was read. If the reply is lost, the write is resent only if the znode is unchanged,
- * so it is applied at most once.
+ * so it is applied at most once. A version check misses a znode that is recreated with the same version after the read,
+ * and an ACL change just before a delete.
  */
 
 import type { CallOptions, ZooKeeper } from '#core/client/api.ts';

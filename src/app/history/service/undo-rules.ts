@@ -135,6 +135,7 @@ function hasCreatedAcl(
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
 }
 
+/** If the reply to the delete was lost, another client may have deleted the znode. It is recreated all the same. */
 function decideRecreation(
   rules: UndoDecisionInput,
   entry: JournalEntry,

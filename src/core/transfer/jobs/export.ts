@@ -17,7 +17,10 @@ import { ExportWriter, reportExportedEntry } from './export-writer.ts';
 
 type ExportSpec = Extract<JobSpec, { kind: 'export' }>;
 
-/** An export that must be consistent starts again after a lost connection, up to this number of walks. */
+/**
+ * An export that must be consistent starts again after a lost connection, up to this number of walks. The report lists
+ * znodes as they are read, so it can then repeat one, although the file does not.
+ */
 const MAX_WALKS = 3;
 
 export async function runExportJob(

@@ -96,7 +96,10 @@ export class StatusReporter {
     await this.#writing;
   }
 
-  /** A failure is ignored: it does not harm the archive, and readers notice the missing heartbeat. */
+  /**
+   * A failure is ignored: it does not harm the archive, and readers notice the missing heartbeat. If the run is then
+   * killed while it stores a file, that file is reported as newer than the manifest, but no recovery point is lost.
+   */
   #flush(): void {
     if (this.#isQueued) return;
     this.#isQueued = true;

@@ -1,4 +1,7 @@
-/** Checks and selects ports on 127.0.0.1 for local servers. */
+/**
+ * Checks and selects ports on 127.0.0.1 for local servers. A server binds its ports itself, so two ensembles that start
+ * concurrently can select the same port, and one of them then fails to start.
+ */
 
 import { randomInt } from 'node:crypto';
 import { UsageError } from '#core/model/errors.ts';
