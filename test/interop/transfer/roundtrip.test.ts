@@ -255,7 +255,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
       });
       await expect(runCliCommand({ home }, 'import', file, connect, '/small')).resolves.toMatchObject({
         code: 3,
-        out: expect.stringContaining('failed   /small/a'),
+        err: expect.stringContaining('/small/a already exists with different data'),
       });
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
       await runCliExpectingSuccess({ home }, 'import', file, connect, '/small', '--policy', 'skip');

@@ -175,12 +175,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
   });
 
   test('keeps a znode whose ACL an undo could not restore', async () => {
-    await create({ hidden: 'a' }, [
-      { perms: 31, id: { scheme: 'digest', id: 'app:aGFzaA==' } },
-      { perms: 1, id: { scheme: 'world', id: 'anyone' } },
-    ]);
-    const [connect = '', root] = at();
-    expect([(await runJson(['delete', connect, `${root}/hidden`])).error, await readValues()]).toEqual([
+    await create({ hidden: 'a' }, `${FOREIGN},world:anyone:r`);
+    expect([(await runJson(['delete', ...at('/hidden')])).error, await readValues()]).toEqual([
       'InvalidParams',
       { hidden: 'a' },
     ]);
