@@ -152,6 +152,8 @@ export type JobSpec =
       readonly at: LiveSubtreeRef;
       /** Deletes only this znode, and is refused if it has children. */
       readonly isLeaf?: true | undefined;
+      /** With `isLeaf`, refuses a znode that an archive could not restore. A dry run has no `archive` to show that. */
+      readonly needsUndo?: boolean;
       readonly archive?: ExportOutput | undefined;
     }
   | MatchDeletionSpec

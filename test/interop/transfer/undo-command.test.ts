@@ -174,20 +174,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
       expect(await run(command)).toMatchObject({ code: 0, undo: ['no-undo'] });
   });
 
-  test('keeps a znode whose ACL an undo could not restore', async () => {
-    await create({ hidden: 'a' }, `${FOREIGN},world:anyone:r`);
-    expect([(await runJson(['delete', ...at('/hidden')])).error, await readValues()]).toEqual([
-      'InvalidParams',
-      { hidden: 'a' },
-    ]);
-  });
-
-  test('deletes an ephemeral or unreadable znode only with the option that its error names', async () => {
+  test('deletes a znode that an undo could not restore only with the option that its error names', async () => {
     await create({ unreadable: 'old' }, FOREIGN);
+    await create({ hidden: 'old' }, `${FOREIGN},world:anyone:r`);
     await world.superuser.create(`${world.root}/ephemeral`, null, { mode: CreateMode.EPHEMERAL });
-    for (const name of ['/ephemeral', '/unreadable']) {
-      const { code, err } = await run(['delete', ...at(name)]);
-      expect([code, (await run(['delete', ...at(name), /--[\w-]+/.exec(err)![0]])).code]).toEqual([2, 0]);
+    for (const name of ['/ephemeral', '/unreadable', '/hidden']) {
+      const command = ['delete', ...at(name)];
+      const refusal = await run(command);
+      expect(await run([...command, '--dry-run'])).toEqual(refusal);
+      expect([refusal.code, (await run([...command, /--[\w-]+/.exec(refusal.err)![0]])).code]).toEqual([2, 0]);
     }
     expect(await readValues()).toEqual({});
   });

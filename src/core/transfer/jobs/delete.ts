@@ -21,11 +21,11 @@ type SetAclSpec = Extract<JobSpec, { kind: 'setAcl' }>;
 
 export async function runDeleteJob(
   run: TransferJobRun,
-  { at, isLeaf }: Extract<JobSpec, { kind: 'delete' }>,
+  { at, isLeaf, needsUndo = false }: Extract<JobSpec, { kind: 'delete' }>,
   checkpoint: JobCheckpoint | null,
 ): Promise<void> {
   throwIfRootPath(at.path, 'deleted');
-  if (isLeaf) await checkLeaf(run, at);
+  if (isLeaf) await checkLeaf(run, at, needsUndo);
   await applyToSubtree(
     run,
     at,
@@ -37,23 +37,22 @@ export async function runDeleteJob(
 }
 
 /** Only the command line deletes a single znode with a job, so the messages name its options. */
-async function checkLeaf(run: TransferJobRun, at: LiveSubtreeRef): Promise<void> {
+async function checkLeaf(run: TransferJobRun, at: LiveSubtreeRef, needsUndo: boolean): Promise<void> {
   throwIfSystemPath(await run.prepare(at), at.path);
   const head = await new NodeReader(run.endpoint(at), true).readMetadata(at.path);
-  const isArchived = run.deps.before !== null;
   const refuse = (problem: string) => new UsageError('InvalidParams', `${at.path} ${problem}`);
-  if (head.absent === 'unreadable' && isArchived)
+  if (head.absent === 'unreadable' && needsUndo)
     throw refuse('is unreadable (NoAuth), so its deletion could not be undone. Add credentials, or use --no-archive');
   if (head.absent !== null) return;
   if (head.stat.numChildren > 0) throw refuse('has children. To delete them too, add --recursive');
   const isEphemeral = isEphemeralStat(head.stat);
   if (isEphemeral && !run.options.ephemerals)
     throw refuse('is ephemeral, so it belongs to a live session. To delete it, add --ephemerals');
-  if (isArchived && head.masked && !isEphemeral)
+  if (needsUndo && head.masked && !isEphemeral)
     throw refuse(
-      'has hidden digest hashes, so an undo could not restore its ACL. Add credentials with ADMIN, or use --recursive',
+      'has hidden digest hashes, so an undo could not restore its ACL. Add credentials with ADMIN, or use --no-archive',
     );
-  if (isArchived && isEphemeral) run.deps.onWarnings?.([{ kind: 'notRestorable', count: 1, paths: [at.path] }]);
+  if (needsUndo && isEphemeral) run.deps.onWarnings?.([{ kind: 'notRestorable', count: 1, paths: [at.path] }]);
 }
 
 export async function runSetAclJob(

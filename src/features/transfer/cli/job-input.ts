@@ -100,7 +100,13 @@ export async function prepareTransferJobSpec(
       };
     case 'delete':
       return task.where === undefined
-        ? { kind: 'delete', at: await openTarget(task.at), isLeaf: task.isLeaf, archive: toArchiveOutput(task.archive) }
+        ? {
+            kind: 'delete',
+            at: await openTarget(task.at),
+            isLeaf: task.isLeaf,
+            needsUndo: !sides.command.settings.noArchive,
+            archive: toArchiveOutput(task.archive),
+          }
         : createMatchDeletionSpec(await openTarget(task.at), task.where, deps.dataDirectory);
     case 'diff':
       return {
