@@ -165,6 +165,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect((await run([...command, '--resume'])).err).toContain('no interrupted run');
   });
 
+  test('says that the undo of a set needs credentials only if the set had some', async () => {
+    await create({ a: 'old' });
+    expect((await run(['set', ...at('/a'), 'new'])).err).toContain('run with the same credentials:');
+    expect((await run(['set', ...at('/a'), 'newer'], ANONYMOUS)).err).toContain('run:');
+  });
+
+  test('advises --inherit-acl for a copy, but not for an undo, which lacks that option', async () => {
+    await create({ private: '' }, PRIVATE);
+    await create({ a: 'open' });
+    expect((await run(['copy', ...at('/a'), ...at('/private/a')])).err).toContain('--inherit-acl');
+    const { undo } = await run(['delete', ...at('/private/a')]);
+    expect((await run(undo)).err).toMatch(/more permissive.*private\/a\.\n/);
+  });
+
   test('prints no undo command for a write that has none', async () => {
     await create({ blind: 'old' }, 'world:anyone:w');
     for (const command of [
@@ -185,6 +199,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
       expect([refusal.code, (await run([...command, /--[\w-]+/.exec(refusal.err)![0]])).code]).toEqual([2, 0]);
     }
     expect(await readValues()).toEqual({});
+  });
+
+  test('neither asks nor writes at a terminal if the import would stop at a conflict', async () => {
+    await create({ b: 'old' });
+    const { code, out } = await runAtTerminal(importFiles({ a: 'new', b: 'new' }), 'y');
+    expect([code, out.match(/y\/N|already exists|--resume/g), await readValues()]).toEqual([
+      3,
+      ['already exists'],
+      { b: 'old' },
+    ]);
   });
 
   test('reports a success in three lines, and the cause of a failure once', async () => {

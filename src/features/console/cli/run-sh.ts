@@ -229,11 +229,12 @@ async function runScript(
   return firstFailure;
 }
 
-async function printUndoCommand({ state }: ConsoleShell, stderr: RunShOptions['stderr']): Promise<void> {
+async function printUndoCommand({ state }: ConsoleShell, { command, stderr }: RunShOptions): Promise<void> {
+  const credentials = command.at.auth.length > 0 ? ' with the same credentials' : '';
   const operationId = state.writes.at(-1)?.operationId;
   // The write has been made, so an unreadable record must not fail the command.
   if (operationId != null && (await isUndoable(state.host.journal, operationId).catch(() => false)))
-    stderr(`To undo this, run:\n  zooscope undo ${getUndoId({ operationId })}\n`);
+    stderr(`To undo this, run${credentials}:\n  zooscope undo ${getUndoId({ operationId })}\n`);
 }
 
 /** Runs `zooscope sh` and returns the exit code. */
@@ -257,7 +258,7 @@ export async function runShCommand(options: RunShOptions): Promise<number> {
       : readsCommandsFromStdin(command) && terminal.isTty
         ? runInteractive(shell, output, interrupts)
         : runScript(shell, options, signal));
-    if (command.kind === 'basic' && !command.at.json) await printUndoCommand(shell, stderr);
+    if (command.kind === 'basic' && !command.at.json) await printUndoCommand(shell, options);
     return signal.aborted ? interrupts.exitCode : EXIT_CODES[outcome];
   } catch (error) {
     if (signal.aborted) return interrupts.exitCode;

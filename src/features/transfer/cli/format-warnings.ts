@@ -26,7 +26,7 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   widensAccess: (nodes, paths) =>
     `the source's ACLs are more permissive than the current ACLs of ${nodes} in the target: ${paths}.`,
   widerThanParent: (nodes, paths) =>
-    `the source's ACLs of ${nodes} may be more permissive than the ACL of the parent in the target: ${paths}. Use --inherit-acl to give new znodes their parent's ACL.`,
+    `the source's ACLs of ${nodes} may be more permissive than the ACL of the parent in the target: ${paths}.`,
   aclNotCopied: (nodes, paths) =>
     `the source's ACLs of ${nodes} cannot be written, because digest hashes are hidden without ADMIN permission: ${paths}. Digest users may be locked out, because a new znode grants all permissions to this session's user instead of them. Use setAcl to add them again.`,
   exposesValue: (nodes, paths) =>
@@ -75,8 +75,12 @@ export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarni
   return warnings.filter(({ kind }) => kind in WARNING_FORMATTERS);
 }
 
-export function formatCliJobWarning(warning: JobWarning): string {
-  return `warning: ${WARNING_FORMATTERS[warning.kind]?.(formatNodeCount(warning.count), formatWarningPaths(warning))}`;
+/** @param isUndo Whether the command is `zooscope undo`, which restores the former ACLs and has no `--inherit-acl`. */
+export function formatCliJobWarning(warning: JobWarning, isUndo = false): string {
+  const { kind, count } = warning;
+  const advice =
+    kind === 'widerThanParent' && !isUndo ? " Use --inherit-acl to give new znodes their parent's ACL." : '';
+  return `warning: ${WARNING_FORMATTERS[kind]?.(formatNodeCount(count), formatWarningPaths(warning))}${advice}`;
 }
 
 /** Returns the warning about the previewed deletions that an archive could not fully restore. */
@@ -111,14 +115,17 @@ export interface JobWarningPrinter {
   printTotals(warnings: readonly JobWarning[]): void;
 }
 
-export function createJobWarningPrinter(write: (text: string) => void, isQuiet: boolean): JobWarningPrinter {
+export function createJobWarningPrinter(
+  write: (text: string) => void,
+  { settings, undoes }: TransferCommand,
+): JobWarningPrinter {
   const printedCounts = new Map<JobWarningKind, number>();
   const print = (warning: JobWarning): void => {
     // Each of these may expose a secret, so it is printed even with --quiet.
     const isUrgent = ['temporaryAcl', 'strayFile', 'replacesPrivate'].includes(warning.kind);
-    if (!(warning.kind in WARNING_FORMATTERS) || (isQuiet && !isUrgent)) return;
+    if (!(warning.kind in WARNING_FORMATTERS) || (settings.quiet && !isUrgent)) return;
     printedCounts.set(warning.kind, warning.count);
-    write(`zooscope: ${formatCliJobWarning(warning)}\n`);
+    write(`zooscope: ${formatCliJobWarning(warning, undoes !== undefined)}\n`);
   };
   return {
     printNew: (warnings) => warnings.filter(({ kind }) => !printedCounts.has(kind)).forEach(print),

@@ -264,7 +264,7 @@ async function executeJob(
 ): Promise<JobRunResult> {
   const { command, createJob, stdout, stderr, writeRawStderr, columns, listsItems = true } = options;
   const { task, settings, undoes } = command;
-  const warnings = createJobWarningPrinter(stderr, settings.quiet);
+  const warnings = createJobWarningPrinter(stderr, command);
   const progressDisplay = createTransferProgressLine({ columns, write: writeRawStderr, nowMs });
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
   const write = exportsToStdout(task) ? stderr : stdout;

@@ -199,6 +199,12 @@ describe('a usage error', () => {
   });
 });
 
+test('the help of import leads with the examples and the common options', () => {
+  expect(parse(['import', '--help'])).toMatchObject({
+    out: expect.stringMatching(/\nExamples:[^]+\nOptions:[^]+--remove-extra[^]+\nAdvanced options:[^]+--keep-counters/),
+  });
+});
+
 test('the help of each transfer command lists the exit codes', () => {
   for (const verb of ['export', 'import', 'copy', 'move', 'delete', 'diff']) {
     expect(parse([verb, '--help'])).toMatchObject({
