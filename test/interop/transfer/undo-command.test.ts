@@ -33,6 +33,11 @@ import { startStandaloneForTransferTests } from './support.ts';
 const archive = (): string[] => ['--archive', join(world.home, 'old.jsonl')];
 const listLines = ({ out, err }: { out: string; err: string }): string[] => (out + err).trimEnd().split('\n');
 
+function expectNoStoredPassword(): void {
+  for (const entry of readdirSync(world.home, { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) expect(readFileSync(join(entry.parentPath, entry.name), 'utf8')).not.toContain('hunter2');
+}
+
 function saveConnection(connectString: string): void {
   const profiles = [{ ...PROFILE_DEFAULTS, labId: null, lastOpenedMs: null, id: 'a', name: 'orders', connectString }];
   writeFileSync(join(world.home, 'profiles.json'), JSON.stringify({ schema: 3, profiles }));
@@ -58,8 +63,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect([(await run([...undo, '--dry-run'])).code, await read()]).toEqual([0, after]);
     expect([await run(undo), await read()]).toEqual([expect.objectContaining({ code: 0 }), before]);
     expect(await run(undo)).toMatchObject({ code: 1, err: expect.stringContaining('already been undone') });
-    for (const entry of readdirSync(world.home, { recursive: true, withFileTypes: true }))
-      if (entry.isFile()) expect(readFileSync(join(entry.parentPath, entry.name), 'utf8')).not.toContain('hunter2');
+    expectNoStoredPassword();
+  });
+
+  test('undoes a write of the console without storing the password in its registry URL', async () => {
+    await create({ a: 'old' });
+    const url = `zookeeper://${world.address}?username=deploy&password=hunter2`;
+    await run(['sh', world.address, '-c', `connect '${url}'`, '-c', `set ${world.root}/a new`]);
+    const id = /^(\w{8}) .* set /m.exec((await run(['undo'])).out)?.[1] ?? '';
+    expect([(await run(['undo', id])).code, await readValues()]).toEqual([0, { a: 'old' }]);
+    expectNoStoredPassword();
   });
 
   test.each([

@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import type { CancelSignal } from '#core/base/signal.ts';
-import { tryParseConnectString } from '#core/model/connect-string.ts';
+import { normalizeConnectString, tryParseConnectString } from '#core/model/connect-string.ts';
 import { isLoopback } from '#core/model/server-address.ts';
 import { areHostsInEnsemble, createProviderForExistingSession } from '../service/session-source.ts';
 import type { ConsolePlatformDeps } from '../service/ports.ts';
@@ -86,7 +86,9 @@ export function createConsoleSessionOpener(
     const parsed = tryParseConnectString(first?.connect ?? at.connect);
     const isInitialEnsemble = hosts === null || (parsed.ok && areHostsInEnsemble(hosts, parsed.target.servers));
     const proxy = first?.access?.proxy ?? (at.access?.connection === null ? at.access.proxy : undefined);
-    const opened = { ...at, connect: hosts ?? at.connect, ...(!isInitialEnsemble && keepOnlyProxy(proxy)) };
+    // The undo history stores this text, and a registry URL may have a password among its parameters.
+    const address = hosts === null ? at.connect : normalizeConnectString(hosts);
+    const opened = { ...at, connect: address, ...(!isInitialEnsemble && keepOnlyProxy(proxy)) };
     const ensemble = await open(opened, signal);
     if (hosts === null) first ??= ensemble;
     const { client, serverQueries, profile, connect } = ensemble;
