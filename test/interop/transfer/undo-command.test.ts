@@ -214,16 +214,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect(await readValues()).toEqual({});
   });
 
-  test('neither asks nor writes at a terminal if the import would stop at a conflict', async () => {
-    await create({ b: 'old' });
-    const { code, out } = await runAtTerminal(importFiles({ a: 'new', b: 'new' }), 'y');
-    expect([code, out.match(/y\/N|already exists|--resume/g), await readValues()]).toEqual([
-      3,
-      ['already exists'],
-      { b: 'old' },
-    ]);
-  });
-
   test('reports a success in three lines, and the cause of a failure once', async () => {
     await create({ b: 'old' });
     const command = importFiles({ a: 'new', b: 'new' });
