@@ -33,6 +33,11 @@ import { startStandaloneForTransferTests } from './support.ts';
 const archive = (): string[] => ['--archive', join(world.home, 'old.jsonl')];
 const listLines = ({ out, err }: { out: string; err: string }): string[] => (out + err).trimEnd().split('\n');
 
+function expectNoStoredPassword(): void {
+  for (const entry of readdirSync(world.home, { recursive: true, withFileTypes: true }))
+    if (entry.isFile()) expect(readFileSync(join(entry.parentPath, entry.name), 'utf8')).not.toContain('hunter2');
+}
+
 function saveConnection(connectString: string): void {
   const profiles = [{ ...PROFILE_DEFAULTS, labId: null, lastOpenedMs: null, id: 'a', name: 'orders', connectString }];
   writeFileSync(join(world.home, 'profiles.json'), JSON.stringify({ schema: 3, profiles }));
@@ -58,8 +63,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect([(await run([...undo, '--dry-run'])).code, await read()]).toEqual([0, after]);
     expect([await run(undo), await read()]).toEqual([expect.objectContaining({ code: 0 }), before]);
     expect(await run(undo)).toMatchObject({ code: 1, err: expect.stringContaining('already been undone') });
-    for (const entry of readdirSync(world.home, { recursive: true, withFileTypes: true }))
-      if (entry.isFile()) expect(readFileSync(join(entry.parentPath, entry.name), 'utf8')).not.toContain('hunter2');
+    expectNoStoredPassword();
+  });
+
+  test('undoes a write of the console without storing the password in its registry URL', async () => {
+    await create({ a: 'old' });
+    const url = `zookeeper://${world.address}?username=deploy&password=hunter2`;
+    await run(['sh', world.address, '-c', `connect '${url}'`, '-c', `set ${world.root}/a new`]);
+    const id = /^(\w{8}) .* set /m.exec((await run(['undo'])).out)?.[1] ?? '';
+    expect([(await run(['undo', id])).code, await readValues()]).toEqual([0, { a: 'old' }]);
+    expectNoStoredPassword();
   });
 
   test.each([
@@ -165,6 +178,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect((await run([...command, '--resume'])).err).toContain('no interrupted run');
   });
 
+  test('says that the undo of a set needs credentials only if the set had some', async () => {
+    await create({ a: 'old' });
+    expect((await run(['set', ...at('/a'), 'new'])).err).toContain('run with the same credentials:');
+    expect((await run(['set', ...at('/a'), 'newer'], ANONYMOUS)).err).toContain('run:');
+  });
+
+  test('advises --inherit-acl for a copy, but not for an undo, which lacks that option', async () => {
+    await create({ private: '' }, PRIVATE);
+    await create({ a: 'open' });
+    expect((await run(['copy', ...at('/a'), ...at('/private/a')])).err).toContain('--inherit-acl');
+    const { undo } = await run(['delete', ...at('/private/a')]);
+    expect((await run(undo)).err).toMatch(/more permissive.*private\/a\.\n/);
+  });
+
   test('prints no undo command for a write that has none', async () => {
     await create({ blind: 'old' }, 'world:anyone:w');
     for (const command of [
@@ -174,24 +201,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
       expect(await run(command)).toMatchObject({ code: 0, undo: ['no-undo'] });
   });
 
-  test('keeps a znode whose ACL an undo could not restore', async () => {
-    await create({ hidden: 'a' }, [
-      { perms: 31, id: { scheme: 'digest', id: 'app:aGFzaA==' } },
-      { perms: 1, id: { scheme: 'world', id: 'anyone' } },
-    ]);
-    const [connect = '', root] = at();
-    expect([(await runJson(['delete', connect, `${root}/hidden`])).error, await readValues()]).toEqual([
-      'InvalidParams',
-      { hidden: 'a' },
-    ]);
-  });
-
-  test('deletes an ephemeral or unreadable znode only with the option that its error names', async () => {
+  test('deletes a znode that an undo could not restore only with the option that its error names', async () => {
     await create({ unreadable: 'old' }, FOREIGN);
+    await create({ hidden: 'old' }, `${FOREIGN},world:anyone:r`);
     await world.superuser.create(`${world.root}/ephemeral`, null, { mode: CreateMode.EPHEMERAL });
-    for (const name of ['/ephemeral', '/unreadable']) {
-      const { code, err } = await run(['delete', ...at(name)]);
-      expect([code, (await run(['delete', ...at(name), /--[\w-]+/.exec(err)![0]])).code]).toEqual([2, 0]);
+    for (const name of ['/ephemeral', '/unreadable', '/hidden']) {
+      const command = ['delete', ...at(name)];
+      const refusal = await run(command);
+      expect(await run([...command, '--dry-run'])).toEqual(refusal);
+      expect([refusal.code, (await run([...command, /--[\w-]+/.exec(refusal.err)![0]])).code]).toEqual([2, 0]);
     }
     expect(await readValues()).toEqual({});
   });
