@@ -137,7 +137,10 @@ function findWrittenChange(series: ZnodeSeries, write: JournalWriteRecord): Znod
   return hash === actual ? change : 'other';
 }
 
-/** Attributes changes to the user, and returns the writes whose outcome is unknown. */
+/**
+ * Attributes changes to the user, and returns the writes whose outcome is unknown. After a lost reply, another client's
+ * identical change is attributed to the user too.
+ */
 function attributeWrites(builder: SeriesBuilder, writes: readonly JournalWriteRecord[]): JournalWriteRecord[] {
   // If a write was repeated, its first attempt has failed.
   return writes

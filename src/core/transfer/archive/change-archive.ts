@@ -30,7 +30,8 @@ export class ChangeArchive implements UndoBeforeImageStore {
   #runId = 0;
   /**
    * The absolute paths of the saved creates and data updates that were not made. Deletes and ACL updates are not
-   * tracked, because a resumed job makes the postponed ones without saving them again.
+   * tracked, because a resumed job makes the postponed ones without saving them again. A run that is killed writes no
+   * summary, so its restore can revert another client's identical write.
    */
   readonly #unwritten = new Set<string>();
   #created: { first: Stat; last: Stat } | 'unknown' | null = null;

@@ -26,7 +26,10 @@ export function planAclRollback(act: NodeWriteOperation, czxid: bigint | null, s
   return { acl: act.previousAcl, czxid, version, aversion: act.acl.aversion + 1 };
 }
 
-/** Returns whether the znode is known to have its previous ACL again. The promise never rejects. */
+/**
+ * Returns whether the znode is known to have its previous ACL again. The promise never rejects. It cannot detect a data
+ * write between its read and its setACL, or, after a lost reply, that another client set an identical ACL.
+ */
 export function rollBackAcl(
   endpoint: TransferEnsembleConnection,
   path: string,

@@ -113,7 +113,10 @@ async function sendMulti(
   }
 }
 
-/** The versions in a multi reveal neither a recreated znode nor a new ACL, so the stats are read just before it. */
+/**
+ * The versions in a multi reveal neither a recreated znode nor a new ACL, so the stats are read just before it. Such a
+ * change between that read and the multi is still missed.
+ */
 async function assertUnchanged(endpoint: TransferEnsembleConnection, writes: readonly WriteStep[]): Promise<void> {
   await endpoint.scheduler.map(writes, undefined, async ({ path, czxid, imaged }) => {
     if (czxid === null) return;

@@ -137,7 +137,10 @@ export function reviewTransfer(transfer: TreeTransfer): void {
   });
 }
 
-/** Returns a new name that is in use after all. Its review would offer to overwrite an unrelated znode. */
+/**
+ * Returns a new name that is in use after all. Its review would offer to overwrite an unrelated znode. A job cannot
+ * reserve the name, so a znode that another client creates after this check becomes the job's existing target.
+ */
 export async function findTakenName(
   { connectionId, sourceConnectionId, mappings }: TreeTransfer,
   signal?: AbortSignal,
