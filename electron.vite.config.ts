@@ -30,18 +30,27 @@ const external = [
 
 const license = { fileName: 'licences.md' };
 
+const readPackageFile = (file: string): string => readFileSync(at(`node_modules/${file}`), 'utf8');
+
+/** Monaco has its own copy of DOMPurify, but omits it from its notices. The copy's first line is the attribution. */
+function readDomPurifyNotice(): string {
+  const [banner] = readPackageFile('monaco-editor/esm/vs/base/browser/dompurify/dompurify.js').split('\n', 1);
+  return `%% DOMPurify (https://github.com/cure53/DOMPurify)\n${banner}\n${readPackageFile('dompurify/LICENSE')}`;
+}
+
 /** Adds the licences that Vite cannot detect: those of the projects bundled in Monaco, and those of the fonts. */
 const notices: Plugin = {
   name: 'notices',
   generateBundle() {
-    const textOf = (file: string): string => readFileSync(at(`node_modules/${file}`), 'utf8');
-    this.emitFile({
-      type: 'asset',
-      fileName: 'licences-monaco-editor.txt',
-      source: textOf('monaco-editor/ThirdPartyNotices.txt'),
-    });
-    const fonts = ['inter', 'jetbrains-mono'].map((font) => textOf(`@fontsource-variable/${font}/LICENSE`));
-    this.emitFile({ type: 'asset', fileName: 'licences-fonts.txt', source: fonts.join('\n\n') });
+    const emit = (fileName: string, texts: string[]): string =>
+      this.emitFile({ type: 'asset', fileName, source: texts.join('\n\n') });
+    emit('licences-monaco-editor.txt', [readPackageFile('monaco-editor/ThirdPartyNotices.txt'), readDomPurifyNotice()]);
+    emit('licences-fonts.txt', [
+      readPackageFile('@fontsource-variable/inter/LICENSE'),
+      readPackageFile('@fontsource-variable/jetbrains-mono/LICENSE'),
+      // Monaco includes its icon font without the licence, and does not depend on the font's package.
+      readFileSync(at('src/hosts/renderer/licences/codicons.txt'), 'utf8'),
+    ]);
   },
 };
 
