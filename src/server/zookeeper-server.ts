@@ -1,7 +1,7 @@
 /**
  * Serves clients in one role, such as leader or follower, and owns the sessions, watches and request processors. A
  * standalone server has one instance, and an ensemble member has one per epoch. The role's actions run in this order:
- * persist, send, apply, answer.
+ * persist, send, apply, reply. Any other order can acknowledge a write that a crash then loses.
  */
 
 import type { ErrorCode } from '../core/model/error-code.ts';

@@ -1,4 +1,7 @@
-/** Lists the names of all CLI commands, and loads their registrations on demand. */
+/**
+ * Lists the names of all CLI commands, and loads their registrations on demand, so that a command loads only its own
+ * code. test/interop/cli/start.test.ts limits what the console and shell completion load.
+ */
 
 import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { BASIC_COMMAND_USAGES } from '#features/console/service/commands/basic-usages.ts';

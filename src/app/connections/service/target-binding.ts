@@ -1,6 +1,10 @@
 /**
  * Binds an open connection to one target for its whole life. Everything that holds a connection ID, such as a console,
  * a draft or a preview, is thereby bound to that target too, however the user edits the saved connection.
+ *
+ * The same address can still lead to another ensemble. A session that replaces another therefore sends no write until
+ * it has been compared with the fingerprint (`ensemble-fingerprint.ts`), and the dispatcher makes write calls wait for
+ * that. A job checks each of its own sessions.
  */
 
 import type { Clock } from '#core/base/clock.ts';

@@ -1,6 +1,9 @@
 /**
  * The model of an ensemble: which member is reached at which address, and how that is known. The status poll, the
  * session list and maintenance all locate the members through it, and each one benefits from what the others found.
+ *
+ * An address that the model has only guessed gets no credentials. Neither does one that it probes early, before the
+ * known server has replied (`candidate-probes.ts`).
  */
 
 import { createDeferred } from '#core/base/deferred.ts';

@@ -1,6 +1,9 @@
 /**
  * Sorts the records of a path into series. A series is one znode, from its creation to its deletion. A change is
  * identified by its series and its data or ACL version, so several records of it become one entry.
+ *
+ * A log does not name the czxid of a znode that it changes. Each range without gaps is therefore a record too, and a
+ * logged change joins a series only if that znode is known to have existed when the range began.
  */
 
 import { hasMaskedDigest } from '#core/model/acl.ts';

@@ -1,4 +1,8 @@
-/** Defines what a source of a znode's timeline receives, and how it proves that a record is from the same ensemble. */
+/**
+ * Defines the sources of a znode's timeline. The History tab reads each with one call, and `mergeTimeline` turns their
+ * records into rows and gaps. The shell provides the undo journal and `ObservedVersions`, and features add the
+ * snapshots and the logs. A source returns only records that are proven to be from the connection's ensemble.
+ */
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import { haveCommonZnode } from '#core/client/ensemble-fingerprint.ts';

@@ -1,6 +1,10 @@
 /**
  * Holds the znode values that were recently shown, polled or read ahead, so that a click can paint before the server has
  * replied. No watch keeps them current, so a view must show them as provisional and must not base a write on them.
+ *
+ * The znode store adds what it reads. The backend's `ValueFeed` adds the rest, and invalidates values after a write or
+ * a change of the session. A document that starts from the cache is `isProvisional` until its first read, for which a
+ * save waits.
  */
 
 import { defineStore } from 'pinia';

@@ -1,4 +1,7 @@
-/** The check that every filter must pass before it selects znodes for a write. Read-only uses do not call it. */
+/**
+ * The check that every filter must pass before it selects znodes for a write. Read-only uses do not call it, so that
+ * stored filters still open.
+ */
 
 import type { FilterClock } from '../matcher.ts';
 import { isWrittenCondition, listWrittenParts } from '../written-filter.ts';

@@ -1,6 +1,7 @@
 /**
  * Ties a job to its review. The dry run gives each planned write a token, and the real job makes only the selected
- * writes whose token is still the same. So it never overwrites or deletes a state that the user has not seen.
+ * writes whose token is still the same. So it never overwrites or deletes a state that the user has not seen. A token
+ * covers the target's state, and the data, ACL and mode to write.
  */
 
 import type { Acl } from '../../model/acl.ts';
