@@ -245,7 +245,7 @@ export async function saveNodeValue(page: Page, path: string): Promise<void> {
 export const getEditedBadge = (page: Page, path: string): Locator =>
   getZnodeDetailPane(page, path).getByText('Unsaved changes', { exact: true });
 
-export const getToast = (page: Page, text: string): Locator =>
+export const getToast = (page: Page, text: string | RegExp): Locator =>
   page.getByRole('list', { name: 'Notifications' }).getByText(text);
 
 /** Opens one of the panels at the bottom of the window, and returns its locator. */

@@ -69,7 +69,7 @@ async function start(paths = ['/a']) {
 
 test('of all calls, a viewer gets only the listed ones, and none on a connection that is not shared', async () => {
   const { owner, viewer, connectionId } = await start();
-  const [{ id: profileId }] = (await owner.call('profiles.list', {})) as [{ id: string }];
+  const profileId = (await owner.call('profiles.list', {}))[0]!.id;
   const params = {
     ...SEARCH,
     profileId,
@@ -218,7 +218,7 @@ test('the stored sample of shared connections opens', async () => {
 
 test('in a random sequence, a session lasts exactly while a window shows it', async () => {
   const app = await DistantApp.start([], 2);
-  const [{ id: profileId }] = (await app.call('profiles.list', {})) as [{ id: string }];
+  const profileId = (await app.call('profiles.list', {}))[0]!.id;
   const windows = [0, 1, 2].map(() => openWindow(app, app.services));
   for (const each of windows) await each.call('window.setClosedConnections', { connectionIds: [] });
   const random = createSeededRandom(1);

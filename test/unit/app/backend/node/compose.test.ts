@@ -85,7 +85,8 @@ describe('the composed app', () => {
   });
 
   posixTest("gives viewers an SSH login of their own, apart from the owner's", async () => {
-    const [program, record] = [join(folder, 'ssh'), join(folder, 'ssh.log')];
+    const program = join(folder, 'ssh');
+    const record = join(folder, 'ssh.log');
     writeFileSync(record, '');
     writeFileSync(program, `#!/bin/sh\necho "$@" >> '${record}'\nexit 255\n`, { mode: 0o755 });
     vi.stubEnv('ZOOSCOPE_SSH', program);
