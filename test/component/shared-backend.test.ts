@@ -4,10 +4,13 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { h, type Component } from 'vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import * as viewer from '#app/shared/view/base/viewer.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import ConnectionUnreachableView from '#app/window/view/ConnectionUnreachableView.vue';
 import { reportOtherWindows } from '#app/window/view/report-other-windows.ts';
 import SessionBanner from '#app/window/view/SessionBanner.vue';
-import { waitFor, waitForText } from './support/controls.ts';
+import { useBrowserAddressStore } from '#app/window/view/stores/browser-address.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { click, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 const listButtons = () =>
@@ -37,4 +40,33 @@ test('a window says that another one has edited, and then removed, its connectio
   await harness.call('profiles.remove', { id: profile!.id });
   await waitForText('“prod” was removed from the saved connections');
   expect(useConnectionsStore().byId.has(connectionId)).toBe(true);
+});
+
+test('the text of a lost edit comes before a later warning, can be copied twice, and survives Dismiss all', async () => {
+  await openWindow();
+  const toasts = useToastsStore();
+  const run = vi.fn();
+  const action = { label: 'Copy my text', run, holdsWork: true, isRepeatable: true };
+  toasts.showSticky('Your edit was not saved', action, undefined, 'warning');
+  toasts.showSticky('Another connection was closed', undefined, undefined, 'warning');
+  await click('Copy my text');
+  await click('Copy my text');
+  expect(run).toHaveBeenCalledTimes(2);
+  await click('Notifications');
+  await click('Dismiss all');
+  expect(toasts.toasts.map(({ text }) => text)).toEqual(['Your edit was not saved']);
+});
+
+test("a viewer's link to a connection that is not shared shows no other connection", async () => {
+  const { connectionId } = await openWindow();
+  const spy = vi.spyOn(viewer, 'isViewer').mockReturnValue(true);
+  onTestFinished(() => {
+    spy.mockRestore();
+    location.hash = '';
+  });
+  useWorkbenchStore().show(connectionId);
+  location.hash = '#connection=unshared';
+  expect(await useBrowserAddressStore().openCurrent()).toBe(true);
+  expect(useWorkbenchStore().shownId).toBeNull();
+  expect(useToastsStore().toasts).toMatchObject([{ text: expect.stringContaining('not shared'), isSticky: true }]);
 });

@@ -262,6 +262,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await getTreeRow(page, PROPERTIES).click();
     await click('Watch', getZnodeDetailPane(page, PROPERTIES));
     await getTreeRow(page, PROPERTIES).getByLabel('Watched').waitFor();
+    await page.locator('.node-header button:focus', { hasText: 'Unwatch' }).waitFor();
     const events = page.getByRole('list', { name: 'Watch events' }).getByRole('listitem');
     // The first change can arrive before the watch has read the old value.
     await replaceAsOtherClient(PROPERTIES, 'max=50', 'max=60');

@@ -231,7 +231,7 @@ useNodeSaveAction({
       v-else-if="doc?.failure?.code === 'NoAuth'"
       drawing="denied"
       :title="t('node.acl.deniedTitle')"
-      :text="t('node.acl.deniedText')"
+      :text="t(isViewer() ? 'node.denied.textForViewer' : 'node.acl.deniedText')"
     >
       <AddCredentialsButton primary :connection-id="connectionId" :path="path" />
       <Button @click="reload">{{ t('common.retry') }}</Button>

@@ -100,7 +100,8 @@ async function save(): Promise<void> {
     <slot />
     <div class="hstack gap-1" role="group" :aria-label="t('node.toolbar.label')">
       <div ref="buttons" class="buttons hstack gap-1">
-        <template v-for="{ id, icon, label, disabled, run } in actions" :key="id">
+        <!-- Watch and Unwatch are one button, which keeps the focus. -->
+        <template v-for="{ id, icon, label, disabled, run } in actions" :key="id === 'unwatchNode' ? 'watchNode' : id">
           <IconButton v-if="id === 'createChild'" :icon="Plus" :label="label" :disabled="disabled" @click="run()" />
           <Button v-else-if="!SNAPSHOT_MENU_COMMANDS.includes(id)" :icon="icon" :disabled="disabled" @click="run()">
             {{ tryTranslate(`node.toolbar.${id}`) ?? label }}

@@ -58,10 +58,12 @@ const saslOffer = useSaslOffer(() =>
     drawing="denied"
     :title="t('node.denied.title')"
     :text="
-      joinText(
-        t(tab.isAclReadable ? 'node.denied.text' : 'node.denied.textLocked'),
-        saslOffer?.text ?? getPasswordHint(connectionId),
-      )
+      isViewer()
+        ? t('node.denied.textForViewer')
+        : joinText(
+            t(tab.isAclReadable ? 'node.denied.text' : 'node.denied.textLocked'),
+            saslOffer?.text ?? getPasswordHint(connectionId),
+          )
     "
   >
     <Button v-if="saslOffer" variant="primary" @click="saslOffer.accept">{{ t('login.offerSasl') }}</Button>

@@ -36,8 +36,9 @@ const leader = computed<DisplayedServer | undefined>(
 );
 watch(leader, (now, before) => {
   if (now?.latest.epoch == null || before?.latest.epoch == null) return;
-  if (now.address !== before.address && now.latest.epoch > before.latest.epoch)
-    useToastsStore().show(t('workbench.newLeader', { name: getName(now) }), 'info', undefined, connectionId);
+  if (now.address === before.address || now.latest.epoch <= before.latest.epoch) return;
+  const action = { label: t('jobs.job.show'), run: () => commands.run('showCluster') };
+  useToastsStore().show(t('workbench.newLeader', { name: getName(now) }), 'info', action, connectionId);
 });
 
 /** The narrowest of the style's breakpoints at which all servers fit, from an estimate of their width in pixels. */

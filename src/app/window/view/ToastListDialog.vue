@@ -22,7 +22,7 @@ function runAction({ id }: Toast): void {
 }
 
 function dismissAll(): void {
-  for (const { id } of store.toasts) store.dismiss(id);
+  for (const { id, action } of store.toasts) if (action?.holdsWork !== true) store.dismiss(id);
   emit('close');
 }
 </script>

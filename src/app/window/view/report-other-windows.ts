@@ -59,6 +59,7 @@ export function reportOtherWindows(): void {
         label: t('workbench.elsewhere.copy'),
         run,
         holdsWork: true,
+        isRepeatable: true,
       });
     }
   });

@@ -9,12 +9,21 @@ const POINTER_GAP_PX = 12;
 /** The least width in which a notification and its buttons are still useful. */
 const MIN_WIDTH_PX = 280;
 
+const holdsWork = ({ action }: Toast): boolean => action?.holdsWork === true;
 const needsAttention = ({ isSticky, severity }: Toast): boolean =>
   isSticky === true || severity === 'warning' || severity === 'error';
 
-/** Returns the newest confirmation and the newest problem, so that a confirmation never hides a problem. */
+/**
+ * Returns the newest confirmation and the newest problem, so that a confirmation never hides a problem. Nor does a
+ * warning hide the user's work.
+ */
 export const selectShownToasts = (toasts: readonly Toast[]): Toast[] =>
-  [toasts.findLast((toast) => !needsAttention(toast)), toasts.findLast(needsAttention)].flatMap((toast) => toast ?? []);
+  [
+    toasts.findLast((toast) => !needsAttention(toast)),
+    toasts.findLast(
+      toasts.some(holdsWork) ? (toast) => holdsWork(toast) || toast.severity === 'error' : needsAttention,
+    ),
+  ].flatMap((toast) => toast ?? []);
 
 /**
  * Returns the style that keeps notifications clear of a pointer in the status bar.

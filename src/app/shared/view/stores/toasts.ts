@@ -27,8 +27,10 @@ interface ToastAction {
   readonly label: string;
   readonly run: () => void;
   readonly isDisabled?: () => boolean;
-  /** Whether the user's work would be lost with the toast. No newer toast replaces it then. */
+  /** Whether the user's work would be lost with the toast. No other toast replaces it, and Dismiss all keeps it. */
   readonly holdsWork?: boolean;
+  /** Whether the toast stays after its action has run. */
+  readonly isRepeatable?: boolean;
 }
 
 type NewToast = Omit<Toast, 'id' | 'atMs'>;
@@ -110,8 +112,9 @@ export const useToastsStore = defineStore('toasts', () => {
   }
 
   function runAction(id: number): void {
-    useDialogsStore().keepOpenDuring(() => toasts.value.find((toast) => toast.id === id)?.action?.run());
-    dismiss(id);
+    const action = toasts.value.find((toast) => toast.id === id)?.action;
+    useDialogsStore().keepOpenDuring(() => action?.run());
+    if (action?.isRepeatable !== true) dismiss(id);
   }
 
   return { toasts, recent, isPaused, show, showSticky, showError, dismiss, runAction };

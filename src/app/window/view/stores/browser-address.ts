@@ -4,6 +4,7 @@ import { defineStore } from 'pinia';
 import { computed, watch } from 'vue';
 import type { ConnectionState } from '#app/connections/contract/connections.ts';
 import { formatPageFragment, parsePageFragment } from '#app/workbench/view/links.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { showLinkedTab } from './links.ts';
@@ -54,7 +55,7 @@ export const useBrowserAddressStore = defineStore('browserAddress', () => {
   const write = createHistoryWriter(() => fragment.value);
 
   /**
-   * Shows what the URL names, and returns whether it could.
+   * Shows what the URL names, and returns whether that has decided what the window shows.
    *
    * @param mayConnect Whether to open a saved connection that is closed.
    * @throws ApiError if the connection cannot be opened.
@@ -63,6 +64,12 @@ export const useBrowserAddressStore = defineStore('browserAddress', () => {
     const target = parsePageFragment(location.hash);
     if (target === null) return false;
     if (location.hash === fragment.value) return true;
+    if (isViewer() && profiles.byId(target.connection) === undefined) {
+      // Another connection in its place could be taken for the linked one.
+      workbench.show(null);
+      toasts.showSticky(t('workbench.link.notShared'));
+      return true;
+    }
     let state = connections.list.find((each) => getAddressId(each) === target.connection);
     if (state === undefined && mayConnect && profiles.byId(target.connection) !== undefined)
       state = await connections.open(target.connection);

@@ -67,7 +67,7 @@ export const useLinksStore = defineStore('links', () => {
       toasts.showSticky(t('workbench.link.matches', { name }), { label: t('workbench.link.open', { name }), run });
     }
     if (matches.length > 0) return;
-    if (isViewer()) return toasts.show(t('workbench.link.notOpen'), 'info');
+    if (isViewer()) return void toasts.showSticky(t('workbench.link.notShared'));
     pendingLink = link;
     const draft = { ...createEmptyProfileDraft(), connectString: link.connectString };
     useDialogsStore().open({ kind: 'connection', draft, savedAuth: [] });

@@ -188,6 +188,7 @@ export const workbenchMessages = {
     matches: 'The link points to the same servers as the connection “{name}”.',
     open: 'Open in {name}',
     notOpen: 'The connection in this URL is closed or no longer exists.',
+    notShared: 'The connection in this link is not shared with you.',
     copied: 'Link copied',
     copiedAncestor: 'Copied a link to the nearest ancestor, because this path contains a secret.',
   },

@@ -183,6 +183,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
     matches: '此链接中的服务器与连接“{name}”的服务器相同。',
     open: '在 {name} 中打开',
     notOpen: '此 URL 中的连接已关闭或不存在。',
+    notShared: '此链接中的连接未与您共享。',
     copied: '已复制链接',
     copiedAncestor: '此路径包含敏感信息，因此复制的链接改为指向最近的祖先节点。',
   },

@@ -88,6 +88,7 @@ export const nodeMessages = {
     password:
       'You are authenticated as {users}. ZooKeeper does not return an error for a wrong digest password, so check that your password is correct. A SASL user must log in with SASL instead.',
     textLocked: 'This session can read neither the data nor the ACL. Add credentials with READ permission.',
+    textForViewer: 'The login of this view-only link lacks READ permission on the znode (NoAuth).',
     showAcl: 'Show ACL',
   },
   banner: {

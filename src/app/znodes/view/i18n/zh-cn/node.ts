@@ -33,6 +33,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     resize: '详情面板宽度',
     unfold: 'Stat 和 ACL',
     editAcl: '编辑',
+    textForViewer: '此仅查看链接所用的账号没有该节点的 READ 权限（NoAuth）。',
     showAcl: '详情',
     aclDenied: '当前会话没有 READ 或 ADMIN 权限，无法查看 ACL。',
     aclFailed: '获取 ACL 失败，请刷新重试。',
