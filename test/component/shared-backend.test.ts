@@ -43,7 +43,8 @@ test('a window says that another one has edited, and then removed, its connectio
 });
 
 test('the text of a lost edit comes before a later warning, can be copied twice, and survives Dismiss all', async () => {
-  await openWindow();
+  const { show } = await openWindow();
+  await show();
   const toasts = useToastsStore();
   const run = vi.fn();
   const action = { label: 'Copy my text', run, holdsWork: true, isRepeatable: true };
