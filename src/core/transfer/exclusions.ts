@@ -59,22 +59,33 @@ interface UnmatchedPattern {
 /** The exclusions of a job. They apply to all its subtrees, so add them before the job reads any of those. */
 export class JobExclusions {
   readonly #matchers: ExclusionMatcher[] = [];
+  readonly #patterns: ExclusionMatcher | null;
+  readonly #spellers: ((relative: string) => string[])[] = [];
   /** The user's patterns that have not matched a znode yet. `watchExclusions` adds them. */
   readonly unmatched = new Map<string, UnmatchedPattern>();
 
   constructor(patterns: readonly string[] = []) {
-    if (patterns.length > 0) this.add(createExclusionMatcher(patterns));
+    this.#patterns = patterns.length > 0 ? createExclusionMatcher(patterns) : null;
   }
 
   add(matcher: ExclusionMatcher): void {
     this.#matchers.push(matcher);
   }
 
+  /** Makes the user's patterns also exclude a path if they match one of its other spellings. */
+  addSpellings(listSpellings: (relative: string) => string[]): void {
+    this.#spellers.push(listSpellings);
+  }
+
   readonly has: ExclusionMatcher = (relative) => {
-    const isExcluded = relative !== '' && this.#matchers.some((matches) => matches(relative));
+    if (relative === '') return false;
+    const spellings = this.#patterns === null ? [] : [relative, ...this.#spellers.flatMap((list) => list(relative))];
+    const matchesAny = (matches: ExclusionMatcher | null) =>
+      matches !== null && spellings.some((each) => matches(each));
+    const isExcluded = matchesAny(this.#patterns) || this.#matchers.some((matches) => matches(relative));
     for (const [pattern, state] of this.unmatched) {
-      if (isExcluded && state.matches(relative)) this.unmatched.delete(pattern);
-      if (!isExcluded && state.nearlyMatches?.(relative) === true) state.nearMiss ??= relative;
+      if (isExcluded && matchesAny(state.matches)) this.unmatched.delete(pattern);
+      if (!isExcluded && matchesAny(state.nearlyMatches)) state.nearMiss ??= relative;
     }
     return isExcluded;
   };
@@ -84,7 +95,8 @@ export class JobExclusions {
     batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
   ): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
     for await (const batch of batches) {
-      const marked = this.#matchers.length === 0 ? batch : batch.flatMap((entry) => this.#markEntry(entry));
+      const isEmpty = this.#patterns === null && this.#matchers.length === 0;
+      const marked = isEmpty ? batch : batch.flatMap((entry) => this.#markEntry(entry));
       if (marked.length > 0) yield marked;
     }
   }

@@ -26,6 +26,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the command line', 
     expect([(await run(undo)).code, await read()]).toEqual([0, before]);
   });
 
+  test('neither overwrites nor deletes an excluded key of a flat target', async () => {
+    await create({ 'db.url': 'old', 'db.password': 'real' });
+    const command = importYaml('db: { url: new, password: x }\nmq: { password: x }');
+    const { code } = await run([...command, '--exclude', 'password', '--remove-extra']);
+    expect([code, await readValues()]).toEqual([0, { 'db.url': 'new', 'db.password': 'real' }]);
+  });
+
+  test('says that an empty file has no keys', async () => {
+    expect(await run(importYaml(''))).toMatchObject({ code: 2, err: expect.stringContaining('the file has no keys') });
+  });
+
   test('does not move a private item to a public one with --trim-lists', async () => {
     await create({ 'users[0]': '', 'users[1]': '' });
     await create({ 'users[1]/key': 'top-secret' }, PRIVATE);

@@ -15,7 +15,7 @@ import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry, type ValidatedExportFile } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { addsReader } from '../write/acl-rules.ts';
-import { toPropertyName } from './keys.ts';
+import { splitPropertyName, toPropertyName } from './keys.ts';
 import { findEnclosingList } from './lists.ts';
 import { addParents } from './read-config-file.ts';
 import { assertUnusableKeysExcluded, excludeChildlessParents } from './unusable-keys.ts';
@@ -62,9 +62,9 @@ export async function matchKeysToZnodes(
   const existing: ExistingZnode[] = [];
   for await (const znode of other ? listZnodes(run, other, names, lists) : []) existing.push(znode);
 
+  run.exclusions.addSpellings(createSpellingLister(records));
   const locate = createKeyLocator(keys, parents, existing);
-  // A key keeps a path that the user has excluded, so that the pattern still applies.
-  const locateFlat = (path: string): string => locate(run.exclusions.has(path) ? path : toPropertyName(path));
+  const locateFlat = (path: string): string => locate(toPropertyName(path));
   const followsFlatTarget =
     layout === undefined &&
     other?.kind === 'live' &&
@@ -78,7 +78,7 @@ export async function matchKeysToZnodes(
   const stored = moved.flatMap(({ path }) => (run.exclusions.has(path) ? [] : path));
   excludeChildlessParents(
     run.exclusions,
-    moved.flatMap(({ path, keyProblem }) => (usesFlatKeys || keyProblem !== undefined ? path : [])),
+    moved.flatMap(({ path, keyProblem }) => (keyProblem === undefined ? [] : path)),
     [...stored, ...existing.map(({ path }) => path)],
   );
 
@@ -101,6 +101,19 @@ export async function matchKeysToZnodes(
     paths,
     leftovers: new Set(leftovers),
     followsFlatTarget,
+  };
+}
+
+/**
+ * Returns a function that lists the nested and flat spellings of a path and its ancestors, and those in the file. An
+ * exclusion must protect a property whichever of them its znode has.
+ */
+function createSpellingLister(records: readonly NodeRecord[]): (path: string) => string[] {
+  const pathsInFile = new Map(records.map(({ path }) => [toPropertyName(path), path]));
+  return (path) => {
+    const names = path.split('/').flatMap(splitPropertyName);
+    const flat = names.map((_name, index) => names.slice(0, index + 1).join('.'));
+    return [...new Set([names.join('/'), ...flat, ...flat.flatMap((name) => pathsInFile.get(name) ?? [])])];
   };
 }
 

@@ -168,7 +168,9 @@ async function detectFormat(input: ExportInput): Promise<DetectedExportFormat | 
     length += chunk.length;
     if (length >= SNIFFED_BYTES) break;
   }
-  if (length === 0) throw createBadExportError(0, exportFileMessages.empty());
+  const named = suggestConfigFormat(input.name);
+  if (length === 0)
+    throw createBadExportError(0, named === null ? exportFileMessages.empty() : configFileMessages.noKeys());
   const text = decodeUtf8(concatBytes(parts)).trimStart();
   // zk_shell writes an object whose first key is a path. The header of a Zooscope export starts with a different key.
   if (/^\{\s*("\/|\}?$|\})/.test(text)) return 'zk_shell';
@@ -176,7 +178,6 @@ async function detectFormat(input: ExportInput): Promise<DetectedExportFormat | 
   if (/^\[\s*(\{\s*("[ht]"|$)|\]|$)/.test(text)) return 'zoonavigator';
   if (/^\[\s*\{[^{}]*"connectString"/.test(text)) return 'zk-migrator';
   if (/^\{\n[^]*"zooscope-export"/.test(text)) throw createBadExportError(1, exportFileMessages.prettyPrinted());
-  const named = suggestConfigFormat(input.name);
   const kind = named ?? detectTextKind(text);
   if (/^\{(?![ \t]*[\r\n])/.test(text) && ((named === null && kind !== 'json') || EXPORT_LINE_FIELD.test(text)))
     return 'zooscope';

@@ -67,6 +67,39 @@ describe('a list', () => {
   });
 });
 
+describe('an exclusion', () => {
+  const text = 'db: {url: new, password: new}\nmq: {password: new}';
+
+  test.each([
+    ['password', 'db.password', []],
+    ['*password', 'db.password', []],
+    ['/db/password', 'db.password', ['mq.password']],
+    ['/db.password', 'db.password', ['mq.password']],
+    ['/db.password', 'db/password', ['mq/password']],
+  ])('%s protects the znode %s', async (pattern, path, created) => {
+    const app = createWith('db.url', ...(path.includes('/') ? ['db', 'mq'] : []), path);
+    const expected = { ...app.read(), ...Object.fromEntries(['db.url', ...created].map((each) => [each, 'new'])) };
+    const spec = app.toImport(toFile('yaml', text));
+    const { end } = await runTransferJob(spec, { exclude: [pattern] });
+    expect([end.failure, app.read()]).toEqual([null, expected]);
+    expect(end.warnings?.map(({ kind }) => kind)).not.toContain('unmatchedExclusion');
+    const compared = await runTransferJob({ kind: 'compare', a: app.at(), b: spec.from }, { exclude: [pattern] });
+    expect(compared.end.progress.counts).toMatchObject({ create: 0, change: 0, remove: 0 });
+  });
+
+  test('keeps the flat znodes that it matches from being extra, but no others', async () => {
+    const app = createWith('db.url', 'db.password', 'ldap.password', 'ldap.passwordAge');
+    await runTransferJob(app.toImport(toFile('yaml', text), { removeExtra: true }), { exclude: ['password'] });
+    expect(app.read()).toEqual({ 'db.url': 'new', 'db.password': 'old', 'ldap.password': 'old' });
+  });
+
+  test('applies to the spelling in the file', async () => {
+    const app = createWith('app.db.password');
+    await runTransferJob(app.toImport(toFile('yaml', 'app: {db.password: new}')), { exclude: ['db.password'] });
+    expect(app.read()).toEqual({ 'app.db.password': 'old' });
+  });
+});
+
 describe('a new key', () => {
   test.each([
     [['jdbc.url', 'name'], undefined, 'jdbc.user'],
@@ -88,10 +121,10 @@ describe('a new key', () => {
     expect(listPaths(app)).toEqual(['a.b', 'c.d']);
   });
 
-  test('that is excluded by its name leaves no empty parent in a flat target', async () => {
+  test.each(['password', '*password'])('that %s excludes leaves no empty parent in a flat target', async (pattern) => {
     const app = createWith('a.b');
     const spec = app.toImport(toFile('yaml', 'db: {password: s, user: u}'));
-    const { end } = await runTransferJob(spec, { exclude: ['password'] });
+    const { end } = await runTransferJob(spec, { exclude: [pattern] });
     expect(listPaths(app)).toEqual(['a.b', 'db.user']);
     expect(end.warnings?.map(({ kind }) => kind)).toEqual(['flatKeys']);
   });
