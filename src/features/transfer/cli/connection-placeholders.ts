@@ -4,9 +4,11 @@
  */
 
 import { statSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import { InvalidArgumentError } from 'commander';
 import { getServersOption } from '#app/connections/cli/access/access-options.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
+import { suggestConfigFormat } from '#core/model/config-formats.ts';
 import type { TransferCommandSettings } from './parsed-command.ts';
 
 type SideAccessSettings = Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'>;
@@ -28,7 +30,12 @@ export function insertConnectionPlaceholders(
   const [verb = '', ...expected] = usage.split(' ');
   const saved = [accessFrom, accessTo].map(getServersOption);
   const args = [...givenArgs];
-  if (verb === 'diff') return insertDiffPlaceholders(args, saved);
+  if (verb === 'diff')
+    return insertDiffPlaceholders(
+      args,
+      saved,
+      isDeepStrictEqual(accessFrom, accessTo) ? findConfigFile(args) : undefined,
+    );
   const first = verb === 'import' ? 1 : 0;
   const connects: number[] = [];
   for (let at = first; at < expected.length; at += 2) {
@@ -51,9 +58,14 @@ export function insertConnectionPlaceholders(
  * Inserts the placeholders for `diff`. Each of its sides is a file, a path in a saved connection, or a connect string
  * followed by a path.
  */
-function insertDiffPlaceholders(args: string[], saved: readonly (string | null)[]): readonly string[] {
+function insertDiffPlaceholders(
+  args: string[],
+  saved: readonly (string | null)[],
+  configFile: string | undefined,
+): readonly string[] {
   const [from, to] = saved;
-  const isPath = (at: number): boolean => startsWithSlash(args[at]) && !isExportFile(args[at] ?? '');
+  const isPath = (at: number): boolean =>
+    startsWithSlash(args[at]) && args[at] !== configFile && !isExportFile(args[at] ?? '');
   if (from && isPath(0)) args.splice(0, 0, SAVED_CONNECTION_PLACEHOLDER);
   // Find the index at which the second side of the diff starts. The first side is either two arguments (a connect
   // string and a path) or one argument (a file).
@@ -74,10 +86,23 @@ function insertDiffPlaceholders(args: string[], saved: readonly (string | null)[
 const startsWithSlash = (argument: string | undefined): boolean => argument?.startsWith('/') === true;
 
 /** Whether an argument that looks like a znode path is really a local export file. */
-function isExportFile(argument: string): boolean {
-  if (!/\.(?:jsonl?|gz|zst)$/i.test(argument)) return false;
+const isExportFile = (argument: string): boolean => /\.(?:jsonl?|gz|zst)$/i.test(argument) && isFile(argument);
+
+/**
+ * Returns the one of two arguments that is a local configuration file. Znodes often have such names too, so the other
+ * argument must be a znode path without one.
+ */
+function findConfigFile(args: readonly string[]): string | undefined {
+  const paths = args.filter(
+    (each) => startsWithSlash(each) && suggestConfigFormat(each) === null && !isExportFile(each),
+  );
+  if (args.length !== 2 || paths.length !== 1) return undefined;
+  return args.find((each) => suggestConfigFormat(each) !== null && isFile(each));
+}
+
+function isFile(path: string): boolean {
   try {
-    return statSync(argument).isFile();
+    return statSync(path).isFile();
   } catch {
     return false;
   }

@@ -80,7 +80,19 @@ describe('a diff argument that could be a znode path or an export file', () => {
   let folder: string;
   beforeAll(() => {
     folder = createTemporaryDirectory();
-    for (const name of ['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json', 'B.JSONL', 'plain'])
+    for (const name of [
+      'a.jsonl',
+      'a.jsonl.gz',
+      'a.jsonl.zst',
+      'a.gz',
+      'a.zst',
+      'a.json',
+      'B.JSONL',
+      'plain',
+      'a.yml',
+      'a.yaml',
+      'a.properties',
+    ])
       writeFileSync(join(folder, name), '');
     mkdirSync(join(folder, 'folder.json'));
   });
@@ -99,13 +111,29 @@ describe('a diff argument that could be a znode path or an export file', () => {
     },
   );
 
-  posixTest.each(['plain', 'folder.json', 'none.jsonl'])(
+  posixTest.each(['plain', 'folder.json', 'none.jsonl', 'none.yml'])(
     'is a znode path if it is not a file with an export extension: %s',
     (name) => {
       const path = join(folder, name);
       expect(parse('diff', path, '/', '--connection', 'o')).toMatchObject({ task: { a: saved(path), b: saved('/') } });
     },
   );
+
+  test.each(['a.yml', 'a.yaml', 'a.properties'])('is the existing configuration file %s beside a subtree', (name) => {
+    const file = join(folder, name);
+    expect(parse('diff', file, '/t', '--connection', 'o')).toMatchObject({ task: { a: { file }, b: saved('/t') } });
+    expect(parse('diff', '/t', file, '--connection', 'o')).toMatchObject({ task: { a: saved('/t'), b: { file } } });
+  });
+
+  posixTest.each([
+    ['/t/db.properties', '--connection', 'o'],
+    ['old.jsonl', '--connection', 'o'],
+    ['/t', '--connection-from', 'o', '--connection-to', 'p'],
+    ['b:1', '/t', '--connection-from', 'o'],
+  ])('is a znode with the name of a configuration file if it is followed by %s %s %s', (...rest) => {
+    const path = join(folder, 'a.properties');
+    expect(parse('diff', path, ...rest)).toMatchObject({ task: { a: saved(path) } });
+  });
 
   test('is rejected if a path follows it, instead of being treated as a server', () => {
     expect(JSON.stringify(parse('diff', join(folder, 'a.jsonl'), '/x', 'b:1', '/x'))).toContain('takes no path');
