@@ -82,12 +82,58 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     await create({ a: 'old' });
     const { undo } = await run(getCommand());
     await set('a', 'later');
-    expect(listLines(await run([...undo, '--dry-run'])).join()).toMatch(/has changed|was modified/);
+    const preview = await run([...undo, '--dry-run']);
+    expect([preview.code, listLines(preview).join()]).toEqual([1, expect.stringMatching(/has changed|was modified/)]);
+    expect(preview.err).not.toContain('This will undo');
     expect([await run(undo), await readValues()]).toMatchObject([
       { code: 1, err: expect.stringContaining('--overwrite') },
       { a: 'later' },
     ]);
     expect([(await run([...undo, '--overwrite'])).code, await readValues()]).toEqual([0, { a: 'old' }]);
+  });
+
+  test("keeps the exit code of the console's dry run for an undo with a conflict", async () => {
+    await create({ a: 'old' });
+    const { undo } = await run(['set', ...at('/a'), 'new']);
+    await set('a', 'later');
+    expect((await run(['sh', world.address, '--dry-run', '-c', undo.join(' ')])).code).toBe(0);
+  });
+
+  test.each([[[]], [['--overwrite']]])('previews that a parent with a later child stays (%j)', async (flags) => {
+    const { undo } = await run(importFiles({ 'db/url': 'new', 'mq/url': 'new' }, '/t'));
+    await create({ 't/db/new': 'later' });
+    const items = ['leave db hasChildren', 'leave hasChildren', 'remove db/url', 'remove mq', 'remove mq/url'];
+    expect(await runJson([...undo, ...flags, '--dry-run'])).toMatchObject({ code: 1, items });
+    expect(await runJson([...undo, ...flags])).toMatchObject({ code: 1, items });
+  });
+
+  test('advises only steps that an undo has, for a missing parent and for a sequence counter', async () => {
+    await create({ p: '', 'p/a': 'old' });
+    const child = await run(['delete', ...at('/p/a')]);
+    const parent = await run(['delete', ...at('/p')]);
+    const refusal = await run(child.undo);
+    expect(refusal).toMatchObject({ code: 2, err: expect.stringContaining('Undo its deletion first') });
+    const restored = await run(parent.undo);
+    expect(restored.err).toContain('sequence counter');
+    expect(refusal.err + restored.err).not.toContain('--');
+    expect([(await run(child.undo)).code, await readValues()]).toEqual([0, { p: '', 'p/a': 'old' }]);
+  });
+
+  test.each(['create', 'set'])('prints the undo command of %s --json on standard error', async (verb) => {
+    if (verb === 'set') await create({ a: 'old' });
+    const { out, err } = await run([verb, ...at('/a'), 'new', '--json']);
+    expect([JSON.parse(out), err]).toMatchObject([
+      { path: `${world.root}/a` },
+      expect.stringContaining('zooscope undo'),
+    ]);
+  });
+
+  test('names the cause of a denied write once, and prints no undo command if nothing was written', async () => {
+    await create({ ro: '', 'ro/a': 'old' });
+    await world.superuser.setACL(`${world.root}/ro`, parseAclList('world:anyone:r'), -1);
+    const { code, out } = await run([...importFiles({ x: 'new' }, '/ro'), ...archive()]);
+    expect([code, out]).toEqual([1, expect.stringContaining('/ro/x  NoAuth: permission denied by the ACL\n')]);
+    expect(out).not.toContain('undo');
   });
 
   test('keeps a created znode whose ACL another client has set', async () => {
@@ -125,7 +171,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
       await client.create(world.root, null);
       const { stat } = await client.create(`${world.root}/a`, Buffer.from('new'));
       saveConnection(other.connectString);
-      for (const undo of undos) expect((await run(undo)).code).not.toBe(0);
+      for (const undo of undos)
+        expect(await run(undo)).toMatchObject({ code: 2, err: expect.not.stringContaining('policy') });
       expect([(await client.getChildren(world.root)).children, (await client.getData(`${world.root}/a`)).stat]).toEqual(
         [['a'], stat],
       );

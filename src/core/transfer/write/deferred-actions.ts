@@ -6,8 +6,9 @@
 import { formatHexId, parseHexId } from '../../model/zxid.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
-import { isInRelativeSubtree, splitRelativePath } from '../../model/relative-path.ts';
+import { getRelativeParent, isInRelativeSubtree, splitRelativePath } from '../../model/relative-path.ts';
 import type { NodeRecord } from '../record.ts';
+import { REMAINING_CHILDREN_MESSAGE } from './perform-write.ts';
 import type { NodeWriteReport } from './plan.ts';
 
 export interface DeferredWrite {
@@ -28,9 +29,18 @@ export interface DeferredWrite {
   blocked: boolean;
   /** Like `blocked`, but the descendant was excluded, so keeping this znode is the intended result. */
   hasExcluded?: true | undefined;
+  /** In a dry run of an archive, the number of the znode's children that the traversal has not visited. */
+  unvisitedChildren?: number | undefined;
   /** The sequence counter that the znode must reach before it gets the ACL. */
   readonly counter?: number | undefined;
 }
+
+export const toBlockedRemovalReport = ({ note, unvisitedChildren }: DeferredWrite): NodeWriteReport => ({
+  ...note,
+  action: 'leave',
+  reason: 'hasChildren',
+  message: unvisitedChildren ? REMAINING_CHILDREN_MESSAGE : 'some descendants were not deleted',
+});
 
 export class DeferredWriteStack {
   #entries: DeferredWrite[] = [];
@@ -77,6 +87,12 @@ export class DeferredWriteStack {
     for (const entry of this.#entries) entry[reason === 'excluded' ? 'hasExcluded' : 'blocked'] = true;
   }
 
+  /** Records that the traversal has reached this existing znode. */
+  visit(path: string): void {
+    const parent = this.#entries.at(-1);
+    if (parent?.unvisitedChildren && parent.relative === getRelativeParent(path)) parent.unvisitedChildren--;
+  }
+
   /**
    * Pops the deferred writes of all znodes whose subtrees the traversal has finished, deepest first. `path` is the
    * current position of the traversal. If it is null, all writes are popped.
@@ -87,6 +103,7 @@ export class DeferredWriteStack {
       const top = this.#entries[this.#entries.length - 1];
       if (top === undefined || (path !== null && isInRelativeSubtree(path, top.relative))) return out;
       this.#entries.pop();
+      if (top.unvisitedChildren && !top.hasExcluded) top.blocked = true;
       // A znode that cannot be removed also prevents the removal of its ancestors.
       if (top.blocked) this.blockAll();
       out.push(top);

@@ -180,14 +180,15 @@ async function remove(
   }
 }
 
+export const REMAINING_CHILDREN_MESSAGE = 'the znode has children that were skipped, or that another client created';
+
 export const ZNODE_RECREATED = skipped('changed', 'the znode was deleted and recreated during the job');
 
 export function classifyDeleteError(error: unknown): JobWriteOutcome {
   if (error instanceof CancelledError) return WRITE_WITHDRAWN;
   // The znode is already gone, which is the desired result.
   if (isKeeperError(error, 'NoNode')) return WRITE_SUCCEEDED;
-  if (isKeeperError(error, 'NotEmpty'))
-    return skipped('hasChildren', 'the znode has children that were skipped or were created during the job');
+  if (isKeeperError(error, 'NotEmpty')) return skipped('hasChildren', REMAINING_CHILDREN_MESSAGE);
   if (isKeeperError(error, 'BadVersion')) return skipped('changed', 'the znode was modified during the job');
   return classifyWriteError(error);
 }

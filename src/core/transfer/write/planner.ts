@@ -37,7 +37,7 @@ import { blocksWritesToChildren, planNodeUpdate, predictRecordAfterUpdate } from
 import type { NodeUpdateOperation } from './plan-change.ts';
 import type { ZnodeRereadResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
 import type { WritePlannerOptions } from './planner-options.ts';
-import { DeferredWriteStack, type DeferredWrite } from './deferred-actions.ts';
+import { DeferredWriteStack, toBlockedRemovalReport, type DeferredWrite } from './deferred-actions.ts';
 import { toRecordWithAssumedData, toUnreadableNodeRecord } from './recheck.ts';
 import { ANY_VERSION, computeWriteRequestBytes, type NodeWriteOperation } from './perform-write.ts';
 import { createWriteStep } from './write-step.ts';
@@ -138,6 +138,7 @@ export class TransferWritePlanner {
   #plan(out: Batch, pair: ZnodeEntryPair, next: ZnodeEntryPair | null): void {
     const { path, a } = pair;
     this.#pop(out, path);
+    if (pair.b !== null) this.#stack.visit(path);
     this.#options.ancestors.visit(pair);
     const before = out.steps.length;
     if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) {
@@ -173,7 +174,7 @@ export class TransferWritePlanner {
     const { decision } = choice;
     if (decision.stops) this.stopped = createConflictError(toAbsolutePath(root, path), decision.differences);
     if (decision.blocks) this.#skipBelow = path;
-    this.#act(out, path, decision, want, b, hasChildren);
+    this.#act(out, { path, a, b }, decision, want, hasChildren);
   }
 
   #countUncopied({ path, a }: ZnodeEntryPair, steps: readonly WritePlanStep[]): void {
@@ -195,16 +196,15 @@ export class TransferWritePlanner {
 
   #act(
     out: Batch,
-    relative: string,
+    { path: relative, a, b }: ZnodeEntryPair,
     decision: NodeWriteDecision,
     want: NodeRecord | null,
-    b: ZnodeRecordOrSkippedEntry | null,
     hasChildren: boolean,
   ): void {
     const now = asNodeRecord(b);
     const note = toNodeWriteReport(decision, want ?? now);
     const { action } = decision;
-    if (action === 'remove' && b !== null) this.#remove(out, relative, note, b);
+    if (action === 'remove' && b !== null) this.#remove(out, relative, note, b, asNodeRecord(a)?.write !== undefined);
     else if (action === 'create' && want !== null) this.#create(out, relative, note, want, hasChildren);
     else if (action === 'change' && want !== null && now !== null)
       this.#change(out, relative, note, want, now, hasChildren);
@@ -214,7 +214,14 @@ export class TransferWritePlanner {
     }
   }
 
-  #remove(out: Batch, relative: string, note: NodeWriteReport, b: ZnodeRecordOrSkippedEntry): void {
+  /** @param isFromArchive Whether an archive names the znode. The job then never lists its children. */
+  #remove(
+    out: Batch,
+    relative: string,
+    note: NodeWriteReport,
+    b: ZnodeRecordOrSkippedEntry,
+    isFromArchive: boolean,
+  ): void {
     const now = isSkippedEntry(b) ? toUnreadableNodeRecord(b) : b;
     const version = now.stat?.version ?? ANY_VERSION;
     const act: NodeWriteOperation = { kind: 'remove', version };
@@ -243,6 +250,7 @@ export class TransferWritePlanner {
       before: { ...now, data: null },
       second: false,
       blocked: false,
+      unvisitedChildren: isFromArchive && this.#options.dryRun ? now.stat?.numChildren : undefined,
       note: addReportWarnings(note, isSkippedEntry(b) || now.aclMasked ? ['notUndoable'] : []),
     });
   }
@@ -376,13 +384,7 @@ export class TransferWritePlanner {
       return;
     }
     if (waiting.blocked || waiting.hasExcluded) {
-      const left = {
-        ...note,
-        action: 'leave' as const,
-        reason: 'hasChildren',
-        message: 'some descendants were not deleted',
-      };
-      out.steps.push(createReportOnlyStep(relative, left, !waiting.blocked, false));
+      out.steps.push(createReportOnlyStep(relative, toBlockedRemovalReport(waiting), !waiting.blocked, false));
     } else if (this.#options.dryRun) out.steps.push(createReportOnlyStep(relative, note, false, false));
     else
       out.steps.push(

@@ -246,6 +246,7 @@ export async function runShCommand(options: RunShOptions): Promise<number> {
   const output = new TerminalOutput(terminal, command.kind === 'basic' ? reportError : undefined);
   const shell = new ConsoleShell(createConsoleHost(options, output, signal), output);
   shell.state.flags = { json: command.at.json, yes: command.yes, dryRun: command.dryRun };
+  shell.state.isSingleCommand = command.kind === 'basic';
   shell.state.translation = command.kind === 'basic' ? SINGLE_COMMAND_ADVICE : SH_ADVICE;
   if (command.zkcli) shell.state.quoting = 'zkcli';
   try {
@@ -258,7 +259,7 @@ export async function runShCommand(options: RunShOptions): Promise<number> {
       : readsCommandsFromStdin(command) && terminal.isTty
         ? runInteractive(shell, output, interrupts)
         : runScript(shell, options, signal));
-    if (command.kind === 'basic' && !command.at.json) await printUndoCommand(shell, options);
+    if (command.kind === 'basic') await printUndoCommand(shell, options);
     return signal.aborted ? interrupts.exitCode : EXIT_CODES[outcome];
   } catch (error) {
     if (signal.aborted) return interrupts.exitCode;

@@ -50,6 +50,8 @@ export class ConsoleShellState {
    * command.
    */
   flags = { json: false, yes: false, dryRun: false };
+  /** Whether the console runs a command such as `zooscope undo`, which has its own exit codes. */
+  isSingleCommand = false;
   quoting: QuotingMode = 'default';
   /**
    * Whether the current command may have sent a write. If so, a lost connection leaves the outcome of the command

@@ -44,7 +44,8 @@ export function bindEnsembles(
         async verify(client) {
           const match = await compareWithFingerprint(client, fingerprint);
           if (match === 'other') {
-            const parts = [jobMessages.targetReplaced({ now: source.name }), 'To start over there, use --restart'];
+            const advice = sides.command.undoes === undefined ? ['To start over there, use --restart'] : [];
+            const parts = [jobMessages.targetReplaced({ now: source.name }), ...advice];
             throw new UsageError('OtherEnsemble', joinMessages('sentence', parts));
           }
           if (match === 'same') return;

@@ -46,7 +46,8 @@ export function createPlanCheck(
     printer.printNew(warnings);
     const bypassesFormat = unencoded?.warn() === true;
     // A question needs its reasons, even with --quiet.
-    if (asks && settings.quiet) for (const each of hazards) stderr(`zooscope: ${formatCliJobWarning(each)}\n`);
+    if (asks && settings.quiet)
+      for (const each of hazards) stderr(`zooscope: ${formatCliJobWarning(each, undoes !== undefined)}\n`);
     const writes = counts.create + counts.change + counts.remove;
     if (asks && writes > 0 && (hazards.length + unwritten.count > 0 || bypassesFormat || undoes !== undefined)) {
       if (unwritten.count > 0)

@@ -1,12 +1,18 @@
 /** Adds causes and hints to the error message of a failed transfer. */
 
 import { omitRepeatedAddresses, withLikelyCause } from '#app/connections/cli/access/connection-failures.ts';
+import { toEnglish } from '#core/base/keyed-message.ts';
+import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { EXPORT_WAS_EDITED_MESSAGE_KEY } from '#core/transfer/format/layout.ts';
 import { hasStoppedOnConflict } from './exit-code.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
+
+const OTHER_ENSEMBLE_KEYS = [jobMessages.archiveElsewhere, jobMessages.archiveEnsembleReplaced].map(
+  (create) => create({ path: '', hosts: '' }).key,
+);
 
 /**
  * Appends the reason for the connection failure to an Unreachable error. The job itself reports only that it timed out.
@@ -65,6 +71,22 @@ function addOptionHint(jobResult: JobResult, verb: TransferOperationAndOperands[
   };
 }
 
+/** Replaces the advice of an import, whose options `zooscope undo` lacks. */
+function addUndoHint(jobResult: JobResult, name: string): JobResult {
+  const { failure } = jobResult;
+  if (!(failure instanceof UsageError)) return jobResult;
+  const { code, reason, text } = failure;
+  const replace = (message: string): JobResult => ({ ...jobResult, failure: new UsageError(code, message) });
+  if (reason?.key === 'reason.noParent')
+    return replace(
+      `the parent ${reason.params['path']} no longer exists (NoNode). Undo its deletion first, or create it. Run "zooscope undo" to list the changes`,
+    );
+  if (typeof text === 'string' || !OTHER_ENSEMBLE_KEYS.includes(text.key)) return jobResult;
+  return replace(
+    `the ${name} was made on another ensemble, which had the address ${toEnglish(text.params['hosts'] ?? '')}. Undo it when its connection leads to that ensemble again`,
+  );
+}
+
 /** Returns the sentence that follows the message of a conflict. Resuming would only stop there again. */
 export function formatConflictAdvice(
   { task, hasAutomaticArchive }: TransferCommand,
@@ -81,8 +103,9 @@ export function formatConflictAdvice(
 export async function addFailureHints(
   jobResult: JobResult,
   sides: TransferSourceAndTarget,
-  { verb }: TransferOperationAndOperands,
+  { task, undoes }: TransferCommand,
 ): Promise<JobResult> {
   const withCause = addConnectionFailure(jobResult, withLikelyCause(sides.describeFailure()));
-  return addOptionHint(await addMissingChrootHint(withCause, sides), verb);
+  const result = await addMissingChrootHint(withCause, sides);
+  return undoes === undefined ? addOptionHint(result, task.verb) : addUndoHint(result, undoes.name);
 }

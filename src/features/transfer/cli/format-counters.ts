@@ -4,7 +4,7 @@ import { formatCount } from '#core/base/units.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import type { CounterDifferenceGroup, CounterSummary } from '#core/model/sequence-counters.ts';
-import type { TransferOperationAndOperands } from './parsed-command.ts';
+import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 
 function formatExamples({ count, examples }: CounterDifferenceGroup, [first, second]: readonly string[]): string {
   const listed = examples.map(
@@ -39,19 +39,18 @@ export function formatCounterSummary(
 }
 
 /** Returns the warnings about the counters that a copy, a move or an import leaves different. */
-export function listCounterWarnings(
-  task: TransferOperationAndOperands,
-  counters: CounterSummary | undefined,
-): string[] {
+export function listCounterWarnings({ task, undoes }: TransferCommand, counters: CounterSummary | undefined): string[] {
   if (counters === undefined || !('policy' in task)) return [];
   const { behind, ahead, unknown } = counters;
   const describe = (group: CounterDifferenceGroup, relation: string): string =>
     `the sequence counter of ${formatNodeCount(group.count)} is ${relation} in the target than in the source: ${formatExamples(group, ['source', 'target'])}.`;
   const risk = counters.usage === 'clickhouse' ? ', which can make ClickHouse lose data' : '';
   const advice =
-    task.keepCounters === true
-      ? 'The counters of empty containers and of failed znodes are not advanced.'
-      : 'Use --keep-counters to copy the counters.';
+    undoes !== undefined
+      ? 'An undo does not restore counters.'
+      : task.keepCounters === true
+        ? 'The counters of empty containers and of failed znodes are not advanced.'
+        : 'Use --keep-counters to copy the counters.';
   return [
     behind.count > 0 &&
       `${describe(behind, 'lower')} This matters only if an application creates sequential znodes there. Their numbers would repeat${risk}. ${advice}`,

@@ -53,8 +53,7 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `new keys are flat, like the existing keys of ${paths}. Use --keys to choose the layout.`,
   pathNotKept: (nodes, paths) =>
     `the file does not tell dots from slashes for ${nodes}: ${paths}. If such a znode is missing, an import creates its key at another path.`,
-  temporaryAcl: (nodes, paths) =>
-    `a temporary ACL may remain on ${nodes}: ${paths}. Run the command again with --resume to set the final ACLs.`,
+  temporaryAcl: (nodes, paths) => `a temporary ACL may remain on ${nodes}: ${paths}.`,
   counterReset: (nodes, paths) =>
     `the deletion resets the sequence counter of ${nodes}: ${paths}. If such a znode is recreated, its sequence numbers start at 0 again.`,
   inUse: (nodes, paths) =>
@@ -75,12 +74,14 @@ export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarni
   return warnings.filter(({ kind }) => kind in WARNING_FORMATTERS);
 }
 
-/** @param isUndo Whether the command is `zooscope undo`, which restores the former ACLs and has no `--inherit-acl`. */
+/** @param isUndo Whether the command is `zooscope undo`, which restores the former ACLs and has neither `--inherit-acl` nor `--resume`. */
 export function formatCliJobWarning(warning: JobWarning, isUndo = false): string {
   const { kind, count } = warning;
-  const advice =
-    kind === 'widerThanParent' && !isUndo ? " Use --inherit-acl to give new znodes their parent's ACL." : '';
-  return `warning: ${WARNING_FORMATTERS[kind]?.(formatNodeCount(count), formatWarningPaths(warning))}${advice}`;
+  const advice: Partial<Record<JobWarningKind, string>> = {
+    widerThanParent: isUndo ? '' : " Use --inherit-acl to give new znodes their parent's ACL.",
+    temporaryAcl: ` Run the command again${isUndo ? '' : ' with --resume'} to set the final ACLs.`,
+  };
+  return `warning: ${WARNING_FORMATTERS[kind]?.(formatNodeCount(count), formatWarningPaths(warning))}${advice[kind] ?? ''}`;
 }
 
 /** Returns the warning about the previewed deletions that an archive could not fully restore. */

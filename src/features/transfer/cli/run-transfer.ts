@@ -189,7 +189,7 @@ function printWarningsAndFailure(
   { command, stderr, terminal }: TransferCliRunOptions,
   hasArchive: boolean,
 ): void {
-  const { task, settings } = command;
+  const { settings } = command;
   const wasAsked = terminal.isTty && !settings.dryRun;
   const { state, failure } = jobResult;
   warnings.printTotals(jobResult.warnings ?? []);
@@ -197,7 +197,7 @@ function printWarningsAndFailure(
     for (const text of [
       ...(wasAsked ? [] : listMassDeletionWarnings(command, jobResult)),
       ...listFilterWarnings(command, jobResult),
-      ...listCounterWarnings(task, jobResult.counters),
+      ...listCounterWarnings(command, jobResult.counters),
       ...listGitWarnings(jobResult.localFiles),
     ])
       stderr(`zooscope: warning: ${text}\n`);
@@ -268,7 +268,10 @@ async function executeJob(
   const progressDisplay = createTransferProgressLine({ columns, write: writeRawStderr, nowMs });
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
   const write = exportsToStdout(task) ? stderr : stdout;
-  const report = jsonOutput ?? createTextTransferReport({ task, dryRun: settings.dryRun, undoes: undoes?.name, write });
+  const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
+  const report =
+    jsonOutput ??
+    createTextTransferReport({ task, dryRun: settings.dryRun, undoes: undoes?.name, hasEarlierRun, write });
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const deleted = new DeletedZnodeList();
   const idleTimer = createJobIdleTimer(nowMs);
@@ -354,10 +357,10 @@ async function reportJobEnd(
   { ended, interrupted, count, deleted, report, warnings }: EndedJob,
 ): Promise<JobRunResult> {
   const { command } = options;
-  const { task, settings } = command;
+  const { settings } = command;
   const archive = await settleArchive(options, folder, ended);
   if (ended.failure?.code === 'NotConfirmed') throw ended.failure;
-  const jobResult = await addFailureHints(ended, sides, task);
+  const jobResult = await addFailureHints(ended, sides, command);
   // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
   // resume, and the user can simply run the command again.
   const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());

@@ -33,11 +33,15 @@ export interface TextTransferReportOptions {
   readonly dryRun: boolean;
   /** The name of the job that this one reverts. */
   readonly undoes?: string | undefined;
+  /** Whether the job continues an earlier run, whose writes its counts may miss. */
+  readonly hasEarlierRun: boolean;
   readonly write: (text: string) => void;
 }
 
 /** Znodes skipped for these reasons are counted but not listed. */
 const UNLISTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished', 'newest', 'excluded'];
+/** A znode that failed for one of these reasons is certainly unchanged. */
+const REFUSAL_REASONS = ['NoAuth', 'exists', 'tooBig'];
 const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
   vanished: 'deleted during the run',
   below: 'below a skipped or failed znode',
@@ -77,9 +81,11 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
 /** Creates a report that writes plain text lines. */
 export function createTextTransferReport(options: TextTransferReportOptions): TransferReport {
   const { task, dryRun, write } = options;
+  let mayHaveWritten = options.hasEarlierRun;
   return {
     items(items) {
       for (const item of items) {
+        mayHaveWritten ||= item.action === 'fail' && !REFUSAL_REASONS.includes(item.reason ?? '');
         // The job's error names the conflict at which it stops.
         if (item.action === 'fail' && item.reason === 'exists') continue;
         const line = formatTransferItem(item, task, dryRun);
@@ -91,14 +97,19 @@ export function createTextTransferReport(options: TextTransferReportOptions): Tr
         [
           ...formatSummary(end, options, isResumable),
           ...('isLeaf' in task ? [] : formatDeleted(end, deleted, archive)),
-          ...('isLeaf' in task && end.state === 'done' && end.progress.counts.remove === 0
-            ? []
-            : formatArchive(archive)),
+          ...(mayHaveWritten || !hasWrittenNothing(end) ? formatArchive(archive) : []),
         ]
           .map((line) => `${line}\n`)
           .join(''),
       ),
   };
+}
+
+/** A job that has stopped for another reason than a conflict may have had a write in flight. */
+function hasWrittenNothing(end: JobResult): boolean {
+  const { create, change, remove } = end.progress.counts;
+  const parents = [...(end.createdParents ?? []), ...(end.deletedParents ?? [])];
+  return (end.state === 'done' || hasStoppedOnConflict(end)) && create + change + remove + parents.length === 0;
 }
 
 function formatDeleted(
@@ -174,7 +185,9 @@ function getReportRoot(task: TransferOperationAndOperands): string {
 }
 
 function formatReason(reason: string | null, message: string | null): string {
-  return [reason, message === null ? null : toSingleLine(message)].filter((text) => text !== null).join(': ');
+  // A server error's message has the code and the path, which the line already shows.
+  const text = message === null ? null : toSingleLine(message).split(` (${reason})`)[0];
+  return [reason, text].filter((each) => each !== null).join(': ');
 }
 
 /** The summary of a write is brief, because the undo command follows it. */

@@ -3,6 +3,7 @@
 export const CONSOLE_UNDO_TEXTS_EN = {
   notRestored: 'Not undone: {path} ({reason})',
   willNotRestore: 'Cannot be undone: {path} ({reason})',
+  undoWouldSkip: 'The undo would skip {nodes} {nodes|znode|znodes}.',
   undoWillCreateParent:
     'Warning: the parent {path} has been deleted since. The undo creates it without data and with the ACL {acl}, which may differ from its old one.',
   undoStepwise:

@@ -14,11 +14,11 @@ import { isAtomicOperation, isStrictUndo, operationAffectsPath } from '#app/hist
 import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
 import { findCommonRootOfOperation } from '#app/history/service/undo-job.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
-import { createCommandError, type ConsoleError } from '../console-error.ts';
+import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
-import { isConsoleTextKey } from '../texts/texts.ts';
+import { isConsoleTextKey, type ConsoleTextKey, type ConsoleTextParams } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
 import { toConsoleWriteSession, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
@@ -37,6 +37,10 @@ const CONFLICT_REASONS = ['changed', 'exists'];
 
 const loadOperations = async (call: CommandInvocation): Promise<HistoryOperation[]> =>
   (await call.host.journal.operations()).filter(({ profileId }) => profileId === call.session.profileId);
+
+/** `zooscope undo` exits with 2 if it refuses an ensemble. Released scripts expect 1 from the console. */
+const createTargetError = (call: CommandInvocation, key: ConsoleTextKey, params: ConsoleTextParams): ConsoleError =>
+  new ConsoleError(call.state.isSingleCommand ? 'usage' : 'failed', key, params);
 
 async function listOperations(call: CommandInvocation): Promise<void> {
   const filterPath = call.args.has('id|path') ? call.path(call.args.text('id|path')) : null;
@@ -60,7 +64,7 @@ async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleUndoRe
   }
   const id = call.args.text('id|path');
   const found = (await loadOperations(call)).find(({ operationId }) => operationId.slice(0, UNDO_ID_LENGTH) === id);
-  if (found === undefined) throw createCommandError('unknownOperation', { id });
+  if (found === undefined) throw createTargetError(call, 'unknownOperation', { id });
   if (found.state === 'undone') throw createCommandError('alreadyUndone', { id });
   const { operationId, kind, path } = found;
   return (
@@ -155,6 +159,22 @@ function explainIncompleteUndo(notRestored: readonly UnrestoredNode[], id: strin
   return createCommandError(hasUnnamed ? 'undoUnnamed' : 'undoUnconfirmed', { nodes: unconfirmed.length, id });
 }
 
+/** Returns the error with which the undo would end, for a preview that skips znodes. */
+function predictIncompleteUndo(
+  call: CommandInvocation,
+  operation: HistoryOperation,
+  { items }: UndoPreview,
+): ConsoleError {
+  const id = operation.operationId.slice(0, UNDO_ID_LENGTH);
+  const skipped = items.filter(({ reason }) => reason !== null);
+  const writes = items.filter(({ action, reason }) => reason === null && action !== 'same').length;
+  const isAllOrNothing = isAtomicOperation(operation) && !call.args.isEnabled('--partial');
+  if (writes > 0 && isAllOrNothing && skipped.some(({ reason }) => reason !== 'ephemeral'))
+    return createCommandError('undoAllOrNothing', { id });
+  const error = explainIncompleteUndo(skipped, id);
+  return error.key === 'notAll' ? createCommandError('undoWouldSkip', { nodes: skipped.length }) : error;
+}
+
 function explainReason(
   call: CommandInvocation,
   { reason, message }: Pick<JobNodeResult, 'reason' | 'message'>,
@@ -175,17 +195,24 @@ async function undo(call: CommandInvocation): Promise<void> {
     const isOnlyUnproven =
       mismatch?.code === 'TargetUnconfirmed' && isSameTarget(operation.target, call.session.target);
     if (isOnlyUnproven && !call.output.canAsk) call.warn('undoUnprovenTarget', { reason: mismatch.text });
-    else if (mismatch !== null) throw createCommandError('undoOtherTarget', { reason: mismatch.text });
+    else if (mismatch !== null) throw createTargetError(call, 'undoOtherTarget', { reason: mismatch.text });
   }
   const nodes = (operation?.nodes ?? 0) + created.length;
   const preview = await announceUndo(call, operation);
   const isStrict = preview === null || isStrictUndo(preview);
   const skipped = preview?.items.filter(({ reason }) => reason !== null) ?? [];
+  const printSkipped = (): void => {
+    for (const { path, reason } of skipped)
+      call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
+  };
+  // Released scripts expect the console's own dry run to succeed.
+  if (call.scope.flags.dryRun && call.state.isSingleCommand && operation && preview && skipped.length > 0) {
+    printSkipped();
+    call.note('dryRun');
+    throw predictIncompleteUndo(call, operation, preview);
+  }
   const wasAsked = await confirmWrite(call, {
-    preview() {
-      for (const { path, reason } of skipped)
-        call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
-    },
+    preview: printSkipped,
     riskLevel: nodes > 1 || !isStrict ? 'risky' : 'one',
     what: call.text('willUndo', { command, nodes }),
     record: {

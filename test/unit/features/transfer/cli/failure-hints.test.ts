@@ -1,15 +1,35 @@
 import { expect, test } from 'vitest';
+import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { addFailureHints } from '#features/transfer/cli/failure-hints.ts';
-import type { TransferOperationAndOperands } from '#features/transfer/cli/parsed-command.ts';
+import type { TransferCommand } from '#features/transfer/cli/parsed-command.ts';
 import type { TransferSourceAndTarget } from '#features/transfer/cli/transfer-sides.ts';
 
 test('a transfer whose server closes the connection says that it may have no quorum', async () => {
   const { failure } = await addFailureHints(
     { failure: new UsageError('Unreachable', 'cannot connect to a:1') } as Partial<JobResult> as JobResult,
     { describeFailure: () => 'a:1: the server closed the connection' } as TransferSourceAndTarget,
-    { verb: 'export' } as TransferOperationAndOperands,
+    { task: { verb: 'export' } } as TransferCommand,
   );
   expect(failure?.message).toContain('Last error: the server closed the connection (the server may not have joined');
+});
+
+test.each([
+  [new UsageError('NoNode', 'no parent', { key: 'reason.noParent', params: { path: '/a' } }), '--parents', '/a no'],
+  [new UsageError('BadOptions', jobMessages.archiveElsewhere({ path: '/a', hosts: 'a:1' })), '"skip"', 'address a:1'],
+  [new UsageError('BadOptions', jobMessages.archiveEnsembleReplaced({ hosts: 'a:1' })), '"skip"', 'address a:1'],
+])('an undo does not get the advice of an import (%#)', async (failure, importAdvice, undoAdvice) => {
+  const getMessage = async (undoes?: { name: string }) =>
+    (
+      await addFailureHints(
+        { failure } as Partial<JobResult> as JobResult,
+        { describeFailure: () => null, findMissingChroot: async () => null } as TransferSourceAndTarget,
+        { task: { verb: 'import' }, undoes } as TransferCommand,
+      )
+    ).failure?.message;
+  expect(await getMessage()).toContain(importAdvice);
+  const message = await getMessage({ name: 'delete 1a2b3c4d' });
+  expect(message).toContain(undoAdvice);
+  expect(message).not.toContain(importAdvice);
 });

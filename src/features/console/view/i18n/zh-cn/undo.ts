@@ -8,6 +8,7 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
   messages: {
     notRestored: '未撤销：{path}（{reason}）',
     willNotRestore: '无法撤销：{path}（{reason}）',
+    undoWouldSkip: '撤销将跳过 {nodes} 个节点。',
     undoWillCreateParent:
       '警告：父节点 {path} 此后已被删除。撤销将以空数据和 ACL {acl} 创建它，该 ACL 可能与原来的不同。',
     undoStepwise: '警告：此变更是一个事务，但撤销需要多个事务。其他客户端可能看到中间状态。',
