@@ -167,6 +167,11 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
     'zooscope connections import a.json; zooscope connections export -o b.json; cat b.json',
     /"namespace": "orders"/,
   ),
+  'dotenv docs/server.md': createFileRunner(
+    'prod.env',
+    'ZOOSCOPE_PASSPHRASE="a long passphrase" zooscope connections import prod.env; zooscope connections export -o b.json; cat b.json',
+    /"name": "prod"[^]*"reader"/,
+  ),
   // Pass the text as base64. Otherwise the sandbox would replace the host names in it, which would break its checksum.
   jsonl: (sandbox, { text }) =>
     sandbox.run(`base64 -d <<< ${btoa(text)} | zooscope import - zk9 /example`, {
