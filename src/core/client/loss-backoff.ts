@@ -63,6 +63,8 @@ export class LossBackoff {
   pause: LargeReadPause | null = null;
   readonly #clock: Clock;
   readonly #stops = new WeakMap<LargeReadLoss, Promise<MessageText | null>>();
+  /** The pause that each loss calls for. If one turns out to be unnecessary, the others still apply. */
+  readonly #pauses = new Map<LargeReadLoss, LargeReadPause>();
   readonly #away = new Map<string, LargeReadLoss>();
   /** A list whose loss has another likely cause is repeated once. */
   readonly #doubtedLists = new Set<string>();
@@ -71,6 +73,7 @@ export class LossBackoff {
   #undecided = 0;
   #wholeSinceMs = 0;
   #recheckAtMs = 0;
+  #harmlessListLossAtMs = -Infinity;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -139,7 +142,15 @@ export class LossBackoff {
       const mayBeDown = cause === 'serverDown' || (cause === 'unexplained' && !hasOthers);
       if (isHarmless || (!mayBeDown && !this.#doubtedLists.has(wideParent))) this.lostLists.delete(wideParent);
       if (!isHarmless) this.#doubtedLists.add(wideParent);
-      return jobMessages.lostDuringList({ server, path: wideParent });
+      const list = { server, path: wideParent };
+      if (!isHarmless) return this.#explainPause(loss, jobMessages.lostDuringList(list));
+      const nowMs = this.#clock.wallMs();
+      // A flapping link must not make unattended work repeat the list in a loop.
+      const isRepeated = nowMs - this.#harmlessListLossAtMs < FORGET_AFTER_MS;
+      this.#harmlessListLossAtMs = nowMs;
+      if (!isRepeated) this.#liftPause(loss);
+      const describe = cause === 'link' ? jobMessages.linkDownDuringList : jobMessages.electionDuringList;
+      return this.#explainPause(loss, describe(list));
     }
     if (reason !== null) {
       this.#startPause(loss, reason);
@@ -151,7 +162,7 @@ export class LossBackoff {
       await cancellableSleep(this.#clock, PROBE_INTERVAL_MS, undefined);
       await this.#recheckAway();
     }
-    if (this.pause?.loss === loss) this.#endPause();
+    this.#liftPause(loss);
     return null;
   }
 
@@ -172,6 +183,9 @@ export class LossBackoff {
       // Only a closed tunnel makes several servers refuse at the same moment.
       if (isLinkUp || (own === 'closed' && loss.others.every((other) => this.#away.has(other)))) return 'serverDown';
       if (loss.hasSessionEnded()) return 'link';
+      // A job that gives up before the link returns reports the reason for the pause.
+      if (!wasLinkDown && loss.wideParent !== null && loss.others.length > 0)
+        this.#explainPause(loss, jobMessages.linkDownDuringList({ server: loss.server, path: loss.wideParent }));
     }
   }
 
@@ -206,17 +220,40 @@ export class LossBackoff {
   }
 
   #startPause(loss: LargeReadLoss, reason: MessageText): void {
-    if (this.pause !== null && this.pause.loss !== loss && loss.wideParent === null) return;
     const nowMs = this.#clock.wallMs();
     const ended = this.#endedPause;
     const isRepeated = ended !== null && nowMs - ended.untilMs < MAX_PAUSE_MS;
     const durationMs = isRepeated ? Math.min(2 * ended.durationMs, MAX_PAUSE_MS) : FIRST_PAUSE_MS;
+    const pause = { loss, reason, durationMs, untilMs: nowMs + durationMs };
+    this.#pauses.set(loss, pause);
+    if (this.pause !== null && this.pause.loss !== loss && loss.wideParent === null) return;
     this.loss = loss;
-    this.pause = { loss, reason, durationMs, untilMs: nowMs + durationMs };
+    this.#applyPause(pause);
+  }
+
+  #applyPause(pause: LargeReadPause): void {
+    this.pause = pause;
     this.changes.emit('paused');
   }
 
+  /** Replaces the reason for the pause of a loss, if it still has one, and returns the new reason. */
+  #explainPause(loss: LargeReadLoss, reason: MessageText): MessageText {
+    const pause = this.#pauses.get(loss);
+    if (pause !== undefined) this.#pauses.set(loss, { ...pause, reason });
+    if (this.pause?.loss === loss) this.#applyPause({ ...this.pause, reason });
+    return reason;
+  }
+
+  #liftPause(loss: LargeReadLoss): void {
+    this.#pauses.delete(loss);
+    if (this.pause?.loss !== loss) return;
+    const other = [...this.#pauses.values()].at(-1);
+    if (other === undefined) this.#endPause();
+    else this.#applyPause(other);
+  }
+
   #endPause(): void {
+    this.#pauses.clear();
     this.pause = null;
     this.changes.emit('resumed');
   }

@@ -13,7 +13,10 @@ export const jobMessages = defineMessages('job', {
   lostSecondServer:
     '{server} went down during large reads, while {other} was still down. Check the logs and the heaps of both before you continue',
   lostDuringList:
-    'the connection to {server} was lost while it listed {path}. The request was not repeated, because the next server could run out of memory too. Exclude that znode, or check the heaps of the servers before you continue',
+    'the connection to {server} was lost while it listed {path}. The request was not repeated, because the next server could run out of memory too. Check the heaps of the servers before you continue, or exclude that znode if the job allows it',
+  linkDownDuringList:
+    'the connection to {server} was lost while it listed {path}. No server was reachable, so the network link was probably down',
+  electionDuringList: 'the connection to {server} was lost while it listed {path}, because of a leader election',
   invalidLog: 'cannot resume the job, because its progress file is invalid. Restart the job',
   otherJobLog: 'cannot resume the job, because the progress file belongs to a different job. Restart the job',
   systemPath: 'cannot write to {path}, which is reserved for ZooKeeper',

@@ -202,6 +202,19 @@ test.each([
   expect((await server.run(list())).count).toBe(WIDE_PARENT_CHILDREN + 1);
 });
 
+test.each<[Fault, Partial<ClientOptions>, RegExp, boolean]>([
+  [VPN_DROP, {}, /network link/, false],
+  [['vpn', Infinity], {}, /network link/, false],
+  [VPN_DROP, ONE_ADDRESS, /out of memory/, true],
+  [RESTART, {}, /out of memory/, true],
+  [CUT, {}, /out of memory/, true],
+])('a wide list that is lost at %j with %j blames %s, and paused is %s', async (fault, options, message, isPaused) => {
+  const { end, backoff } = await exportWith([fault], options, '/wide');
+  expect(end.failure?.message).toMatch(message);
+  await server.run(server.sleep(20_000));
+  expect(backoff.pause !== null).toBe(isPaused);
+});
+
 test('a job with small replies fails over at full speed', async () => {
   const { end, backoff } = await exportWith([CRASH], {}, '/small');
   expect([end.state, backoff.loss]).toEqual(['done', null]);

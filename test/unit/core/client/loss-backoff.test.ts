@@ -1,6 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
-import { LossBackoff } from '#core/client/loss-backoff.ts';
+import { toEnglish } from '#core/base/keyed-message.ts';
+import type { ServerLiveness } from '#core/client/four-letter.ts';
+import { FORGET_AFTER_MS, LossBackoff, type LargeReadLoss } from '#core/client/loss-backoff.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 
 const SERVERS = ['a', 'b', 'c', 'd', 'e'];
@@ -61,4 +63,45 @@ test('a wide list during which the server left a working quorum is repeated only
     await vi.advanceTimersByTimeAsync(2_000);
     expect(backoff.lostLists.has('/w')).toBe(isBlocked);
   }
+});
+
+/** The probes of the lost server return `own`. The other server serves, unless `own` is `notServing`. */
+function recordLoss(backoff: LossBackoff, own: ServerLiveness, overrides: Partial<LargeReadLoss> = {}): void {
+  backoff.record({
+    server: 'a',
+    others: ['b'],
+    probe: (name) => Promise.resolve(name === 'a' || own === 'notServing' ? own : 'serving'),
+    atMs: Date.now(),
+    connectedAtMs: Date.now(),
+    wideParent: '/w',
+    mayBeCached: false,
+    hasSessionEnded: () => false,
+    ...overrides,
+  });
+}
+
+async function getPauseReason(backoff: LossBackoff): Promise<string | null> {
+  await vi.advanceTimersByTimeAsync(2_000);
+  return backoff.pause && toEnglish(backoff.pause.reason);
+}
+
+test('an election during a wide list ends the pause, but only once in ten minutes', async () => {
+  vi.useFakeTimers();
+  const backoff = new LossBackoff(nodeJsClock);
+  for (const reason of [null, expect.stringContaining('leader election')]) {
+    recordLoss(backoff, 'notServing');
+    expect(await getPauseReason(backoff)).toEqual(reason);
+  }
+  await vi.advanceTimersByTimeAsync(FORGET_AFTER_MS);
+  recordLoss(backoff, 'notServing');
+  expect(await getPauseReason(backoff)).toBeNull();
+});
+
+test.each(['before', 'after'])('a harmless loss of a list keeps the pause of a loss %s it', async (order) => {
+  vi.useFakeTimers();
+  const backoff = new LossBackoff(nodeJsClock);
+  if (order === 'after') recordLoss(backoff, 'notServing');
+  recordLoss(backoff, 'closed', { wideParent: null, mayBeCached: true });
+  if (order === 'before') recordLoss(backoff, 'notServing');
+  expect(await getPauseReason(backoff)).toContain('has not answered');
 });

@@ -11,6 +11,7 @@ const LOST_SERVER_KEYS = new Set([
   'job.lostAgain',
   'job.lostSecondServer',
   'job.lostDuringList',
+  'job.electionDuringList',
 ]);
 
 /** These errors have the code Unreachable, whose heading and hint would mislead: the other servers may be healthy. */

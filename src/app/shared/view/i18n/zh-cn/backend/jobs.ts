@@ -13,7 +13,9 @@ export const job: BackendTranslations<typeof jobMessages> = {
     lostSecondServer:
       '读取大量数据时 {server} 停止运行，而 {other} 尚未恢复。请先检查这两台服务器的日志和堆内存，再继续',
     lostDuringList:
-      '列出 {path} 的子节点时与 {server} 的连接中断。为避免下一台服务器也耗尽内存，未重试该请求。请排除该节点，或先检查各服务器的堆内存，再继续',
+      '列出 {path} 的子节点时与 {server} 的连接中断。为避免下一台服务器也耗尽内存，未重试该请求。请先检查各服务器的堆内存再继续；如果任务支持，也可以排除该节点',
+    linkDownDuringList: '列出 {path} 的子节点时与 {server} 的连接中断。当时所有服务器都无法访问，可能是网络链路中断',
+    electionDuringList: '列出 {path} 的子节点时，因 Leader 选举，与 {server} 的连接中断',
     invalidLog: '进度文件无效，无法继续任务。请重新开始',
     otherJobLog: '进度文件属于另一个任务，无法继续。请重新开始',
     systemPath: '{path} 是 ZooKeeper 的保留路径，不能写入',
