@@ -9,7 +9,7 @@ import type { HealthFinding } from '../contract.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { formatAddress, type HostPort } from '#core/model/server-address.ts';
 import { formatHealthMetricsPage } from '../core/exports/metrics-page.ts';
-import { createHealthFinding } from '../core/rules/create-finding.ts';
+import { createHealthFinding, createUnlistedFinding } from '../core/rules/create-finding.ts';
 import { markFindingIfClickHouseKeeper, type AlertRuleInput } from '../core/rules/violations.ts';
 import { formatHealthFinding, CLICKHOUSE_KEEPER_4LW_COMMANDS } from '../core/messages/format-findings.ts';
 import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '#app/ensemble/core/whitelist.ts';
@@ -153,9 +153,7 @@ function findMonitoringGaps(
           ),
         ]
       : []),
-    ...(members !== null && members.length > servers.length
-      ? [createHealthFinding('unlisted', 'info', [], { value: servers.length, all: members.length })]
-      : []),
+    ...(members !== null && members.length > servers.length ? [createUnlistedFinding(status, members.length)] : []),
     ...alarms.pending.filter(({ code }) =>
       ['probeRefused', 'noPath', 'unchecked', 'backupMissing', 'backupUnreadable'].includes(code),
     ),

@@ -13,6 +13,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import { CancelledError } from '#core/model/errors.ts';
 import { LARGE_REPLY_BYTES } from '#core/model/read-cost.ts';
+import { healthErrors } from '../core/messages/errors.ts';
 import { getMetricValueFromSample, type HealthSample } from '../core/metrics.ts';
 import type { BusiestClient, WriteProbeResult } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
@@ -33,6 +34,8 @@ const CHECK_INTERVAL_MS = {
 const PATH_RULE_PACING = { leastMs: 20 * MS_PER_SECOND, perNodeMs: MS_PER_MINUTE / 1_000 };
 /** All path rules together read at most 5 MB per minute on average. Only those with large replies wait for that. */
 const PATH_RULE_MS_PER_BYTE = MS_PER_MINUTE / 5_000_000;
+/** An election, a restart or a reconnect ends sooner, and must not raise an alert for each path rule. */
+const NO_SESSION_GRACE_MS = MS_PER_MINUTE;
 /** A line of `cons` has about 250 bytes, and the search lists each client twice. It thus reads 1 MB per minute. */
 const BUSIEST_MS_PER_CLIENT = 30;
 const CLIENT_RATE_WINDOW_MS = 2 * MS_PER_SECOND;
@@ -49,6 +52,8 @@ export class BackgroundHealthChecks {
   readonly #dueMs = new Map<keyof typeof CHECK_INTERVAL_MS, number>();
   /** The monotonic time at which the bytes of the path rules so far are paid for. */
   #bytesPaidAtMs = -Infinity;
+  /** The monotonic time since which a server has been serving, while the connection has had no session. */
+  #noSessionSinceMs = Infinity;
   #cancel = createCancelSource();
 
   constructor(target: () => HealthMonitorTarget, logger: Logger) {
@@ -65,9 +70,8 @@ export class BackgroundHealthChecks {
 
   /** Starts the checks that are due, without waiting for them. */
   startDueChecks(rules: AlertRulesConfig, status: ClusterStatus, sample: HealthSample): void {
-    const { serverQueries, client } = this.#target();
-    if (!isClientConnected(client))
-      for (const [rule, result] of this.paths) this.paths.set(rule, { ...result, stale: true });
+    const { serverQueries } = this.#target();
+    this.#observeSession(rules, status);
     this.#runIfDue('resources', async (signal) => {
       this.#resources = await queryServingServers(serverQueries, status, signal, (query, serverStatus) =>
         query.fetchResourceUsage(serverStatus),
@@ -94,8 +98,29 @@ export class BackgroundHealthChecks {
     this.#cancel.cancel();
     this.#cancel = createCancelSource();
     this.#dueMs.clear();
+    this.#noSessionSinceMs = Infinity;
     this.probes = new Map();
     await this.#probe.closeAllExcept([]);
+  }
+
+  /** Path rules need a session. If no server is serving, the alerts about the ensemble already explain its absence. */
+  #observeSession({ paths }: AlertRulesConfig, { servers }: ClusterStatus): void {
+    const { serverQueries, client } = this.#target();
+    const nowMs = serverQueries.clock.monotonicMs();
+    const hasSession = isClientConnected(client);
+    const isServing = servers.some((server) => deriveMemberState(server) === 'up');
+    this.#noSessionSinceMs = !hasSession && isServing ? Math.min(this.#noSessionSinceMs, nowMs) : Infinity;
+    if (!hasSession) for (const [rule, result] of this.paths) this.paths.set(rule, { ...result, stale: true });
+    if (nowMs - this.#noSessionSinceMs < NO_SESSION_GRACE_MS) return;
+    const result = {
+      found: 0,
+      paths: [],
+      unchecked: healthErrors.noSession(),
+      stale: true,
+      nodes: 0,
+      bytes: 0,
+    } as const;
+    for (const { text } of paths) this.paths.set(text, { ...result, dueMs: this.#bytesPaidAtMs });
   }
 
   #runIfDue(

@@ -7,7 +7,7 @@ import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '#core/base/units.ts';
 import type { HealthFinding } from '../../contract.ts';
 import { Perms } from '#core/model/acl.ts';
 import { getMetricValueFromSample } from '../metrics.ts';
-import { createHealthFinding } from '../rules/create-finding.ts';
+import { createHealthFinding, createUnlistedFinding } from '../rules/create-finding.ts';
 import { findDataDivergence } from '../rules/violations.ts';
 import type { AlertRuleName } from '../rules/rules.ts';
 import { getMntrMetric } from '../sampler.ts';
@@ -265,9 +265,7 @@ export const ENSEMBLE_CONFIG_HEALTH_CHECKS: Readonly<
   snapshots: (facts) => checkEachServer(facts, checkSnapshotAge),
   listed({ members, status }) {
     if (members.length === 0) return null;
-    return members.length > status.servers.length
-      ? [createHealthFinding('unlisted', 'info', [], { value: status.servers.length, all: members.length })]
-      : [];
+    return members.length > status.servers.length ? [createUnlistedFinding(status, members.length)] : [];
   },
   words: checkAllowedCommands,
   purge: (facts) =>

@@ -70,7 +70,7 @@ export function formatHealthMetricsPage(
   const perServer = (metric: HealthMetricName, divisor = 1): GaugeSample[] =>
     sample.servers.map((server) => [{ server }, getMetricValueFromSample(sample, server, metric) / divisor]);
   const current = new Map([...paths].filter(([, { stale }]) => stale !== true));
-  const checked = rules.paths.filter(({ text }) => current.has(text));
+  const checked = rules.paths.filter(({ text }) => current.has(text) || paths.get(text)?.unchecked != null);
   const serves = [...states.values()].includes('up');
   return [
     formatGauge('reading_timestamp_seconds', 'Unix time of the last poll.', [[{}, sample.atMs / MS_PER_SECOND]]),
@@ -116,7 +116,7 @@ export function formatHealthMetricsPage(
     ),
     formatGauge(
       'path_rule_broken',
-      'Whether the path rule is violated or cannot be evaluated.',
+      'Whether the path rule is violated or cannot be evaluated. Omitted during a short disconnect or an outage of the whole ensemble.',
       checked.map((rule) => [
         { rule: rule.text },
         Number(getFindingForPathAlertRule(rule, paths.get(rule.text)) !== null),

@@ -26,5 +26,6 @@ export const healthErrors = defineMessages('health', {
   probeRejected: 'the server rejected the write under {path} ({code})',
   tooManyZnodes: 'the rule covers more than {limit} znodes',
   ownerUnknown: 'no server lists the session that owns {path}',
+  noSession: 'this connection has no session, although a server is serving',
   unreadable: 'this connection cannot read {path}',
 });

@@ -224,6 +224,11 @@ export const HEALTH_FINDING_TEXTS = {
     why: 'The rule “{rule}” cannot be evaluated: {reason}.',
     next: 'Correct the rule, limit it to fewer znodes, or give this connection READ permission on the znodes.',
   },
+  uncheckedNoSession: {
+    title: 'Cannot evaluate a path rule for {path}',
+    why: 'The rule “{rule}” cannot be evaluated: {reason}.',
+    next: 'Add all servers to the connection string, and check the credentials.',
+  },
   alone: {
     title: 'A single server provides no fault tolerance',
     why: 'ZooKeeper is unavailable while the server restarts, and the data is lost if its disk fails.',
@@ -298,6 +303,11 @@ export const HEALTH_FINDING_TEXTS = {
     title: 'Only {value} of {all} ensemble members were found',
     why: 'The other members are down or not reachable from here. They are not checked, so their failures may go unnoticed.',
     next: 'Add all servers to the connection string.',
+  },
+  unlistedBehindBalancer: {
+    title: '{balancer} is a load balancer, so not all members are checked',
+    why: 'Members found at their own addresses: {value} of {all}. The balancer may skip a member, so its failure may go unnoticed.',
+    next: 'Add each member’s own address to the connection string, if it is reachable from here.',
   },
   words: {
     title: 'Some four-letter commands are disabled on {server}',

@@ -84,9 +84,11 @@ export function renderFindingTemplate(
 }
 
 /** Returns the key of a finding's text. Scripts know the released codes, so facts distinguish the special cases. */
-export function getFindingTextKey({ code, facts }: HealthFinding): HealthFindingCode {
+export function getFindingTextKey({ code, facts, reasonKeyed }: HealthFinding): HealthFindingCode {
   const isReadOnly = facts['mode'] === 'read-only';
   if (code === 'noLeader' && facts['quorum'] === 'unknown') return isReadOnly ? 'noWrites' : 'leaderUnknown';
+  if (code === 'unlisted' && 'balancer' in facts) return 'unlistedBehindBalancer';
+  if (code === 'unchecked' && reasonKeyed?.key === 'health.noSession') return 'uncheckedNoSession';
   return code === 'outside' && isReadOnly ? 'readOnly' : (code as HealthFindingCode);
 }
 

@@ -1,5 +1,6 @@
 /** Creates the findings of alert rules and health checks. */
 
+import type { ClusterStatus } from '#app/ensemble/contract/cluster.ts';
 import type { Severity } from '#core/model/severity.ts';
 import { toEnglish, type MessageText } from '#core/base/keyed-message.ts';
 import type { HealthFinding } from '../../contract.ts';
@@ -53,3 +54,11 @@ export const withReason = (finding: HealthFinding, reason: MessageText): HealthF
   facts: { ...finding.facts, reason: toEnglish(reason) },
   ...(typeof reason !== 'string' && { reasonKeyed: reason }),
 });
+
+/** Reports that only some of the `all` members were found, and names the load balancer that may hide the others. */
+export const createUnlistedFinding = ({ servers, balancers = [] }: ClusterStatus, all: number): HealthFinding =>
+  createHealthFinding('unlisted', 'info', [], {
+    value: servers.length,
+    all,
+    ...(balancers[0] !== undefined && { balancer: balancers[0] }),
+  });

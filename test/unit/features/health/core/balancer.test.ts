@@ -49,6 +49,13 @@ test('healthy replies pass only the checks that hold for the whole ensemble', as
   });
 });
 
+test('a check names the balancer, and does not call the members behind it down', async () => {
+  const { results, text } = await check(new BalancedEnsemble());
+  expect(results['listed']).toMatch(/^info/);
+  expect(text).toContain('zk-1:2181 is a load balancer');
+  expect(text).not.toContain('members are down');
+});
+
 test('an alert fires once although the balancer skips its server for a round, and resolves', async () => {
   const servers = new BalancedEnsemble();
   const { run } = startMonitor(servers);

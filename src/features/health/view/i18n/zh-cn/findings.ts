@@ -224,6 +224,11 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
     why: '无法评估规则“{rule}”：{reason}。',
     next: '请修正规则、缩小规则的范围，或为当前连接授予这些节点的 READ 权限。',
   },
+  uncheckedNoSession: {
+    title: '无法评估 {path} 的路径规则',
+    why: '无法评估规则“{rule}”：{reason}。',
+    next: '请在连接字符串中列出所有服务器，并检查凭据。',
+  },
   alone: {
     title: '只有一台服务器，没有容错能力',
     why: '服务器重启期间 ZooKeeper 不可用，磁盘损坏则会丢失数据。',
@@ -298,6 +303,11 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
     title: '只找到 {all} 个成员中的 {value} 个',
     why: '其余成员已宕机或无法从本机访问，不在检查范围内，发生故障时可能无法发现。',
     next: '请在连接字符串中列出所有服务器。',
+  },
+  unlistedBehindBalancer: {
+    title: '{balancer} 是负载均衡器，因此无法检查所有成员',
+    why: '{all} 个成员中，有 {value} 个通过自身地址找到。负载均衡器可能跳过某个成员，该成员发生故障时可能无法发现。',
+    next: '如果本机可以访问各成员自身的地址，请将这些地址加入连接字符串。',
   },
   words: {
     title: '{server} 未启用部分四字命令',
