@@ -161,6 +161,28 @@ test.each([
   expect(listTitles().join()).not.toContain('Broker 1');
 });
 
+test('at a round trip of 150 ms, a sample does not wait behind the full reports', async () => {
+  const partitions = Array.from({ length: 30 }, (): [number[], number, number[]] => [[1, 2], 1, [1, 2]]);
+  const topics = Array.from({ length: 100 }, (_, at) => Object.entries(createKafkaTopicTree(`t${at}`, partitions)));
+  const { world, network, connectionId, listTitles } = await showOverview({
+    ...createSolr(10, 100_000),
+    ...HEALTHY_PRODUCT_TREES.kafka,
+    ...Object.fromEntries(topics.flat()),
+  });
+  while (listTitles().length > 0) await world.advance(1_000);
+  await world.advance(60_000);
+  await world.create(NEW_NODE);
+  await world.delete('/kafka/brokers/ids/1');
+  for (let elapsedMs = 0; elapsedMs < 5_000; elapsedMs += 150) {
+    const release = network.holdReplies();
+    await world.advance(150);
+    release();
+  }
+  expect(listTitles().join()).toContain('Broker 1');
+  await world.advance(120_000);
+  expect(useLensesStore().getReportState(connectionId, { lens: 'kafka', root: '/kafka' }).hasChanged).toBe(false);
+});
+
 test('a click reads a large report once, and Refresh, a change and a reconnect keep that result', async () => {
   const { world, network, refresh, getState, getAction, listTitles } = await showOverview(createSolr(20, 550_000));
   getAction()?.run();

@@ -26,6 +26,7 @@ const BUDGET_POLL_MS = 250;
 export interface PacedRead {
   readonly account: ReadAccount;
   readonly isRefresh: boolean;
+  readonly isSample: boolean;
   readonly signal: CancelSignal;
   readonly openNodes: (account: ReadAccount) => NodeReadOperations;
   /** Whether the report has exceeded its price. Only lists need this check, because no stat gives their size. */
@@ -39,10 +40,17 @@ export class ReportPacer {
   readonly #replyWaiters: (() => void)[] = [];
   #refreshAccount = createReadAccount('job');
   #bytesInFlight = 0;
+  #samples = 0;
 
   constructor(policy: ReadPolicy, clock: Clock) {
     this.#policy = policy;
     this.#clock = clock;
+  }
+
+  /** Holds the automatic reports while a sample is read, which would otherwise queue behind their requests. */
+  async prioritizeSample<T>(read: () => Promise<T>): Promise<T> {
+    this.#samples++;
+    return read().finally(() => this.#samples--);
   }
 
   pace(read: PacedRead): NodeReadOperations {
@@ -50,7 +58,9 @@ export class ReportPacer {
     let turn: Promise<unknown> = Promise.resolve();
     let ownBytesInFlight = 0;
     const startBytes = read.account.bytes;
-    const isLarge = (bytes: number) => read.account.bytes - startBytes + ownBytesInFlight + bytes > SMALL_READ_BYTES;
+    // A sample shares the account of its report, whose bytes must not make it count as large.
+    const isLarge = (bytes: number) =>
+      !read.isSample && read.account.bytes - startBytes + ownBytesInFlight + bytes > SMALL_READ_BYTES;
     const send = async <T>(
       contentBytes: number,
       request: (nodes: NodeReadOperations) => Promise<T>,
@@ -103,6 +113,10 @@ export class ReportPacer {
       const hasCredit = read.isRefresh && creditBytes >= 0 && this.#policy.backoff.pause === null;
       const neededBytes = Math.min(bytes + (isLarge(bytes) ? SMALL_READ_BYTES : 0), MAX_AUTOMATIC_RESULT_BYTES);
       const spareBytes = hasCredit ? creditBytes : this.#policy.getAvailableBytes('report') - neededBytes;
+      if (this.#samples > 0 && !read.isSample && !hasCredit && spareBytes >= 0) {
+        await cancellableSleep(this.#clock, BUDGET_POLL_MS, read.signal);
+        continue;
+      }
       if (this.#bytesInFlight <= Math.min(spareBytes, MAX_BYTES_IN_FLIGHT)) {
         this.#bytesInFlight += bytes;
         return hasCredit ? this.#refreshAccount : read.account;

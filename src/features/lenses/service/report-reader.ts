@@ -130,7 +130,9 @@ export class ReportReader {
   async readSample(params: CommandParams<'lenses.readSample'>, signal: CancelSignal): Promise<LensReport | null> {
     const { pacer, cost } = this.#getState(this.#deps.connections.get(params.connectionId), params.lens + params.root);
     const plan = { budget: LENS_READ_BUDGETS.sample, account: cost.account, pacer };
-    const { report } = await this.#run({ ...params, all: false, isPaced: true }, plan, signal);
+    const { report } = await pacer.prioritizeSample(() =>
+      this.#run({ ...params, all: false, isPaced: true }, plan, signal),
+    );
     return report?.product.certain === true ? report : null;
   }
 
@@ -169,6 +171,7 @@ export class ReportReader {
       pacer?.pace({
         account,
         isRefresh: params.isPaced !== true,
+        isSample: budget.isSample === true,
         signal: pending.signal,
         openNodes: (payer) => createNodeSourceReadOperations(sources.getBulk(connectionId, payer), pending.signal),
         isTooLarge: () => reader.price.bytes > reader.price.maxBytes,
