@@ -3,7 +3,6 @@
  * codes.
  */
 
-import { setMaxListeners } from 'node:events';
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
@@ -13,11 +12,6 @@ import type { CliEnsembleConnection, OpenEnsembleDeps } from './ensemble-connect
 import { describeMissingZnode, type ErrorReporter } from '../../shared/cli/report-error.ts';
 
 export const EXIT_QUERY_FAILED = 1;
-/**
- * The raised limit on listeners of the abort signal. Each request in flight adds one listener, and by default Node
- * warns about a leak if there are more than 10.
- */
-const MAX_SIGNAL_LISTENERS = 1_000;
 
 export type MessagePrinter = (message: string) => void;
 
@@ -47,7 +41,6 @@ export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
   query: Query<Ensemble>,
 ): Promise<number> {
   installNodeUtf8Codec();
-  setMaxListeners(MAX_SIGNAL_LISTENERS, signal);
   const printMessage = (message: string): void => stderr(`zooscope: ${toSingleLine(message)}\n`);
   try {
     const ensemble = await query.open();

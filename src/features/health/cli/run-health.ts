@@ -1,6 +1,5 @@
 /** Runs `zooscope check`, `monitor` or `rules`. */
 
-import { setMaxListeners } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { CancelledError, UsageError, ZooError } from '#core/model/errors.ts';
@@ -26,11 +25,6 @@ import { runHealthMonitor, sendTestAlert } from './monitor.ts';
 import { MonitoredEnsemble } from './monitored-ensemble.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 
-/**
- * The listener limit for the abort signal. Each request in flight adds a listener, and by default Node warns about a
- * leak above 10 listeners.
- */
-const MAX_SIGNAL_LISTENERS = 1_000;
 const RULE_EXAMPLES = `
 # To disable a rule, write "off" after its name. More examples (see docs/reference/alert-rules.md):
 # in /brokers/ids at least 3 for 2 min
@@ -58,7 +52,6 @@ export async function runHealthCommand(run: HealthCommandDeps): Promise<number> 
     signal,
   } = run;
   installNodeUtf8Codec();
-  setMaxListeners(MAX_SIGNAL_LISTENERS, signal);
   const printMessage = (message: string): void => stderr(`zooscope: ${toSingleLine(message)}\n`);
   try {
     const rules = await loadRules(options);
