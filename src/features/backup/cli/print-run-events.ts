@@ -36,7 +36,7 @@ function describeEvent(event: BackupEvent): string | null {
       if (event.kind === 'log') return null;
       return `Stored ${event.path} (${formatByteSize(event.bytes)})`;
     case 'progress':
-      return `Copying ${event.file} (${formatByteSize(event.bytes)} so far)`;
+      return `Copying ${event.file} (${formatByteSize(event.bytes)} in total since the start)`;
     case 'synced':
       return event.latest === null ? 'Up to date' : `Latest recovery point: ${formatRecoveryPoint(event.latest)}`;
     case 'truncated':

@@ -74,6 +74,14 @@ test.each<[string, () => (() => void) | Promise<() => void>, string[]]>([
   expect(lines).toHaveLength(1);
 });
 
+test('the progress of a backup does not present its total as the size of one file', () => {
+  const { stderr } = stallStdout();
+  const { print } = createTextEventPrinter();
+  vi.spyOn(performance, 'now').mockReturnValueOnce(Infinity);
+  print({ event: 'progress', file: 'export', bytes: 124e6 });
+  expect(stderr).toHaveBeenCalledWith(expect.stringContaining('Copying export (124 MB in total since the start)'));
+});
+
 test('top skips its periodic report while the buffer is full', async () => {
   const { stderr, resume } = stallStdout();
   const deps = { stdout: vi.fn(), getReport: vi.fn(), footer: [], stop: vi.fn() };
