@@ -1,6 +1,5 @@
 /** The entry point of the transfer commands. It connects a transfer to the signals and the terminal of this process. */
 
-import { setMaxListeners } from 'node:events';
 import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
@@ -23,7 +22,6 @@ export function runTransferCommand(
   >,
 ): Promise<number> {
   installNodeUtf8Codec();
-  setMaxListeners(MAX_SIGNAL_LISTENERS);
   return runTransfer({
     ...options,
     createJob: createTransferJob,
