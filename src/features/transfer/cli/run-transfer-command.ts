@@ -8,11 +8,6 @@ import { runTransfer, type TransferCliRunOptions } from './run-transfer.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const DEFAULT_COLUMNS = 80;
-/**
- * The listener limit for abort signals. Each request in flight adds a listener, and by default Node warns about a leak
- * above 10.
- */
-const MAX_SIGNAL_LISTENERS = 1_000;
 
 /** Runs a transfer command in this process and returns the exit code. */
 export function runTransferCommand(
