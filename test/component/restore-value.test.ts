@@ -1,13 +1,11 @@
 /** Tests the dialog that restores an earlier value of a znode. */
 
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { computed, defineComponent, h, provide } from 'vue';
 import { EDITOR_GROUP_KEY, useEditorGroup } from '#app/shared/view/base/editor-group-context.ts';
 import RestoreValueDialog from '#app/watches/view/RestoreValueDialog.vue';
 import { click, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
-
-vi.mock('#app/watches/view/ValueDiff.vue', () => ({ __esModule: true, default: () => h('p', 'the diff') }));
 
 test.for(['the bottom panel', 'an editor group'])(
   'opened from %s, it names once the production connection on which it allows writes',
@@ -31,7 +29,7 @@ test.for(['the bottom panel', 'an editor group'])(
       return () => h(RestoreValueDialog, { value });
     });
     await show(() => h(Opener));
-    await waitForText('the diff');
+    await waitForText('+old');
     expect(document.querySelector('[role=dialog]')?.textContent.match(/orders/g)).toHaveLength(1);
     await click(/^Allow writes and restore/);
     await waitFor(() => expect(Buffer.from(harness.ensemble.node('/a').data!).toString()).toBe('old'));
