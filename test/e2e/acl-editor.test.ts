@@ -204,6 +204,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     const dialog = page.getByRole('dialog');
     await dialog.getByText('The selected znodes have different ACLs.').waitFor();
     await dialog.getByText('The first such znode is /apps/masked.').waitFor();
+    await dialog.getByText('skipped: no ADMIN permission').waitFor();
     await clickButton(dialog, 'Add entry');
     await selectDropdownOption(dialog, 'Scheme of entry 1', 'world');
     await dialog.getByText('No client keeps ADMIN on 2 znodes.').waitFor();

@@ -78,7 +78,7 @@ const rows = computed(() =>
   state.nodes.map((node): NodeChangePreview | SkippedNodePreview => {
     const { path } = node;
     if (node.kind !== 'acl') return previewAclChange(node, []);
-    if (maskedPaths.value.has(path)) return { path, stays: 'denied' };
+    if (maskedPaths.value.has(path)) return { path, stays: 'hiddenAcl' };
     if (resolvedAcl.value === null) return { path, stays: null };
     return toCanonicalAclKey(node.acl) === toCanonicalAclKey(resolvedAcl.value)
       ? { path, stays: 'same' }

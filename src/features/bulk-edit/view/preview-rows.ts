@@ -42,6 +42,7 @@ export interface SkippedNodePreview {
   readonly stays:
     | 'gone'
     | 'denied'
+    | 'hiddenAcl'
     | 'beyond'
     | 'binary'
     | 'packed'

@@ -41,6 +41,7 @@ export const bulkEditMessages = {
   stays: {
     gone: 'no longer exists',
     denied: 'skipped: no READ permission',
+    hiddenAcl: 'skipped: no ADMIN permission',
     beyond: 'skipped: the total data exceeds the 16 MiB limit of a bulk edit',
     binary: 'skipped: binary data or unknown encoding',
     unwritable: 'skipped: the encoding cannot represent the new text',

@@ -44,6 +44,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
   stays: {
     gone: '已不存在',
     denied: '已跳过：没有 READ 权限',
+    hiddenAcl: '已跳过：没有 ADMIN 权限',
     beyond: '已跳过：数据总量超出单次批量修改的上限（16 MiB）',
     binary: '已跳过：二进制数据或未知编码',
     unwritable: '已跳过：原编码无法表示新内容',
