@@ -172,7 +172,9 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
     async (npm) => {
       const prefix = createEmptyDir(`packed-${npm}`);
       const path = npm === '12' ? npm12Path : (process.env['PATH'] ?? '');
-      const output = run('npm', ['install', '--global', '--prefix', prefix, tarball], folder, { PATH: path });
+      // Otherwise, npm inherits the log level of `npm run --silent`, and prints nothing.
+      const env = { PATH: path, npm_config_loglevel: 'notice' };
+      const output = run('npm', ['install', '--global', '--prefix', prefix, tarball], folder, env);
       expect(output).toMatch(/added \d+ packages?/);
       expect(readdirSync(getPackageDir(prefix)).sort()).toEqual([
         'LICENSE',
