@@ -51,7 +51,11 @@ async function createAndCopyTable(table: string, ...options: string[]): Promise<
     );
   for (let id = 0; id < ORIGINAL_ROWS; id++) await cluster.sql('ch1', `INSERT INTO ${table} (id) VALUES (${id})`);
   await cluster.sql('ch1', `ALTER TABLE ${table} ADD COLUMN first UInt8`);
-  await cluster.sql('ch1', `OPTIMIZE TABLE ${table} FINAL`);
+  // During a background merge, OPTIMIZE does nothing. Unless it names the partition, ClickHouse 18 then throws an error.
+  await waitFor('one merged part', async () => {
+    await cluster.sql('ch1', `OPTIMIZE TABLE ${table} PARTITION tuple() FINAL`);
+    return (await cluster.sql('ch1', `SELECT count() FROM system.parts WHERE table = '${table}' AND active`)) === '1';
+  });
   await waitForRows(table, ORIGINAL_ROWS);
   // While the merged parts still exist, ClickHouse rejects an insert that reuses a block number instead of losing it.
   await waitFor('the removal of the merged parts', async () =>
