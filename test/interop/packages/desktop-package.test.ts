@@ -81,9 +81,11 @@ describeWithPrerequisites(['registry'], 'a desktop package', () => {
 
   test('contains the built app, docs and licences, and no sources', () => {
     expect(readdirSync(archive).sort()).toEqual([
+      'CHANGELOG.md',
       'LICENSE',
       'README.md',
       'README.zh-CN.md',
+      'SECURITY.md',
       'bin',
       'docs',
       'node_modules',

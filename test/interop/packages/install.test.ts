@@ -177,9 +177,11 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
       const output = run('npm', ['install', '--global', '--prefix', prefix, tarball], folder, env);
       expect(output).toMatch(/added \d+ packages?/);
       expect(readdirSync(getPackageDir(prefix)).sort()).toEqual([
+        'CHANGELOG.md',
         'LICENSE',
         'README.md',
         'README.zh-CN.md',
+        'SECURITY.md',
         'bin',
         'docs',
         'node_modules',
