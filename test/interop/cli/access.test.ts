@@ -129,7 +129,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
   const runExpectingFailure = async (argv: readonly string[], env: Record<string, string> = {}): Promise<string> => {
     const { code, err } = await run(argv, env);
     // A slow command also prints progress lines. Remove them, because they depend on the machine's speed.
-    return `${code} ${err.replace(/^zooscope: (\d+ znodes, .*|waiting: .*no response yet)\n/gm, '')}`;
+    return `${code} ${err.replace(/^zooscope: (\d+ znodes, .*|waiting: .*(no response|not connected) yet)\n/gm, '')}`;
   };
 
   test('connects with options, and reads passwords from the environment and from a file', async () => {
