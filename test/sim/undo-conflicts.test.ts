@@ -83,6 +83,19 @@ test.each([
   expect(world.tree.get('/t')?.data).toBe('theirs');
 });
 
+test.each([
+  ['may be written', 'world:anyone:rwa'],
+  ['may be written only after its ACL is restored', 'world:anyone:ra'],
+])('an overwrite restores the value and a wider ACL of a recreated znode that %s', async (_title, newAcl) => {
+  const { world, undo, newest, create } = await change({ '/t': OPEN }, 'set /t mine');
+  expect(await world.runConsole('delete /t')).toMatchObject({ failed: false });
+  const deletion = await newest();
+  await create('/t', newAcl, CreateMode.PERSISTENT, 'recreated');
+  expect(await undo(deletion, null, 'overwrite')).toEqual([]);
+  expect(world.tree.get('/t')?.data).toBe('mine');
+  expect((await world.run(world.other.getACL('/t'), 'other')).acl).toEqual(parseAclList(OPEN));
+});
+
 test('an entry that fails again after the deferred ACLs are restored is reported', async () => {
   const { id, undo, create } = await change({ '/s': PRIVATE, '/s/a': OPEN, '/t': OPEN }, 'cp -r -f /s /t');
   await create('/t/a/theirs');
