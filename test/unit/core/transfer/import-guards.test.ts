@@ -41,6 +41,7 @@ test.each<[Partial<ExportFileMetadata>, Partial<ImportPlacement>, string]>([
   [{ changes: 'move' }, { removeExtra: false }, 'archive of a move'],
   [{ isPartial: true }, { isReviewed: true }, 'omitted znodes'],
   [{ isPartial: true, lacksUnreadable: true, excluded: ['locks'] }, {}, 'omitted znodes'],
+  [{ format: 'yaml', isPartial: true }, { removeExtra: false, trimLists: true }, 'omitted znodes'],
   [{ format: 'dir' }, { isReviewed: true }, 'no name in common'],
   [{ format: 'properties' }, {}, 'no top-level key in common'],
 ])('an import of %j with %j is refused', async (metadata, placement, message) => {
@@ -53,6 +54,8 @@ test.each<[Partial<ExportFileMetadata>, Partial<ImportPlacement>]>([
   [{ isPartial: true, lacksUnreadable: true }, { isReviewed: true }],
   [{ isPartial: true, excluded: ['locks'] }, {}],
   [{ format: 'properties' }, { isReviewed: true }],
+  [{ format: 'yaml', isPartial: true }, { removeExtra: false }],
+  [{ format: 'yaml' }, { removeExtra: false, trimLists: true }],
 ])('an import of %j with %j is allowed', async (metadata, placement) => {
   const file = createFile(metadata, CHILD_COUNTS);
   await expect(validateImport(file, { ...PLACEMENT, ...placement })).resolves.toBeUndefined();

@@ -1,7 +1,8 @@
 /** Tests how the policy `unchanged` tells the user's edits of an export from the later changes of other clients. */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
+import { createApp, toFile } from './config-app.ts';
 import {
   createExportFileSubtreeRef,
   createLiveEnsembleSubtreeRef,
@@ -64,4 +65,31 @@ test('a new line without a stat creates its znode, although its parent has lost 
   const edit = (text: string) =>
     text.replace(/^.*"\/?last".*\n/m, (line) => line + line.replace('last', 'new').replace(/,"stat":.*/, '}'));
   expect(await importFile(edit)).toEqual(['', 'a', 'a/x', 'new']);
+});
+
+describe('a source without versions', () => {
+  const EXISTING = { intact: '', 'intact/a': 'old', thinned: '', 'thinned/a': 'old' };
+
+  /** Imports YAML after another client has deleted /app/thinned/gone. */
+  async function importYaml(text: string) {
+    const app = createApp([...Object.entries(EXISTING), ['thinned/gone', 'old']]);
+    app.ensemble.remove('/app/thinned/gone');
+    const { end } = await app.import(toFile('yaml', text), { policy: 'unchanged' });
+    return { failure: end.failure?.message, znodes: app.read() };
+  }
+
+  test.each([
+    ['intact: {a: new, b: x}', 'no znode versions'],
+    ['intact: {b: x}\nthinned: {gone: old}', 'may have deleted /app/thinned/gone'],
+  ])('%j could revert a change, so nothing is written', async (text, message) => {
+    expect(await importYaml(text)).toEqual({ failure: expect.stringContaining(message), znodes: EXISTING });
+  });
+
+  test.each([
+    ['intact: {a: old, b: x}\nthinned: {a: old}', ['intact/b']],
+    ['added: {b: {c: x}}', ['added', 'added/b', 'added/b/c']],
+  ])('%j creates %j, whose parents have lost no child', async (text, created) => {
+    const { failure, znodes } = await importYaml(text);
+    expect([failure, Object.keys(znodes).sort()]).toEqual([undefined, [...Object.keys(EXISTING), ...created].sort()]);
+  });
 });
