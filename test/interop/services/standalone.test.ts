@@ -304,22 +304,18 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       transport,
       clock,
       random: createSeededRandom(7),
-      queuedMax: 200_000,
     });
     const create = (path: string) => ({
       type: 15 as const,
       request: { path, data: null, acl: [...OPEN_ACL], flags: 0 },
     });
     await writer.multi([create('/wide'), create('/narrow')]);
-    const batches = (parent: string, count: number) =>
-      Array.from({ length: count / 1_000 }, (_, batch) =>
-        writer.multi(
-          Array.from({ length: 1_000 }, (_, n) =>
-            create(`${parent}/child-${String(batch * 1_000 + n).padStart(wide.digits, '0')}`),
-          ),
-        ),
-      );
-    await Promise.all([...batches('/wide', wide.count), ...batches('/narrow', 5_000)]);
+    // A server answers pings in order, so a long queue of batches could time the connection out.
+    for (const [parent, count] of Object.entries({ '/wide': wide.count, '/narrow': 5_000 })) {
+      const toPath = (n: number): string => `${parent}/child-${String(n).padStart(wide.digits, '0')}`;
+      for (let first = 0; first < count; first += 1_000)
+        await writer.multi(Array.from({ length: 1_000 }, (_, n) => create(toPath(first + n))));
+    }
     await writer.close();
 
     const connectionId = await app.open(apache.connectString);
