@@ -156,6 +156,10 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
     await second.reload();
     await second.getByText('仅查看').waitFor();
     await expectOnlyViewerControls('chinese');
+    await second.getByRole('navigation').getByRole('combobox').fill('/apps/vault/keys/signing');
+    await second.keyboard.press('Enter');
+    await second.getByText('此仅查看链接所用的账号没有该节点的 READ 权限').waitFor();
+    await expectOnlyViewerControls('chinese-denied');
     await second.context().close();
   });
 
