@@ -62,8 +62,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
 
   test('the dry run equals the result, no value gains a reader, and the printed command restores the tree', async () => {
     const seen: string[] = [];
-    for (const seed of new Set([...REGRESSION_SEEDS, ...Array.from({ length: SEEDS }, (_, index) => index + 1)]))
-      seen.push(...(await runCommandLineScenario({ superuser, address: server.connectString, home }, seed)));
+    for (const seed of new Set([...REGRESSION_SEEDS, ...Array.from({ length: SEEDS }, (_, index) => index + 1)])) {
+      // `runCommand` reads every undo record in its home, so one home for all seeds would take quadratic time.
+      const world = { superuser, address: server.connectString, home: createFolder(home, {}) };
+      seen.push(...(await runCommandLineScenario(world, seed)));
+    }
     const reasons = ['excluded', 'NoAuth', 'tooBig', 'aclNotStated', 'writesFailed'];
     const expected = ['create', 'change', 'remove', '--resume', '--restart', 'changed input', 'restored', ...reasons];
     expect(expected.filter((each) => !seen.includes(each))).toEqual([]);
