@@ -4,6 +4,8 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
+import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
+import { OPEN_ACL } from '#core/model/acl.ts';
 import DeletionPreviewPane from '#features/transfer/view/DeletionPreviewPane.vue';
 import { click, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
@@ -44,6 +46,24 @@ test("a toast's Undo of a deletion creates a missing parent only after the previ
   expect(await harness.call('jobs.list', {})).toEqual([]);
   await click(/^Undo 1/);
   await waitFor(() => harness.ensemble.node('/p/a'));
+});
+
+test('the undo of a save restores a private value into an open znode only after the user has accepted that', async () => {
+  const { harness, connectionId, create, logIn, showDialog } = await openWindow();
+  create('/a', `${await logIn('alice')}:cdrwa`);
+  harness.ensemble.put('/a', 'password');
+  const target = { connectionId, path: '/a' };
+  const { czxid, ctime, version, aversion } = harness.ensemble.node('/a').stat;
+  await harness.call('node.write', { ...target, data: encodeUtf8('public'), version, shown: { czxid, ctime } });
+  await harness.call('acl.write', { ...target, acl: [...OPEN_ACL], aversion, shown: { czxid, ctime } });
+  const query = { profileId: null, path: null, below: true, from: 1, count: 1 };
+  const operation = (await harness.call('history.list', query)).operations[0]!;
+  await showDialog({ kind: 'undo', connectionId, operation, indexes: null });
+  await waitForText('a private value would get more readers');
+  await waitForText('This change cannot be undone as it is.');
+  await click(/^Undo anyway/);
+  await click(/^Undo 1/);
+  await waitFor(() => expect(decodeUtf8(harness.ensemble.node('/a').data!)).toBe('password'));
 });
 
 test.for([true, false])(

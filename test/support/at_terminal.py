@@ -16,6 +16,8 @@ SILENT_S = 60
 questions, command = json.loads(sys.argv[1]), sys.argv[2:]
 pid, terminal = pty.fork()
 if pid == 0:
+    # With CI set, commands ask nothing, so the test run's own variable must not reach them.
+    os.environ['CI'] = os.environ.get('CI_AT_TERMINAL', '')
     os.execvp(command[0], command)
 
 shown, seen = '', 0

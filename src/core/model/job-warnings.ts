@@ -22,7 +22,7 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - readOnlyServer: the subtree was read from a server without a quorum, so its data may be outdated.
  * - strayFile: a new znode comes from a file that git ignores, or that an editor or the system created.
  * - lineEndings: a file in a folder differs from its znode only in its line endings.
- * - exposesValue: a new znode may have the value of a private znode, but inherits an ACL with more readers.
+ * - exposesValue: a znode may get a private value, but inherits or keeps an ACL with more readers.
  * - replacesPrivate: a new znode inherits more readers than an extra private znode has, but their values differ.
  * - erasesData: the znode loses its data only because its folder has no data file.
  * - unmatchedExclusion: an exclusion matches no znode. The warning has patterns instead of paths.

@@ -208,6 +208,7 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
  * - aclNotSet: the znode exists, but the server rejected its ACL.
  * - partlyWritten: of the data and the ACL, only one was written.
  * - aclNotStated: the job would have to choose an ACL that exposes the znode or locks out its users.
+ * - exposesValue: an undo would write a value that was private into a znode that has more readers now.
  * - writesFailed: an extra znode stays, because another znode was not written.
  * - kindDiffers: a znode's kind cannot be changed.
  * - hasChildren: the znode gained children.

@@ -93,7 +93,11 @@ export async function run(args: readonly string[], env: Values = {}) {
 export function runAtTerminal(args: readonly string[], answer: string, env: Values = {}) {
   const script = [join(import.meta.dirname, '../../support/at_terminal.py'), JSON.stringify([['y/N', answer]])];
   const { python } = requirePrerequisites('kazoo').kazoo;
-  return spawnProcess(python, [...script, process.execPath, CLI, ...args], toEnv(env)).ended;
+  return spawnProcess(
+    python,
+    [...script, process.execPath, CLI, ...args],
+    toEnv({ ...env, CI_AT_TERMINAL: env['CI'] ?? '' }),
+  ).ended;
 }
 
 export async function runJson(args: readonly string[], env: Values = {}) {

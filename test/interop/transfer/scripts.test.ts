@@ -173,11 +173,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     expect(await readValues()).toEqual({ staging: 'v2', prod: 'v2' });
   });
 
-  test('is still asked about a mass deletion in CI with a pseudo-terminal', async () => {
+  test('is not asked about a mass deletion in CI with a pseudo-terminal', async () => {
     await create({ a: '1', b: '1', c: '1' });
     const shown = await runAtTerminal([...importFiles({ a: '1' }), ...MIRROR, '--json'], 'n', { CI: 'true' });
-    expect.soft(shown).toMatchObject({ code: 2, out: expect.stringMatching(/Delete them\?[^]*"NotConfirmed"/) });
-    expect(await readValues()).toEqual({ a: '1', b: '1', c: '1' });
+    expect.soft(shown).toMatchObject({ code: 0, out: expect.stringContaining('--remove-extra deleted 2') });
+    expect(await readValues()).toEqual({ a: '1' });
   });
 
   test('adds a file with --policy unchanged', async () => {

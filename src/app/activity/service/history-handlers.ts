@@ -109,11 +109,26 @@ async function resolveUndoRequest(
 
 async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<JobService['startCustomJob']> {
   const { writer, transfers } = deps;
-  const { connectionId, operationId, indexes, conflicts, allowsPartial = false, isStrict = false } = request;
+  const {
+    connectionId,
+    operationId,
+    indexes,
+    conflicts,
+    acceptsAcl,
+    allowsPartial = false,
+    isStrict = false,
+  } = request;
   const { operation, connection } = await resolveUndoRequest(deps, request);
   const source = await createJobSessionProvider(deps, connection);
   const path = findCommonRootOfOperation(operation);
-  const selection = { indexes: indexes === null ? null : new Set(indexes), conflicts, allowsPartial, isStrict, source };
+  const selection = {
+    indexes: indexes === null ? null : new Set(indexes),
+    conflicts,
+    acceptsAcl,
+    allowsPartial,
+    isStrict,
+    source,
+  };
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners, jobId) =>
     writer.prepareUndo({ ...connection.origin, jobId }, operation, selection, listeners),
   );

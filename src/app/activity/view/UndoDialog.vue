@@ -11,7 +11,7 @@ import {
   getWriteUnlock,
   MAX_VALUES_WITHOUT_NAME,
 } from '../../connections/view/stores/connections.ts';
-import { hasSkippedEntries, isStrictUndo, type UndoRequest } from '../../history/contract/history.ts';
+import { hasExposedValues, hasSkippedEntries, isStrictUndo, type UndoRequest } from '../../history/contract/history.ts';
 import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../history/view/stores/history.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
@@ -66,6 +66,7 @@ const { result: preview, failure: previewFailure, load, clear } = useRequest<Und
 /** Why the connection may not be the ensemble on which the operation ran. */
 const targetMismatch = shallowRef<Failure | null>(null);
 const confirmTarget = ref<boolean>(false);
+const acceptsAcl = ref<boolean>(false);
 const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
 const changeCount = computed(() => (preview.value ? countUndoChanges(preview.value) : nodeCount.value));
 const isBlocked = computed(() => changeCount.value === 0);
@@ -97,6 +98,7 @@ const toRequest = (): UndoRequest => ({
   indexes: indexes && [...indexes],
   conflicts: conflicts.value,
   confirmTarget: confirmTarget.value,
+  acceptsAcl: acceptsAcl.value,
 });
 
 async function loadPreview(): Promise<void> {
@@ -107,9 +109,13 @@ async function loadPreview(): Promise<void> {
   targetMismatch.value = failure;
   previewFailure.value = null;
 }
-watch([conflicts, confirmTarget, () => connections.liveSessions.get(connectionId)], () => void loadPreview(), {
-  immediate: true,
-});
+watch(
+  [conflicts, confirmTarget, acceptsAcl, () => connections.liveSessions.get(connectionId)],
+  () => void loadPreview(),
+  {
+    immediate: true,
+  },
+);
 
 async function undo(): Promise<void> {
   const allowsPartial = preview.value !== null && hasSkippedEntries(preview.value);
@@ -127,7 +133,7 @@ async function undo(): Promise<void> {
     :submit="submitLabel"
     :unlock="isBlocked ? undefined : getWriteUnlock(connectionId)"
     :action="isBlocked ? skip : undo"
-    :danger="targetMismatch !== null"
+    :danger="targetMismatch !== null || acceptsAcl"
     :disabled="!canUndo && !isBlocked"
     :confirmation="confirmation"
     :failure-title="t('history.undoFailed')"
@@ -156,6 +162,11 @@ async function undo(): Promise<void> {
       v-model="conflicts"
       :label="t('history.conflicts')"
       :options="(['leave', 'overwrite'] as const).map((value) => ({ value, label: describeChoice(value) }))"
+    />
+    <Checkbox
+      v-if="acceptsAcl || (preview && hasExposedValues(preview))"
+      v-model="acceptsAcl"
+      :label="t('history.acceptAcl')"
     />
     <template v-if="skip && (previewFailure || targetMismatch)" #aside>
       <Button @click="skip">{{ t('history.skip') }}</Button>

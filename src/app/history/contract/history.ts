@@ -87,6 +87,10 @@ export type UndoPreview = v.InferOutput<typeof UndoPreview>;
 
 export const hasSkippedEntries = ({ items }: UndoPreview): boolean => items.some(({ reason }) => reason !== null);
 
+/** Whether the undo skips a znode because a private value would get more readers. */
+export const hasExposedValues = ({ items }: UndoPreview): boolean =>
+  items.some(({ reason }) => reason === 'exposesValue');
+
 /** Whether the undo does nothing that `UndoRequest.isStrict` forbids. */
 export const isStrictUndo = ({ parents, isStepwise }: UndoPreview): boolean => (parents ?? isStepwise) === undefined;
 
@@ -99,6 +103,8 @@ const UndoRequestSchema = v.object({
   confirmTarget: v.optional(v.boolean()),
   /** Whether the user accepts that only a part of an atomic operation is undone. */
   allowsPartial: v.optional(v.boolean()),
+  /** Whether the user accepts that a private value gets more readers. */
+  acceptsAcl: v.optional(v.boolean()),
   /** Forbids creating missing parents and undoing a transaction in steps, because no preview has announced either. */
   isStrict: v.optional(v.boolean()),
 });

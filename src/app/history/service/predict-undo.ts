@@ -73,9 +73,16 @@ export async function predictUndo(
   const parents = new Map<string, ParentAcl>();
   const deletedPaths = new Set<string>();
   let isOriginalMissing = false;
+  const pendingAcls = new Set<string>();
+  const laterValues = new Set<string>();
+  for (const [at, { entry }] of entries.entries()) {
+    const decision = entry.action === 'setData' ? decideUndo(input, entry, found[at] ?? null) : 'write';
+    if (typeof decision !== 'string' && decision.reason === 'changed') laterValues.add(entry.path);
+  }
   const steps = entries.map(({ planned, entry }, at): UndoStep => {
     const current = applyDeletions(found[at] ?? null, deletedPaths);
-    const decision = decideUndo(input, entry, current);
+    const decision = decideUndo({ ...input, pendingAcls, laterValues }, entry, current);
+    if (entry.action === 'setAcl' && decision === 'write') pendingAcls.add(entry.path);
     const action = decision === 'replace' ? 'change' : INVERSE_UNDO_ACTIONS[entry.action];
     let outcome = typeof decision === 'string' ? createUndoSuccessOutcome(action) : decision;
     const missing = outcome.action === 'create' ? lacking.get(getParentPath(entry.path)) : [];

@@ -39,6 +39,8 @@ export interface UndoJobRequest {
   readonly conflicts: 'leave' | 'overwrite';
   /** Whether the user accepts that only a part of an atomic operation is undone. */
   readonly allowsPartial: boolean;
+  /** Whether the user accepts that a private value gets more readers. */
+  readonly acceptsAcl?: boolean | undefined;
   /** Forbids creating missing parents and undoing a transaction in steps. */
   readonly isStrict?: boolean;
   /** The undo is itself recorded in the journal. This journal operation stores the values that the undo overwrites. */
@@ -108,6 +110,8 @@ class UndoJob extends ControllableJob {
    */
   readonly #deferredAcls = new Set<number>();
   readonly #retries = new Set<number>();
+  readonly #pendingAcls = new Set<string>();
+  readonly #laterValues = new Set<string>();
 
   constructor(request: UndoJobRequest, { observer, ...deps }: UndoJobDeps) {
     super(new TransferJobRun('', JOB_OPTIONS, { ...deps, log: null, before: null }, false));
@@ -168,6 +172,9 @@ class UndoJob extends ControllableJob {
       identities: source.identities,
       conflicts,
       contentPending: false,
+      acceptsAcl: this.#request.acceptsAcl,
+      pendingAcls: this.#pendingAcls,
+      laterValues: this.#laterValues,
       recorder: this.#recorder,
       own,
       wasRestored: createRestoredByUndoPredicate(journal, operationId, path),
@@ -284,7 +291,9 @@ class UndoJob extends ControllableJob {
     const outcome = isLastCopy
       ? createUndoSkippedOutcome('sourceNotRestored')
       : await this.#undoWithParents(context, image);
+    if (image.action === 'setAcl') this.#pendingAcls[outcome === 'defer' ? 'add' : 'delete'](image.path);
     if (outcome === 'defer') return void this.#deferredAcls.add(entry.index);
+    if (image.action === 'setData' && outcome.reason === 'changed') this.#laterValues.add(image.path);
     if (image.action === 'delete' && image.kind !== 'ephemeral') {
       if (didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(entry.index);
       else this.#missingOriginals.add(entry.index);

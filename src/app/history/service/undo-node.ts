@@ -55,7 +55,7 @@ export const BACKOFF_MS = 200;
  * Reverts the change that one journal entry records.
  *
  * @returns The outcome, or `defer` if the entry is an ACL change that can be reverted only after the znode's data and
- *   children are restored.
+ *   children are restored, or a private value that must wait for that ACL.
  * @throws ZooError if the ensemble stays unreachable or the journal cannot be written.
  */
 export async function undoJournalEntry(context: UndoContext, entry: JournalEntry): Promise<UndoOutcome | 'defer'> {
@@ -229,13 +229,15 @@ class NodeUndo {
    * and data. The two writes are ordered so that no data is exposed under the wrong ACL.
    */
   async #replace(): Promise<UndoOutcome> {
+    const pendingAcls = new Set([this.#entry.path]);
     const restore = (action: 'setAcl' | 'setData', contentPending: boolean): Promise<UndoOutcome | 'defer'> =>
-      undoJournalEntry({ ...this.#context, contentPending }, { ...this.#entry, action });
+      undoJournalEntry({ ...this.#context, contentPending, pendingAcls }, { ...this.#entry, action });
     const early = await restore('setAcl', true);
     if (early !== 'defer' && !didUndoRestoreZnode(early)) return early;
-    let data = await restore('setData', false);
+    let data = await restore('setData', early === 'defer');
     const acl = early === 'defer' ? await restore('setAcl', false) : early;
-    if (early === 'defer' && data !== 'defer' && data.reason === 'NoAuth') data = await restore('setData', false);
+    pendingAcls.clear();
+    if (early === 'defer' && (data === 'defer' || data.reason === 'NoAuth')) data = await restore('setData', false);
     for (const outcome of [acl, data]) if (outcome !== 'defer' && !didUndoRestoreZnode(outcome)) return outcome;
     return createUndoSuccessOutcome('change');
   }

@@ -29,7 +29,7 @@ export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'iden
  */
 export async function previewUndo(
   { journal, client, tools, identities, requestBytesMax }: UndoPreviewDeps,
-  { operationId, indexes, conflicts }: Omit<UndoRequest, 'connectionId'>,
+  { operationId, indexes, conflicts, acceptsAcl }: Omit<UndoRequest, 'connectionId'>,
   signal: CancelSignal,
 ): Promise<UndoPreview> {
   const { operation, undone } = await journal.get(operationId);
@@ -40,6 +40,7 @@ export async function previewUndo(
     tools,
     identities,
     conflicts,
+    acceptsAcl,
     contentPending: false,
     wasRestored,
     parents: new MissingParentFinder(journal, operationId, identities),

@@ -1,7 +1,7 @@
 /**
  * Decides how to undo one recorded change (a journal entry), given the current state of its znode. If another client
  * has changed the znode since then, that change is lost only if the user chose `overwrite`. An ACL that is only partly
- * known is never written.
+ * known is never written, and a private value gets new readers only if the user accepts that.
  */
 
 import { widensAccess } from '#core/model/acl-comparison.ts';
@@ -13,6 +13,7 @@ import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
 import { areBothParentsWithoutData, isSameNodeData, type NodeDifference } from '#core/transfer/record.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
+import { aclExposesData, wouldExposeValue } from '#core/transfer/write/acl-rules.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, isPlaceholderBeforeImage } from './read-before-image.ts';
 import { areAclsEquivalent, matchesRequestedAcl } from '#core/model/acl-comparison.ts';
@@ -31,7 +32,7 @@ export interface UndoOutcome {
  * What undo does with a journal entry.
  * - `write`: reverts the change.
  * - `replace`: gives an existing znode the data and ACL of the deleted one.
- * - `defer`: postpones an ACL change.
+ * - `defer`: postpones an ACL change, or the data that needs that ACL.
  * - An `UndoOutcome`: nothing is written.
  */
 export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'defer';
@@ -43,6 +44,12 @@ export interface UndoDecisionInput {
   readonly conflicts: 'leave' | 'overwrite';
   /** Whether data and children are still being restored. Some ACL changes must wait until that is done. */
   readonly contentPending: boolean;
+  /** Whether the user accepts that a private value gets more readers. */
+  readonly acceptsAcl?: boolean | undefined;
+  /** The paths whose old ACL this undo is still going to restore. */
+  readonly pendingAcls?: ReadonlySet<string>;
+  /** The paths whose old value this undo does not restore, because another client has replaced the operation's. */
+  readonly laterValues?: ReadonlySet<string>;
 }
 
 /** The znode that currently exists at a journal entry's path. */
@@ -163,13 +170,19 @@ function decideRecreation(
 }
 
 function decideData(rules: UndoDecisionInput, entry: JournalEntry, current: CurrentZnodeAtUndoPath): UndoDecision {
-  const { data, stat } = current.image;
+  const { data, acl, stat } = current.image;
   if (isSameNodeData(data, entry.data)) return createUndoSuccessOutcome('same');
   const isOwnWrite =
     entry.after === null
       ? current.identity === 'same' && stat.version === entry.stat.version + 1
       : current.identity !== 'other' && entry.after === hashNodeData(rules.tools, data);
-  return isOwnWrite || rules.conflicts === 'overwrite' ? 'write' : createUndoSkippedOutcome('changed');
+  if (!isOwnWrite && rules.conflicts === 'leave') return createUndoSkippedOutcome('changed');
+  if (rules.acceptsAcl === true || !wouldExposeValue(entry, acl)) return 'write';
+  if (rules.pendingAcls?.has(entry.path) !== true) return createUndoSkippedOutcome('exposesValue');
+  // The data waits for its ACL, unless that ACL would block the write or expose the current value.
+  const original = entry.acl ?? [];
+  const { read, write } = getEffectivePermissions(original, { own: rules.identities, reported: null });
+  return rules.contentPending && read && write && !aclExposesData(original, acl ?? []) ? 'defer' : 'write';
 }
 
 function decideAcl(rules: UndoDecisionInput, entry: JournalEntry, current: CurrentZnodeAtUndoPath): UndoDecision {
@@ -183,6 +196,9 @@ function decideAcl(rules: UndoDecisionInput, entry: JournalEntry, current: Curre
       ? current.identity === 'same' && stat.aversion === entry.stat.aversion + 1
       : current.identity !== 'other' && matchesAclHash(rules.tools, entry.after, acl, rules.identities);
   if (!isOwnWrite && rules.conflicts === 'leave') return createUndoSkippedOutcome('changed');
+  const keepsLaterValue = rules.laterValues?.has(entry.path) === true && stat.dataLength > 0;
+  if (keepsLaterValue && rules.acceptsAcl !== true && aclExposesData(original, acl))
+    return createUndoSkippedOutcome('exposesValue');
   // Restore a stricter ACL before the data, and a more permissive ACL after the data. This way, neither the current nor
   // the restored data is ever exposed by the more permissive ACL.
   const mustWait = widensAccess(acl, original) || wouldAclBlockRestore(original, rules.identities);

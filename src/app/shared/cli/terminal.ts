@@ -11,7 +11,10 @@ import { createUnreadableConsoleError, isConsoleUnreadable, mayConsoleBeWatched 
 const PAUSE_SECONDS = 10;
 
 export interface Terminal {
-  /** Whether the terminal is interactive, so that the user can be prompted. */
+  /**
+   * Whether a user is there to answer: the command runs at a terminal, and `CI` is not set. Otherwise every command
+   * behaves as in a script. A confirmation also requires that the user has not passed `--yes`.
+   */
   readonly isTty: boolean;
   /**
    * Prompts for one line and returns it without the line ending. Returns null if the user did not answer.
@@ -41,20 +44,25 @@ export const createControlCharEscapingPrinter =
     write(escapeControlCharacters(text));
 
 /** A CI job may have a pseudo-terminal, at which nobody answers. */
-export const isCi = (env: Readonly<Record<string, string | undefined>>): boolean =>
-  !/^(?:0|false)?$/i.test(env['CI'] ?? '');
+const isCi = (): boolean => !/^(?:0|false)?$/i.test(process.env['CI'] ?? '');
+
+/** Reading `process.stdin.isTTY` would open the stream, which most commands never use. */
+export const isAttachedToTerminal = (): boolean => !isConsoleUnreadable() && isatty(0) && isatty(2);
 
 /** Returns the terminal of this process. Prompts are written to standard error. */
 export function createProcessTerminal(): Terminal {
   return {
-    // Reading `process.stdin.isTTY` would open the stream, which most commands never use.
-    isTty: !isConsoleUnreadable() && isatty(0) && isatty(2),
+    isTty: isAttachedToTerminal() && !isCi(),
     prompt: (question, signal) => promptLine(escapeControlCharacters(question), false, signal),
     askHidden: (question, signal) => promptLine(escapeControlCharacters(question), true, signal),
     print: createControlCharEscapingPrinter((text) => void process.stderr.write(text)),
     ...(mayConsoleBeWatched() && { pause }),
   };
 }
+
+/** Asks a question whose default answer is no. */
+export const askYesOrNo = async (terminal: Terminal, question: string, signal?: CancelSignal): Promise<boolean> =>
+  /^\s*y(?:es)?\s*$/i.test((await terminal.prompt(`${question} [y/N] `, signal)) ?? '');
 
 async function pause(): Promise<boolean> {
   const interrupt = new AbortController();

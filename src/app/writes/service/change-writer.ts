@@ -250,7 +250,7 @@ export class ChangeWriter {
   async prepareUndo(
     origin: OperationOrigin & { readonly jobId?: string },
     operation: HistoryOperation,
-    request: Pick<UndoJobRequest, 'indexes' | 'conflicts' | 'allowsPartial' | 'isStrict' | 'source'>,
+    request: Pick<UndoJobRequest, 'indexes' | 'conflicts' | 'allowsPartial' | 'acceptsAcl' | 'isStrict' | 'source'>,
     listeners: Omit<UndoJobDeps, 'clock' | 'tools'>,
   ): Promise<JournaledJob> {
     const { journal, clock, tools } = this.#deps;

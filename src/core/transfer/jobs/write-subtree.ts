@@ -152,8 +152,9 @@ function readPairs(
   const { to, removeExtra, only, counters } = options;
   const stored = adaptEntriesToTargetStorage(run, to, source.read(after));
   const entries = filterSelectedEntries(countChanged(isFirstPass ? run : null, stored), only);
-  // Undo needs the ACL of each deleted znode, and a preview must say if it is hidden, even if ACLs are not copied.
-  const savesAcl = removeExtra && (run.deps.before !== null || run.options.dryRun || options.privateValues !== null);
+  // Undo needs the ACL of each deleted or overwritten znode, and a preview must say if it is hidden, even if ACLs are
+  // not copied. The ACL comes with the stat, so it costs no request.
+  const savesAcl = run.deps.before !== null || options.privateValues !== null || (removeExtra && run.options.dryRun);
   const acl = (run.options.acl && source.acls) || savesAcl || predictsDenials(options.mode);
   // A change archive names the znodes to delete, so the rest of the target is never read.
   const pairs =

@@ -150,6 +150,18 @@ export const addsReader = (before: readonly Acl[], after: readonly Acl[]): boole
     ? aclExposesData(maskDigestHashes(after), maskDigestHashes(before))
     : aclExposesData(after, before);
 
+/**
+ * Whether a recorded value would get a new reader in a znode with the ACL `current`. An unknown ACL is no evidence of
+ * that. Every undo uses this rule.
+ */
+export function wouldExposeValue(
+  { data, acl }: Pick<NodeRecord, 'data' | 'acl'>,
+  current: readonly Acl[] | null,
+): boolean {
+  if (!data?.length || acl === null || current === null) return false;
+  return addsReader(hasMaskedDigest(current) ? maskDigestHashes(acl) : acl, current);
+}
+
 /** Returns the ACL that a source's entry gives to an existing znode, if any. */
 export function getStatedAcl(entry: ZnodeRecordOrSkippedEntry | null): readonly Acl[] | null {
   const record = asNodeRecord(entry);

@@ -1,7 +1,8 @@
 /**
  * Recognises a private value under a new name. A folder has no ACLs, so a renamed file looks like a new znode, and
  * would inherit the ACL of its parent. Equal content counts only with evidence of a rename: the job deletes the private
- * znode, or that is one of a few siblings that the source lacks.
+ * znode, or that is one of a few siblings that the source lacks. A value that the job deletes or overwrites is also
+ * recognised if it is written, unchanged, to any znode that has more readers.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
@@ -11,12 +12,13 @@ import { Perms, WORLD_ANYONE_ID, type Acl } from '../../model/acl.ts';
 import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { hashNodeData } from '../hashes.ts';
+import { isSameNodeData, type NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, isSkippedEntry, type NodeRecordSource, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { getZnodeEntryDataSize, type ZnodeEntryPair, type ZnodePairStream } from '../walk/pairs.ts';
-import { addsReader } from './acl-rules.ts';
+import { addsReader, wouldExposeValue } from './acl-rules.ts';
 
 const MAX_SIBLINGS = 100;
 /** Further private values are not recognised, and only cause the warning `replacesPrivate`. */
@@ -30,9 +32,15 @@ const MIN_LINE_LENGTH = 12;
 /** Unrelated znodes often share these values. */
 const TRIVIAL_VALUE = /^\s*(.{0,3}|true|false|null)\s*$/i;
 
+/** A value that is only overwritten is weaker evidence of a rename, and settings share numbers and short words. */
+const COMMON_VALUE = /^\s*(.{0,5}|[\d.]+[a-z]{0,3})\s*$/i;
+/** The target is read this far ahead anyway. Beyond it, a preview misses a value that is overwritten after its copy. */
+const LOOK_AHEAD = { pairs: 1_000, bytes: 8 * 1024 * 1024 };
+
 const isPrivate = (acl: readonly Acl[] | null): acl is readonly Acl[] =>
   acl !== null && (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.READ) === 0;
 
+const toRemovedKey = (hash: string): string => `removed ${hash}`;
 const toSiblingKey = (path: string, hash: string): string => `${getRelativeParent(path)}/${hash}`;
 
 export class PrivateValueIndex {
@@ -62,7 +70,8 @@ export class PrivateValueIndex {
    */
   async *observe(pairs: ZnodePairStream, readAfter: (path: string | null) => ZnodePairStream): ZnodePairStream {
     let newRoot: string | null = null;
-    for await (const batch of this.#knowsExtras ? pairs : this.#collectExtras(pairs, readAfter)) {
+    const seen = this.#source.acls ? pairs : this.#collectOverwritten(pairs);
+    for await (const batch of this.#knowsExtras ? seen : this.#collectExtras(seen, readAfter)) {
       const parents: string[] = [];
       for (const pair of batch) {
         if (pair.b !== null || (newRoot !== null && isInRelativeSubtree(pair.path, newRoot))) continue;
@@ -81,8 +90,15 @@ export class PrivateValueIndex {
   isExposedBy(path: string, data: Uint8Array, acl: readonly Acl[]): boolean {
     if (this.#acls.size === 0) return false;
     return this.#listHashes(data, true)
-      .flatMap((hash) => [hash, toSiblingKey(path, hash)])
+      .flatMap((hash, at) => [hash, toSiblingKey(path, hash), ...(at === 0 ? [toRemovedKey(hash)] : [])])
       .some((key) => [...(this.#acls.get(key) ?? [])].some((current) => addsReader(current, acl)));
+  }
+
+  /** Whether an existing znode with this ACL would give a new reader to a value that the job deletes or overwrites. */
+  isExposedByUpdate({ data }: NodeRecord, current: readonly Acl[]): boolean {
+    if (this.#acls.size === 0 || this.#source.acls || !data?.length) return false;
+    const acls = this.#acls.get(toRemovedKey(hashNodeData(this.#run.deps.tools, data))) ?? [];
+    return [...acls].some((acl) => wouldExposeValue({ data, acl }, current));
   }
 
   /** Whether an ACL has a reader that one of the extra private znodes lacks. */
@@ -93,6 +109,23 @@ export class PrivateValueIndex {
   #isNewValue({ a, b }: ZnodeEntryPair): boolean {
     const record = b === null ? asNodeRecord(a) : null;
     return Boolean(record?.data?.length) && (!this.#source.acls || record?.defaultAcl === true);
+  }
+
+  async *#collectOverwritten(pairs: ZnodePairStream): ZnodePairStream {
+    const held: (readonly ZnodeEntryPair[])[] = [];
+    const room = { ...LOOK_AHEAD };
+    for await (const batch of pairs) {
+      for (const { a, b } of batch) {
+        const [wanted, current] = [asNodeRecord(a), asNodeRecord(b)];
+        if (wanted && current && wanted.implied !== true && !isSameNodeData(wanted.data, current.data))
+          this.#add(current, 'overwritten');
+        room.pairs--;
+        room.bytes -= getZnodeEntryDataSize(a) + getZnodeEntryDataSize(b);
+      }
+      held.push(batch);
+      if (room.pairs <= 0 || room.bytes <= 0) yield* held.splice(0);
+    }
+    yield* held;
   }
 
   /** The job reads the extra znodes anyway, but they may follow a new value. The pairs from that value on wait. */
@@ -127,7 +160,7 @@ export class PrivateValueIndex {
       if (isAhead && !this.#run.canStepImmediately()) await this.#run.step();
       if (a !== null) continue;
       if (isSkippedEntry(b) && b.left === 'unreadable') this.#extraAcls.add(null);
-      this.#add(b, true);
+      this.#add(b, 'extra');
     }
   }
 
@@ -143,7 +176,7 @@ export class PrivateValueIndex {
     for await (const batch of walker.read(null))
       for (const entry of batch) {
         if (!this.#run.canStepImmediately()) await this.#run.step();
-        this.#add(entry, false);
+        this.#add(entry, 'sibling');
       }
   }
 
@@ -174,7 +207,8 @@ export class PrivateValueIndex {
   }
 
   /** An extra znode may have been moved and edited, so it matches anywhere, and also by its lines. */
-  #add(entry: ZnodeRecordOrSkippedEntry, isExtra: boolean): void {
+  #add(entry: ZnodeRecordOrSkippedEntry, role: 'extra' | 'sibling' | 'overwritten'): void {
+    const isExtra = role === 'extra';
     const { data, acl: entries = null } = asNodeRecord(entry) ?? {};
     if (!data?.length || !isPrivate(entries)) return;
     if (!isExtra && data.length < MIN_LINE_LENGTH && TRIVIAL_VALUE.test(decodeUtf8(data))) return;
@@ -183,10 +217,13 @@ export class PrivateValueIndex {
     if (isExtra && this.#extraAcls.size < MAX_EXTRA_ACLS) this.#extraAcls.add(acl);
     if (this.#acls.size + this.#distinctAcls.size >= MAX_KEYS) return;
     this.#distinctAcls.set(aclKey, acl);
-    for (const hash of this.#listHashes(data, isExtra)) {
-      const key = isExtra ? hash : toSiblingKey(entry.path, hash);
-      this.#acls.set(key, (this.#acls.get(key) ?? new Set<readonly Acl[]>()).add(acl));
-    }
+    const [whole = '', ...lines] = this.#listHashes(data, isExtra);
+    const keys = { extra: [whole, ...lines], sibling: [toSiblingKey(entry.path, whole)], overwritten: [] as string[] }[
+      role
+    ];
+    const isCommon = data.length < MIN_LINE_LENGTH && COMMON_VALUE.test(decodeUtf8(data));
+    if (role !== 'sibling' && !isCommon) keys.push(toRemovedKey(whole));
+    for (const key of keys) this.#acls.set(key, (this.#acls.get(key) ?? new Set<readonly Acl[]>()).add(acl));
   }
 
   #listHashes(data: Uint8Array, includesLines: boolean): string[] {

@@ -1,14 +1,20 @@
-/** Finds the harm of an ACL that the job chooses for a new znode, because neither the source nor an option states one. */
+/**
+ * Finds the harm of an ACL that neither the source nor an option states: one that the job chooses for a new znode, or
+ * one that an overwritten znode keeps.
+ */
 
 import { listAuthenticatedIdentities, type SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
 import { findAclRisksForMissingParents } from '../../model/inherited-acl.ts';
-import { addsReader } from './acl-rules.ts';
+import { asNodeRecord } from '../source.ts';
+import { addsReader, wouldExposeValue } from './acl-rules.ts';
 import { addReportWarnings } from './node-reports.ts';
 import type { PrivateValueIndex } from './private-values.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
 
 const EXPOSED = "the znode has the value of a private znode, but would inherit its parent's more permissive ACL";
+const EXPOSED_BY_UPDATE = 'the value is that of a private znode, but this znode has a more permissive ACL';
+const EXPOSED_BY_UNDO = 'the old value was private, and the znode has more readers now';
 const HIDDEN = "the digest hashes in the znode's ACL are hidden without ADMIN permission, and a substitute ACL";
 
 function describeSubstituteHarm(
@@ -31,6 +37,19 @@ export function guardUnstatedAcls(
 ): NodeWriteStrategy {
   return {
     ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const choice = strategy.choose(path, a, b, isOwnChange);
+      if (choice?.decision.action !== 'change' || choice.decision.differences.includes('acl')) return choice;
+      const source = asNodeRecord(a);
+      const acl = asNodeRecord(b)?.acl ?? null;
+      if (source === null || acl === null || !choice.decision.differences.includes('data')) return choice;
+      const isUndo = source.write !== undefined;
+      if (!(isUndo ? wouldExposeValue(source, acl) : privateValues?.isExposedByUpdate(source, acl))) return choice;
+      if (skips && isUndo) return skipZnode('exposesValue', EXPOSED_BY_UNDO, false);
+      if (skips) return skipZnode('aclNotStated', EXPOSED_BY_UPDATE, false);
+      const warnings = [...(choice.decision.warnings ?? []), 'exposesValue' as const];
+      return { ...choice, decision: { ...choice.decision, warnings } };
+    },
     reviewCreate(path, planned, want, acl, source) {
       const isSubstitute = planned.reason === 'aclMasked';
       const value = !isSubstitute && want.defaultAcl === true && want.data?.length ? want.data : null;

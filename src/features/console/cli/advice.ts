@@ -11,7 +11,13 @@ type Templates = Partial<Record<ConsoleTextKey, string>>;
 
 const SASL_OPTIONS = '--sasl USER or --kerberos';
 
-const UNDO_ADVICE_KEYS = ['undoConflict', 'undoAllOrNothing', 'undoInterrupted', 'undoUnconfirmed'] as const;
+const UNDO_ADVICE_KEYS = [
+  'undoConflict',
+  'undoAllOrNothing',
+  'undoInterrupted',
+  'undoUnconfirmed',
+  'undoExposes',
+] as const;
 
 const SH_TEMPLATES = {
   saslAcl: `The ACL of {path} names the SASL user {saslUser}. Digest credentials do not count as a SASL login. Connect with ${SASL_OPTIONS}.`,

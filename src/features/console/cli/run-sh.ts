@@ -21,6 +21,7 @@ import { ConsoleShell } from '../service/shell.ts';
 import { getUndoId, isUndoable, openCommandLineJournal } from './journal.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import type { OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
+import { isAttachedToTerminal } from '#app/shared/cli/terminal.ts';
 import { checkPipedInput } from '#app/shared/cli/windows-pipes.ts';
 import { SH_ADVICE, SINGLE_COMMAND_ADVICE } from './advice.ts';
 import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_CHARACTER_WARNING } from './argument-encoding.ts';
@@ -238,7 +239,10 @@ async function printUndoCommand({ state }: ConsoleShell, { command, stderr }: Ru
 }
 
 /** Runs `zooscope sh` and returns the exit code. */
-export async function runShCommand(options: RunShOptions): Promise<number> {
+export async function runShCommand(requested: RunShOptions): Promise<number> {
+  // A console that reads its commands from a terminal has a user, even if `CI` is set.
+  const isTyped = readsCommandsFromStdin(requested.command) && isAttachedToTerminal();
+  const options = isTyped ? { ...requested, terminal: { ...requested.terminal, isTty: true } } : requested;
   const { command, terminal, stderr, reportError } = options;
   installNodeUtf8Codec();
   const interrupts = new InterruptHandler();

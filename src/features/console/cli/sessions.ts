@@ -11,7 +11,7 @@ import { areHostsInEnsemble, createProviderForExistingSession } from '../service
 import type { ConsolePlatformDeps } from '../service/ports.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import { omitRepeatedAddresses } from '#app/connections/cli/access/connection-failures.ts';
-import { checkIfEnsembleIsProduction } from '#app/connections/cli/access/production-warning.ts';
+import { checkIfEnsembleIsProduction, isTreatedAsProduction } from '#app/connections/cli/access/production-warning.ts';
 import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
 import type { CliEnsembleConnection, OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { computeDigestIdentities } from '#app/connections/cli/ensemble-source.ts';
@@ -97,10 +97,6 @@ export function createConsoleSessionOpener(
       identities: isInitialEnsemble ? await computeDigestIdentities(at.auth) : [],
     });
     const check = await checkIfEnsembleIsProduction(deps.dataDirectory, ensemble, deps.stderr);
-    const isRemote = !serverQueries.servers.every(({ host }) => isLoopback(host));
-    const isTunneled =
-      proxy !== undefined || (isInitialEnsemble && at.access?.connection === null && at.access.ssh !== null);
-    const isProduction = profile === undefined ? isTunneled || isRemote : profile.environment === 'production';
     const servers = [...serverQueries.servers, ...(isInitialEnsemble && parsed.ok ? parsed.target.servers : [])];
     let target = createTarget({ servers, chroot: client.chroot }, ensemble.access ?? createPlainTcpAccessSettings());
     const original = isInitialEnsemble && first?.client.chroot === client.chroot ? first : null;
@@ -118,7 +114,7 @@ export function createConsoleSessionOpener(
       profileId: profile?.id ?? computeEnsembleId(original ?? ensemble),
       connectArguments: formatConnection(original === null ? opened : at),
       readOnly: readOnly || ensemble.past !== undefined || first?.profile?.readOnly === true,
-      production: isProduction || (isInteractive && check.isProduction),
+      production: isTreatedAsProduction(ensemble) || (isInteractive && check.isProduction),
       async beforeWrite() {
         check.warn();
         if (!('fingerprint' in target)) target = { ...target, fingerprint: await readEnsembleFingerprint(client) };

@@ -3,7 +3,7 @@
 import { stat } from 'node:fs/promises';
 import { formatByteSize } from '#core/base/units.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
-import type { Terminal } from '#app/shared/cli/terminal.ts';
+import { askYesOrNo, type Terminal } from '#app/shared/cli/terminal.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -100,7 +100,7 @@ export async function exportBundle(
       'InvalidParams',
       `${file} was not saved, because there is no terminal to confirm it. Add --yes`,
     );
-  const saved = yes || /^\s*y(?:es)?\s*$/i.test((await terminal.prompt('Save the bundle? [y/N] ', signal)) ?? '');
+  const saved = yes || (await askYesOrNo(terminal, 'Save the bundle?', signal));
   throwIfCancelled(signal);
   const request = { files: contents.files, hideHosts, file, replace: false };
   if (saved) await withProgress('Saving', signal, (options) => saveSupportBundle(sources, request, options));

@@ -1,16 +1,26 @@
 import { matchesTypedConfirmation, escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
-import type { Terminal } from '#app/shared/cli/terminal.ts';
-import type { TransferCommand } from './parsed-command.ts';
+import { askYesOrNo, type Terminal } from '#app/shared/cli/terminal.ts';
+import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
 /**
- * Asks the user to confirm a recursive delete. A filtered deletion is confirmed later, after its preview.
+ * Asks the user to confirm a recursive delete, and on production also that of one znode. A filtered deletion is
+ * confirmed later, after its preview.
  *
  * @throws UsageError NotConfirmed, also if a confirmation is needed and there is no terminal.
  */
-export async function confirmIfDeleting({ task, settings }: TransferCommand, terminal: Terminal): Promise<void> {
-  if (task.verb !== 'delete' || task.isLeaf || task.yes || settings.dryRun) return;
+export async function confirmIfDeleting(
+  { command: { task, settings }, productionName }: TransferSourceAndTarget,
+  terminal: Terminal,
+): Promise<void> {
+  if (task.verb !== 'delete' || task.yes || settings.dryRun) return;
+  if (task.isLeaf) {
+    if (!terminal.isTty || productionName === null) return;
+    const question = `This will delete ${escapeForDisplay(task.at.path)}.\n${productionName} is a production ensemble. Apply this change?`;
+    if (await askYesOrNo(terminal, question)) return;
+    throw new UsageError('NotConfirmed', 'the deletion was not confirmed, so nothing was deleted');
+  }
   if (!terminal.isTty)
     throw new UsageError(
       'NotConfirmed',

@@ -4,7 +4,7 @@ import { formatCount, formatQuantity } from '#core/base/units.ts';
 import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { isMostOfTarget, type DeletionShare } from '#core/model/mass-deletion.ts';
-import type { Terminal } from '#app/shared/cli/terminal.ts';
+import { askYesOrNo, type Terminal } from '#app/shared/cli/terminal.ts';
 
 const MAX_EXAMPLES = 10;
 
@@ -39,7 +39,6 @@ export async function confirmMassDeletion(terminal: Terminal, yes: boolean, dele
   const more = deletion.deleted - examples.length;
   if (more > 0) examples.push(`  and ${formatCount(more)} more (--dry-run lists all)\n`);
   terminal.print(`--remove-extra deletes ${formatDeletionShare(deletion)}:\n${examples.join('')}`);
-  if ((await terminal.pause?.()) ?? /^\s*y(?:es)?\s*$/i.test((await terminal.prompt('Delete them? [y/N] ')) ?? ''))
-    return;
+  if ((await terminal.pause?.()) ?? (await askYesOrNo(terminal, 'Delete them?'))) return;
   throw new UsageError('NotConfirmed', 'the deletion was not confirmed, so nothing was changed');
 }

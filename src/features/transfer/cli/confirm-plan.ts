@@ -1,7 +1,6 @@
 /** Names the hazards of an import or a copy before its first write. A terminal also asks about them. */
 
-import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
-import { isCi, type Terminal } from '#app/shared/cli/terminal.ts';
+import { askYesOrNo, type Terminal } from '#app/shared/cli/terminal.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { hasAclRisk } from '#core/model/job-warnings.ts';
@@ -18,20 +17,19 @@ const MAX_EXAMPLES = 10;
 interface PlanCheckOptions {
   readonly command: TransferCommand;
   readonly terminal: Terminal;
-  readonly env: EnvironmentVariables;
   readonly stderr: (text: string) => void;
 }
 
 /** @param withoutProgress Hides the progress line while a question is open. */
 export function createPlanCheck(
-  { command: { task, settings, undoes }, terminal, env, stderr }: PlanCheckOptions,
+  { command: { task, settings, undoes }, terminal, stderr }: PlanCheckOptions,
   printer: JobWarningPrinter,
   withoutProgress: <T>(ask: () => Promise<T>) => Promise<T>,
   isResuming: boolean,
   unencoded: UnencodedValueCheck | undefined,
 ): WritePlanCheck | undefined {
   if (task.verb !== 'import' && task.verb !== 'copy') return undefined;
-  const asks = terminal.isTty && !task.yes && !isCi(env);
+  const asks = terminal.isTty && !task.yes;
   const verb = undoes === undefined ? task.verb : 'undo';
   const acceptsAcls = settings.acceptAcl === true;
   const unchanged = isResuming || undoes?.isLaterStep ? 'Nothing more' : 'Nothing';
@@ -56,7 +54,7 @@ export function createPlanCheck(
         undoes === undefined
           ? `${unchanged} has been written yet. Continue the ${verb}?`
           : `Undo the ${undoes.name} in ${task.to.connect} ${task.to.path} (${formatNodeCount(writes - counts.remove)} to restore, ${counts.remove} to delete)?`;
-      if (!/^\s*y(?:es)?\s*$/i.test((await terminal.prompt(`${question} [y/N] `)) ?? ''))
+      if (!(await askYesOrNo(terminal, question)))
         throw new UsageError(
           'NotConfirmed',
           `the ${verb} was not confirmed, so ${unchanged.toLowerCase()} was changed`,

@@ -29,8 +29,7 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `the source's ACLs of ${nodes} may be more permissive than the ACL of the parent in the target: ${paths}.`,
   aclNotCopied: (nodes, paths) =>
     `the source's ACLs of ${nodes} cannot be written, because digest hashes are hidden without ADMIN permission: ${paths}. Digest users may be locked out, because a new znode grants all permissions to this session's user instead of them. Use setAcl to add them again.`,
-  exposesValue: (nodes, paths) =>
-    `a private value may get more readers in ${nodes}, through the ACL of the parent: ${paths}. To keep an ACL, rename the znode with "zooscope move" first.`,
+  exposesValue: (nodes, paths) => `a private value may get more readers in ${nodes}: ${paths}.`,
   replacesPrivate: (nodes, paths) =>
     `the source lacks a private znode, and adds ${nodes} with more readers: ${paths}. If that is a rename, restrict the new ACL.`,
   needsAuth: (nodes, paths) => `without credentials, writing ${nodes} would fail (NoAuth): ${paths}.`,
@@ -79,6 +78,7 @@ export function formatCliJobWarning(warning: JobWarning, isUndo = false): string
   const { kind, count } = warning;
   const advice: Partial<Record<JobWarningKind, string>> = {
     widerThanParent: isUndo ? '' : " Use --inherit-acl to give new znodes their parent's ACL.",
+    exposesValue: isUndo ? '' : ' To keep the ACL of a renamed znode, rename it with "zooscope move" first.',
     temporaryAcl: ` Run the command again${isUndo ? '' : ' with --resume'} to set the final ACLs.`,
   };
   return `warning: ${WARNING_FORMATTERS[kind]?.(formatNodeCount(count), formatWarningPaths(warning))}${advice[kind] ?? ''}`;
@@ -152,11 +152,14 @@ export function listMassDeletionWarnings({ task, settings, undoes }: TransferCom
 }
 
 export function listSkippedAclHints({ progress: { leftOut } }: JobResult): string[] {
-  const count = leftOut['aclNotStated'];
-  if (count === undefined) return [];
-  return [
-    `skipped ${formatNodeCount(count)} for which the source has no complete ACL. Create such a znode with the right ACL first, or use --accept-acl to accept an inherited or substitute ACL`,
-  ];
+  const hints = {
+    aclNotStated:
+      'for which the source has no complete ACL. Create such a znode with the right ACL first, or use --accept-acl to accept an inherited or substitute ACL',
+    exposesValue: 'whose old value would get more readers. Restore the old ACL first, or use --accept-acl',
+  };
+  return Object.entries(hints).flatMap(([reason, hint]) =>
+    leftOut[reason] === undefined ? [] : `skipped ${formatNodeCount(leftOut[reason])} ${hint}`,
+  );
 }
 
 function listFormatHints(file: string): string[] {

@@ -115,7 +115,7 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
 }
 
 async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
-  await confirmIfDeleting(options.command, options.terminal);
+  await confirmIfDeleting(sides, options.terminal);
   await assertUndoTarget(sides);
   warnAboutFormatLimits(options);
   const folder = await openFolderIfResumable(options);

@@ -20,7 +20,7 @@ import { openAppSecrets } from '#app/secrets/node/app-secrets.ts';
 import { resolveEnsembleAccess, type ResolvedEnsembleAccess } from '#app/connections/cli/access/resolve-access.ts';
 import { createPasswordProviders, type TransferSourceOrTargetLabel } from '#app/connections/cli/access/passwords.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
-import { checkIfEnsembleIsProduction } from '#app/connections/cli/access/production-warning.ts';
+import { checkIfEnsembleIsProduction, isTreatedAsProduction } from '#app/connections/cli/access/production-warning.ts';
 import { withPassphrasePrompt } from '#app/connections/cli/access/passphrase-prompt.ts';
 import { joinFailureTextsOfTwoEnsembles } from '#app/connections/cli/access/connection-failures.ts';
 import type { ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
@@ -42,6 +42,8 @@ export interface TransferSourceAndTarget {
   readonly command: TransferCommand;
   /** The ID of the target's saved connection, if the command names one. */
   readonly targetProfileId: string | null;
+  /** The target's name if it is treated as a production ensemble, and otherwise null. */
+  readonly productionName: string | null;
   /** Creates the provider that opens the job's sessions on the source (`FROM`) or target (`TO`) ensemble. */
   createSource(side: EnsembleSubtreeArgument, which: TransferSourceOrTargetLabel): Promise<JobSessionProvider>;
   /**
@@ -102,6 +104,7 @@ export async function openTransferSourceAndTarget(
   return {
     command: { ...options.command, ...identifyNetworks([access.FROM, access.TO]), task: resolvedTask },
     targetProfileId: access.TO?.profile?.id ?? null,
+    productionName: getProductionName(getLiveSides(resolvedTask)[1], access.TO),
     async createSource({ connect }, which) {
       const side = access[which];
       const routeSettings: RouteSettings = {
@@ -137,6 +140,12 @@ export async function openTransferSourceAndTarget(
     cancelPrompts: () => promptAbort.abort(),
     close: () => routes.forEach((route) => route.close()),
   };
+}
+
+function getProductionName(side: EnsembleSubtreeArgument | null, opened: ResolvedEnsembleAccess | null): string | null {
+  if (side === null) return null;
+  const target = { connect: side.connect, access: opened?.route.access, profile: opened?.profile };
+  return isTreatedAsProduction(target) ? (opened?.profile?.name ?? side.connect) : null;
 }
 
 /** The first `open` waits for the login of a tunnel. No request is outstanding then, so the route can be closed. */

@@ -29,7 +29,10 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
       .option('--overwrite', "also revert the znodes that have changed since, which discards other clients' changes")
       .option('--partial', 'undo a part of a transaction if the rest has changed since')
       .option('--confirm-target', 'undo a create, a set or a console command even if the ensemble may be another one')
-      .option('--accept-acl', 'restore a znode from an archive even if its ACL was not known in full')
+      .option(
+        '--accept-acl',
+        'also restore a private value whose znode has more readers now, or a znode whose archived ACL is incomplete',
+      )
       .addHelpText('after', HELP_FOOTER);
     for (const option of createEnsembleConnectionOptions())
       if (['auth', 'timeout', 'json'].includes(option.name())) command.addOption(option);

@@ -6,7 +6,6 @@ import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import type { CommandSyntax, ParsedCommand } from '#app/shared/cli/registration.ts';
 import { createClientCommandDeps, type CliRunContext, type EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
-import { isCi } from '#app/shared/cli/terminal.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { formatCount } from '#core/base/units.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
@@ -119,14 +118,17 @@ async function undoOperation(
   command: ParsedUndoCommand,
   context: CliRunContext,
 ): Promise<number> {
-  const { overwrite, partial, confirmTarget, auth } = command;
+  const { overwrite, partial, confirmTarget, acceptAcl, auth } = command;
   const sh = parseRecorded(consoleCli, ['sh', ...connectArguments], command, context.env);
-  const flags = toFlags({ '--overwrite': overwrite, '--partial': partial, '--confirm-target': confirmTarget });
-  const { terminal, ...deps } = createClientCommandDeps(context);
+  const flags = toFlags({
+    '--overwrite': overwrite,
+    '--partial': partial,
+    '--confirm-target': confirmTarget,
+    '--accept-acl': acceptAcl,
+  });
   const { runShCommand } = await import('#features/console/cli/run-sh.ts');
   return runShCommand({
-    ...deps,
-    terminal: { ...terminal, isTty: terminal.isTty && !isCi(context.env) },
+    ...createClientCommandDeps(context),
     version: context.files.version,
     command: { ...sh, kind: 'basic', at: { ...sh.at, auth }, words: ['undo', ...flags, id] },
   });

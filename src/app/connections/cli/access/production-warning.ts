@@ -4,8 +4,10 @@
  */
 
 import { join } from 'node:path';
-import { createPlainTcpAccessSettings, type AccessSettings } from '../../contract/access.ts';
+import { createPlainTcpAccessSettings, usesTunnelOrProxy, type AccessSettings } from '../../contract/access.ts';
 import type { ConnectionProfile } from '../../contract/connections.ts';
+import { tryParseConnectString } from '#core/model/connect-string.ts';
+import { isLoopback } from '#core/model/server-address.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
@@ -26,6 +28,14 @@ export interface ProductionCheckResult {
   readonly isProduction: boolean;
   /** Prints the warning, if there is one, on the first call only. */
   readonly warn: () => void;
+}
+
+/** Whether a command at a terminal confirms the change of one znode. Unless saved, only a local ensemble is exempt. */
+export function isTreatedAsProduction({ connect, access, profile }: EnsembleToCheckForProduction): boolean {
+  if (profile != null) return profile.environment === 'production';
+  if (access !== undefined && usesTunnelOrProxy(access)) return true;
+  const parsed = tryParseConnectString(connect);
+  return parsed.ok && !parsed.target.servers.every(({ host }) => isLoopback(host));
 }
 
 /**

@@ -40,7 +40,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
     'Applies several operations atomically in one multi request.\nExample: txn "check /a 3" "set /a x" "delete /b"',
   'help.check': 'Checks that a znode has the given version, and fails otherwise.',
   'help.undo':
-    'Undoes the last change made in this console, or the operation with the given ID.\n  --list [PATH]     list the operations and their IDs\n  --overwrite       also overwrite changes that were made after the operation\n  --partial         undo as much of a transaction as possible\n  --confirm-target  undo here, although the operation ran on other servers',
+    'Undoes the last change made in this console, or the operation with the given ID.\n  --list [PATH]     list the operations and their IDs\n  --overwrite       also overwrite changes that were made after the operation\n  --partial         undo as much of a transaction as possible\n  --accept-acl      also restore a private value whose znode has more readers now\n  --confirm-target  undo here, although the operation ran on other servers',
   'help.deleteall':
     'Shows a preview, then deletes subtrees recursively.\n  --name  delete only the children that match a pattern, as in: deleteall --name test-* /app\n  -b      ignored (accepted for compatibility with zkCli)',
   'help.cp':

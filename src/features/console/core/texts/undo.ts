@@ -11,6 +11,9 @@ export const CONSOLE_UNDO_TEXTS_EN = {
   undoCreatedParent: 'Created the missing parent {path} without data.',
   undoAllOrNothing:
     'Nothing was undone, because the change was one transaction. Run "undo --partial {id}" to undo the other znodes, or "undo --overwrite {id}" to discard the later changes.',
+  undoWillExpose: 'Warning: the undo lets more clients read a private value of {path}.',
+  undoExposes:
+    'The undo would let more clients read the private {nodes|value|values} of {nodes} {nodes|znode|znodes}. Check the {nodes|ACL|ACLs}, or run "undo --accept-acl {id}".',
   undoInterrupted: 'The undo stopped before it was complete. Run "undo {id}" to continue.',
   undoUnconfirmed:
     'A reply from the server was lost, so it is unknown whether this command created the {nodes} {nodes|znode|znodes} listed above. Check the listed paths, then run "undo --overwrite {id}" to delete them.',
@@ -25,6 +28,7 @@ export const CONSOLE_UNDO_TEXTS_EN = {
     '{path} is changing too quickly to record its latest state. Undo will restore a slightly older state.',
   'undoReason.changed': 'the znode was modified after the operation',
   'undoReason.allOrNothing': 'another znode of the same transaction cannot be restored',
+  'undoReason.exposesValue': 'a private value would get more readers',
   'undoReason.exists': 'a different znode now exists at this path',
   'undoReason.vanished': 'the znode was deleted after the operation',
   'undoReason.hasChildren': 'the znode has children',

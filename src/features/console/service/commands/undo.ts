@@ -10,7 +10,12 @@ import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { previewUndo } from '#app/history/service/undo-preview.ts';
-import { isAtomicOperation, isStrictUndo, operationAffectsPath } from '#app/history/contract/history.ts';
+import {
+  hasExposedValues,
+  isAtomicOperation,
+  isStrictUndo,
+  operationAffectsPath,
+} from '#app/history/contract/history.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
 import { findCommonRootOfOperation } from '#app/history/service/undo-job.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
@@ -80,19 +85,35 @@ async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleUndoRe
 const getConflictChoice = (call: CommandInvocation): 'leave' | 'overwrite' =>
   call.args.isEnabled('--overwrite') ? 'overwrite' : 'leave';
 
-/** Previews an undo that may create parents or split a transaction, and warns if it will. */
-async function announceUndo(call: CommandInvocation, operation: HistoryOperation | null): Promise<UndoPreview | null> {
-  if (operation === null) return null;
+/**
+ * Previews an undo that may create parents, split a transaction or need a question, and warns if it will.
+ *
+ * @returns Also whether the undo may expose private values. The user has then passed the option, or must be asked.
+ */
+async function announceUndo(
+  call: CommandInvocation,
+  operation: HistoryOperation | null,
+): Promise<{ preview: UndoPreview | null; acceptsAcl: boolean; isExposing?: boolean }> {
+  const acceptsAcl = call.args.isEnabled('--accept-acl');
+  if (operation === null) return { preview: null, acceptsAcl };
+  const { yes, dryRun } = call.scope.flags;
+  const asks = call.output.canAsk && !yes && !dryRun;
   const mayWarn = isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind);
-  if (!mayWarn && !call.scope.flags.dryRun) return null;
+  if (!mayWarn && !dryRun && !(asks && operation.kind === 'setData')) return { preview: null, acceptsAcl };
   const { journal, tools } = call.host;
   const { identities, requestBytesMax } = toLiveSubtreeRef(call, operation.path).source;
   const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };
   const deps = { journal, tools, identities, requestBytesMax, client: call.session.client };
-  const preview = await previewUndo(deps, request, call.signal);
+  let preview = await previewUndo(deps, { ...request, acceptsAcl }, call.signal);
+  // The answer must not cover znodes that the preview has not checked.
+  const isExposing = asks && hasExposedValues(preview) && preview.items.length === preview.total;
+  if (isExposing) {
+    for (const { path, reason } of preview.items) if (reason === 'exposesValue') call.warn('undoWillExpose', { path });
+    preview = await previewUndo(deps, { ...request, acceptsAcl: true }, call.signal);
+  }
   for (const parent of preview.parents ?? []) call.warn('undoWillCreateParent', parent);
   if (preview.isStepwise) call.warn('undoStepwise', {});
-  return preview;
+  return { preview, acceptsAcl: acceptsAcl || isExposing, isExposing };
 }
 
 /**
@@ -105,7 +126,7 @@ async function restoreOperation(
   call: CommandInvocation,
   operation: HistoryOperation,
   isOwnWrite: boolean,
-  consent: { readonly allowsPartial: boolean; readonly isStrict: boolean },
+  consent: { readonly allowsPartial: boolean; readonly isStrict: boolean; readonly acceptsAcl: boolean },
 ): Promise<void> {
   const { writer } = call.host;
   const session = toConsoleWriteSession(call.session);
@@ -147,6 +168,9 @@ async function restoreOperation(
 }
 
 function explainIncompleteUndo(notRestored: readonly UnrestoredNode[], id: string): ConsoleError {
+  const exposing = notRestored.filter(({ reason }) => reason === 'exposesValue').length;
+  const hasConflict = notRestored.some(({ reason }) => CONFLICT_REASONS.includes(reason ?? ''));
+  if (exposing > 0 && !hasConflict) return createCommandError('undoExposes', { nodes: exposing, id });
   if (notRestored.some(({ reason }) => reason === 'allOrNothing'))
     return createCommandError('undoAllOrNothing', { id });
   const conflicting = notRestored.filter(({ reason }) => CONFLICT_REASONS.includes(reason ?? '')).length;
@@ -198,7 +222,7 @@ async function undo(call: CommandInvocation): Promise<void> {
     else if (mismatch !== null) throw createTargetError(call, 'undoOtherTarget', { reason: mismatch.text });
   }
   const nodes = (operation?.nodes ?? 0) + created.length;
-  const preview = await announceUndo(call, operation);
+  const { preview, acceptsAcl, isExposing } = await announceUndo(call, operation);
   const isStrict = preview === null || isStrictUndo(preview);
   const skipped = preview?.items.filter(({ reason }) => reason !== null) ?? [];
   const printSkipped = (): void => {
@@ -213,7 +237,7 @@ async function undo(call: CommandInvocation): Promise<void> {
   }
   const wasAsked = await confirmWrite(call, {
     preview: printSkipped,
-    riskLevel: nodes > 1 || !isStrict ? 'risky' : 'one',
+    riskLevel: nodes > 1 || !isStrict || isExposing ? 'risky' : 'one',
     what: call.text('willUndo', { command, nodes }),
     record: {
       bytes: estimateUndoBytes(nodes, operation?.kind === 'delete' ? 0 : operation?.bytes),
@@ -226,7 +250,7 @@ async function undo(call: CommandInvocation): Promise<void> {
   if (nodes === 0) throw createCommandError('notUndoable', { command });
   call.note('undoing', { command });
   const allowsPartial = (wasAsked && skipped.length > 0) || call.args.isEnabled('--partial');
-  if (operation !== null) return restoreOperation(call, operation, isOwnWrite, { allowsPartial, isStrict });
+  if (operation !== null) return restoreOperation(call, operation, isOwnWrite, { allowsPartial, isStrict, acceptsAcl });
   // History has no operation for this write, which only created znodes. Delete each of them, but only if its czxid and
   // version are unchanged.
   const label = { kind: 'undo', path: findCommonAncestor(created.map(({ path }) => path)) } as const;
@@ -234,5 +258,5 @@ async function undo(call: CommandInvocation): Promise<void> {
 }
 
 export const undoConsoleCommands: ConsoleCommandGroup = {
-  undo: { usage: '[--list] [--overwrite] [--partial] [--confirm-target] [id|path]', run: undo },
+  undo: { usage: '[--list] [--overwrite] [--partial] [--accept-acl] [--confirm-target] [id|path]', run: undo },
 };

@@ -131,6 +131,19 @@ test.each([
 });
 
 test.each([
+  ['waits for its ACL', 'ip:10.0.0.1:cdrwa,world:anyone:w', 'defer'],
+  ['does not wait for an ACL that forbids the write', 'digest:app:a:cdrwa', 'write'],
+])('a private value %s', (_title, text, expected) => {
+  const acl = text.split(',').map((each) => parseAcl(each)!);
+  const identities = [{ scheme: 'ip', id: '10.0.0.1' }];
+  const rules = { tools, identities, conflicts: 'overwrite', contentPending: true } as const;
+  const entry = createImage({ action: 'setData', acl });
+  const current = { image: createImage({ data: OWN }), identity: 'same' } as const;
+  expect(decideUndo({ ...rules, pendingAcls: new Set(['/a']) }, entry, current)).toBe(expected);
+  expect(decideUndo(rules, entry, current)).toMatchObject({ reason: 'exposesValue' });
+});
+
+test.each([
   ['fail', false],
   ['leave', false],
   ['same', true],

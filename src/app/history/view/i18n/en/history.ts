@@ -41,6 +41,7 @@ export const historyMessages = {
   conflicts: 'If a znode was changed later',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
   confirmTarget: 'Undo the change on {servers} anyway',
+  acceptAcl: 'Undo anyway, and let more clients read the private values',
   outcome: {
     remove: 'Deletes {n} {n|znode|znodes}.',
     create: 'Recreates {n} {n|znode|znodes}.',

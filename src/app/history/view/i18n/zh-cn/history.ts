@@ -41,6 +41,7 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   conflicts: '与后续变更冲突时',
   conflictChoices: { leave: '跳过', overwrite: '覆盖', delete: '仍然删除' },
   confirmTarget: '仍在 {servers} 上撤销此变更',
+  acceptAcl: '仍然撤销，并允许更多客户端读取私有值',
   outcome: {
     remove: '将删除 {n} 个节点。',
     create: '将重建 {n} 个节点。',

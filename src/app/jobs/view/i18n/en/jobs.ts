@@ -140,8 +140,7 @@ export const jobsMessages = {
       'The data of {n} {n|znode|znodes} was not compared, because the file or folder does not store it: {paths}.',
     strayFile:
       '{n} new {n|znode comes from a file|znodes come from files} that git ignores, or that an editor or the system created: {paths}.',
-    exposesValue:
-      '{n} new {n|znode|znodes} may have the value of a private znode, but {n|inherits|inherit} a more permissive ACL: {paths}.',
+    exposesValue: '{n} {n|znode|znodes} may get a private value, but {n|has|have} a more permissive ACL: {paths}.',
     replacesPrivate:
       '{n} new {n|znode has|znodes have} more readers than a private znode that the source lacks: {paths}.',
     needsAuth: 'Writing {n} {n|znode|znodes} needs credentials: {paths}.',
@@ -216,6 +215,7 @@ export const jobsMessages = {
     parentAclUnknown: 'The parent’s ACL cannot be read in full. Add credentials with ADMIN permission on the parent.',
     parentAclDisjoint:
       'This ancestor of the selected znodes cannot be created automatically. Its ACL in the source and its parent’s ACL in the target have no permissions in common. To copy this znode, select it too.',
+    exposesValue: 'a private value would get more readers',
     wouldExpose:
       'The data was not written, because more clients could read it in the target than in the source. The target’s ACL cannot be changed.',
     unconfirmed:

@@ -114,7 +114,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     childrenNotCompared: '导出时有节点无法读取，因此无法完整比较 {n} 个节点的子节点：{paths}。',
     dataNotCompared: '文件或文件夹未保存这些节点的数据，因此未比较 {n} 个节点的数据：{paths}。',
     strayFile: '{n} 个新节点来自 git 忽略的文件，或编辑器、系统生成的文件：{paths}。',
-    exposesValue: '{n} 个新节点可能含有私有节点的值，但会继承更宽松的 ACL：{paths}。',
+    exposesValue: '{n} 个节点可能被写入私有值，但其 ACL 更宽松：{paths}。',
     replacesPrivate: '{n} 个新节点的读取权限比来源中缺少的私有节点更宽松：{paths}。',
     needsAuth: '写入 {n} 个节点需要凭据：{paths}。',
     permissionUnknown: '无法检查创建 {n} 个节点的权限：{paths}。',
@@ -178,6 +178,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     parentAclUnknown: '无法完整读取父节点的 ACL，请添加对父节点有 ADMIN 权限的凭据',
     parentAclDisjoint:
       '该节点是所选节点的祖先节点，但无法自动创建，因为其源端 ACL 与目标端父节点的 ACL 没有共同的权限。如需复制该节点，请将其一并选中',
+    exposesValue: '私有值将可被更多用户读取',
     wouldExpose: '与源节点相比，目标节点允许更多用户读取，且其 ACL 无法修改。为避免泄露，未写入数据',
     unconfirmed: '创建请求的响应丢失，无法确定该节点由本任务还是其他客户端创建',
     allOrNothing: '同一事务中的其他节点无法撤销，因此未撤销',

@@ -43,7 +43,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.txn': '通过一个 multi 请求原子执行多个操作。\n示例：txn "check /a 3" "set /a x" "delete /b"',
     'help.check': '检查节点版本，不匹配时报错。',
     'help.undo':
-      '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销',
+      '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销',
     'help.deleteall':
       '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  -b      无实际作用，仅为兼容 zkCli',
     'help.cp':

@@ -15,6 +15,8 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     undoCreatedParent: '已以空数据创建缺失的父节点 {path}。',
     undoAllOrNothing:
       '此变更是一个事务，因此未撤销任何内容。运行“undo --partial {id}”可撤销其余节点，运行“undo --overwrite {id}”可丢弃之后的变更。',
+    undoWillExpose: '警告：撤销后，{path} 的私有值将可被更多客户端读取。',
+    undoExposes: '撤销会使 {nodes} 个节点的私有值可被更多客户端读取。请检查 ACL，或运行 "undo --accept-acl {id}"。',
     undoInterrupted: '撤销已中断，请执行“undo {id}”继续。',
     undoUnconfirmed:
       '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建。请先检查上述路径，再执行“undo --overwrite {id}”删除这些节点。',
@@ -28,6 +30,7 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     changesTooFast: '{path} 的变更过于频繁，未能记录最新状态。撤销将恢复到稍早的状态。',
     'undoReason.changed': '节点在该操作之后已被修改',
     'undoReason.allOrNothing': '同一事务中的其他节点无法恢复',
+    'undoReason.exposesValue': '私有值将可被更多用户读取',
     'undoReason.exists': '该路径上已存在另一个节点',
     'undoReason.vanished': '节点在该操作之后已被删除',
     'undoReason.hasChildren': '该节点有子节点',
