@@ -58,7 +58,7 @@ class ScratchClone {
       if (existsSync(join(REPOSITORY_ROOT, file))) cpSync(join(REPOSITORY_ROOT, file), join(this.root, file));
       else rmSync(join(this.root, file), { force: true });
     }
-    symlinkSync(join(REPOSITORY_ROOT, 'node_modules'), join(this.root, 'node_modules'));
+    symlinkSync(join(REPOSITORY_ROOT, 'node_modules'), join(this.root, 'node_modules'), 'junction');
     appendFileSync(join(this.root, '.git/info/exclude'), '/node_modules\n');
     this.run('git add --all && git commit --quiet --allow-empty --message Start && git tag start');
   }

@@ -13,6 +13,8 @@ const BEYOND_WINE = [
   // Wine reports that it has created a symbolic link, but creates none.
   'saving through a symbolic link',
   'keeps a symbolic link and writes its target',
+  // It has no junctions.
+  'a symbolic link in the path',
   // Its named pipes are not exclusive.
   'has only one holder at a time',
   // It has no PowerShell.

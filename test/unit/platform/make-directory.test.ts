@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { makeDirectoryRecursive } from '#platform/files/make-directory.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
-import { expectFileMode, posixTest } from '../../support/platform.ts';
+import { expectFileMode, posixTest, skipWithoutSymlinks } from '../../support/platform.ts';
 
 vi.mock('node:fs/promises', async (importOriginal) => {
   const fs = await importOriginal<typeof import('node:fs/promises')>();
@@ -25,7 +25,7 @@ test('creates a directory and its parents with the given mode', async () => {
 
 test('accepts an existing directory unchanged, a symbolic link in the path, and concurrent calls', async () => {
   mkdirSync(join(home, 'there'), { mode: 0o755 });
-  symlinkSync(join(home, 'there'), join(home, 'link'));
+  symlinkSync(join(home, 'there'), join(home, 'link'), 'junction');
   await makeDirectoryRecursive(join(home, 'there'), 0o700);
   await makeDirectoryRecursive(join(home, 'link', 'below'), 0o700);
   expectFileMode(join(home, 'there'), 0o755);
@@ -43,6 +43,7 @@ test('succeeds if another caller creates the parent just after the first attempt
 });
 
 posixTest("fails with the system's error if a file or a dangling link is in the way", async () => {
+  skipWithoutSymlinks();
   writeFileSync(join(home, 'file'), '');
   symlinkSync(join(home, 'nowhere'), join(home, 'dangling'));
   await expect(makeDirectoryRecursive(join(home, 'file'))).rejects.toMatchObject({ code: 'EEXIST' });

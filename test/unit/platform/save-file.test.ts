@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createNodeJsConsoleEnvironment } from '#features/console/node/console-machine.ts';
-import { expectFileMode, posixTest } from '../../support/platform.ts';
+import { expectFileMode, posixTest, skipWithoutSymlinks } from '../../support/platform.ts';
 
 function setUp(writesToDevices = false) {
   const folder = fs.mkdtempSync(join(tmpdir(), 'zooscope-save-'));
@@ -20,6 +20,7 @@ function setUp(writesToDevices = false) {
 }
 
 test('saving through a symbolic link keeps the link and the permissions, and leaves no temporary file', async () => {
+  skipWithoutSymlinks();
   const { folder, file, save } = setUp();
   fs.chmodSync(file, 0o754);
   fs.symlinkSync('file', join(folder, 'link'));

@@ -15,7 +15,7 @@ import { nodeSha1Hasher } from '#platform/runtime/node-hash.ts';
 import { createSystemDnsResolver } from '#platform/network/node-resolver.ts';
 import { createMemorySecretStore } from '#platform/secrets/memory-secrets.ts';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
-import { posixTest } from '../../support/platform.ts';
+import { IS_WINDOWS, posixTest, skipWithoutSymlinks } from '../../support/platform.ts';
 
 describe('the data directory', () => {
   const directoryOn = (platform: string, env: Record<string, string> = {}): string =>
@@ -51,6 +51,8 @@ describe('the lock on a data directory', () => {
     ['a path too long for a socket', 'x'.repeat(120)],
     ['a path too long for a socket in bytes alone', '数'.repeat(35)],
   ])('has only one holder at a time: %s', async (_what, name) => {
+    // A long socket path is reached through a symbolic link. Windows uses a named pipe instead.
+    if (name !== 'data' && !IS_WINDOWS) skipWithoutSymlinks();
     const directory = join(folder, name);
     const lock = await acquireInstanceLock(directory);
     expect(lock).not.toBeNull();

@@ -14,7 +14,7 @@ import {
   type ProgramExitStatus,
 } from '#app/shared/cli/host-system.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
-import { posixTest } from '#test/support/platform.ts';
+import { posixTest, skipWithoutSymlinks } from '#test/support/platform.ts';
 
 interface FakeMachine extends OperatingSystemAdapter {
   readonly ran: string[][];
@@ -178,6 +178,7 @@ describe('the desktop app', () => {
   });
 
   posixTest('starts as an app even if ELECTRON_RUN_AS_NODE is inherited from another Electron app', async () => {
+    skipWithoutSymlinks();
     installElectron();
     rmSync(electronFile('dist/electron'));
     symlinkSync(process.execPath, electronFile('dist/electron'));

@@ -10,6 +10,7 @@ import { startWebHost, type WebHost } from '#hosts/web/web-host.ts';
 import { createFakeDispatchers } from '#test/contract/fake-dispatcher.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
 import { logInToWebHost } from '#test/support/web-page.ts';
+import { skipWithoutSymlinks } from '#test/support/platform.ts';
 
 let folder: string;
 let exports: string;
@@ -114,7 +115,6 @@ describe('a download', () => {
     mkdirSync(exports);
     writeFileSync(join(exports, "it's 节点.jsonl"), 'whole');
     writeFileSync(join(folder, 'secret'), 'outside');
-    symlinkSync(join(folder, 'secret'), join(exports, 'link.jsonl'));
   });
 
   test("works once per code, as an attachment with the file's name", async () => {
@@ -128,16 +128,16 @@ describe('a download', () => {
     expect((await download(code)).status).toBe(404);
   });
 
-  test('is refused for anything but a file inside the folder, even through a symlink', async () => {
-    for (const file of [
-      join(folder, 'secret'),
-      join(exports, '..', 'secret'),
-      join(exports, 'link.jsonl'),
-      exports,
-      join(exports, 'none'),
-    ]) {
+  test('is refused for anything but a file inside the folder', async () => {
+    for (const file of [join(folder, 'secret'), join(exports, '..', 'secret'), exports, join(exports, 'none')]) {
       expect(await post({ take: file })).toMatchObject({ status: 409 });
     }
     expect((await post({ take: join(exports, "it's 节点.jsonl") }, null, '')).status).toBe(401);
+  });
+
+  test('is refused for a symbolic link that leaves the folder', async () => {
+    skipWithoutSymlinks();
+    symlinkSync(join(folder, 'secret'), join(exports, 'link.jsonl'));
+    expect(await post({ take: join(exports, 'link.jsonl') })).toMatchObject({ status: 409 });
   });
 });

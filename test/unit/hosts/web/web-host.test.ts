@@ -17,6 +17,7 @@ import { createFakeDispatchers, type FakeDispatchers } from '#test/contract/fake
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
 import { logInToWebHost } from '#test/support/web-page.ts';
 import { sendHttpRequest, sendRawText, sendUpgradeRequest, type TestHttpResponse } from './http.ts';
+import { skipWithoutSymlinks } from '#test/support/platform.ts';
 
 let folder: string;
 let host: WebHost;
@@ -32,7 +33,6 @@ beforeEach(async () => {
   writeFileSync(join(view, 'index.html'), '<!doctype html><title>the view</title>');
   writeFileSync(join(view, 'assets', 'index-Ab3_d9Xk.js'), 'export {}');
   writeFileSync(join(view, 'icon.svg'), '<svg xmlns="http://www.w3.org/2000/svg"/>');
-  symlinkSync(join(folder, 'secret.txt'), join(view, 'link.txt'));
   backend = createFakeDispatchers();
   host = await startWebHost({
     createDispatcher: backend.open,
@@ -348,7 +348,6 @@ test.each([
   '//secret.txt',
   '/..\\secret.txt',
   '/..%5csecret.txt',
-  '/link.txt',
   '/assets',
   '/%00',
   '/index.html%00.txt',
@@ -357,6 +356,12 @@ test.each([
   const response = await get(path);
   expect(response.status).toBe(404);
   expect(response.body).not.toContain('outside');
+});
+
+test('a symbolic link that leaves the UI files returns 404', async () => {
+  skipWithoutSymlinks();
+  symlinkSync(join(folder, 'secret.txt'), join(folder, 'view', 'link.txt'));
+  expect((await get('/link.txt')).status).toBe(404);
 });
 
 describe('the WebSocket endpoint', () => {

@@ -14,7 +14,7 @@ import { createNodeExportFiles } from '#platform/transfer/export-files.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { createFolderExportOutput } from '#platform/transfer/folder-output.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
-import { IS_WINDOWS, posixTest } from '#test/support/platform.ts';
+import { IS_WINDOWS, posixTest, skipWithoutSymlinks } from '#test/support/platform.ts';
 import {
   createExportFileSubtreeRef,
   createSeededRandom,
@@ -118,6 +118,7 @@ describe('an export to a folder', () => {
   });
 
   posixTest('replaces a link instead of writing through it', async () => {
+    skipWithoutSymlinks();
     putZnodes({ '/src': '', '/src/lang': '', '/src/lang/en': 'new' });
     writeFiles({ '../outside/en': 'kept', '.gitkeep': '' });
     symlinkSync('../outside', join(folder, 'lang'));
@@ -178,6 +179,7 @@ describe('an import of a folder', () => {
   });
 
   posixTest('follows only the links that stay in the folder', async () => {
+    skipWithoutSymlinks();
     writeFiles({ 'real/a': 'a', '.git/config': '', '../outside': '' });
     symlinkSync('real', join(folder, 'link'));
     await importFolder('/conf');

@@ -27,7 +27,7 @@ import { createAppendOnlyLogFile } from '#platform/transfer/append-log.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { createFileExportOutput, getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
-import { expectFileMode, posixTest } from '#test/support/platform.ts';
+import { expectFileMode, posixTest, skipWithoutSymlinks } from '#test/support/platform.ts';
 
 let folder: string;
 let file: string;
@@ -196,6 +196,7 @@ describe('an export path that is a link, a pipe or a folder', () => {
   };
 
   test('keeps a symbolic link and writes its target, even if the target does not exist yet', async () => {
+    skipWithoutSymlinks();
     mkdirSync(join(folder, 'disk'));
     writeFileSync(join(folder, 'disk', 'real'), 'old');
     symlinkSync('disk', join(folder, 'way'));

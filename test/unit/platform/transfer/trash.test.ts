@@ -15,7 +15,7 @@ import { dirname, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { MS_PER_HOUR } from '#core/base/units.ts';
 import { createFileExportOutput } from '#platform/transfer/export-output.ts';
-import { posixTest } from '#test/support/platform.ts';
+import { posixTest, skipWithoutSymlinks } from '#test/support/platform.ts';
 import { runTransferJob } from '../../core/transfer/engine-helpers.ts';
 import {
   exportFolder,
@@ -72,6 +72,7 @@ test('a saved file does not change with the original, or with its other hard lin
 });
 
 posixTest('a link is saved as a link, in a folder that only the owner may read', async () => {
+  skipWithoutSymlinks();
   mkdirSync(folder);
   symlinkSync('../nowhere', join(folder, 'link'));
   const entry = (await trash.save(folder, ['link']))!;

@@ -7,7 +7,7 @@ import { createLocalDeletionCheck } from '#app/jobs/service/job-work.ts';
 import { preselectRows, type ReviewRow } from '#app/compare/view/review/review-selection.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
-import { posixTest } from '#test/support/platform.ts';
+import { posixTest, skipWithoutSymlinks } from '#test/support/platform.ts';
 import { runTransferJob } from '../../core/transfer/engine-helpers.ts';
 import {
   ensemble,
@@ -107,6 +107,7 @@ describe('an export to a working folder', () => {
   });
 
   posixTest('keeps the links, permissions and folders that already hold the same znodes', async () => {
+    skipWithoutSymlinks();
     writeFiles({ 'real/a': 'a', run: 'old', 'empty/.gitkeep': '', 'leaf/zknode.data': 'data' });
     symlinkSync('real', join(folder, 'link'));
     chmodSync(join(folder, 'run'), 0o755);
@@ -134,6 +135,7 @@ describe('an export to a working folder', () => {
   });
 
   posixTest('replaces a link that only appears to point to an equal file', async () => {
+    skipWithoutSymlinks();
     putZnodes({ '/src': '', '/src/a': 'same', '/src/b': 'same' });
     writeFiles({ '../outside': 'same', '.gitkeep': '' });
     symlinkSync('../outside', join(folder, 'b'));
@@ -286,6 +288,7 @@ describe('an import of a working folder', () => {
   });
 
   posixTest('needs to read a stray file only if it would upload it', async () => {
+    skipWithoutSymlinks();
     writeFiles({ config: '' });
     symlinkSync('user@host.1234', join(folder, '.#config'));
     writeFiles({ 'invalid\u0001~': '' });

@@ -8,7 +8,7 @@ import { createApacheLaunchSpec } from '#features/local-ensemble/node/engines.ts
 import { findJava } from '#features/local-ensemble/node/apache/java.ts';
 import { findZooKeeperJars } from '#features/local-ensemble/node/apache/zookeeper.ts';
 import { createTemporaryDirectory } from '#test/support/process-guard.ts';
-import { posixTest } from '#test/support/platform.ts';
+import { posixTest, skipWithoutSymlinks } from '#test/support/platform.ts';
 
 let home = '';
 beforeEach(() => {
@@ -76,10 +76,17 @@ describe('finding the ZooKeeper jars', () => {
     const expected = { found: { classpath: [join(folder, 'conf'), join(folder, 'lib', '*')].join(delimiter), folder } };
     expect(findZooKeeperJars(unknownSystem({ ZOOKEEPER_HOME: folder }), null)).toMatchObject(expected);
     expect(findZooKeeperJars(unknownSystem(), folder)).toMatchObject(expected);
+  });
+
+  test('follows a symbolic link to zkServer.sh on PATH', () => {
+    skipWithoutSymlinks();
+    createFile('zk/lib/zookeeper-3.9.2.jar');
+    createFile('zk/conf/logback.xml');
+    const folder = join(home, 'zk');
     createFile('zk/bin/zkServer.sh');
     mkdirSync(join(home, 'path'));
     symlinkSync(join(folder, 'bin', 'zkServer.sh'), join(home, 'path', 'zkServer.sh'));
-    expect(findZooKeeperJars(unknownSystem({ PATH: join(home, 'path') }), null)).toMatchObject(expected);
+    expect(findZooKeeperJars(unknownSystem({ PATH: join(home, 'path') }), null)).toMatchObject({ found: { folder } });
   });
 
   test('builds the classpath for a 3.4 release, a plain folder of jars and the Debian package', () => {
