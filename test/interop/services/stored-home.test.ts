@@ -233,9 +233,9 @@ test('a proxied connection that commit 0900cde6 stored opens, and so does its ex
   expect([profile, entries[0]?.draft]).toMatchObject([expected, expected]);
 });
 
-test('the data folder that b38d5c57 left after the journey opens whole', async () => {
+test.each(['b38d5c57', '31b51295'])('the data folder that %s left after the journey opens whole', async (commit) => {
   const home = createTemporaryDirectory();
-  execFileSync('tar', ['xzf', join(getSampleDir('b38d5c57'), 'home.tar.gz'), '-C', home]);
+  execFileSync('tar', ['xzf', join(getSampleDir(commit), 'home.tar.gz'), '-C', home]);
   const { app, api } = await openHome(home);
   onTestFinished(() => app.close().then(() => removeTemporaryDirectory(home)));
   expect((await api.call('profiles.list', {})).at(-1)).toMatchObject({ name: 'orders', auth: [{ user: 'operator' }] });

@@ -67,6 +67,8 @@ test.each([
   ['71799958', false],
   ['b38d5c57', true],
   ['b38d5c57', false],
+  ['31b51295', true],
+  ['31b51295', false],
 ])('the archive of a job that %s left unfinished restores the tree (resumed: %s)', async (commit, resumes) => {
   const { ensemble, spec, restore } = createMirror();
   const before = ensemble.dump('/t');
@@ -76,8 +78,8 @@ test.each([
   await archive.write(encodeUtf8(stored.archive));
   await archive.checkpoint();
   ensemble.set('/t/a', encodeUtf8('/s/a'));
-  // Only the older release deleted before its last write.
-  if (commit === 'b38d5c57') ensemble.set('/t/z', encodeUtf8('/s/z'));
+  // Only the oldest release deleted before its last write.
+  if (commit !== '71799958') ensemble.set('/t/z', encodeUtf8('/s/z'));
   for (const path of stored.deleted) ensemble.remove(path);
   if (resumes) {
     const { end } = await runTransferJob({ ...spec, archive }, {}, { log: new MemoryAppendLog(stored.log) });
