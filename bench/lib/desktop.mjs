@@ -6,17 +6,14 @@
  */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
-import { rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { findElectron } from '../../scripts/lib/find-electron.mjs';
+import { stageDesktopApp } from '../../scripts/lib/stage-desktop-app.mjs';
 import { attachToPage, createDevToolsClient } from './devtools.mjs';
 
-const REPOSITORY = join(import.meta.dirname, '../..');
-const APP_FILES = ['package.json', 'bin', 'docs', 'resources', 'out/main', 'out/preload', 'out/renderer'];
-const OPTIONAL_PACKAGES = ['node_modules/@napi-rs', 'node_modules/kerberos'];
 const CHROMIUM_FLAGS = ['--disable-background-networking', '--disable-gpu', '--remote-debugging-pipe'];
 const NOBODY = 65_534;
 const account = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {};
@@ -32,24 +29,15 @@ app.setPath('userData', process.env.ZOOSCOPE_HOME);
 app.whenReady().then(() => new BrowserWindow({ width: 1280, height: 820 }).loadURL('data:text/html,<p>Empty'));
 app.on('window-all-closed', () => app.quit());`;
 
-/** Links files into a directory that the desktop user can read. @param {string} source @param {string} target */
-function linkOrCopy(source, target) {
-  mkdirSync(dirname(target), { recursive: true });
-  if (spawnSync('cp', ['-alT', source, target]).status !== 0) execFileSync('cp', ['-aT', source, target]);
-}
-
 /** Returns the commands that start the app and the empty window. @param {string} directory */
 function stageCommands(directory) {
   const release = findElectron();
   if (release === undefined) throw new Error('Electron is not installed. Run scripts/install-prerequisites.sh.');
-  linkOrCopy(release.directory, join(directory, 'electron'));
-  for (const file of [...APP_FILES, ...OPTIONAL_PACKAGES].filter((each) => existsSync(join(REPOSITORY, each))))
-    linkOrCopy(join(REPOSITORY, file), join(directory, 'app', file));
+  const [electron, app] = stageDesktopApp(directory, release.directory);
   writeFileSync(join(directory, 'empty.cjs'), EMPTY_APP);
-  const electron = join(directory, 'electron/electron');
   const installed = process.env['ZOOSCOPE_DESKTOP'];
   return {
-    app: installed === undefined ? [electron, join(directory, 'app')] : [installed],
+    app: installed === undefined ? [electron, app] : [installed],
     empty: [electron, join(directory, 'empty.cjs')],
   };
 }

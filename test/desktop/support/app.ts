@@ -1,19 +1,17 @@
 /** Starts the built app in real Electron, with the sandbox on, and attaches Playwright to its window. */
 
-import { execFileSync, spawnSync, type ChildProcess } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import type { ChildProcess } from 'node:child_process';
+import { chmodSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
+import { stageDesktopApp } from '#scripts/lib/stage-desktop-app.mjs';
 import { retryUntilPasses } from '../../e2e/support/workbench.ts';
 import { pickFreePort } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { requirePrerequisites } from '../../support/requirements.ts';
 import type { DesktopSession } from './session.ts';
 
-const REPOSITORY = join(import.meta.dirname, '../../..');
-const APP_FILES = ['package.json', 'bin', 'docs', 'resources', 'out/main', 'out/preload', 'out/renderer'];
-const OPTIONAL_PACKAGES = ['node_modules/@napi-rs', 'node_modules/kerberos'];
 /** Flags that disable Chromium's background networking and its use of a GPU, which the test machine does not have. */
 export const CHROMIUM_FLAGS = ['--disable-background-networking', '--disable-gpu'];
 
@@ -27,15 +25,7 @@ export function prepareElectronCommand(): readonly string[] {
   if (cachedCommand !== undefined) return cachedCommand;
   const directory = createTemporaryDirectory('zooscope-staged-');
   chmodSync(directory, 0o755);
-  const link = (source: string, target: string): void => {
-    mkdirSync(dirname(target), { recursive: true });
-    // Try hard links first. They fail across file systems, and the files are then copied.
-    if (spawnSync('cp', ['-alT', source, target]).status !== 0) execFileSync('cp', ['-aT', source, target]);
-  };
-  link(requirePrerequisites('electron').electron.directory, join(directory, 'electron'));
-  for (const file of [...APP_FILES, ...OPTIONAL_PACKAGES].filter((one) => existsSync(join(REPOSITORY, one))))
-    link(join(REPOSITORY, file), join(directory, 'app', file));
-  cachedCommand = [join(directory, 'electron/electron'), join(directory, 'app')];
+  cachedCommand = stageDesktopApp(directory, requirePrerequisites('electron').electron.directory);
   return cachedCommand;
 }
 
