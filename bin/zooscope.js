@@ -7,10 +7,9 @@
 const { existsSync } = require('node:fs');
 const { join } = require('node:path');
 
-const NODE_LOWEST = [20, 19];
-
 const root = join(__dirname, '..');
 const cli = join(root, 'out', 'main', 'cli.js');
+const isCheckout = existsSync(join(root, 'src'));
 
 /** @param {string} line @returns {never} */
 function fail(line) {
@@ -20,13 +19,14 @@ function fail(line) {
 
 function checkNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  const [lowestMajor, lowestMinor] = NODE_LOWEST;
-  if (major > lowestMajor || (major === lowestMajor && minor >= lowestMinor)) return;
-  fail(`Node ${NODE_LOWEST.join('.')} or later is required, but this is Node ${process.versions.node}. Upgrade Node`);
+  if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
+  // Only the build tools fail on the versions in between, so an installed package keeps running there.
+  if (major > 20 && !isCheckout) return;
+  fail(`Node 20.19, or 22.12 or later, is required, but this is Node ${process.versions.node}. Upgrade Node`);
 }
 
 checkNode();
-if (existsSync(join(root, 'src'))) {
+if (isCheckout) {
   void import('../scripts/build-where-stale.mjs')
     .then(({ buildAppIfStale }) => buildAppIfStale())
     .then(() => require(cli));

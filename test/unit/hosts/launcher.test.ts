@@ -154,9 +154,20 @@ test('the launcher explains a package that has neither build nor sources', () =>
   expect(stderr).toMatch(/^zooscope: .*does not contain the built app.*--ignore-scripts.*\n$/);
 });
 
-test('the launcher rejects an old Node version with one line', () => {
-  const script = `Object.defineProperty(process.versions, 'node', { value: '20.18.3' }); await import(${JSON.stringify(pathToFileURL(join(root, 'bin', 'zooscope.js')))})`;
-  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
-  expect(status).toBe(1);
-  expect(stderr).toBe('zooscope: Node 20.19 or later is required, but this is Node 20.18.3. Upgrade Node\n');
+function runWithNodeVersion(version: string) {
+  const script = `Object.defineProperty(process.versions, 'node', { value: '${version}' }); await import(${JSON.stringify(pathToFileURL(join(root, 'bin', 'zooscope.js')))})`;
+  return spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
+}
+
+test.each(['18.20.0', '20.18.3', '21.7.3', '22.11.0'])('a checkout rejects Node %s with one line', (version) => {
+  expect(runWithNodeVersion(version)).toMatchObject({
+    status: 1,
+    stderr: `zooscope: Node 20.19, or 22.12 or later, is required, but this is Node ${version}. Upgrade Node\n`,
+  });
+});
+
+test('a checkout runs on Node 22.12, and an installed package also on Node 21', () => {
+  expect(runWithNodeVersion('22.12.0').status).toBe(5);
+  rmSync(join(root, 'src'), { recursive: true });
+  expect([runWithNodeVersion('21.7.3').status, runWithNodeVersion('20.18.3').status]).toEqual([5, 1]);
 });
