@@ -93,8 +93,8 @@ jobs:
       - uses: actions/download-artifact@v7
         with:
           name: package-npm
-      - uses: docker/setup-qemu-action@v3
-      - uses: docker/setup-buildx-action@v3
+      - uses: docker/setup-qemu-action@v4
+      - uses: docker/setup-buildx-action@v4
       - name: Build and push the image
         run: |
           image=ghcr.io/${GITHUB_REPOSITORY,,}

@@ -54,7 +54,7 @@ jobs:
           node-version: '20.19'
           cache: npm
       - uses: ./.github/actions/prepare-linux
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: ~/.cache/zooscope-tools/passed-tests
           key: passed-tests-${{ matrix.shard }}-${{ github.run_id }}
