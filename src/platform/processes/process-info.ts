@@ -82,13 +82,18 @@ async function queryProcFs(pid: number): Promise<ProcessInfo | null> {
 
 async function queryPs(pid: number): Promise<ProcessInfo | null> {
   // LC_TIME=C makes ps print dates in English. LC_CTYPE must be UTF-8, because in the C locale ps escapes all non-ASCII
-  // characters.
-  const env = { LC_ALL: '', LC_TIME: 'C', LC_CTYPE: process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8' };
+  // characters. The time zone is fixed, because the system's can change while the process runs.
+  const env = {
+    TZ: 'UTC0',
+    LC_ALL: '',
+    LC_TIME: 'C',
+    LC_CTYPE: process.platform === 'darwin' ? 'en_US.UTF-8' : 'C.UTF-8',
+  };
   const output = await readOutput('ps', ['-ww', '-o', 'stat=,lstart=,command=', '-p', String(pid)], env);
   const [, state = '', started, command] = PS_LINE.exec(output) ?? [];
   if (started === undefined || command === undefined) return confirmEnded(pid, 'ps');
   if (state.startsWith('Z')) return null;
-  return { started: started.replace(/\s+/g, ' '), command: command.trimEnd(), paused: state.startsWith('T') };
+  return { started: `${started.replace(/\s+/g, ' ')} UTC`, command: command.trimEnd(), paused: state.startsWith('T') };
 }
 
 /**

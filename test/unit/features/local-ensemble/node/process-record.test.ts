@@ -3,7 +3,7 @@
  * record, and never mistake another process for it.
  */
 
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -172,6 +172,30 @@ describe.skipIf(process.platform === 'win32')('process information', () => {
       await vi.waitFor(async () => expect(await queryProcessInfo(child.pid, platform)).toBeNull());
     },
   );
+
+  test('identifies a server on macOS after the time zone has changed', async () => {
+    const { pid } = await spawnIdleProcess();
+    vi.stubEnv('TZ', 'Asia/Shanghai');
+    await writeServerProcessRecord(configFile, pid, 2181, 'darwin');
+    vi.stubEnv('TZ', 'America/New_York');
+    expect(await findRunningServer(configFile, 'darwin')).toMatchObject({ pid });
+  });
+
+  test('identifies a server on macOS by the local time that 1.0.0-rc.6 recorded, and by no other time', async () => {
+    const { pid } = await spawnIdleProcess();
+    const findWithTimeIn = (TZ: string) => {
+      const env = { ...process.env, LC_ALL: 'C', TZ };
+      const started = execFileSync('ps', ['-o', 'lstart=', '-p', String(pid)], { env })
+        .toString()
+        .trim()
+        .replace(/\s+/g, ' ');
+      writeFileSync(recordFile(), JSON.stringify({ pid, started, clientPort: 2181 }));
+      return findRunningServer(configFile, 'darwin');
+    };
+    vi.stubEnv('TZ', 'Asia/Shanghai');
+    expect(await findWithTimeIn('Asia/Shanghai')).toMatchObject({ pid });
+    expect(await findWithTimeIn('America/New_York')).toBeNull();
+  });
 
   test('keeps the same start time after exec replaces the process', async () => {
     const child = spawn('/bin/sh', ['-c', 'read -r line && exec sleep 1000'], { stdio: ['pipe', 'ignore', 'ignore'] });
