@@ -102,7 +102,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     expect(await page.getByRole('treeitem').count()).toBeLessThan(120);
     await captureScreenshot(page, 'wide-end');
 
-    await page.keyboard.type('child-00050000');
+    // Unlike a user, keyboard.type waits until the page has handled each key, which can exceed the type-ahead pause.
+    const devTools = await page.context().newCDPSession(page);
+    const timestamp = Date.now() / 1_000;
+    for (const key of 'child-00050000')
+      await devTools.send('Input.dispatchKeyEvent', { type: 'keyDown', key, timestamp });
+    await devTools.detach();
     await getTreeRow(page, childPath(50_000)).waitFor();
     await retryUntilPasses(async () =>
       expect(await readActiveRow(page)).toEqual({

@@ -22,7 +22,7 @@ export interface TreeKeyActions {
  * moved by other means. `typeLetter` returns the matching row, or the current row if nothing matches.
  */
 function createTypeahead(tree: ZnodeTreeController): {
-  readonly typeLetter: (letter: string, current: number) => number;
+  readonly typeLetter: (event: KeyboardEvent, current: number) => number;
   readonly reset: () => void;
 } {
   const { model, cursor } = tree;
@@ -36,11 +36,11 @@ function createTypeahead(tree: ZnodeTreeController): {
   const reset = (): void => {
     prefix = '';
   };
-  const typeLetter = (typed: string, current: number): number => {
-    const nowMs = performance.now();
-    if (nowMs - typedAtMs > TYPEAHEAD_PAUSE_MS || cursor.value !== lastMatchKey) reset();
-    prefix += typed;
-    typedAtMs = nowMs;
+  const typeLetter = ({ key, timeStamp }: KeyboardEvent, current: number): number => {
+    // Use the time of the key press, so that a slow search or paint of a wide znode does not count as a pause.
+    if (timeStamp - typedAtMs > TYPEAHEAD_PAUSE_MS || cursor.value !== lastMatchKey) reset();
+    prefix += key;
+    typedAtMs = timeStamp;
     const match = findTypeaheadRow(model.rowCount, nameOf, current, prefix);
     const row = match === -1 ? current : match;
     lastMatchKey = tree.keyOf(model.at(row));
@@ -119,9 +119,10 @@ export function createTreeKeyHandler(
     const { parent, index } = position.listing;
     return parent === null ? true : goTo(model.rowOf({ listing: parent, index }));
   };
-  const typeLetter = (key: string, row: number): boolean =>
-    key.length === 1 && !'/ *'.includes(key) && goTo(typed.typeLetter(key, row));
-  const handleRowKey = (key: string, row: number): boolean => {
+  const typeLetter = (event: KeyboardEvent, row: number): boolean =>
+    event.key.length === 1 && !'/ *'.includes(event.key) && goTo(typed.typeLetter(event, row));
+  const handleRowKey = (event: KeyboardEvent, row: number): boolean => {
+    const { key } = event;
     const isNote = model.at(row).index === STATUS_NOTE_ROW_INDEX;
     if (key === 'ArrowRight') return onArrowRight(row);
     if (key === 'ArrowLeft') return onArrowLeft(row);
@@ -134,7 +135,7 @@ export function createTreeKeyHandler(
       void expandSiblings(tree, model.at(row));
       return true;
     }
-    return typeLetter(key, row);
+    return typeLetter(event, row);
   };
 
   return (event) => {
@@ -145,7 +146,7 @@ export function createTreeKeyHandler(
     if (to !== null) return goTo(to);
     // Keys that act on a row must not act on the neighbour of a deleted one.
     const missing = locateMissingRowByKey(model, tree.cursor.value);
-    if (missing !== null) return event.key === 'ArrowLeft' ? goTo(missing.parentRow) : typeLetter(event.key, row);
-    return row === -1 ? false : handleRowKey(event.key, row);
+    if (missing !== null) return event.key === 'ArrowLeft' ? goTo(missing.parentRow) : typeLetter(event, row);
+    return row === -1 ? false : handleRowKey(event, row);
   };
 }

@@ -8,7 +8,7 @@ import { connectStores, mount } from '../../shared/view/connected-stores.ts';
 import { createFakeApi } from '../../shared/view/fake-api.ts';
 
 let tree: ZnodeTreeController;
-let press: (key: string) => void;
+let press: (key: string, timeStamp?: number) => void;
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -23,7 +23,7 @@ beforeEach(() => {
     open: () => undefined,
     runStatusRowAction: () => undefined,
   });
-  press = (key) => void handle(new KeyPress(key) as unknown as KeyboardEvent);
+  press = (key, timeStamp = performance.now()) => void handle(new KeyPress(key, timeStamp) as unknown as KeyboardEvent);
   tree.ensureCursor();
 });
 afterEach(() => {
@@ -35,7 +35,9 @@ class KeyPress {
   readonly ctrlKey = false;
   readonly metaKey = false;
   readonly altKey = false;
-  constructor(key: string) {
+  readonly timeStamp: number;
+  constructor(key: string, timeStamp: number) {
+    this.timeStamp = timeStamp;
     this.key = key;
   }
 }
@@ -53,6 +55,13 @@ describe('type-ahead in the tree', () => {
     vi.advanceTimersByTime(701);
     type('o');
     expect(tree.cursor.value).toBe('/other');
+  });
+
+  test('continues if the window was too busy to handle the next key in time', () => {
+    press('k', 0);
+    vi.advanceTimersByTime(2_000);
+    press('i', 100);
+    expect(tree.cursor.value).toBe('/kite');
   });
 
   test('starts over immediately after a navigation key', () => {
