@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { connect } from '#hosts/library/client.ts';
 import { startProductionRig, type ProductionRig } from '../support/production-rig.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { spawnCli } from './cli-process.ts';
@@ -31,6 +32,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'haproxy'], 'on the 
       const cli = spawnCli(app.home, [...command, rig.balancerAddress!]);
       return { exitCode: await cli.ended, text: cli.out() + cli.err() };
     };
+    // An idle server reports its mean latency since the start, and the first requests of a JVM can take seconds.
+    for (const server of rig.ensemble.servers) {
+      const client = await connect(server.connectString);
+      for (let count = 0; count < 1_000; count++) await client.exists('/');
+      await client.close();
+    }
     const check = ['check', '--skip', 'sequences,growth,version,acl'];
     expect(await run(...check)).toMatchObject({ exitCode: 0 });
     expect(await run(...check, '--rules', rules)).toEqual({

@@ -78,7 +78,9 @@ class Driver:
                       "make_digest_acl": make_digest_acl, "driver": self}
 
     def connect(self, hosts, timeout=10, auth=None, read_only=False):
-        self.zk = KazooClient(hosts=hosts, timeout=timeout, read_only=read_only,
+        # By default kazoo doubles its delay up to a minute, and may sleep through the session timeout after an outage.
+        reconnect = {"max_tries": -1, "max_delay": 0.5}
+        self.zk = KazooClient(hosts=hosts, timeout=timeout, read_only=read_only, connection_retry=reconnect,
                               auth_data=[tuple(item) for item in auth] if auth else None)
         self.scope["zk"] = self.zk
         self.zk.start(timeout=20)

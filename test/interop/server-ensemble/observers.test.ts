@@ -45,8 +45,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
       expect((await observerClient.get('/mine')).stat.ephemeralOwner).toBe(String(observerClient.sessionId));
       await leader.start();
 
+      const waitForSession = (): Promise<void> =>
+        pollUntil('the session is back', async () => (await observerClient.exists('/mine').catch(() => null)) !== null);
       await observer.restart();
       await workload.waitForProgress();
+      // Otherwise both outages count against one session timeout.
+      await waitForSession();
       await observer.kill();
       await createZnodesOnServer(
         await servers.leader(),
@@ -56,10 +60,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
       await observer.start();
       expect(await observer.mode()).toBe('observer');
       await workload.waitForProgress();
-      await pollUntil(
-        'the session is back',
-        async () => (await observerClient.exists('/mine').catch(() => null)) !== null,
-      );
+      await waitForSession();
       expect((await observerClient.get('/mine')).stat.ephemeralOwner).toBe(String(observerClient.sessionId));
       await expectNoDigestMismatch(servers);
       expect((await workload.finish(servers)).lost).toBe(0);
