@@ -3,6 +3,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useUnseenEventsStore } from '#app/watches/view/stores/unseen-events.ts';
 import { openWindow } from './support/window.ts';
 
@@ -36,6 +37,8 @@ test('the first event notifies at once, and the next ones together after 30 seco
   expect(bodies).toEqual(['A change at /a']);
   vi.advanceTimersByTime(90_000);
   expect(bodies).toEqual(['A change at /a', '2 changes, most recently at /c']);
+  // The window repeats each one, because the system may have dropped it.
+  expect(useToastsStore().recent.map(({ text }) => text)).toEqual(bodies.toReversed());
 });
 
 test.for(['switched off', 'focused'])('there is no notification while %s', async (state) => {

@@ -129,7 +129,9 @@ describe('signing for Windows', () => {
 
 test('the app has the ID of its package, without which Windows shows no notifications', () => {
   const appId = /^appId: (.+)/m.exec(read('build/electron-builder.yml'))![1]!;
-  expect(read('src/hosts/electron/main.ts')).toContain(`setAppUserModelId('${appId}')`);
+  expect(read('src/hosts/electron/main.ts')).toContain(
+    `setAppUserModelId(app.isPackaged ? '${appId}' : process.execPath)`,
+  );
 });
 
 test.runIf(process.platform === 'linux')('on GitHub, a failed Electron download has no fallback', () => {

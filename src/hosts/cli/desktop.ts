@@ -4,13 +4,14 @@
  * caller can fall back to the browser.
  */
 
-import { existsSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { EXIT_DESKTOP_FAILED } from '../../app/shared/node/exit-codes.ts';
 import type { AppFilePaths } from '../../app/shared/node/app-files.ts';
 import { STARTUP_TARGET_VARIABLE } from '#app/shared/node/startup-variable.ts';
 import type { StartupTarget } from '#app/backend/node/compose.ts';
+import { quoteFileArgument } from '#app/shared/cli/shell-quoting.ts';
 import { downloadElectron, type ElectronDownloadLimits } from './electron-download.ts';
 import { hasDisplay, type OperatingSystemAdapter } from '../../app/shared/cli/host-system.ts';
 
@@ -40,6 +41,12 @@ export interface DesktopLaunchOptions {
  */
 const STARTUP_FAILURE_WINDOW_MS = 8_000;
 const START_FAILED = 'Electron could not open a window';
+/** The path of the executable in an unpacked Electron release, where it is not `electron`. */
+const EXECUTABLE_PATHS: Readonly<Record<string, string>> = {
+  darwin: 'Electron.app/Contents/MacOS/Electron',
+  win32: 'electron.exe',
+};
+const SETUID_BIT = 0o4000;
 
 const unavailable = (what: string): DesktopLaunchResult => ({ kind: 'missing', what });
 
@@ -53,7 +60,7 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
     return unavailable('the desktop app is not included in this package (see docs/install.md)');
   const executable = isPackaged
     ? process.execPath
-    : (findElectronBinary(files, machine.env) ?? (await fetchElectron(options)));
+    : (findElectronBinary(files, machine) ?? (await fetchElectron(options)));
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   if (executable === null) return unavailable('Electron is not installed');
   // Pass the file as a URL. The app accepts a plain path only if the path ends with the extension of an export file.
@@ -68,7 +75,22 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
   const end = await machine.run(executable, args, { output: 'shared', signal, env, without: ['ELECTRON_RUN_AS_NODE'] });
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   const failedToStart = end.code === EXIT_DESKTOP_FAILED || (end.code !== 0 && end.ranMs < STARTUP_FAILURE_WINDOW_MS);
-  return failedToStart ? unavailable(START_FAILED) : { kind: 'ended', exitCode: end.code ?? 1 };
+  if (!failedToStart) return { kind: 'ended', exitCode: end.code ?? 1 };
+  return unavailable((await explainRefusedSandbox(machine, executable)) ?? START_FAILED);
+}
+
+/**
+ * Chromium's sandbox needs either user namespaces, which Ubuntu 24.04 restricts, or a setuid helper that belongs to
+ * root. Returns the remedy if it has neither.
+ */
+async function explainRefusedSandbox(machine: OperatingSystemAdapter, executable: string): Promise<string | null> {
+  const helper = join(dirname(executable), 'chrome-sandbox');
+  const stat = statSync(helper, { throwIfNoEntry: false });
+  const unshare = machine.find('unshare');
+  if (stat === undefined || (stat.uid === 0 && (stat.mode & SETUID_BIT) !== 0) || unshare === null) return null;
+  if ((await machine.run(unshare, ['--map-root-user', 'true'], { output: 'quiet' })).code === 0) return null;
+  const file = quoteFileArgument(helper, machine.platform);
+  return `this system restricts Electron's sandbox. To use the desktop app, run \`sudo chown root ${file} && sudo chmod 4755 ${file}\` once`;
 }
 
 /**
@@ -76,7 +98,7 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
  * the same as in the package's install.js. The `version` file must match the package's version. The executable's name
  * comes from path.txt, which the installer writes last.
  */
-function findElectronBinary({ root }: AppFilePaths, env: OperatingSystemAdapter['env']): string | null {
+function findElectronBinary({ root }: AppFilePaths, { env, platform }: OperatingSystemAdapter): string | null {
   const folder = join(root, 'node_modules', 'electron');
   const override = env['ELECTRON_OVERRIDE_DIST_PATH'];
   try {
@@ -91,7 +113,7 @@ function findElectronBinary({ root }: AppFilePaths, env: OperatingSystemAdapter[
     }
     const name = existsSync(join(folder, 'path.txt'))
       ? readFileSync(join(folder, 'path.txt'), 'utf8').trim()
-      : 'electron';
+      : (EXECUTABLE_PATHS[platform] ?? 'electron');
     const file = join(override ?? join(folder, 'dist'), name);
     return existsSync(file) ? file : null;
   } catch {
@@ -111,5 +133,5 @@ async function fetchElectron({
   const skipped = (machine.env['ELECTRON_SKIP_BINARY_DOWNLOAD'] ?? '') !== '';
   if (skipped || !existsSync(installer)) return null;
   await downloadElectron({ machine, installer, print, signal, limits: downloadLimits });
-  return findElectronBinary(files, machine.env);
+  return findElectronBinary(files, machine);
 }

@@ -58,6 +58,11 @@ export function createJobNotifier(
     notifications.add(notification);
     notification.on('click', () => onClick(job.jobId));
     notification.on('close', () => notifications.delete(notification));
+    // macOS refuses the notifications of an unsigned app. The window has the job's result, so draw attention to it.
+    notification.on('failed', () => {
+      notifications.delete(notification);
+      if (!window.isDestroyed()) window.flashFrame(true);
+    });
     notification.show();
   };
 }

@@ -25,7 +25,8 @@ delete env[STARTUP_TARGET_VARIABLE];
 
 app.setName('Zooscope');
 // This must match the installed shortcut (appId in build/electron-builder.yml), or Windows shows no notifications.
-if (platform === 'win32') app.setAppUserModelId('example.zooscope.Zooscope');
+// A checkout has no shortcut, and must not share the installed app's taskbar entry.
+if (platform === 'win32') app.setAppUserModelId(app.isPackaged ? 'example.zooscope.Zooscope' : process.execPath);
 // Put Chromium's files in the data directory, so that everything is in one place and ZOOSCOPE_HOME moves all of it.
 app.setPath('userData', join(directory, 'desktop'));
 app.enableSandbox();

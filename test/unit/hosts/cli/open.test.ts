@@ -242,6 +242,32 @@ describe('the desktop app', () => {
     if (machineOptions.env !== undefined) expect(machine.ran).toStrictEqual([]);
   });
 
+  test.each([
+    ['linux', 'electron'],
+    ['darwin', 'Electron.app/Contents/MacOS/Electron'],
+    ['win32', 'electron.exe'],
+  ])('is found in ELECTRON_OVERRIDE_DIST_PATH on %s', async (platform, name) => {
+    touch(electronFile('package.json'));
+    touch(join(root, 'unpacked', name));
+    const env = { DISPLAY: ':0', ELECTRON_OVERRIDE_DIST_PATH: join(root, 'unpacked') };
+    const machine = createFakeMachine({ platform, env });
+    await run(machine);
+    expect(machine.ran).toStrictEqual([[join(root, 'unpacked', name), files.desktopEntry]]);
+  });
+
+  test.each([
+    ['refused', 1, /run `sudo chown root (.+chrome-sandbox'?) && sudo chmod 4755 \1` once$/],
+    ['allowed', 0, /^Electron could not open a window$/],
+  ])('explains a failed start where user namespaces are %s', async (_state, code, what) => {
+    installElectron();
+    touch(electronFile('dist/chrome-sandbox'));
+    const machine = createFakeMachine({
+      programs: ['unshare'],
+      ends: (command) => (command === '/bin/unshare' ? { code } : { code: null, signal: 'SIGTRAP', ranMs: 300 }),
+    });
+    expect(await run(machine)).toStrictEqual({ kind: 'missing', what: expect.stringMatching(what) });
+  });
+
   test('is not downloaded if ELECTRON_SKIP_BINARY_DOWNLOAD is set', async () => {
     touch(electronFile('install.js'));
     const machine = createFakeMachine({ env: { DISPLAY: ':0', ELECTRON_SKIP_BINARY_DOWNLOAD: '1' } });

@@ -43,6 +43,7 @@ const createWindow = (isFocused: boolean) =>
   ({
     isDestroyed: () => false,
     isFocused: () => isFocused,
+    flashFrame: () => system.calls.push('flash'),
     setProgressBar: (fraction: number) => system.calls.push(fraction),
   }) as unknown as BrowserWindow;
 
@@ -90,6 +91,12 @@ describe('the notification of a job', () => {
     expect(notify(false, {}, onClick)).toStrictEqual([{ title: 'Job completed', body: '/orders' }]);
     (system.shown[0] as EventEmitter).emit('click');
     expect(onClick.mock.calls).toEqual([['j']]);
+  });
+
+  test('is replaced by a flash of the window if the system refuses it', () => {
+    const calls = notify(false, {});
+    (system.shown[0] as EventEmitter).emit('failed');
+    expect(calls.slice(1)).toEqual(['flash']);
   });
 
   test.each<[string, boolean, Partial<TransferJob>]>([

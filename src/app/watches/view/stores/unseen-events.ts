@@ -6,6 +6,7 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { activateWindow } from '#app/workbench/view/stores/activate-window.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
@@ -21,11 +22,14 @@ function notify(latest: EventFeedEntry, total: number): boolean {
   const isWanted = useAppStore().settings.notifyOfWatchEvents && !document.hasFocus();
   if (connection === undefined || !isWanted || globalThis.Notification?.permission !== 'granted') return false;
   const body = useText().count('watches.notification.body', total, { path: path ?? '/' });
-  new Notification(escapeControlCharacters(connection.name), { body }).onclick = () => {
+  const show = (): void => {
     activateWindow();
     useWorkbenchStore().show(connectionId);
     showWatchEvents(connectionId);
   };
+  new Notification(escapeControlCharacters(connection.name), { body }).onclick = show;
+  // The system may drop a notification silently, as macOS does for an unsigned app.
+  useToastsStore().show(body, 'info', { label: useText().t('jobs.job.show'), run: show }, connectionId);
   return true;
 }
 
