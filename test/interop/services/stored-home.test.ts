@@ -233,7 +233,10 @@ test('a proxied connection that commit 0900cde6 stored opens, and so does its ex
   expect([profile, entries[0]?.draft]).toMatchObject([expected, expected]);
 });
 
-test.each(['b38d5c57', '31b51295'])('the data folder that %s left after the journey opens whole', async (commit) => {
+test.each([
+  ['b38d5c57', 9],
+  ['31b51295', 12],
+])('the data folder that %s left after the journey opens whole', async (commit, operationCount) => {
   const home = createTemporaryDirectory();
   execFileSync('tar', ['xzf', join(getSampleDir(commit), 'home.tar.gz'), '-C', home]);
   const { app, api } = await openHome(home);
@@ -242,7 +245,7 @@ test.each(['b38d5c57', '31b51295'])('the data folder that %s left after the jour
   expect(await api.call('bookmarks.list', {})).toMatchObject([{ watches: [{ path: '/config/orders/db.properties' }] }]);
   expect((await api.call('jobs.list', {})).map(({ state }) => state)).toEqual(['done', 'done', 'done']);
   const history = await api.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 20 });
-  expect(history.operations).toHaveLength(9);
+  expect(history.operations).toHaveLength(operationCount);
   const [snapshot] = await api.call('snapshots.list', {});
   expect(snapshot).toMatchObject({ path: '/config/orders', content: { nodes: 9 } });
 });
