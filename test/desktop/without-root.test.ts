@@ -4,9 +4,9 @@ import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { APP_FILES, linkOrCopy } from '#scripts/lib/stage-desktop-app.mjs';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
+import { APP_FILES, linkOrCopy } from './support/app.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../..');
 const NOBODY = { uid: 65_534, gid: 65_534 };

@@ -2,16 +2,23 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { chmodSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
-import { stageDesktopApp } from '#scripts/lib/stage-desktop-app.mjs';
 import { retryUntilPasses } from '../../e2e/support/workbench.ts';
 import { pickFreePort } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { requirePrerequisites } from '../../support/requirements.ts';
 import type { DesktopSession } from './session.ts';
 
+export const { APP_FILES, linkOrCopy, stageDesktopApp } = createRequire(import.meta.url)(
+  '../../../scripts/lib/stage-desktop-app.mjs',
+) as {
+  APP_FILES: readonly string[];
+  linkOrCopy: (source: string, target: string) => void;
+  stageDesktopApp: (directory: string, electronDirectory: string) => readonly string[];
+};
 /** Flags that disable Chromium's background networking and its use of a GPU, which the test machine does not have. */
 export const CHROMIUM_FLAGS = ['--disable-background-networking', '--disable-gpu'];
 
