@@ -1,7 +1,8 @@
-/** Tests when a watch reads the value of a new znode without asking for its size first. */
+/** Tests when a watch reads a value without asking for its size first. */
 
 import { expect, test } from 'vitest';
 import { STAT_FIRST_MS } from '#app/connections/service/watches/read-scheduler.ts';
+import { MAX_WATCH_VALUE_BYTES } from '#app/watches/contract/watches.ts';
 import { DistantApp } from './app.ts';
 
 async function watchQueue() {
@@ -36,4 +37,60 @@ test('only two values of unknown size are in flight, and none for a while after 
   expect(await create(30, 'e')).toEqual(['exists']);
   await app.sleep(STAT_FIRST_MS);
   expect(await create(30, 'f')).toEqual(['multiRead']);
+});
+
+test.each([
+  [120_000, 1],
+  [MAX_WATCH_VALUE_BYTES + 1, 1],
+  [MAX_WATCH_VALUE_BYTES, 10],
+])('of ten queue items of %i bytes, a watch downloads %i', async (bytes, downloads) => {
+  const { create } = await watchQueue();
+  const operations = [];
+  for (let n = 0; n < 10; n++) operations.push(...(await create(bytes, `item-${n}`)));
+  expect(operations.filter((operation) => operation === 'multiRead')).toHaveLength(downloads);
+});
+
+async function watchRollout() {
+  const paths = Array.from({ length: 50 }, (_, n) => `/rollout/app-${n}`);
+  const app = await DistantApp.start(['/rollout', ...paths]);
+  const { connectionId, server } = app;
+  await app.call('watches.add', { connectionId, path: '/rollout', kind: 'recursive' });
+  await app.sleep(2_000);
+  const writer = server.connectDirectly();
+  /** Changes the znodes together. Returns the number of values that were downloaded, and the new size in each event. */
+  const change = async (bytes: number, changed = paths) => {
+    const requestSeq = (await app.call('requests.history', { connectionId, afterSeq: 0 })).at(-1)?.seq ?? 0;
+    const eventSeq = (await app.call('feed.history', { connectionId, afterSeq: 0 })).at(-1)?.seq ?? 0;
+    await server.run(Promise.all(changed.map((path) => writer.setData(path, new Uint8Array(bytes), -1))));
+    await app.sleep(1_500);
+    const requests = await app.call('requests.history', { connectionId, afterSeq: requestSeq });
+    const events = await app.call('feed.history', { connectionId, afterSeq: eventSeq });
+    const count = (name: string): number =>
+      requests.filter(({ operation, path }) => operation === name && path?.startsWith('/rollout')).length;
+    return { stats: count('exists'), downloads: count('multiRead'), events };
+  };
+  return { app, paths, change };
+}
+
+test('when 50 small znodes grow to 900 kB together, only six are downloaded, and each event has its size', async () => {
+  const { change } = await watchRollout();
+  const { downloads, events } = await change(900_000);
+  expect(downloads).toBe(6);
+  expect(events.map(({ afterStat }) => afterStat?.dataLength)).toEqual(Array(50).fill(900_000));
+});
+
+test('after one small znode has grown, the others are read stat first for a while', async () => {
+  const { app, paths, change } = await watchRollout();
+  expect(await change(900_000, paths.slice(0, 1))).toMatchObject({ stats: 0, downloads: 1 });
+  expect(await change(900_000, paths.slice(1, 2))).toMatchObject({ stats: 1, downloads: 0 });
+  await app.sleep(STAT_FIRST_MS);
+  // A znode that is known to be large says nothing about the others.
+  expect(await change(900_000, paths.slice(0, 1))).toMatchObject({ stats: 1, downloads: 0 });
+  expect(await change(30, paths.slice(2, 8))).toMatchObject({ stats: 0, downloads: 6 });
+});
+
+test('when 50 small znodes change together and stay small, each event has its value', async () => {
+  const { change } = await watchRollout();
+  const { events } = await change(30);
+  expect(events.map(({ after }) => after?.length)).toEqual(Array(50).fill(30));
 });

@@ -125,22 +125,14 @@ export class WatchEventValues {
   }
 
   async #readValue(client: ZooKeeper, path: string): Promise<WatchedValue | MissingValueReason> {
-    const lastBytes = this.known.getDataLength(path);
-    // A queue item may be gone after the round trip for its stat.
-    const isUnsized = lastBytes === undefined && this.reads.beginUnsizedRead();
     try {
       return await readWatchedValue(client, this.reads, path, {
-        lastBytes: isUnsized ? 0 : lastBytes,
-        onValue: (value) => {
-          if (lastBytes === undefined) this.reads.recordNewValue(value.stat.dataLength);
-          this.known.onValue(path, value);
-        },
+        lastBytes: this.known.getDataLength(path) ?? 'new',
+        onValue: (value) => this.known.onValue(path, value),
       });
     } catch (error) {
       if (isKeeperError(error, 'NoNode')) return 'replaced';
       return isNoAuthError(error) ? 'denied' : 'failed';
-    } finally {
-      if (isUnsized) this.reads.endUnsizedRead();
     }
   }
 

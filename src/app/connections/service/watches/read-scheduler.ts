@@ -2,8 +2,8 @@
 
 import type { CancelTimerFn, Clock } from '#core/base/clock.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
-import { LARGE_REPLY_BYTES } from '#core/model/read-cost.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
+import { MAX_WATCH_VALUE_BYTES } from '#app/watches/contract/watches.ts';
 
 export const MAX_WATCH_READS_PER_SECOND = 500;
 export const MAX_WATCH_BYTES_PER_SECOND = 5 * 1024 * 1024;
@@ -12,9 +12,12 @@ const MAX_READS_PER_WINDOW = (MAX_WATCH_READS_PER_SECOND * WINDOW_MS) / 1_000;
 /** No further read starts in a window after its reads have reached this size. An excess counts for the next ones. */
 const MAX_BYTES_PER_WINDOW = (MAX_WATCH_BYTES_PER_SECOND * WINDOW_MS) / 1_000;
 
-/** A value of unknown size can have a megabyte. */
-const MAX_UNSIZED_READS = 2;
-/** After a large value, the stat comes first for this long. */
+/** The znodes that a watch may read without a stat: those that it has never read, and those that were small. */
+export type UnsizedReadKind = 'new' | 'small';
+
+/** Each reply can have 1 MiB, whatever the previous size was. Together they fit into the connection's 8 MiB. */
+const MAX_UNSIZED_READS: Readonly<Record<UnsizedReadKind, number>> = { new: 2, small: 6 };
+/** After a value that is too large for an event, the stat comes first for this long, for znodes of the same kind. */
 export const STAT_FIRST_MS = 60_000;
 
 /** Event reads and subtree scans take turns, so that neither can starve the other. */
@@ -29,8 +32,8 @@ export class WatchReadScheduler {
   #window = { startMs: Number.NEGATIVE_INFINITY, reads: 0, bytes: 0 };
   #cancelTimer: CancelTimerFn | null = null;
   #stopped = false;
-  #unsizedReads = 0;
-  #largeValueAtMs = -Infinity;
+  readonly #unsizedReads = { new: 0, small: 0 };
+  readonly #largeValueAtMs = { new: -Infinity, small: -Infinity };
 
   constructor(clock: Clock, connection: { readonly client: ZooKeeper }) {
     this.#connection = connection;
@@ -67,23 +70,23 @@ export class WatchReadScheduler {
   }
 
   /** Returns whether a value may be read without its stat. If so, call `endUnsizedRead` afterwards. */
-  beginUnsizedRead(): boolean {
+  beginUnsizedRead(kind: UnsizedReadKind): boolean {
     const { capabilities, readPolicy } = this.#connection.client;
     const isAllowed =
-      this.#unsizedReads < MAX_UNSIZED_READS &&
-      capabilities.features.multiRead === 'yes' &&
+      this.#unsizedReads[kind] < MAX_UNSIZED_READS[kind] &&
+      (kind === 'small' || capabilities.features.multiRead === 'yes') &&
       readPolicy.backoff.loss === null &&
-      this.#clock.monotonicMs() >= this.#largeValueAtMs + STAT_FIRST_MS;
-    if (isAllowed) this.#unsizedReads++;
+      this.#clock.monotonicMs() >= this.#largeValueAtMs[kind] + STAT_FIRST_MS;
+    if (isAllowed) this.#unsizedReads[kind]++;
     return isAllowed;
   }
 
-  endUnsizedRead(): void {
-    this.#unsizedReads--;
+  endUnsizedRead(kind: UnsizedReadKind): void {
+    this.#unsizedReads[kind]--;
   }
 
-  recordNewValue(bytes: number): void {
-    if (bytes >= LARGE_REPLY_BYTES) this.#largeValueAtMs = this.#clock.monotonicMs();
+  recordValueSize(kind: UnsizedReadKind, bytes: number): void {
+    if (bytes > MAX_WATCH_VALUE_BYTES) this.#largeValueAtMs[kind] = this.#clock.monotonicMs();
   }
 
   stop(): void {

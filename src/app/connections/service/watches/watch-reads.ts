@@ -1,6 +1,6 @@
 /**
- * The reads of the user's watches. Each has a size, and counts towards the limits, before it is sent. Results go to
- * callbacks, because only the code that directly awaits the client resumes before the event that follows the reply.
+ * The reads of the user's watches. Each counts towards the limits before it is sent. Results go to callbacks, because
+ * only the code that directly awaits the client resumes before the event that follows the reply.
  */
 
 import type { ReadOptions, ZooKeeper } from '#core/client/api.ts';
@@ -9,14 +9,17 @@ import { KeeperError } from '#core/model/errors.ts';
 import { TYPICAL_NAME_BYTES } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { MAX_WATCH_VALUE_BYTES } from '#app/watches/contract/watches.ts';
-import type { WatchReadScheduler } from './read-scheduler.ts';
+import type { UnsizedReadKind, WatchReadScheduler } from './read-scheduler.ts';
 import { toWatchedValue, type WatchedValue } from './value-cache.ts';
 
 type WatchReadOptions = Pick<ReadOptions, 'signal' | 'watch' | 'isWithdrawn'>;
 
 export interface WatchedValueOptions extends WatchReadOptions {
-  /** The size at the znode's previous read. It saves a round trip, during which the value could be overwritten. */
-  readonly lastBytes?: number | undefined;
+  /**
+   * The size at the znode's previous read, or `new` if it has none. With it, a few reads at a time skip the stat. That
+   * saves a round trip, during which the value could be overwritten, or a queue item consumed.
+   */
+  readonly lastBytes?: number | 'new' | undefined;
   /** An earlier value, which is not read again if the znode is unchanged. */
   readonly cached?: WatchedValue | undefined;
   /** Takes the size of the value from the caller's limit, and returns whether it fitted. */
@@ -28,6 +31,11 @@ export interface WatchedValueOptions extends WatchReadOptions {
 function requireStat(path: string, { stat }: { readonly stat: Stat | null }): Stat {
   if (stat === null) throw new KeeperError(ErrorCode.NoNode, path);
   return stat;
+}
+
+function classifyRead(lastBytes: number | 'new'): UnsizedReadKind | null {
+  if (lastBytes === 'new') return 'new';
+  return lastBytes <= MAX_WATCH_VALUE_BYTES ? 'small' : null;
 }
 
 /** @throws KeeperError NoNode if the znode does not exist. */
@@ -46,10 +54,12 @@ export async function readWatchedValue(
   { lastBytes = Infinity, cached, takeBytes, watch, onValue, onError, ...options }: WatchedValueOptions,
 ): Promise<WatchedValue> {
   const bulk = client.forPurpose('watch');
-  let replyBytes = lastBytes;
+  const kind = classifyRead(lastBytes);
+  const isUnsized = kind !== null && reads.beginUnsizedRead(kind);
+  let replyBytes = lastBytes === 'new' ? 0 : lastBytes;
   let value: WatchedValue | undefined;
   try {
-    if (replyBytes > MAX_WATCH_VALUE_BYTES) {
+    if (!isUnsized) {
       // This stat sets no watch, because the server would keep one on a missing znode.
       let stat = requireStat(path, await bulk.exists(path, options));
       replyBytes = stat.dataLength;
@@ -69,7 +79,10 @@ export async function readWatchedValue(
   } catch (error) {
     onError?.(error);
     throw error;
+  } finally {
+    if (isUnsized) reads.endUnsizedRead(kind);
   }
+  if (kind !== null) reads.recordValueSize(kind, value.stat.dataLength);
   onValue(value);
   return value;
 }
