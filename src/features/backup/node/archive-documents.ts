@@ -45,9 +45,14 @@ export interface ArchiveState {
 
 const hashText = (text: string): string => createHash('sha256').update(text).digest('hex');
 
-/** Formats a manifest, followed by the checksum of its other fields. */
+/**
+ * Formats a manifest, followed by the checksum of its other fields. The fields that change with each new log come last,
+ * because `ManifestWriter` writes only from the first changed byte on.
+ */
 export function formatManifest(manifest: Manifest): string {
-  const text = formatJsonLine({ ...manifest, version: getManifestVersion(manifest) });
+  const { logs, serial, highestEpoch, committed, commitMarks, cursor, ...stable } = manifest;
+  const changing = { logs, serial, highestEpoch, committed, commitMarks, cursor };
+  const text = formatJsonLine({ ...stable, version: getManifestVersion(manifest), ...changing });
   return `${text.slice(0, -1)},"checksum":"${hashText(text)}"}\n`;
 }
 
@@ -81,8 +86,11 @@ async function readDocument<Output>(
 const matchesChecksum = ({ checksum, ...rest }: Record<string, unknown>): boolean =>
   checksum === hashText(formatJsonLine(rest));
 
-export const readManifestFile = (file: string): Promise<Manifest | null> =>
-  readDocument(file, ManifestSchema, matchesChecksum);
+/** Only a second failure shows damage, because `ManifestWriter` can reuse the file while a stalled reader has it open. */
+export function readManifestFile(file: string): Promise<Manifest | null> {
+  const read = (): Promise<Manifest | null> => readDocument(file, ManifestSchema, matchesChecksum);
+  return read().catch(read);
+}
 
 /** Whether an error from reading a manifest shows damage. A flipped bit can also look like a newer version. */
 async function isManifestDamaged(file: string): Promise<boolean> {

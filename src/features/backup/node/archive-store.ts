@@ -45,6 +45,7 @@ import {
 import type { ArchiveEncryption } from './encryption.ts';
 import { isFileIntact } from './file-check.ts';
 import { createFileWriter, OWNER_ONLY_FILE } from './file-writer.ts';
+import { ManifestWriter } from './manifest-writer.ts';
 
 const MANIFEST_FILES = [MANIFEST_FILE, MANIFEST_COPY_FILE];
 /** This file is deleted when the disk is full, so that the run can still report the error and apply the retention. */
@@ -98,17 +99,19 @@ export class DiskArchiveStore implements ArchiveStore {
   manifestProblem: MessageText | null = null;
   readonly #options: ArchiveStoreOptions;
   readonly #lock: ArchiveLock;
+  readonly #manifestWriter: ManifestWriter;
   #manifest: Manifest;
   /** After a failed write, the manifest on the disk can be either the old or the new one. */
   #isInDoubt = false;
   #serial: number;
   /** The folders that the manifest no longer lists, and that are still to be deleted. */
   readonly #obsoleteFolders = new Set<string>();
-  #keepsFiles = false;
+  #keepsFilesSinceMs: number | null = null;
 
   private constructor(options: ArchiveStoreOptions, lock: ArchiveLock, manifest: Manifest) {
     this.#options = options;
     this.#lock = lock;
+    this.#manifestWriter = new ManifestWriter(writeWithReserve);
     this.#manifest = manifest;
     this.#serial = manifest.serial;
     this.temporaryRecipient = options.encryption?.temporary?.recipient ?? null;
@@ -161,7 +164,9 @@ export class DiskArchiveStore implements ArchiveStore {
   writeDocument(name: string, text: string): Promise<void> {
     return this.#guard(async () => {
       await this.#lock.check();
-      await writeWithReserve(join(this.#options.archive, name), text);
+      const file = join(this.#options.archive, name);
+      if (MANIFEST_FILES.includes(name)) await this.#manifestWriter.replace(file, text, this.#keepsFilesSinceMs);
+      else await writeWithReserve(file, text);
     });
   }
 
@@ -200,13 +205,13 @@ export class DiskArchiveStore implements ArchiveStore {
     }
   }
 
-  /** Delays deletions until `work` has ended, so that it finds the files of any manifest that it reads. */
+  /** Until `work` has ended, a manifest that it has opened does not change, and none of its files is deleted. */
   async keepFilesDuring<T>(work: () => Promise<T>): Promise<T> {
-    this.#keepsFiles = true;
+    this.#keepsFilesSinceMs = performance.now();
     try {
       return await work();
     } finally {
-      this.#keepsFiles = false;
+      this.#keepsFilesSinceMs = null;
       await this.#removeFolders([]);
     }
   }
@@ -241,8 +246,9 @@ export class DiskArchiveStore implements ArchiveStore {
     });
   }
 
-  close(): Promise<void> {
-    return this.#lock.release();
+  async close(): Promise<void> {
+    await this.#manifestWriter.removeSpares();
+    await this.#lock.release();
   }
 
   #getOldKeysSerial(): number {
@@ -304,7 +310,7 @@ export class DiskArchiveStore implements ArchiveStore {
 
   async #removeFolders(folders: readonly string[]): Promise<void> {
     for (const folder of folders) this.#obsoleteFolders.add(folder);
-    if (this.#keepsFiles) return;
+    if (this.#keepsFilesSinceMs !== null) return;
     const removable = [...this.#obsoleteFolders];
     this.#obsoleteFolders.clear();
     for (const folder of removable) await remove(join(this.#options.archive, folder));
