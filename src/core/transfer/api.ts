@@ -11,6 +11,7 @@ import type { JobWarning, JobWarningKind } from '../model/job-warnings.ts';
 import type { LocalFileChanges } from '../model/local-file-changes.ts';
 import type { CounterSummary } from '../model/sequence-counters.ts';
 import type { FilterPreview } from '../filter/preview.ts';
+import type { ArchiveBudget } from './archive/archive-budget.ts';
 import type { UndoBeforeImageStore } from './before-image-store.ts';
 import type { MatchDeletionOptions } from './cleanup/deletion-spec.ts';
 import type { ConfigFormat } from '../model/config-formats.ts';
@@ -134,6 +135,8 @@ export type JobSpec =
       readonly review?: 'list' | ReviewSelection | undefined;
       /** Receives the previous state of each written znode, instead of `TransferJobDeps.before`. */
       readonly archive?: ExportOutput | undefined;
+      /** Whether the job undoes the one that wrote its source, instead of importing all of that file. */
+      readonly isUndo?: boolean;
     })
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
   | (CopyOptions & {
@@ -331,6 +334,8 @@ export interface TransferJobDeps {
   readonly log: AppendOnlyLog | null;
   /** Stores the previous state of each znode that the job changes, for undo. Null disables undo. */
   readonly before: UndoBeforeImageStore | null;
+  /** Makes the job's archive a best effort. Without it, the job makes only the writes that the archive holds. */
+  readonly archiveBudget?: ArchiveBudget | undefined;
   /**
    * Receives the per-znode results in batches. Unchanged znodes are reported only in a dry run or a comparison. A
    * resumed job first reports the results that it had logged, such as skipped and failed znodes.

@@ -24,7 +24,7 @@ import {
   type ValidatedExportFile,
   type ZnodeRecordOrSkippedEntry,
 } from './source.ts';
-import { LiveSubtreeWalker } from './walk/live-walk.ts';
+import { LiveSubtreeWalker, type LiveWalkOptions } from './walk/live-walk.ts';
 
 /** A subtree that is ready to be read. `nodesTotal` is null if its size is unknown. */
 export interface OpenedSubtree {
@@ -38,10 +38,7 @@ export interface OpenedSubtree {
   readonly incompleteParents?: IncompleteParents;
 }
 
-export interface SubtreeReadOptions {
-  readonly data: boolean;
-  readonly acl: boolean;
-  readonly ephemerals: boolean;
+export interface SubtreeReadOptions extends Pick<LiveWalkOptions, 'data' | 'acl' | 'ephemerals'> {
   /** See `ValidatedExportFile.records`. */
   readonly includesCreated?: boolean;
   /** If true, the subtree's root must exist and be readable. If 'unread', the root must exist but may be unreadable. */
@@ -104,7 +101,7 @@ async function openLive(
     // As in a selection, one unreadable subtree among several is reported as skipped.
     return throwIfSubtreeRootMissing(entries, root, options.needsRoot !== 'unread' && relative === '');
   });
-  return { source: { kinds: kinds !== null, acls: acl, read }, nodesTotal };
+  return { source: { kinds: kinds !== null, acls: acl !== false, read }, nodesTotal };
 }
 
 /** @param readBelow Streams the subtree at a relative path. */

@@ -53,6 +53,8 @@ export interface NodeRecord extends ZnodeKindAndTtl {
   readonly isConvertedBySpring?: true;
   /** Why a key of a configuration file cannot be stored. A job must exclude it. */
   readonly keyProblem?: KeyedMessage;
+  /** Set in the archive of a filtered deletion, for a znode that is there only because a descendant was deleted. */
+  readonly isAncestor?: true;
   /** Set in a change archive. The rest of the record is the znode's state before this write. */
   readonly write?: ArchivedWrite;
 }

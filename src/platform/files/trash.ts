@@ -37,7 +37,9 @@ const BLOCK_BYTES = 4096;
 const OWNER_ONLY = 0o700;
 /** A subfolder's name has its UTC time and its size, so pruning does not have to read any content. */
 const ENTRY_PATTERN =
-  /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6,8}(?:-(\d+)k|\.json|(\.writes)?\.jsonl\.gz(\.part)?)$/;
+  /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6,8}(?:-(\d+)k|\.json|(\.writes|\.best-effort)?\.jsonl\.gz(\.part)?)$/;
+/** The entries of a higher rank only get the room that the others leave. */
+const RANK_BY_SUFFIX: Readonly<Record<string, number>> = { '.writes': 1, '.best-effort': 2 };
 
 const toBlockBytes = (size: number): number => (Math.floor(size / BLOCK_BYTES) + 1) * BLOCK_BYTES;
 export const createEntryName = (suffix: string, idBytes = 3): string =>
@@ -46,6 +48,9 @@ export const createEntryName = (suffix: string, idBytes = 3): string =>
 /** Returns the name for an archive without deleted znodes. Such archives only get the room that other entries leave. */
 export const toWritesArchivePath = (file: string): string =>
   file.replace(/(\.writes)?\.jsonl\.gz$/, '.writes.jsonl.gz');
+
+/** Returns the name for an archive that never displaces any other kind of entry. */
+export const toBestEffortArchivePath = (file: string): string => file.replace(/\.jsonl\.gz$/, '.best-effort$&');
 
 export class Trash {
   readonly #folder: string;
@@ -120,14 +125,14 @@ export async function pruneTrash(folder: string, inUse: readonly string[]): Prom
   const entries = [];
   for (const name of await readdir(folder).catch(() => [])) {
     const path = join(folder, name);
-    const [match, hour, minute, second, kibibytes, writes, unfinished] = ENTRY_PATTERN.exec(name) ?? [];
+    const [match, hour, minute, second, kibibytes, suffix = '', unfinished] = ENTRY_PATTERN.exec(name) ?? [];
     if (match === undefined || inUse.some((each) => resolve(each) === path || isInsideFolder(path, each))) continue;
     const size = kibibytes === undefined ? ((await lstat(path).catch(() => null))?.size ?? 0) : null;
     const ageMs = Math.max(1, Date.now() - Date.parse(`${hour}:${minute}:${second}Z`));
     // A running or interrupted job needs its unfinished archive.
     const group = ageMs < RECENT_MS || unfinished !== undefined ? 'recent' : 'older';
     const bytes = size === null ? Number(kibibytes) * 1024 : toBlockBytes(size);
-    entries.push({ path, ageMs, group, bytes, rank: writes === undefined ? 0 : 1 } as const);
+    entries.push({ path, ageMs, group, bytes, rank: RANK_BY_SUFFIX[suffix] ?? 0 } as const);
   }
   const room = { ...MAX_TRASH_BYTES };
   entries.sort((a, b) => a.rank - b.rank || a.ageMs * a.bytes - b.ageMs * b.bytes);

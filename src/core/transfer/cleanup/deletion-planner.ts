@@ -218,12 +218,13 @@ export class DeletionPlanner {
   }
 
   #archiveOpenZnodes(): void {
-    if (this.#spec.archive === null) return;
+    if (this.#spec.archive === null || this.#deps.run.deps.archiveBudget?.hasEnded === true) return;
     for (const { state, record } of this.#open) {
       if (state.isArchived || record === null) continue;
       state.isArchived = true;
-      this.#batch.archived.push(record);
-      if (state.deletion === null) this.#batch.bytes += record.data?.length ?? 0;
+      const stays = state.deletion === null || state.skipReason !== null;
+      this.#batch.archived.push(stays ? { ...record, isAncestor: true } : record);
+      if (stays) this.#batch.bytes += record.stat.dataLength;
     }
   }
 

@@ -148,6 +148,7 @@ export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord
     aclMasked: parseFlag(fields['aclMasked'], 'aclMasked'),
     stat: fields['stat'] === undefined ? null : parseStat(fields['stat'], data?.length ?? 0),
     changed: parseFlag(fields['changed'], 'changed'),
+    ...(fields['ancestor'] === true && { isAncestor: true }),
   };
 }
 

@@ -48,6 +48,7 @@ export function formatExportNodeLine(record: NodeRecord, base64: Base64Codec): s
   else if (!equalAcls(acl, OPEN_ACL)) line += `,"acl":${JSON.stringify(acl.map(formatAclEntry))}`;
   if (aclMasked) line += ',"aclMasked":true';
   if (changed) line += ',"changed":true';
+  if (record.isAncestor) line += ',"ancestor":true';
   if (record.write !== undefined) line += `,"write":${JSON.stringify(record.write)}`;
   return `${line}${stat === null ? '' : formatStatField(stat)}}\n`;
 }

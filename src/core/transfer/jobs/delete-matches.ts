@@ -9,7 +9,7 @@ import { FilterPreviewCollector } from '../../filter/preview.ts';
 import type { MatchDeletionSpec } from '../api.ts';
 import type { DeletionCheckpoint, PlannedDeletion } from '../cleanup/checkpoint.ts';
 import { MatchDeleter } from '../cleanup/match-deleter.ts';
-import { createLostArchiveError, DeletionArchive } from '../cleanup/deletion-archive.ts';
+import { DeletionArchive } from '../cleanup/deletion-archive.ts';
 import { DeletionPlanner, isSameZnodeVersion } from '../cleanup/deletion-planner.ts';
 import {
   DeletionMatcher,
@@ -20,11 +20,12 @@ import {
 import type { ChildRankingDeps } from '../cleanup/newest-children.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { throwIfSystemPath } from '../path-guards.ts';
+import type { NodeRecord } from '../record.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { throwIfSubtreeRootMissing, type TransferJobRun } from '../run.ts';
 import { isSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
-import { NodeReader } from '../walk/node-reader.ts';
+import { NodeReader, type AclReadMode } from '../walk/node-reader.ts';
 import { createBeforeImages } from '../write/before-images.ts';
 
 /** A batch of this size starts as soon as the previous one has ended. */
@@ -60,11 +61,12 @@ export async function runDeleteMatchesJob(
   if (checkpoint === null) run.filterPreview = new FilterPreviewCollector(spec.filter, at.path, clock);
   const matcher = new DeletionMatcher(filter, at.path, { atMs, zxid }, zoneMinutes);
   const output = run.options.dryRun ? null : spec.archive;
-  const archive = output && (await DeletionArchive.open(run, at, output, checkpoint?.fileBytes ?? 0));
+  const fileBytes = checkpoint?.fileBytes ?? 0;
+  let archive = output && (await DeletionArchive.open(run, at, output, fileBytes));
   if (output !== null && archive === null) {
     // The archive has no temporary name any more if the interrupted run had already completed it.
     if (checkpoint?.deletion?.isScanned === true && checkpoint.deletion.pending.length === 0) return;
-    throw createLostArchiveError(output);
+    archive = await DeletionArchive.giveUp(run, at, output, fileBytes);
   }
   try {
     const deps = { run, endpoint, matcher, root: at.path };
@@ -82,7 +84,7 @@ class MatchDeletion {
   readonly #archive: DeletionArchive | null;
   readonly #planner: DeletionPlanner;
   readonly #deleter: MatchDeleter;
-  readonly #readsAcl: boolean;
+  readonly #readsAcl: AclReadMode;
   #committedAtMs: number;
   /** The deletion of the previous batch, until it has succeeded. */
   #deleting: Promise<void> | null = null;
@@ -96,7 +98,7 @@ class MatchDeletion {
     this.#archive = archive;
     this.#planner = new DeletionPlanner(deps, spec, spec.createUsageInspector?.(endpoint));
     this.#deleter = new MatchDeleter(deps);
-    this.#readsAcl = run.options.acl || matcher.needsAcl || spec.isUndoable;
+    this.#readsAcl = run.options.acl || matcher.needsAcl || (spec.isUndoable && 'ifPermitted');
     this.#committedAtMs = run.deps.clock.monotonicMs();
   }
 
@@ -135,11 +137,9 @@ class MatchDeletion {
 
   async #scan(after: string | null): Promise<void> {
     const { run, endpoint, matcher, root } = this.#deps;
-    const archivesAncestors = this.#archive !== null;
     const walker = new LiveSubtreeWalker(endpoint, root, {
       acl: this.#readsAcl,
-      data: (path, head) =>
-        (archivesAncestors && (head.stat.numChildren > 0 || path === root)) || matcher.mayMatch(path, head),
+      data: (path, head) => matcher.mayMatch(path, head),
       ephemerals: true,
       within: (relative) => {
         const canMatch = matcher.canMatchBelow(relative);
@@ -175,7 +175,7 @@ class MatchDeletion {
     // A checkpoint lists only its own batch as pending, so the previous one must be complete.
     await this.#deleting;
     const { deletions, deleted, archived } = await this.#planner.takeBatch();
-    await this.#archive?.append(archived);
+    await this.#saveToArchive(archived);
     await this.#saveForUndo(deleted);
     await this.#saveCheckpoint(at, deletions);
     if (deletions.length > 0) run.deps.onWarnings?.(run.report.warnings);
@@ -193,6 +193,21 @@ class MatchDeletion {
     const deletion = { ...this.#clock, open: this.#planner.openStates, pending, isScanned: at === null };
     run.checkpoint(at, [], this.#archive?.fileBytes ?? null, { deletion });
     await run.log.flush();
+  }
+
+  /** The scan reads only the data of possible matches, so that of their ancestors is read here. */
+  async #saveToArchive(records: readonly NodeRecord[]): Promise<void> {
+    if (this.#archive === null) return;
+    const { run, endpoint, root } = this.#deps;
+    const admitted = (await run.deps.archiveBudget?.admit(records)) ?? records;
+    const unread = admitted.filter(({ isAncestor, data }) => isAncestor === true && data === null);
+    const reader = new NodeReader(endpoint, false);
+    const values = await endpoint.scheduler.map(unread, undefined, async ({ path, stat }) => {
+      const value = await reader.readData(toAbsolutePath(root, path), stat?.dataLength);
+      return [path, value.absent === null ? value.data : null] as const;
+    });
+    const dataByPath = new Map(values);
+    await this.#archive.append(admitted.map((each) => ({ ...each, data: dataByPath.get(each.path) ?? each.data })));
   }
 
   async #saveForUndo(records: readonly LiveNodeRecord[]): Promise<void> {

@@ -26,10 +26,25 @@ export async function runDeleteJob(
 ): Promise<void> {
   throwIfRootPath(at.path, 'deleted');
   if (isLeaf) await checkLeaf(run, at, needsUndo);
+  const { before, archiveBudget: budget } = run.deps;
+  const strategy = createDeleteStrategy(run.options.ephemerals, before !== null);
+  if (budget !== undefined) {
+    const bestEffort = {
+      ...strategy,
+      get data() {
+        return !budget.hasEnded;
+      },
+    };
+    return applyToSubtree(run, at, bestEffort, checkpoint, {
+      needsRoot: 'unread',
+      acl: 'ifPermitted',
+      data: (_path, { stat }) => budget.hasRoomFor(stat.dataLength),
+    });
+  }
   await applyToSubtree(
     run,
     at,
-    createDeleteStrategy(run.options.ephemerals, run.deps.before !== null),
+    strategy,
     checkpoint,
     // A child that appears after the check is never read, and makes the server refuse the deletion.
     { needsRoot: 'unread', ...(isLeaf && { within: () => false, nodesTotal: 1 }) },
@@ -75,7 +90,7 @@ async function applyToSubtree(
   at: LiveSubtreeRef,
   strategy: NodeWriteStrategy,
   checkpoint: JobCheckpoint | null,
-  scope: Pick<SubtreeReadOptions, 'needsRoot' | 'within' | 'nodesTotal'>,
+  scope: Pick<SubtreeReadOptions, 'needsRoot'> & Partial<SubtreeReadOptions>,
 ): Promise<void> {
   throwIfSystemPath(await run.prepare(at), at.path);
   const { data, acl } = strategy;

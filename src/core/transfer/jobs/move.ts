@@ -111,7 +111,7 @@ async function* pairWithTarget(
   // Undo needs the ACL of each deleted znode, so read ACLs even if they are not copied.
   const { source } = await openSubtreeForReading(run, from, {
     data: true,
-    acl: acl || run.deps.before !== null,
+    acl: acl || (run.deps.before !== null && 'ifPermitted'),
     ephemerals: true,
     needsRoot: after === null && run.phase === 'verifying',
     within: createSelectionWalkFilter(only),

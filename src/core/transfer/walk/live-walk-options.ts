@@ -1,13 +1,13 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Watcher } from '../../client/api.ts';
 import type { Stat } from '../../model/stat.ts';
-import type { NodeMetadataResult } from './node-reader.ts';
+import type { AclReadMode, NodeMetadataResult } from './node-reader.ts';
 import type { NodeRecordOptions } from './slot-record.ts';
 
 /** Selects the znodes that a `LiveSubtreeWalker` reads, and the parts of each. */
 export interface LiveWalkOptions extends NodeRecordOptions {
   readonly ephemerals: boolean;
-  readonly acl: boolean;
+  readonly acl: AclReadMode;
   /**
    * Whether to read znode data. A function decides per znode. If false, only the Stat and ACL are read, and the data is
    * null.

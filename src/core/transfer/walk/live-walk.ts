@@ -72,7 +72,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.#root = root;
     this.#options = options;
     this.kinds = options.kinds !== null;
-    this.acls = options.acl;
+    this.acls = options.acl !== false;
     this.#reader = new NodeReader(endpoint, options.acl, { signal: options.signal, isWithdrawn: () => this.#finished });
     this.#batch = new NodeReadBatcher(endpoint, (pending) => this.#sendBatch(pending));
   }

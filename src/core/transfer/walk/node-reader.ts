@@ -6,7 +6,7 @@
  * `TransferEnsembleConnection.read` are thrown.
  */
 
-import { getStatWithAclFallback } from '../../client/znode-existence.ts';
+import { getStatWithAclFallback, isNoAuthError } from '../../client/znode-existence.ts';
 import type { CallOptions, MultiReadOp, MultiResult, Watcher } from '../../client/api.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, getServerErrorText } from '../../model/error-code.ts';
@@ -23,6 +23,12 @@ export type WalkSession = Pick<
   TransferEnsembleConnection,
   'client' | 'read' | 'scheduler' | 'control' | 'signal' | 'capabilities' | 'multiRead' | 'requestBytesMax'
 >;
+
+/**
+ * Whether ACLs are read. With `ifPermitted`, a forbidden ACL does not hide the stat, which servers before 3.8.4 and 3.9.2
+ * show to everyone.
+ */
+export type AclReadMode = boolean | 'ifPermitted';
 
 /** A znode that was deleted or cannot be read. */
 export interface UnavailableNode {
@@ -85,12 +91,11 @@ export const isPlanDue = (newReplies: number, inFlight: number): boolean => newR
 
 export class NodeReader {
   readonly #endpoint: WalkSession;
-  readonly #acls: boolean;
+  readonly #acls: AclReadMode;
   readonly #options: CallOptions;
   #multiReadFailed = false;
 
-  /** @param acls Whether ACLs are read. */
-  constructor(endpoint: WalkSession, acls: boolean, options: CallOptions = {}) {
+  constructor(endpoint: WalkSession, acls: AclReadMode, options: CallOptions = {}) {
     this.#options = options;
     this.#endpoint = endpoint;
     this.#acls = acls;
@@ -99,9 +104,13 @@ export class NodeReader {
   /** Reads a znode's Stat and, if enabled, its ACL. */
   async readMetadata(path: string): Promise<NodeMetadataResult | UnavailableNode> {
     try {
-      if (this.#acls) {
-        const { stat, acl } = await this.#endpoint.read((client) => client.getACL(path, this.#options));
-        return { absent: null, stat, acl, masked: hasMaskedDigest(acl) };
+      if (this.#acls !== false) {
+        try {
+          const { stat, acl } = await this.#endpoint.read((client) => client.getACL(path, this.#options));
+          return { absent: null, stat, acl, masked: hasMaskedDigest(acl) };
+        } catch (error) {
+          if (this.#acls === true || !isNoAuthError(error)) throw error;
+        }
       }
       const { stat } = await this.#endpoint.read((client) => getStatWithAclFallback(client, path, this.#options));
       return stat === null ? VANISHED : { absent: null, stat, acl: null, masked: false };

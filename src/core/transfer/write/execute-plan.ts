@@ -52,7 +52,8 @@ export async function executeWritePlan(
 ): Promise<UncopiedNodeSummary> {
   const { target, acls, from, counters, selection } = options;
   const isArchived = run.deps.before?.isArchive === true;
-  const strategy = isArchived ? keepUnreadableZnodes(options.strategy) : options.strategy;
+  const needsArchive = isArchived && run.deps.archiveBudget === undefined;
+  const strategy = needsArchive ? keepUnreadableZnodes(options.strategy) : options.strategy;
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
   // process children first.

@@ -19,6 +19,8 @@ export interface ArchiveSummary {
   readonly needsAuth: boolean;
   /** The argument of `zooscope undo`. It is absent if the job could not be recorded. */
   readonly undoId?: string;
+  /** Set if the archive lacks some of the job's changes. */
+  readonly isPartial?: true;
 }
 
 export function getArchiveFile(task: TransferOperationAndOperands): string | null {
@@ -56,7 +58,11 @@ export interface RestoreStep {
   readonly options: string[];
 }
 
-export function listRestoreSteps({ task, settings }: TransferCommand, result?: JobResult): RestoreStep[] {
+export function listRestoreSteps(
+  { task, settings, archiveBudget }: TransferCommand,
+  result?: JobResult,
+): RestoreStep[] {
+  const isPartial = archiveBudget?.isPartial === true;
   const { accessFrom, accessTo, requestBytesMax } = settings;
   const toStep = (
     { connect, path }: EnsembleSubtreeArgument,
@@ -67,7 +73,7 @@ export function listRestoreSteps({ task, settings }: TransferCommand, result?: J
     const options = [
       ...flags.split(' '),
       // After a crash or a failed write, for example to a full disk, the file has no trailer.
-      ...(result === undefined || result.failure?.code === 'FileFailed' ? ['--allow-edited'] : []),
+      ...(result === undefined || isPartial || result.failure?.code === 'FileFailed' ? ['--allow-edited'] : []),
       ...(requestBytesMax === null ? [] : ['--jute-maxbuffer', `${requestBytesMax}`]),
       ...formatAccessOptions(access),
     ];
@@ -77,7 +83,8 @@ export function listRestoreSteps({ task, settings }: TransferCommand, result?: J
   if (task.verb === 'move')
     return [
       toStep(task.from, 'FROM', `--subpath /${MOVE_ARCHIVE_SUBTREES.from} --policy unchanged`),
-      toStep(task.to, 'TO', `--subpath /${MOVE_ARCHIVE_SUBTREES.to} ${revert}`),
+      // The destination has the only copy of the znodes that a partial archive lacks.
+      ...(isPartial ? [] : [toStep(task.to, 'TO', `--subpath /${MOVE_ARCHIVE_SUBTREES.to} ${revert}`)]),
     ];
   if (task.verb === 'delete')
     return [toStep(task.at, 'TO', task.where === undefined ? '--policy unchanged' : '--policy skip')];
@@ -103,7 +110,8 @@ export async function summarizeArchive(command: TransferCommand, result: JobResu
     ].join(' '),
   );
   const { auth, authFrom, authTo } = settings;
-  return { file, restore, needsAuth: auth.length + authTo.length + (task.verb === 'move' ? authFrom.length : 0) > 0 };
+  const needsAuth = auth.length + authTo.length + (task.verb === 'move' ? authFrom.length : 0) > 0;
+  return { file, restore, needsAuth, ...(command.archiveBudget?.isPartial && { isPartial: true }) };
 }
 
 const quoteValue = (text: string): string => (/^[\w.:/-]+$/.test(text) ? text : quoteFileArgument(text));

@@ -1,6 +1,7 @@
 /**
  * Gives an import, a copy or the deletion of one znode an archive in the trash, if the user has named none. A job that
- * deletes needs its archive. Any other continues with a warning if the archive cannot be written.
+ * deletes needs its archive. Any other continues with a warning if the archive cannot be written. A move and the other
+ * deletions get a best-effort archive.
  */
 
 import { lstat, readdir, readFile, rm, stat } from 'node:fs/promises';
@@ -13,11 +14,17 @@ import type { ExportOutput } from '#core/transfer/ports.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
 import { renameWithRetry } from '#platform/files/rename.ts';
-import { pruneTrash, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
+import { pruneTrash, toBestEffortArchivePath, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { createArchiveOutput, getArchiveFile } from './archive.ts';
+import {
+  addArchiveBudget,
+  hasBestEffortArchive,
+  keepUnfinishedArchive,
+  leaveFreeSpace,
+} from './best-effort-archive.ts';
 import { isTargetReplaced, loadJobFingerprint } from './bind-ensembles.ts';
 import { markJobEnds, openEarlierJobFolder, type TransferJobFolder } from './job-folder.ts';
 import type { TransferCommand } from './parsed-command.ts';
@@ -44,9 +51,9 @@ export async function addAutomaticArchive(
 ): Promise<TransferCommand> {
   const { command } = sides;
   const { task, settings } = command;
-  const isArchived = task.verb === 'import' || task.verb === 'copy' || (task.verb === 'delete' && task.isLeaf === true);
-  if (!isArchived || task.archive !== undefined) return command;
-  const deletes = task.verb === 'delete' || task.removeExtra || task.trimLists === true;
+  if (task.verb === 'export' || task.verb === 'diff' || getArchiveFile(task) !== null) return command;
+  const isBestEffort = hasBestEffortArchive(task);
+  const deletes = task.verb === 'delete' || task.verb === 'move' || task.removeExtra || task.trimLists === true;
   const pathFile = getPathFile(folder);
   const hasEarlierRun = (await folder.log.size()) > 0;
   try {
@@ -55,16 +62,20 @@ export async function addAutomaticArchive(
       if (settings.noArchive) return command;
       await markJobEnds(folder, command);
       const file = await new Trash(dataDirectory).chooseArchiveFile();
-      await replaceFileAtomically(pathFile, deletes ? file : toWritesArchivePath(file));
+      await replaceFileAtomically(
+        pathFile,
+        isBestEffort ? toBestEffortArchivePath(file) : deletes ? file : toWritesArchivePath(file),
+      );
     }
   } catch (error) {
-    if (deletes) throw toFileError(pathFile, error);
+    if (deletes && !isBestEffort) throw toFileError(pathFile, error);
     warnAboutArchive(stderr, toFileError(pathFile, error));
   }
   const archive = await readStoredPath(folder);
   if (archive === null) return command;
   if (!deletes) await replaceLostArchive(folder, archive, stderr);
-  return { ...command, task: { ...task, archive }, hasAutomaticArchive: true, hasEarlierRun };
+  const archived = { ...command, task: { ...task, archive }, hasAutomaticArchive: true, hasEarlierRun } as const;
+  return isBestEffort ? addArchiveBudget(archived, folder.folder, { dataDirectory, stderr }) : archived;
 }
 
 /**
@@ -163,12 +174,13 @@ async function hasBytes(archive: string, bytes: number): Promise<boolean> {
 }
 
 export function createWriteArchiveOutput(
-  { task, hasAutomaticArchive }: TransferCommand,
+  { task, hasAutomaticArchive, archiveBudget }: TransferCommand,
   stderr: Print,
 ): ExportOutput | undefined {
   const file = getArchiveFile(task);
   if (file === null) return undefined;
   const output = createArchiveOutput(file);
+  if (archiveBudget !== undefined) return leaveFreeSpace(output, file);
   // Any other archive may hold the only copy of deleted znodes.
   if (!hasAutomaticArchive || toWritesArchivePath(file) !== file) return output;
   let hasFailed = false;
@@ -214,6 +226,7 @@ export async function settleAutomaticArchive(
   if (!hasAutomaticArchive || task.verb === 'export' || task.verb === 'diff' || task.archive === undefined)
     return command;
   let { archive } = task;
+  if (state === 'done' && command.archiveBudget?.hasEnded) await keepUnfinishedArchive(archive);
   if (state === 'done' && (await lstat(archive).catch(() => null)) === null) return null;
   if (state === 'done' && !hasEarlierRun && counts.remove === 0) {
     // A failed update may have written either the data or the ACL.
@@ -221,7 +234,7 @@ export async function settleAutomaticArchive(
       await rm(archive, { force: true }).catch(() => undefined);
       return null;
     }
-    const renamed = toWritesArchivePath(archive);
+    const renamed = command.archiveBudget === undefined ? toWritesArchivePath(archive) : archive;
     if (renamed !== archive && (await renameWithRetry(archive, renamed).catch(() => false)) !== false)
       archive = renamed;
   }

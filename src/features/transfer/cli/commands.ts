@@ -224,7 +224,7 @@ function addMoveCommand(add: AddTransferCommand): void {
       description: 'copy a subtree, verify the copy, then delete the source',
       hasTwoEnsembles: true,
       isResumable: true,
-      options: [createPolicyOption(), ...createWriteOptions(), createDataDirOption()],
+      options: [createPolicyOption(), ...createWriteOptions(), createNoArchiveOption(), createDataDirOption()],
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'move',

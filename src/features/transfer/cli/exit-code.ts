@@ -138,13 +138,13 @@ export function countIncompleteNodes(
  * @param interrupted The exit code for the signal that interrupted the job, or null if the job was not interrupted.
  */
 export function chooseExitCode(
-  { task, settings }: TransferCommand,
+  { task, settings, undoes }: TransferCommand,
   jobResult: JobResult,
   interrupted: number | null,
   count: IncompleteNodeCounts,
 ): number {
   if (jobResult.state === 'cancelled' && interrupted !== null) return interrupted;
-  return getTransferExitCode({
+  const exitCode = getTransferExitCode({
     end: jobResult,
     isDiff: task.verb === 'diff',
     isStrict: task.verb === 'diff' && task.strict === true,
@@ -153,4 +153,5 @@ export function chooseExitCode(
     readsFile: task.verb === 'import' || task.verb === 'diff',
     ...count,
   });
+  return exitCode === EXIT_DONE && undoes?.isPartial ? EXIT_TRANSFER_INCOMPLETE : exitCode;
 }

@@ -5,14 +5,13 @@ import type { Terminal } from '#app/shared/cli/terminal.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import type { LiveSubtreeRef, MatchDeletionSpec } from '#core/transfer/api.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
-import { createArchiveOutput } from './archive.ts';
 import { promptForZnodeName } from './confirm-delete.ts';
 import type { DeletionFilterArguments, EnsembleSubtreeArgument } from './parsed-command.ts';
 
 export async function createMatchDeletionSpec(
   at: LiveSubtreeRef,
-  { archive: file, ...where }: DeletionFilterArguments,
-  dataDirectory: string,
+  where: DeletionFilterArguments,
+  { dataDirectory, ...undo }: Pick<MatchDeletionSpec, 'archive' | 'isUndoable'> & { readonly dataDirectory: string },
 ): Promise<MatchDeletionSpec> {
   const { createCustomLensFolder } = await import('../../lenses/node/lens-folder.ts');
   const { createZnodeUsageInspector } = await import('../../lenses/service/znode-usage.ts');
@@ -22,8 +21,7 @@ export async function createMatchDeletionSpec(
     ...where,
     zoneMinutes: getUtcOffsetMinutes(),
     baseline: null,
-    archive: file === null ? null : createArchiveOutput(file),
-    isUndoable: false,
+    ...undo,
     createUsageInspector: (endpoint) => createZnodeUsageInspector(endpoint, createCustomLensFolder(dataDirectory)),
   };
 }

@@ -171,10 +171,14 @@ function listFormatHints(file: string): string[] {
 }
 
 /** Returns the notices that the user must see before a command starts to write. */
-export function listWarningsBeforeTransferWrites({ task, settings }: TransferCommand): string[] {
+export function listWarningsBeforeTransferWrites({ task, settings, undoes }: TransferCommand): string[] {
   if (task.verb === 'export') return task.format === undefined ? listFormatHints(task.file) : [];
   if (task.verb === 'diff') return [];
   const notices: string[] = [];
+  if (undoes?.isPartial)
+    notices.push(
+      `the archive of the ${undoes.name} is partial, so the undo restores only some znodes, and deletes none`,
+    );
   if (!settings.dryRun && getArchiveFile(task) === null)
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
   if (task.verb === 'move' && settings.dataDir === null)

@@ -29,7 +29,6 @@ import type {
   TransferOperationAndOperands,
 } from './parsed-command.ts';
 import type { ExportInput, ExportOutput } from '#core/transfer/ports.ts';
-import { createArchiveOutput } from './archive.ts';
 import { createWriteArchiveOutput } from './automatic-archive.ts';
 import { createMatchDeletionSpec } from './filtered-delete.ts';
 import { readNodeKindsFromDataDir } from './node-kinds-from-data-dir.ts';
@@ -66,6 +65,7 @@ export async function prepareTransferJobSpec(
     side: SubtreeOrExportFileArgument,
     openLive: (side: EnsembleSubtreeArgument) => Promise<LiveSubtreeRef>,
   ): Promise<SubtreeRef> => (side.kind === 'file' ? openFileSide(side) : openLive(side));
+  const archive = createWriteArchiveOutput(sides.command, deps.stderr);
   switch (task.verb) {
     case 'export': {
       const output = await createExportOutput(task, settings.dryRun, new Trash(deps.dataDirectory));
@@ -86,7 +86,8 @@ export async function prepareTransferJobSpec(
         to: await openTarget(task.to),
         only: past?.only ?? null,
         ...pickWriteOptions(task),
-        archive: createWriteArchiveOutput(sides.command, deps.stderr),
+        archive,
+        isUndo: sides.command.undoes !== undefined,
       };
     }
     case 'move':
@@ -96,7 +97,7 @@ export async function prepareTransferJobSpec(
         to: await openTarget(task.to),
         policy: task.policy,
         keepCounters: task.keepCounters,
-        archive: toArchiveOutput(task.archive),
+        archive,
       };
     case 'delete':
       return task.where === undefined
@@ -105,9 +106,13 @@ export async function prepareTransferJobSpec(
             at: await openTarget(task.at),
             isLeaf: task.isLeaf,
             needsUndo: !sides.command.settings.noArchive,
-            archive: toArchiveOutput(task.archive),
+            archive,
           }
-        : createMatchDeletionSpec(await openTarget(task.at), task.where, deps.dataDirectory);
+        : createMatchDeletionSpec(await openTarget(task.at), task.where, {
+            archive: archive ?? null,
+            isUndoable: !settings.noArchive,
+            dataDirectory: deps.dataDirectory,
+          });
     case 'diff':
       return {
         kind: 'compare',
@@ -117,9 +122,6 @@ export async function prepareTransferJobSpec(
       };
   }
 }
-
-const toArchiveOutput = (file: string | undefined): ExportOutput | undefined =>
-  file === undefined ? undefined : createArchiveOutput(file);
 
 async function createExportOutput(
   task: Extract<TransferOperationAndOperands, { verb: 'export' }>,

@@ -1,6 +1,7 @@
 /** The types of a parsed transfer command line. At this stage, no connection or file has been opened. */
 
 import type { ExportFormat } from '#core/transfer/api.ts';
+import type { ArchiveBudget } from '#core/transfer/archive/archive-budget.ts';
 import type { ConfigFileChoice } from '#core/model/config-formats.ts';
 import type { CopyOptions, ExclusionOptions, RemovalOptions, TransferOptions } from '#core/transfer/options.ts';
 import type { ExportCompression } from '#core/transfer/ports.ts';
@@ -76,7 +77,7 @@ export type TransferOperationAndOperands =
       readonly yes: boolean;
       /** Set without `--recursive` and `--where`. */
       readonly isLeaf?: true;
-      /** A filtered deletion has its archive in `where`. */
+      /** A filtered deletion has the file of `--archive` in `where`. */
       readonly archive?: string;
       readonly where?: DeletionFilterArguments;
     }
@@ -136,6 +137,8 @@ export interface TransferCommandSettings {
 export interface UndoneJob {
   /** Whether this undo has already restored the source of a move. */
   readonly isLaterStep: boolean;
+  /** Whether the job's archive lacks some of its changes. */
+  readonly isPartial?: boolean | undefined;
   /** Such as `import 1a2b3c4d`. */
   readonly name: string;
   readonly network: string | undefined;
@@ -151,6 +154,8 @@ export interface TransferCommand {
   readonly undoes?: UndoneJob;
   /** Set if Zooscope, and not the user, has chosen the task's archive. */
   readonly hasAutomaticArchive?: true;
+  /** Set if that archive is a best effort. */
+  readonly archiveBudget?: ArchiveBudget;
   /** Whether that archive continues an earlier run, whose writes the job's counts may miss. */
   readonly hasEarlierRun?: boolean;
   /**

@@ -282,6 +282,7 @@ async function executeJob(
     tools: nodeJsTransferPlatformUtils,
     log: folder?.log ?? null,
     before: null,
+    archiveBudget: command.archiveBudget,
     ...createFolderPrompts(command, options.terminal, progressDisplay.hideDuring),
     planCheck: createPlanCheck(options, warnings, progressDisplay.hideDuring, isResumedRun(command, folder), unencoded),
     onItems(items: readonly JobNodeResult[]) {
@@ -312,11 +313,8 @@ async function executeJob(
     const interrupted = interruption.exitCode();
     if (ended === null) {
       stderr('zooscope: the server is not responding. Exiting without waiting for the outstanding requests\n');
-      return {
-        exitCode: interrupted ?? EXIT_USAGE,
-        keep: folder !== null && (await folder.hasProgress()),
-        result: null,
-      };
+      const keep = folder !== null && (await folder.hasProgress());
+      return { exitCode: interrupted ?? EXIT_USAGE, keep, result: null };
     }
     progressDisplay.clear();
     // A dry run has no separate plan, and neither has a script's large import into an empty target.

@@ -128,7 +128,7 @@ function formatDeleted(
 function formatArchive(archive: ArchiveSummary | null): string[] {
   if (archive === null) return [];
   return [
-    `  to undo this, run${archive.needsAuth ? ' with the same credentials' : ''}:`,
+    `  to undo ${archive.isPartial ? 'a part of ' : ''}this, run${archive.needsAuth ? ' with the same credentials' : ''}:`,
     ...(archive.undoId === undefined ? archive.restore : [`zooscope undo ${archive.undoId}`]).map(
       (command) => `    ${command}`,
     ),

@@ -35,6 +35,8 @@ const UndoRecord = v.object({
   /** The final name of the archive, and its size once it has that name. */
   archive: v.string(),
   bytes: v.optional(v.number()),
+  /** Set if the archive lacks some of the job's changes. */
+  isPartial: v.optional(v.boolean()),
   /** The name of the job's folder. */
   job: v.string(),
   /** Only for a filtered deletion, whose archive does not identify its target. */
@@ -97,6 +99,7 @@ export async function saveUndoRecord(
     state: isDone ? 'done' : 'unfinished',
     archive,
     bytes: isDone ? await readSize(archive) : undefined,
+    ...(command.archiveBudget?.isPartial && { isPartial: true }),
     job: basename(jobFolder),
     fingerprint: 'where' in task ? await loadJobFingerprint(jobFolder) : undefined,
     steps: listRestoreSteps(command, result).map((step) => ({

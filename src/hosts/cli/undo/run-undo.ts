@@ -63,20 +63,21 @@ function printChanges(
       kind: each.kind === 'setData' ? 'set' : (each.job ?? each.kind),
       state: each.state === 'kept' ? 'unfinished' : each.state,
       archive: undefined,
+      isPartial: undefined,
     })),
   ].sort((a, b) => b.atMs - a.atMs);
   if (json === true) {
-    for (const { id, atMs, kind, state, ensemble, path, archive } of changes)
-      stdout(toJsonOutputLine({ id, atMs, kind, state, ensemble, path, archive }));
+    for (const { id, atMs, kind, state, ensemble, path, archive, isPartial } of changes)
+      stdout(toJsonOutputLine({ id, atMs, kind, state, ensemble, path, archive, isPartial }));
     return 0;
   }
   const rows = changes
     .slice(0, MAX_LISTED)
-    .map(({ id, atMs, kind, state, ensemble, path }) => [
+    .map(({ id, atMs, kind, state, ensemble, path, isPartial }) => [
       id,
       formatLocalDateTime(atMs),
       kind,
-      state,
+      isPartial ? `${state} (partial archive)` : state,
       ensemble,
       escapeForDisplay(path),
     ]);
@@ -155,9 +156,9 @@ function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunCo
   return trackUndo(context.deps.dataDirectory, job, async ({ fingerprint, begin }) => {
     for (const [step, { side, connect, path, options, network }] of record.steps.entries()) {
       const env = side === 'FROM' ? swapSides(context.env) : context.env;
-      // The archive of a filtered deletion has the policy `skip`, because it includes ancestors that were not changed.
-      const overwrites = command.overwrite === true && options[options.indexOf('--policy') + 1] === 'unchanged';
-      const flags = toFlags({ '--restart': true, '--policy=overwrite': overwrites, '--accept-acl': command.acceptAcl });
+      // This replaces the recorded policy, which is `skip` for a filtered deletion.
+      const policy = `--policy=${command.overwrite === true ? 'overwrite' : 'unchanged'}`;
+      const flags = toFlags({ '--restart': true, [policy]: true, '--accept-acl': command.acceptAcl });
       const parsed = parseRecorded(
         transferCli,
         ['import', file, ...connect, escapeForDisplay(path), ...options, ...flags],
@@ -169,6 +170,7 @@ function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunCo
         network,
         begin,
         isLaterStep: step > 0,
+        isPartial: record.isPartial,
         fingerprint: record.kind === 'delete' ? fingerprint : undefined,
       };
       const settings = { ...parsed.settings, auth: command.auth };

@@ -1,0 +1,30 @@
+/** Undoes a filtered deletion. Its archive also has the ancestors of the deleted znodes, and some skipped matches. */
+
+import { isSameZnode } from '../../client/ensemble-fingerprint.ts';
+import { getRelativeParent } from '../../model/relative-path.ts';
+import { findIncompleteParents } from '../omitted-znodes.ts';
+import { asNodeRecord, isSkippedEntry, type ValidatedExportFile } from '../source.ts';
+import type { NodeWriteStrategy } from '../write/strategy.ts';
+
+/**
+ * Returns a wrapper that makes a strategy ignore the existing znodes that the job did not delete. A missing ancestor is
+ * still created, because the server deletes a container together with its last child.
+ */
+export async function limitToDeletedZnodes(
+  file: ValidatedExportFile,
+): Promise<(strategy: NodeWriteStrategy) => NodeWriteStrategy> {
+  // An older archive marks no ancestors. But a znode certainly stayed if the archive lacks one of its descendants.
+  const stayed = new Set(['']);
+  for (const parent of (await findIncompleteParents(file, '')).paths)
+    for (let path = parent; !stayed.has(path); path = getRelativeParent(path) ?? '') stayed.add(path);
+  return (strategy) => ({
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const saved = asNodeRecord(a);
+      if (saved === null || b === null || b.kind === 'ephemeral') return strategy.choose(path, a, b, isOwnChange);
+      const stat = isSkippedEntry(b) ? b.head?.stat : b.stat;
+      const wasKept = saved.isAncestor === true || stayed.has(path) || isSameZnode(saved.stat, stat);
+      return wasKept ? null : strategy.choose(path, a, b, isOwnChange);
+    },
+  });
+}

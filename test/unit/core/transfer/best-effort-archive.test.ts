@@ -1,0 +1,187 @@
+/** Tests that a best-effort archive never changes what a job does, and what the undo of a filtered deletion restores. */
+
+import { describe, expect, test } from 'vitest';
+import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
+import { UsageError } from '#core/model/errors.ts';
+import type { ConflictPolicy, JobSpec } from '#core/transfer/api.ts';
+import { ArchiveBudget, type ArchiveGap } from '#core/transfer/archive/archive-budget.ts';
+import {
+  createExportFileSubtreeRef,
+  createLiveEnsembleSubtreeRef,
+  createSeededRandom,
+  FakeTransferEnsemble,
+  MemoryAppendLog,
+  MemoryExportFile,
+  runTransferJob,
+  startTransferJob,
+} from './engine-helpers.ts';
+
+const KINDS = ['delete', 'deleteMatches', 'move'] as const;
+type Kind = (typeof KINDS)[number];
+
+const withPerms = (perms: number): Acl[] => [{ perms, id: { scheme: 'world', id: 'anyone' } }];
+
+function createTree(paths: readonly string[], data: string | Uint8Array = 'old'): FakeTransferEnsemble {
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+  ensemble.put('/t');
+  for (const path of paths) ensemble.put(`/t/${path}`, data);
+  return ensemble;
+}
+
+const numbered = (count: number): string[] => Array.from({ length: count }, (_, index) => `n${10_000 + index}`);
+
+function createSpec(kind: Kind, ensemble: FakeTransferEnsemble, archive?: MemoryExportFile): JobSpec {
+  const at = createLiveEnsembleSubtreeRef(ensemble.source(), '/t');
+  if (kind === 'delete') return { kind, at, archive };
+  if (kind === 'move') return { kind, from: at, to: { ...at, path: '/u' }, policy: 'stop', archive };
+  const options = { keepNewest: 0, includeInUse: false, zoneMinutes: 0, baseline: null, isUndoable: true };
+  return { kind, at, filter: 'name n*', archive: archive ?? null, ...options };
+}
+
+function createBudget(kind: Kind, gap: ArchiveGap | null = null) {
+  const gaps: ArchiveGap[] = [];
+  const onGap = (each: ArchiveGap) => Promise.resolve(void gaps.push(each));
+  const archiveBudget = new ArchiveBudget({ linesPerZnode: kind === 'move' ? 2 : 1, gap, onGap });
+  return { gaps, deps: { before: null, archiveBudget } };
+}
+
+function undo(kind: Kind, ensemble: FakeTransferEnsemble, file: MemoryExportFile, policy: ConflictPolicy = 'unchanged') {
+  const input = { name: file.name, chunks: () => file.chunks(), edited: true };
+  const from = createExportFileSubtreeRef(input, kind === 'move' ? 'source' : '');
+  const to = createLiveEnsembleSubtreeRef(ensemble.source(), '/t');
+  return runTransferJob({ kind: 'write', from, to, only: null, policy, removeExtra: false, isUndo: true });
+}
+
+class FailingFile extends MemoryExportFile {
+  writesLeft = 0;
+
+  override write(lines: Uint8Array): Promise<void> {
+    return this.writesLeft-- > 0 ? super.write(lines) : Promise.reject(new UsageError('FileFailed', 'disk full'));
+  }
+}
+
+describe.each(KINDS)('the best-effort archive of %s', (kind) => {
+  test.each([
+    [16, []],
+    [17, ['limit']],
+  ])('holds the first 16 MB of %i MB, and the job deletes everything', async (count, expected) => {
+    const ensemble = createTree(numbered(count), new Uint8Array(1_000_000).fill(97));
+    const { gaps, deps } = createBudget(kind);
+    const file = new MemoryExportFile();
+    const { end } = await runTransferJob(createSpec(kind, ensemble, file), {}, deps);
+    expect([end.state, gaps, ensemble.dump('/t').size]).toEqual(['done', expected, kind === 'deleteMatches' ? 1 : 0]);
+    expect([file.finished, Math.floor(file.bytes.length / 1_000_000)]).toEqual([true, 16]);
+  });
+
+  test.each([0, 1])('lets the job finish if the archive fails after %i writes', async (writesLeft) => {
+    const ensemble = createTree(numbered(600));
+    const { gaps, deps } = createBudget(kind);
+    const file = Object.assign(new FailingFile(), { writesLeft });
+    const { end } = await runTransferJob(createSpec(kind, ensemble, file), {}, deps);
+    expect([end.state, gaps, ensemble.dump('/t').size]).toEqual(['done', ['failed'], kind === 'deleteMatches' ? 1 : 0]);
+  });
+
+  test.each([true, false])('lets a job resume, whether its archive is lost or not (%s)', async (isLost) => {
+    const ensemble = createTree(numbered(3_000));
+    const before = ensemble.dump('/t');
+    const log = new MemoryAppendLog();
+    const file = new MemoryExportFile();
+    const write = file.write.bind(file);
+    const { job } = startTransferJob(createSpec(kind, ensemble, file), {}, { ...createBudget(kind).deps, log });
+    file.write = (lines) => write(lines).then(() => void (file.bytes.length > 100_000 && job.cancel()));
+    expect((await job.run()).state).toBe('cancelled');
+    const resumed = new MemoryExportFile(isLost ? undefined : file.bytes);
+    const { gaps, deps } = createBudget(kind);
+    const { end } = await runTransferJob(createSpec(kind, ensemble, resumed), {}, { ...deps, log });
+    expect([end.state, gaps, ensemble.dump('/t').size < 2]).toEqual(['done', isLost ? ['failed'] : [], true]);
+    if (!isLost) await undo(kind, ensemble, resumed);
+    expect(ensemble.dump('/t').size === before.size).toBe(!isLost);
+  });
+
+  test.each([true, false])('treats unreadable znodes as a job without an archive does (acl: %s)', async (acl) => {
+    const outcomes = [];
+    for (const archive of [undefined, new MemoryExportFile()]) {
+      const ensemble = createTree(['n1']);
+      ensemble.put('/t/n2', 'secret', withPerms(16));
+      ensemble.put('/t/n3', 'secret', withPerms(2));
+      const deps = archive === undefined ? { before: null } : createBudget(kind).deps;
+      const spec = { ...createSpec(kind, ensemble, archive), isUndoable: archive !== undefined };
+      const { end } = await runTransferJob(spec, { acl }, deps);
+      outcomes.push([end.state, end.progress.counts, end.progress.leftOut, [...ensemble.nodes.keys()]]);
+    }
+    expect(outcomes[1]).toEqual(outcomes[0]);
+  });
+});
+
+test.each([
+  [9_999, []],
+  [10_000, ['limit']],
+])('a deletion with %i children restores the first 10,000 znodes', async (count, expected) => {
+  const ensemble = createTree(numbered(count));
+  const { gaps, deps } = createBudget('delete');
+  const file = new MemoryExportFile();
+  await runTransferJob(createSpec('delete', ensemble, file), {}, deps);
+  expect([gaps, ensemble.dump('/t').size]).toEqual([expected, 0]);
+  await undo('delete', ensemble, file);
+  expect(ensemble.dump('/t').size).toBe(10_000);
+});
+
+test('a deletion reads no values once its archive has ended, nor one that could not fit', async () => {
+  for (const [gap, bytes] of [['limit', 10] as const, [null, 16_000_001] as const]) {
+    const ensemble = createTree(['n1'], new Uint8Array(bytes));
+    const spec = createSpec('delete', ensemble, new MemoryExportFile());
+    const { end } = await runTransferJob(spec, {}, createBudget('delete', gap).deps);
+    expect([end.progress.counts.remove, end.progress.bytes]).toEqual([2, 0]);
+  }
+});
+
+test('the undo of a deletion does not invent an unreadable znode, and the archive continues after it', async () => {
+  const ensemble = createTree(['z']);
+  ensemble.put('/t/a', 'secret', withPerms(16));
+  const { gaps, deps } = createBudget('delete');
+  const file = new MemoryExportFile();
+  await runTransferJob(createSpec('delete', ensemble, file), {}, deps);
+  await undo('delete', ensemble, file);
+  expect([gaps, [...ensemble.dump('/t').keys()]]).toEqual([['unreadable'], ['', 'z']]);
+});
+
+describe.each(['this release', '1.0.0-rc.6'])('the undo of a filtered deletion by %s', (release) => {
+  async function deleteMatches() {
+    const ensemble = createTree(['emptied', 'emptied/n1', 'p', 'p/keep', 'p/n2', 'n3', 'n3/n4']);
+    const before = ensemble.dump('/t');
+    const file = new MemoryExportFile();
+    await runTransferJob(createSpec('deleteMatches', ensemble, file));
+    if (release === '1.0.0-rc.6')
+      file.bytes = Buffer.from(Buffer.from(file.bytes).toString().replaceAll(',"ancestor":true', ''));
+    return { ensemble, before, file, client: await ensemble.source().open() };
+  }
+
+  test.each([
+    ['unchanged', { create: 3, change: 0, same: 0, leave: 1 }],
+    ['overwrite', { create: 3, change: 1, same: 0, leave: 0 }],
+  ] as const)('with the policy %s counts and writes only the deleted znodes', async (policy, counts) => {
+    const { ensemble, file, client } = await deleteMatches();
+    for (const path of ['/t', '/t/emptied']) await client.setData(path, Buffer.from('later'), -1);
+    for (const path of ['/t/p/keep', '/t/p']) await client.delete(path, -1);
+    for (const path of ['/t/p', '/t/n3']) ensemble.put(path, 'later', OPEN_ACL);
+    const later = ensemble.dump('/t');
+    expect((await undo('deleteMatches', ensemble, file, policy)).end.progress.counts).toMatchObject(counts);
+    const changed = [...later].filter(([path, text]) => ensemble.dump('/t').get(path) !== text).map(([path]) => path);
+    expect(changed).toEqual(policy === 'overwrite' ? ['n3'] : []);
+  });
+
+  test('recreates a missing ancestor with its data', async () => {
+    const { ensemble, before, file, client } = await deleteMatches();
+    await client.delete('/t/emptied', -1);
+    await undo('deleteMatches', ensemble, file);
+    expect(ensemble.dump('/t')).toEqual(before);
+  });
+
+  if (release === 'this release') test('keeps an emptied ancestor that another client has recreated', async () => {
+    const { ensemble, file, client } = await deleteMatches();
+    await client.delete('/t/emptied', -1);
+    ensemble.put('/t/emptied', 'later');
+    const { end } = await undo('deleteMatches', ensemble, file, 'overwrite');
+    expect(end.progress.counts).toMatchObject({ create: 4, change: 0 });
+  });
+});
