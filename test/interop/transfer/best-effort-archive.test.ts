@@ -75,16 +75,16 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command with a best-effort a
   });
 
   test.skipIf(process.platform === 'win32')('a write error keeps what was saved, and the exit code', async () => {
-    const values = Object.keys(numbered(8, '')).map((name) => [name, randomBytes(400_000).toString('base64')]);
+    const values = Object.keys(numbered(12, '')).map((name) => [name, randomBytes(400_000).toString('base64')]);
     await createChildren(Object.fromEntries(values) as Record<string, string>);
-    const limited = ['-c', 'ulimit -f 2048; exec "$@"', 'bash', process.execPath, CLI, ...COMMANDS.recursive()];
+    const limited = ['-c', 'ulimit -f 3072; exec "$@"', 'bash', process.execPath, CLI, ...COMMANDS.recursive()];
     const result = await spawnProcess('bash', limited, { ZOOSCOPE_HOME: world.home }).ended;
     expect(result).toMatchObject({ code: 0, err: expect.stringContaining('cannot be undone in full') });
     expect(await readValues()).toEqual({});
     expect((await run(['undo', (await listChanges())[0]?.id ?? ''])).code).toBe(1);
     const restored = await readValues();
     expect(values).toEqual(expect.arrayContaining([['n0', restored['a/n0']]]));
-    expect(Object.keys(restored).length).toBeLessThan(9);
+    expect(Object.keys(restored).length).toBeLessThan(13);
   });
 
   test('a deletion without matches, or with a missing path, leaves nothing to undo', async () => {

@@ -109,6 +109,8 @@ export class DeletionArchive {
     if (!this.#isWritable) return;
     await write().catch(async (error: unknown) => {
       if (!(error instanceof UsageError)) throw error;
+      // A half-written batch would make a compressed file unreadable, and takes room that the job's log may need.
+      await this.#output.begin(this.fileBytes).catch(() => undefined);
       await this.#output.close();
       await budget.addGap('failed');
     });

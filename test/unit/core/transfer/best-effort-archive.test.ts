@@ -82,7 +82,7 @@ describe.each(KINDS)('the best-effort archive of %s', (kind) => {
   });
 
   test.each([true, false])('lets a job resume, whether its archive is lost or not (%s)', async (isLost) => {
-    const ensemble = createTree(numbered(3_000));
+    const ensemble = createTree(numbered(2_100));
     const before = ensemble.dump('/t');
     const log = new MemoryAppendLog();
     const file = new MemoryExportFile();
@@ -127,11 +127,12 @@ test.each([
 });
 
 test('a deletion reads no values once its archive has ended, nor one that could not fit', async () => {
-  for (const [gap, bytes] of [['limit', 10] as const, [null, 16_000_001] as const]) {
-    const ensemble = createTree(['n1'], new Uint8Array(bytes));
+  for (const [gap, bytes, reads] of [[null, 10, 1], ['limit', 10, 0], [null, 16_000_001, 0]] as const) {
+    const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+    ensemble.put('/t', new Uint8Array(bytes));
     const spec = createSpec('delete', ensemble, new MemoryExportFile());
     const { end } = await runTransferJob(spec, {}, createBudget('delete', gap).deps);
-    expect([end.progress.counts.remove, end.progress.bytes]).toEqual([2, 0]);
+    expect([end.progress.counts.remove, ensemble.requests.get('getData') ?? 0]).toEqual([1, reads]);
   }
 });
 

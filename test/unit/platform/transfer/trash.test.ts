@@ -63,6 +63,11 @@ test('an archive without deletions never displaces an older and larger one with 
   ]);
 });
 
+test.each(['.jsonl.gz', '.writes.jsonl.gz'])('a best-effort archive never displaces an older %s', async (suffix) => {
+  const entries = [addEntry(48, 900, suffix), addEntry(2, 200, '.best-effort.jsonl.gz')];
+  expect(await saveAndCheck(...entries, addEntry(3, 20, '.best-effort.jsonl.gz'))).toEqual([true, false, true]);
+});
+
 test('a saved file does not change with the original, or with its other hard link', async () => {
   writeFiles({ a: 'a', b: 'b' });
   linkSync(join(folder, 'b'), join(folder, 'link'));
