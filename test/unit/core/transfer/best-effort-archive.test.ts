@@ -45,7 +45,12 @@ function createBudget(kind: Kind, gap: ArchiveGap | null = null) {
   return { gaps, deps: { before: null, archiveBudget } };
 }
 
-function undo(kind: Kind, ensemble: FakeTransferEnsemble, file: MemoryExportFile, policy: ConflictPolicy = 'unchanged') {
+function undo(
+  kind: Kind,
+  ensemble: FakeTransferEnsemble,
+  file: MemoryExportFile,
+  policy: ConflictPolicy = 'unchanged',
+) {
   const input = { name: file.name, chunks: () => file.chunks(), edited: true };
   const from = createExportFileSubtreeRef(input, kind === 'move' ? 'source' : '');
   const to = createLiveEnsembleSubtreeRef(ensemble.source(), '/t');
@@ -127,7 +132,11 @@ test.each([
 });
 
 test('a deletion reads no values once its archive has ended, nor one that could not fit', async () => {
-  for (const [gap, bytes, reads] of [[null, 10, 1], ['limit', 10, 0], [null, 16_000_001, 0]] as const) {
+  for (const [gap, bytes, reads] of [
+    [null, 10, 1],
+    ['limit', 10, 0],
+    [null, 16_000_001, 0],
+  ] as const) {
     const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
     ensemble.put('/t', new Uint8Array(bytes));
     const spec = createSpec('delete', ensemble, new MemoryExportFile());
@@ -178,11 +187,12 @@ describe.each(['this release', '1.0.0-rc.6'])('the undo of a filtered deletion b
     expect(ensemble.dump('/t')).toEqual(before);
   });
 
-  if (release === 'this release') test('keeps an emptied ancestor that another client has recreated', async () => {
-    const { ensemble, file, client } = await deleteMatches();
-    await client.delete('/t/emptied', -1);
-    ensemble.put('/t/emptied', 'later');
-    const { end } = await undo('deleteMatches', ensemble, file, 'overwrite');
-    expect(end.progress.counts).toMatchObject({ create: 4, change: 0 });
-  });
+  if (release === 'this release')
+    test('keeps an emptied ancestor that another client has recreated', async () => {
+      const { ensemble, file, client } = await deleteMatches();
+      await client.delete('/t/emptied', -1);
+      ensemble.put('/t/emptied', 'later');
+      const { end } = await undo('deleteMatches', ensemble, file, 'overwrite');
+      expect(end.progress.counts).toMatchObject({ create: 4, change: 0 });
+    });
 });
