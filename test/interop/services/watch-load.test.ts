@@ -23,7 +23,10 @@ function findPeakOutstandingBytes(exchanges: readonly Exchange[]): number {
 
 describeWithPrerequisites(['java', 'zookeeper'], 'watches on a server of 144 MB', () => {
   test('when 50 watched znodes grow from 2 bytes to 900 kB, at most 8 MiB are outstanding', async () => {
-    await using apache = await startApacheStandalone({ jvm: TIGHT_HEAP, config: { forceSync: 'no' } });
+    await using apache = await startApacheStandalone({
+      jvm: TIGHT_HEAP,
+      config: { forceSync: 'no', tickTime: '3000' },
+    });
     const server = apache.server(1);
     const meter = new TrafficMeter();
     const link = new NetworkLink({ roundTripMs: 100, bitsPerSecond: 50e6 });
@@ -33,7 +36,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'watches on a server of 144 MB'
     try {
       const paths = Array.from({ length: 50 }, (_, n) => `/rollout/app-${n}`);
       for (const path of ['/rollout', ...paths]) await writer.create(path, new Uint8Array(2));
-      const connectionId = await app.open(proxy.connectString);
+      const connectionId = await app.open(proxy.connectString, { sessionTimeoutMs: 60_000 });
       await app.call('watches.add', { connectionId, path: '/rollout', kind: 'recursive' });
       await pollUntilValueAvailable(
         'the baseline',
@@ -45,9 +48,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'watches on a server of 144 MB'
       proxy.blackhole('toClient');
       for (const path of paths) await writer.setData(path, new Uint8Array(GROWN_BYTES), -1);
       await proxy.heal();
-      const changes = await pollUntilValueAvailable('the events', async () => {
+      const changes = await pollUntilValueAvailable('the events and their reads', async () => {
         const entries = await app.call('feed.history', { connectionId, afterSeq: 0 });
-        const changed = entries.filter(({ type }) => type === 'NodeDataChanged');
+        // The feed lists an event after a second at most, and completes it when its read has finished.
+        const changed = entries.filter(({ type, afterStat }) => type === 'NodeDataChanged' && afterStat !== undefined);
         return changed.length >= paths.length || !server.running ? changed : null;
       });
 
