@@ -49,7 +49,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'large rea
     await getTreeRow(page, '/large').click();
     await selectNodeTab(page, 'Data');
     await page.getByText('version 0').first().waitFor();
-    await suite.other.run('zk.set("/large", b"other text\\n" * 30000)', {});
+    await suite.other.run('zk.set("/large", b"other text\\n" * 50000)', {});
     const readNow = page.getByRole('button', { name: 'Read now' });
     await readNow.waitFor();
     await captureScreenshotVariants(app, page, 'large-reads-stale');

@@ -122,7 +122,7 @@ describeWithPrerequisites(PREREQUISITES, 'on the tight rig', () => {
 
   test('all the commands together have harmed no server', () => monitor.checkAllServers());
 
-  test('an export whose server is killed completes, and leaves the other two alive', async () => {
+  test('an export whose server is killed waits for it, and leaves the other two alive', async () => {
     const { rig } = monitor;
     using traffic = rig.traffic.record();
     rig.link.configure({ bitsPerSecond: 40e6 });
@@ -131,8 +131,9 @@ describeWithPrerequisites(PREREQUISITES, 'on the tight rig', () => {
     const exported = run(rig, `export ${rig.address},${second.connectString} /blobs -o NEW`);
     await expect.poll(() => traffic.bytesToClient, { timeout: 60_000 }).toBeGreaterThan(3e6);
     await Promise.all([rig.ensemble.server(1).kill(), second.heal()]);
-    (await exported).expectOutput(/: done\n[^]*slower for now/);
-    expect(rig.ensemble.servers.map(({ running }) => running)).toEqual([false, true, true]);
+    await rig.ensemble.server(1).start();
+    (await exported).expectOutput(/: done\n[^]*wait until that server is back/);
+    expect(rig.ensemble.servers.map(({ running }) => running)).toEqual([true, true, true]);
   });
 });
 

@@ -10,6 +10,7 @@ const ONE_REQUEST = {
   unknownNames: 0,
   operations: 1,
   isLarge: false,
+  isHeavy: false,
   isUnsized: false,
 };
 

@@ -85,7 +85,10 @@ function estimateLiveBytes(znodes: Znodes): number {
 async function writeSnapshots(znodes: Znodes, servers: readonly ServerHandle[]): Promise<void> {
   // A leader serves the member list of its snapshot, and not that of its zoo.cfg.
   const members = readFileSync(servers[0]!.configFile, 'utf8').match(/^server\..*/gm) ?? [];
-  const config = [...members.map((line) => `${line}:participant`), 'version=0'].join('\n');
+  const config = [
+    ...members.map((line) => (line.includes(':observer') ? line : `${line}:participant`)),
+    'version=0',
+  ].join('\n');
   znodes.set('/zookeeper/config', { data: Buffer.from(config), children: 0 });
   const zxid = FIRST_ZXID + BigInt(znodes.size);
   const chunks = serializeSnapshotFile({

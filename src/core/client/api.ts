@@ -14,7 +14,7 @@ import type { ReadPurpose } from '../model/read-cost.ts';
 import type { Stat } from '../model/stat.ts';
 import type { AddWatchMode, EventType, KeeperState, WatcherType } from '../model/watch.ts';
 import type { MultiOp, MultiReadOp, MultiResult } from '../wire/operations/multi.ts';
-import type { LargeReadLoss } from './loss-backoff.ts';
+import type { LargeReadLoss } from './large-read-loss.ts';
 import type { ReadAccount, ReadPolicy } from './read-policy.ts';
 import type { ReplySize } from './request-size.ts';
 import type { RequestScheduler } from './request-scheduler.ts';

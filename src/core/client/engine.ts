@@ -31,6 +31,7 @@ import { UnsupportedRequestFilter } from './feature-gate.ts';
 import { FlushScheduler } from './flush-scheduler.ts';
 import {
   createCloseSessionCall,
+  readConfigText,
   readSystemZnode,
   createSetWatchesCalls,
   renewWatches,
@@ -252,7 +253,7 @@ export class ClientEngine {
   #applyEffects(effects: SessionStateMachineActions): void {
     if (effects.drop === true) this.#disconnect();
     if (effects.lose !== undefined && effects.change?.state === 'connecting')
-      this.exchange.reportLargeReads(this.session, this.identifier.capabilities, this.#transport);
+      this.exchange.reportLargeReads(this.session.servers, this.identifier.capabilities, this.#transport);
     if (effects.lose !== undefined) this.#rejectPending(effects.lose);
     if (effects.change !== undefined) this.announcer.publish(effects.change, this.session.server);
     if (effects.connect !== undefined) this.#connect(effects.connect);
@@ -317,7 +318,8 @@ export class ClientEngine {
   /** Sends credentials, then the watches that need them, then requests. Missed events thus arrive before replies. */
   #attach(): void {
     const connection = this.#connection as FramedConnection;
-    this.exchange.attach(connection.server, (bytes) => connection.write(bytes));
+    const send = (bytes: Uint8Array): void => connection.write(bytes);
+    this.exchange.attach(connection.server, send, () => readConfigText(this.exchange));
     for (const entry of this.exchange.auth.entries) this.exchange.sendAuth(entry);
     for (const call of renewWatches(this.#renewal, this.identifier.hasOldPeer)) this.submit(call, undefined);
     if (this.session.phase === 'connectedReadOnly') this.#writableFinder.start(this.session.servers);

@@ -77,14 +77,18 @@ export function sendFourLetterCommand(
 /** Whether a reply to `srvr` comes from a server in read-only mode. */
 export const isReadOnlyReply = (reply: string): boolean => /^Mode: read-only/m.test(reply);
 
-/** `closed` means that something has refused or dropped the connection, and `silent` that nothing was reached. */
-export type ServerLiveness = 'serving' | 'notServing' | 'closed' | 'silent';
+/**
+ * `voting` is a leader or a follower, and `serving` any other server that serves. `closed` means that something has
+ * refused or dropped the connection, and `silent` that nothing was reached.
+ */
+export type ServerLiveness = 'voting' | 'serving' | 'notServing' | 'closed' | 'silent';
 
 /** Asks a server with `srvr`. One that only refuses that command counts as serving. Never rejects. */
 export const probeServer = (transport: Transport, clock: Clock, address: ServerAddress): Promise<ServerLiveness> =>
   sendFourLetterCommand(transport, clock, address, 'srvr').then(
     (reply) => {
       if (reply === '') return 'closed';
+      if (/^Mode: (leader|follower)/m.test(reply)) return 'voting';
       return reply.includes('not currently serving') || isReadOnlyReply(reply) ? 'notServing' : 'serving';
     },
     (error: unknown) => (error instanceof ResponseTimeoutError || isNetworkSilent(String(error)) ? 'silent' : 'closed'),

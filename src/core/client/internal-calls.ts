@@ -1,8 +1,10 @@
 /** Builds the requests that the client sends on its own: watch renewal, reads of system znodes, and closeSession. */
 
 import type { Logger } from '../base/logger.ts';
+import { decodeUtf8 } from '../base/utf8.ts';
 import { isKeeperError } from '../model/errors.ts';
 import { KeeperState } from '../model/watch.ts';
+import { CONFIG_NODE_PATH } from '../model/znode-path.ts';
 import type { SetWatches2Request } from '../wire/operations/watches.ts';
 import { ClientCall, type RequestDefinition, type RequestPromiseCallbacks } from './call.ts';
 import {
@@ -76,6 +78,13 @@ export function readSystemZnode(pipeline: RequestPipeline, path: string): Promis
     pipeline.sendNow(createInternalCall(GET_DATA_REQUEST_DEFINITION, frame, waiter, path));
   });
 }
+
+/** Returns the ensemble's member list, or an empty text if it cannot be read. */
+export const readConfigText = (pipeline: RequestPipeline): Promise<string> =>
+  readSystemZnode(pipeline, CONFIG_NODE_PATH).then(
+    (data) => (data === null ? '' : decodeUtf8(data)),
+    () => '',
+  );
 
 /**
  * Creates the closeSession request.

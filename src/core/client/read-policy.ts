@@ -64,6 +64,17 @@ export class ReadWithheldError extends UsageError {
   }
 }
 
+/** A large read was not sent, because the ensemble cannot spare a server yet. It may be repeated after the wait. */
+export class NoSpareServerError extends ReadWithheldError {
+  /** Returns the current reason, or null once the wait is over. */
+  readonly findReason: () => MessageText | null;
+
+  constructor(bytes: number, message: MessageText, findReason: () => MessageText | null) {
+    super('lostServer', bytes, message);
+    this.findReason = findReason;
+  }
+}
+
 /** The user has cancelled the request for a huge child list while it was announced. */
 export class ListDeclinedError extends ReadWithheldError {
   constructor(path: string, childCount: number) {
@@ -126,6 +137,17 @@ export class ReadPolicy {
     return new ReadWithheldError('lostServer', bytes, message);
   }
 
+  /** Returns the error for a read that could cost another server. Not even a click is exempt. */
+  checkLoss(read: PolicyRead): ReadWithheldError | null {
+    const refusal = read.size.isLarge ? this.backoff.findRefusal(read) : null;
+    if (refusal === null) return null;
+    if (!refusal.mayWait) return new ReadWithheldError('lostServer', read.size.reservedBytes, refusal.reason);
+    return new NoSpareServerError(read.size.reservedBytes, refusal.reason, () => {
+      const current = this.backoff.findRefusal(read);
+      return current?.mayWait === true ? current.reason : null;
+    });
+  }
+
   /** The traffic of all the connection's sessions. */
   listTraffic(): PurposeTraffic[] {
     return Array.from(this.#traffic, ([purpose, totals]) => ({ purpose, ...totals }));
@@ -156,7 +178,8 @@ export class ReadPolicy {
 
   /** Tells the user the size of a huge list, and leaves time to cancel before it is sent. A script does not wait. */
   async sendHugeList<T>(path: string, childCount: number, send: () => Promise<T>, signal?: CancelSignal): Promise<T> {
-    if (this.hugeLists.size === 0 || this.#checkLostList(path, childCount) !== null) return send();
+    const size = { childCount, isLarge: true, isHeavy: true };
+    if (this.hugeLists.size === 0 || this.backoff.findRefusal({ path, size }) !== null) return send();
     const list = { path, count: formatCount(childCount), size: formatByteSize(childCount * TYPICAL_NAME_BYTES) };
     const wait = createCancelSource(signal);
     const notify = (phase: HugeListNotice['phase'], message = clientMessages.hugeListSent(list)): void => {
@@ -195,12 +218,12 @@ export class ReadPolicy {
   admit(read: PolicyRead, proceed: WaitingRead['proceed']): void {
     const { account } = read;
     this.backoff.update();
+    const refusal = this.checkLoss(read);
+    if (refusal !== null) return proceed(refusal);
     if (!isAutomaticPurpose(account.purpose) && this.#requestsPaidAtMs !== null)
       return proceed(this.#checkViewerRead(read, this.#requestsPaidAtMs));
     if (!isAutomaticPurpose(account.purpose))
-      return proceed(
-        account.purpose === 'watch' ? this.#checkSize(read) : this.#checkLostList(read.path, read.size.childCount),
-      );
+      return proceed(account.purpose === 'watch' ? this.#checkSize(read) : null);
     const queue = this.#waiting.get(account.purpose) ?? new FifoQueue();
     this.#waiting.set(account.purpose, queue);
     queue.push({ read, proceed });
@@ -209,6 +232,7 @@ export class ReadPolicy {
 
   /** Ends the reservation of a read that was answered or has failed. */
   release(read: PolicyRead, bytesIn = 0): void {
+    if (bytesIn > 0) this.backoff.recordReply(read);
     if (this.#requestsPaidAtMs !== null && !isAutomaticPurpose(read.account.purpose))
       this.#requestsPaidAtMs += (Math.max(0, bytesIn - read.size.bytes) * MS_PER_MINUTE) / VIEWER_BYTES_PER_MINUTE;
     if (!this.#admitted.delete(read)) return;
@@ -266,18 +290,10 @@ export class ReadPolicy {
     return null;
   }
 
-  /** Not even a click repeats the list during which a server was lost, until the user has allowed large reads again. */
-  #checkLostList(path: string | null, childCount: number): ReadWithheldError | null {
-    const server = path !== null && isWideParent(childCount) ? this.backoff.lostLists.get(path)?.server : undefined;
-    if (server === undefined) return null;
-    const message = clientMessages.lostList({ server, path: path ?? '' });
-    return new ReadWithheldError('lostServer', estimateListBytes(childCount), message);
-  }
-
   #checkSize({ account, path, size: { childCount, reservedBytes, isLarge } }: PolicyRead): ReadWithheldError | null {
     if (childCount > (account.maxChildren ?? WIDE_PARENT_CHILDREN))
       return createWideParentError(path ?? '', childCount);
-    return this.#checkLostList(path, childCount) ?? (isLarge ? this.checkPause(reservedBytes) : null);
+    return isLarge ? this.checkPause(reservedBytes) : null;
   }
 }
 

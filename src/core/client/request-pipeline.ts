@@ -14,8 +14,8 @@ import { clientMessages } from '../messages/client.ts';
 import type { ServerCapabilities } from '../model/capabilities.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import { AuthFailedError, CancelledError, KeeperError, WireError, ZooError } from '../model/errors.ts';
-import { isWideParent } from '../model/read-cost.ts';
 import { EventType, type KeeperState } from '../model/watch.ts';
+import { OpCode } from '../wire/op-code.ts';
 import { JuteReader } from '../wire/jute/jute-reader.ts';
 import { WatcherEvent, ReservedXid } from '../wire/records/headers.ts';
 import type { ReplyInfo, CompletedRequestRecord, WatchedEvent } from './api.ts';
@@ -26,11 +26,9 @@ import { formatServer } from './connect-string.ts';
 import type { EventDispatcher } from './event-dispatcher.ts';
 import { PendingCalls, type PendingCallLimits } from './pending-calls.ts';
 import { probeServer } from './four-letter.ts';
-import type { LargeReadLoss } from './loss-backoff.ts';
+import type { LargeReadLoss } from './large-read-loss.ts';
 import { toRequestRecord } from './request-record.ts';
 import type { SessionScheduler } from './session-scheduler.ts';
-import { isFinalPhase } from './session-phase.ts';
-import type { SessionStateMachine } from './session.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 import { ZkWatchManager } from './zk-watch-manager.ts';
 import { OPERATIONS_BY_CODE } from '../wire/operations.ts';
@@ -68,7 +66,9 @@ export class RequestPipeline {
   #server: ServerAddress | null = null;
   #nowMs = 0;
   #wallMs = 0;
-  #connectedAtMs = 0;
+  /** Whether this connection has sent a large bulk read that the server's response cache can keep. */
+  #hasSentCacheable = false;
+  #stopReporting: (() => void) | null = null;
   /** The highest zxid seen in any reply. */
   lastZxid = 0n;
   largeReadLoss: LargeReadLoss | null = null;
@@ -88,10 +88,14 @@ export class RequestPipeline {
   }
 
   /** Starts sending calls through a newly established connection. */
-  attach(server: ServerAddress, send: (bytes: Uint8Array) => void): void {
+  attach(server: ServerAddress, send: (bytes: Uint8Array) => void, readConfig: () => Promise<string>): void {
     this.#server = server;
     this.#send = send;
-    this.#connectedAtMs = this.#options.clock.wallMs();
+    this.#hasSentCacheable = false;
+    const { clock, scheduler } = this.#options;
+    const session = { server: formatServer(server), sinceMs: clock.wallMs(), readConfig };
+    this.#stopReporting?.();
+    this.#stopReporting = scheduler.readPolicy.backoff.recovery.addSession(session);
   }
 
   /**
@@ -109,7 +113,8 @@ export class RequestPipeline {
     let call = this.pending.peekNext(nowMs);
     for (; call !== null && (call.features.length === 0 || admit(call)); call = this.pending.peekNext(nowMs)) {
       if (call.isWithdrawn?.() === true) this.cancel(call);
-      if (call.settled || this.#rejectForbiddenWrite(call)) continue;
+      if (call.settled || this.#rejectForbidden(call)) continue;
+      if (call.bulk?.isLarge === true && call.kind.code === OpCode.getData) this.#hasSentCacheable = true;
       const frame = this.pending.take(call, nowMs);
       frames.push(frame);
       bytes += frame.length;
@@ -123,11 +128,11 @@ export class RequestPipeline {
     return call;
   }
 
-  /** A write is checked when it is sent, because it may have waited in the queue during a disconnection. */
-  #rejectForbiddenWrite(call: ClientCall): boolean {
-    const { checkWrite } = this.#options;
-    if (checkWrite === undefined || call.kind.name === 'closeSession') return false;
-    const refusal = OPERATIONS_BY_CODE.get(call.kind.code)?.writes === true ? checkWrite() : null;
+  /** Writes and large reads are checked when they are sent, because they may have been queued before a loss. */
+  #rejectForbidden(call: ClientCall): boolean {
+    const { checkWrite, scheduler } = this.#options;
+    const isWrite = call.kind.name !== 'closeSession' && OPERATIONS_BY_CODE.get(call.kind.code)?.writes === true;
+    const refusal = isWrite ? (checkWrite?.() ?? null) : call.read && scheduler.readPolicy.checkLoss(call.read);
     if (refusal !== null) this.rejectQueued(call, refusal);
     return refusal !== null;
   }
@@ -191,13 +196,14 @@ export class RequestPipeline {
   /** Stops sending after a connection loss, until `attach` is called again. */
   detach(): void {
     this.#send = null;
+    this.#stopReporting?.();
     this.#options.scheduler.markDisconnected();
     this.auth.onConnectionLost();
   }
 
   /** Tells the read policy if the connection that was just lost had large reads to answer. */
   reportLargeReads(
-    session: SessionStateMachine,
+    servers: readonly ServerAddress[],
     { product, features }: ServerCapabilities,
     transport: Transport,
   ): void {
@@ -205,21 +211,15 @@ export class RequestPipeline {
     const large = this.pending.list().filter(({ read }) => read?.size.isLarge);
     if (this.#server === null || large.length === 0 || isVerbatim === true) return;
     const lost = this.#server;
-    const addresses = new Map(session.servers.map((address) => [formatServer(address), address]));
-    const wide = large.find(({ xid, read }) => xid !== 0 && isWideParent(read?.size.childCount ?? 0));
-    const hasValues = large.some(({ bulk }) => bulk?.childCount === 0);
-    // A proxy may pass sessions, but no four-letter commands.
-    const hasSession = (name: string): boolean => this.#send !== null && formatServer(this.#server ?? lost) === name;
+    const addresses = new Map(servers.map((address) => [formatServer(address), address]));
     this.largeReadLoss = {
       server: formatServer(lost),
       others: [...addresses.keys()].filter((name) => name !== formatServer(lost)),
       atMs: clock.wallMs(),
-      connectedAtMs: this.#connectedAtMs,
-      wideParent: wide?.path ?? null,
-      mayBeCached: hasValues && product === 'zookeeper' && features.multiRead === 'unknown',
-      probe: async (name) =>
-        hasSession(name) ? 'serving' : probeServer(transport, clock, addresses.get(name) ?? lost),
-      hasSessionEnded: () => isFinalPhase(session.phase),
+      lastReplyAtMs: this.#wallMs,
+      heavyReads: large.flatMap(({ xid, read }) => (xid !== 0 && read?.size.isHeavy === true ? [read] : [])),
+      mayBeCached: this.#hasSentCacheable && product === 'zookeeper' && features.multiRead === 'unknown',
+      probe: (name) => probeServer(transport, clock, addresses.get(name) ?? lost),
     };
     scheduler.readPolicy.backoff.record(this.largeReadLoss);
   }

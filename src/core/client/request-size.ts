@@ -1,6 +1,12 @@
 /** Estimates what a request takes of the scheduler's window and of the read policy's budget. */
 
-import { estimateListBytes, LARGE_REPLY_BYTES, TYPICAL_NAME_BYTES } from '../model/read-cost.ts';
+import {
+  estimateListBytes,
+  HEAVY_LIST_CHILDREN,
+  HEAVY_VALUE_BYTES,
+  LARGE_REPLY_BYTES,
+  TYPICAL_NAME_BYTES,
+} from '../model/read-cost.ts';
 import { OpCode } from '../wire/op-code.ts';
 import type { RequestCost } from './send-window.ts';
 
@@ -32,6 +38,8 @@ export interface RequestSize extends RequestCost {
   readonly childCount: number;
   readonly unknownNames: number;
   readonly isLarge: boolean;
+  /** A heavy request is always large too. */
+  readonly isHeavy: boolean;
   /** Whether `bytes` is only a guess. Only `zooscope/client` sends such bulk reads. */
   readonly isUnsized: boolean;
   readonly operations: number;
@@ -47,13 +55,15 @@ export function estimateRequestSize(
   const knownBytes = Math.ceil(replyBytes ?? 0);
   const unknownNames = replyBytes === undefined || code === OpCode.multiRead ? (childCount ?? 0) : 0;
   const contentBytes = knownBytes + unknownNames * TYPICAL_NAME_BYTES;
+  const isHeavy = (childCount ?? 0) >= HEAVY_LIST_CHILDREN || (operations === 1 && knownBytes >= HEAVY_VALUE_BYTES);
   return {
     requests: Math.ceil(operations / (code === OpCode.multi ? WRITES_PER_REQUEST : READS_PER_REQUEST)),
     bytes: fixedBytes + contentBytes,
     reservedBytes: fixedBytes + knownBytes + estimateListBytes(unknownNames),
     childCount: childCount ?? 0,
     unknownNames,
-    isLarge: contentBytes >= LARGE_REPLY_BYTES,
+    isLarge: isHeavy || contentBytes >= LARGE_REPLY_BYTES,
+    isHeavy,
     isUnsized: replyBytes === undefined && childCount === undefined && UNSIZED_OPCODES.has(code),
     operations,
   };

@@ -17,7 +17,7 @@ import type {
 } from './api.ts';
 import type { ClientCall } from './call.ts';
 import type { ClientEngine } from './engine.ts';
-import type { LargeReadLoss } from './loss-backoff.ts';
+import type { LargeReadLoss } from './large-read-loss.ts';
 import type { ReadAccount, ReadPolicy } from './read-policy.ts';
 import { estimateRequestSize } from './request-size.ts';
 import type { ServerAddress } from './transport.ts';

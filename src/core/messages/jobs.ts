@@ -6,17 +6,8 @@ export const jobMessages = defineMessages('job', {
   notConnected: 'not connected to the ensemble',
   noResponse: 'no server responded',
   unreachable: 'cannot connect to {name} within {seconds} s: {cause}',
-  lostServerSilent:
-    'the connection to {server} was lost during large reads, and that server has not answered since. They were not repeated, because the next server could run out of memory too. Check the log and the heap of that server before you continue',
   lostAgain:
     'the connection to {server} was lost repeatedly during large reads. Check the logs and the heaps of the servers before you continue',
-  lostSecondServer:
-    '{server} went down during large reads, while {other} was still down. Check the logs and the heaps of both before you continue',
-  lostDuringList:
-    'the connection to {server} was lost while it listed {path}. The request was not repeated, because the next server could run out of memory too. Check the heaps of the servers before you continue, or exclude that znode if the job allows it',
-  linkDownDuringList:
-    'the connection to {server} was lost while it listed {path}. No server was reachable, so the network link was probably down',
-  electionDuringList: 'the connection to {server} was lost while it listed {path}, because of a leader election',
   invalidLog: 'cannot resume the job, because its progress file is invalid. Restart the job',
   otherJobLog: 'cannot resume the job, because the progress file belongs to a different job. Restart the job',
   systemPath: 'cannot write to {path}, which is reserved for ZooKeeper',
@@ -119,7 +110,7 @@ export const jobMessages = defineMessages('job', {
   snapshot: 'snapshot',
   running: 'running',
   paused: 'paused',
-  waiting: 'waiting for connection',
+  waiting: 'waiting for the ensemble',
   done: 'completed',
   stopped: 'failed',
   cancelled: 'cancelled',

@@ -11,6 +11,9 @@ const ASSUMED_NAME_BYTES = 256;
 export const TYPICAL_NAME_BYTES = 64;
 /** A reply of this size may have contributed to the loss of a server. */
 export const LARGE_REPLY_BYTES = 128 * 1024;
+/** A request is heavy if it lists this many names, or reads one value of this size. One alone can end a full server. */
+export const HEAVY_LIST_CHILDREN = 2_000;
+export const HEAVY_VALUE_BYTES = 512 * 1024;
 
 /** Automatic reads may take this much at once, as on connecting, and the second amount in any minute. */
 export const AUTOMATIC_BURST_BYTES = 2_000_000;

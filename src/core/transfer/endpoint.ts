@@ -8,7 +8,8 @@ import { jobMessages } from '../messages/jobs.ts';
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { BulkScheduler, ZooKeeper } from '../client/api.ts';
-import type { LargeReadLoss } from '../client/loss-backoff.ts';
+import type { LargeReadLoss } from '../client/large-read-loss.ts';
+import { ReadWithheldError } from '../client/read-policy.ts';
 import { createIdleScheduler } from '../client/session-scheduler.ts';
 import { znodeExists } from '../client/znode-existence.ts';
 import type { SessionIdentities } from '../model/acl-rights.ts';
@@ -24,6 +25,7 @@ import {
 } from '../model/errors.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
 import type { JobController } from './control.ts';
+import { SpareServerWait } from './spare-server-wait.ts';
 
 /** Opens and closes the sessions of a job, and describes the ensemble behind them. */
 export interface JobSessionProvider {
@@ -70,7 +72,9 @@ const MAX_ATTEMPTS = 8;
 
 export interface TransferEnsembleConnectionOptions {
   readonly patienceMs?: number | undefined;
-  /** Called when the endpoint starts or stops waiting for a connection. */
+  /** Whether a heavy read fails instead of waiting until the ensemble can spare a server. */
+  readonly neverWaits?: boolean;
+  /** Called when the endpoint starts or stops waiting for a connection or for a spare server. */
   readonly onWaiting?: ((waiting: boolean) => void) | undefined;
   /** Called before the first request to a server in read-only mode. */
   readonly onReadOnlyServer?: () => void;
@@ -90,9 +94,10 @@ export class TransferEnsembleConnection {
   #client: ZooKeeper | null = null;
   #verified: ZooKeeper | null = null;
   #connecting: Promise<ZooKeeper> | null = null;
-  /** The session's loss that needs no further wait, and the wait for the job's latest loss. */
-  #handledLoss: LargeReadLoss | null = null;
-  #lossWait: { readonly loss: LargeReadLoss; readonly stop: Promise<MessageText | null | undefined> } | null = null;
+  /** A loss that the session had before this work began. */
+  #earlierLoss: LargeReadLoss | null = null;
+  readonly #spareServerWait: SpareServerWait | null;
+  #waiters = 0;
   #capabilities: ServerCapabilities | null = null;
   #identities: Promise<SessionIdentities> | null = null;
   /** Set by `prepare`, so that a server is identified while its session is being verified. */
@@ -115,6 +120,7 @@ export class TransferEnsembleConnection {
     this.#reconnectTimeoutMs = options.patienceMs ?? DEFAULT_RECONNECT_TIMEOUT_MS;
     this.#onWaiting = options.onWaiting ?? (() => undefined);
     this.#onReadOnlyServer = options.onReadOnlyServer;
+    this.#spareServerWait = options.neverWaits === true ? null : new SpareServerWait(clock, signal);
   }
 
   /** The size limit for one request, in bytes. Every server of the ensemble accepts a request of this size. */
@@ -124,7 +130,7 @@ export class TransferEnsembleConnection {
 
   /** The session if it is currently connected, and null otherwise. */
   get ready(): ZooKeeper | null {
-    const client = this.#verified === this.#client && this.#newLoss === null ? this.#client : null;
+    const client = this.#verified === this.#client && this.#findStop() === null ? this.#client : null;
     return client !== null && (client.state === 'connected' || client.state === 'connectedReadOnly')
       ? client.bulk
       : null;
@@ -188,12 +194,18 @@ export class TransferEnsembleConnection {
   /**
    * Sends an idempotent request, and retries it after a transient error. After MAX_ATTEMPTS attempts, the last
    * transient error is thrown. Any other error, whether from the request or from connecting, is thrown immediately.
+   *
+   * @throws UsageError Unreachable if the job must stop to protect the servers. It can then be resumed.
    */
   async read<T>(request: (client: ZooKeeper) => Promise<T>): Promise<T> {
     for (let attempt = 1; ; attempt++) {
       try {
         return await this.sendOnce(request);
       } catch (error) {
+        if (error instanceof ReadWithheldError && error.rule === 'lostServer') {
+          await this.#waitForSpareServer(error);
+          continue;
+        }
         if (!isRetryableError(error) || attempt >= MAX_ATTEMPTS) throw error;
         if (!isConnectionFailure(error) || attempt > 2)
           await cancellableSleep(this.clock, RETRY_DELAY_MS * attempt, this.signal);
@@ -289,16 +301,14 @@ export class TransferEnsembleConnection {
   async #connect(): Promise<ZooKeeper> {
     const firstTimeoutMs = this.#verified === null ? this.source.firstConnectTimeoutMs : undefined;
     const timeoutMs = Math.min(firstTimeoutMs ?? Infinity, this.#reconnectTimeoutMs);
-    let deadlineMs = this.clock.monotonicMs() + timeoutMs;
+    const deadlineMs = this.clock.monotonicMs() + timeoutMs;
     let lastFailure: MessageText = jobMessages.noResponse();
-    this.#onWaiting(true);
+    if (this.#waiters++ === 0) this.#onWaiting(true);
     try {
       for (;;) {
         throwIfCancelled(this.signal);
-        if (this.#newLoss !== null) {
-          if (!(await this.#waitAfterLoss(this.#newLoss))) break;
-          deadlineMs = this.clock.monotonicMs() + timeoutMs;
-        }
+        const stop = this.#findStop();
+        if (stop !== null) throw new UsageError('Unreachable', stop);
         const remainingMs = deadlineMs - this.clock.monotonicMs();
         if (remainingMs <= 0) break;
         try {
@@ -322,7 +332,7 @@ export class TransferEnsembleConnection {
         }
       }
     } finally {
-      this.#onWaiting(false);
+      if (--this.#waiters === 0) this.#onWaiting(false);
     }
     throw new UsageError(
       'Unreachable',
@@ -334,27 +344,18 @@ export class TransferEnsembleConnection {
     );
   }
 
-  get #newLoss(): LargeReadLoss | null {
+  #findStop(): MessageText | null {
     const loss = this.#client?.largeReadLoss ?? null;
-    return loss === this.#handledLoss ? null : loss;
+    if (loss === null || loss === this.#earlierLoss) return null;
+    return this.#client?.readPolicy.backoff.findStop(loss) ?? null;
   }
 
-  /**
-   * Returns false if the link stays down. Each loss is waited for once, so all further requests then fail immediately.
-   *
-   * @throws UsageError Unreachable if the job must stop to protect the servers. It can then be resumed.
-   */
-  async #waitAfterLoss(loss: LargeReadLoss): Promise<boolean> {
-    const { backoff } = (this.#client as ZooKeeper).readPolicy;
-    if (this.#lossWait?.loss !== loss) {
-      const wait = () => backoff.findStop(loss);
-      this.#lossWait = { loss, stop: withTimeout(this.clock, this.#reconnectTimeoutMs, this.signal, wait, undefined) };
-    }
-    const stop = await this.#lossWait.stop;
-    const reason = stop === undefined ? backoff.pause?.reason : stop;
-    if (reason != null) throw new UsageError('Unreachable', reason);
-    if (reason === null) this.#handledLoss = loss;
-    return reason === null;
+  async #waitForSpareServer(error: ReadWithheldError): Promise<void> {
+    if (this.#spareServerWait === null) throw error;
+    // After `close`, another attempt would open a session that nothing closes.
+    const connect = () => (this.#client === null && this.#connecting === null ? Promise.reject(error) : this.client());
+    if (this.#waiters++ === 0) this.#onWaiting(true);
+    await this.#spareServerWait.wait(error, connect).finally(() => --this.#waiters === 0 && this.#onWaiting(false));
   }
 
   async #getOrOpenSession(): Promise<ZooKeeper> {
@@ -368,7 +369,7 @@ export class TransferEnsembleConnection {
     const client = await this.source.open();
     this.#client = client;
     // A console's session may have lost a server before this work began.
-    this.#handledLoss = client.largeReadLoss;
+    this.#earlierLoss = client.largeReadLoss;
     this.scheduler = client.scheduler;
     return client;
   }

@@ -293,7 +293,7 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name }) => TOPOLOGY_NAMES.inc
     if (isSoakTestRun)
       test('loses nothing and repeats nothing when the connection is cut repeatedly', async () => {
         client = await connect();
-        // A job stops after a second connection loss during large reads, so this tree has no large values.
+        // A job stops after six connection losses during large reads, so this tree has no large values.
         await createEdgeCaseTree(client, '/small', 0);
         const expected = await dumpSubtree(client, '/small');
         const port = servers.servers[0]?.clientPort as number;

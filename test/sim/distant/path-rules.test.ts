@@ -2,10 +2,11 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';
-import { FIRST_PAUSE_MS } from '#core/client/loss-backoff.ts';
+import { FIRST_PAUSE_MS } from '#core/client/large-read-loss.ts';
+import { MAX_LOSSES, MAX_WAIT_MS } from '#core/client/loss-backoff.ts';
 import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { Transport } from '#core/client/transport.ts';
-import { WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
+import { HEAVY_VALUE_BYTES, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { parseAlertRules } from '#features/health/core/rules/rules-file.ts';
 import { getFindingForPathAlertRule } from '#features/health/core/rules/violations.ts';
 import { BackgroundHealthChecks } from '#features/health/service/background-checks.ts';
@@ -13,6 +14,7 @@ import { DistantServer, listTreePaths } from './server.ts';
 
 const LARGE_BYTES = 200_000;
 const VALUE_RULE = 'in /large never value contains broken';
+const HEAVY_RULE = 'in /heavy never value contains broken';
 const NAME_RULE = 'in /hosts only name like n*';
 const WIDE_RULE = 'in /app/queue only name like n*';
 let server: DistantServer;
@@ -22,19 +24,20 @@ beforeAll(async () => {
   const queue = listTreePaths('/app/queue', [WIDE_PARENT_CHILDREN + 1]);
   await server.populate(['/large', ...listTreePaths('/hosts', [600]), '/app', ...queue, '/app/z', '/app/z/a.tmp']);
   await server.populate(listTreePaths('/large', [12]).slice(1), LARGE_BYTES);
+  await server.populate(['/heavy', '/heavy/a'], HEAVY_VALUE_BYTES);
 });
 
 type Fault = readonly [kind: 'server' | 'vpn', durationMs: number];
 
 /** Causes the next fault whenever the connection has sent a large read. */
-async function startMonitor(texts: readonly string[], faults: readonly Fault[] = []) {
+async function startMonitor(texts: readonly string[], faults: readonly Fault[] = [], connectString = 'zk:2181') {
   const { clock } = server;
   const remaining = [...faults];
   const downUntilMs = { server: 0, vpn: 0 };
   const transport: Transport = {
     connect(address, events) {
       if (clock.nowMs < downUntilMs.vpn) return { write: () => undefined, close: () => undefined };
-      if (clock.nowMs >= downUntilMs.server) return server.transport.connect(address, events);
+      if (clock.nowMs >= downUntilMs.server || address.host !== 'zk') return server.transport.connect(address, events);
       return { write: () => undefined, close: clock.after(1, () => events.onClose('connection refused')) };
     },
   };
@@ -53,7 +56,8 @@ async function startMonitor(texts: readonly string[], faults: readonly Fault[] =
       sent.isFaultDue = false;
     });
   };
-  const connect = () => server.connect({ scheduler, transport, sessionTimeoutMs: 40_000 });
+  const connect = () =>
+    server.connect({ scheduler, transport, connectString, keepServerOrder: true, sessionTimeoutMs: 40_000 });
   const target = { name: 'zk', client: connect(), serverQueries: { servers: [], clock }, packetBytesMax: 1_048_575 };
   const checks = new BackgroundHealthChecks(() => target as never, silentLogger);
   const { rules } = parseAlertRules(texts.join('\n'));
@@ -83,19 +87,28 @@ test('a rule on large values and one on 600 names are evaluated after VPN drops'
   expect(remaining).toEqual([]);
 });
 
-test('after its server has gone down twice, a rule says why it waits, and is evaluated again by itself', async () => {
+test('after too many losses, a rule says why it waits, and is evaluated again by itself', async () => {
   const restart: Fault = ['server', 3_000];
-  const { run, skip } = await startMonitor([VALUE_RULE, NAME_RULE], [restart, restart]);
-  expect(await run(40)).toEqual([expect.stringMatching(/^unchecked.*paused for 10 minutes/), 'passes']);
+  const { run, skip } = await startMonitor([VALUE_RULE, NAME_RULE], Array<Fault>(MAX_LOSSES).fill(restart));
+  expect(await run(60)).toEqual([expect.stringMatching(/^unchecked.*paused for 10 minutes/), 'passes']);
   await skip(FIRST_PAUSE_MS);
   expect(await run(25)).toEqual(['passes', 'passes']);
+});
+
+test('a rule that waits for a spare server holds no other back, and raises its alert after ten minutes', async () => {
+  const { run, skip, sent } = await startMonitor([HEAVY_RULE, NAME_RULE], [['server', Infinity]], 'zk:2181,b:2181');
+  expect(await run(30)).toEqual(['not evaluated', 'passes']);
+  const sentBefore = sent.large;
+  await skip(MAX_WAIT_MS);
+  expect(await run(25)).toEqual([expect.stringMatching(/^unchecked.*cannot spare.*Resume large reads/), 'passes']);
+  expect(sent.large).toBe(sentBefore);
 });
 
 test('a rule never repeats a wide list during which its server went down', async () => {
   const { run, skip, sent } = await startMonitor([WIDE_RULE], [['server', 3_000]]);
   await run(20);
   await skip(FIRST_PAUSE_MS);
-  expect(await run(25)).toEqual([expect.stringMatching(/^unchecked.*was lost during the last attempt/)]);
+  expect(await run(25)).toEqual([expect.stringMatching(/^unchecked.*was not listed again/)]);
   expect(sent.large).toBe(1);
 });
 

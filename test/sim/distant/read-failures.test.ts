@@ -2,11 +2,12 @@
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
+import { ONE_ADDRESS_WAIT_MS } from '#core/client/loss-backoff.ts';
 import { GENTLE_PAUSE_MS, RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { Transport } from '#core/client/transport.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
-import { LARGE_REPLY_BYTES, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
+import { HEAVY_VALUE_BYTES, LARGE_REPLY_BYTES, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { scanForDeletion } from '#app/znodes/service/delete-scan.ts';
 import { DistantServer } from './server.ts';
@@ -84,11 +85,11 @@ test('a server that does not answer srvr is back once it serves the session agai
     },
   };
   const client = await connect({ transport });
-  await loseConnectionDuring(readLarge(client));
-  const probe = () => server.run(Promise.resolve(client.largeReadLoss?.probe('zk:2181')));
-  expect(await probe()).toBe('closed');
-  await server.run(client.ready());
-  expect(await probe()).toBe('serving');
+  const readHeavy = () => client.bulk.getData('/large', { replyBytes: HEAVY_VALUE_BYTES });
+  await loseConnectionDuring(readHeavy());
+  await expect(server.run(readHeavy())).rejects.toMatchObject({ rule: 'lostServer' });
+  await server.run(server.sleep(ONE_ADDRESS_WAIT_MS + 3_000));
+  expect(client.readPolicy.backoff.wait).toBeNull();
 });
 
 test('a deletion scan fails on a throttled read, instead of planning to delete the znode unrecorded', async () => {

@@ -10,7 +10,8 @@ import { NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import { subscribeToChildList } from '#app/tree/view/stores/child-list.ts';
 import { usePathCompletionStore } from '#app/tree/view/stores/path-completion.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import { FIRST_PAUSE_MS, MAX_UNEXPLAINED_LOSSES } from '#core/client/loss-backoff.ts';
+import { FIRST_PAUSE_MS } from '#core/client/large-read-loss.ts';
+import { MAX_LOSSES, ONE_ADDRESS_WAIT_MS } from '#core/client/loss-backoff.ts';
 import { createReadAccount, ReadPolicy } from '#core/client/read-policy.ts';
 import { AUTOMATIC_BURST_BYTES, AUTOMATIC_BYTES_PER_MINUTE, WIDE_PARENT_CHILDREN } from '#core/model/read-cost.ts';
 import { mount } from '../../unit/app/shared/view/connected-stores.ts';
@@ -142,27 +143,39 @@ test('a wide parent is listed once for each request, despite a higher setting, R
 });
 
 describe('a large value', () => {
-  async function startWithLargeValue(): Promise<SubscriptionWorld> {
+  async function startWithLargeValue(bytes = 900_000): Promise<SubscriptionWorld> {
     const world = await SubscriptionWorld.start(['/a']);
-    await world.set('/a', 'x'.repeat(900_000));
+    await world.set('/a', 'x'.repeat(bytes));
     await world.openTree(['/']);
     return world;
   }
 
   test('is read again without a notice after its click lost the connection', async () => {
-    const world = await startWithLargeValue();
+    const world = await startWithLargeValue(400_000);
     await loseConnection(world, 1, () => world.openEditor('/a'));
     const editor = world.openEditor('/a');
     await world.advance(500);
     expect([editor.data.status.value, getState(world)?.largeReadLoss]).toEqual(['live', undefined]);
   });
 
-  test('is not read by itself during a pause, and catches up when that ends', async () => {
+  test('that is heavy waits after its loss, says why, and catches up by itself', async () => {
     const world = await startWithLargeValue();
     const editor = world.openEditor('/a');
     await world.advance(500);
-    for (let n = 0; n <= MAX_UNEXPLAINED_LOSSES; n++) await loseConnection(world, 1, () => editor.data.refresh());
+    await loseConnection(world, 1, () => editor.data.refresh());
     await world.set('/a', 'y'.repeat(900_000));
+    expect(await countBytes(world, () => world.advance(ONE_ADDRESS_WAIT_MS / 2))).toBeLessThan(50_000);
+    expect(getState(world)?.largeReadLoss?.reason.text).toContain('wait for at least a minute');
+    await world.advance(ONE_ADDRESS_WAIT_MS);
+    expect([editor.data.status.value, getState(world)?.largeReadLoss]).toEqual(['live', undefined]);
+  });
+
+  test('is not read by itself during a pause, and catches up when that ends', async () => {
+    const world = await startWithLargeValue(400_000);
+    const editor = world.openEditor('/a');
+    await world.advance(500);
+    for (let n = 0; n < MAX_LOSSES; n++) await loseConnection(world, 1, () => editor.data.refresh());
+    await world.set('/a', 'y'.repeat(400_000));
     expect(await countBytes(world, () => world.advance(60_000))).toBeLessThan(50_000);
     expect(editor.data.failure.value?.code).toBe('ReadWithheld');
     await world.advance(FIRST_PAUSE_MS);

@@ -165,6 +165,7 @@ function createScheduler(terminal: Terminal | undefined): RequestScheduler {
   readPolicy.backoff.changes.on((change) => {
     if (change === 'slowed')
       print(`the connection to ${readPolicy.backoff.loss?.server} was lost, so large reads are slower for now`);
+    if (change === 'waiting') print(readPolicy.backoff.wait?.reason.text ?? '');
   });
   return scheduler;
 }

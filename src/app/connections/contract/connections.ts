@@ -209,8 +209,8 @@ export const ConnectionState = v.object({
       }),
     ),
   ),
-  /** Set while large automatic reads are paused, because the connection to this server was lost during a large read. */
-  largeReadLoss: v.optional(v.object({ server: v.string(), atMs: v.number() })),
+  /** Set while some large reads are withheld, because the connection to this server was lost during a large read. */
+  largeReadLoss: v.optional(v.object({ server: v.string(), atMs: v.number(), reason: KeyedMessageSchema })),
   /** The huge child lists that jobs are about to request, or are waiting for. */
   hugeLists: v.optional(v.array(v.object({ message: KeyedMessageSchema, canCancel: v.boolean() }))),
 });
@@ -363,7 +363,7 @@ export const connectionCommands = {
     v.object({ ...ConnectionRefSchema.entries, allowed: v.boolean() }),
     ConnectionState,
   ),
-  /** Ends the pause that `largeReadLoss` reports. */
+  /** Ends the waits and pauses that `largeReadLoss` reports. */
   'connections.resumeLargeReads': defineCommand('read', ConnectionRefSchema, v.null()),
   'connections.declineHugeLists': defineCommand('read', ConnectionRefSchema, v.null()),
   /** Reports what would be lost if the session were closed. */

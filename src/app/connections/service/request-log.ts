@@ -61,8 +61,7 @@ export class RequestLog {
   }
 
   get state(): Pick<ConnectionState, 'lacksLogin' | 'totals' | 'traffic' | 'largeReadLoss' | 'hugeLists'> {
-    const { pause, lostLists } = this.#readPolicy.backoff;
-    const loss = pause?.loss ?? [...lostLists.values()].at(-1) ?? null;
+    const { loss, reason } = this.#readPolicy.backoff.restriction ?? {};
     const hugeLists = this.#readPolicy
       .listHugeLists()
       .map(({ message, phase }) => ({ message, canCancel: phase === 'announced' }));
@@ -70,7 +69,7 @@ export class RequestLog {
       ...this.loginState,
       totals: this.#totals,
       traffic: this.#readPolicy.listTraffic(),
-      ...(loss === null ? {} : { largeReadLoss: { server: loss.server, atMs: loss.atMs } }),
+      ...(loss && reason && { largeReadLoss: { server: loss.server, atMs: loss.atMs, reason } }),
       ...(hugeLists.length > 0 && { hugeLists }),
     };
   }

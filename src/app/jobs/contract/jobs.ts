@@ -203,7 +203,7 @@ export const TransferZnodeResult = v.object({
 export type TransferZnodeResult = v.InferOutput<typeof TransferZnodeResult>;
 
 /**
- * A job's state. `waiting`: the job is retrying an unreachable ensemble. `interrupted`: the app found the job
+ * A job's state. `waiting`: the job waits for a connection or for a spare server. `interrupted`: the app found the job
  * unfinished at startup.
  */
 export const TransferJobStatus = v.picklist([

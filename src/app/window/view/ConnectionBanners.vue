@@ -39,7 +39,8 @@ if (!isViewer()) useUnresolvedHostsToast(() => connection.connectionId);
   <LargeReadsPausedBanner
     v-if="connection.largeReadLoss"
     :connection-id="connection.connectionId"
-    v-bind="connection.largeReadLoss"
+    :at-ms="connection.largeReadLoss.atMs"
+    :reason="connection.largeReadLoss.reason"
   />
   <ProductionAliasBanner
     v-if="connection.productionAlias && !connection.readOnly"

@@ -50,6 +50,8 @@ export class BackgroundHealthChecks {
   readonly #logger: Logger;
   readonly #probe: WatchDeliveryProbe;
   readonly #dueMs = new Map<keyof typeof CHECK_INTERVAL_MS, number>();
+  /** The rules that need a read for which the ensemble cannot spare a server yet. */
+  readonly #waitingRules = new Set<string>();
   /** The monotonic time at which the bytes of the path rules so far are paid for. */
   #bytesPaidAtMs = -Infinity;
   /** The monotonic time since which a server has been serving, while the connection has had no session. */
@@ -157,9 +159,19 @@ export class BackgroundHealthChecks {
     for (const rule of paths) {
       if (clock.monotonicMs() < (this.paths.get(rule.text)?.dueMs ?? -Infinity)) continue;
       const { client } = this.#target();
+      const { backoff } = client.readPolicy;
+      if (!backoff.isWaitRecent) this.#waitingRules.clear();
+      if (this.#waitingRules.has(rule.text)) continue;
       const earlierLoss = client.largeReadLoss;
       const result = await checkPathAlertRule(this.#target(), rule, probe, signal);
-      // After a loss, the next check either succeeds, or says for how long large reads are paused.
+      // Most waits for a spare server end by themselves, so the rule's alert first stays as it is.
+      if (result?.isWaiting === true && backoff.isWaitRecent) {
+        this.#waitingRules.add(rule.text);
+        const previous = this.paths.get(rule.text);
+        if (previous !== undefined) this.paths.set(rule.text, { ...previous, stale: true });
+        continue;
+      }
+      // After a loss, the next check either succeeds, or says why large reads are withheld.
       if (result === null || (result.unchecked !== null && client.largeReadLoss !== earlierLoss)) continue;
       const nowMs = clock.monotonicMs();
       this.#bytesPaidAtMs = Math.max(this.#bytesPaidAtMs, nowMs) + result.bytes * PATH_RULE_MS_PER_BYTE;

@@ -10,7 +10,7 @@ import { createEmptyScanCounts } from '#app/sources/contract/scan.ts';
 import { listFilterConditions, type NodeFilter } from '#core/filter/filter.ts';
 import { toFilterCandidate } from '#core/filter/candidate.ts';
 import { evaluateFilter } from '#core/filter/matcher.ts';
-import { createReadAccount } from '#core/client/read-policy.ts';
+import { createReadAccount, NoSpareServerError } from '#core/client/read-policy.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { clientMessages } from '#core/messages/client.ts';
 import { formatCount } from '#core/base/units.ts';
@@ -34,7 +34,12 @@ const MAX_REPORTED_PATHS = 10;
 const RECONNECT_TIMEOUT_MS = 5_000;
 
 /** The result of a path rule, with the number of znodes and bytes that were read to check it. */
-export type PathRuleCheckResult = PathRuleResult & { readonly nodes: number; readonly bytes: number };
+export type PathRuleCheckResult = PathRuleResult & {
+  readonly nodes: number;
+  readonly bytes: number;
+  /** Set if the check needs a read that waits until the ensemble can spare a server. */
+  readonly isWaiting?: true;
+};
 
 /**
  * Checks an alert rule about the znodes below a path.
@@ -64,7 +69,11 @@ export async function checkPathAlertRule(
   } catch (error) {
     if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
     if (!isClientConnected(target.client) || isKeeperError(error, 'NoNode')) return null;
-    result.unchecked = getErrorText(error);
+    return {
+      ...result,
+      unchecked: getErrorText(error),
+      ...(error instanceof NoSpareServerError && { isWaiting: true }),
+    };
   }
   return result;
 }
@@ -104,6 +113,7 @@ async function scanForRule(
   };
   const endpoint = new TransferEnsembleConnection(source, serverQueries.clock, control.signal, {
     patienceMs: RECONNECT_TIMEOUT_MS,
+    neverWaits: true,
   });
   try {
     const filterContext = {

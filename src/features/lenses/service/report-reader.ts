@@ -91,7 +91,7 @@ export class ReportReader {
     const { readPolicy } = connection.client;
     const { pacer, cost } = this.#getState(connection, lens + root);
     const checkPause = () => {
-      const { pause } = readPolicy.backoff;
+      const pause = readPolicy.backoff.pause ?? readPolicy.backoff.wait;
       return cost.wasPaused && pause !== null ? withhold(cost, PAUSED_RETRY_MS, pause.loss.server) : null;
     };
     const run = async (plan: ReadPlan): Promise<LensReadOutcome> => {

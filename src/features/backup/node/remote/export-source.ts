@@ -3,7 +3,6 @@
 import { getErrorText, type MessageText } from '#core/base/keyed-message.ts';
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
-import { ReadWithheldError } from '#core/client/read-policy.ts';
 import { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { CancelledError, ConnectionLostError, UsageError } from '#core/model/errors.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
@@ -40,6 +39,9 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
   let isFirst = true;
   const scheduler = new RequestScheduler(nodeJsClock);
   const { readPolicy } = scheduler;
+  readPolicy.backoff.changes.on((change) => {
+    if (change === 'waiting' && readPolicy.backoff.wait !== null) settings.onWarning(readPolicy.backoff.wait.reason);
+  });
   return {
     kind: 'export',
     label: settings.connect,
@@ -58,9 +60,6 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
       };
       try {
         await target.addExport('jsonl', (write) => runExport(settings, scheduler, verify, write, signal));
-      } catch (error) {
-        if (error instanceof ReadWithheldError) readPolicy.backoff.repeatPause(getErrorText(error));
-        throw error;
       } finally {
         keepRoute();
       }

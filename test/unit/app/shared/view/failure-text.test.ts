@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { createFailure, toFailure } from '#app/shared/service/failure.ts';
 import { describeFailure } from '#app/shared/view/components/base/failure-text.ts';
+import { clientMessages } from '#core/messages/client.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -25,10 +26,11 @@ test("an error states its problem once, without Zooscope's own code", () => {
 });
 
 test('a job that stops after a lost server does not call the ensemble unreachable', () => {
-  const params = { server: 'zk1:2181', path: '/locks' };
-  for (const describe of [jobMessages.lostServerSilent, jobMessages.lostAgain, jobMessages.lostDuringList])
+  const params = { server: 'zk1:2181', path: '/locks', minutes: 10 };
+  const { noSpareServer, heldList, heldValue } = clientMessages;
+  for (const describe of [jobMessages.lostAgain, noSpareServer, heldList, heldValue])
     expect(describeFailure(createFailure('usage', 'Unreachable', describe(params)))).toEqual([
       'Stopped to protect the servers',
-      expect.stringMatching(/^The connection to zk1:2181 was lost/),
+      expect.stringContaining('heap'),
     ]);
 });

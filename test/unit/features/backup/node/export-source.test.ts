@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { LargeReadLoss } from '#core/client/loss-backoff.ts';
-import { ReadWithheldError, type ReadPolicy } from '#core/client/read-policy.ts';
+import type { LargeReadLoss } from '#core/client/large-read-loss.ts';
+import { MAX_LOSSES } from '#core/client/loss-backoff.ts';
+import type { ReadPolicy } from '#core/client/read-policy.ts';
 import type { RequestScheduler } from '#core/client/request-scheduler.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
@@ -22,7 +23,7 @@ const TARGET: CaptureTarget = {
 };
 
 /** Returns a function that runs one export after a wait, and says how it was read and how it ended. */
-function startBackup() {
+function startBackup(onWarning = vi.fn()) {
   vi.useFakeTimers();
   let policy: ReadPolicy;
   const source = createExportSource({
@@ -33,30 +34,23 @@ function startBackup() {
       return {};
     }),
     closeRoute: vi.fn(),
-    onWarning: vi.fn(),
+    onWarning,
     timeoutMs: 1_000,
     intervalMs: 60_000,
   });
-  return async (minutes: number, event?: 'loss' | 'lossDuringList' | 'needsList'): Promise<string> => {
+  return async (minutes: number, losses = 0, heavyReads: LargeReadLoss['heavyReads'] = []): Promise<string> => {
     await vi.advanceTimersByTimeAsync(minutes * 60_000);
     let manner = 'withheld';
     runJob.mockImplementation(async () => {
       manner = policy.backoff.loss === null ? 'normal' : 'gentle';
-      let failure: UsageError | null = event === 'needsList' ? new ReadWithheldError('lostServer', 0, 'list') : null;
-      if (event === 'loss' || event === 'lossDuringList') {
-        const loss: LargeReadLoss = {
-          server: 'zk',
-          others: [],
-          atMs: Date.now(),
-          connectedAtMs: Date.now() - 1,
-          wideParent: event === 'loss' ? null : '/wide',
-          mayBeCached: false,
-          probe: () => Promise.resolve('closed'),
-          hasSessionEnded: () => false,
-        };
-        policy.backoff.record(loss);
+      let failure = policy.backoff.wait === null ? null : new UsageError('Unreachable', 'waited');
+      for (let count = 0; count < losses; count++) {
         await vi.advanceTimersByTimeAsync(1_000);
-        if ((await policy.backoff.findStop(loss)) !== null) failure = new UsageError('Unreachable', 'stopped');
+        const times = { atMs: Date.now(), lastReplyAtMs: Date.now() };
+        const probe = () => Promise.resolve('closed' as const);
+        const loss = { server: 'zk', others: [], ...times, heavyReads, mayBeCached: false, probe };
+        policy.backoff.record(loss);
+        if (policy.backoff.findStop(loss) !== null) failure = new UsageError('Unreachable', 'stopped');
       }
       return { failure, progress: { leftOut: {}, counts: {} } };
     });
@@ -70,26 +64,26 @@ function startBackup() {
 
 test('exports continue without a retired server', async () => {
   const captureAfter = startBackup();
-  expect(await captureAfter(0, 'loss')).toBe('normal, done');
+  expect(await captureAfter(0, 1)).toBe('normal, done');
   expect(await captureAfter(1)).toBe('gentle, done');
-  await captureAfter(60);
+  await captureAfter(61);
   expect(await captureAfter(1)).toBe('normal, done');
 });
 
 test('after a stop, the backup says why it waits, and tries again after a pause that doubles', async () => {
   const captureAfter = startBackup();
-  await captureAfter(0, 'loss');
-  expect(await captureAfter(1, 'loss')).toBe('gentle, stopped');
+  await captureAfter(0, MAX_LOSSES - 1);
+  expect(await captureAfter(1, 1)).toBe('gentle, stopped');
   expect(await captureAfter(9)).toBe('withheld, large reads are paused for 10 minutes');
-  expect(await captureAfter(1, 'loss')).toBe('gentle, stopped');
+  expect(await captureAfter(1, 1)).toBe('gentle, stopped');
   expect(await captureAfter(19)).toBe('withheld, large reads are paused for 20 minutes');
   expect(await captureAfter(1)).toBe('gentle, done');
 });
 
-test('an export that still needs a lost list waits longer, and succeeds once that parent has shrunk', async () => {
-  const captureAfter = startBackup();
-  expect(await captureAfter(0, 'lossDuringList')).toBe('normal, stopped');
-  expect(await captureAfter(10, 'needsList')).toBe('gentle, list');
-  expect(await captureAfter(19)).toBe('withheld, large reads are paused for 20 minutes');
-  expect(await captureAfter(1)).toBe('gentle, done');
+test('the wait for a spare server is reported, and also holds the next export', async () => {
+  const onWarning = vi.fn();
+  const captureAfter = startBackup(onWarning);
+  await captureAfter(0, 1, [{ path: '/list', size: { childCount: 18_500, isLarge: true, isHeavy: true } }]);
+  expect(onWarning).toHaveBeenLastCalledWith(expect.objectContaining({ key: 'client.waitingForAddress' }));
+  expect(await captureAfter(120)).toBe('gentle, waited');
 });

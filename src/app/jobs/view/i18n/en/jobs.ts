@@ -271,7 +271,7 @@ export const jobsMessages = {
     states: {
       running: 'Running',
       paused: 'Paused',
-      waiting: 'Waiting for connection',
+      waiting: 'Waiting for ensemble',
       done: 'Completed',
       stopped: 'Failed',
       cancelled: 'Cancelled',

@@ -232,7 +232,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     states: {
       running: '运行中',
       paused: '已暂停',
-      waiting: '等待连接',
+      waiting: '等待集群',
       done: '已完成',
       stopped: '失败',
       cancelled: '已取消',

@@ -7,8 +7,7 @@ export const workbenchMessages = {
   productionBand: 'Production: {name}',
   largeReads: {
     paused: 'Some large reads are paused',
-    reason:
-      'The connection to {server} was lost during a large read at {time}. Check the memory of that server before you resume.',
+    reason: 'Since {time}: {cause}.',
     resume: 'Resume large reads',
     resumeFailed: 'Cannot resume large reads',
   },

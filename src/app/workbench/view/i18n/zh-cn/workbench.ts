@@ -10,7 +10,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   productionBand: '生产环境：{name}',
   largeReads: {
     paused: '部分大数据量读取已暂停',
-    reason: '{time} 读取大量数据时，与 {server} 的连接中断。恢复前请先检查该服务器的内存。',
+    reason: '自 {time} 起：{cause}。',
     resume: '恢复读取',
     resumeFailed: '无法恢复读取',
   },

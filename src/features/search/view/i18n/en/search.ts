@@ -16,7 +16,7 @@ export const treeScanMessages = {
   toGo: '{far}, {time} remaining',
   paused: 'Paused: {far}',
   stopped: 'Stopped early: {far}',
-  waiting: 'Waiting for a connection: {far}',
+  waiting: 'Waiting for the ensemble: {far}',
   done: 'Scanned {n} {n|znode|znodes} at {time}',
   ownerUnknown:
     '{n} {n|znode was|znodes were} skipped because {n|its owner session was|their owner sessions were} not found on any server',

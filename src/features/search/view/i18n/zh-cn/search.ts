@@ -18,7 +18,7 @@ const treeScanMessages: TranslationOf<typeof en.treeScanMessages> = {
   toGo: '{far}，预计还需 {time}',
   paused: '已暂停（{far}）',
   stopped: '已提前停止（{far}）',
-  waiting: '{far}，正在等待连接',
+  waiting: '{far}，正在等待集群',
   done: '已扫描 {n} 个节点（扫描时间：{time}）',
   ownerUnknown: '已跳过 {n} 个节点，因为服务器未列出这些节点的所属会话',
   unlisted: '仅查看链接不会搜索子节点过多的节点，例如',

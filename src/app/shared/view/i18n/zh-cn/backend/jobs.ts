@@ -7,15 +7,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     notConnected: '未连接到集群',
     noResponse: '未收到任何服务器的响应',
     unreachable: '{seconds} 秒内未能连接到 {name}：{cause}',
-    lostServerSilent:
-      '读取大量数据时与 {server} 的连接中断，此后该服务器一直没有响应。为避免下一台服务器也耗尽内存，未重试这些读取。请先检查该服务器的日志和堆内存，再继续',
     lostAgain: '读取大量数据时，与 {server} 的连接多次中断。请先检查各服务器的日志和堆内存，再继续',
-    lostSecondServer:
-      '读取大量数据时 {server} 停止运行，而 {other} 尚未恢复。请先检查这两台服务器的日志和堆内存，再继续',
-    lostDuringList:
-      '列出 {path} 的子节点时与 {server} 的连接中断。为避免下一台服务器也耗尽内存，未重试该请求。请先检查各服务器的堆内存再继续；如果任务支持，也可以排除该节点',
-    linkDownDuringList: '列出 {path} 的子节点时与 {server} 的连接中断。当时所有服务器都无法访问，可能是网络链路中断',
-    electionDuringList: '列出 {path} 的子节点时，因 Leader 选举，与 {server} 的连接中断',
     invalidLog: '进度文件无效，无法继续任务。请重新开始',
     otherJobLog: '进度文件属于另一个任务，无法继续。请重新开始',
     systemPath: '{path} 是 ZooKeeper 的保留路径，不能写入',
@@ -104,7 +96,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     snapshot: '快照',
     running: '运行中',
     paused: '已暂停',
-    waiting: '等待连接',
+    waiting: '等待集群',
     done: '已完成',
     stopped: '失败',
     cancelled: '已取消',
