@@ -28,6 +28,7 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - unmatchedExclusion: an exclusion matches no znode. The warning has patterns instead of paths.
  * - keptAsTyped: the znode has the text of a configuration file, which Spring would convert if it read that file.
  * - leftoverItem: the znode belongs to a list that a configuration file sets, but the file's list lacks it.
+ * - privateField: such a znode is more private than its list item, which stays. Trimming the lists keeps it.
  * - flatKeys: new keys get flat names, because the target at this path looks flat.
  * - pathNotKept: a configuration file has the znode's key, but does not say which of its dots are slashes.
  */
@@ -44,6 +45,7 @@ export const ADDED_WARNING_KINDS = [
   'unmatchedExclusion',
   'keptAsTyped',
   'leftoverItem',
+  'privateField',
   'flatKeys',
   'pathNotKept',
   ...UNCOMPARED_KINDS,

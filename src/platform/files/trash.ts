@@ -4,7 +4,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { constants, type Stats } from 'node:fs';
+import { constants, lstatSync, type Stats } from 'node:fs';
 import {
   access,
   chmod,
@@ -18,7 +18,7 @@ import {
   symlink,
   writeFile,
 } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { MS_PER_DAY, MS_PER_HOUR } from '../../core/base/units.ts';
 import { exportFileMessages } from '../../core/messages/export-file.ts';
@@ -34,6 +34,10 @@ export const MAX_TRASH_BYTES = { recent: 4 * 1024 ** 3, older: 1024 ** 3 };
 const RECENT_MS = MS_PER_HOUR;
 /** Each file counts as whole blocks of this size, which also limits the number of files. */
 const BLOCK_BYTES = 4096;
+/** A trash with more entries is pruned only once an hour, or for a large entry, because that reads every name and size. */
+const ALWAYS_PRUNED = { maxEntries: 200, minAddedBytes: 256 * 1024 };
+/** Such a trash has this file, whose modification time is that of the last pruning. */
+const PRUNED_MARK = '.pruned';
 const OWNER_ONLY = 0o700;
 /** A subfolder's name has its UTC time and its size, so pruning does not have to read any content. */
 const ENTRY_PATTERN =
@@ -51,6 +55,9 @@ export const toWritesArchivePath = (file: string): string =>
 
 /** Returns the name for an archive that never displaces any other kind of entry. */
 export const toBestEffortArchivePath = (file: string): string => file.replace(/\.jsonl\.gz$/, '.best-effort$&');
+
+/** Whether Zooscope has chosen a file's name, which is then never used again. */
+export const isTrashEntry = (file: string): boolean => ENTRY_PATTERN.test(basename(file));
 
 export class Trash {
   readonly #folder: string;
@@ -73,7 +80,7 @@ export class Trash {
       if (files.length === 0) return null;
       const bytes = files.reduce((sum, { stats }) => sum + toBlockBytes(stats.size), 0);
       return await this.#withFallback(async (folder) => {
-        await pruneTrash(folder, [root]);
+        await pruneTrash(folder, [root], bytes);
         const entry = join(folder, createEntryName(`-${bytes / 1024}k`));
         await duplicateFiles(root, entry, files, !mayBeRewritten).catch(async (error: unknown) => {
           await rm(entry, { recursive: true, force: true }).catch(() => undefined);
@@ -120,14 +127,27 @@ export class Trash {
  * large file does not displace a user's own script.
  *
  * @param inUse The entries that contain these paths neither count nor are deleted.
+ * @param addedBytes The size of the new entry. The default is that of the first file in `inUse`.
  */
-export async function pruneTrash(folder: string, inUse: readonly string[]): Promise<void> {
+export async function pruneTrash(
+  folder: string,
+  inUse: readonly string[],
+  addedBytes = readSize(inUse[0] ?? ''),
+): Promise<void> {
+  const mark = join(folder, PRUNED_MARK);
+  const prunedMs = (await lstat(mark).catch(() => null))?.mtimeMs ?? 0;
+  if (Math.abs(Date.now() - prunedMs) < RECENT_MS && addedBytes < ALWAYS_PRUNED.minAddedBytes) return;
+  const names = await readdir(folder).catch(() => []);
+  await (names.length > ALWAYS_PRUNED.maxEntries ? writeFile(mark, '\n') : rm(mark)).catch(() => undefined);
+  const usedPaths = inUse.map((each) => resolve(each));
   const entries = [];
-  for (const name of await readdir(folder).catch(() => [])) {
+  for (const name of names) {
     const path = join(folder, name);
     const [match, hour, minute, second, kibibytes, suffix = '', unfinished] = ENTRY_PATTERN.exec(name) ?? [];
-    if (match === undefined || inUse.some((each) => resolve(each) === path || isInsideFolder(path, each))) continue;
-    const size = kibibytes === undefined ? ((await lstat(path).catch(() => null))?.size ?? 0) : null;
+    const isUsed = (each: string): boolean =>
+      each.toLowerCase().includes(name.toLowerCase()) && (each === path || isInsideFolder(path, each));
+    if (match === undefined || usedPaths.some(isUsed)) continue;
+    const size = kibibytes === undefined ? readSize(path) : null;
     const ageMs = Math.max(1, Date.now() - Date.parse(`${hour}:${minute}:${second}Z`));
     // A running or interrupted job needs its unfinished archive.
     const group = ageMs < RECENT_MS || unfinished !== undefined ? 'recent' : 'older';
@@ -139,6 +159,15 @@ export async function pruneTrash(folder: string, inUse: readonly string[]): Prom
   for (const { path, ageMs, group, bytes } of entries) {
     if (ageMs <= MAX_TRASH_AGE_MS && bytes <= room[group]) room[group] -= bytes;
     else await rm(path, { recursive: true, force: true }).catch(() => undefined);
+  }
+}
+
+/** For thousands of files, this is many times faster than the asynchronous call. */
+function readSize(file: string): number {
+  try {
+    return lstatSync(file).size;
+  } catch {
+    return 0;
   }
 }
 

@@ -153,7 +153,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
       cat "$file" && rm "$file"`);
     expect([stdout, stderr]).toEqual([
       expect.stringContaining('/homeless'),
-      expect.stringContaining('cannot be resumed'),
+      expect.stringContaining('set ZOOSCOPE_HOME to a writable folder'),
     ]);
   });
 

@@ -3,8 +3,11 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach } from 'vitest';
+import { silentLogger } from '#core/base/logger.ts';
 import type { JobWarning } from '#core/model/job-warnings.ts';
 import type { JobNodeResult, JobProgress } from '#core/transfer/api.ts';
+import { getUndoId, openCommandLineJournal } from '#features/console/cli/journal.ts';
+import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
 import { connect, type ZooKeeper } from '#hosts/library/client.ts';
 import { createFolder } from '../../sim/review/command-line.ts';
 import { readTree, toDigestId } from '../../sim/review/model.ts';
@@ -28,6 +31,7 @@ interface EndLine {
   readonly progress?: JobProgress;
   readonly warnings?: JobWarning[];
   readonly error?: { readonly code: string };
+  readonly undoId?: string;
   readonly archive?: { readonly restore: string[]; readonly undoId?: string };
 }
 
@@ -81,12 +85,19 @@ const toEnv = (env: Values): Values => ({ ZOOSCOPE_HOME: world.home, ZOOSCOPE_AU
 export const start = (args: readonly string[], env: Values = {}) =>
   spawnProcess(process.execPath, [CLI, ...args], toEnv(env));
 
+async function listUndoIds(): Promise<string[]> {
+  const operations = await openCommandLineJournal(world.home, { logger: silentLogger }).operations();
+  return [...operations.map(getUndoId), ...(await listArchivedJobs(world.home)).map(({ id }) => id)];
+}
+
 export async function run(args: readonly string[], env: Values = {}) {
+  // In a script, these commands print no undo command for one znode.
+  const earlierIds = ['set', 'create', 'delete'].includes(args[0] ?? '') ? await listUndoIds() : null;
   const result = await start(args, env).ended;
-  return {
-    ...result,
-    undo: /^ +zooscope (undo \w{8})$/m.exec(result.out + result.err)?.[1]?.split(' ') ?? ['no-undo'],
-  };
+  const id =
+    /^ +zooscope undo (\w{8})$/m.exec(result.out + result.err)?.[1] ??
+    (earlierIds && (await listUndoIds()).find((each) => !earlierIds.includes(each)));
+  return { ...result, undo: id ? ['undo', id] : ['no-undo'] };
 }
 
 /** Runs a command at a pseudo-terminal, and answers its first question. */

@@ -27,6 +27,7 @@ import {
   useScriptServer,
   world,
 } from './script-support.ts';
+import { startStandaloneForTransferTests } from './support.ts';
 
 type Result = Awaited<ReturnType<typeof runJson>>;
 type Expected = Partial<Pick<Result, 'code' | 'items' | 'warnings' | 'error' | 'requests'>> & {
@@ -185,6 +186,34 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     await check([...importFiles({ url: 'v1', 'db/pool': '5' }), '--policy', 'unchanged'], {
       tree: { url: 'v1', db: '', 'db/pool': '5' },
     });
+  });
+
+  test('treats the root like any other parent with --policy unchanged', async () => {
+    const fresh = await startStandaloneForTransferTests();
+    try {
+      const importAtRoot = async (files: Record<string, string>) =>
+        (await run([...importFiles(files).slice(0, 2), fresh.connectString, '/', '--policy', 'unchanged'])).code;
+      expect([await importAtRoot({ a: '1' }), await importAtRoot({ a: '1', b: '1' })]).toEqual([0, 0]);
+      await run(['delete', fresh.connectString, '/b']);
+      expect(await importAtRoot({ a: '1', b: '1' })).toBe(2);
+    } finally {
+      await fresh.stopAll();
+    }
+  });
+
+  test('is told that a recursive setAcl with an unreadable child wrote nothing', async () => {
+    await create({ a: '1' });
+    await create({ vault: '1' }, FOREIGN);
+    const before = await read();
+    const { code, err } = await runJson([
+      'sh',
+      world.address,
+      '--yes',
+      '-c',
+      `setAcl -R ${world.root} world:anyone:cdrw`,
+    ]);
+    expect([code, await read()]).toEqual([1, before]);
+    expect(err).toMatch(/"error":"NotAll".*Nothing was written.*addauth/);
   });
 
   test('has a file for a znode that a colleague has deleted, with --policy unchanged', async () => {

@@ -119,13 +119,61 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect([(await run(child.undo)).code, await readValues()]).toEqual([0, { p: '', 'p/a': 'old' }]);
   });
 
-  test.each(['create', 'set'])('prints the undo command of %s --json on standard error', async (verb) => {
-    if (verb === 'set') await create({ a: 'old' });
-    const { out, err } = await run([verb, ...at('/a'), 'new', '--json']);
-    expect([JSON.parse(out), err]).toMatchObject([
-      { path: `${world.root}/a` },
-      expect.stringContaining('zooscope undo'),
+  test.each([
+    ['create', ['/new', 'new']],
+    ['set', ['/a', 'new']],
+    ['delete', ['/a']],
+  ])('prints the undo command of %s only at a terminal, and its ID in the JSON', async (verb, [path, ...data]) => {
+    await create({ a: 'old' });
+    const command = [verb, ...at(path), ...data];
+    const script = await run(command);
+    expect(script.out + script.err).not.toContain('undo');
+    await run(script.undo);
+    const { out } = await runAtTerminal([...command, '--json'], 'n');
+    expect(out).not.toContain('zooscope undo');
+    const { undoId } = JSON.parse(out.match(/\{.*\}/g)!.at(-1)!) as { undoId: string };
+    expect([(await run(['undo', undoId])).code, await readValues()]).toEqual([0, { a: 'old' }]);
+    expect((await runAtTerminal(command, 'n')).out).toMatch(/run with the same credentials:\s+zooscope undo \w{8}/);
+  });
+
+  test("replaces the console's undo hint with an ID in the JSON", async () => {
+    await create({ a: 'old', 'a/b': 'old' });
+    const { lines, err } = await runJson(['sh', world.address, '--yes', '-c', `deleteall ${world.root}/a`]);
+    expect(err).not.toContain('undo');
+    expect([(await run(['undo', lines[0]!.undoId!])).code, await readValues()]).toEqual([
+      0,
+      { a: 'old', 'a/b': 'old' },
     ]);
+  });
+
+  test.each([
+    ['create', () => ['create', ...at('/x'), 'new']],
+    ['import', () => [...importFiles({ a: 'new', x: 'new' }), ...OVERWRITE]],
+    ['move', () => ['move', ...at('/a'), ...at('/x'), ...archive()]],
+  ])('lists a redone %s as done, and undoes it again', async (kind, getCommand) => {
+    await create({ a: 'old' });
+    const { undo } = await run(getCommand());
+    const after = await readValues();
+    const list = async () => (await runJson(['undo'])).lines as unknown as Record<'id' | 'kind' | 'state', string>[];
+    await run(undo);
+    for (const { id } of (await list()).filter((each) => each.kind === 'undo')) await run(['undo', id]);
+    expect([(await list()).at(-1), await readValues()]).toMatchObject([{ kind, state: 'done' }, after]);
+    expect([(await run(undo)).code, await readValues()]).toEqual([0, { a: 'old' }]);
+    expect((await list()).at(-1)).toMatchObject({ kind, state: 'undone' });
+  });
+
+  test.each([
+    ['set', () => ['set', ...at('/a'), 'new']],
+    ['import', () => [...importFiles({ a: 'new' }), ...OVERWRITE]],
+  ])('runs and undoes %s without a writable data folder', async (_kind, getCommand) => {
+    await create({ a: 'old' });
+    // Unlike permissions, this also stops root.
+    for (const name of ['console', 'transfers', 'trash', 'undo']) writeFileSync(join(world.home, name), '');
+    const env = { TMPDIR: world.home };
+    const { code, out, err } = await start([...getCommand(), '--json'], env).ended;
+    expect([code, err, await readValues()]).toEqual([0, expect.stringContaining('set ZOOSCOPE_HOME'), { a: 'new' }]);
+    const id = /"undoId":"(\w+)"/.exec(out)![1]!;
+    expect([(await start(['undo', id], env).ended).code, await readValues()]).toEqual([0, { a: 'old' }]);
   });
 
   test('names the cause of a denied write once, and prints no undo command if nothing was written', async () => {
@@ -225,10 +273,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect((await run([...command, '--resume'])).err).toContain('no interrupted run');
   });
 
-  test('says that the undo of a set needs credentials only if the set had some', async () => {
+  test('does not say that the undo of a set needs credentials if the set had none', async () => {
     await create({ a: 'old' });
-    expect((await run(['set', ...at('/a'), 'new'])).err).toContain('run with the same credentials:');
-    expect((await run(['set', ...at('/a'), 'newer'], ANONYMOUS)).err).toContain('run:');
+    expect((await runAtTerminal(['set', ...at('/a'), 'newer'], 'n', ANONYMOUS)).out).toContain('run:');
   });
 
   test('advises --inherit-acl for a copy, but not for an undo, which lacks that option', async () => {
@@ -239,13 +286,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect((await run(undo)).err).toMatch(/more permissive.*private\/a\.\n/);
   });
 
-  test('prints no undo command for a write that has none', async () => {
+  test('prints no undo ID for a write that has none', async () => {
     await create({ blind: 'old' }, 'world:anyone:w');
     for (const command of [
       ['set', ...at('/blind'), 'new'],
       ['create', ...at('/e'), '-e'],
     ])
-      expect(await run(command)).toMatchObject({ code: 0, undo: ['no-undo'] });
+      expect(await run([...command, '--json'])).toMatchObject({ code: 0, out: expect.not.stringContaining('undoId') });
   });
 
   test('deletes a znode that an undo could not restore only with the option that its error names', async () => {

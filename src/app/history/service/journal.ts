@@ -152,6 +152,25 @@ export class UndoJournal {
     indexed.operation = { ...indexed.operation, state: whole ? 'undone' : 'partly' };
     await this.#write({ undone: { operationId, indexes: [...indexes], whole } });
     this.#deps.onChanged(indexed.operation);
+    const original = this.#operations.get(indexed.operation.undoes ?? '');
+    if (original !== undefined) await this.#markRedone(original, operationId, whole);
+  }
+
+  /** Reopens an operation whose undo has been undone, so that all its entries can be undone again. */
+  async #markRedone({ operation, fileBytes }: IndexedOperation, undoId: string, whole: boolean): Promise<void> {
+    const { operationId, nodes, bytes } = operation;
+    const isStillUndone = [...this.#operations.values()].some(
+      ({ operation: other }) =>
+        other.undoes === operationId && other.operationId !== undoId && other.state !== 'undone',
+    );
+    await this.#write({ op: toStored(operation), clean: !this.#uncleanedIds.has(operationId) });
+    await this.#write({ end: { operationId, nodes, bytes, fileBytes } });
+    if (!whole || isStillUndone) await this.#write({ undone: { operationId, indexes: [], whole: false } });
+    const reopened = this.#operations.get(operationId)?.operation;
+    if (reopened !== undefined) this.#deps.onChanged(reopened);
+    // An undo that is in effect again has undone its own original again. It has an entry for each znode that it wrote.
+    const original = this.#operations.get(operation.undoes ?? '')?.operation;
+    if (original !== undefined) await this.markUndone(original.operationId, [], whole && nodes >= original.nodes);
   }
 
   /**
@@ -351,7 +370,8 @@ export class UndoJournal {
       lines.push({ op: toStored(operation), clean: !this.#uncleanedIds.has(operationId) });
       const { nodes, bytes, state } = operation;
       if (state !== 'kept') lines.push({ end: { operationId, nodes, bytes, fileBytes } });
-      if (undone.size > 0) lines.push({ undone: { operationId, indexes: [...undone], whole: state === 'undone' } });
+      if (state === 'undone' || state === 'partly')
+        lines.push({ undone: { operationId, indexes: [...undone], whole: state === 'undone' } });
     }
     this.#indexLines = lines.length;
     try {

@@ -3,6 +3,7 @@
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import type { SelectedTransferZnode } from '../api.ts';
 import { filterSelectedEntries, type OpenedSubtree } from '../read-subtree.ts';
+import type { WriteOptions } from '../options.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, type ExportFileMetadata } from '../source.ts';
 import { createImpliedParentRecord } from '../third-party/node-sorter.ts';
@@ -79,11 +80,13 @@ export async function warnAboutKeys(
   { source, keys }: OpenedSubtree,
   only: readonly SelectedTransferZnode[] | null,
   target: string,
-  deletesLeftovers: boolean,
+  { removeExtra, trimLists }: Pick<WriteOptions, 'removeExtra' | 'trimLists'>,
 ): Promise<void> {
   if (keys === undefined) return;
   if (keys.followsFlatTarget) run.report.warn('flatKeys', target);
-  if (!deletesLeftovers)
+  if (!removeExtra)
+    for (const path of keys.privateFields) run.report.warn('privateField', toAbsolutePath(target, path));
+  if (!removeExtra && trimLists !== true)
     for (const path of keys.leftovers) run.report.warn('leftoverItem', toAbsolutePath(target, path));
   for await (const batch of filterSelectedEntries(source.read(null), only))
     for (const entry of batch)

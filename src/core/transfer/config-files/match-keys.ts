@@ -38,6 +38,8 @@ export interface MatchedKeys {
   readonly paths: ReadonlySet<string>;
   /** The znodes that belong to one of the file's lists, but are not in the file. */
   readonly leftovers: ReadonlySet<string>;
+  /** The fields that the file lacks, but that are more private than their item, which stays. They are no leftovers. */
+  readonly privateFields: readonly string[];
   /** Whether new keys are flat only because the other side is. */
   readonly followsFlatTarget: boolean;
 }
@@ -71,7 +73,7 @@ export async function matchKeysToZnodes(
     keys.some(({ path }) => locate(path) !== locateFlat(path)) &&
     // An interrupted import of nested keys may have left an empty parent.
     !existing.some(({ path, hasData, isProtected }) => path !== '' && parents.has(path) && !hasData && !isProtected) &&
-    (await isFlat(run, other, existing));
+    (await isFlat(run, other, existing, new Set(records.map(({ path }) => path))));
   const usesFlatKeys = layout === 'flat' || followsFlatTarget;
   const moved = keys.map((key) => ({ ...key, path: (usesFlatKeys ? locateFlat : locate)(key.path) }));
   assertUnusableKeysExcluded(run.exclusions, moved, lists);
@@ -95,13 +97,43 @@ export async function matchKeysToZnodes(
       ? path
       : [];
   });
+  const privateFields = findPrivateFields(existing, new Set(leftovers), names);
+  const isKept = (path: string): boolean =>
+    privateFields.some((field) => isInRelativeSubtree(path, field) || isInRelativeSubtree(field, path));
   return {
     // The job reports a subtree that the file lacks.
     file: keys.length === 0 ? file : toValidatedExportFile({ metadata: file.metadata, records: sorted }),
     paths,
-    leftovers: new Set(leftovers),
+    leftovers: new Set(leftovers.filter((path) => !isKept(path))),
+    privateFields,
     followsFlatTarget,
   };
+}
+
+/** Returns the innermost list item that has this property as a field, or null if the property is an item itself. */
+const toItemName = (name: string): string | null => /^(.*\[\d+\])(?!.*\[\d+\]).+$/.exec(name)?.[1] ?? null;
+
+/** A secret is usually left out of the file on purpose, and set with its own ACL. */
+function findPrivateFields(
+  existing: readonly ExistingZnode[],
+  leftovers: ReadonlySet<string>,
+  names: ReadonlySet<string>,
+): string[] {
+  const stayingItems = new Set<string>();
+  for (const name of names)
+    for (const { index, 0: text } of name.matchAll(/\[\d+\]/g)) stayingItems.add(name.slice(0, index + text.length));
+  // A flat item has no znode, so it is as private as its other fields.
+  const privateItems = new Map<string | null, boolean>();
+  for (const { path, isProtected = false } of existing) {
+    const item = toItemName(toPropertyName(path));
+    if (!leftovers.has(path)) privateItems.set(item, isProtected && privateItems.get(item) !== false);
+  }
+  return existing.flatMap(({ path, isProtected }) => {
+    const item = isProtected && leftovers.has(path) ? toItemName(toPropertyName(path)) : null;
+    if (item === null || !stayingItems.has(item)) return [];
+    const isBelowItem = toPropertyName(getRelativeParent(path) ?? '').startsWith(item);
+    return isBelowItem || privateItems.get(item) !== true ? path : [];
+  });
 }
 
 /**
@@ -139,8 +171,17 @@ function createKeyLocator(
   return (path) => matches.get(toPropertyName(path))?.path ?? moveBelowProtectedParent(path, protectedParents);
 }
 
-/** Whether the root has only leaves, some with dotted names. A wide parent is not listed, and does not count as flat. */
-async function isFlat(run: TransferJobRun, side: LiveSubtreeRef, existing: readonly ExistingZnode[]): Promise<boolean> {
+/**
+ * Whether the root has only leaves, some with dotted names. A wide parent is not listed, and does not count as flat.
+ *
+ * @param nestedPaths The paths that a nested import of the file creates. Their dots are no evidence.
+ */
+async function isFlat(
+  run: TransferJobRun,
+  side: LiveSubtreeRef,
+  existing: readonly ExistingZnode[],
+  nestedPaths: ReadonlySet<string>,
+): Promise<boolean> {
   // A run that ended before its first checkpoint may have put keys below these znodes.
   const ignored = new Set(existing.flatMap(({ path, isProtected }) => (run.resumed && isProtected ? path : [])));
   const options = { data: false, acl: false, ephemerals: false, kinds: null, since: null, candidates: () => [] };
@@ -156,7 +197,7 @@ async function isFlat(run: TransferJobRun, side: LiveSubtreeRef, existing: reado
         await run.step();
         if (entry.path === '' || (isSkippedEntry(entry) && entry.left !== 'unreadable')) continue;
         if ((isSkippedEntry(entry) ? entry.head : entry)?.stat?.numChildren && !ignored.has(entry.path)) return false;
-        hasLeaf = true;
+        hasLeaf ||= !nestedPaths.has(entry.path);
       }
     if (isDotted && !hasLeaf) return false;
   }

@@ -178,7 +178,7 @@ export async function copySubtree(
   ];
   const exclusions = isWholeJob ? await watchExclusions(run, sides) : null;
   await validateSource(run, opened, { ...spec, only });
-  if (checkpoint === null) await warnAboutKeys(run, opened, only, to.path, deletes);
+  if (checkpoint === null) await warnAboutKeys(run, opened, only, to.path, spec);
   const exportZxid =
     from.kind === 'file' && spec.policy === 'unchanged' ? await findOwnExportZxid(run, opened, from.below, to) : null;
   const counters = new SequenceCounterCopier(run, from, to, spec.keepCounters === true);

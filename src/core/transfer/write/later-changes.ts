@@ -6,6 +6,7 @@ import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import { getRelativeParent, splitRelativePath, toAbsolutePath } from '../../model/relative-path.ts';
 import { includesServer } from '../../model/server-address.ts';
+import type { Stat } from '../../model/stat.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import type { OpenedSubtree } from '../read-subtree.ts';
@@ -47,6 +48,9 @@ export async function findOwnExportZxid(
   return ((await readStat(getParentPath(to.path) ?? '/'))?.pzxid ?? 0n) > zxid ? zxid : null;
 }
 
+/** The root starts with the child /zookeeper, which no transaction has created, and therefore with the cversion -1. */
+const hasLostNoChild = (stat: Stat): boolean => countDeletedChildren(stat) === (stat.czxid === 0n ? -1 : 0);
+
 /**
  * Without versions, a difference may be the user's edit or another client's. Only a new child of a parent that has never
  * lost one is certain to revert nothing. The strategy throws UsageError BadOptions for any other create or update.
@@ -65,7 +69,7 @@ export function rejectPossibleReverts(strategy: NodeWriteStrategy, root: string)
       if (action === 'create' && intactParents[depth - 1] !== getRelativeParent(path))
         throw new UsageError('BadOptions', jobMessages.importMayRecreate({ path: toAbsolutePath(root, path) }));
       const now = getStat(b);
-      if (action === 'create' || (now !== null && countDeletedChildren(now) === 0)) intactParents[depth] = path;
+      if (action === 'create' || (now !== null && hasLostNoChild(now))) intactParents[depth] = path;
       return choice;
     },
   };

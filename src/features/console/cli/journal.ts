@@ -3,22 +3,48 @@
 import { join } from 'node:path';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
 import { HISTORY_INDEX_FILE, UndoJournal, type UndoJournalDeps } from '#app/history/service/journal.ts';
-import { findUndoObstacle } from '#app/history/service/read-before-image.ts';
+import type { LogFolder } from '#app/shared/service/ports.ts';
+import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { createMultiProcessLogFolder } from '../node/shared-log.ts';
 import { UNDO_ID_LENGTH } from '../service/writing/undo-stack.ts';
 
+export const JOURNAL_FOLDER = join('console', 'history');
+
+const openFolder = (dataDirectory: string): LogFolder =>
+  createMultiProcessLogFolder(join(dataDirectory, JOURNAL_FOLDER), (name) => name === HISTORY_INDEX_FILE);
+
+/** Chooses the directory on first use, so that a command that only reads leaves the disk alone. */
+function openFolderLazily(chooseDirectory: () => Promise<string>): LogFolder {
+  let opening: Promise<LogFolder> | undefined;
+  const open = () => (opening ??= chooseDirectory().then(openFolder));
+  return {
+    names: async () => (await open()).names(),
+    remove: async (name) => (await open()).remove(name),
+    log(name) {
+      let log: Promise<AppendOnlyLog> | undefined;
+      const openLog = () => (log ??= open().then((folder) => folder.log(name)));
+      return {
+        async *read() {
+          yield* (await openLog()).read();
+        },
+        append: async (lines) => (await openLog()).append(lines),
+        replace: async (lines) => (await openLog()).replace(lines),
+        size: async () => (await openLog()).size(),
+        close: async () => (await log)?.close(),
+      };
+    },
+  };
+}
+
 export const openCommandLineJournal = (
-  dataDirectory: string,
+  dataDirectory: string | (() => Promise<string>),
   deps: Pick<UndoJournalDeps, 'logger' | 'onEvicted'>,
 ): UndoJournal =>
   new UndoJournal({
-    folder: createMultiProcessLogFolder(
-      join(dataDirectory, 'console', 'history'),
-      (name) => name === HISTORY_INDEX_FILE,
-    ),
+    folder: typeof dataDirectory === 'string' ? openFolder(dataDirectory) : openFolderLazily(dataDirectory),
     base64: nodeJsTransferPlatformUtils.base64,
     clock: nodeJsClock,
     random: cryptoRandomGenerator,
@@ -29,10 +55,3 @@ export const openCommandLineJournal = (
 
 export const getUndoId = ({ operationId }: Pick<HistoryOperation, 'operationId'>): string =>
   operationId.slice(0, UNDO_ID_LENGTH);
-
-/** Whether an operation has anything to undo after its session has ended. */
-export async function isUndoable(journal: UndoJournal, operationId: string): Promise<boolean> {
-  for await (const entry of journal.entries(operationId))
-    if (findUndoObstacle(entry) === null && (entry.action !== 'create' || entry.kind !== 'ephemeral')) return true;
-  return false;
-}

@@ -13,12 +13,14 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeSha1Hasher } from '#platform/runtime/node-hash.ts';
 import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { Trash } from '#platform/files/trash.ts';
+import { chooseWritableDirectory } from '#platform/files/writable-directory.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { describeCommandError, type CommandOutcome } from '../service/console-error.ts';
 import type { ConsolePlatformDeps } from '../service/ports.ts';
 import { ConsoleShell } from '../service/shell.ts';
-import { getUndoId, isUndoable, openCommandLineJournal } from './journal.ts';
+import { findLastUndoId } from '../service/writing/undo-stack.ts';
+import { JOURNAL_FOLDER, openCommandLineJournal } from './journal.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import type { OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { isAttachedToTerminal } from '#app/shared/cli/terminal.ts';
@@ -54,6 +56,8 @@ export interface RunShOptions extends Omit<OpenEnsembleDeps, 'signal'> {
   readonly command: ParsedConsoleCommand;
   readonly version: string;
   readonly reportError: ErrorReporter;
+  /** The directory whose undo history to use. By default, it is the data directory or its substitute. */
+  readonly journalDirectory?: string;
 }
 
 const readsCommandsFromStdin = ({ texts, words, file }: ParsedConsoleCommand): boolean =>
@@ -77,7 +81,12 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
           maxBytes,
         ));
   let hasReportedEviction = false;
-  const journal = openCommandLineJournal(dataDirectory, {
+  const chooseDirectory = async (): Promise<string> => {
+    const { directory, warning } = await chooseWritableDirectory(dataDirectory, JOURNAL_FOLDER);
+    if (warning !== undefined) stderr(`zooscope: warning: ${warning}\n`);
+    return directory;
+  };
+  const journal = openCommandLineJournal(options.journalDirectory ?? chooseDirectory, {
     logger,
     onEvicted({ text }) {
       // Once the history is full, each further write of a long script would repeat the notice.
@@ -230,12 +239,11 @@ async function runScript(
   return firstFailure;
 }
 
-async function printUndoCommand({ state }: ConsoleShell, { command, stderr }: RunShOptions): Promise<void> {
+/** Cron mails any output, and some scripts take it for a failure, so only a user at a terminal gets this hint. */
+async function printUndoCommand({ state }: ConsoleShell, { command, terminal, stderr }: RunShOptions): Promise<void> {
   const credentials = command.at.auth.length > 0 ? ' with the same credentials' : '';
-  const operationId = state.writes.at(-1)?.operationId;
-  // The write has been made, so an unreadable record must not fail the command.
-  if (operationId != null && (await isUndoable(state.host.journal, operationId).catch(() => false)))
-    stderr(`To undo this, run${credentials}:\n  zooscope undo ${getUndoId({ operationId })}\n`);
+  const id = terminal.isTty && !command.at.json ? await findLastUndoId(state) : undefined;
+  if (id !== undefined) stderr(`To undo this, run${credentials}:\n  zooscope undo ${id}\n`);
 }
 
 /** Runs `zooscope sh` and returns the exit code. */

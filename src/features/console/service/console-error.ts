@@ -27,9 +27,12 @@ export class ConsoleError extends Error {
   readonly outcome: CommandOutcome;
   readonly key: ConsoleTextKey;
   readonly params: ConsoleTextParams;
+  readonly code: string;
 
-  constructor(outcome: CommandOutcome, key: ConsoleTextKey, params: ConsoleTextParams = {}) {
+  /** @param codeKey The key from which the error code is derived, if a released error has got a text of its own. */
+  constructor(outcome: CommandOutcome, key: ConsoleTextKey, params: ConsoleTextParams = {}, codeKey = key) {
     super(key);
+    this.code = codeKey.replace(/^./, (first) => first.toUpperCase());
     this.outcome = outcome;
     this.key = key;
     // `word` is the command argument that the error message quotes. Mask any credentials in it, because a misplaced or
@@ -70,10 +73,8 @@ export function describeCommandError(
     message: parts.map(({ text }) => text).join(''),
     parts,
   });
-  if (error instanceof ConsoleError) {
-    const code = error.key.replace(/^./, (first) => first.toUpperCase());
-    return describe(error.outcome, code, formatConsoleSegments(translation, error.key, error.params));
-  }
+  if (error instanceof ConsoleError)
+    return describe(error.outcome, error.code, formatConsoleSegments(translation, error.key, error.params));
   const message = getErrorText(error);
   const backendParts = [toBackendMessageSegment(translation, message)];
   if (error instanceof ValueError) return describe('failed', 'BadValue', backendParts);

@@ -46,7 +46,7 @@ function warnAboutArchive(stderr: Print, error: unknown): void {
 /** Returns the command with its archive. A job that continues a log uses the archive of that log, or none. */
 export async function addAutomaticArchive(
   sides: TransferSourceAndTarget,
-  { dataDirectory, stderr }: { dataDirectory: string; stderr: Print },
+  { stderr }: { stderr: Print },
   folder: TransferJobFolder,
 ): Promise<TransferCommand> {
   const { command } = sides;
@@ -61,7 +61,7 @@ export async function addAutomaticArchive(
       await rm(pathFile, { force: true });
       if (settings.noArchive) return command;
       await markJobEnds(folder, command);
-      const file = await new Trash(dataDirectory).chooseArchiveFile();
+      const file = await new Trash(folder.home).chooseArchiveFile();
       await replaceFileAtomically(
         pathFile,
         isBestEffort ? toBestEffortArchivePath(file) : deletes ? file : toWritesArchivePath(file),
@@ -75,7 +75,7 @@ export async function addAutomaticArchive(
   if (archive === null) return command;
   if (!deletes) await replaceLostArchive(folder, archive, stderr);
   const archived = { ...command, task: { ...task, archive }, hasAutomaticArchive: true, hasEarlierRun } as const;
-  return isBestEffort ? addArchiveBudget(archived, folder.folder, { dataDirectory, stderr }) : archived;
+  return isBestEffort ? addArchiveBudget(archived, folder.folder, { dataDirectory: folder.home, stderr }) : archived;
 }
 
 /**

@@ -48,6 +48,8 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `keeping the text of ${nodes} as typed, although Spring would read it differently from the file: ${paths}. Spring converts YAML such as 010, no and 1.10.`,
   leftoverItem: (nodes, paths) =>
     `keeping ${nodes} that the file's lists no longer have: ${paths}. To delete only those, use --policy overwrite --trim-lists.`,
+  privateField: (nodes, paths) =>
+    `keeping ${nodes} that the file lacks, because --trim-lists never deletes a field that is more private than its list item: ${paths}. If such a field is obsolete, use "zooscope delete".`,
   flatKeys: (_nodes, paths) =>
     `new keys are flat, like the existing keys of ${paths}. Use --keys to choose the layout.`,
   pathNotKept: (nodes, paths) =>

@@ -12,6 +12,7 @@ import { describeNewerJobLog } from '#core/transfer/job-log.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
+import { chooseWritableDirectory } from '#platform/files/writable-directory.ts';
 import { createAppendOnlyLogFile } from '#platform/transfer/append-log.ts';
 import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import type { SubtreeOrExportFileArgument, TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
@@ -22,6 +23,8 @@ const ROUTED_MARK = 'routed';
 const ENDS_FILE = 'ends';
 
 export interface TransferJobFolder {
+  /** The data directory, or the substitute that holds the folder. */
+  readonly home: string;
   readonly folder: string;
   readonly log: AppendOnlyLog;
   /** Whether the log has entries from an earlier run. */
@@ -45,7 +48,11 @@ export async function openJobFolderOrWarn(
   warn: (text: string) => void,
 ): Promise<TransferJobFolder | null> {
   try {
-    const folder = await openTransferJobFolder(home, command);
+    const chosen = await chooseWritableDirectory(home, 'transfers');
+    // An interrupted job must not start over elsewhere.
+    const staysHome = chosen.warning === undefined || (await hasLog(await getJobFolder(home, command)));
+    if (!staysHome) warn(chosen.warning);
+    const folder = await openTransferJobFolder(staysHome ? home : chosen.directory, command);
     const isVerifiedLater = command.task.verb === 'import' || command.task.verb === 'copy';
     if (folder.isRouteUnknown && command.settings.resume === 'resume' && !isVerifiedLater)
       warn(
@@ -128,6 +135,7 @@ async function toJobFolder(
 ): Promise<TransferJobFolder> {
   const log = createAppendOnlyLogFile(join(folder, 'job.log'));
   return {
+    home: dirname(dirname(folder)),
     folder,
     log,
     isRouteUnknown,

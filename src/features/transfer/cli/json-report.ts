@@ -55,6 +55,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(end.createdParents !== undefined && { createdParents: end.createdParents }),
         ...(end.deletedParents !== undefined && { deletedParents: end.deletedParents }),
         ...(archive !== null && { archive }),
+        ...(archive?.undoId !== undefined && { undoId: archive.undoId }),
       });
     },
   };

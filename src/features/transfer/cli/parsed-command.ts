@@ -135,14 +135,17 @@ export interface TransferCommandSettings {
 
 /** The job that an import reverts for `zooscope undo`. */
 export interface UndoneJob {
-  /** Whether this undo has already restored the source of a move. */
-  readonly isLaterStep: boolean;
   /** Whether the job's archive lacks some of its changes. */
   readonly isPartial?: boolean | undefined;
   /** Such as `import 1a2b3c4d`. */
   readonly name: string;
   readonly network: string | undefined;
   readonly fingerprint: EnsembleFingerprint | undefined;
+  /** The job's ID, and the index of this import among the steps of its undo. */
+  readonly id: string;
+  readonly step: number;
+  /** Receives the ID of the undo's own record. */
+  readonly onRecorded: (id: string | undefined) => void;
   /** Called after the checks and questions, before the first write. */
   readonly begin: () => Promise<void>;
 }

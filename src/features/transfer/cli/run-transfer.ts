@@ -271,12 +271,19 @@ async function executeJob(
   const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
   const report =
     jsonOutput ??
-    createTextTransferReport({ task, dryRun: settings.dryRun, undoes: undoes?.name, hasEarlierRun, write });
+    createTextTransferReport({
+      task,
+      dryRun: settings.dryRun,
+      undoes: undoes?.name,
+      hasEarlierRun,
+      isTty: options.terminal.isTty,
+      write,
+    });
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const deleted = new DeletedZnodeList();
   const idleTimer = createJobIdleTimer(nowMs);
   const unencoded = await createUnencodedValueCheck(options, sides.targetProfileId);
-  if (folder !== null) await saveUndoRecord(options.dataDirectory, folder.folder, command);
+  if (folder !== null) await saveUndoRecord(folder.home, folder.folder, command);
   const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
     clock: nodeJsClock,
     tools: nodeJsTransferPlatformUtils,
@@ -336,15 +343,16 @@ interface EndedJob {
 }
 
 async function settleArchive(
-  { command, dataDirectory }: RunOptions,
+  { command }: RunOptions,
   folder: TransferJobFolder | null,
   result: JobResult,
 ): Promise<ArchiveSummary | null> {
   if (folder === null) return null;
   const archived = await settleAutomaticArchive(command, result);
   const archive = archived && (await summarizeArchive(archived, result));
-  if (archived === null || archive === null) return removeUndoRecord(dataDirectory, folder.folder).then(() => null);
-  const undoId = await saveUndoRecord(dataDirectory, folder.folder, archived, result);
+  if (archived === null || archive === null) return removeUndoRecord(folder.home, folder.folder).then(() => null);
+  const undoId = await saveUndoRecord(folder.home, folder.folder, archived, result);
+  command.undoes?.onRecorded(undoId);
   return { ...archive, ...(undoId !== undefined && { undoId }) };
 }
 

@@ -35,6 +35,8 @@ export interface TextTransferReportOptions {
   readonly undoes?: string | undefined;
   /** Whether the job continues an earlier run, whose writes its counts may miss. */
   readonly hasEarlierRun: boolean;
+  /** The deletion of one znode prints its undo command only at a terminal, like `set`. */
+  readonly isTty?: boolean;
   readonly write: (text: string) => void;
 }
 
@@ -81,6 +83,7 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
 /** Creates a report that writes plain text lines. */
 export function createTextTransferReport(options: TextTransferReportOptions): TransferReport {
   const { task, dryRun, write } = options;
+  const printsUndo = !('isLeaf' in task) || options.isTty === true;
   let mayHaveWritten = options.hasEarlierRun;
   return {
     items(items) {
@@ -97,7 +100,7 @@ export function createTextTransferReport(options: TextTransferReportOptions): Tr
         [
           ...formatSummary(end, options, isResumable),
           ...('isLeaf' in task ? [] : formatDeleted(end, deleted, archive)),
-          ...(mayHaveWritten || !hasWrittenNothing(end) ? formatArchive(archive) : []),
+          ...(printsUndo && (mayHaveWritten || !hasWrittenNothing(end)) ? formatArchive(archive) : []),
         ]
           .map((line) => `${line}\n`)
           .join(''),

@@ -14,11 +14,11 @@ import { describeNewerFile } from '#core/model/stored-version.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
-import { createEntryName, pruneTrash } from '#platform/files/trash.ts';
+import { createEntryName, isTrashEntry, pruneTrash } from '#platform/files/trash.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { getArchiveFile, listRestoreSteps } from './archive.ts';
 import { loadJobFingerprint } from './bind-ensembles.ts';
-import type { TransferCommand } from './parsed-command.ts';
+import type { TransferCommand, UndoneJob } from './parsed-command.ts';
 
 const VERSION = 1;
 const ID_BYTES = 4;
@@ -37,6 +37,14 @@ const UndoRecord = v.object({
   bytes: v.optional(v.number()),
   /** Set if the archive lacks some of the job's changes. */
   isPartial: v.optional(v.boolean()),
+  /** With the size, it shows that the file is still this job's. */
+  modifiedMs: v.optional(v.number()),
+  /** For an undo, the job that it reverts, and its index among that job's steps. */
+  undoes: v.optional(v.object({ id: v.string(), step: v.number() })),
+  /** The ID of the job that has made a step's changes again, by the step's index. Only its archive knows the new znodes. */
+  redoneBy: v.optional(v.record(v.string(), v.string())),
+  /** Set if the undo that was redone had left some of the job's changes. */
+  wasPartlyUndone: v.optional(v.boolean()),
   /** The name of the job's folder. */
   job: v.string(),
   /** Only for a filtered deletion, whose archive does not identify its target. */
@@ -55,6 +63,8 @@ type UndoRecord = v.InferOutput<typeof UndoRecord>;
 
 export interface ArchivedJob {
   readonly id: string;
+  /** The data directory, or its substitute, that has the record. */
+  readonly home: string;
   readonly recordFile: string;
   readonly record: UndoRecord;
   /** The archive's current path, or null if it has been deleted or replaced. */
@@ -90,6 +100,7 @@ export async function saveUndoRecord(
   if (archive === null || task.verb === 'export' || task.verb === 'diff') return undefined;
   const { connect, path } = task.verb === 'delete' ? task.at : task.to;
   const isDone = result?.state === 'done';
+  const stats = isDone ? await stat(archive).catch(() => null) : null;
   const record: UndoRecord = {
     version: VERSION,
     atMs: Date.now(),
@@ -98,7 +109,9 @@ export async function saveUndoRecord(
     path,
     state: isDone ? 'done' : 'unfinished',
     archive,
-    bytes: isDone ? await readSize(archive) : undefined,
+    bytes: stats?.size,
+    modifiedMs: stats?.mtimeMs,
+    undoes: command.undoes && { id: command.undoes.id, step: command.undoes.step },
     ...(command.archiveBudget?.isPartial && { isPartial: true }),
     job: basename(jobFolder),
     fingerprint: 'where' in task ? await loadJobFingerprint(jobFolder) : undefined,
@@ -125,24 +138,35 @@ export async function removeUndoRecord(home: string, jobFolder: string): Promise
   if (name !== '') await rm(join(home, 'undo', name)).catch(() => undefined);
 }
 
+type StoredJob = Omit<ArchivedJob, 'file'>;
+
+const listRecordNames = (home: string): Promise<string[]> => readdir(join(home, 'undo')).catch(() => []);
+
 /**
- * Returns the recorded jobs, newest first. Damaged records are omitted.
+ * Returns null for a damaged record.
  *
- * @throws UsageError StoreFailed if a newer release wrote the record with the ID `wanted`.
+ * @throws UsageError StoreFailed if the record is wanted, and a newer release wrote it.
  */
-export async function listArchivedJobs(home: string, wanted?: string): Promise<ArchivedJob[]> {
-  const found: Omit<ArchivedJob, 'file'>[] = [];
-  for (const name of await readdir(join(home, 'undo')).catch(() => [])) {
-    const id = toId(name);
-    if (id === undefined) continue;
-    const recordFile = join(home, 'undo', name);
-    const text = await readText(recordFile);
-    try {
-      found.push({ id, recordFile, record: v.parse(UndoRecord, JSON.parse(text)) });
-    } catch {
-      const newerFile = id === wanted ? describeNewerFile(recordFile, readJsonVersion(text), VERSION) : null;
-      if (newerFile !== null) throw new UsageError('StoreFailed', newerFile);
-    }
+async function readRecord(home: string, name: string, isWanted = false): Promise<StoredJob | null> {
+  const id = toId(name);
+  if (id === undefined) return null;
+  const recordFile = join(home, 'undo', name);
+  const text = await readText(recordFile);
+  try {
+    return { id, home, recordFile, record: v.parse(UndoRecord, JSON.parse(text)) };
+  } catch {
+    const newerFile = isWanted ? describeNewerFile(recordFile, readJsonVersion(text), VERSION) : null;
+    if (newerFile !== null) throw new UsageError('StoreFailed', newerFile);
+    return null;
+  }
+}
+
+/** Returns the recorded jobs, newest first. Damaged records are omitted. */
+export async function listArchivedJobs(home: string): Promise<ArchivedJob[]> {
+  const found: StoredJob[] = [];
+  for (const name of await listRecordNames(home)) {
+    const job = await readRecord(home, name);
+    if (job !== null) found.push(job);
   }
   const jobs: ArchivedJob[] = [];
   // A script may delete its --archive file and use the name again, which then belongs to the newest job.
@@ -154,11 +178,73 @@ export async function listArchivedJobs(home: string, wanted?: string): Promise<A
   return jobs;
 }
 
+/**
+ * Finds one job. It reads the other records only if the job's `--archive` file may be that of a later job.
+ *
+ * @throws UsageError StoreFailed if a newer release wrote the record.
+ */
+export async function findArchivedJob(home: string, id: string): Promise<ArchivedJob | undefined> {
+  const name = (await listRecordNames(home)).find((each) => each.endsWith(`-${id}.json`));
+  const job = name === undefined ? null : await readRecord(home, name, true);
+  if (job?.id !== id) return undefined;
+  const { archive, modifiedMs } = job.record;
+  const file = await findArchive(job.record);
+  const isUntouched = modifiedMs !== undefined && (await stat(archive).catch(() => null))?.mtimeMs === modifiedMs;
+  if (file === null || isUntouched || isTrashEntry(archive)) return { ...job, file };
+  return (await listArchivedJobs(home)).find((each) => each.id === id);
+}
+
 async function findArchive({ archive, bytes }: UndoRecord): Promise<string | null> {
   if (bytes !== undefined) return (await readSize(archive)) === bytes ? archive : null;
   for (const file of [getPartialExportPath(archive), archive]) if (await readSize(file)) return file;
   return null;
 }
+
+/** Applies a change to the current version of a record, and returns the result. An expired record is skipped. */
+async function updateRecord(
+  home: string,
+  id: string,
+  change: (record: UndoRecord) => Partial<UndoRecord>,
+): Promise<UndoRecord | undefined> {
+  const job = await findArchivedJob(home, id);
+  if (job === undefined) return undefined;
+  const record = { ...job.record, ...change(job.record) };
+  await replaceFileAtomically(job.recordFile, JSON.stringify(record));
+  return record;
+}
+
+/**
+ * Updates the job that an undo had reverted, after that undo has been undone in turn.
+ *
+ * @param redoId The job that has undone it, if that wrote anything.
+ */
+async function markRedone(home: string, { undoes }: UndoRecord, isWhole: boolean, redoId?: string): Promise<void> {
+  if (undoes === undefined) return;
+  const redone = await updateRecord(home, undoes.id, ({ state, steps, redoneBy: earlier, wasPartlyUndone }) => {
+    const redoneBy = { ...earlier, ...(redoId !== undefined && { [undoes.step]: redoId }) };
+    const isDone = isWhole && (steps.length === 1 || Object.keys(redoneBy).length === steps.length);
+    const isFirst = Object.keys(earlier ?? {}).length === 0;
+    return {
+      state: isDone ? 'done' : 'partly',
+      redoneBy,
+      wasPartlyUndone: isFirst ? state !== 'undone' : wasPartlyUndone,
+    };
+  });
+  if (redone?.undoes === undefined) return;
+  // That job is an undo too. It is in effect again, so its own original is undone again.
+  const { id, step } = redone.undoes;
+  const original = await updateRecord(
+    home,
+    id,
+    ({ redoneBy: { [step]: _undone, ...redoneBy } = {}, wasPartlyUndone }) => {
+      const isUndone = isWhole && wasPartlyUndone !== true && Object.keys(redoneBy).length === 0;
+      return { state: isUndone ? 'undone' : 'partly', redoneBy };
+    },
+  );
+  if (original !== undefined) await markRedone(home, original, original.state === 'undone', redoId);
+}
+
+export type UndoTracker = Pick<UndoneJob, 'fingerprint' | 'begin' | 'onRecorded'>;
 
 /**
  * Runs an undo, and records its outcome. An unfinished job loses its progress before the first write, because resuming
@@ -168,23 +254,26 @@ async function findArchive({ archive, bytes }: UndoRecord): Promise<string | nul
  * @throws UsageError AlreadyRunning
  */
 export async function trackUndo(
-  home: string,
-  { id, record, recordFile }: ArchivedJob,
-  undo: (target: { fingerprint: EnsembleFingerprint | undefined; begin: () => Promise<void> }) => Promise<number>,
+  { id, home, record }: ArchivedJob,
+  undo: (tracker: UndoTracker) => Promise<number>,
 ): Promise<number> {
   const folder = join(home, 'transfers', basename(record.job));
   const lock = (await readUndoId(folder)) === id ? await acquireInstanceLock(folder) : undefined;
   if (lock === null) throw new UsageError('AlreadyRunning', `the ${record.kind} ${id} is still running. Stop it first`);
   const fingerprint = record.fingerprint ?? (lock && (await loadJobFingerprint(folder)));
-  const mark = (state: UndoRecord['state']) => replaceFileAtomically(recordFile, JSON.stringify({ ...record, state }));
   let hasBegun = false;
+  let undoId: string | undefined;
   const begin = async (): Promise<void> => {
     if (lock !== undefined && !hasBegun) await rm(folder, { recursive: true, force: true });
     hasBegun = true;
   };
   try {
-    const exitCode = await undo({ fingerprint, begin });
-    if (hasBegun) await mark(exitCode === 0 ? 'undone' : 'partly');
+    const exitCode = await undo({ fingerprint, begin, onRecorded: (recorded) => void (undoId = recorded) });
+    if (!hasBegun) return exitCode;
+    // The znodes are restored, so a home that has become read-only must not fail the command.
+    await updateRecord(home, id, () => ({ state: exitCode === 0 ? 'undone' : 'partly', redoneBy: undefined }))
+      .then(() => markRedone(home, record, exitCode === 0, undoId))
+      .catch(() => undefined);
     return exitCode;
   } finally {
     await lock?.release();

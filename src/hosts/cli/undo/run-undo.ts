@@ -13,7 +13,8 @@ import { UsageError } from '#core/model/errors.ts';
 import { getUndoId, openCommandLineJournal } from '#features/console/cli/journal.ts';
 import { consoleCli } from '#features/console/cli/register.ts';
 import { transferCli } from '#features/transfer/cli/register.ts';
-import { listArchivedJobs, trackUndo, type ArchivedJob } from '#features/transfer/cli/undo-records.ts';
+import { findArchivedJob, listArchivedJobs, trackUndo, type ArchivedJob } from '#features/transfer/cli/undo-records.ts';
+import { findSubstituteDirectory } from '#platform/files/writable-directory.ts';
 import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 import { parseCommandLineArguments } from '../program.ts';
 
@@ -34,13 +35,24 @@ const MAX_LISTED = 20;
 export async function runUndo(command: ParsedUndoCommand, context: CliRunContext): Promise<number> {
   const { id } = command;
   const { dataDirectory, logger, reportError } = context.deps;
-  const jobs = await listArchivedJobs(dataDirectory, id);
-  const job = jobs.find((each) => each.id === id);
-  if (job !== undefined) return undoJob(job, command, context);
-  const operations = await openCommandLineJournal(dataDirectory, { logger }).operations();
-  if (id === undefined) return printChanges(jobs, operations, command, context);
-  const operation = operations.find((each) => getUndoId(each) === id);
-  if (operation?.connectArguments !== undefined) return undoOperation(id, operation.connectArguments, command, context);
+  const substitute = await findSubstituteDirectory(dataDirectory);
+  const homes = substitute === null ? [dataDirectory] : [substitute, dataDirectory];
+  const listOperations = (home: string) => openCommandLineJournal(home, { logger }).operations();
+  if (id === undefined) {
+    const [jobs, operations] = await Promise.all([
+      Promise.all(homes.map(listArchivedJobs)),
+      Promise.all(homes.map(listOperations)),
+    ]);
+    return printChanges(jobs.flat(), operations.flat(), command, context);
+  }
+  let operation: HistoryOperation | undefined;
+  for (const home of homes) {
+    const job = await findArchivedJob(home, id);
+    if (job !== undefined) return undoJob(job, command, context);
+    operation ??= (await listOperations(home)).find((each) => getUndoId(each) === id);
+    if (operation?.connectArguments !== undefined)
+      return undoOperation(id, home, operation.connectArguments, command, context);
+  }
   const message =
     operation === undefined
       ? `no recorded change has the ID '${id}'. Run "zooscope undo" to list the changes`
@@ -115,6 +127,7 @@ function parseRecorded<Parsed extends ParsedCommand>(
 
 async function undoOperation(
   id: string,
+  journalDirectory: string,
   connectArguments: readonly string[],
   command: ParsedUndoCommand,
   context: CliRunContext,
@@ -131,6 +144,7 @@ async function undoOperation(
   return runShCommand({
     ...createClientCommandDeps(context),
     version: context.files.version,
+    journalDirectory,
     command: { ...sh, kind: 'basic', at: { ...sh.at, auth }, words: ['undo', ...flags, id] },
   });
 }
@@ -145,7 +159,7 @@ const swapSides = (env: EnvironmentVariables): EnvironmentVariables =>
   );
 
 function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunContext): Promise<number> {
-  const { id, record, file } = job;
+  const { id, home, record, file } = job;
   const name = `${record.kind} ${id}`;
   if (record.state === 'undone') throw new UsageError('BadOptions', `the ${name} has already been undone`);
   if (file === null)
@@ -153,9 +167,16 @@ function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunCo
       'FileFailed',
       `cannot undo the ${name}, because ${record.archive} has been deleted or replaced`,
     );
-  return trackUndo(context.deps.dataDirectory, job, async ({ fingerprint, begin }) => {
+  return trackUndo(job, async ({ fingerprint, begin, onRecorded }) => {
     for (const [step, { side, connect, path, options, network }] of record.steps.entries()) {
+      const redoId = record.redoneBy?.[step];
+      const redo = redoId === undefined ? undefined : await findArchivedJob(home, redoId);
       const env = side === 'FROM' ? swapSides(context.env) : context.env;
+      if (redo !== undefined && redo.record.state !== 'undone') {
+        const exitCode = await undoJob(redo, command, { ...context, env });
+        if (exitCode !== 0) return exitCode;
+        if (record.wasPartlyUndone !== true) continue;
+      }
       // This replaces the recorded policy, which is `skip` for a filtered deletion.
       const policy = `--policy=${command.overwrite === true ? 'overwrite' : 'unchanged'}`;
       const flags = toFlags({ '--restart': true, [policy]: true, '--accept-acl': command.acceptAcl });
@@ -169,8 +190,10 @@ function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunCo
         name,
         network,
         begin,
-        isLaterStep: step > 0,
         isPartial: record.isPartial,
+        id,
+        step,
+        onRecorded,
         fingerprint: record.kind === 'delete' ? fingerprint : undefined,
       };
       const settings = { ...parsed.settings, auth: command.auth };

@@ -59,6 +59,28 @@ describe('a list', () => {
     expect(end.warnings?.map(({ kind }) => kind).filter((kind) => kind !== 'dataNotCompared')).toEqual(expected);
   });
 
+  test.each([
+    ['db: [{url: x}]', ['db[0]', 'db[0]/url', 'db[0]/old'], 'db[0]/password', true],
+    ['db: [{url: x}]', ['db[0]', 'db[0]/url', 'db[0]/auth'], 'db[0]/auth/password', true],
+    ['db: [{url: x}]', ['db[0].url'], 'db[0].password', true],
+    ['db: [{url: x}]', ['db[0]', 'db[0]/url', 'db[1]'], 'db[1]/password', false],
+    ['db: [{url: x}]', ['db[0]', 'db[0]/url'], 'db[1]', false],
+  ])('%s, trimmed beside %j, keeps and names the private %s: %s', async (text, existing, path, isKept) => {
+    const app = createWith(...existing);
+    app.ensemble.put(`/app/${path}`, 'top-secret', PRIVATE);
+    const { end } = await app.import(toFile('yaml', text), { trimLists: true });
+    const named = end.warnings?.find(({ kind }) => kind === 'privateField')?.paths ?? [];
+    expect([path in app.read(), named]).toEqual([isKept, isKept ? [`/app/${path}`] : []]);
+    expect([end.progress.counts.leave, 'db[0]/old' in app.read()]).toEqual([0, false]);
+  });
+
+  test('loses a flat field that is no more private than the others of its item', async () => {
+    const app = createWith();
+    for (const field of ['url', 'old']) app.ensemble.put(`/app/db[0].${field}`, 'x', PRIVATE);
+    await app.import(toFile('yaml', 'db: [{url: x}]'), { trimLists: true });
+    expect(listPaths(app)).toEqual(['db[0].url']);
+  });
+
   test('of a partial export has no leftovers', async () => {
     const app = createWith('a[0]', 'a[1]');
     const file = toFile('yaml', `${PARTIAL_EXPORT_COMMENT}\na: [x]`);
@@ -113,6 +135,13 @@ describe('a new key', () => {
     const app = createWith(...paths);
     await app.import(toFile('properties', 'jdbc.user=new', '', undefined, keys));
     expect(listPaths(app).filter((path) => app.read()[path] === 'new')).toEqual([expected]);
+  });
+
+  test('is nested if the only dotted name comes from the same file, as in a fresh import', async () => {
+    const app = createWith();
+    await app.import(toFile('yaml', 'log.level: info'));
+    await app.import(toFile('yaml', 'log.level: info\nserver: {port: 8080}'));
+    expect(listPaths(app)).toEqual(['log.level', 'server', 'server/port']);
   });
 
   test('stays excluded in a flat target', async () => {

@@ -9,6 +9,7 @@ import {
   statSync,
   symlinkSync,
   truncateSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -116,4 +117,17 @@ test('large entries of the last hour stay within their own limit, and displace n
 posixTest('archives share the size limit, except an unfinished one', async () => {
   const entries = [addEntry(24, 600), addEntry(48, 600, '.jsonl.gz'), addEntry(72, 600, '.jsonl.gz.part')];
   expect(await saveAndCheck(...entries)).toEqual([true, false, true]);
+});
+
+test('a trash with many entries is pruned once an hour, and for each large entry', async () => {
+  for (let hours = 2; hours < 210; hours++) addEntry(hours, 0);
+  const addExpired = (): string => addEntry(31 * 24, 1);
+  expect(await saveAndCheck(addExpired())).toEqual([false]);
+  expect(await saveAndCheck(addExpired())).toEqual([true]);
+  utimesSync(join(home, 'trash/.pruned'), 0, (Date.now() - 2 * MS_PER_HOUR) / 1000);
+  expect(await saveAndCheck(addExpired())).toEqual([false]);
+  const expired = addExpired();
+  writeFiles({ large: 'x'.repeat(300_000) });
+  await trash.save(folder, ['large']);
+  expect(existsSync(expired)).toBe(false);
 });

@@ -43,7 +43,7 @@ import {
   runConsoleJob,
   previewAndRunJob,
 } from '../writing/subtree-jobs.ts';
-import { pushUndoEntry, printUndoHint } from '../writing/undo-stack.ts';
+import { printUndoHint } from '../writing/undo-stack.ts';
 import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
@@ -126,12 +126,11 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
         call.note(kept.length > 0 ? 'keptSamples' : 'keptNone', { paths: kept.map(escapeForDisplay).join(', ') });
     },
   });
-  const { operationId, check } = await deleteAndReportNodes(
+  const { check } = await deleteAndReportNodes(
     call,
     { kind: 'delete', path, ...(roots.length > 1 ? { below: true } : {}) },
     planned,
   );
-  pushUndoEntry(call, path, { operationId });
   if (planned.some(({ aclMasked, ephemeral }) => aclMasked !== true && !ephemeral)) printUndoHint(call);
   check();
 }

@@ -24,7 +24,7 @@ import { openValueForEditing, unquoteJavaString } from '../stored-values.ts';
 import { confirmWrite, throwIfSessionReadOnly } from '../writing/confirm-write.ts';
 import { warnIfMaskIsAdded, warnIfUnencoded } from '../writing/recorded-writes.ts';
 import { deleteSingleNode, setNodeValue, type DecodedWrite } from '../writing/single-node.ts';
-import { toConsoleWriteSession, pushUndoEntry } from '../writing/undo-stack.ts';
+import { getUndoIdField, toConsoleWriteSession, pushUndoEntry } from '../writing/undo-stack.ts';
 import { parseAclArgument } from './acls.ts';
 import { BASIC_COMMAND_USAGES } from './basic-usages.ts';
 import { getConsoleIdentities } from '../writing/recorded-writes.ts';
@@ -239,6 +239,7 @@ export async function createSingleNode(
     call.printResult(['Created ', toZnodeLinkSegment(created.path)], {
       path: created.path,
       stat: toStatJson(created.stat),
+      ...(call.state.isSingleCommand && (await getUndoIdField(call))),
     });
   } catch (error) {
     if (isSequentialMode(mode) && error instanceof ZooError && !error.retrySafe) {

@@ -24,6 +24,7 @@ import {
   warnIfUnencoded,
   warnIfNotUndoable,
 } from './recorded-writes.ts';
+import { getUndoIdField } from './undo-stack.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import { getWrittenState, type AppliedTransaction } from '#app/writes/service/change.ts';
 
@@ -132,7 +133,11 @@ export async function setNodeValue(
   const { applied, image } = await confirmAndOverwrite(call, write, version, weight, decoded);
   const { stat } = getWrittenState(applied);
   if (call.state.seen.get(path) !== undefined) call.state.seen.set(path, stat);
-  call.printResult(null, { path, stat: toStatJson(stat) });
+  call.printResult(null, {
+    path,
+    stat: toStatJson(stat),
+    ...(call.state.isSingleCommand && (await getUndoIdField(call))),
+  });
   call.printStat(stat);
   if (call.output.canAsk && !isPlaceholderBeforeImage(image)) call.note('written', { version: String(stat.version) });
 }

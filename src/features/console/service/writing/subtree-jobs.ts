@@ -26,7 +26,7 @@ import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
-import { toConsoleWriteSession, pushUndoEntry, printUndoHint } from './undo-stack.ts';
+import { toConsoleWriteSession, getUndoIdField, pushUndoEntry, printUndoHint } from './undo-stack.ts';
 import type { ChangeLabel, NodeToDelete } from '#app/writes/service/change.ts';
 
 /** The number of paths that are printed in a preview or in a list of failures. */
@@ -58,7 +58,7 @@ interface ConsoleJobResult {
   /** Prints the job's warnings that are not failures. */
   readonly warn: () => void;
   /** Throws if the job was cancelled, failed, or skipped a znode for an unexpected reason. */
-  readonly check: () => void;
+  readonly check: (isPreview?: boolean) => void;
 }
 
 /**
@@ -109,10 +109,11 @@ export async function runConsoleJob(
       const problem = describeWriteHeap(serverHeapBytes);
       if (problem !== null) call.note('jobWarning', { problem });
     },
-    check() {
+    check(isPreview) {
       throwIfCancelled(call.signal);
       if (failure !== null) throw failure;
-      if (failed > 0) throw createCommandError('notAll', { nodes: failed });
+      if (failed > 0)
+        throw new ConsoleError('failed', isPreview ? 'previewFailed' : 'notAll', { nodes: failed }, 'notAll');
     },
   };
 }
@@ -215,7 +216,7 @@ export async function previewAndRunJob(
   // After a prompt, the job must overwrite and delete only what the user has seen.
   const isReviewed = spec.kind !== 'setAcl' && spec.policy === 'overwrite' && call.output.canAsk;
   const { preview, print, selection } = await previewJob(call, isReviewed ? { ...spec, review: 'list' } : spec, root);
-  preview.check();
+  preview.check(true);
   preview.warn();
   printWarnings(call, preview.warnings);
   const { create, change, remove } = preview.counts;
@@ -262,14 +263,13 @@ export async function previewAndRunJob(
     !preview.warnings.some((shown) => shown.kind === kind && shown.count >= count);
   printWarnings(call, warnings.filter(isNew));
   pushUndoEntry(call, root, { profileId: session.profileId, operationId });
-  call.printResult(null, { path: root, ...counts });
+  call.printResult(null, { path: root, ...counts, ...(await getUndoIdField(call)) });
   call.note('changedMany', counts);
   printUndoHint(call);
   check();
 }
 
 interface DeletionResult {
-  readonly operationId: string | null;
   readonly check: () => void;
 }
 
@@ -293,10 +293,11 @@ export async function deleteAndReportNodes(
   if (unconfirmed.length > MAX_LISTED_PATHS) call.note('andMore', { count: unconfirmed.length - MAX_LISTED_PATHS });
   for (const { path, failure } of skippedCount.slice(0, MAX_LISTED_PATHS))
     call.note('leftNode', { path, reason: failure.messageKeyed ?? failure.message });
-  call.printResult(null, { path: label.path, deleted, left: planned.length - deleted });
+  if (label.kind !== 'undo') pushUndoEntry(call, label.path, { operationId });
+  const undoId = label.kind !== 'undo' && (await getUndoIdField(call));
+  call.printResult(null, { path: label.path, deleted, left: planned.length - deleted, ...undoId });
   call.note('deletedMany', { nodes: deleted });
   return {
-    operationId,
     check() {
       throwIfCancelled(signal);
       if (stopped !== null)

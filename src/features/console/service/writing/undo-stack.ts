@@ -1,6 +1,7 @@
 /** Tracks the console's writes, so that `undo` can find the most recent one. */
 
 import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { findUndoObstacle } from '#app/history/service/read-before-image.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
@@ -40,12 +41,32 @@ export function pushUndoEntry(
     writes.shift();
 }
 
+/** Returns the ID of the console's last write, if that has anything to undo after the session has ended. */
+export async function findLastUndoId({ host, writes }: CommandInvocation['state']): Promise<string | undefined> {
+  const operationId = writes.at(-1)?.operationId;
+  if (operationId == null) return undefined;
+  try {
+    for await (const entry of host.journal.entries(operationId))
+      if (findUndoObstacle(entry) === null && (entry.action !== 'create' || entry.kind !== 'ephemeral'))
+        return operationId.slice(0, UNDO_ID_LENGTH);
+  } catch {
+    // The write has been made, so an unreadable record must not fail the command.
+  }
+  return undefined;
+}
+
+/** Returns the field that replaces the undo hint in the JSON result of the last write. */
+export async function getUndoIdField({ scope, state }: CommandInvocation): Promise<{ undoId?: string }> {
+  const undoId = scope.flags.json ? await findLastUndoId(state) : undefined;
+  return undoId === undefined ? {} : { undoId };
+}
+
 /**
  * Prints how to undo a write of many znodes. For a script, the hint includes the operation id, because a later `undo`
  * runs in a new console with an empty undo stack.
  */
 export function printUndoHint(call: CommandInvocation): void {
   const id = call.state.writes.at(-1)?.operationId?.slice(0, UNDO_ID_LENGTH);
-  if (call.output.canAsk || id !== undefined)
+  if (!call.scope.flags.json && (call.output.canAsk || id !== undefined))
     call.note('undoable', { command: call.output.canAsk ? 'undo' : `undo ${id}` });
 }

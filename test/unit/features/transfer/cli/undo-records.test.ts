@@ -2,7 +2,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { openCommandLineJournal } from '#features/console/cli/journal.ts';
-import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
+import { findArchivedJob, listArchivedJobs, type ArchivedJob } from '#features/transfer/cli/undo-records.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '#test/support/process-guard.ts';
 
 const home = createTemporaryDirectory();
@@ -20,5 +20,18 @@ test("a newer release's record is refused, and neither it nor a damaged one hide
   writeFileSync(join(home, 'undo/2030-01-01T000000Z-aaaaaaaa.json'), '{"version":2}');
   writeFileSync(join(home, 'undo/2030-01-01T000000Z-bbbbbbbb.json'), '{"ver');
   expect(await listArchivedJobs(home)).toHaveLength(1);
-  await expect(listArchivedJobs(home, 'aaaaaaaa')).rejects.toMatchObject({ code: 'StoreFailed' });
+  await expect(findArchivedJob(home, 'aaaaaaaa')).rejects.toMatchObject({ code: 'StoreFailed' });
+});
+
+test('finding a job with an automatic archive reads only its own record', async () => {
+  const [{ record }] = (await listArchivedJobs(home)) as [ArchivedJob];
+  const archive = join(home, '2030-01-01T000000Z-abcdef.jsonl.gz');
+  writeFileSync(archive, 'x');
+  // Read together, the later record would claim the file.
+  for (const [index, id] of ['cccccccc', 'dddddddd'].entries())
+    writeFileSync(
+      join(home, `undo/2030-01-01T00000${index}Z-${id}.json`),
+      JSON.stringify({ ...record, atMs: index, archive, bytes: 1 }),
+    );
+  expect(await findArchivedJob(home, 'cccccccc')).toMatchObject({ file: archive });
 });

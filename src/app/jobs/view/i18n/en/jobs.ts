@@ -150,6 +150,8 @@ export const jobsMessages = {
     unmatchedExclusion: '{n} {n|exclusion matches|exclusions match} no znode: {paths}.',
     leftoverItem:
       '{n} {n|znode is|znodes are} no longer in the file’s lists. Applications can still read any that you keep: {paths}.',
+    privateField:
+      'The file lacks {n} {n|field that is more private than its list item|fields that are more private than their list items}: {paths}.',
     flatKeys: 'New keys are flat, like the existing keys of {paths}.',
     keptAsTyped:
       '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',
@@ -194,6 +196,7 @@ export const jobsMessages = {
     erasesData: 'erases the data',
     unmatchedExclusion: 'matches no znode',
     leftoverItem: 'no longer in the list',
+    privateField: 'private field',
     flatKeys: 'flat keys',
     keptAsTyped: 'kept as typed',
     pathNotKept: 'path not kept',

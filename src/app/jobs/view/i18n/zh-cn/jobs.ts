@@ -121,6 +121,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     erasesData: '{n} 个节点的文件夹中没有 zknode.data，其数据会被清空：{paths}。',
     unmatchedExclusion: '{n} 条排除规则未匹配任何节点：{paths}。',
     leftoverItem: '文件中的列表已不含以下 {n} 个节点，删除前应用仍可读取它们：{paths}。',
+    privateField: '文件中缺少 {n} 个比所属列表项更私密的字段：{paths}。',
     flatKeys: '新键采用扁平结构，与 {paths} 的现有键一致。',
     keptAsTyped: '{n} 个节点保留了文件中的原始文本，而 Spring 直接读取该文件时会转换这些文本（如 010、no）：{paths}。',
     pathNotKept:
@@ -157,6 +158,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     erasesData: '会清空数据',
     unmatchedExclusion: '未匹配任何节点',
     leftoverItem: '已不在列表中',
+    privateField: '私有字段',
     flatKeys: '扁平键',
     keptAsTyped: '保留原始文本',
     pathNotKept: '未保留路径',

@@ -58,6 +58,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.unmatchedExclusion': '{paths} 未匹配任何节点（共 {nodes} 条）。',
     'warning.keptAsTyped': 'Spring 直接读取该文件时会转换 {paths} 的文本（共 {nodes} 个节点）。',
     'warning.leftoverItem': '文件中的列表已不含 {paths}（共 {nodes} 个节点）。',
+    'warning.privateField': '文件中缺少私有的列表字段 {paths}（共 {nodes} 个节点），这些字段将保留。',
     'warning.flatKeys': '新键采用扁平结构，与 {paths} 的现有键一致。',
     'warning.pathNotKept': '文件无法区分 {paths} 中的点和斜杠（共 {nodes} 个节点）。',
     'warning.lineEndings': '{paths} 仅换行符发生变化（共 {nodes} 个节点）。',
