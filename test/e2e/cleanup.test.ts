@@ -104,4 +104,43 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'cleanup a
     await page.getByText('0000000006').waitFor();
     await captureScreenshotVariants(app, page, 'counters-compare');
   });
+
+  test('a rename warns about a counter that its transaction cannot keep, and a move keeps it', async () => {
+    const { other } = suite;
+    await other.run(`
+for path, steps in [('/queues/busy', 1001), ('/queues/huge', 10001)]:
+    zk.create(path, makepath=True)
+    for done in range(0, steps, 500):
+        transaction = zk.transaction()
+        for _ in range(min(500, steps - done)):
+            transaction.create(path + '/x')
+            transaction.delete(path + '/x')
+        transaction.commit()`);
+    const { page, app } = await suite.openShared();
+    await waitUntilConnected(page);
+    const dialog = page.getByRole('dialog');
+    await clickTreeRowMenuItem(page, '/queues', 'Rename');
+    await page.locator('.name-field input:focus').fill('renamed');
+    await page.keyboard.press('Enter');
+    await dialog.getByText('Renaming resets the sequence counters of /queues/busy, /queues/huge').waitFor();
+    await captureScreenshotVariants(app, page, 'counters-rename');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+
+    await clickTreeRowMenuItem(page, '/queues', 'Move to…');
+    await dialog.getByRole('combobox', { name: 'Path' }).fill('/moved');
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await getReview(page).getByText('is not kept: /moved/huge (source 10001, target 0)').waitFor();
+    await captureScreenshotVariants(app, page, 'counters-move');
+    await toggleReviewOption(page, 'Require all counters');
+    await getReview(page).getByText('Advancing 2 sequence counters').waitFor();
+    await toggleReviewOption(page, 'Keep sequence counters');
+    await getReview(page).getByText('counters of 2 znodes are lower in the target').waitFor();
+    await toggleReviewOption(page, 'Keep sequence counters');
+    await getReview(page).getByText('Advancing 1 sequence counter').waitFor();
+    await getReview(page).getByRole('button', { name: 'Move 3 znodes' }).click();
+    await retryUntilPasses(async () => expect(await other.exists('/queues')).toBeNull());
+    expect(await other.run("result = zk.create('/moved/busy/n-', sequence=True)", null)).toBe(
+      '/moved/busy/n-0000001001',
+    );
+  });
 });

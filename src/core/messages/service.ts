@@ -31,6 +31,8 @@ export const serviceMessages = defineMessages('service', {
   renameSystemZnode: '{path} is a system znode and cannot be renamed',
   renameTarget: 'the new path must have the same parent and a different name',
   renameTooLarge: '{path} is too large to rename in one transaction. Move the znode instead',
+  renameResetsCounters:
+    'renaming {path} would reset a sequence counter that the preview did not list. Check the new preview',
   renameNewEphemerals:
     '{path} has new ephemeral znodes, which a rename would delete. Review the rename again to confirm that',
   renameIncomplete: 'cannot rename {path} because this session cannot copy the whole subtree',

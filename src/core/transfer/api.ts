@@ -343,6 +343,8 @@ export interface TransferJobDeps {
   readonly onItems: (items: readonly JobNodeResult[]) => void;
   /** Receives the warnings of a batch before it is written. Only deletions and jobs with `planCheck` call it. */
   readonly onWarnings?: ((warnings: readonly JobWarning[]) => void) | undefined;
+  /** Called before a move deletes its source, which is the last chance to warn about the counters that it loses. */
+  readonly onMoveCopied?: ((counters: CounterSummary | undefined) => void) | undefined;
   readonly planCheck?: WritePlanCheck | undefined;
   readonly confirmLocalDeletion?: LocalDeletionConfirmer | undefined;
   /** Asks whether to create znodes from stray files. It receives their absolute paths, and may throw to end the job. */

@@ -90,7 +90,7 @@ export interface ArchiveProgress {
 
 type LogLine =
   | { readonly archive: ArchiveProgress }
-  | { readonly job: number; readonly work: string }
+  | { readonly job: number; readonly work: string; readonly startZxid?: string | null }
   | { readonly item: JobNodeResult }
   | { readonly touch: readonly JobWriteIntent[] }
   | { readonly checkpoint: JobCheckpoint };
@@ -104,6 +104,7 @@ export class JobResumeLog {
   #intents = new Map<string, JobWriteIntent>();
   #checkpoint: JobCheckpoint | null = null;
   #archive: ArchiveProgress = { bytes: 0, isComplete: false };
+  #startZxid: bigint | null | undefined = null;
   #bytesSinceCompaction = 0;
   #writeQueue: Promise<void> = Promise.resolve();
   #next: { readonly items: readonly JobNodeResult[]; readonly checkpoint: JobCheckpoint } | null = null;
@@ -120,6 +121,20 @@ export class JobResumeLog {
 
   get archive(): ArchiveProgress {
     return this.#archive;
+  }
+
+  /**
+   * The target's zxid before the job's first write, by which a resumed job recognizes the znodes that it has created. It
+   * is null until it is recorded, and undefined in the log of 1.0.0-rc.6 or older.
+   */
+  get startZxid(): bigint | null | undefined {
+    return this.#startZxid;
+  }
+
+  /** @throws UsageError FileFailed if the log cannot be written. */
+  recordStartZxid(zxid: bigint): Promise<void> {
+    this.#startZxid = zxid;
+    return this.#enqueue(() => this.#compact());
   }
 
   get isEnabled(): boolean {
@@ -226,7 +241,9 @@ export class JobResumeLog {
   }
 
   get #headerLine(): string {
-    return JSON.stringify({ job: LOG_VERSION, work: this.#fingerprint } satisfies LogLine);
+    const startZxid = typeof this.#startZxid === 'bigint' ? formatHexId(this.#startZxid) : this.#startZxid;
+    const header = { job: LOG_VERSION, work: this.#fingerprint };
+    return JSON.stringify((startZxid === undefined ? header : { ...header, startZxid }) satisfies LogLine);
   }
 
   #checkHeader(line: LogLine): void {
@@ -235,6 +252,7 @@ export class JobResumeLog {
     if (newerFile !== null) throw new UsageError('StoreFailed', newerFile);
     if (!('job' in line) || line.job !== LOG_VERSION) throw new UsageError('LogMismatch', jobMessages.invalidLog());
     if (line.work !== this.#fingerprint) throw new UsageError('LogMismatch', jobMessages.otherJobLog());
+    this.#startZxid = line.startZxid === undefined ? undefined : parseCheckpointZxid(line.startZxid);
   }
 
   /**
@@ -285,7 +303,7 @@ export class JobResumeLog {
     const lines = [this.#headerLine, ...this.#items.map((item) => JSON.stringify({ item } satisfies LogLine))];
     if (this.#archive.bytes > 0) lines.push(toArchiveLine(this.#archive));
     if (intents.length > 0) lines.push(JSON.stringify({ touch: intents } satisfies LogLine));
-    lines.push(JSON.stringify({ checkpoint: this.#checkpoint as JobCheckpoint } satisfies LogLine));
+    if (this.#checkpoint !== null) lines.push(JSON.stringify({ checkpoint: this.#checkpoint } satisfies LogLine));
     this.#bytesSinceCompaction = 0;
     await this.#log?.replace(lines);
   }

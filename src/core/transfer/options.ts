@@ -31,7 +31,10 @@ export interface RemovalOptions {
 /** The options of every job that copies znodes, including a move. */
 export interface CopyOptions {
   readonly policy: ConflictPolicy;
-  /** Whether to advance the target's sequence counters to those of the source. */
+  /**
+   * Whether to advance all sequence counters of the target to those of the source. If it is undefined, a move and its
+   * undo keep those of the znodes that they create, within a limit.
+   */
   readonly keepCounters?: boolean | undefined;
 }
 

@@ -118,6 +118,25 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     expect(await waitForJob(app, again.jobId)).toMatchObject({ counts: { same: 1_011, create: 0 } });
   });
 
+  test('a rename, its undo and its redo each keep the sequence counter inside their transaction', async () => {
+    await using app = startInteropApp();
+    const connectionId = await app.open(apache.connectString);
+    await other.run("for _ in range(3): zk.delete(zk.create('/drained/n-', sequence=True, makepath=True))");
+    async function expectCounterAt(path: string): Promise<void> {
+      const { stat } = await app.call('node.read', { connectionId, path });
+      expect([stat.cversion, stat.numChildren, stat.pzxid]).toEqual([6, 0, stat.czxid]);
+    }
+    await app.call('node.rename', { connectionId, path: '/drained', to: '/renamed' });
+    await expectCounterAt('/renamed');
+    for (const path of ['/drained', '/renamed']) {
+      const query = { profileId: null, path: null, below: true, from: 0, count: 1 };
+      const { operationId } = (await app.call('history.list', query)).operations[0]!;
+      const job = await app.call('history.undo', { connectionId, operationId, indexes: null, conflicts: 'leave' });
+      await waitForJob(app, job.jobId);
+      await expectCounterAt(path);
+    }
+  });
+
   test('undoes a save, and keeps a later change by another client unless overwrite is chosen', async () => {
     await using app = startInteropApp();
     const connectionId = await app.open(apache.connectString);

@@ -58,4 +58,27 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'filtered deletion and
     expect((await run('copy', hosts, '/counted', hosts, '/limit2', '--keep-counters')).code).toBe(0);
     expect([await readCounter('/limit1'), await readCounter('/limit2')]).toEqual([0, 3]);
   });
+
+  test('a move has one line of caveats, which names a counter that a quota or the user has reset', async () => {
+    const { client, hosts } = fixture;
+    const quota = '/zookeeper/quota/full';
+    await client.create(quota, null);
+    await client.create(
+      `${quota}/zookeeper_limits`,
+      toUtf8Bytes('count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=1'),
+    );
+    await client.create(`${quota}/zookeeper_stats`, toUtf8Bytes('count=0,bytes=0'));
+    const cases = [
+      ['/kept', [], 40, /^zooscope: container and TTL .*\n$/],
+      ['/reset', ['--no-keep-counters'], 0, /^zooscope: warning: .*\/reset \(source 40, target 0\).* TTL .*\n$/],
+      ['/full', [], 0, /^zooscope: warning: .*\/full \(source 40, target 0\).*quotas.* TTL .*\n$/],
+    ] as const;
+    for (const [target, flags, counter, caveats] of cases) {
+      await createWithCounter(client, '/queue', 40);
+      const archive = join(fixture.options.home, `${target}.jsonl`);
+      const { code, err } = await run('move', hosts, '/queue', hosts, target, '--archive', archive, ...flags);
+      expect([code, err]).toEqual([0, expect.stringMatching(caveats)]);
+      expect([await readCounter('/queue'), await readCounter(target)]).toEqual([-1, counter]);
+    }
+  });
 });

@@ -18,6 +18,7 @@ import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
 import { MissingParentFinder } from './missing-parents.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
+import { findOriginalOperation, UndoCounterRestorer } from './undo-counters.ts';
 import { createMissingParent, undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
 import {
@@ -112,6 +113,9 @@ class UndoJob extends ControllableJob {
   readonly #retries = new Set<number>();
   readonly #pendingAcls = new Set<string>();
   readonly #laterValues = new Set<string>();
+  /** Null once the counters have been restored. */
+  #counters: UndoCounterRestorer | null = new UndoCounterRestorer();
+  #keepsCounters = false;
 
   constructor(request: UndoJobRequest, { observer, ...deps }: UndoJobDeps) {
     super(new TransferJobRun('', JOB_OPTIONS, { ...deps, log: null, before: null }, false));
@@ -152,6 +156,7 @@ class UndoJob extends ControllableJob {
       zxidBefore: null,
       zxidAfter: null,
       changed: 0,
+      counters: run.counters.summary,
     };
   }
 
@@ -182,14 +187,29 @@ class UndoJob extends ControllableJob {
       protectsCopies: indexes === null && isMove(operation),
       startZxid: await this.#endpoint.getSyncedZxid(path),
     };
+    this.#keepsCounters = isMove(await findOriginalOperation(journal, operation));
     const isAtomic = indexes === null && plan.damaged === 0 && isAtomicOperation(operation);
-    if (isAtomic && (await this.#undoAtomically(context, plan))) return;
+    if (isAtomic && (await this.#undoAtomically(context, plan))) return this.#restoreCounters(context);
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
-    await this.#undoEntries({ ...context, contentPending }, plan.entries);
+    const removals = plan.entries.filter(({ stage }) => stage === 'removeCreated');
+    await this.#undoEntries(
+      { ...context, contentPending },
+      plan.entries.slice(0, plan.entries.length - removals.length),
+    );
+    // The copies keep their counters until the originals have them again, unless some originals are still to come.
+    if (this.#retries.size === 0) await this.#restoreCounters(context);
+    await this.#undoEntries({ ...context, contentPending }, removals);
     for (const postponed of [this.#deferredAcls, this.#retries]) {
       const entries = plan.entries.filter(({ index }) => postponed.has(index));
       await this.#undoEntries(context, entries);
     }
+    await this.#restoreCounters(context);
+  }
+
+  async #restoreCounters(context: UndoContext): Promise<void> {
+    const counters = this.#counters;
+    this.#counters = null;
+    await counters?.restore(this.jobRun, context, this.#keepsCounters);
   }
 
   /** Returns false if the entries must be undone separately. */
@@ -199,6 +219,7 @@ class UndoJob extends ControllableJob {
       entries: entries.filter(({ index }) => !this.#undoneEarlier.has(index)),
       allowsPartial: this.#request.allowsPartial,
       isStrict: this.#request.isStrict === true,
+      keepsCounters: this.#keepsCounters,
       createParents: (parents) => this.#createParents(context, parents),
     });
     if (steps === null) return false;
@@ -309,12 +330,15 @@ class UndoJob extends ControllableJob {
     this.jobRun.report.add({ path: '', differences: [], kind: 'persistent', dataLength: 0, ...outcome });
   }
 
-  #reportEntry({ index }: PlannedUndoEntry, { path, action, kind, data }: JournalEntry, outcome: UndoOutcome): void {
+  #reportEntry({ index }: PlannedUndoEntry, entry: JournalEntry, outcome: UndoOutcome): void {
+    const { path, action, kind, data } = entry;
+    const isEarlier = this.#undoneEarlier.has(index);
+    if (action === 'delete' && (isEarlier || outcome.action === 'create')) this.#counters?.add(entry, isEarlier);
     const relative = this.#toReportedPath(path);
     const dataLength = data?.length ?? 0;
     this.jobRun.report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
     if (action === 'create') this.#observer?.onCreatedZnode(outcome);
-    if (didUndoRestoreZnode(outcome) && !this.#undoneEarlier.has(index)) this.#undone.push(index);
+    if (didUndoRestoreZnode(outcome) && !isEarlier) this.#undone.push(index);
     this.jobRun.count(relative, dataLength);
   }
 

@@ -7,6 +7,11 @@ import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
 import type { ParentAcl } from '#core/model/inherited-acl.ts';
 import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
+import {
+  buildCounterSteps,
+  LowerCounterFinder,
+  planTransactionCounters,
+} from '#core/transfer/counters/transaction-counters.ts';
 import { isRetryableError } from '#core/transfer/endpoint.ts';
 import { buildNewZnodeStat } from '#core/transfer/write/perform-write.ts';
 import { isUndoObstacle, isUndoWrite, predictUndo, type UndoStep } from './predict-undo.ts';
@@ -29,6 +34,8 @@ export interface UndoTransactionRequest {
   readonly entries: readonly PlannedUndoEntry[];
   readonly allowsPartial: boolean;
   readonly isStrict: boolean;
+  /** Whether the recreated znodes get their sequence counters in the same multi, as far as those fit. */
+  readonly keepsCounters: boolean;
   createParents(parents: readonly ParentAcl[]): Promise<void>;
 }
 
@@ -60,8 +67,9 @@ export async function undoInTransaction(
       return giveUp(steps, createUndoSkippedOutcome(operations === null ? 'allOrNothing' : 'parentMissing'));
     if (operations === null) return null;
     await request.createParents(parents);
+    const multi = request.keepsCounters ? await addCounterSteps(context, steps, operations) : operations;
     try {
-      if (operations.length > 0) await sender.send(steps, operations);
+      if (operations.length > 0) await sender.send(steps, multi);
       return steps;
     } catch (error) {
       if (error instanceof UsageError && error.code === 'RequestTooLarge') return null;
@@ -82,6 +90,24 @@ export function toMultiOps(steps: readonly UndoStep[], requestBytesMax: number):
   const operations = writes.map(toMultiOp);
   const bytes = writes.reduce((sum, step) => sum + estimateRequestBytes(step), 0);
   return bytes <= requestBytesMax && operations.every((each) => each !== null) ? operations : null;
+}
+
+/** @param operations The result of `toMultiOps`, which has one operation for each write. */
+async function addCounterSteps(
+  { endpoint }: UndoContext,
+  steps: readonly UndoStep[],
+  operations: MultiOp[],
+): Promise<MultiOp[]> {
+  const writes = steps.filter(isUndoWrite);
+  const recreated = writes.map(({ entry, current }) => (current === null ? entry : null));
+  const { counters } = new LowerCounterFinder(recreated.filter((entry) => entry !== null));
+  if (counters.length === 0 || !endpoint.capabilities.cversionCountsChildren) return operations;
+  const free = writes.reduce((room, step) => room - estimateRequestBytes(step), endpoint.requestBytesMax);
+  const planned = planTransactionCounters(counters, await endpoint.readIdentities(), free / 2);
+  return operations.flatMap((operation, at) => {
+    const path = recreated[at]?.path;
+    return path === undefined ? operation : [operation, ...buildCounterSteps(path, planned.get(path))];
+  });
 }
 
 function estimateRequestBytes({ entry: { action, path, data, acl }, current }: UndoStep): number {

@@ -12,12 +12,21 @@ const { job } = defineProps<{ job: TransferJob }>();
 const { t, count } = useText();
 const { number } = useFormat();
 
-function describe(key: 'behind' | 'notAdvanced' | 'ahead' | 'differ', group: CounterDifferenceGroup): string | false {
+function describe(
+  key: 'behind' | 'notAdvanced' | 'notKept' | 'notRestored' | 'ahead' | 'differ',
+  group: CounterDifferenceGroup,
+): string | false {
   const examples = group.examples.map(({ path, source, target }) =>
     key === 'differ' ? formatZnodePath(path) : t('jobs.counters.example', { path, source, target }),
   );
   const paths = [...examples, ...(group.count > examples.length ? ['…'] : [])].join(', ');
   return group.count > 0 && count(`jobs.counters.${key}`, group.count, { paths });
+}
+
+function getLowerCounterKey(work: TransferJob['work']): 'behind' | 'notAdvanced' | 'notKept' | 'notRestored' {
+  if (work.kind === 'undo') return 'notRestored';
+  if (work.kind === 'move' && work.keepCounters === undefined) return 'notKept';
+  return 'keepCounters' in work && work.keepCounters === true ? 'notAdvanced' : 'behind';
 }
 
 const notes = computed(() => {
@@ -26,7 +35,7 @@ const notes = computed(() => {
   const { behind, ahead, unknown, advanced, steps, usage } = counters;
   const unknownText = unknown > 0 && count('jobs.counters.unknown', unknown);
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
-  const keepsCounters = 'keepCounters' in work && work.keepCounters === true;
+  const lower = getLowerCounterKey(work);
   const cost = { operations: number(2 * steps) };
   const candidates =
     work.kind === 'compare'
@@ -35,10 +44,7 @@ const notes = computed(() => {
           { isWarning: true, text: unknownText },
         ]
       : [
-          {
-            isWarning: keepsCounters || usage !== undefined,
-            text: describe(keepsCounters ? 'notAdvanced' : 'behind', behind),
-          },
+          { isWarning: lower !== 'behind' || usage !== undefined, text: describe(lower, behind) },
           { isWarning: true, text: usage === 'clickhouse' && t('jobs.counters.clickhouse') },
           { isWarning: true, text: unknownText },
           { isWarning: false, text: describe('ahead', ahead) },

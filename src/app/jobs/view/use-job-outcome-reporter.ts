@@ -3,6 +3,7 @@
  * so the user stays in the current view. Any other job opens its tab, unless that would interrupt the user’s typing.
  */
 
+import { formatWarningPaths } from '#core/model/job-warnings.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from './stores/activity.ts';
@@ -23,6 +24,19 @@ export async function waitForQuickJob(job: TransferJob): Promise<TransferJob> {
     setTimeout(() => resolve(undefined), QUICK_JOB_TIMEOUT_MS);
   });
   return (await Promise.race([useJobsStore().waitForEnd(job.jobId), timeout])) ?? job;
+}
+
+/** No preview can foresee that a quota stops a counter of a move. */
+function losesCounters({ work, counters }: TransferJob): boolean {
+  const keepsThem = work.kind === 'move' && work.keepCounters !== false;
+  return keepsThem && counters !== undefined && counters.behind.count + counters.unknown > 0;
+}
+
+function listCountersNotRestored({ work, counters }: TransferJob): string[] {
+  if (work.kind !== 'undo' || !counters?.behind.count) return [];
+  const { count, examples } = counters.behind;
+  const paths = formatWarningPaths({ count, paths: examples.map(({ path }) => path) });
+  return [useText().t('jobs.counters.lower', { paths })];
 }
 
 /** Says in a lasting notification that a job has not ended as intended. */
@@ -78,6 +92,7 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
       ) === true
     )
       return showDetails();
+    if (losesCounters(job)) return showDetails();
     const { deleted, gitIgnored, lineEndings, trash = null } = job.localFiles ?? {};
     if ((deleted ?? gitIgnored ?? lineEndings) !== undefined) return showDetails();
     const consistencyNotes = job.consistency === undefined ? [] : [describeConsistency(job.consistency)];
@@ -89,6 +104,7 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
       ...(writes > 0 || deletions === 0 ? [count(`jobs.job.ended.${getJobKind(job)}`, writes)] : []),
       ...(deletions > 0 ? [count('jobs.job.ended.delete', deletions)] : []),
       ...skippedNotes,
+      ...listCountersNotRestored(job),
       ...consistencyNotes,
       ...(trash === null ? [] : [t('jobs.localFiles.trash', { folder: trash })]),
     ].join(t('common.sentences'));

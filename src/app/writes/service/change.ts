@@ -17,7 +17,11 @@ export interface ExpectedState extends Partial<Pick<Stat, 'czxid' | 'ctime'>> {
   readonly version: number | null;
 }
 
-export type CreateOperation = CreateZnodeRequest & { readonly action: 'create' };
+export type CreateOperation = CreateZnodeRequest & {
+  readonly action: 'create';
+  /** In a transaction of several operations, advances the new znode's sequence counter by this number. */
+  readonly counterSteps?: number | undefined;
+};
 
 export type VersionedOperation = { readonly path: string; readonly expected: ExpectedState } & (
   | { readonly action: 'setData'; readonly data: Uint8Array | null }
@@ -91,6 +95,7 @@ export interface NodeToDelete {
   /** The ACL version. Absent if the scan could not read the znode's stat. */
   readonly aversion?: number;
   readonly numChildren?: number;
+  readonly cversion?: number;
   /**
    * Whether the znode must be saved in the undo journal before it is deleted. This is set if the preview told the user
    * that the deletion can be undone.

@@ -8,6 +8,7 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { CancelledError, ConnectionLostError, KeeperError, ZooError } from '#core/model/errors.ts';
 import { parseQuotaStatsPath } from '#core/model/quota-nodes.ts';
 import type { Stat } from '#core/model/stat.ts';
+import { buildCounterSteps } from '#core/transfer/counters/transaction-counters.ts';
 import { ANY_VERSION } from '#core/transfer/write/perform-write.ts';
 import { readAfterLostReply } from '../../shared/service/znodes/after-lost-reply.ts';
 import { createZnodeWithoutRetry } from '../../shared/service/znodes/create-once.ts';
@@ -71,9 +72,15 @@ async function send(
   };
   const options = { signal, isWithdrawn };
   if (only === undefined || only.action === 'check') {
-    const { results, reply } = await client.multi(operations.map(toMultiOp), options);
+    const groups = operations.map((operation) => [
+      toMultiOp(operation),
+      ...(operation.action === 'create' ? buildCounterSteps(operation.path, operation.counterSteps) : []),
+    ]);
+    const { results, reply } = await client.multi(groups.flat(), options);
+    let position = 0;
     const paths = operations.map(({ path }, index) => {
-      const result = results[index];
+      const result = results[position];
+      position += groups[index]?.length ?? 0;
       return result !== undefined && 'path' in result ? result.path : path;
     });
     return { paths, stat: null, reply };

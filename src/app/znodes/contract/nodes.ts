@@ -108,6 +108,10 @@ export const PathMapping = v.object({ from: NodePathSchema, to: NodePathSchema }
 export type PathMapping = v.InferOutput<typeof PathMapping>;
 
 /** Describes the subtree that a rename would move. */
+/** The znodes whose sequence counters a transfer in one transaction does not keep. Only the first paths are listed. */
+const ResetCounters = v.object({ count: CountSchema, paths: v.array(NodePathSchema) });
+export type ResetCounters = v.InferOutput<typeof ResetCounters>;
+
 export const RenamePreview = v.object({
   /** The number of znodes, including the renamed znode itself. */
   nodes: CountSchema,
@@ -121,6 +125,7 @@ export const RenamePreview = v.object({
   aclMasked: CountSchema,
   /** Whether the rename fits in one transaction. Otherwise it needs a transfer job. */
   isAtomic: v.boolean(),
+  resetCounters: v.optional(ResetCounters),
 });
 export type RenamePreview = v.InferOutput<typeof RenamePreview>;
 
@@ -302,11 +307,17 @@ export const nodeCommands = {
   'node.renamePreview': defineCommand('read', v.object(nodeRefFields), RenamePreview),
   /**
    * Renames a subtree by copying and deleting it in one transaction. `to` is the full new path, which must have the
-   * same parent. `ephemerals` is the number of ephemeral descendants that the user has agreed to delete.
+   * same parent. `ephemerals` is the number of ephemeral descendants that the user has agreed to delete, and
+   * `resetCounters` the number of sequence counters that the user has agreed to lose.
    */
   'node.rename': defineCommand(
     'write',
-    v.object({ ...nodeRefFields, to: NodePathSchema, ephemerals: v.optional(CountSchema) }),
+    v.object({
+      ...nodeRefFields,
+      to: NodePathSchema,
+      ephemerals: v.optional(CountSchema),
+      resetCounters: v.optional(CountSchema),
+    }),
     v.object({ nodes: CountSchema }),
   ),
   /**
@@ -326,7 +337,12 @@ export const nodeCommands = {
     }),
     v.variant('kind', [
       /** `historyPath` is the path under which History lists the change. */
-      v.object({ kind: v.literal('done'), nodes: CountSchema, historyPath: NodePathSchema }),
+      v.object({
+        kind: v.literal('done'),
+        nodes: CountSchema,
+        historyPath: NodePathSchema,
+        resetCounters: v.optional(ResetCounters),
+      }),
       v.object({ kind: v.literal('question'), nodes: CountSchema }),
       v.object({ kind: v.literal('review') }),
     ]),

@@ -195,8 +195,8 @@ async function completePermissions(
 /** An unreadable znode can still be deleted, because deletion needs only a permission on the parent. */
 function toNodeToDelete({ path, stat, group }: ScannedNode): NodeToDelete {
   if (stat == null) return { path, version: -1, czxid: null, ephemeral: false, dataLength: 0 };
-  const { version, aversion, czxid, dataLength, numChildren } = stat;
+  const { version, aversion, czxid, dataLength, numChildren, cversion } = stat;
   const { acl, aclMasked = false, isReadable: mustRecord } = group.isReadable ? group : UNREADABLE;
   const ephemeral = isEphemeralStat(stat);
-  return { path, version, aversion, czxid, ephemeral, dataLength, numChildren, mustRecord, aclMasked, acl };
+  return { path, version, aversion, czxid, ephemeral, dataLength, numChildren, cversion, mustRecord, aclMasked, acl };
 }

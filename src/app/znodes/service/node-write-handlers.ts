@@ -29,8 +29,9 @@ export function createNodeWriteHandlers(
       writeValues(writer, connections.get(params.connectionId), params.changes, toSaveOptions(emit, params, signal)),
     'node.deletePreview': (params, { signal }) => deletions.preview(params, signal),
     'node.delete': (params, { signal }) => deletions.run(params, signal),
-    'node.renamePreview': (params, { signal }) => previewRename(connections.get(params.connectionId), params, signal),
-    'node.rename': (params, { signal }) => renameNode(connections.get(params.connectionId), writer, params, signal),
+    'node.renamePreview': (params, { signal }) =>
+      previewRename(deps, connections.get(params.connectionId), params, signal),
+    'node.rename': (params, { signal }) => renameNode(deps, connections.get(params.connectionId), params, signal),
     'node.transfer': (params, { signal }) =>
       transferIfSmall(deps, connections.get(params.connectionId), params, signal),
   };

@@ -12,10 +12,11 @@ import type { CommandParams, CommandResult } from '../../shared/contract/contrac
 import { UsageError } from '#core/model/errors.ts';
 import { isInSubtree, getParentPath, getInvalidPathText } from '#core/model/znode-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
+import { getSessionIdentities } from '../../connections/service/identities.ts';
 import { scanForDeletion } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
-import { fitsInOneTransaction, readSmallSubtrees, toTransferChange } from './small-transfer.ts';
-import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import { fitsInOneTransaction, readSmallSubtrees, toTransferChange, type SmallTransferDeps } from './small-transfer.ts';
+import { planTransferCounters, summarizeResetCounters } from './transfer-counters.ts';
 import { MAX_TRANSACTION_NODES } from '../../writes/core/transactions.ts';
 import { toWriteSession } from '../../writes/service/session.ts';
 
@@ -28,14 +29,25 @@ export const MAX_RENAME_NODES = MAX_TRANSACTION_NODES;
  * @throws UsageError BadPath, or KeeperError NoNode.
  */
 export async function previewRename(
+  { identityDeps }: SmallTransferDeps,
   connection: ActiveEnsembleConnection,
   { path }: CommandParams<'node.renamePreview'>,
   signal: CancelSignal,
 ): Promise<CommandResult<'node.renamePreview'>> {
   throwIfSystemZnode(connection, path);
-  const scan = await scanForDeletion(connection, [path], MAX_RENAME_NODES, signal, () => undefined, {
-    checkAcls: true,
-  });
+  const [scan, identities] = await Promise.all([
+    scanForDeletion(connection, [path], MAX_RENAME_NODES, signal, () => undefined, { checkAcls: true }),
+    getSessionIdentities(identityDeps, connection),
+  ]);
+  const isAtomic = fitsInOneTransaction(connection, scan);
+  const znodes = scan.planned.map(({ path, ephemeral, acl = null, cversion = 0, numChildren = 0 }) => ({
+    path,
+    acl,
+    kind: ephemeral ? ('ephemeral' as const) : ('persistent' as const),
+    stat: { cversion, numChildren },
+  }));
+  // The review of a job has its own warning.
+  const lost = isAtomic ? planTransferCounters(connection, znodes, identities).lost : [];
   const ephemeral = scan.planned.filter((node) => node.ephemeral);
   return {
     nodes: scan.found,
@@ -43,7 +55,8 @@ export async function previewRename(
     itself: ephemeral.some((node) => node.path === path),
     unreadable: scan.unreadable.length,
     aclMasked: scan.planned.filter((node) => node.aclMasked).length,
-    isAtomic: fitsInOneTransaction(connection, scan),
+    isAtomic,
+    ...summarizeResetCounters(lost.map((counter) => counter.path)),
   };
 }
 
@@ -52,13 +65,13 @@ export async function previewRename(
  * sessions. If the function throws one of the errors below, nothing has changed.
  *
  * @throws UsageError BadPath, TooLargeAtOnce, NotCopied if a znode cannot be copied or there are more ephemeral ones
- *   than the user has seen, or FileFailed if the undo journal cannot be written.
+ *   or reset counters than the user has seen, or FileFailed if the undo journal cannot be written.
  * @throws KeeperError NodeExists. Also BadVersion or NotEmpty if the subtree changed in the meantime.
  */
 export async function renameNode(
+  { writer, identityDeps }: SmallTransferDeps,
   connection: ActiveEnsembleConnection,
-  writer: ChangeWriter,
-  { path, to, ephemerals = 0 }: CommandParams<'node.rename'>,
+  { path, to, ephemerals = 0, resetCounters = 0 }: CommandParams<'node.rename'>,
   signal: CancelSignal,
 ): Promise<CommandResult<'node.rename'>> {
   const problem = getInvalidPathText(to);
@@ -72,7 +85,10 @@ export async function renameNode(
     throw new UsageError('NotCopied', serviceMessages.renameIncomplete({ path }));
   if (znodes.filter(({ kind }) => kind === 'ephemeral').length > ephemerals)
     throw new UsageError('NotCopied', serviceMessages.renameNewEphemerals({ path }));
-  const change = toTransferChange('rename', [{ from: path, to }], images);
+  const counters = planTransferCounters(connection, znodes, await getSessionIdentities(identityDeps, connection));
+  if (counters.lost.length > resetCounters)
+    throw new UsageError('NotCopied', serviceMessages.renameResetsCounters({ path }));
+  const change = toTransferChange('rename', [{ from: path, to }], images, counters);
   await writer.apply(toWriteSession(connection), change, { signal, images });
   return { nodes };
 }

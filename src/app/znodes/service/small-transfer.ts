@@ -10,11 +10,9 @@ import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
-import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { findCommonAncestor, getParentPath, isInSubtree, rebasePath } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
-import { CLICKHOUSE_PATH } from '#core/transfer/counters/counter-copier.ts';
-import { parseSequenceNumber } from '#core/transfer/counters/counter-pairs.ts';
+import { appearsInUse } from '#core/transfer/counters/transaction-counters.ts';
 import { isSystemPath } from '#core/transfer/path-guards.ts';
 import { getSessionPermissions } from '#core/transfer/write/acl-rules.ts';
 import { findAclWarnings } from '#core/transfer/write/acl-warnings.ts';
@@ -38,6 +36,7 @@ import {
   type TransferWarning,
 } from '../core/transfer-confirmation.ts';
 import { scanForDeletion, type DeleteScanResult } from './delete-scan.ts';
+import { planTransferCounters, summarizeResetCounters, type TransferCounterPlan } from './transfer-counters.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 
 export interface SmallTransferDeps {
@@ -97,11 +96,15 @@ export function toTransferChange(
   kind: TransferCircumstances['kind'],
   mappings: readonly PathMapping[],
   images: BeforeImages,
+  { steps }: TransferCounterPlan,
 ): Change {
   const creates = mappings.flatMap(({ from, to }) =>
     [...images.values()]
       .filter((image) => isInSubtree(image.path, from) && image.kind !== 'ephemeral')
-      .map(({ path, data, acl }) => toCreateOperation(rebasePath(path, from, to), data, acl ?? [])),
+      .map(({ path, data, acl }) => ({
+        ...toCreateOperation(rebasePath(path, from, to), data, acl ?? []),
+        counterSteps: steps.get(path),
+      })),
   );
   const operations = kind === 'copy' ? creates : [...creates, ...[...images.keys()].reverse().map(toDelete)];
   const only = mappings.length === 1 ? mappings[0] : undefined;
@@ -130,15 +133,6 @@ function findZnodeWarning(
   const permissions = getSessionPermissions(acl, identities);
   const blocksChildren = stat.numChildren > 0 && !(permissions.create === true && permissions.delete === true);
   return blocksChildren || findAclWarnings(null, acl, identities).length > 0 ? 'aclRestricts' : null;
-}
-
-/** Any parent that has lost a child has a higher counter than its copy, so it takes a sign that the counter is in use. */
-function losesUsedCounter(images: readonly ZnodeBeforeImage[]): boolean {
-  const numbered = new Set(images.flatMap(({ path }) => (parseSequenceNumber(path) === null ? [] : parentOf(path))));
-  return images.some(
-    ({ path, stat }) =>
-      getSequenceCounter(stat) > stat.numChildren && (numbered.has(path) || CLICKHOUSE_PATH.test(path)),
-  );
 }
 
 /** Digest users are compared by name, because the parent's hashes may be hidden. */
@@ -170,7 +164,6 @@ async function inspectTransfer(
   ]);
   const znodes = [...(images?.values() ?? [])];
   const warnings = znodes.flatMap((image) => findZnodeWarning(image, identities) ?? []);
-  if (losesUsedCounter(znodes)) warnings.push('counterBehind');
   if (images !== null && !isReadable) warnings.push('unreadable');
   if (
     reparented.some(({ from, to }) => isWiderThanParent(images?.get(from), parentAcls[parents.indexOf(parentOf(to))]))
@@ -202,13 +195,16 @@ export async function transferIfSmall(
   );
   const { nodes } = inspection;
   const warnings = [...inspection.warnings];
+  const counters = planTransferCounters(connection, images?.values() ?? [], kind === 'copy' ? null : await identities);
+  // A copy leaves the original's counter intact, so it only mentions the counters that appear to be unused.
+  if (counters.lost.some((counter) => kind !== 'copy' || appearsInUse(counter))) warnings.push('counterBehind');
   // The question before a move and the hint for a rename always say that these modes are lost.
   if (kind === 'copy' && images !== null && (await includesContainerOrTtlZnode(journal, connection, images, signal)))
     warnings.push('losesMode');
   const confirmation = chooseTransferConfirmation(circumstances, { ...inspection, warnings });
   if (confirmation === 'review' || images === null) return { kind: 'review' };
   if (confirmation === 'question' && confirmedNodes !== nodes) return { kind: 'question', nodes };
-  const change = toTransferChange(kind, mappings, images);
+  const change = toTransferChange(kind, mappings, images, counters);
   try {
     await writer.apply(toWriteSession(connection), change, { signal, images, identities: await identities });
   } catch (error) {
@@ -217,5 +213,8 @@ export async function transferIfSmall(
     if (isTooLarge || isKeeperError(error, 'NodeExists')) return { kind: 'review' };
     throw error;
   }
-  return { kind: 'done', nodes, historyPath: toChangeLabel(change).path };
+  const reset = mappings.flatMap(({ from, to }) =>
+    counters.lost.flatMap(({ path }) => (isInSubtree(path, from) ? rebasePath(path, from, to) : [])),
+  );
+  return { kind: 'done', nodes, historyPath: toChangeLabel(change).path, ...summarizeResetCounters(reset) };
 }

@@ -17,10 +17,10 @@ import { formatSequenceSuffix, joinPath } from '../../model/znode-path.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferJobRun } from '../run.ts';
 
-const HELPER_PREFIX = 'zooscope-counter-';
+export const HELPER_PREFIX = 'zooscope-counter-';
 const MAX_STEPS_PER_MULTI = 500;
 /** The size of one create and one delete in a request or a transaction, without their paths. */
-const STEP_OVERHEAD_BYTES = 100;
+export const STEP_OVERHEAD_BYTES = 100;
 const MAX_MULTI_BYTES = 128 * 1024;
 /** The number of consecutive multis that may fail because another client created a child first. */
 const MAX_CONFLICTS = 200;

@@ -2,10 +2,12 @@
  * Compares the sequence counters of a copy with those of its source, and advances them if the job keeps counters.
  *
  * Counters are advanced in a second pass, after all children exist, because creating a child also advances the counter.
- * That pass can be repeated at any time, so it needs no checkpoints.
+ * That pass can be repeated at any time, so it needs no checkpoints. A job that keeps only the counters of its new
+ * znodes knows them from the copy, and reads the subtrees again only if it was resumed.
  */
 
 import { jobMessages } from '../../messages/jobs.ts';
+import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { LiveSubtreeRef, SubtreeRef } from '../api.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
@@ -15,10 +17,9 @@ import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { advanceSequenceCounter, type CounterAdvanceResult } from './advance-counter.ts';
 import { CounterPairTracker, type CounterPair } from './counter-pairs.ts';
 import { CounterTally } from './counter-tally.ts';
+import { CreatedCounterKeeper, findCounterUsage, mayAdvanceCounter } from './created-counters.ts';
 
 const MAX_REMEMBERED_PATHS = 100_000;
-/** ClickHouse numbers its inserts below `block_numbers`. Those parents are usually empty, so only the path shows it. */
-export const CLICKHOUSE_PATH = /\/(clickhouse|block_numbers)(\/|$)/;
 
 /** Whether the stats of a subtree reveal its sequence counters. Call `run.prepare` first for a live subtree. */
 export const revealsCounters = (run: TransferJobRun, side: SubtreeRef): boolean =>
@@ -33,8 +34,10 @@ export class SequenceCounterCopier {
   readonly #isKnown: boolean;
   /** The paths whose counters were advanced before their final ACL was set. That ACL may hide their stat. */
   readonly #advancedEarly = new Set<string>();
+  readonly #notCreated = new Set<string>();
   #predictedSteps = 0;
-  /** Whether the job writes counters, or would in a real run. */
+  #created: { readonly keeper: CreatedCounterKeeper; readonly session: SessionIdentities } | null = null;
+  /** Whether the job must keep every counter, or would in a real run. */
   readonly keeps: boolean;
   /** The number of counters that the job failed to advance. */
   failures = 0;
@@ -50,6 +53,27 @@ export class SequenceCounterCopier {
     this.#isKnown = revealsCounters(run, from) && revealsCounters(run, to);
     this.keeps = keeps;
     if (keeps && !this.#isKnown) throw new UsageError('BadOptions', jobMessages.countersHidden());
+  }
+
+  /** Keeps the counters of the znodes that the job creates, as far as possible. Call it before the first write. */
+  async keepCreatedCounters(): Promise<void> {
+    const run = this.#run;
+    const endpoint = run.endpoint(this.#to);
+    // A job that an older release has started continues as it would have there.
+    if (!this.#isKnown || run.log.startZxid === undefined) return;
+    if (run.log.isEnabled && run.log.startZxid === null)
+      await run.log.recordStartZxid(await endpoint.getSyncedZxid(this.#to.path));
+    this.#created = { keeper: new CreatedCounterKeeper(run, endpoint), session: await endpoint.readIdentities() };
+  }
+
+  /** Notes that a planned create has failed, or has found that another client was faster. */
+  markNotCreated(path: string): void {
+    if (this.#created !== null && this.#notCreated.size < MAX_REMEMBERED_PATHS) this.#notCreated.add(path);
+  }
+
+  /** Call this after the copy and its second pass. */
+  async advanceCreatedCounters(): Promise<void> {
+    await this.#created?.keeper.advance(this.#notCreated);
   }
 
   /** Whether `synchronize` must run after the copy. A resumed copy does not see all pairs, so it cannot predict. */
@@ -85,7 +109,7 @@ export class SequenceCounterCopier {
     if (run.resumed) run.counters = new CounterTally();
     run.begin('counters', run.resumed ? null : nodes + this.#predictedSteps);
     run.checkpoint(null, [], null, { nodes });
-    const tracker = new CounterPairTracker(false);
+    const tracker = new CounterPairTracker(false, this.#created && (run.log.startZxid ?? null));
     const settle = (completed: readonly CounterPair[]): Promise<unknown> =>
       run.endpoint(this.#to).scheduler.map(completed, run.control.signal, (pair) => this.#settle(pair));
     const lookup = new DestinationZnodeLookup(run.endpoint(this.#to), this.#to.path, { acl: false, data: false });
@@ -107,14 +131,26 @@ export class SequenceCounterCopier {
     const steps = this.keeps && pair.target !== null && !isEmptyContainer(pair) ? pair.source - pair.target : 0;
     if (this.needsSecondPass) this.#predictedSteps += Math.max(0, steps);
     else if (steps > 0) this.#run.counters.addAdvance(steps);
-    else this.#record(pair, pair.target);
+    else if (!this.#scheduleAdvance(pair)) this.#record(pair, pair.target);
+  }
+
+  /** Returns whether the job will try to keep the counter because it has created the znode. */
+  #scheduleAdvance(pair: CounterPair): boolean {
+    const { source, children, acl, isCreated, hasSequentialChild } = pair;
+    if (this.#created === null || !isCreated || isEmptyContainer(pair) || source <= children) return false;
+    const { keeper, session } = this.#created;
+    const { options } = this.#run;
+    // A real run asks the server, which may ignore ACLs.
+    if (options.dryRun && options.acl && acl !== null && mayAdvanceCounter(acl, session) === false) return false;
+    const path = toAbsolutePath(this.#to.path, pair.path);
+    keeper.add({ path, source, target: children, usage: findCounterUsage(path, hasSequentialChild === true) });
+    return true;
   }
 
   #record({ path: relative, source, hasSequentialChild }: CounterPair, target: number | null): void {
     if (target === null || !this.#isKnown) return this.#run.counters.addUnknown();
     const path = toAbsolutePath(this.#to.path, relative);
-    const usage = CLICKHOUSE_PATH.test(path) ? 'clickhouse' : hasSequentialChild && 'sequential';
-    this.#run.counters.compare({ path, source, target }, usage);
+    this.#run.counters.compare({ path, source, target }, findCounterUsage(path, hasSequentialChild === true));
   }
 
   /** Advances a counter, and counts each step as a processed znode at the relative path `shownPath`. */
@@ -130,7 +166,7 @@ export class SequenceCounterCopier {
   async #settle(pair: CounterPair): Promise<void> {
     const run = this.#run;
     const path = toAbsolutePath(this.#to.path, pair.path);
-    if (pair.target === null && this.#advancedEarly.has(path)) return;
+    if ((pair.target === null && this.#advancedEarly.has(path)) || this.#scheduleAdvance(pair)) return;
     if (!this.keeps || isEmptyContainer(pair) || (pair.target ?? 0) > pair.source)
       return this.#record(pair, pair.target);
     const { counter, refusal } = await this.#advance(pair.path, path, pair.source);

@@ -3,6 +3,7 @@
  * result is known only after its children, because each copied child advances the target's counter.
  */
 
+import type { Acl } from '../../model/acl.ts';
 import { getSequenceCounter } from '../../model/sequence-counters.ts';
 import { splitSequenceSuffix } from '../../model/znode-path.ts';
 import type { NodeKind } from '../record.ts';
@@ -31,6 +32,10 @@ export interface CounterPair {
   readonly isSourceExact: boolean;
   /** The target's counter, or null if the target znode is unreadable. */
   target: number | null;
+  /** Whether the job creates the target znode, or has created it. */
+  readonly isCreated: boolean;
+  /** The source's ACL, if it was read. */
+  readonly acl: readonly Acl[] | null;
   /** The number of source children that a copy includes. */
   children: number;
   /** Whether a source child has a sequence number. Ephemeral children count too. */
@@ -39,11 +44,16 @@ export interface CounterPair {
 
 export class CounterPairTracker {
   readonly #predictsCreates: boolean;
+  readonly #startZxid: bigint | null;
   /** The current znode and its ancestors. */
   readonly #open: CounterPair[] = [];
 
-  /** @param predictsCreates Whether the znodes that are missing in the target are about to be created. */
-  constructor(predictsCreates: boolean) {
+  /**
+   * @param predictsCreates Whether the znodes that are missing in the target are about to be created.
+   * @param startZxid The target znodes with a higher czxid count as created by the job.
+   */
+  constructor(predictsCreates: boolean, startZxid: bigint | null = null) {
+    this.#startZxid = startZxid;
     this.#predictsCreates = predictsCreates;
   }
 
@@ -84,6 +94,8 @@ export class CounterPairTracker {
       source: a.stat === null ? 0 : getSequenceCounter(a.stat),
       isSourceExact: a.stat !== null,
       target: b === null ? 0 : targetStat == null ? null : getSequenceCounter(targetStat),
+      isCreated: b === null || (this.#startZxid !== null && (targetStat?.czxid ?? 0n) > this.#startZxid),
+      acl: a.acl,
       children: 0,
     });
   }
@@ -93,7 +105,10 @@ export class CounterPairTracker {
       if (path !== null && isInRelativeSubtree(path, last.path)) return;
       this.#open.pop();
       const target = last.target ?? last.children;
-      if (last.isSourceExact ? last.source !== target : last.source > target) completed.push(last);
+      // A counter that an earlier run has advanced still counts towards the job's limit.
+      const needsSteps = last.isCreated && last.source > last.children;
+      if (needsSteps) completed.push(last);
+      else if (last.isSourceExact ? last.source !== target : last.source > target) completed.push(last);
     }
   }
 }

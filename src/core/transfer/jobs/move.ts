@@ -63,6 +63,7 @@ export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobC
     // A server that was cut off from its ensemble can pass the first check, and a znode always equals itself.
     await validateWriteTarget(run, spec.from, spec.to, true, { only, mappings });
   }
+  run.deps.onMoveCopied?.(run.counters.summary);
   const at = phase === 'removing' ? from : null;
   run.begin('removing', run.meter.nodes, at?.nodes ?? 0);
   if (at === null) run.checkpoint(null, [], null);

@@ -44,7 +44,8 @@ import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-
 const SMALL_FILE_ZNODES = 10_000;
 
 type PlanFn = (dryRun: TransferJobRun, pass: Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy'>) => Promise<void>;
-type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> & Pick<WriteSubtreeOptions, 'adaptStrategy'>;
+type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> &
+  Pick<WriteSubtreeOptions, 'adaptStrategy'> & { readonly kind: 'write' | 'move' };
 
 export async function runWriteJob(
   run: TransferJobRun,
@@ -208,6 +209,7 @@ export async function copySubtree(
   if (spec.policy === 'unchanged' && lacksVersions && !run.resumed && typeof spec.review !== 'object')
     await rejectDifferences(run, spec, plan);
   const acceptsAcls = checkpoint?.phase !== 'counters' && (await checkPlan(run, opened, to, plan, exclusions));
+  if (keepsCreatedCounters(spec, opened)) await counters.keepCreatedCounters();
   if (spec.parents === true) await createMissingParents(run, to);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
   const write = () => writeSubtree(run, opened, { ...options, counters, mode: chooseMode(run, spec, acceptsAcls) });
@@ -225,8 +227,13 @@ export async function copySubtree(
     const { source } = from.kind === 'file' ? opened : await openSubtreeForReading(run, from, { ...names, ...scope });
     await counters.synchronize(filterSelectedEntries(source.read(null), only));
   }
+  await counters.advanceCreatedCounters();
   return { missing, counterFailures: counters.failures };
 }
+
+/** The undo of a move is an import of its archive. */
+const keepsCreatedCounters = ({ kind, keepCounters }: CopySpec, { file }: OpenedSubtree): boolean =>
+  keepCounters === undefined && (kind === 'move' || file?.metadata.changes === 'move');
 
 function chooseMode({ options, deps }: TransferJobRun, { review }: CopySpec, acceptsAcls: boolean): WriteMode {
   if (review !== undefined) return review === 'list' ? { kind: 'review' } : { kind: 'reviewed', selection: review };

@@ -85,7 +85,7 @@ export async function executeWritePlan(
   const created = run.deps.before === null || isArchived ? null : new CreatedZnodeJournalWriter(run.deps.before);
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
-  const hooks = createWritePipelineHooks({ run, root: target.path, planner, created, temporary });
+  const hooks = createWritePipelineHooks({ run, root: target.path, planner, created, temporary, counters });
   const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint, run.control) : new CreateBatcher(endpoint);
   const pipeline = new WritePipeline(endpoint, hooks, batcher);
   try {

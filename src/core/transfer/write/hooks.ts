@@ -1,6 +1,7 @@
 /** Records the outcome of each write in the job's report, in the job's log and in the undo history. */
 
 import { toAbsolutePath } from '../../model/relative-path.ts';
+import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { TransferJobRun } from '../run.ts';
 import { createNewZnodeJournalEntry } from './before-images.ts';
 import { MAX_UNDOABLE_CREATES_PER_JOB, type CreatedZnodeJournalWriter } from './created-journal.ts';
@@ -19,6 +20,7 @@ export interface WritePipelineHookDeps {
   /** The journal of created znodes, or null if the job records nothing for undo. */
   readonly created: CreatedZnodeJournalWriter | null;
   readonly temporary: TemporaryAclTracker;
+  readonly counters?: SequenceCounterCopier | undefined;
 }
 
 export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipelineHooks {
@@ -36,6 +38,8 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
     onFinalOutcome(step, outcome, maybeApplied) {
       trackTemporaryAcl(deps.temporary, step, outcome, maybeApplied);
       updateJournal(deps, step, outcome, maybeApplied);
+      const isCreated = outcome.kind === 'done' && (outcome.created !== undefined || maybeApplied);
+      if (step.imaged === null && !step.second && !isCreated) deps.counters?.markNotCreated(step.path);
     },
     onSuppressed(step) {
       if (step.second) return;

@@ -30,6 +30,7 @@ import { createArchiveOption, createNoArchiveOption, parseArchiveOption } from '
 import { applyConfigFileOptions, createConfigFileOptions, createConfigImportOptions } from './config-options.ts';
 import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
+import { createKeepCountersOption, createNoKeepCountersOption } from './counter-options.ts';
 import { addDeleteCommand } from './delete-command.ts';
 import { createExcludeOption, createSkipIgnoredOption, parseExcludeOption } from './exclude-option.ts';
 import { addExportCommand } from './export-command.ts';
@@ -224,7 +225,13 @@ function addMoveCommand(add: AddTransferCommand): void {
       description: 'copy a subtree, verify the copy, then delete the source',
       hasTwoEnsembles: true,
       isResumable: true,
-      options: [createPolicyOption(), ...createWriteOptions(), createNoArchiveOption(), createDataDirOption()],
+      options: [
+        createPolicyOption(),
+        ...createWriteOptions(),
+        createNoArchiveOption(),
+        createNoKeepCountersOption(),
+        createDataDirOption(),
+      ],
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'move',
@@ -250,13 +257,8 @@ const parseMirrorArguments = <Source extends SubtreeOrExportFileArgument>(
   ...(options.yes && { yes: options.yes }),
 });
 
-const createKeepCountersOption = (): Option =>
-  new Option(
-    '--keep-counters',
-    "advance the target's sequence counters to those of the source (--dry-run shows the cost)",
-  );
-const parseWriteOptions = (options: RawTransferOptions): { keepCounters?: true; archive?: string } => ({
-  ...(options.keepCounters === true && { keepCounters: true }),
+const parseWriteOptions = (options: RawTransferOptions): { keepCounters?: boolean; archive?: string } => ({
+  ...(options.keepCounters !== undefined && { keepCounters: options.keepCounters }),
   ...parseArchiveOption(options),
 });
 const createPolicyOption = (): Option =>

@@ -4,6 +4,7 @@ import { formatCount } from '#core/base/units.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import type { CounterDifferenceGroup, CounterSummary } from '#core/model/sequence-counters.ts';
+import { MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/created-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 
 function formatExamples({ count, examples }: CounterDifferenceGroup, [first, second]: readonly string[]): string {
@@ -38,19 +39,35 @@ export function formatCounterSummary(
   ];
 }
 
+/** Returns the one line about what a move does not keep, or null if it keeps everything. */
+export function formatMoveCaveats(command: TransferCommand, counters: CounterSummary | undefined): string | null {
+  const warnings = listCounterWarnings(command, counters);
+  const modes = 'container and TTL znodes become persistent, unless you use --data-dir';
+  const losesModes = command.settings.dataDir === null;
+  if (warnings.length === 0) return losesModes ? modes : null;
+  const sentences = warnings.map((text, at) => (at === 0 ? text : `T${text.slice(1)}`));
+  return `warning: ${[...sentences, ...(losesModes ? [`Also, ${modes}.`] : [])].join(' ')}`;
+}
+
+function adviseOnLowerCounters({ task, undoes }: TransferCommand): string {
+  const keepCounters = 'policy' in task ? task.keepCounters : undefined;
+  const limit = `only on the znodes that it creates, within ${formatCount(MAX_DEFAULT_COUNTER_STEPS)} steps, and where ACLs and quotas allow it`;
+  if (undoes !== undefined)
+    return undoes.name.startsWith('move ') ? `An undo keeps counters ${limit}.` : 'An undo does not restore counters.';
+  if (keepCounters === true) return 'The counters of empty containers and of failed znodes are not advanced.';
+  return task.verb === 'move' && keepCounters === undefined
+    ? `Without --keep-counters, a move keeps counters ${limit}.`
+    : 'Use --keep-counters to copy the counters.';
+}
+
 /** Returns the warnings about the counters that a copy, a move or an import leaves different. */
-export function listCounterWarnings({ task, undoes }: TransferCommand, counters: CounterSummary | undefined): string[] {
-  if (counters === undefined || !('policy' in task)) return [];
+export function listCounterWarnings(command: TransferCommand, counters: CounterSummary | undefined): string[] {
+  if (counters === undefined || !('policy' in command.task)) return [];
   const { behind, ahead, unknown } = counters;
   const describe = (group: CounterDifferenceGroup, relation: string): string =>
     `the sequence counter of ${formatNodeCount(group.count)} is ${relation} in the target than in the source: ${formatExamples(group, ['source', 'target'])}.`;
   const risk = counters.usage === 'clickhouse' ? ', which can make ClickHouse lose data' : '';
-  const advice =
-    undoes !== undefined
-      ? 'An undo does not restore counters.'
-      : task.keepCounters === true
-        ? 'The counters of empty containers and of failed znodes are not advanced.'
-        : 'Use --keep-counters to copy the counters.';
+  const advice = adviseOnLowerCounters(command);
   return [
     behind.count > 0 &&
       `${describe(behind, 'lower')} This matters only if an application creates sequential znodes there. Their numbers would repeat${risk}. ${advice}`,

@@ -12,6 +12,7 @@ import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { getArchiveFile } from './archive.ts';
 import { formatDeletionShare } from './confirm-mass-deletion.ts';
+import { formatMoveCaveats } from './format-counters.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
 /**
@@ -116,12 +117,13 @@ export interface JobWarningPrinter {
   printNew(warnings: readonly JobWarning[]): void;
   /** Prints the warnings of an ended job, except those that were already printed with the same count. */
   printTotals(warnings: readonly JobWarning[]): void;
+  /** Prints what a move does not keep, unless it has been printed already. */
+  printMoveCaveats(counters: JobResult['counters']): void;
 }
 
-export function createJobWarningPrinter(
-  write: (text: string) => void,
-  { settings, undoes }: TransferCommand,
-): JobWarningPrinter {
+export function createJobWarningPrinter(write: (text: string) => void, command: TransferCommand): JobWarningPrinter {
+  const { settings, undoes } = command;
+  let hasPrintedCaveats = settings.quiet;
   const printedCounts = new Map<JobWarningKind, number>();
   const print = (warning: JobWarning): void => {
     // Each of these may expose a secret, so it is printed even with --quiet.
@@ -133,6 +135,11 @@ export function createJobWarningPrinter(
   return {
     printNew: (warnings) => warnings.filter(({ kind }) => !printedCounts.has(kind)).forEach(print),
     printTotals: (warnings) => warnings.filter(({ kind, count }) => printedCounts.get(kind) !== count).forEach(print),
+    printMoveCaveats(counters) {
+      const caveats = hasPrintedCaveats ? null : formatMoveCaveats(command, counters);
+      hasPrintedCaveats = true;
+      if (caveats !== null) write(`zooscope: ${caveats}\n`);
+    },
   };
 }
 
@@ -183,8 +190,6 @@ export function listWarningsBeforeTransferWrites({ task, settings, undoes }: Tra
     );
   if (!settings.dryRun && getArchiveFile(task) === null)
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
-  if (task.verb === 'move' && settings.dataDir === null)
-    notices.push('container and TTL znodes become persistent. To keep their create mode, use --data-dir');
   if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {
     notices.push(
       "with --no-acl, new znodes are open to everyone (world:anyone:cdrwa). Use --inherit-acl to give them their parent's ACL",

@@ -54,9 +54,8 @@ unreadable or, with --strict, could not be compared in full, 2 usage error,
 
 const ADVANCED_FLAGS = new Set(
   `--accept-acl --inherit-acl --no-acl --keep-counters --archive --no-archive --skip-ignored --subpath --allow-edited
-  --document --resume --restart --rate --timeout --jute-maxbuffer --data-dir --identity --undo-session --include-in-use`.split(
-    /\s+/,
-  ),
+  --no-keep-counters --document --resume --restart --rate --timeout --jute-maxbuffer --data-dir --identity --undo-session
+  --include-in-use`.split(/\s+/),
 );
 
 /** Moves the options that few commands need under their own heading. */

@@ -11,7 +11,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
-import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobSpec } from '#core/transfer/api.ts';
+import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobSpec, TransferJobDeps } from '#core/transfer/api.ts';
 import { parseDeletionFilter } from '#core/transfer/cleanup/match-filter.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
@@ -189,15 +189,17 @@ function printWarningsAndFailure(
   { command, stderr, terminal }: TransferCliRunOptions,
   hasArchive: boolean,
 ): void {
-  const { settings } = command;
+  const { task, settings } = command;
   const wasAsked = terminal.isTty && !settings.dryRun;
   const { state, failure } = jobResult;
   warnings.printTotals(jobResult.warnings ?? []);
+  if (task.verb === 'move' && (state === 'done' || jobResult.progress.counts.create > 0))
+    warnings.printMoveCaveats(jobResult.counters);
   if (!settings.quiet)
     for (const text of [
       ...(wasAsked ? [] : listMassDeletionWarnings(command, jobResult)),
       ...listFilterWarnings(command, jobResult),
-      ...listCounterWarnings(command, jobResult.counters),
+      ...(task.verb === 'move' ? [] : listCounterWarnings(command, jobResult.counters)),
       ...listGitWarnings(jobResult.localFiles),
     ])
       stderr(`zooscope: warning: ${text}\n`);
@@ -256,6 +258,21 @@ const toDryRun = (command: TransferCommand): TransferCommand => ({
   settings: { ...command.settings, dryRun: true },
 });
 
+const createWarningListeners = (
+  warnings: JobWarningPrinter,
+  isDryRun: boolean,
+  clearProgress: () => void,
+): Pick<TransferJobDeps, 'onWarnings' | 'onMoveCopied'> => ({
+  onWarnings(found) {
+    clearProgress();
+    if (!isDryRun) warnings.printNew(found);
+  },
+  onMoveCopied(counters) {
+    clearProgress();
+    warnings.printMoveCaveats(counters);
+  },
+});
+
 async function executeJob(
   sides: TransferSourceAndTarget,
   options: RunOptions,
@@ -299,10 +316,7 @@ async function executeJob(
       progressDisplay.clear();
       if (listsItems) report.items(items);
     },
-    onWarnings(found) {
-      progressDisplay.clear();
-      if (!settings.dryRun) warnings.printNew(found);
-    },
+    ...createWarningListeners(warnings, settings.dryRun, () => progressDisplay.clear()),
     onProgress(progress) {
       idleTimer.update(progress);
       jsonOutput?.progress(progress);

@@ -44,7 +44,11 @@ const losesModes = computed(
   () => preview.work.kind === 'move' && preview.rows.some(({ review }) => review?.isModeUnknown),
 );
 /** Counters that are only higher than the source's are normal after any write, and need no attention. */
-const showsCounters = computed(() => preview.work.keepCounters === true || Boolean(preview.job.counters?.behind.count));
+const showsCounters = computed(() => {
+  const { work, job } = preview;
+  const { behind, unknown = 0, advanced = 0 } = job.counters ?? {};
+  return work.keepCounters === true || Boolean(behind?.count) || advanced > 0 || (work.kind === 'move' && unknown > 0);
+});
 
 function acceptEditedFile(): void {
   const { work } = preview;

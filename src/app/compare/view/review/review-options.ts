@@ -6,7 +6,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 
 export function listReviewOptions(work: ReviewableJobSpec, change: (work: ReviewableJobSpec) => void): MenuAction[] {
   const option = (
-    id: 'acl' | 'counters' | 'extra' | 'onlyMissing' | 'unchanged',
+    id: 'acl' | 'counters' | 'allCounters' | 'extra' | 'onlyMissing' | 'unchanged',
     checked: boolean,
     next: ReviewableJobSpec,
   ) => ({
@@ -16,12 +16,18 @@ export function listReviewOptions(work: ReviewableJobSpec, change: (work: Review
     run: () => change(next),
   });
   const keepsCounters = work.keepCounters === true;
-  const common = [
-    option('acl', work.acl, { ...work, acl: !work.acl }),
-    option('counters', keepsCounters, { ...work, keepCounters: !keepsCounters }),
-  ];
+  const acl = option('acl', work.acl, { ...work, acl: !work.acl });
+  if (work.kind === 'move') {
+    const { keepCounters, ...byDefault } = work;
+    return [
+      acl,
+      option('counters', keepCounters !== false, keepCounters === false ? byDefault : { ...work, keepCounters: false }),
+      option('allCounters', keepsCounters, keepsCounters ? byDefault : { ...work, keepCounters: true }),
+    ];
+  }
+  const common = [acl, option('counters', keepsCounters, { ...work, keepCounters: !keepsCounters })];
   // The source that undoes a session's changes has only the affected znodes, so its scope is fixed.
-  if (work.kind === 'move' || (work.from.kind === 'file' && typeof work.from.at === 'object')) return common;
+  if (work.from.kind === 'file' && typeof work.from.at === 'object') return common;
   const onlyMissing = work.policy === 'skip';
   const keepsNewer = work.policy === 'unchanged';
   const isExport = getTransferJobKind(work) === 'import';

@@ -7,6 +7,7 @@ import { computed, ref, useTemplateRef } from 'vue';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import type { RenamePreview } from '#app/znodes/contract/nodes.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { formatWarningPaths } from '#core/model/job-warnings.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -80,7 +81,7 @@ function loadPreview(): void {
 
 async function submit(signal: AbortSignal): Promise<boolean> {
   if (preview.value === null) return false;
-  const { isAtomic, nodes, ephemerals } = preview.value;
+  const { isAtomic, nodes } = preview.value;
   const mappings = [{ from: path, to: target.value.path }];
   const transfer = {
     kind: 'rename' as const,
@@ -97,7 +98,7 @@ async function submit(signal: AbortSignal): Promise<boolean> {
   }
   const report = prepareToReportTransfer(transfer);
   try {
-    await jobs.rename(connectionId, path, target.value.path, ephemerals);
+    await jobs.rename(connectionId, path, target.value.path, preview.value);
     report(nodes, path);
     return true;
   } catch (thrown) {
@@ -142,6 +143,13 @@ loadPreview();
       </p>
       <p v-if="preview.ephemerals > 0" class="text-warning">
         {{ count(preview.isAtomic ? 'rename.ephemerals' : 'rename.ephemeralsStay', preview.ephemerals) }}
+      </p>
+      <p v-if="preview.resetCounters" class="text-warning">
+        {{
+          count('rename.resetsCounters', preview.resetCounters.count, {
+            paths: formatWarningPaths(preview.resetCounters),
+          })
+        }}
       </p>
       <HistorySpaceWarning v-if="preview.isAtomic" :bytes="estimateUndoBytes(2 * preview.nodes)" />
       <p v-if="preview.nodes > 1" class="text-note">{{ t('rename.resets') }}</p>

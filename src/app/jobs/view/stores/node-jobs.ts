@@ -54,11 +54,22 @@ const renamePreview = (connectionId: string, path: string, signal: AbortSignal):
  * Renames a znode.
  *
  * @param to The full new path.
- * @param ephemerals The number of ephemeral descendants that the rename may delete.
+ * @param preview Limits the ephemeral descendants that the rename may delete, and the counters that it may reset.
  * @throws ApiError if the call fails.
  */
-const rename = async (connectionId: string, path: string, to: string, ephemerals: number): Promise<void> =>
-  void (await getBackend().call('node.rename', { connectionId, path, to, ephemerals }));
+const rename = async (
+  connectionId: string,
+  path: string,
+  to: string,
+  { ephemerals, resetCounters }: RenamePreview,
+): Promise<void> =>
+  void (await getBackend().call('node.rename', {
+    connectionId,
+    path,
+    to,
+    ephemerals,
+    resetCounters: resetCounters?.count ?? 0,
+  }));
 
 /**
  * The store for creating, renaming and deleting znodes. It tracks the progress of each operation by a job ID that the

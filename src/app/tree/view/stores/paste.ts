@@ -5,6 +5,7 @@
 
 import { defineStore } from 'pinia';
 import { shallowRef, shallowReactive } from 'vue';
+import { formatWarningPaths } from '#core/model/job-warnings.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatZnodeLabel, formatZnodePath } from '#core/values/readable-names.ts';
 import type { ZnodeCommandTarget } from '#app/shared/view/base/commands.ts';
@@ -34,7 +35,7 @@ import { MAX_MAPPED_SUBTREES } from '#app/jobs/contract/mappings.ts';
 import { useReviewsStore, withAllDifferences } from '#app/jobs/view/stores/reviews.ts';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
-import { MAX_ROWS_PER_CALL } from '#app/znodes/contract/nodes.ts';
+import { MAX_ROWS_PER_CALL, type ResetCounters } from '#app/znodes/contract/nodes.ts';
 import { useTreeStore } from './tree.ts';
 import { checkWhichZnodesMayExist } from './existence.ts';
 import { prepareToSelectResults } from './select-results.ts';
@@ -87,7 +88,9 @@ function removeFromClipboard({ kind, sourceConnectionId, mappings }: TreeTransfe
 }
 
 /** Call this before a write that is not a job. Its result reports the write, offers Undo and selects the new znodes. */
-export function prepareToReportTransfer(transfer: TreeTransfer): (nodes: number, historyPath: string) => void {
+export function prepareToReportTransfer(
+  transfer: TreeTransfer,
+): (nodes: number, historyPath: string, reset?: ResetCounters) => void {
   const { t, count } = useText();
   const { kind, connectionId, mappings } = transfer;
   const selectResults = prepareToSelectResults(transfer);
@@ -95,9 +98,15 @@ export function prepareToReportTransfer(transfer: TreeTransfer): (nodes: number,
   const [from = '', to = ''] = [mappings[0]?.from, mappings[0]?.to].map((path = '') =>
     formatZnodeLabel(getZnodeName(path)),
   );
-  return (nodes, historyPath) => {
+  return (nodes, historyPath, reset) => {
     const text = kind === 'rename' ? t('rename.done', { from, to }) : count(`jobs.job.ended.${kind}`, nodes);
-    useToastsStore().show(text, 'success', useUndoToastAction()(connectionId, historyPath, true), connectionId);
+    const notes = reset ? [t('jobs.counters.lower', { paths: formatWarningPaths(reset) })] : [];
+    useToastsStore().show(
+      [text, ...notes].join(t('common.sentences')),
+      'success',
+      useUndoToastAction()(connectionId, historyPath, true),
+      connectionId,
+    );
     removeFromClipboard(transfer);
     // A user who has opened something else in the meantime must not wait for the result.
     const endNavigation = useWorkbenchStore().activeTab(connectionId) === tabBefore ? beginNavigation() : null;
@@ -182,7 +191,7 @@ async function runTransfer(
   if (taken !== undefined) return taken;
   const isTypingElsewhere = hasEnteredField();
   onAccepted?.();
-  if (outcome.kind === 'done') return void report(outcome.nodes, outcome.historyPath);
+  if (outcome.kind === 'done') return void report(outcome.nodes, outcome.historyPath, outcome.resetCounters);
   // Nothing has been written, and the user has cancelled in the meantime.
   if ((ownDialog !== null && dialogs.current !== ownDialog) || signal?.aborted) return undefined;
   const ask = (): void => askAboutTransfer(transfer, outcome.kind === 'question' ? outcome.nodes : null);

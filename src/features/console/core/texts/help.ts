@@ -46,7 +46,8 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.cp':
     'Copies a znode from src to dst. Each can be a path, zk://HOSTS/path, json://EXPORT_FILE, or file://FILE for the data of one znode.\n  -r  copy recursively\n  -f  overwrite existing znodes',
   'help.mirror': 'Shows a preview, then creates, updates and deletes znodes so that dst is identical to src.',
-  'help.mv': 'Shows a preview, then moves a subtree from src to dst.\n  -f  overwrite existing znodes',
+  'help.mv':
+    'Shows a preview, then moves a subtree from src to dst.\n  -f  overwrite existing znodes\n  --no-keep-counters  reset the sequence counters',
   'help.diff':
     'Compares two subtrees. In the output, -- means only in src, ++ means only in dst, and +- means different.',
   'help.find':

@@ -94,6 +94,10 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   deleteNotUndoable:
     'Warning: undo cannot restore {nodes} {nodes|znode|znodes}, starting with {path}, because this session cannot read the full ACL.',
   deleteUnconfirmed: "The server's reply was lost, so {path} may or may not have been deleted.",
+  countersNotKept:
+    'The sequence counters of {paths} are not kept, so new sequential znodes there can repeat earlier numbers. Only a move and its undo keep counters: on the znodes that they create, within 10,000 steps, and where ACLs and quotas allow it.',
+  countersUnknown:
+    'The sequence {nodes|counter of {nodes} znode|counters of {nodes} znodes} may be reset. Counters cannot be read on ClickHouse Keeper, or without permission to read the znode.',
   moveLosesMode: 'Container and TTL znodes become persistent, because the server does not reveal their create mode.',
   jobWarning: 'Warning: {problem}',
   deleteEphemerals: 'Warning: undo cannot restore {ephemerals} {ephemerals|ephemeral znode|ephemeral znodes}.',

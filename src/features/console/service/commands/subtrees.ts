@@ -293,6 +293,7 @@ function move(call: CommandInvocation): Promise<void> {
       from: side('src'),
       to: side('dst'),
       policy: call.args.isEnabled('-f') ? 'overwrite' : 'stop',
+      ...(call.args.isEnabled('--no-keep-counters') && { keepCounters: false }),
     },
   });
 }
@@ -310,6 +311,6 @@ export const subtreeCommands: ConsoleCommandGroup = {
     run: createTwoLocationCommand(copy),
   },
   mirror: { usage: 'src dst', older: 'asynchronous verbose skip_prompt', run: createTwoLocationCommand(copy) },
-  mv: { usage: '[-f] src dst', needs: 'write', run: move },
+  mv: { usage: '[-f] [--no-keep-counters] src dst', needs: 'write', run: move },
   diff: { usage: 'src dst', run: createTwoLocationCommand(diff) },
 };

@@ -25,7 +25,7 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
 import { isConsoleTextKey, type ConsoleTextKey, type ConsoleTextParams } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
-import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
+import { deleteAndReportNodes, printCountersNotKept, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
 import { toConsoleWriteSession, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { isSameTarget } from '#app/connections/contract/target.ts';
@@ -154,12 +154,14 @@ async function restoreOperation(
   const {
     failure,
     state,
+    counters,
     progress: { counts },
   } = await writer.runJob(session, { kind: 'undo', path }, job, call.signal);
   for (const fields of results.toObjects(path, counts, notRestored)) call.printResult(null, fields);
   const restored = counts.create + counts.change;
   if (restored > 0 || counts.remove === 0) call.note('putBack', { nodes: restored });
   if (counts.remove > 0) call.note('deletedMany', { nodes: counts.remove });
+  printCountersNotKept(call, counters);
   const id = operationId.slice(0, UNDO_ID_LENGTH);
   if (state !== 'done') call.note('undoInterrupted', { id });
   throwIfCancelled(call.signal);

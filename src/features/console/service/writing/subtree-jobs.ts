@@ -49,14 +49,15 @@ export function printPathPreview(
   if (total > limit) call.note('andMore', { count: total - limit });
 }
 
-export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress'>;
+export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress' | 'onMoveCopied'>;
 
 interface ConsoleJobResult {
   readonly counts: JobCounts;
   readonly warnings: readonly JobWarning[];
   readonly undoBytes: number;
+  readonly counters: JobResult['counters'];
   /** Prints the job's warnings that are not failures. */
-  readonly warn: () => void;
+  readonly warn: (isMove?: boolean) => void;
   /** Throws if the job was cancelled, failed, or skipped a znode for an unexpected reason. */
   readonly check: (isPreview?: boolean) => void;
 }
@@ -102,10 +103,12 @@ export async function runConsoleJob(
     counts,
     warnings,
     undoBytes,
-    warn() {
+    counters,
+    warn(isMove = false) {
       for (const { key, paths } of cautions.map(getJobWarningMessageParams)) call.note(`caution.${key}`, { paths });
       const [behind] = counters?.behind.examples ?? [];
-      if (behind !== undefined) call.note('caution.sequence', { paths: escapeForDisplay(behind.path) });
+      if (isMove) printCountersNotKept(call, counters);
+      else if (behind !== undefined) call.note('caution.sequence', { paths: escapeForDisplay(behind.path) });
       const problem = describeWriteHeap(serverHeapBytes);
       if (problem !== null) call.note('jobWarning', { problem });
     },
@@ -116,6 +119,19 @@ export async function runConsoleJob(
         throw new ConsoleError('failed', isPreview ? 'previewFailed' : 'notAll', { nodes: failed }, 'notAll');
     },
   };
+}
+
+/** Warns about the counters that a move or an undo does not keep, unless the preview has `shown` as many. */
+export function printCountersNotKept(
+  call: CommandInvocation,
+  counters: JobResult['counters'],
+  shown?: JobResult['counters'],
+): void {
+  if (counters === undefined) return;
+  const { behind, unknown } = counters;
+  const paths = formatWarningPaths({ count: behind.count, paths: behind.examples.map(({ path }) => path) });
+  if (behind.count > (shown?.behind.count ?? 0)) call.warn('countersNotKept', { paths });
+  if (unknown > (shown?.unknown ?? 0)) call.warn('countersUnknown', { nodes: unknown });
 }
 
 export function printWarnings(call: CommandInvocation, warnings: readonly JobWarning[]): void {
@@ -217,7 +233,7 @@ export async function previewAndRunJob(
   const isReviewed = spec.kind !== 'setAcl' && spec.policy === 'overwrite' && call.output.canAsk;
   const { preview, print, selection } = await previewJob(call, isReviewed ? { ...spec, review: 'list' } : spec, root);
   preview.check(true);
-  preview.warn();
+  preview.warn(spec.kind === 'move');
   printWarnings(call, preview.warnings);
   const { create, change, remove } = preview.counts;
   const total = create + change + (spec.kind === 'move' ? 0 : remove);
@@ -243,8 +259,12 @@ export async function previewAndRunJob(
   let operationId: string | null = null;
   const runJob = async (listeners: ConsoleJobDeps): Promise<JobResult> => {
     const createConsoleJob = await loadJobFactory(call);
+    const deps: ConsoleJobDeps = {
+      ...listeners,
+      onMoveCopied: (counters) => printCountersNotKept(call, counters, preview.counters),
+    };
     const job = await writer.prepareJob([{ ...writeSession.origin, kind: 'transfer', ...label }], (before) =>
-      createConsoleJob(isReviewed && wasConfirmed ? { ...spec, review: selection } : spec, false, listeners, before),
+      createConsoleJob(isReviewed && wasConfirmed ? { ...spec, review: selection } : spec, false, deps, before),
     );
     const kind = spec.kind === 'write' ? 'copy' : spec.kind;
     return writer

@@ -112,11 +112,46 @@ function consumeChild(h: Setup['h'], parent: string, remaining?: string): void {
   h.ensemble.remove(`${parent}/consumed`);
 }
 
+function raiseCounter(h: Setup['h'], parent: string, steps: number): void {
+  for (let step = 0; step < steps; step++) consumeChild(h, parent);
+}
+
 test('a parent that has lost an ordinary child, or a queue that has lost none, needs no review', async () => {
   const { h, transfer } = await setUp();
   consumeChild(h, '/t/a/settings', 'port');
   h.ensemble.put('/t/a/queue/item-0000000000');
-  expect(await transfer()).toMatchObject({ kind: 'done' });
+  expect(await transfer()).toMatchObject({ kind: 'done', resetCounters: { count: 1, paths: ['/t/to/a/settings'] } });
+});
+
+test.each<[string, string | undefined]>([
+  ['/t/a/queue', 'item-0000000001'],
+  ['/t/a/drained', undefined],
+  ['/t/a/block_numbers', 'all'],
+])('the counter of %s makes a paste need the review, and a move keeps it in its transaction', async (parent, child) => {
+  const { h, transfer, listOperations } = await setUp();
+  consumeChild(h, parent, child);
+  const { cversion } = h.ensemble.node(parent).stat;
+  const nodes = child === undefined ? 3 : 4;
+  expect(await transfer()).toEqual({ kind: 'review' });
+  expect(await transfer({ kind: 'move', confirmedNodes: nodes })).toEqual({ kind: 'done', nodes, historyPath: '/t' });
+  expect([h.ensemble.node(parent.replace('/t/', '/t/to/')).stat.cversion, h.client.count('multi')]).toEqual([
+    cversion,
+    1,
+  ]);
+  expect(await listOperations()).toMatchObject([{ nodes: 2 * nodes }]);
+});
+
+test.each([
+  [1_000, undefined],
+  [1_001, { count: 1, paths: ['/t/a/x'] }],
+])('a rename of a counter of %i previews the loss %j, and needs consent for it', async (counter, resetCounters) => {
+  const { h, connectionId } = await setUp();
+  raiseCounter(h, '/t/a/x', counter);
+  const rename = { connectionId, path: '/t/a', to: '/t/renamed' };
+  expect((await h.call('node.renamePreview', { connectionId, path: '/t/a' })).resetCounters).toEqual(resetCounters);
+  if (resetCounters) await expect(h.call('node.rename', rename)).rejects.toThrow('would reset a sequence counter');
+  await h.call('node.rename', { ...rename, resetCounters: resetCounters?.count ?? 0 });
+  expect(h.ensemble.node('/t/renamed/x').stat.cversion).toBe(resetCounters ? 0 : 2 * counter);
 });
 
 test('a transaction that exceeds jute.maxbuffer after all leads to the review', async () => {
@@ -155,8 +190,7 @@ test.each<[string, (setup: Setup) => unknown]>([
   ['a stricter new parent', ({ h }) => (h.ensemble.node('/t/to').acl = WITHOUT_ADMIN)],
   ['a large value', ({ h }) => h.ensemble.put('/t/a/big', new Uint8Array(400_000))],
   ['many znodes', ({ h }) => Array.from({ length: MAX_UNREVIEWED_NODES }, (_, at) => h.ensemble.put(`/t/a/${at}`))],
-  ['a queue that has lost an item', ({ h }) => consumeChild(h, '/t/a/queue', 'item-0000000001')],
-  ['an empty ClickHouse counter', ({ h }) => consumeChild(h, '/t/a/block_numbers')],
+  ['a counter that is too high for one transaction', ({ h }) => raiseCounter(h, '/t/a/x', 1_001)],
   ['an ephemeral descendant', ({ h }) => h.client.create('/t/a/lock', null, { mode: 1 })],
 ])('a confirmed move with %s needs the review, and writes nothing', async (_title, arrange) => {
   const setup = await setUp();

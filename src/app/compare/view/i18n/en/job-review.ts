@@ -43,6 +43,7 @@ export const jobReviewMessages = {
     label: 'Options',
     acl: 'Include ACLs',
     counters: 'Keep sequence counters',
+    allCounters: 'Require all counters, without a limit',
     extra: 'List extra znodes in the target',
     unchanged: 'Skip znodes modified since the export',
     onlyMissing: 'Only create missing znodes',

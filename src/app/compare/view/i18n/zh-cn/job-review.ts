@@ -45,6 +45,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
     label: '选项',
     acl: '包含 ACL',
     counters: '保留顺序计数器',
+    allCounters: '必须保留全部计数器，不限步数',
     extra: '列出目标中的多余节点',
     unchanged: '跳过导出后修改过的节点',
     onlyMissing: '仅创建缺失的节点',

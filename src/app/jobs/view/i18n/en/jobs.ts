@@ -75,6 +75,11 @@ export const jobsMessages = {
     behind:
       'The sequence {n|counter of {n} znode is|counters of {n} znodes are} lower in the target: {paths}. This matters only if an application creates sequential znodes there. Their numbers would repeat. To prevent this, select “Keep sequence counters” in Options.',
     clickhouse: 'ClickHouse loses inserts without an error if its sequence numbers repeat.',
+    notKept:
+      'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not kept: {paths}. New sequential znodes there would repeat earlier numbers. A move keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. To keep more, select “Require all counters, without a limit” in Options.',
+    lower: 'New sequential znodes below {paths} would repeat earlier numbers',
+    notRestored:
+      'The sequence {n|counter of {n} znode was|counters of {n} znodes were} not restored: {paths}. New sequential znodes there would repeat earlier numbers. Only the undo of a move restores counters, within 10,000 steps, and where ACLs and quotas allow it.',
     notAdvanced:
       'The sequence {n|counter of {n} znode stays|counters of {n} znodes stay} lower in the target: {paths}. The counters of empty containers and of failed znodes are not advanced.',
     ahead:

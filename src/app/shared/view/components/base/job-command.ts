@@ -14,6 +14,7 @@ export function jobToConsoleCommand(spec: AnyTransferJobSpec): string | null {
   if (spec.kind === 'deleteMatches' || (spec.kind === 'move' && spec.children !== undefined)) return null;
   if (('keepCounters' in spec && spec.keepCounters === true) || ('counters' in spec && spec.counters === true))
     return null;
+  if (spec.kind === 'move' && spec.keepCounters === false) return null;
   if (spec.kind === 'delete') return spec.ephemerals ? consoleCommandFormatters.on('deleteall', [spec.path]) : null;
   if (spec.kind === 'setAcl') {
     // The console command `setAcl -R` replaces the ACL of every znode in the subtree, including ephemeral znodes. It

@@ -12,8 +12,9 @@ export const renameMessages = {
   ephemeralsStay:
     '{n} {n|descendant is|descendants are} ephemeral. {n|It|They} will remain at the old path, together with {n|its|their} ancestors.',
   others: 'Clients that use or watch the old path will see the znode as deleted.',
-  resets:
-    'Renaming resets versions, zxids, timestamps and sequence counters. Container and TTL znodes become persistent.',
+  resets: 'Renaming resets versions, zxids and timestamps. Container and TTL znodes become persistent.',
+  resetsCounters:
+    'Renaming resets the sequence {n|counter|counters} of {paths}, so new sequential znodes there would repeat earlier numbers. If {n|it is|they are} only too high for one transaction, “Move to…” can keep {n|it|them}.',
   itself: 'An ephemeral znode cannot be renamed, because it belongs to a client session.',
   unreadable: '{n} {n|znode|znodes} in this subtree cannot be copied, because this session cannot read {n|it|them}.',
   aclMasked:

@@ -13,7 +13,9 @@ export const renameMessages: TranslationOf<typeof en> = {
   ephemerals: '子树中有 {n} 个临时节点。临时节点无法复制，将被删除。',
   ephemeralsStay: '子树中有 {n} 个临时节点。这些临时节点及其祖先节点将保留在原路径。',
   others: '使用或监听原路径的客户端会认为该节点已删除。',
-  resets: '版本号、zxid、时间戳和顺序计数器将重置，容器节点和 TTL 节点将变为持久节点。',
+  resets: '版本号、zxid 和时间戳将重置，容器节点和 TTL 节点将变为持久节点。',
+  resetsCounters:
+    '重命名会重置 {paths} 的顺序计数器，在其下新建的顺序节点会重复使用之前的序号。如果只是计数器过大、无法在一个事务中推进，可以使用“移动到…”保留。',
   itself: '临时节点与客户端会话绑定，无法重命名。',
   unreadable: '当前会话无法读取子树中的 {n} 个节点，因此无法复制。',
   aclMasked: '服务器对当前会话隐藏了 digest 哈希，重命名会丢失 {n} 个节点的 ACL。请添加具有 ADMIN 权限的凭据。',

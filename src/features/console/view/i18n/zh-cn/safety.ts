@@ -74,6 +74,10 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.undoLimit': '任务涉及的节点过多，未能全部记录，因此撤销时无法删除新建的 {paths}（共 {nodes} 个节点）。',
     deleteNotUndoable: '警告：当前会话无法读取 {nodes} 个节点（例如 {path}）的完整 ACL，撤销时无法恢复这些节点。',
     deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
+    countersNotKept:
+      '{paths} 的顺序计数器不会保留，在其下新建的顺序节点可能重复使用之前的序号。只有移动及其撤销会保留计数器：仅限新建的节点，总共最多推进 10,000 步，且需要 ACL 和配额允许。',
+    countersUnknown:
+      '{nodes} 个节点的顺序计数器可能被重置。在 ClickHouse Keeper 上，或没有节点的读取权限时，无法读取计数器。',
     moveLosesMode: '服务器不提供节点类型，因此容器节点和 TTL 节点会变为持久节点。',
     jobWarning: '警告：{problem}',
     deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',

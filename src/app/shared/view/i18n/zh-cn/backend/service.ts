@@ -32,6 +32,7 @@ export const service: BackendTranslations<typeof serviceMessages> = {
     renameSystemZnode: '{path} 是系统节点，不能重命名',
     renameTarget: '新路径必须与原路径位于同一父节点下，且不能与原节点同名',
     renameTooLarge: '{path} 过大，无法在一个事务中重命名。请改用移动操作',
+    renameResetsCounters: '重命名 {path} 会重置预览中未列出的顺序计数器。请查看新的预览',
     renameNewEphemerals: '{path} 下出现了新的临时节点，重命名会删除它们。请重新查看并确认此次重命名',
     renameIncomplete: '当前会话无法复制整个子树，因此不能重命名 {path}',
     notInExport: '文件中没有 {path}。文件中的路径是相对于导出起点 {root} 的路径',

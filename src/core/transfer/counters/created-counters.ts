@@ -1,0 +1,106 @@
+/**
+ * Keeps the sequence counters of the znodes that a move or its undo has created. This happens by default, so it has a
+ * limit, and a counter that cannot be kept is only reported. No existing znode is touched, because advancing its counter
+ * would trigger its watches, and would let the server delete it if it is an empty container.
+ */
+
+import type { SessionIdentities } from '../../model/acl-rights.ts';
+import type { Acl } from '../../model/acl.ts';
+import type { CounterDifference, CounterSummary } from '../../model/sequence-counters.ts';
+import type { TransferEnsembleConnection } from '../endpoint.ts';
+import type { TransferJobRun } from '../run.ts';
+import { getSessionPermissions } from '../write/acl-rules.ts';
+import { advanceSequenceCounter } from './advance-counter.ts';
+
+export const MAX_DEFAULT_COUNTER_STEPS = 10_000;
+
+/** ClickHouse numbers its inserts below `block_numbers`. Those parents are usually empty, so only the path shows it. */
+const CLICKHOUSE_PATH = /\/(clickhouse|block_numbers)(\/|$)/;
+
+export const findCounterUsage = (path: string, hasSequentialChild: boolean): CounterSummary['usage'] =>
+  CLICKHOUSE_PATH.test(path) ? 'clickhouse' : hasSequentialChild ? 'sequential' : undefined;
+
+/** The counter of a new znode. `target` is the value that the creation of its children leaves. */
+export interface CreatedCounter extends CounterDifference {
+  readonly usage: CounterSummary['usage'];
+}
+
+export const countSteps = ({ source, target }: CounterDifference): number => source - target;
+
+/** Whether the session may create and delete children under `acl`. It is null if that is unknown. */
+export function mayAdvanceCounter(acl: readonly Acl[], session: SessionIdentities): boolean | null {
+  const permissions = getSessionPermissions(acl, session);
+  const needed = [permissions.create, permissions.delete];
+  return needed.includes(false) ? false : needed.every((each) => each === true) || null;
+}
+
+/** Chooses the counters that fit into `maxSteps`: first those that appear to be in use, and then the cheapest. */
+export function selectAffordableCounters(
+  counters: readonly CreatedCounter[],
+  maxSteps: number,
+): { readonly kept: CreatedCounter[]; readonly dropped: CreatedCounter[] } {
+  const rank = ({ usage }: CreatedCounter): number => (usage === undefined ? 1 : 0);
+  const kept: CreatedCounter[] = [];
+  const dropped: CreatedCounter[] = [];
+  let room = maxSteps;
+  for (const counter of [...counters].sort((a, b) => rank(a) - rank(b) || countSteps(a) - countSteps(b))) {
+    const fits = countSteps(counter) <= room;
+    if (fits) room -= countSteps(counter);
+    (fits ? kept : dropped).push(counter);
+  }
+  return { kept, dropped };
+}
+
+export class CreatedCounterKeeper {
+  readonly #run: TransferJobRun;
+  readonly #endpoint: TransferEnsembleConnection;
+  #pending: CreatedCounter[] = [];
+
+  constructor(run: TransferJobRun, endpoint: TransferEnsembleConnection) {
+    this.#run = run;
+    this.#endpoint = endpoint;
+  }
+
+  add(counter: CreatedCounter): void {
+    // Each counter takes at least one step, so this bounds the memory.
+    if (this.#pending.push(counter) > 2 * MAX_DEFAULT_COUNTER_STEPS) this.#dropUnaffordable();
+  }
+
+  /**
+   * Call this when all children exist. A dry run only counts the steps.
+   *
+   * @param notCreated The added paths that the job did not create after all.
+   */
+  async advance(notCreated: ReadonlySet<string> = new Set()): Promise<void> {
+    const run = this.#run;
+    for (const { path } of this.#pending) if (notCreated.has(path)) run.counters.addUnknown();
+    this.#pending = this.#pending.filter(({ path }) => !notCreated.has(path));
+    this.#dropUnaffordable();
+    const counters = this.#pending.splice(0);
+    if (run.options.dryRun) for (const counter of counters) run.counters.addAdvance(countSteps(counter));
+    if (run.options.dryRun || counters.length === 0) return;
+    const { phase } = run;
+    const { nodes, nodesTotal, at } = run.meter;
+    const total = counters.reduce((sum, counter) => sum + countSteps(counter), 0);
+    run.begin('counters', total);
+    const countAsZnodes = (steps: number): void => {
+      for (let step = 0; step < steps; step++) run.count(at ?? '', 0);
+    };
+    const advanceOne = async ({ path, source, usage }: CreatedCounter): Promise<void> => {
+      const result = await advanceSequenceCounter(run, this.#endpoint, { path, wanted: source }, countAsZnodes);
+      run.counters.addAdvance(result.steps);
+      if (result.counter === null) run.counters.addUnknown();
+      // A counter is higher only if an application already uses the new znode.
+      else if (result.counter < source) run.counters.compare({ path, source, target: result.counter }, usage);
+    };
+    await this.#endpoint.scheduler
+      .map(counters, run.control.signal, advanceOne)
+      .finally(() => run.begin(phase, nodesTotal, nodes));
+  }
+
+  #dropUnaffordable(): void {
+    const { kept, dropped } = selectAffordableCounters(this.#pending, MAX_DEFAULT_COUNTER_STEPS);
+    this.#pending = kept;
+    for (const { usage, ...difference } of dropped) this.#run.counters.compare(difference, usage);
+  }
+}

@@ -1,0 +1,150 @@
+/** Tests which sequence counters a move keeps by default, on an in-memory ensemble. */
+
+import { expect, test } from 'vitest';
+import type { Acl } from '#core/model/acl.ts';
+import { getSequenceCounter } from '#core/model/sequence-counters.ts';
+import type { JobSpec } from '#core/transfer/api.ts';
+import {
+  createLiveEnsembleSubtreeRef,
+  createSeededRandom,
+  FakeTransferEnsemble,
+  MemoryAppendLog,
+  runTransferJob,
+  startTransferJob,
+} from './engine-helpers.ts';
+
+const READ_ONLY: Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
+
+/** Creates an empty parent below /src for each counter. */
+function setUp(counters: Record<string, number>) {
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+  ensemble.put('/src');
+  for (const [name, counter] of Object.entries(counters)) {
+    ensemble.put(`/src/${name}`);
+    ensemble.node(`/src/${name}`).cversion += 2 * counter;
+  }
+  const move = {
+    kind: 'move',
+    from: createLiveEnsembleSubtreeRef(ensemble.source(), '/src'),
+    to: createLiveEnsembleSubtreeRef(ensemble.source(), '/dst'),
+    policy: 'stop',
+  } satisfies JobSpec;
+  const read = () => Object.keys(counters).map((name) => getSequenceCounter(ensemble.tryReadStat(`/dst/${name}`)));
+  return { ensemble, move, read };
+}
+
+/** Runs a move until its first step of a counter. */
+async function interrupt({ ensemble, move }: ReturnType<typeof setUp>): Promise<MemoryAppendLog> {
+  const log = new MemoryAppendLog();
+  const { job } = startTransferJob(move, {}, { log });
+  ensemble.after = (_operation, path) => path.includes('zooscope-counter-') && job.cancel();
+  expect((await job.run()).state).toBe('cancelled');
+  ensemble.after = () => undefined;
+  return log;
+}
+
+test('a move keeps counters of 10,000 steps in all, as its preview says', async () => {
+  const { move, read } = setUp({ a: 9_960, b: 40 });
+  for (const dryRun of [true, false]) {
+    const { end } = await runTransferJob(move, { dryRun });
+    expect(end.counters).toMatchObject({ behind: { count: 0 }, advanced: 2, steps: 10_000 });
+    expect(end.progress.nodes).toBe(3);
+  }
+  expect(read()).toEqual([9_960, 40]);
+});
+
+test('a counter beyond the limit is reported before the source is deleted, and does not displace a smaller one', async () => {
+  const { ensemble, move, read } = setUp({ a: 9_961, b: 40 });
+  const behind = { count: 1, examples: [{ path: '/dst/a', source: 9_961, target: 0 }] };
+  expect((await runTransferJob(move, { dryRun: true })).end.counters).toMatchObject({ behind });
+  const reported: unknown[] = [];
+  const { end } = await runTransferJob(
+    move,
+    {},
+    { onMoveCopied: (counters) => reported.push(counters?.behind, ensemble.dump('/src').size) },
+  );
+  expect([reported, read()]).toEqual([
+    [behind, 3],
+    [0, 40],
+  ]);
+  expect([end.state, end.progress.counts.fail, ensemble.nodes.has('/src')]).toEqual(['done', 0, false]);
+});
+
+test('a counter that appears to be in use takes precedence over a cheaper one', async () => {
+  const { move, read } = setUp({ block_numbers: 9_000, settings: 2_000 });
+  await runTransferJob(move);
+  expect(read()).toEqual([9_000, 0]);
+});
+
+test.each([
+  [undefined, [0, 7]],
+  [false, [0, 0]],
+  [true, [40, 7]],
+])('with keepCounters %s, an existing and a new target get the counters %j', async (keepCounters, expected) => {
+  const { ensemble, move, read } = setUp({ existing: 40, new: 7 });
+  for (const path of ['/dst', '/dst/existing']) ensemble.put(path);
+  const { end } = await runTransferJob({ ...move, keepCounters });
+  expect([end.state, read()]).toEqual(['done', expected]);
+  expect(end.counters?.behind.count).toBe(expected.filter((counter) => counter === 0).length);
+});
+
+test('a znode that another client creates just before the move does keeps its counter', async () => {
+  const { ensemble, move, read } = setUp({ queue: 40 });
+  ensemble.fault = (operation) => {
+    if (['create', 'multi'].includes(operation) && !ensemble.nodes.has('/dst'))
+      for (const path of ['/dst', '/dst/queue']) ensemble.put(path);
+    return null;
+  };
+  const { end } = await runTransferJob(move);
+  expect([end.state, read(), end.counters?.unknown]).toEqual(['done', [0], 1]);
+});
+
+test('a znode whose create has lost its reply gets its counter', async () => {
+  const { ensemble, move, read } = setUp({ queue: 40 });
+  const isFirstCreate = (path: string): boolean => path === '/dst/queue' && !ensemble.nodes.has(path);
+  ensemble.fault = (operation, path) => (operation === 'create' && isFirstCreate(path) ? 'cut' : null);
+  await runTransferJob(move);
+  expect(read()).toEqual([40]);
+});
+
+test('an ACL that forbids the steps is predicted and reported, and the move completes', async () => {
+  const { ensemble, move } = setUp({ frozen: 40 });
+  ensemble.setAcl('/src/frozen', READ_ONLY);
+  for (const dryRun of [true, false]) {
+    const { end } = await runTransferJob(move, { dryRun });
+    expect(end).toMatchObject({ state: 'done', counters: { behind: { count: 1 }, advanced: 0 } });
+    expect(end.progress.counts.fail).toBe(0);
+  }
+  expect([ensemble.nodes.has('/src'), ensemble.node('/dst/frozen').acl]).toEqual([false, READ_ONLY]);
+});
+
+test('an empty container keeps the counter 0, because the server would delete it', async () => {
+  const { move, read } = setUp({ locks: 40 });
+  const kindOf = (path: string) => (path === '/src/locks' ? ({ kind: 'container', ttlMs: null } as const) : null);
+  const { end } = await runTransferJob({ ...move, from: { ...move.from, kinds: { kindOf } } });
+  expect([read(), end.counters?.behind.count]).toEqual([[0], 1]);
+});
+
+test('a move to ClickHouse Keeper completes, and reports its counters as unknown', async () => {
+  const { ensemble, move } = setUp({ queue: 40 });
+  const to = createLiveEnsembleSubtreeRef(ensemble.source({ server: { product: 'keeper' } }), '/dst');
+  const { end } = await runTransferJob({ ...move, to });
+  expect(end).toMatchObject({ state: 'done', counters: { unknown: 1, advanced: 0 } });
+});
+
+test('a resumed move keeps the same counters, within the same limit', async () => {
+  const setup = setUp({ a: 40, b: 6_000, c: 9_990, existing: 5 });
+  for (const path of ['/dst', '/dst/existing']) setup.ensemble.put(path);
+  const { end } = await runTransferJob(setup.move, {}, { log: await interrupt(setup) });
+  expect([end.state, setup.read(), end.counters?.behind.count]).toEqual(['done', [40, 6_000, 0, 0], 2]);
+});
+
+test('a move that 1.0.0-rc.6 has started resumes without advancing counters', async () => {
+  const { move, read } = setUp({ queue: 40 });
+  const log = new MemoryAppendLog();
+  const sides = { from: `${move.from.source.name} /src`, to: `${move.to.source.name} /dst` };
+  const work = JSON.stringify({ kind: 'move', ...sides, policy: 'stop', options: { acl: true, ephemerals: false } });
+  await log.append([JSON.stringify({ job: 1, work })]);
+  const { end } = await runTransferJob(move, {}, { log });
+  expect([end.state, read(), end.counters?.behind.count]).toEqual(['done', [0], 1]);
+});
