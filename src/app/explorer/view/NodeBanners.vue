@@ -14,7 +14,7 @@ import {
   type NodeEditorState,
 } from '../../znodes/view/stores/node.ts';
 import Button from '../../shared/view/components/base/Button.vue';
-import { describeFailure } from '../../shared/view/components/base/failure-text.ts';
+import { describeFailure, isLostServerStop } from '../../shared/view/components/base/failure-text.ts';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import { useSaslOffer } from '../../acl/view/use-sasl-offer.ts';
 import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
@@ -99,7 +99,7 @@ const saslOffer = useSaslOffer(() =>
     severity="warning"
     :text="describeFailure(failure, t('error.ReadWithheld')).join(t('common.sentences'))"
   >
-    <Button size="small" @click="emit('refresh')">{{ t('node.readNow') }}</Button>
+    <Button v-if="!isLostServerStop(failure)" size="small" @click="emit('refresh')">{{ t('node.readNow') }}</Button>
   </NoticeBar>
   <div v-else-if="failure && doc.base" class="failure">
     <ErrorNote :failure="saslOffer ? { ...failure, hint: 'hint.useSasl' } : failure" :title="t(failureTitle)">

@@ -8,7 +8,7 @@ import { useConnectionsStore } from '../../connections/view/stores/connections.t
 import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
-import { describeFailure } from '../../shared/view/components/base/failure-text.ts';
+import { describeFailure, isLostServerStop } from '../../shared/view/components/base/failure-text.ts';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import OpenNearestAncestorButton from '../../tree/view/OpenNearestAncestorButton.vue';
 import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
@@ -76,7 +76,7 @@ const saslOffer = useSaslOffer(() =>
     :title="t('error.ReadWithheld')"
     :text="describeFailure(failure, t('error.ReadWithheld')).at(-1)"
   >
-    <Button @click="tab.refresh">{{ t('node.readNow') }}</Button>
+    <Button v-if="!isLostServerStop(failure)" @click="tab.refresh">{{ t('node.readNow') }}</Button>
   </EmptyState>
   <div v-else-if="failure" class="failure">
     <ErrorNote :failure="failure" :title="t('node.failedTitle')">

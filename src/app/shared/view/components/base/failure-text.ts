@@ -6,9 +6,19 @@ import { formatPathsInText } from '#core/values/readable-names.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 
-const LOST_SERVER_KEYS = new Set(['job.lostAgain', 'client.noSpareServer', 'client.heldList', 'client.heldValue']);
+const LOST_SERVER_KEYS = new Set([
+  'job.lostAgain',
+  'client.waitingForSpareServer',
+  'client.waitingForAddress',
+  'client.noSpareServer',
+  'client.heldList',
+  'client.heldValue',
+]);
 
-/** These errors have the code Unreachable, whose heading and hint would mislead: the other servers may be healthy. */
+/**
+ * Repeating the read does not help with these errors. In a job they have the code Unreachable, whose heading and hint
+ * would mislead: the other servers may be healthy.
+ */
 export const isLostServerStop = ({ messageKeyed }: Failure): boolean => LOST_SERVER_KEYS.has(messageKeyed?.key ?? '');
 
 /**
