@@ -13,6 +13,7 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeGzip } from '#platform/runtime/node-gzip.ts';
 import { SimulatedServer } from '#test/support/backup/simulated-server.ts';
 import { createSystemFault, recordFsyncs } from '#test/support/fsync-recorder.ts';
+import { skipWithoutSymlinks } from '#test/support/platform.ts';
 import { createTemporaryDirectory } from '#test/support/process-guard.ts';
 
 const faults = vi.hoisted(() => ({ lacksHardLinks: false, tearsNextRead: false }));
@@ -146,6 +147,7 @@ test('a copy that shares the manifest through a hard link does not change', asyn
 });
 
 test.skipIf(process.platform === 'win32')('a symbolic link in place of a spare is not followed', async () => {
+  skipWithoutSymlinks();
   const { archive, runFor, expectCurrent } = await follow(80);
   const other = join(createTemporaryDirectory(), 'other');
   writeFileSync(other, 'unchanged');
