@@ -318,8 +318,8 @@ export class ClientEngine {
   /** Sends credentials, then the watches that need them, then requests. Missed events thus arrive before replies. */
   #attach(): void {
     const connection = this.#connection as FramedConnection;
-    const send = (bytes: Uint8Array): void => connection.write(bytes);
-    this.exchange.attach(connection.server, send, () => readConfigText(this.exchange));
+    const session = { transport: this.#transport, readConfig: () => readConfigText(this.exchange) };
+    this.exchange.attach(connection.server, (bytes) => connection.write(bytes), session);
     for (const entry of this.exchange.auth.entries) this.exchange.sendAuth(entry);
     for (const call of renewWatches(this.#renewal, this.identifier.hasOldPeer)) this.submit(call, undefined);
     if (this.session.phase === 'connectedReadOnly') this.#writableFinder.start(this.session.servers);

@@ -5,8 +5,7 @@ import type { Clock } from '../base/clock.ts';
 import { prefixMessage } from '../base/keyed-message.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { clientMessages } from '../messages/client.ts';
-import { isNetworkSilent } from '../messages/network.ts';
-import { ConnectionLostError, ResponseTimeoutError, UsageError, WireError } from '../model/errors.ts';
+import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
 import { runOneShotRequest, type OneShotRequestOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
@@ -76,20 +75,3 @@ export function sendFourLetterCommand(
 
 /** Whether a reply to `srvr` comes from a server in read-only mode. */
 export const isReadOnlyReply = (reply: string): boolean => /^Mode: read-only/m.test(reply);
-
-/**
- * `voting` is a leader or a follower, and `serving` any other server that serves. `closed` means that something has
- * refused or dropped the connection, and `silent` that nothing was reached.
- */
-export type ServerLiveness = 'voting' | 'serving' | 'notServing' | 'closed' | 'silent';
-
-/** Asks a server with `srvr`. One that only refuses that command counts as serving. Never rejects. */
-export const probeServer = (transport: Transport, clock: Clock, address: ServerAddress): Promise<ServerLiveness> =>
-  sendFourLetterCommand(transport, clock, address, 'srvr').then(
-    (reply) => {
-      if (reply === '') return 'closed';
-      if (/^Mode: (leader|follower)/m.test(reply)) return 'voting';
-      return reply.includes('not currently serving') || isReadOnlyReply(reply) ? 'notServing' : 'serving';
-    },
-    (error: unknown) => (error instanceof ResponseTimeoutError || isNetworkSilent(String(error)) ? 'silent' : 'closed'),
-  );

@@ -1,7 +1,8 @@
 /** What a session reports to the rules in `loss-backoff.ts`. */
 
-import type { ServerLiveness } from './four-letter.ts';
+import type { ServerLiveness } from './probe-server.ts';
 import type { RequestSize } from './request-size.ts';
+import type { Transport } from './transport.ts';
 
 export interface SizedRead {
   /** Null for a batch. */
@@ -21,8 +22,8 @@ export interface LargeReadLoss {
   readonly heavyReads: readonly SizedRead[];
   /** Whether large values have entered the server's response cache, because its version is unknown. */
   readonly mayBeCached: boolean;
-  /** Never rejects. */
-  probe(server: string): Promise<ServerLiveness>;
+  /** Never rejects. @param transport Replaces that of the lost session, whose route may have been closed since. */
+  probe(server: string, transport?: Transport): Promise<ServerLiveness>;
 }
 
 /** Each session notices an outage at its own time, but receives nothing after the first has noticed it. */

@@ -17,7 +17,7 @@ import { clientMessages } from '../messages/client.ts';
 import { jobMessages } from '../messages/jobs.ts';
 import { isWideParent } from '../model/read-cost.ts';
 import { cancellableSleep } from '../tasks/cancel.ts';
-import type { ServerLiveness } from './four-letter.ts';
+import type { ServerLiveness } from './probe-server.ts';
 import { HeldPaths, type ReadRestriction } from './held-paths.ts';
 import {
   FIRST_PAUSE_MS,
@@ -57,6 +57,12 @@ export interface LargeReadPause extends ReadRestriction {
   readonly untilMs: number;
 }
 
+export interface ReadRefusal {
+  readonly reason: MessageText;
+  /** False for a held path. */
+  readonly mayWait: boolean;
+}
+
 const isRunning = (liveness: ServerLiveness): boolean => liveness !== 'closed' && liveness !== 'silent';
 
 export class LossBackoff {
@@ -86,7 +92,7 @@ export class LossBackoff {
 
   /** What to tell the user, if any reads are withheld. */
   get restriction(): ReadRestriction | null {
-    return this.#paths.latest ?? this.pause ?? this.wait;
+    return this.#countedLoss && (this.#paths.latest ?? this.pause ?? this.wait);
   }
 
   /** Whether heavy requests are waiting, and not yet for so long that anyone needs to act. */
@@ -102,7 +108,11 @@ export class LossBackoff {
     for (const read of loss.heavyReads) this.#paths.recordLoss(read, loss);
     if (!isSameOutage(this.#countedLoss, loss)) this.#lossCount++;
     this.#countedLoss = loss;
-    if (this.#lossCount >= (loss.mayBeCached ? MAX_LOSSES_WITH_CACHE : MAX_LOSSES)) this.#startPause(loss);
+    if (this.#lossCount >= (loss.mayBeCached ? MAX_LOSSES_WITH_CACHE : MAX_LOSSES)) {
+      const reason = jobMessages.lostAgain({ server: loss.server });
+      this.#stops.set(loss, reason);
+      this.#startPause({ loss, reason });
+    }
     if (loss.heavyReads.length > 0 || loss.mayBeCached) this.#startWait(loss);
     else if (!wasSlow) this.changes.emit('slowed');
     const wideList = loss.heavyReads.find(({ size }) => isWideParent(size.childCount));
@@ -119,7 +129,7 @@ export class LossBackoff {
   }
 
   /** Returns why a large read must not be sent now, whoever asks for it. Only some of the reasons are worth a wait. */
-  findRefusal(read: SizedRead): { readonly reason: MessageText; readonly mayWait: boolean } | null {
+  findRefusal(read: SizedRead): ReadRefusal | null {
     const hold = this.#paths.findHold(read);
     if (hold !== null) return { reason: hold.reason, mayWait: false };
     const { wait } = this;
@@ -144,6 +154,12 @@ export class LossBackoff {
       if (calmMs >= FORGET_AFTER_MS) this.#lossCount = 0;
     }
     if (this.#paths.endPauses() || hasPauseEnded) this.changes.emit('resumed');
+  }
+
+  /** Starts the next pause if a path is held. Work that needs it would otherwise read everything before it in a loop. */
+  pauseIfHeld(): void {
+    const hold = this.#paths.latest;
+    if (hold !== null && this.pause === null) this.#startPause(hold);
   }
 
   /** The user has checked the servers. */
@@ -188,13 +204,12 @@ export class LossBackoff {
     this.changes.emit('paused');
   }
 
-  #startPause(loss: LargeReadLoss): void {
+  #startPause({ loss, reason }: ReadRestriction): void {
+    const nowMs = this.#clock.wallMs();
     const ended = this.#endedPause;
-    const isRepeated = ended !== null && loss.atMs - ended.untilMs < MAX_PAUSE_MS;
+    const isRepeated = ended !== null && nowMs - ended.untilMs < MAX_PAUSE_MS;
     const durationMs = isRepeated ? Math.min(2 * ended.durationMs, MAX_PAUSE_MS) : FIRST_PAUSE_MS;
-    const reason = jobMessages.lostAgain({ server: loss.server });
-    this.#stops.set(loss, reason);
-    this.pause = { loss, reason, durationMs, untilMs: loss.atMs + durationMs };
+    this.pause = { loss, reason, durationMs, untilMs: nowMs + durationMs };
     this.changes.emit('paused');
   }
 }

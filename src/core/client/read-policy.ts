@@ -27,7 +27,7 @@ import {
 import { cancellableSleep, createCancelSource } from '../tasks/cancel.ts';
 import { AutomaticBudget } from './automatic-budget.ts';
 import { FifoQueue } from './fifo.ts';
-import { LossBackoff } from './loss-backoff.ts';
+import { LossBackoff, type ReadRefusal } from './loss-backoff.ts';
 import type { RequestSize } from './request-size.ts';
 
 /** Lists are sent together only if they would fit with names this long, so at most one reply can exceed the budget. */
@@ -64,14 +64,20 @@ export class ReadWithheldError extends UsageError {
   }
 }
 
-/** A large read was not sent, because the ensemble cannot spare a server yet. It may be repeated after the wait. */
-export class NoSpareServerError extends ReadWithheldError {
-  /** Returns the current reason, or null once the wait is over. */
+/** A read was not sent, because it could cost another server: its path is held, or the ensemble has none to spare. */
+export class ServerAtRiskError extends ReadWithheldError {
+  /** Whether the read may be repeated once the ensemble can spare a server. */
+  readonly mayWait: boolean;
+  /** Returns the current reason for that wait, or null once it is over. */
   readonly findReason: () => MessageText | null;
 
-  constructor(bytes: number, message: MessageText, findReason: () => MessageText | null) {
-    super('lostServer', bytes, message);
-    this.findReason = findReason;
+  constructor(bytes: number, refusal: ReadRefusal, findRefusal: () => ReadRefusal | null) {
+    super('lostServer', bytes, refusal.reason);
+    this.mayWait = refusal.mayWait;
+    this.findReason = () => {
+      const current = findRefusal();
+      return current?.mayWait === true ? current.reason : null;
+    };
   }
 }
 
@@ -140,12 +146,7 @@ export class ReadPolicy {
   /** Returns the error for a read that could cost another server. Not even a click is exempt. */
   checkLoss(read: PolicyRead): ReadWithheldError | null {
     const refusal = read.size.isLarge ? this.backoff.findRefusal(read) : null;
-    if (refusal === null) return null;
-    if (!refusal.mayWait) return new ReadWithheldError('lostServer', read.size.reservedBytes, refusal.reason);
-    return new NoSpareServerError(read.size.reservedBytes, refusal.reason, () => {
-      const current = this.backoff.findRefusal(read);
-      return current?.mayWait === true ? current.reason : null;
-    });
+    return refusal && new ServerAtRiskError(read.size.reservedBytes, refusal, () => this.backoff.findRefusal(read));
   }
 
   /** The traffic of all the connection's sessions. */

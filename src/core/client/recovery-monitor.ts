@@ -5,8 +5,8 @@
 
 import type { CancelTimerFn, Clock } from '../base/clock.ts';
 import { isSameServer, parseMemberConfigLine } from '../model/server-address.ts';
-import type { ServerLiveness } from './four-letter.ts';
 import type { LargeReadLoss } from './large-read-loss.ts';
+import type { Transport } from './transport.ts';
 
 /** A server that is running out of memory may still answer at first. */
 export const FIRST_PROBE_MS = 1_000;
@@ -14,9 +14,7 @@ export const FIRST_PROBE_MS = 1_000;
 const MIN_VOTERS_WITH_SPARE = 3;
 
 export interface ConnectedSession {
-  readonly server: string;
-  /** The wall-clock time at which this connection began. */
-  readonly sinceMs: number;
+  readonly transport?: Transport;
   /** Returns the text of /zookeeper/config, which is empty if it cannot be read. Never rejects. */
   readConfig(): Promise<string>;
 }
@@ -95,18 +93,20 @@ export class RecoveryMonitor {
     const loss = this.#loss;
     this.#cancelTimer = null;
     this.#isProbing = true;
+    const [session] = this.#sessions;
     const states = await Promise.all(
-      Array.from(this.#addresses, async ([name, each]) => ({ name, state: await this.#probeServer(name, each) })),
+      Array.from(this.#addresses, async ([name, each]) => ({
+        name,
+        state: await each.probe(name, session?.transport),
+      })),
     );
     const serving = states.filter(({ state }) => state === 'voting' || state === 'serving').map(({ name }) => name);
     const voting = states
       .filter(({ state }) => state === 'voting')
       .filter(({ name }, index, all) => all.findIndex((each) => isSameServer(each.name, name)) === index);
-    const [session] = this.#sessions;
     const canSpare =
       [...this.#expected].every((name) => serving.includes(name)) ||
-      (voting.length >= MIN_VOTERS_WITH_SPARE &&
-        hasSpareVoter((await session?.readConfig()) ?? '', voting.length, states.length));
+      (voting.length >= MIN_VOTERS_WITH_SPARE && hasSpareVoter(await this.#readConfig(), voting.length, states.length));
     this.#isProbing = false;
     // These replies may be older than a further loss.
     if (loss !== this.#loss) return this.#schedule(FIRST_PROBE_MS);
@@ -116,10 +116,8 @@ export class RecoveryMonitor {
     this.#schedule(this.#listener.getIntervalMs());
   }
 
-  /** A proxy may pass sessions, but no four-letter commands. */
-  async #probeServer(name: string, loss: LargeReadLoss): Promise<ServerLiveness> {
-    const state = await loss.probe(name);
-    const hasNewSession = [...this.#sessions].some(({ server, sinceMs }) => server === name && sinceMs >= loss.atMs);
-    return hasNewSession && (state === 'closed' || state === 'silent') ? 'serving' : state;
+  async #readConfig(): Promise<string> {
+    const [session] = this.#sessions;
+    return (await session?.readConfig()) ?? '';
   }
 }

@@ -25,8 +25,9 @@ import { toClientPathWithoutChroot } from './chroot.ts';
 import { formatServer } from './connect-string.ts';
 import type { EventDispatcher } from './event-dispatcher.ts';
 import { PendingCalls, type PendingCallLimits } from './pending-calls.ts';
-import { probeServer } from './four-letter.ts';
+import { probeServer } from './probe-server.ts';
 import type { LargeReadLoss } from './large-read-loss.ts';
+import type { ConnectedSession } from './recovery-monitor.ts';
 import { toRequestRecord } from './request-record.ts';
 import type { SessionScheduler } from './session-scheduler.ts';
 import type { ServerAddress, Transport } from './transport.ts';
@@ -88,14 +89,12 @@ export class RequestPipeline {
   }
 
   /** Starts sending calls through a newly established connection. */
-  attach(server: ServerAddress, send: (bytes: Uint8Array) => void, readConfig: () => Promise<string>): void {
+  attach(server: ServerAddress, send: (bytes: Uint8Array) => void, session: ConnectedSession): void {
     this.#server = server;
     this.#send = send;
     this.#hasSentCacheable = false;
-    const { clock, scheduler } = this.#options;
-    const session = { server: formatServer(server), sinceMs: clock.wallMs(), readConfig };
     this.#stopReporting?.();
-    this.#stopReporting = scheduler.readPolicy.backoff.recovery.addSession(session);
+    this.#stopReporting = this.#options.scheduler.readPolicy.backoff.recovery.addSession(session);
   }
 
   /**
@@ -219,7 +218,7 @@ export class RequestPipeline {
       lastReplyAtMs: this.#wallMs,
       heavyReads: large.flatMap(({ xid, read }) => (xid !== 0 && read?.size.isHeavy === true ? [read] : [])),
       mayBeCached: this.#hasSentCacheable && product === 'zookeeper' && features.multiRead === 'unknown',
-      probe: (name) => probeServer(transport, clock, addresses.get(name) ?? lost),
+      probe: (name, route = transport) => probeServer(route, clock, addresses.get(name) ?? lost),
     };
     scheduler.readPolicy.backoff.record(this.largeReadLoss);
   }

@@ -40,6 +40,7 @@ import {
 import { addChrootToOps, toServerPathWithChroot } from './chroot.ts';
 import { getStatAtCreation } from './create-stat.ts';
 import { encodeRequestFrame } from './request-frame.ts';
+import type { ReplySize } from './request-size.ts';
 import { removeWatches } from './remove-watches.ts';
 import { NO_OPTIONS, SessionView } from './session-view.ts';
 import type { WatchKind } from './zk-watch-manager.ts';
@@ -94,7 +95,7 @@ export class ZooKeeperClient extends SessionView implements ZooKeeper {
   }
 
   getData(path: string, options: ReadOptions = NO_OPTIONS): Promise<DataResult> {
-    return this.callWithWatch(kinds.GET_DATA_REQUEST_DEFINITION, path, options, 'data');
+    return this.#read(kinds.GET_DATA_REQUEST_DEFINITION, path, options, 'data');
   }
 
   setData(
@@ -131,14 +132,14 @@ export class ZooKeeperClient extends SessionView implements ZooKeeper {
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<WithStat & { readonly children: readonly string[] }> {
-    return this.callWithWatch(kinds.GET_CHILDREN_REQUEST_DEFINITION, path, options, 'child');
+    return this.#read(kinds.GET_CHILDREN_REQUEST_DEFINITION, path, options, 'child');
   }
 
   getChildrenRaw(
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<WithStat & { readonly names: Uint8Array; readonly count: number }> {
-    return this.callWithWatch(kinds.GET_CHILDREN_RAW_REQUEST_DEFINITION, path, options, 'child');
+    return this.#read(kinds.GET_CHILDREN_RAW_REQUEST_DEFINITION, path, options, 'child');
   }
 
   sync(path: string, options: CallOptions = NO_OPTIONS): Promise<ReplyInfo> {
@@ -232,6 +233,17 @@ export class ZooKeeperClient extends SessionView implements ZooKeeper {
       checkPath(path);
       return { path: serverPath };
     });
+  }
+
+  /** While the rules after a loss withhold heavy reads, a read without a size must not slip past them. */
+  #read<Out>(kind: RequestDefinition<Out, PathWatchRequest>, path: string, options: ReadOptions, watchKind: WatchKind) {
+    const send = (size?: ReplySize) =>
+      this.callWithWatch(kind, path, size ? { ...options, ...size } : options, watchKind);
+    if (this.readPolicy.backoff.restriction === null || (options.replyBytes ?? options.childCount) !== undefined)
+      return send();
+    return this.exists(path, { signal: options.signal }).then(({ stat }) =>
+      send(watchKind === 'child' ? { childCount: stat?.numChildren } : { replyBytes: stat?.dataLength }),
+    );
   }
 
   protected callWithWatch<Out>(

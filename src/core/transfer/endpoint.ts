@@ -9,7 +9,7 @@ import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { BulkScheduler, ZooKeeper } from '../client/api.ts';
 import type { LargeReadLoss } from '../client/large-read-loss.ts';
-import { ReadWithheldError } from '../client/read-policy.ts';
+import { ServerAtRiskError } from '../client/read-policy.ts';
 import { createIdleScheduler } from '../client/session-scheduler.ts';
 import { znodeExists } from '../client/znode-existence.ts';
 import type { SessionIdentities } from '../model/acl-rights.ts';
@@ -202,7 +202,7 @@ export class TransferEnsembleConnection {
       try {
         return await this.sendOnce(request);
       } catch (error) {
-        if (error instanceof ReadWithheldError && error.rule === 'lostServer') {
+        if (error instanceof ServerAtRiskError) {
           await this.#waitForSpareServer(error);
           continue;
         }
@@ -350,7 +350,7 @@ export class TransferEnsembleConnection {
     return this.#client?.readPolicy.backoff.findStop(loss) ?? null;
   }
 
-  async #waitForSpareServer(error: ReadWithheldError): Promise<void> {
+  async #waitForSpareServer(error: ServerAtRiskError): Promise<void> {
     if (this.#spareServerWait === null) throw error;
     // After `close`, another attempt would open a session that nothing closes.
     const connect = () => (this.#client === null && this.#connecting === null ? Promise.reject(error) : this.client());

@@ -3,7 +3,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import { MAX_WAIT_MS } from '../client/loss-backoff.ts';
-import { NoSpareServerError, type ReadWithheldError } from '../client/read-policy.ts';
+import type { ServerAtRiskError } from '../client/read-policy.ts';
 import { UsageError } from '../model/errors.ts';
 import { cancellableSleep } from '../tasks/cancel.ts';
 
@@ -26,8 +26,8 @@ export class SpareServerWait {
    * @param stayConnected Replaces an expired session, because the servers are probed only while one is connected.
    * @throws UsageError Unreachable if the path is held, or the wait takes too long.
    */
-  async wait(error: ReadWithheldError, stayConnected: () => Promise<unknown>): Promise<void> {
-    if (!(error instanceof NoSpareServerError)) throw new UsageError('Unreachable', error.text);
+  async wait(error: ServerAtRiskError, stayConnected: () => Promise<unknown>): Promise<void> {
+    if (!error.mayWait) throw new UsageError('Unreachable', error.text);
     const giveUpAtMs = (this.#giveUpAtMs ??= this.#clock.monotonicMs() + MAX_WAIT_MS);
     for (let reason = error.findReason(); reason !== null; reason = error.findReason()) {
       if (this.#clock.monotonicMs() > giveUpAtMs) throw new UsageError('Unreachable', reason);

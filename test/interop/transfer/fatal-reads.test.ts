@@ -3,7 +3,12 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { probeServer } from '#core/client/probe-server.ts';
+import { createNodeTcpTransport } from '#platform/network/node-transport.ts';
+import { nodeJsClock } from '#platform/runtime/node-clock.ts';
+import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { spawnCli } from '../../e2e/cli-process.ts';
+import { startFaultProxy } from '../../support/fault-proxy.ts';
 import { FATAL_LIST, startFragileEnsemble } from '../../support/fragile-ensemble.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../support/process-guard.ts';
 import { startRigBalancer } from '../../support/production-rig-balancer.ts';
@@ -29,7 +34,7 @@ function start(command: string, servers: string) {
 
 async function expectWait(command: string, servers: string): Promise<void> {
   const cli = start(command, servers);
-  await expect.poll(cli.getOutput, LONG).toContain('wait until that server is back');
+  await expect.poll(cli.getOutput, LONG).toContain('wait until the ensemble can spare');
   await delay(OBSERVATION_MS);
   expect(cli.child.exitCode, cli.getOutput()).toBeNull();
   cli.child.kill('SIGINT');
@@ -90,5 +95,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'haproxy'], 'a read that kills i
     for (const server of observers) server.resume();
     await waiting;
     expect(await ensemble.heal()).toEqual({ deaths: 1, fewestVoters: 2 });
+  }, 600_000);
+
+  test('can end its wait behind a proxy that drops srvr, but not for a server without a quorum', async () => {
+    await using ensemble = await startFragileEnsemble({ tree: EMPTY_TIGHT_TREE });
+    const [first, ...others] = ensemble.group.servers;
+    const transport = createNodeTcpTransport({ random: cryptoRandomGenerator });
+    const probe = async () => {
+      await using proxy = await startFaultProxy({ port: first!.clientPort });
+      proxy.blackholeRepliesAfter('srvr');
+      return await probeServer(transport, nodeJsClock, { host: proxy.host, port: proxy.port });
+    };
+    await expect.poll(probe, LONG).toBe('serving');
+    await Promise.all(others.map((server) => server.kill()));
+    await expect.poll(() => first!.mode(), LONG).toBeUndefined();
+    expect(await probe()).toBe('silent');
   }, 600_000);
 });

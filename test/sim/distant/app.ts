@@ -4,6 +4,7 @@ import type { TransferJob } from '#app/jobs/contract/jobs.ts';
 import type { CommandName, CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import { createCallDispatcher, type CallDispatcher } from '#app/backend/node/dispatcher.ts';
 import type { AppServices } from '#app/backend/service/services.ts';
+import { connectZooKeeper } from '#core/client/connect-zookeeper.ts';
 import { createTestServices, type TestBackendPorts } from '../../support/features.ts';
 import { createInMemoryTransferStorage } from '../../unit/app/shared/service/memory-logs.ts';
 import { createProfileDraft, createServiceHarness } from '../../unit/app/shared/service/service-harness.ts';
@@ -20,13 +21,14 @@ export class DistantApp {
   readonly #jobs = new Map<string, TransferJob>();
   #calls = 0;
 
-  private constructor(server: DistantServer) {
+  private constructor(server: DistantServer, version: string | undefined) {
     this.server = server;
     const { clock, transport } = server;
     const fakes: { -readonly [Name in keyof TestBackendPorts]: TestBackendPorts[Name] } = {
       ...createServiceHarness().ports,
     };
-    delete fakes.openClient;
+    const knownServer = version === undefined ? undefined : ({ product: 'zookeeper', version } as const);
+    fakes.openClient = (options) => connectZooKeeper({ ...options, ...(knownServer && { knownServer }) });
     delete fakes.askServer;
     const transfer = createInMemoryTransferStorage();
     this.services = createTestServices({ ...fakes, clock, transfer, transport });
@@ -36,9 +38,9 @@ export class DistantApp {
     });
   }
 
-  /** Starts the server with the given znodes, which must list parents first, and connects the app. */
-  static async start(paths: readonly string[], roundTripMs = ROUND_TRIP_MS): Promise<DistantApp> {
-    const app = new DistantApp(await DistantServer.start({ roundTripMs }));
+  /** Starts the server with the given znodes, which must list parents first, and connects the app. It may pose as an older version. */
+  static async start(paths: readonly string[], roundTripMs = ROUND_TRIP_MS, version?: string): Promise<DistantApp> {
+    const app = new DistantApp(await DistantServer.start({ roundTripMs }), version);
     await app.server.populate(paths);
     const profile = await app.call('profiles.save', createProfileDraft({ connectString: 'zk:2181' }));
     app.connectionId = (await app.call('connections.open', { profileId: profile.id })).connectionId;

@@ -284,8 +284,11 @@ test('while a dead server stays away, heavy reads wait in every session and ligh
   const job = runJob();
   await server.runUntil(() => backoff.wait !== null);
   const client = connect();
-  await expect(server.run(client.bulk.getData('/heavy/n0'))).rejects.toThrow('wait until that server is back');
-  await expect(server.run(client.getChildren('/list', { childCount: HEAVY_LIST_CHILDREN }))).rejects.toThrow('wait');
+  await expect(server.run(client.bulk.getData('/heavy/n0'))).rejects.toThrow('wait until the ensemble can spare');
+  await expect(server.run(client.getChildren('/list'))).rejects.toThrow('wait');
+  await expect(server.run(client.getData('/heavy/n0'))).rejects.toThrow('wait');
+  await expect(server.run(client.getData('/missing'))).rejects.toMatchObject({ code: 'NoNode' });
+  expect((await server.run(client.getData('/large/n0'))).data).toHaveLength(LARGE_BYTES);
   expect((await server.run(client.bulk.getChildren('/shorter'))).children).toHaveLength(HEAVY_LIST_CHILDREN - 1);
   expect((await server.run(client.forPurpose('watch').getData('/large/n0'))).data).toHaveLength(LARGE_BYTES);
   await wait(MAX_WAIT_MS);

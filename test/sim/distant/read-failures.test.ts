@@ -2,7 +2,6 @@
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
-import { ONE_ADDRESS_WAIT_MS } from '#core/client/loss-backoff.ts';
 import { GENTLE_PAUSE_MS, RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { Transport } from '#core/client/transport.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
@@ -77,18 +76,18 @@ test('the library is not slowed down after a loss', async () => {
   expect(await server.measureMs(Promise.all([readLarge(client), readLarge(client)]))).toBeLessThan(GENTLE_PAUSE_MS);
 });
 
-test('a server that does not answer srvr is back once it serves the session again', async () => {
+test('a server that does not answer srvr is back once it answers a handshake', async () => {
   const transport: Transport = {
     connect(address, events) {
       const socket = server.transport.connect(address, events);
       return { ...socket, write: (bytes) => (bytes.length <= 5 ? events.onClose('reset') : socket.write(bytes)) };
     },
   };
-  const client = await connect({ transport });
+  const client = await connect({ transport, connectString: 'a:2181,b:2181,c:2181' });
   const readHeavy = () => client.bulk.getData('/large', { replyBytes: HEAVY_VALUE_BYTES });
   await loseConnectionDuring(readHeavy());
   await expect(server.run(readHeavy())).rejects.toMatchObject({ rule: 'lostServer' });
-  await server.run(server.sleep(ONE_ADDRESS_WAIT_MS + 3_000));
+  await server.run(server.sleep(10_000));
   expect(client.readPolicy.backoff.wait).toBeNull();
 });
 

@@ -1,9 +1,13 @@
 /** Tests when a watch reads a value without asking for its size first. */
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { STAT_FIRST_MS } from '#app/connections/service/watches/read-scheduler.ts';
 import { MAX_WATCH_VALUE_BYTES } from '#app/watches/contract/watches.ts';
+import { ONE_ADDRESS_WAIT_MS } from '#core/client/loss-backoff.ts';
+import { ReadPolicy } from '#core/client/read-policy.ts';
+import { HEAVY_LIST_CHILDREN } from '#core/model/read-cost.ts';
 import { DistantApp } from './app.ts';
+import { listTreePaths } from './server.ts';
 
 async function watchQueue() {
   const app = await DistantApp.start(['/queue'], 150);
@@ -93,4 +97,23 @@ test('when 50 small znodes change together and stay small, each event has its va
   const { change } = await watchRollout();
   const { events } = await change(30);
   expect(events.map(({ after }) => after?.length)).toEqual(Array(50).fill(30));
+});
+
+test('an emulated watch lists a heavy parent again once the wait for a spare server is over', async () => {
+  const app = await DistantApp.start(listTreePaths('/queue', [HEAVY_LIST_CHILDREN]), 20, '3.5.10');
+  const { connectionId, server } = app;
+  await app.call('watches.add', { connectionId, path: '/queue', kind: 'persistent' });
+  await app.sleep(3_000);
+  const admit = vi.spyOn(ReadPolicy.prototype, 'admit');
+  onTestFinished(() => admit.mockRestore());
+  await server.run(server.connectDirectly().create('/queue/first', null));
+  await server.runUntil(() => admit.mock.calls.some(([{ size }]) => size.isHeavy));
+  server.clock.after(5, () => server.disconnect());
+  await app.sleep(5_000);
+  expect((await app.call('connections.list', {}))[0]?.largeReadLoss).toBeDefined();
+  await app.sleep(ONE_ADDRESS_WAIT_MS);
+  const afterSeq = (await app.call('feed.history', { connectionId, afterSeq: 0 })).at(-1)?.seq ?? 0;
+  await server.populate(['/queue/new']);
+  await app.sleep(1_000);
+  expect(await app.call('feed.history', { connectionId, afterSeq })).toMatchObject([{ type: 'NodeChildrenChanged' }]);
 });

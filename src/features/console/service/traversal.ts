@@ -87,14 +87,10 @@ const limitDepth = (levels: number) =>
         descends: (relative: string) => splitRelativePath(relative).length < levels,
       };
 
-/**
- * Lists one znode. A script gets the same request as from zkCli, until a server is lost. Otherwise the size is read
- * first, so that a user learns of a huge list, and the rules after a loss apply.
- */
+/** Lists one znode. A script gets the same request as from zkCli, but a user first learns the size of a huge list. */
 export async function listOneZnode(call: CommandInvocation, path: string): ReturnType<ZooKeeper['getChildren']> {
   const { client, signal, readOptions } = call;
-  const needsSize = call.output.canAsk || client.readPolicy.backoff.loss !== null;
-  const stat = needsSize ? await getStatIfReadable(client, path, { signal }) : null;
+  const stat = call.output.canAsk ? await getStatIfReadable(client, path, { signal }) : null;
   return stat && isWideParent(stat.numChildren)
     ? client.bulk.getChildren(path, { ...readOptions, stat })
     : client.getChildren(path, { ...readOptions, childCount: stat?.numChildren });

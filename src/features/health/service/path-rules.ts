@@ -10,7 +10,7 @@ import { createEmptyScanCounts } from '#app/sources/contract/scan.ts';
 import { listFilterConditions, type NodeFilter } from '#core/filter/filter.ts';
 import { toFilterCandidate } from '#core/filter/candidate.ts';
 import { evaluateFilter } from '#core/filter/matcher.ts';
-import { createReadAccount, NoSpareServerError } from '#core/client/read-policy.ts';
+import { createReadAccount, ServerAtRiskError } from '#core/client/read-policy.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { clientMessages } from '#core/messages/client.ts';
 import { formatCount } from '#core/base/units.ts';
@@ -72,7 +72,7 @@ export async function checkPathAlertRule(
     return {
       ...result,
       unchecked: getErrorText(error),
-      ...(error instanceof NoSpareServerError && { isWaiting: true }),
+      ...(error instanceof ServerAtRiskError && error.mayWait && { isWaiting: true }),
     };
   }
   return result;

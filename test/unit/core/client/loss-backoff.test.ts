@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { toEnglish } from '#core/base/keyed-message.ts';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
-import type { ServerLiveness } from '#core/client/four-letter.ts';
+import type { ServerLiveness } from '#core/client/probe-server.ts';
 import { FIRST_PAUSE_MS, FORGET_AFTER_MS, type LargeReadLoss, type SizedRead } from '#core/client/large-read-loss.ts';
 import { LossBackoff, MAX_LOSSES, ONE_ADDRESS_WAIT_MS } from '#core/client/loss-backoff.ts';
 import { estimateRequestSize } from '#core/client/request-size.ts';
@@ -36,7 +36,7 @@ function createEnsemble(voterCount: number, observerCount = 0, editConfig = (tex
     probed.push(name);
     return Promise.resolve(down.has(name) ? 'closed' : name.startsWith('o') ? 'serving' : 'voting');
   };
-  const endSession = backoff.recovery.addSession({ server: '', sinceMs: 0, readConfig: () => Promise.resolve(config) });
+  const endSession = backoff.recovery.addSession({ readConfig: () => Promise.resolve(config) });
   const lose = (server: string, heavyReads: SizedRead[], overrides: Partial<LargeReadLoss> = {}): LargeReadLoss => {
     const others = names.filter((name) => name !== server);
     const times = { atMs: Date.now(), lastReplyAtMs: Date.now() };

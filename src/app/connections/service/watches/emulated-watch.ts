@@ -4,6 +4,8 @@
  * consecutive reads, so changes in quick succession become one event.
  */
 
+import type { Unsubscribe } from '#core/base/emitter.ts';
+import { ServerAtRiskError } from '#core/client/read-policy.ts';
 import type { WatchedEvent, Watcher, ZooKeeper } from '#core/client/api.ts';
 import { ConnectionLostError, isKeeperError, ZooError } from '#core/model/errors.ts';
 import { isWideParent } from '#core/model/read-cost.ts';
@@ -35,6 +37,8 @@ export class EmulatedPersistentWatch {
   readonly #stats = new Map<string, Stat | null>();
   /** The znodes of which some children were left out because of the limits. */
   readonly #truncatedParents = new Set<string>();
+  /** The reads that wait until the ensemble can spare a server, each with a function that forgets it. */
+  readonly #withheld = new Set<Unsubscribe>();
   #initialReads = 0;
   #initialBytes = 0;
   #initialNames = 0;
@@ -55,6 +59,7 @@ export class EmulatedPersistentWatch {
   stop(): void {
     const { client, values, root } = this.#deps;
     this.#stopped = true;
+    for (const forget of this.#withheld) forget();
     for (const path of new Set([root, ...this.#stats.keys()])) {
       values.reads
         .run('scan', () => client.removeWatches(path, this.#watcher, WatcherType.Any, { local: true }))
@@ -95,11 +100,22 @@ export class EmulatedPersistentWatch {
         if (!(error instanceof ZooError)) throw error;
         if (error instanceof ConnectionLostError && attempt < MAX_ATTEMPTS)
           this.#schedule(isInitial, read, attempt + 1);
+        else if (error instanceof ServerAtRiskError && error.mayWait) this.#scheduleAfterWait(isInitial, read);
         else if (!isKeeperError(error, 'NoNode')) this.#isComplete = false;
       }
       if (isInitial) this.#initialReads--;
       this.#reportProgress();
     });
+  }
+
+  #scheduleAfterWait(isInitial: boolean, read: () => Promise<void>): void {
+    const forget = this.#deps.client.readPolicy.backoff.changes.on((change) => {
+      if (change !== 'resumed') return;
+      forget();
+      this.#withheld.delete(forget);
+      this.#schedule(isInitial, read);
+    });
+    this.#withheld.add(forget);
   }
 
   async #readData(path: string, isInitial: boolean): Promise<void> {

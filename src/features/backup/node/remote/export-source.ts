@@ -60,6 +60,9 @@ export function createExportSource(settings: ExportSourceSettings): CaptureSourc
       };
       try {
         await target.addExport('jsonl', (write) => runExport(settings, scheduler, verify, write, signal));
+      } catch (error) {
+        readPolicy.backoff.pauseIfHeld();
+        throw error;
       } finally {
         keepRoute();
       }

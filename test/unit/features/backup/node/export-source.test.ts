@@ -87,3 +87,12 @@ test('the wait for a spare server is reported, and also holds the next export', 
   expect(onWarning).toHaveBeenLastCalledWith(expect.objectContaining({ key: 'client.waitingForAddress' }));
   expect(await captureAfter(120)).toBe('gentle, waited');
 });
+
+test('an export that needs a held list is tried again after a pause that doubles', async () => {
+  const captureAfter = startBackup();
+  await captureAfter(0, 2, [{ path: '/list', size: { childCount: 18_500, isLarge: true, isHeavy: true } }]);
+  expect(await captureAfter(1)).toBe('gentle, waited');
+  expect(await captureAfter(9)).toBe('withheld, large reads are paused for 10 minutes');
+  expect(await captureAfter(1)).toBe('gentle, waited');
+  expect(await captureAfter(19)).toBe('withheld, large reads are paused for 20 minutes');
+});
