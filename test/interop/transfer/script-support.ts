@@ -102,7 +102,10 @@ export async function run(args: readonly string[], env: Values = {}) {
 
 /** Runs a command at a pseudo-terminal, and answers its first question. */
 export function runAtTerminal(args: readonly string[], answer: string, env: Values = {}) {
-  const script = [join(import.meta.dirname, '../../support/at_terminal.py'), JSON.stringify([['y/N', answer]])];
+  const script = [
+    join(import.meta.dirname, '../../support/at_terminal.py'),
+    JSON.stringify([['y/N|to confirm: ', answer]]),
+  ];
   const { python } = requirePrerequisites('kazoo').kazoo;
   return spawnProcess(
     python,
