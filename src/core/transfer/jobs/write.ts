@@ -42,6 +42,7 @@ import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-
 
 /** Planning a file of this size for an empty target takes no noticeable time. */
 const SMALL_FILE_ZNODES = 10_000;
+const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
 
 type PlanFn = (dryRun: TransferJobRun, pass: Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy'>) => Promise<void>;
 type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> &
@@ -208,15 +209,13 @@ export async function copySubtree(
   const lacksVersions = opened.file !== undefined && opened.file.metadata.format !== 'zooscope';
   if (spec.policy === 'unchanged' && lacksVersions && !run.resumed && typeof spec.review !== 'object')
     await rejectDifferences(run, spec, plan);
-  const acceptsAcls = checkpoint?.phase !== 'counters' && (await checkPlan(run, opened, to, plan, exclusions));
+  const isCopied = checkpoint?.phase === 'counters';
+  const acceptsAcls = !isCopied && (await checkPlan(run, opened, to, plan, exclusions));
   if (keepsCreatedCounters(spec, opened)) await counters.keepCreatedCounters();
   if (spec.parents === true) await createMissingParents(run, to);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
   const write = () => writeSubtree(run, opened, { ...options, counters, mode: chooseMode(run, spec, acceptsAcls) });
-  const missing =
-    checkpoint?.phase === 'counters'
-      ? { nodes: 0, first: null }
-      : await finishAfter(write(), run.options.dryRun ? exclusions : null);
+  const missing = isCopied ? NONE_MISSING : await finishAfter(write(), run.options.dryRun ? exclusions : null);
   measureTarget(run);
   // A review does not list the parents, so it keeps them.
   if (spec.removeExtra && only === null && spec.review === undefined)

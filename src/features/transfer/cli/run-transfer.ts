@@ -286,16 +286,8 @@ async function executeJob(
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
   const write = exportsToStdout(task) ? stderr : stdout;
   const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
-  const report =
-    jsonOutput ??
-    createTextTransferReport({
-      task,
-      dryRun: settings.dryRun,
-      undoes: undoes?.name,
-      hasEarlierRun,
-      isTty: options.terminal.isTty,
-      write,
-    });
+  const subject = { task, dryRun: settings.dryRun, undoes: undoes?.name, hasEarlierRun };
+  const report = jsonOutput ?? createTextTransferReport({ ...subject, isTty: options.terminal.isTty, write });
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const deleted = new DeletedZnodeList();
   const idleTimer = createJobIdleTimer(nowMs);
