@@ -4,7 +4,7 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
-import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
+import { decodeUtf8 } from '#core/base/utf8.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import DeletionPreviewPane from '#features/transfer/view/DeletionPreviewPane.vue';
 import { click, isDisabled, waitFor, waitForText } from './support/controls.ts';
@@ -54,7 +54,7 @@ test('the undo of a save restores a private value into an open znode only after 
   harness.ensemble.put('/a', 'password');
   const target = { connectionId, path: '/a' };
   const { czxid, ctime, version, aversion } = harness.ensemble.node('/a').stat;
-  await harness.call('node.write', { ...target, data: encodeUtf8('public'), version, shown: { czxid, ctime } });
+  await harness.call('node.write', { ...target, data: new Uint8Array([1]), version, shown: { czxid, ctime } });
   await harness.call('acl.write', { ...target, acl: [...OPEN_ACL], aversion, shown: { czxid, ctime } });
   const query = { profileId: null, path: null, below: true, from: 1, count: 1 };
   const operation = (await harness.call('history.list', query)).operations[0]!;

@@ -116,7 +116,8 @@ export class PrivateValueIndex {
     const room = { ...LOOK_AHEAD };
     for await (const batch of pairs) {
       for (const { a, b } of batch) {
-        const [wanted, current] = [asNodeRecord(a), asNodeRecord(b)];
+        const wanted = asNodeRecord(a);
+        const current = asNodeRecord(b);
         if (wanted && current && wanted.implied !== true && !isSameNodeData(wanted.data, current.data))
           this.#add(current, 'overwritten');
         room.pairs--;

@@ -273,6 +273,16 @@ const createWarningListeners = (
   },
 });
 
+function createTextReport(
+  { command, terminal: { isTty }, stdout, stderr }: RunOptions,
+  folder: TransferJobFolder | null,
+): TransferReport {
+  const { task, settings, undoes } = command;
+  const write = exportsToStdout(task) ? stderr : stdout;
+  const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
+  return createTextTransferReport({ task, dryRun: settings.dryRun, undoes: undoes?.name, hasEarlierRun, isTty, write });
+}
+
 async function executeJob(
   sides: TransferSourceAndTarget,
   options: RunOptions,
@@ -280,14 +290,11 @@ async function executeJob(
   folder: TransferJobFolder | null,
 ): Promise<JobRunResult> {
   const { command, createJob, stdout, stderr, writeRawStderr, columns, listsItems = true } = options;
-  const { task, settings, undoes } = command;
+  const { task, settings } = command;
   const warnings = createJobWarningPrinter(stderr, command);
   const progressDisplay = createTransferProgressLine({ columns, write: writeRawStderr, nowMs });
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
-  const write = exportsToStdout(task) ? stderr : stdout;
-  const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
-  const subject = { task, dryRun: settings.dryRun, undoes: undoes?.name, hasEarlierRun };
-  const report = jsonOutput ?? createTextTransferReport({ ...subject, isTty: options.terminal.isTty, write });
+  const report = jsonOutput ?? createTextReport(options, folder);
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const deleted = new DeletedZnodeList();
   const idleTimer = createJobIdleTimer(nowMs);
