@@ -3,7 +3,7 @@
 import { getParentPath, listPathsFromRoot } from '../model/znode-path.ts';
 import { toFilterCandidate } from './candidate.ts';
 import { evaluateFilter, resolveFilterTime, type FilterClock, type FilterEvaluationContext } from './matcher.ts';
-import { listWrittenConditions, type WrittenCondition } from './written-filter.ts';
+import { listPathExclusions, listWrittenConditions, type WrittenCondition } from './written-filter.ts';
 
 export const MAX_SAMPLE_PATHS = 5;
 
@@ -44,9 +44,7 @@ export class FilterPreviewCollector {
     this.#root = root;
     this.#context = { ...clock, sessionsOf: new Map() };
     this.#preview = createFilterPreview(filter, clock);
-    this.#exclusions = listWrittenConditions(filter).filter(
-      ({ node, isExclusion }) => isExclusion && ['name', 'path', 'below'].includes(node.on),
-    );
+    this.#exclusions = listPathExclusions(filter);
     this.#unused = new Set(this.#exclusions);
   }
 

@@ -44,3 +44,9 @@ export function listWrittenParts(text: string): WrittenFilter[] {
 
 export const listWrittenConditions = (text: string): WrittenCondition[] =>
   listWrittenParts(text).filter(isWrittenCondition);
+
+/** Lists the conditions that keep znodes because of their name or path. */
+export const listPathExclusions = (text: string): WrittenCondition[] =>
+  listWrittenConditions(text).filter(
+    ({ node, isExclusion }) => isExclusion && ['name', 'path', 'below'].includes(node.on),
+  );

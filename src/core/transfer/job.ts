@@ -173,9 +173,18 @@ function computeFingerprint(spec: JobSpec, { acl, ephemerals, exclude, skipIgnor
     case 'delete':
       return JSON.stringify({ kind: spec.kind, at: describeSubtree(spec.at), archive: spec.archive?.name, options });
     case 'deleteMatches': {
-      const { kind, filter, keepNewest, includeInUse } = spec;
+      const { kind, filter, keepNewest, includeInUse, subtrees } = spec;
       const at = describeSubtree(spec.at);
-      return JSON.stringify({ kind, at, filter, keepNewest, includeInUse, archive: spec.archive?.name, options });
+      return JSON.stringify({
+        kind,
+        at,
+        filter,
+        keepNewest,
+        includeInUse,
+        archive: spec.archive?.name,
+        options,
+        subtrees,
+      });
     }
     case 'setAcl': {
       const { acl: entries, mode, onlyIfAcl, excludePaths } = spec;

@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { CreateMode } from '#hosts/library/client.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import {
   at,
@@ -85,6 +86,18 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command with a best-effort a
     const restored = await readValues();
     expect(values).toEqual(expect.arrayContaining([['n0', restored['a/n0']]]));
     expect(Object.keys(restored).length).toBeLessThan(13);
+  });
+
+  test('--where --recursive only names --subtrees, which deletes matches whole and reports the others', async () => {
+    await createChildren({ n1: 'old', 'n1/x': 'old', n2: 'old', 'n2/x': 'old' });
+    await world.superuser.create(`${world.root}/a/n2/live`, null, { mode: CreateMode.EPHEMERAL });
+    const before = await read();
+    const ignored = await run([...COMMANDS.where(), '--recursive']);
+    expect([ignored.code, ignored.err, await read()]).toEqual([0, expect.stringContaining('use --subtrees'), before]);
+    const { code, out, undo } = await run([...COMMANDS.where(), '--subtrees']);
+    expect([code, out]).toEqual([0, expect.stringMatching(/skipped .*n2\/live is ephemeral\n.*2 deleted, 1 skipped/)]);
+    expect([(await run(undo)).code, await read()]).toEqual([0, before]);
+    expect((await run([...COMMANDS.recursive(), '--subtrees'])).code).toBe(2);
   });
 
   test('a deletion without matches, or with a missing path, leaves nothing to undo', async () => {

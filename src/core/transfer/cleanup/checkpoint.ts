@@ -21,10 +21,18 @@ export interface PlannedDeletion {
   readonly dataLength: number;
   readonly kind: NodeKind;
   readonly warnings?: JobWarningKind[];
+  /** Set for a match that is deleted with all its descendants. */
+  readonly isSubtree?: true;
 }
 
 /** Why a match is not deleted, although all its descendants might be. */
 export type MatchSkipReason = 'newest' | 'changed' | 'ephemeral' | 'inUse';
+
+/** The first descendant that keeps a match from being deleted whole. `path` is relative to the job's root. */
+export interface SubtreeObstacle {
+  readonly reason: 'ephemeral' | 'unreadable' | 'inUse' | 'changed' | 'excluded' | 'age';
+  readonly path: string;
+}
 
 /** The current znode of the traversal, or one of its ancestors. */
 export interface OpenZnodeState {
@@ -33,6 +41,7 @@ export interface OpenZnodeState {
   /** The deletion that follows when the subtree is complete, or null if the znode is not a match. */
   readonly deletion: PlannedDeletion | null;
   skipReason: MatchSkipReason | null;
+  obstacle?: SubtreeObstacle;
   /** Whether the znode is in the subtree of one of the newest matches. */
   readonly isKept: boolean;
   /** The number of children that the job has decided to delete. */

@@ -1,6 +1,7 @@
 /**
  * Selects the znodes that a filtered deletion removes. Znodes arrive before their descendants, but a match is selected
- * only after its subtree, and only if all its children were selected.
+ * only after its subtree, and only if all its children were selected. With `subtrees`, the descendants of a match count
+ * as matches too, unless `SubtreeChecker` has found an obstacle among them.
  */
 
 import type { JobWarningKind } from '../../model/job-warnings.ts';
@@ -12,8 +13,8 @@ import type { MatchDeletionSpec } from '../api.ts';
 import { parseSequenceNumber } from '../counters/counter-pairs.ts';
 import type { NodeKind, NodeRecord } from '../record.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
-import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
-import type { MatchSkipReason, OpenZnodeState, PlannedDeletion } from './checkpoint.ts';
+import { isSkippedEntry } from '../source.ts';
+import type { MatchSkipReason, OpenZnodeState, PlannedDeletion, SubtreeObstacle } from './checkpoint.ts';
 import type { ChildUsage, ZnodeUsageInspector } from './deletion-spec.ts';
 import type { LiveNodeRecord } from './match-filter.ts';
 import {
@@ -22,6 +23,7 @@ import {
   isWholeSubtreeMatched,
   type ChildRankingDeps,
 } from './newest-children.ts';
+import type { CheckedEntry } from './subtree-check.ts';
 
 export const MATCH_SKIP_MESSAGES: Readonly<Record<string, string>> = {
   newest: 'the znode is one of the newest matches, or below one',
@@ -29,6 +31,14 @@ export const MATCH_SKIP_MESSAGES: Readonly<Record<string, string>> = {
   inUse: 'an application still needs the znode',
   hasChildren: 'the znode has descendants that do not match or were not deleted',
   undecodable: 'the compressed data is corrupt or too large, so the filter cannot be applied',
+};
+const OBSTACLE_PROBLEMS: Readonly<Record<SubtreeObstacle['reason'], string>> = {
+  ephemeral: 'is ephemeral',
+  unreadable: 'is unreadable',
+  inUse: 'is still needed by an application',
+  changed: 'changed after the preview or the start of the job',
+  excluded: 'is excluded by the filter',
+  age: 'does not have the age that the filter requires',
 };
 const LOCK_ROLES: ReadonlySet<string | undefined> = new Set(['exclusive', 'candidate', 'read', 'write', 'lease']);
 
@@ -110,9 +120,31 @@ export class DeletionPlanner {
     return this.#open.some(({ record }) => record === null);
   }
 
+  /** The open match that is deleted whole or not at all. */
+  get openSubtree(): OpenZnodeState | undefined {
+    return this.#spec.subtrees && this.#open.find(({ state }) => state.deletion?.isSubtree)?.state;
+  }
+
+  /** Whether the znode is a descendant of a match that stays whole, so that the scan need not read it. */
+  isInSkippedSubtree(path: string): boolean {
+    const match = this.openSubtree;
+    if (match === undefined || (match.skipReason === null && match.obstacle === undefined)) return false;
+    return path !== match.path && isInRelativeSubtree(path, match.path);
+  }
+
+  /** Reports a match that stays whole because of a descendant. */
+  skipSubtree(match: PlannedDeletion, { reason, path }: SubtreeObstacle): void {
+    const absolute = toAbsolutePath(this.#deps.root, path);
+    if (reason === 'inUse') this.#deps.run.report.warn('inUseSkipped', toAbsolutePath(this.#deps.root, match.path));
+    this.#skip(match, reason, `the subtree stays, because ${absolute} ${OBSTACLE_PROBLEMS[reason]}`);
+    if (reason === 'excluded') this.#addToPreview(path, 'kept');
+  }
+
   /** Takes the next entry of the traversal. */
-  async visit(entry: ZnodeRecordOrSkippedEntry): Promise<void> {
+  async visit(entry: CheckedEntry): Promise<void> {
     this.closeBefore(entry.path);
+    if (this.isInSkippedSubtree(entry.path)) return;
+    const isBelowMatch = this.openSubtree !== undefined;
     const parent = this.#open.at(-1);
     if (isSkippedEntry(entry)) {
       if (entry.left === 'vanished' && parent !== undefined) parent.state.skipReason ??= 'changed';
@@ -120,14 +152,18 @@ export class DeletionPlanner {
     }
     const record = entry as LiveNodeRecord;
     const { path, stat } = record;
-    const matches = parent === undefined ? false : this.#deps.matcher.matches(record);
+    const matches = parent === undefined ? false : isBelowMatch || this.#deps.matcher.matches(record);
     if (matches === null) this.#skip(record, 'undecodable');
     if (parent !== undefined) parent.state.hasIssuedSequence ||= parseSequenceNumber(path) !== null;
-    const verdict = matches === true && parent !== undefined ? await this.#judgeMatch(record, parent) : null;
+    const verdict =
+      matches === true && parent !== undefined ? await this.#judgeMatch(record, parent, isBelowMatch) : null;
+    const isSubtree = this.#spec.subtrees === true && !isBelowMatch;
     const state: OpenZnodeState = {
       path,
       numChildren: stat.numChildren,
-      deletion: verdict === null ? null : planDeletion(record, verdict.warnings),
+      deletion:
+        verdict === null ? null : { ...planDeletion(record, verdict.warnings), ...(isSubtree && { isSubtree }) },
+      ...(entry.obstacle !== undefined && verdict?.skipReason === null && { obstacle: entry.obstacle }),
       skipReason: verdict?.skipReason ?? null,
       isKept: parent?.state.isKept === true || verdict?.skipReason === 'newest',
       deletedChildren: 0,
@@ -145,8 +181,9 @@ export class DeletionPlanner {
   closeBefore(path: string | null): void {
     for (let last = this.#open.at(-1); last !== undefined; last = this.#open.at(-1)) {
       if (path !== null && isInRelativeSubtree(path, last.state.path)) return;
-      const { deletion, skipReason, deletedChildren, numChildren } = last.state;
-      if (deletion !== null) {
+      const { deletion, skipReason, deletedChildren, numChildren, obstacle } = last.state;
+      if (deletion !== null && obstacle !== undefined) this.skipSubtree(deletion, obstacle);
+      else if (deletion !== null && !this.isInSkippedSubtree(deletion.path)) {
         const reason = skipReason ?? (deletedChildren === numChildren ? null : 'hasChildren');
         if (reason === null) this.#select(deletion, last);
         else this.#skip(deletion, reason);
@@ -158,15 +195,18 @@ export class DeletionPlanner {
   async #judgeMatch(
     record: LiveNodeRecord,
     parent: OpenZnode,
+    isBelowMatch: boolean,
   ): Promise<{ readonly skipReason: MatchSkipReason | null; readonly warnings: JobWarningKind[] }> {
     const { run, root, matcher } = this.#deps;
     const skip = (skipReason: MatchSkipReason) => ({ skipReason, warnings: [] });
     if (record.kind === 'ephemeral' && !run.options.ephemerals) return skip('ephemeral');
-    if (await this.#isKept(record, parent.state)) return skip('newest');
+    if (!isBelowMatch && (await this.#isKept(record, parent.state))) return skip('newest');
     if (matcher.hasChanged(record) || this.#isBelowLostZnode) return skip('changed');
     const path = toAbsolutePath(root, record.path);
     const name = getZnodeName(path);
-    parent.childUsage ??= await this.#inspectUsage?.(toAbsolutePath(root, parent.state.path), name);
+    // Below a match, `SubtreeChecker` has already looked for znodes in use, unless they only cause a warning.
+    if (!isBelowMatch || this.#spec.includeInUse)
+      parent.childUsage ??= await this.#inspectUsage?.(toAbsolutePath(root, parent.state.path), name);
     const isNeeded = parent.childUsage?.isNeeded(name) === true;
     if (isNeeded && !this.#spec.includeInUse) {
       run.report.warn('inUseSkipped', path);
@@ -202,7 +242,7 @@ export class DeletionPlanner {
     for (const kind of deletion.warnings ?? []) run.report.warn(kind, toAbsolutePath(root, deletion.path));
     this.#archiveOpenZnodes();
     this.#batch.deletions.push(deletion);
-    this.#addToPreview(deletion.path, 'selected');
+    if (this.#spec.subtrees === deletion.isSubtree) this.#addToPreview(deletion.path, 'selected');
     this.#batch.bytes += deletion.dataLength + deletion.path.length;
     if (record !== null && run.deps.before !== null) this.#batch.deleted.push(record);
     const parent = this.#open.at(-2);

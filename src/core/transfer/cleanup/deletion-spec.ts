@@ -26,6 +26,8 @@ export interface MatchDeletionOptions {
   readonly filter: string;
   /** The number of matching children that each parent keeps, together with their descendants. */
   readonly keepNewest: number;
+  /** Whether to delete each match with all its descendants, or else none of it. */
+  readonly subtrees?: true | undefined;
   /** Whether to delete znodes that an application still needs. */
   readonly includeInUse: boolean;
   /** The offset of the user's time zone from UTC, for dates in the filter. */

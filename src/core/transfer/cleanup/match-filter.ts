@@ -1,7 +1,7 @@
 /** Decides which znodes a filtered deletion matches. Whatever cannot be decided is not a match. */
 
 import { extractFilterTexts, toFilterCandidate } from '../../filter/candidate.ts';
-import { listFilterConditions, type NodeFilter } from '../../filter/filter.ts';
+import { filterNeedsZnodeData, listFilterConditions, type NodeFilter } from '../../filter/filter.ts';
 import {
   canMatchInSubtree,
   evaluateFilter,
@@ -9,6 +9,7 @@ import {
   type FilterEvaluationContext,
 } from '../../filter/matcher.ts';
 import { parseFilter } from '../../filter/parse-filter.ts';
+import type { WrittenCondition } from '../../filter/written-filter.ts';
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
@@ -16,7 +17,8 @@ import { findNearMiss } from '../../filter/near-misses/find-near-miss.ts';
 import { describeNearMiss } from '../../filter/near-misses/near-miss.ts';
 import { listExcludedPaths } from '../../filter/near-misses/texts.ts';
 import type { NodeRecord } from '../record.ts';
-import { toAbsolutePath } from '../../model/relative-path.ts';
+import { toAbsolutePath, toRelativePath } from '../../model/relative-path.ts';
+import { getParentPath, isInSubtree } from '../../model/znode-path.ts';
 import { NodeReader, type NodeMetadataResult } from '../walk/node-reader.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { DeletionBaseline } from './deletion-spec.ts';
@@ -56,8 +58,16 @@ export class DeletionMatcher {
   readonly #root: string;
   readonly #context: FilterEvaluationContext;
   readonly #zxid: bigint;
+  readonly #exclusions: readonly WrittenCondition[];
 
-  constructor(filter: NodeFilter, root: string, { atMs, zxid }: DeletionBaseline, zoneMinutes: number) {
+  constructor(
+    filter: NodeFilter,
+    exclusions: readonly WrittenCondition[],
+    root: string,
+    { atMs, zxid }: DeletionBaseline,
+    zoneMinutes: number,
+  ) {
+    this.#exclusions = exclusions;
     this.#filter = filter;
     this.#root = root;
     this.#context = { nowMs: atMs, zoneMinutes, sessionsOf: new Map() };
@@ -88,6 +98,48 @@ export class DeletionMatcher {
     if (verdict !== null) return verdict;
     const { unopened, ...texts } = extractFilterTexts(record.data);
     return unopened ? null : evaluateFilter(this.#filter, { ...candidate, ...texts }, this.#context);
+  }
+
+  /** Whether an ancestor of the znode at an absolute path may match, judging by its path alone. */
+  mayBeBelowMatch(path: string): boolean {
+    for (let at = getParentPath(path); at !== null && at.length > this.#root.length; at = getParentPath(at))
+      if (evaluateFilter(this.#filter, toFilterCandidate(at, undefined), this.#context) !== false) return true;
+    return false;
+  }
+
+  /** Whether a negated `name` or `path` applies to the znode at a relative path. */
+  isExcluded(relative: string): boolean {
+    const candidate = toFilterCandidate(toAbsolutePath(this.#root, relative), undefined);
+    return this.#exclusions.some(
+      ({ node, isNegated }) => node.on !== 'below' && evaluateFilter(node, candidate, this.#context) === isNegated,
+    );
+  }
+
+  /** Returns the relative path of a descendant that `not below` names. The scan does not read such a znode. */
+  findExcludedSubtree(relative: string): string | null {
+    const path = toAbsolutePath(this.#root, relative);
+    for (const { node } of this.#exclusions)
+      if (node.on === 'below' && node.path !== path && isInSubtree(node.path, path))
+        return toRelativePath(this.#root, node.path);
+    return null;
+  }
+
+  /** Returns a test of whether a match would still match with the times of a descendant, or null if times are irrelevant. */
+  createAgeCheck(match: LiveNodeRecord): ((descendant: Stat) => boolean) | null {
+    if (match.stat.numChildren === 0 || !listFilterConditions(this.#filter).some((each) => 'moment' in each))
+      return null;
+    const texts = filterNeedsZnodeData(this.#filter) ? extractFilterTexts(match.data) : null;
+    const candidate = {
+      ...toFilterCandidate(toAbsolutePath(this.#root, match.path), match),
+      ...(texts?.unopened === false && texts),
+    };
+    return ({ ctime, mtime }) =>
+      evaluateFilter(this.#filter, { ...candidate, stat: { ...match.stat, ctime, mtime } }, this.#context) === true;
+  }
+
+  /** Whether a znode was created or modified after the preview or the start of the job. */
+  wasWritten({ stat }: LiveNodeRecord): boolean {
+    return stat.mzxid > this.#zxid;
   }
 
   /** Whether a znode was created or modified, or its children changed, after the preview or the start of the job. */

@@ -6,6 +6,7 @@
 
 import { getKindFromStat } from '../../model/stat.ts';
 import { FilterPreviewCollector } from '../../filter/preview.ts';
+import { listPathExclusions } from '../../filter/written-filter.ts';
 import type { MatchDeletionSpec } from '../api.ts';
 import type { DeletionCheckpoint, PlannedDeletion } from '../cleanup/checkpoint.ts';
 import { MatchDeleter } from '../cleanup/match-deleter.ts';
@@ -18,10 +19,11 @@ import {
   type LiveNodeRecord,
 } from '../cleanup/match-filter.ts';
 import type { ChildRankingDeps } from '../cleanup/newest-children.ts';
+import { SubtreeChecker } from '../cleanup/subtree-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { throwIfSystemPath } from '../path-guards.ts';
 import type { NodeRecord } from '../record.ts';
-import { toAbsolutePath } from '../../model/relative-path.ts';
+import { getRelativeParent, toAbsolutePath } from '../../model/relative-path.ts';
 import { throwIfSubtreeRootMissing, type TransferJobRun } from '../run.ts';
 import { isSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
@@ -59,7 +61,7 @@ export async function runDeleteMatchesJob(
   if (checkpoint === null) await throwIfExcludedPathMissing(spec.filter, endpoint);
   // A resumed job does not see the znodes that an exclusion applied to earlier.
   if (checkpoint === null) run.filterPreview = new FilterPreviewCollector(spec.filter, at.path, clock);
-  const matcher = new DeletionMatcher(filter, at.path, { atMs, zxid }, zoneMinutes);
+  const matcher = new DeletionMatcher(filter, listPathExclusions(spec.filter), at.path, { atMs, zxid }, zoneMinutes);
   const output = run.options.dryRun ? null : spec.archive;
   const fileBytes = checkpoint?.fileBytes ?? 0;
   let archive = output && (await DeletionArchive.open(run, at, output, fileBytes));
@@ -84,6 +86,7 @@ class MatchDeletion {
   readonly #archive: DeletionArchive | null;
   readonly #planner: DeletionPlanner;
   readonly #deleter: MatchDeleter;
+  readonly #checker: SubtreeChecker | null;
   readonly #readsAcl: AclReadMode;
   #committedAtMs: number;
   /** The deletion of the previous batch, until it has succeeded. */
@@ -96,7 +99,9 @@ class MatchDeletion {
     this.#spec = spec;
     this.#clock = clock;
     this.#archive = archive;
-    this.#planner = new DeletionPlanner(deps, spec, spec.createUsageInspector?.(endpoint));
+    const inspectUsage = spec.createUsageInspector?.(endpoint);
+    this.#planner = new DeletionPlanner(deps, spec, inspectUsage);
+    this.#checker = spec.subtrees ? new SubtreeChecker(deps, spec.includeInUse ? undefined : inspectUsage) : null;
     this.#deleter = new MatchDeleter(deps);
     this.#readsAcl = run.options.acl || matcher.needsAcl || (spec.isUndoable && 'ifPermitted');
     this.#committedAtMs = run.deps.clock.monotonicMs();
@@ -123,7 +128,8 @@ class MatchDeletion {
     await this.#saveCheckpoint(null, []);
   }
 
-  async #resume({ open, pending }: DeletionCheckpoint): Promise<void> {
+  async #resume(saved: DeletionCheckpoint): Promise<void> {
+    const { open, pending } = await this.#dropBlockedSubtrees(saved);
     // Undo treats each run as a separate operation, so this run must save whatever it still deletes.
     const unsaved = this.#deps.run.deps.before === null ? [] : pending;
     const records = await this.#deps.endpoint.scheduler.map(unsaved, undefined, async (deletion) => {
@@ -135,13 +141,38 @@ class MatchDeletion {
     for (const state of open) this.#planner.restore(state, await this.#readAgain(state.path));
   }
 
+  /** A match may have come back into use since the interruption, such as a replica that has restarted. */
+  async #dropBlockedSubtrees(saved: DeletionCheckpoint): Promise<DeletionCheckpoint> {
+    const open = saved.open.filter(({ skipReason, obstacle }) => skipReason === null && obstacle === undefined);
+    const matches = [...saved.pending, ...open.flatMap(({ deletion }) => deletion ?? [])].filter(
+      (each) => each.isSubtree,
+    );
+    if (this.#checker === null || matches.length === 0) return saved;
+    const obstacles = await this.#checker.recheck(matches.map(({ path }) => path));
+    const isBlocked = (path: string | null): boolean =>
+      path !== null && (obstacles.has(path) || isBlocked(getRelativeParent(path)));
+    for (const deletion of saved.pending) {
+      const obstacle = obstacles.get(deletion.path);
+      if (obstacle !== undefined) this.#planner.skipSubtree(deletion, obstacle);
+    }
+    return {
+      ...saved,
+      open: saved.open.map((state) => {
+        const obstacle = obstacles.get(state.path);
+        return obstacle === undefined ? state : { ...state, obstacle };
+      }),
+      pending: saved.pending.filter(({ path }) => !isBlocked(path)),
+    };
+  }
+
   async #scan(after: string | null): Promise<void> {
     const { run, endpoint, matcher, root } = this.#deps;
     const walker = new LiveSubtreeWalker(endpoint, root, {
       acl: this.#readsAcl,
-      data: (path, head) => matcher.mayMatch(path, head),
+      data: (path, head) => matcher.mayMatch(path, head) || (this.#checker !== null && matcher.mayBeBelowMatch(path)),
       ephemerals: true,
       within: (relative) => {
+        if (this.#planner.isInSkippedSubtree(relative)) return false;
         const canMatch = matcher.canMatchBelow(relative);
         if (!canMatch) run.filterPreview?.add(toAbsolutePath(root, relative), 'kept');
         return canMatch;
@@ -149,7 +180,8 @@ class MatchDeletion {
       kinds: null,
       since: null,
     });
-    for await (const batch of throwIfSubtreeRootMissing(walker.read(after), root, true)) {
+    const entries = throwIfSubtreeRootMissing(walker.read(after), root, true);
+    for await (const batch of this.#checker?.check(entries, this.#planner.openSubtree?.path ?? null) ?? entries) {
       for (const entry of batch) {
         if (!run.canStepImmediately()) await run.step();
         await this.#planner.visit(entry);

@@ -22,6 +22,10 @@ export function addDeleteCommand(add: AddTransferCommand): void {
           "delete only the descendants that match this filter, such as 'age > 30 d'. A match is skipped if any of its descendants remains",
         ).argParser(parseSingleFilter),
         new Option(
+          '--subtrees',
+          'with --where, delete each match with all its descendants. A match stays whole if any of them is ephemeral, unreadable, in use, changed, excluded, or lacks the required age',
+        ),
+        new Option(
           '--keep-newest <count>',
           'with --where, keep the newest matches under each parent, by creation order and by sequence number, with their descendants',
         ).argParser(parseKeepNewest),
@@ -40,6 +44,7 @@ export function addDeleteCommand(add: AddTransferCommand): void {
         at,
         yes: options.yes === true,
         ...(where === null && options.recursive !== true && { isLeaf: true }),
+        ...(where !== null && options.recursive && !options.subtrees && { ignoresRecursive: true }),
         ...(where === null ? parseArchiveOption(options) : { where }),
       };
     },
@@ -59,8 +64,9 @@ function parseKeepNewest(text: string, previous: number | undefined): number {
 }
 
 function parseDeletionFilterOptions(options: RawTransferOptions): DeletionFilterArguments | null {
-  const { where, keepNewest, includeInUse } = options;
+  const { where, keepNewest, includeInUse, subtrees } = options;
   if (where === undefined) {
+    if (subtrees) throw new InvalidArgumentError('--subtrees requires --where. To delete one subtree, use --recursive');
     if (keepNewest === undefined && includeInUse === undefined) return null;
     throw new InvalidArgumentError('--keep-newest and --include-in-use require --where');
   }
@@ -69,5 +75,6 @@ function parseDeletionFilterOptions(options: RawTransferOptions): DeletionFilter
     keepNewest: keepNewest ?? 0,
     includeInUse: includeInUse === true,
     archive: parseArchiveOption(options).archive ?? null,
+    ...(subtrees && { subtrees }),
   };
 }

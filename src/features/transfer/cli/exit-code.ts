@@ -20,7 +20,7 @@ export const EXIT_TRANSFER_FAILED = 4;
 /** The reasons for which skipping a znode is documented behavior. Such skips do not count as errors. */
 const EXPECTED_SKIP_REASONS = ['ephemeral', 'system', 'vanished', 'excluded', 'hasChildren'];
 /** A filtered deletion skips matches for these reasons by design. */
-const EXPECTED_MATCH_SKIP_REASONS = [...EXPECTED_SKIP_REASONS, 'changed', 'newest', 'inUse'];
+const EXPECTED_MATCH_SKIP_REASONS = [...EXPECTED_SKIP_REASONS, 'changed', 'newest', 'inUse', 'age'];
 
 /** The error codes that indicate invalid usage, provided that the job has not written anything. */
 const USAGE_CODES = [

@@ -184,6 +184,8 @@ export function listWarningsBeforeTransferWrites({ task, settings, undoes }: Tra
   if (task.verb === 'export') return task.format === undefined ? listFormatHints(task.file) : [];
   if (task.verb === 'diff') return [];
   const notices: string[] = [];
+  if (task.verb === 'delete' && task.ignoresRecursive)
+    notices.push('--recursive has no effect with --where. To delete each match with its descendants, use --subtrees');
   if (undoes?.isPartial)
     notices.push(
       `the archive of the ${undoes.name} is partial, so the undo restores only some znodes, and deletes none`,

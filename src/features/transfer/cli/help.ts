@@ -31,6 +31,7 @@ const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
     ['Delete a znode without children', 'zooscope delete zk-1:2181 /app/flag'],
     ['List the znodes that would be deleted', 'zooscope delete zk-1:2181 /app-old --recursive --dry-run'],
     ['Archive and delete old jobs', "zooscope delete zk-1:2181 /jobs --where 'age > 30 d' --archive jobs.jsonl.gz"],
+    ['Delete old jobs with their descendants', "zooscope delete zk-1:2181 /jobs --where 'age > 30 d' --subtrees"],
     ['Keep the five newest releases', "zooscope delete zk-1:2181 /releases --where 'age > 7 d' --keep-newest 5"],
   ],
   diff: [

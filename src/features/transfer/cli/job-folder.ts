@@ -190,7 +190,7 @@ async function computeJobKey({ task, settings, networks = [] }: TransferCommand)
   const { acl, ephemerals, inheritAcl } = settings;
   const files = await Promise.all(listTaskFiles(task).map(fingerprint));
   const identity = [
-    { ...task, yes: undefined },
+    { ...task, yes: undefined, ignoresRecursive: undefined },
     { acl, ephemerals, inheritAcl },
     files,
     ...(networks.some((network) => network !== undefined) ? networks : []),

@@ -43,6 +43,7 @@ export interface DeletionFilterArguments {
   readonly filter: string;
   readonly keepNewest: number;
   readonly includeInUse: boolean;
+  readonly subtrees?: true;
   /** The absolute path of the archive, or null if there is none. */
   readonly archive: string | null;
 }
@@ -80,6 +81,8 @@ export type TransferOperationAndOperands =
       /** A filtered deletion has the file of `--archive` in `where`. */
       readonly archive?: string;
       readonly where?: DeletionFilterArguments;
+      /** Set if `--recursive` has no effect, because of `--where`. */
+      readonly ignoresRecursive?: true;
     }
   | (ExclusionOptions & {
       readonly verb: 'diff';

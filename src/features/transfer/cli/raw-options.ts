@@ -19,6 +19,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly allowEdited?: true;
   readonly recursive?: true;
   readonly where?: string;
+  readonly subtrees?: true;
   readonly keepNewest?: number;
   /** False if `--no-archive` is given. */
   readonly archive?: string | false;

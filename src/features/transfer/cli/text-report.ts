@@ -50,6 +50,7 @@ const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
   hasChildren: 'with remaining descendants',
   newest: 'kept as newest',
   inUse: 'in use',
+  age: 'with a descendant of another age',
   aclNotStated: 'without a safe ACL',
   writesFailed: 'not deleted because another write failed',
   notExported: 'possibly unreadable during the export',
@@ -147,9 +148,7 @@ export function formatTransferItem(
   const name = escapeForDisplay(toAbsolutePath(getReportRoot(task), path));
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
   if (action === 'leave')
-    return UNLISTED_SKIP_REASONS.includes(reason ?? '') && !(dryRun && reason === 'excluded')
-      ? null
-      : `skipped  ${name}  ${formatReason(reason, message)}`;
+    return isListedSkip(item, task, dryRun) ? `skipped  ${name}  ${formatReason(reason, message)}` : null;
   if (action === 'same') {
     const unknown = item.warnings?.map((each) => UNCOMPARED_REASONS[each]).join();
     return unknown && task.verb === 'diff' && task.strict ? `unknown    ${name}  ${unknown}` : null;
@@ -171,6 +170,13 @@ export function formatTransferItem(
   const label = ACTION_LABELS[action].padEnd(7);
   if (!dryRun) return reason === null ? null : `${label}  ${name}  ${formatReason(reason, message)}`;
   return `${label}  ${name}  ${formatByteSize(dataLength)}${suffix}`;
+}
+
+function isListedSkip({ reason }: JobNodeResult, task: TransferOperationAndOperands, dryRun: boolean): boolean {
+  // The user needs to know which descendant has kept a whole match.
+  const skipsSubtrees = task.verb === 'delete' && task.where?.subtrees === true;
+  if (reason === 'excluded') return dryRun || skipsSubtrees;
+  return !UNLISTED_SKIP_REASONS.includes(reason ?? '') || (skipsSubtrees && reason === 'ephemeral');
 }
 
 function listItemWarnings({ warnings = [] }: JobNodeResult): string[] {

@@ -50,6 +50,8 @@ export interface FakeZnode {
   czxid: bigint;
   mzxid: bigint;
   pzxid: bigint;
+  ctime?: bigint;
+  mtime?: bigint;
   version: number;
   aversion: number;
   cversion: number;
@@ -182,8 +184,8 @@ export class FakeTransferEnsemble {
       version,
       cversion,
       aversion,
-      ctime: 0n,
-      mtime: 0n,
+      ctime: node.ctime ?? 0n,
+      mtime: node.mtime ?? 0n,
       ephemeralOwner: owner,
       dataLength: node.data?.length ?? 0,
       numChildren: node.children.size,
