@@ -82,10 +82,14 @@ export class SequenceCounterCopier {
   }
 
   /** Passes the pairs of the copy through, and predicts the target's counters from them without any request. */
-  async *observe(batches: AsyncIterable<readonly ZnodeEntryPair[]>): AsyncGenerator<readonly ZnodeEntryPair[]> {
+  async *observe(
+    batches: AsyncIterable<readonly ZnodeEntryPair[]>,
+    isIgnored?: (pair: ZnodeEntryPair) => boolean,
+  ): AsyncGenerator<readonly ZnodeEntryPair[]> {
     const tracker = new CounterPairTracker(true);
     for await (const pairs of batches) {
-      for (const pair of tracker.push(pairs)) this.#predict(pair);
+      const counted = isIgnored === undefined ? pairs : pairs.filter((pair) => !isIgnored(pair));
+      for (const pair of tracker.push(counted)) this.#predict(pair);
       yield pairs;
     }
     for (const pair of tracker.finish()) this.#predict(pair);

@@ -6,6 +6,7 @@ import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.t
 import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef, ReviewSelection, SelectedTransferZnode, SubtreeRef } from '../api.ts';
 import { createRestoreStrategy } from '../archive/strategies.ts';
+import { ignoreZnodes } from '../archive/undo-deletion.ts';
 import { isConfigFormat } from '../../model/config-formats.ts';
 import { ignoreConfigFileLosses, markLeftoverItems, selectKeysAndLeftovers } from '../config-files/job-rules.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
@@ -52,6 +53,8 @@ export interface WriteSubtreeOptions extends WriteOptions {
   readonly counters: SequenceCounterCopier;
   readonly privateValues: PrivateValueIndex | null;
   readonly mode: WriteMode;
+  /** Selects the znodes that the job neither writes nor reports. */
+  readonly isIgnored?: ((pair: ZnodeEntryPair) => boolean) | undefined;
   readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
 }
 
@@ -133,6 +136,7 @@ async function createStrategy(
   if (isConfigFormat(format)) strategy = ignoreConfigFileLosses(strategy, format, isReviewed);
   if (keys && mode.kind === 'review') strategy = markLeftoverItems(strategy, keys.leftovers);
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
+  if (options.isIgnored !== undefined) strategy = ignoreZnodes(strategy, options.isIgnored);
   strategy = options.adaptStrategy?.(strategy) ?? strategy;
   const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
   if (mode.kind === 'review')
@@ -161,7 +165,7 @@ function readPairs(
     removeExtra && file?.metadata.changes === undefined
       ? pairWithWholeTarget(run, entries, options, after, acl)
       : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
-  return markOmittedZnodes(isFirstPass ? counters.observe(pairs) : pairs, 'a', incompleteParents);
+  return markOmittedZnodes(isFirstPass ? counters.observe(pairs, options.isIgnored) : pairs, 'a', incompleteParents);
 }
 
 /**

@@ -11,7 +11,7 @@ import { getParentPath } from '../../model/znode-path.ts';
 import { waitForBoth } from '../../tasks/pool.ts';
 import type { SelectedTransferZnode, LiveSubtreeRef, SubtreeMapping, SubtreeRef, JobSpec } from '../api.ts';
 import { assertArchiveTarget } from '../archive/archive-target.ts';
-import { limitToDeletedZnodes } from '../archive/undo-deletion.ts';
+import { findKeptZnodes } from '../archive/undo-deletion.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
 import { validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
@@ -190,10 +190,10 @@ export async function copySubtree(
   // Without `acl`, the user has chosen the ACL of new znodes. A review has already checked those that it listed.
   const checksValues = acl && (typeof spec.review !== 'object' || spec.review.createsAfter !== null);
   const privateValues = checksValues ? new PrivateValueIndex(run, opened.source, to, deletes && !seesPart) : null;
-  const options = { ...spec, only, from: checkpoint, privateValues };
+  const isIgnored = spec.isUndo && opened.file?.metadata.deletion ? await findKeptZnodes(opened.file) : undefined;
+  const options = { ...spec, only, from: checkpoint, privateValues, isIgnored };
   // Only a move has its own `adaptStrategy`, and its source is never a file.
   if (exportZxid !== null) options.adaptStrategy = (strategy) => keepLaterChanges(strategy, exportZxid);
-  if (spec.isUndo && opened.file?.metadata.deletion) options.adaptStrategy = await limitToDeletedZnodes(opened.file);
   const measureTarget = (pass: TransferJobRun): void => {
     if (spec.removeExtra && pass.report.counts.remove > 0)
       pass.targetNodes = (targetNodes ?? countComparedZnodes(pass)) - 1;

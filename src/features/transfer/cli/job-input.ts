@@ -110,7 +110,8 @@ export async function prepareTransferJobSpec(
           }
         : createMatchDeletionSpec(await openTarget(task.at), task.where, {
             archive: archive ?? null,
-            isUndoable: !settings.noArchive,
+            // A dry run has no automatic archive, and neither has the resumed job of an older release.
+            isUndoable: settings.dryRun ? !settings.noArchive : archive !== undefined,
             dataDirectory: deps.dataDirectory,
           });
     case 'diff':

@@ -180,6 +180,12 @@ describe.each(['this release', '1.0.0-rc.6'])('the undo of a filtered deletion b
     expect(changed).toEqual(policy === 'overwrite' ? ['n3'] : []);
   });
 
+  test("does not warn about an ancestor's sequence counter", async () => {
+    const { ensemble, file } = await deleteMatches();
+    const { end } = await undo('deleteMatches', ensemble, file);
+    expect([end.progress.counts.create, end.counters]).toEqual([4, undefined]);
+  });
+
   test('recreates a missing ancestor with its data', async () => {
     const { ensemble, before, file, client } = await deleteMatches();
     await client.delete('/t/emptied', -1);
