@@ -76,7 +76,9 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   const failedToStart = end.code === EXIT_DESKTOP_FAILED || (end.code !== 0 && end.ranMs < STARTUP_FAILURE_WINDOW_MS);
   if (!failedToStart) return { kind: 'ended', exitCode: end.code ?? 1 };
-  return unavailable((await explainRefusedSandbox(machine, executable)) ?? START_FAILED);
+  // Chromium aborts if it gets no sandbox. Any exit code has another cause, such as a missing library.
+  const remedy = end.signal === null ? null : await explainRefusedSandbox(machine, executable);
+  return unavailable(remedy ?? START_FAILED);
 }
 
 /**
@@ -90,7 +92,7 @@ async function explainRefusedSandbox(machine: OperatingSystemAdapter, executable
   if (stat === undefined || (stat.uid === 0 && (stat.mode & SETUID_BIT) !== 0) || unshare === null) return null;
   if ((await machine.run(unshare, ['--map-root-user', 'true'], { output: 'quiet' })).code === 0) return null;
   const file = quoteFileArgument(helper, machine.platform);
-  return `this system restricts Electron's sandbox. To use the desktop app, run \`sudo chown root ${file} && sudo chmod 4755 ${file}\` once`;
+  return `this system restricts Electron's sandbox. To use the desktop app, run \`sudo chown root ${file} && sudo chmod 4755 ${file}\``;
 }
 
 /**

@@ -9,6 +9,7 @@
 import { randomUUID } from 'node:crypto';
 import { constants, link, open, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { UsageError } from '#core/model/errors.ts';
 import { syncDirectory, writeFullyAt } from '#platform/files/file-bytes.ts';
 import { renameWithRetry } from '#platform/files/rename.ts';
 
@@ -38,7 +39,7 @@ async function updateSpare(path: string, content: Uint8Array): Promise<void> {
   const handle = await open(path, constants.O_RDWR | constants.O_NOFOLLOW);
   try {
     // A copy of the archive that was made with `cp -al` or `rsnapshot` shares the file, and must not change.
-    if ((await handle.stat()).nlink !== 1) throw new Error(`${path} has another hard link`);
+    if ((await handle.stat()).nlink !== 1) throw new UsageError('FileFailed', `${path} has another hard link`);
     const from = findFirstChange(await handle.readFile(), content);
     await writeFullyAt(handle, from, content.subarray(from));
     await handle.truncate(content.length);

@@ -256,14 +256,20 @@ describe('the desktop app', () => {
   });
 
   test.each([
-    ['refused', 1, /run `sudo chown root (.+chrome-sandbox'?) && sudo chmod 4755 \1` once$/],
-    ['allowed', 0, /^Electron could not open a window$/],
-  ])('explains a failed start where user namespaces are %s', async (_state, code, what) => {
+    [
+      'refused',
+      1,
+      { code: null, signal: 'SIGTRAP' },
+      /run `sudo chown root (.+chrome-sandbox'?) && sudo chmod 4755 \1`$/,
+    ],
+    ['allowed', 0, { code: null, signal: 'SIGTRAP' }, /^Electron could not open a window$/],
+    ['refused, but a library is missing', 1, { code: 127 }, /^Electron could not open a window$/],
+  ] as const)('explains a failed start where user namespaces are %s', async (_state, code, end, what) => {
     installElectron();
     touch(electronFile('dist/chrome-sandbox'));
     const machine = createFakeMachine({
       programs: ['unshare'],
-      ends: (command) => (command === '/bin/unshare' ? { code } : { code: null, signal: 'SIGTRAP', ranMs: 300 }),
+      ends: (command) => (command === '/bin/unshare' ? { code } : { ...end, ranMs: 300 }),
     });
     expect(await run(machine)).toStrictEqual({ kind: 'missing', what: expect.stringMatching(what) });
   });

@@ -29,7 +29,9 @@ function notify(latest: EventFeedEntry, total: number): boolean {
   };
   new Notification(escapeControlCharacters(connection.name), { body }).onclick = show;
   // The system may drop a notification silently, as macOS does for an unsigned app.
-  useToastsStore().show(body, 'info', { label: useText().t('jobs.job.show'), run: show }, connectionId);
+  const { t } = useText();
+  const text = t('status.announcement', { name: connection.name, text: body });
+  useToastsStore().show(text, 'info', { label: t('jobs.job.show'), run: show });
   return true;
 }
 
