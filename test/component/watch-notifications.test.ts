@@ -38,7 +38,7 @@ test('the first event notifies at once, and the next ones together after 30 seco
   vi.advanceTimersByTime(90_000);
   expect(bodies).toEqual(['A change at /a', '2 changes, most recently at /c']);
   // The window repeats each one, because the system may have dropped it.
-  expect(useToastsStore().recent.map(({ text }) => text)).toEqual(bodies.toReversed().map((body) => `orders: ${body}`));
+  expect(useToastsStore().recent.map(({ text }) => text)).toEqual(bodies.toReversed().map((body) => `test: ${body}`));
 });
 
 test.for(['switched off', 'focused'])('there is no notification while %s', async (state) => {
