@@ -271,4 +271,69 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     expect(await run(['set', ...at('/flag'), 'off'])).toMatchObject({ code: 0, out: '' });
     await check(['delete', ...at('/flag')], { items: ['remove'], tree: {} });
   });
+
+  test('sets a flag in CI only if it has the expected version', async () => {
+    await create({ flag: 'on' });
+    await check(['set', ...at('/flag'), 'off', '-v', '0'], { tree: { flag: 'off' } }, { CI: 'true' });
+    await check(['set', ...at('/flag'), 'on', '-v', '0'], { code: 1 }, { CI: 'true' });
+  });
+
+  test('removes a preview environment in CI only with --yes, and fails if it is missing', async () => {
+    await create({ pr: '', 'pr/token': 'key' }, PRIVATE);
+    const remove = ['delete', ...at('/pr'), '--recursive'];
+    const items = ['remove', 'remove token'];
+    await check(remove, { code: 2 }, { CI: 'true' });
+    await check([...remove, '--dry-run'], { items }, { CI: 'true' });
+    await check([...remove, '--yes'], { items, tree: {} }, { CI: 'true' });
+    await check([...remove, '--yes'], { code: 2, error: 'NoNode' }, { CI: 'true' });
+  });
+
+  test('deletes around an unreadable znode', async () => {
+    await create({ pr: '', 'pr/url': 'v1' });
+    await create({ 'pr/vault': 'key' }, FOREIGN);
+    await check(['delete', ...at('/pr'), '--recursive', '--yes'], {
+      code: 1,
+      items: ['leave hasChildren', 'leave vault unreadable', 'remove url'],
+      tree: { pr: '', 'pr/vault': 'key' },
+    });
+  });
+
+  test('prunes old releases with --where and --recursive, which keeps a match with children', async () => {
+    await create({ v0: '', 'v0/file': '0', v1: '1', v2: '2' });
+    await check(['delete', ...at(), '--where', 'name ~ ^v', '--keep-newest', '1', '--recursive', '--yes'], {
+      items: ['leave v0 hasChildren', 'leave v2 newest', 'remove v1'],
+      tree: { v0: '', 'v0/file': '0', v2: '2' },
+    });
+  });
+
+  test('archives finished jobs, and restores them from the file', async () => {
+    const tree = { job1: '1', job2: '2', keep: '3' };
+    await create(tree);
+    const archive = join(world.home, 'jobs.jsonl');
+    await check(['delete', ...at(), '--where', 'name ~ ^job', '--yes', '--archive', archive], { tree: { keep: '3' } });
+    await check(['import', archive, ...at(), '--policy', 'skip'], { items: ['create job1', 'create job2'], tree });
+  });
+
+  test('promotes a release after its first move has stopped at a conflict', async () => {
+    await create({ green: '', 'green/url': 'v2', live: '', 'live/url': 'v1' });
+    const promote = ['move', ...at('/green'), ...at('/live')];
+    const old = { old: '', 'old/url': 'v1' };
+    await check(promote, { code: 3, error: 'Exists' });
+    await check(['move', ...at('/live'), ...at('/old')], {
+      tree: { ...old, green: '', 'green/url': 'v2' },
+      requests: 80,
+    });
+    await check([...promote, '--restart'], { tree: { ...old, live: '', 'live/url': 'v2' }, requests: 80 });
+  });
+
+  test('restricts a subtree with a recursive setAcl only with --yes', async () => {
+    await create({ conf: '', 'conf/url': 'v1' });
+    const restrict = ['sh', world.address, '-c', `setAcl -R ${world.root}/conf ${READABLE}`];
+    const before = await read();
+    await check(restrict, { code: 2 });
+    expect(await read()).toEqual(before);
+    await check([...restrict, '--yes'], {});
+    expect((await run(['set', ...at('/conf/url'), 'v2'], ANONYMOUS)).code).toBe(1);
+    await check(['set', ...at('/conf/url'), 'v2'], { tree: { conf: '', 'conf/url': 'v2' } });
+  });
 });
