@@ -58,6 +58,11 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
   const isPackaged = basename(files.root) === 'app.asar';
   if (!isPackaged && !existsSync(join(files.root, 'node_modules', 'electron')))
     return unavailable('the desktop app is not included in this package (see docs/install.md)');
+  const override = isPackaged ? undefined : machine.env['ELECTRON_OVERRIDE_DIST_PATH'];
+  if (override !== undefined && findElectronBinary(files, machine) === null)
+    return unavailable(
+      `ELECTRON_OVERRIDE_DIST_PATH names "${override}", which is not the folder of an unpacked Electron`,
+    );
   const executable = isPackaged
     ? process.execPath
     : (findElectronBinary(files, machine) ?? (await fetchElectron(options)));
@@ -91,6 +96,9 @@ async function explainRefusedSandbox(machine: OperatingSystemAdapter, executable
   const unshare = machine.find('unshare');
   if (stat === undefined || (stat.uid === 0 && (stat.mode & SETUID_BIT) !== 0) || unshare === null) return null;
   if ((await machine.run(unshare, ['--map-root-user', 'true'], { output: 'quiet' })).code === 0) return null;
+  // Chromium splits the helper's path at spaces when it starts it.
+  if (/\s/.test(helper))
+    return "this system restricts Electron's sandbox, whose helper cannot run from a path with spaces. Move the folder to a path without spaces, and start again";
   const file = quoteFileArgument(helper, machine.platform);
   return `this system restricts Electron's sandbox. To use the desktop app, run \`sudo chown root ${file} && sudo chmod 4755 ${file}\``;
 }

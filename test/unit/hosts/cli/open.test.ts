@@ -255,6 +255,27 @@ describe('the desktop app', () => {
     expect(machine.ran).toStrictEqual([[join(root, 'unpacked', name), files.desktopEntry]]);
   });
 
+  test('is not downloaded if ELECTRON_OVERRIDE_DIST_PATH names the wrong folder', async () => {
+    touch(electronFile('install.js'));
+    const machine = createFakeMachine({ env: { DISPLAY: ':0', ELECTRON_OVERRIDE_DIST_PATH: join(root, 'typo') } });
+    expect(await run(machine)).toMatchObject({
+      kind: 'missing',
+      what: expect.stringMatching(/DIST_PATH names .*typo/),
+    });
+    expect(machine.ran).toStrictEqual([]);
+  });
+
+  test('advises a move if the sandbox is refused in a path with spaces', async () => {
+    for (const name of ['electron', 'chrome-sandbox']) touch(join(root, 'my code', name));
+    touch(electronFile('package.json'));
+    const machine = createFakeMachine({
+      env: { DISPLAY: ':0', ELECTRON_OVERRIDE_DIST_PATH: join(root, 'my code') },
+      programs: ['unshare'],
+      ends: (command) => (command === '/bin/unshare' ? { code: 1 } : { code: null, signal: 'SIGTRAP', ranMs: 300 }),
+    });
+    expect(await run(machine)).toMatchObject({ what: expect.stringContaining('path without spaces') });
+  });
+
   test.each([
     [
       'refused',
