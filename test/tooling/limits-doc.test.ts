@@ -28,6 +28,8 @@ import {
   MAX_AUTOMATIC_RESULT_BYTES,
   WIDE_PARENT_CHILDREN,
 } from '../../src/core/model/read-cost.ts';
+import { MAX_DEFAULT_COUNTER_STEPS } from '../../src/core/transfer/counters/created-counters.ts';
+import { MAX_STEPS_PER_TRANSACTION } from '../../src/core/transfer/counters/transaction-counters.ts';
 import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
 import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/find-below.ts';
 import { MAX_MERGE_LINES } from '../../src/app/values/core/merge-text.ts';
@@ -194,6 +196,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   Request: `${formatNumber(DEFAULT_JUTE_MAX_BUFFER)} bytes, or the connection's \`jute.maxbuffer\``,
   Response: formatMebibytes(MAX_REPLY_BYTES),
   'Response to a four-letter command': formatMebibytes(DEFAULT_MAX_COMMAND_RESPONSE_BYTES),
+  'Steps by which a move or its undo advances sequence counters': `${formatNumber(MAX_DEFAULT_COUNTER_STEPS)}, or ${formatNumber(MAX_STEPS_PER_TRANSACTION)} in one transaction`,
   'Servers queried concurrently': formatNumber(MAX_CONCURRENT_SERVERS),
   'Requests in flight per session': formatNumber(DEFAULT_MAX_IN_FLIGHT),
   'Applications that the Overview checks by itself': formatNumber(MAX_FOLLOWED_PRODUCTS),

@@ -17,7 +17,7 @@ import {
   type CreatedCounter,
 } from './created-counters.ts';
 
-const MAX_STEPS_PER_TRANSACTION = 1_000;
+export const MAX_STEPS_PER_TRANSACTION = 1_000;
 
 export type CounterSource = Pick<ZnodeBeforeImage, 'path' | 'kind' | 'acl'> & {
   readonly stat: Pick<ZnodeBeforeImage['stat'], 'cversion' | 'numChildren'>;
