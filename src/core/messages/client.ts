@@ -49,15 +49,15 @@ export const clientMessages = defineMessages('client', {
   hugeListSent: 'Listing {count} children (about {size}): {path}. The request can no longer be cancelled',
   hugeListDeclined: 'you cancelled the request for the {count} children of {path}',
   waitingForSpareServer:
-    'the connection to {server} was lost during a large read. The largest reads wait until the ensemble can spare a server again',
+    'the connection to {server} was lost during a large read, which may have exhausted its heap. To protect the quorum, the largest reads wait until the ensemble can spare a server again. A job waits for up to ten minutes',
   waitingForAddress:
-    'the connection to {server} was lost during a large read. The largest reads wait for at least a minute, in case a server behind that address is restarting',
+    'the connection to {server} was lost during a large read, which may have exhausted a heap. The largest reads wait for at least a minute, in case a server behind that address is restarting. A job waits for up to ten minutes',
   noSpareServer:
-    '{server} was lost while it read {path}, and after {minutes} minutes the ensemble still cannot spare another server. Check its log and its heap, because the same read could take the quorum. To skip that znode in an export, a copy or a diff, use --exclude. To continue without that server, click "Resume large reads", or start the command again',
+    '{server} was lost while it read {path}, and after {minutes} minutes the ensemble still cannot spare another server. Check its log and its heap, because the same read could take the quorum. "zooscope export --exclude" can skip that znode. The read is sent again after "Resume large reads" in the window, or after a restart of Zooscope',
   heldList:
-    '{path} was not listed again, because {server} was lost while it listed that znode, and the next server could run out of memory too. Check the heaps of the servers. To skip that znode in an export, a copy or a diff, use --exclude. To try again, click "Resume large reads", or start the command again',
+    '{path} was not listed again, because {server} was lost while it listed that znode, and the next server could run out of memory too. Check the heaps of the servers. "zooscope export --exclude" can skip that znode. The request is sent again after "Resume large reads" in the window, or after a restart of Zooscope',
   heldValue:
-    '{path} is not read again for {minutes} minutes, because the connection was lost repeatedly while it was read. Check the heaps of the servers. To skip that znode in an export, a copy or a diff, use --exclude',
+    '{path} is not read again for {minutes} minutes, because the connection was lost repeatedly while it was read. Check the heaps of the servers. "zooscope export --exclude" can skip that znode',
   largeReadsPaused: 'large reads are paused for {minutes} minutes: {cause}',
   requestTooLarge: 'the request size of {bytes} bytes exceeds the limit of {max} bytes (jute.maxbuffer)',
   ttlOutOfRange: 'the TTL must be between 1 and {max} ms',

@@ -25,16 +25,20 @@ let runs = 0;
 afterAll(() => removeTemporaryDirectory(home));
 
 function start(command: string, servers: string) {
-  const placeholders: Record<string, string> = { SERVERS: servers, NEW: join(home, `output-${++runs}`) };
+  const placeholders: Record<string, string> = {
+    SERVERS: servers,
+    TREE: 'tree /leaked',
+    NEW: join(home, `output-${++runs}`),
+  };
   const args = command.split(' ').map((word) => placeholders[word] ?? word);
   const cli = spawnCli(home, args, { ZOOSCOPE_AUTH: `digest:${RIG_USERS.operator}` });
   onTestFinished(() => void cli.child.kill('SIGKILL'));
   return { ...cli, getOutput: () => cli.out() + cli.err() };
 }
 
-async function expectWait(command: string, servers: string): Promise<void> {
+async function expectWait(command: string, servers: string, text = 'wait until the ensemble can spare'): Promise<void> {
   const cli = start(command, servers);
-  await expect.poll(cli.getOutput, LONG).toContain('wait until the ensemble can spare');
+  await expect.poll(cli.getOutput, LONG).toContain(text);
   await delay(OBSERVATION_MS);
   expect(cli.child.exitCode, cli.getOutput()).toBeNull();
   cli.child.kill('SIGINT');
@@ -42,13 +46,15 @@ async function expectWait(command: string, servers: string): Promise<void> {
 }
 
 describeWithPrerequisites(['java', 'zookeeper', 'haproxy'], 'a read that kills its server', () => {
-  test('waits in an export, a search and a backup, while three voters have none to spare', async () => {
+  test('waits in an export, a search, a backup and the console, while three voters have none to spare', async () => {
     await using ensemble = await startFragileEnsemble({ tree: FATAL_LIST });
     for (const command of ['export SERVERS / -o NEW', 'find SERVERS / name absent', 'backup run SERVERS --to NEW']) {
       await expectWait(command, ensemble.group.connectString);
       expect(await ensemble.heal(), command).toEqual({ deaths: 1, fewestVoters: 2 });
     }
-    expect(ensemble.countOutOfMemoryErrors()).toBe(3);
+    await expectWait('sh SERVERS -c TREE', ensemble.group.connectString, 'Waiting: the connection');
+    expect(await ensemble.heal()).toEqual({ deaths: 1, fewestVoters: 2 });
+    expect(ensemble.countOutOfMemoryErrors()).toBe(4);
   }, 600_000);
 
   test('waits in a search through values of 900 kB', async () => {

@@ -93,6 +93,7 @@ export class CommandInvocation {
   readonly output: ConsoleOutput;
   readonly #session: ConsoleSession | null;
   #progressAtMs: number;
+  #hasReportedWait = false;
 
   constructor({ shell, name, args, scope, session }: InvocationDeps) {
     this.shell = shell;
@@ -197,6 +198,14 @@ export class CommandInvocation {
   hint(key: ConsoleTextKey): void {
     if (this.output.canAsk && !this.state.shownHints.has(key)) this.note(key);
     this.state.shownHints.add(key);
+  }
+
+  /** Says once why the command stalls, if it waits for a spare server. An earlier command may have caused that wait. */
+  reportWait(): void {
+    const { wait } = this.client.readPolicy.backoff;
+    if (wait === null || this.#hasReportedWait) return;
+    this.#hasReportedWait = true;
+    this.note('waiting', { reason: wait.reason });
   }
 
   /** Reports the number of znodes processed so far, at most once per PROGRESS_INTERVAL_MS. */

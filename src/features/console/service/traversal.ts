@@ -48,9 +48,12 @@ export async function runConsoleScan(
     call.reportProgress(counts.nodes);
     return call.output.drain();
   };
+  const onWaiting = (): void => call.reportWait();
   try {
     await work({
-      source: await openLiveScanSource(new TransferEnsembleConnection(call.session.source, clock, control.signal)),
+      source: await openLiveScanSource(
+        new TransferEnsembleConnection(call.session.source, clock, control.signal, { onWaiting }),
+      ),
       control,
       counts,
       onStep,

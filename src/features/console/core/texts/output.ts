@@ -179,6 +179,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   undoConflict:
     'Later changes to {nodes} {nodes|znode|znodes} conflict with this undo. Run "undo --overwrite {id}" to overwrite those changes.',
 
+  waiting: 'Waiting: {reason}',
   progress: 'Processed {nodes} {nodes|znode|znodes}',
   andMore: 'and {count} more',
   lineCut: 'The output is truncated. Use "zooscope sh" in a terminal to see the full output.',

@@ -78,7 +78,7 @@ export async function runConsoleJob(
   const running = runJob({
     clock: call.host.clock,
     tools: call.host.tools,
-    onProgress: ({ nodes }) => call.reportProgress(nodes),
+    onProgress: ({ nodes, state }) => (state === 'waiting' ? call.reportWait() : call.reportProgress(nodes)),
     onItems(items) {
       for (const item of items) {
         const path = toAbsolutePath(root, item.path);

@@ -156,6 +156,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     unknownOperation: '在当前集群的操作记录中找不到 ID 为 {id} 的操作。可执行“undo --list”查看操作列表。',
     undoConflict: '有 {nodes} 个节点在该操作之后又被修改。执行“undo --overwrite {id}”可覆盖这些变更。',
 
+    waiting: '正在等待：{reason}',
     progress: '已处理 {nodes} 个节点',
     andMore: '另有 {count} 项',
     lineCut: '输出已截断。在终端中使用“zooscope sh”可查看完整输出。',

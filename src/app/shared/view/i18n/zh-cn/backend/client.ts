@@ -48,15 +48,15 @@ export const client: BackendTranslations<typeof clientMessages> = {
     hugeListSent: '正在列出 {count} 个子节点（约 {size}）：{path}。该请求已无法取消',
     hugeListDeclined: '您已取消列出 {path} 的 {count} 个子节点',
     waitingForSpareServer:
-      '读取大量数据时与 {server} 的连接中断。数据量最大的读取将等到集群能够承受再失去一台服务器时才继续',
+      '读取大量数据时与 {server} 的连接中断，其堆内存可能已耗尽。为保护多数派，数据量最大的读取将等到集群能够承受再失去一台服务器时才继续。任务最多等待十分钟',
     waitingForAddress:
-      '读取大量数据时与 {server} 的连接中断。该地址后面的服务器可能正在重启，因此数据量最大的读取将至少等待一分钟',
+      '读取大量数据时与 {server} 的连接中断，堆内存可能已耗尽。该地址后面的服务器可能正在重启，因此数据量最大的读取将至少等待一分钟。任务最多等待十分钟',
     noSpareServer:
-      '读取 {path} 时与 {server} 的连接中断，{minutes} 分钟后集群仍无法承受再失去一台服务器。同样的读取可能使集群失去多数派，请先检查该服务器的日志和堆内存。导出、复制或比较时，可以用 --exclude 跳过该节点。如需在缺少该服务器的情况下继续，请点击“恢复读取”，或重新启动命令',
+      '读取 {path} 时与 {server} 的连接中断，{minutes} 分钟后集群仍无法承受再失去一台服务器。同样的读取可能使集群失去多数派，请先检查该服务器的日志和堆内存。“zooscope export --exclude”可以跳过该节点。在窗口中点击“恢复读取”或重启 Zooscope 后，会再次发送该读取',
     heldList:
-      '未再次列出 {path}，因为列出该节点时与 {server} 的连接中断，下一台服务器也可能耗尽内存。请先检查各服务器的堆内存。导出、复制或比较时，可以用 --exclude 跳过该节点。如需重试，请点击“恢复读取”，或重新启动命令',
+      '未再次列出 {path}，因为列出该节点时与 {server} 的连接中断，下一台服务器也可能耗尽内存。请先检查各服务器的堆内存。“zooscope export --exclude”可以跳过该节点。在窗口中点击“恢复读取”或重启 Zooscope 后，会再次发送该请求',
     heldValue:
-      '读取 {path} 时连接多次中断，{minutes} 分钟内不再读取该节点。请先检查各服务器的堆内存。导出、复制或比较时，可以用 --exclude 跳过该节点',
+      '读取 {path} 时连接多次中断，{minutes} 分钟内不再读取该节点。请先检查各服务器的堆内存。“zooscope export --exclude”可以跳过该节点',
     largeReadsPaused: '大数据量读取暂停 {minutes} 分钟：{cause}',
     requestTooLarge: '请求大小为 {bytes} 字节，超过了 {max} 字节的上限（jute.maxbuffer）',
     ttlOutOfRange: 'TTL 必须在 1 到 {max} 毫秒之间',
