@@ -69,7 +69,7 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   keptByNumber: (nodes, paths) =>
     `also keeping ${nodes} with the highest sequence numbers: ${paths}. The numbers disagree with the creation order, as after a copy or an import, so the newest matches by both orders are kept. To delete more, narrow --where and omit --keep-newest.`,
   notRestorable: (nodes, paths) =>
-    `the archive cannot fully restore ${nodes}: ${paths}. Digest hashes are hidden without ADMIN permission, so other digest users lose their access to a restored znode. Ephemeral and unreadable znodes are not restored.`,
+    `the archive cannot fully restore ${nodes}: ${paths}. Digest hashes are hidden without ADMIN permission, so an undo needs --accept-acl, and other digest users then lose their access. Ephemeral and unreadable znodes are not restored.`,
 };
 
 export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarning[] {

@@ -147,6 +147,8 @@ export interface UndoneJob {
   /** The job's ID, and the index of this import among the steps of its undo. */
   readonly id: string;
   readonly step: number;
+  /** Whether there are other steps. Reverting only one of a move's two would leave neither its source nor its copy. */
+  readonly hasOtherSteps?: boolean;
   /** Receives the ID of the undo's own record. */
   readonly onRecorded: (id: string | undefined) => void;
   /** Called after the checks and questions, before the first write. */

@@ -280,7 +280,8 @@ function createTextReport(
   const { task, settings, undoes } = command;
   const write = exportsToStdout(task) ? stderr : stdout;
   const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
-  return createTextTransferReport({ task, dryRun: settings.dryRun, undoes: undoes?.name, hasEarlierRun, isTty, write });
+  const undo = { undoes: undoes?.name, omitsUndo: undoes?.hasOtherSteps };
+  return createTextTransferReport({ task, dryRun: settings.dryRun, ...undo, hasEarlierRun, isTty, write });
 }
 
 async function executeJob(

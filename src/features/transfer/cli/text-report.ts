@@ -33,6 +33,8 @@ export interface TextTransferReportOptions {
   readonly dryRun: boolean;
   /** The name of the job that this one reverts. */
   readonly undoes?: string | undefined;
+  /** Set if the caller prints the undo command, together with those of other jobs. */
+  readonly omitsUndo?: boolean | undefined;
   /** Whether the job continues an earlier run, whose writes its counts may miss. */
   readonly hasEarlierRun: boolean;
   /** The deletion of one znode prints its undo command only at a terminal, like `set`. */
@@ -84,7 +86,7 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
 /** Creates a report that writes plain text lines. */
 export function createTextTransferReport(options: TextTransferReportOptions): TransferReport {
   const { task, dryRun, write } = options;
-  const printsUndo = !('isLeaf' in task) || options.isTty === true;
+  const printsUndo = options.omitsUndo !== true && (!('isLeaf' in task) || options.isTty === true);
   let mayHaveWritten = options.hasEarlierRun;
   return {
     items(items) {
@@ -100,7 +102,7 @@ export function createTextTransferReport(options: TextTransferReportOptions): Tr
       write(
         [
           ...formatSummary(end, options, isResumable),
-          ...('isLeaf' in task ? [] : formatDeleted(end, deleted, archive)),
+          ...('isLeaf' in task ? [] : formatDeleted(end, deleted, printsUndo ? archive : null)),
           ...(printsUndo && (mayHaveWritten || !hasWrittenNothing(end)) ? formatArchive(archive) : []),
         ]
           .map((line) => `${line}\n`)

@@ -167,7 +167,9 @@ function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunCo
       'FileFailed',
       `cannot undo the ${name}, because ${record.archive} has been deleted or replaced`,
     );
-  return trackUndo(job, async ({ fingerprint, begin, onRecorded }) => {
+  const hasOtherSteps = record.steps.length > 1;
+  const undoIds: string[] = [];
+  const undoing = trackUndo(job, async ({ fingerprint, begin, onRecorded }) => {
     for (const [step, { side, connect, path, options, network }] of record.steps.entries()) {
       const redoId = record.redoneBy?.[step];
       const redo = redoId === undefined ? undefined : await findArchivedJob(home, redoId);
@@ -193,7 +195,11 @@ function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunCo
         isPartial: record.isPartial,
         id,
         step,
-        onRecorded,
+        hasOtherSteps,
+        onRecorded(undoId: string | undefined): void {
+          if (hasOtherSteps && undoId !== undefined) undoIds.unshift(undoId);
+          onRecorded(undoId);
+        },
         fingerprint: record.kind === 'delete' ? fingerprint : undefined,
       };
       const settings = { ...parsed.settings, auth: command.auth };
@@ -202,5 +208,10 @@ function undoJob(job: ArchivedJob, command: ParsedUndoCommand, context: CliRunCo
       if (exitCode !== 0) return exitCode;
     }
     return 0;
+  });
+  return undoing.finally(() => {
+    if (undoIds.length === 0 || command.json === true) return;
+    const commands = undoIds.map((undoId) => `    zooscope undo ${undoId}\n`).join('');
+    context.deps.stdout(`  to undo this, run${undoIds.length > 1 ? ' both, in this order' : ''}:\n${commands}`);
   });
 }
