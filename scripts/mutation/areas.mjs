@@ -45,7 +45,7 @@ export const AREAS = {
       'app/connections/service/connections-service.ts': ['#checkWrite'],
       'app/connections/service/open-connection.ts': ['readOnly'],
       'app/connections/service/write-permit.ts': [],
-      'core/client/request-pipeline.ts': ['#rejectForbiddenWrite'],
+      'core/client/request-pipeline.ts': ['#rejectForbidden'],
     },
     tests: [
       'unit/app/connections/service/write-permission',

@@ -14,7 +14,7 @@ vi.mock('#features/health/service/path-rules.ts', () => ({
 test('rules with large replies share 5 MB per minute, and do not delay a small one', async () => {
   let nowMs = 0;
   const target = {
-    client: { state: 'connected' },
+    client: { state: 'connected', readPolicy: { backoff: { isWaitRecent: false } } },
     serverQueries: { servers: [], clock: { monotonicMs: () => nowMs } },
   };
   const checks = new BackgroundHealthChecks(() => target as never, silentLogger);

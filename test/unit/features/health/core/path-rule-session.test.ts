@@ -32,7 +32,7 @@ test('after a minute without a session, a rule says why it is not evaluated, unt
     gauges: [expect.stringMatching(/^zooscope_path_rule_broken.* 1$/)],
   });
   const exists = () => Promise.resolve({ stat: { numChildren: 3 } });
-  Object.assign(target.client, { state: 'connected', forPurpose: () => ({ exists }) });
+  Object.assign(target.client, { state: 'connected', readPolicy: { backoff: {} }, forPurpose: () => ({ exists }) });
   expect((await run(60)).alerts).toEqual([]);
 });
 

@@ -48,11 +48,11 @@ export const client: BackendTranslations<typeof clientMessages> = {
     hugeListSent: '正在列出 {count} 个子节点（约 {size}）：{path}。该请求已无法取消',
     hugeListDeclined: '您已取消列出 {path} 的 {count} 个子节点',
     waitingForSpareServer:
-      '读取大量数据时与 {server} 的连接中断，其堆内存可能已耗尽。为保护多数派，数据量最大的读取将等到集群能够承受再失去一台服务器时才继续。任务最多等待十分钟',
+      '读取大量数据时与 {server} 的连接中断，其堆内存可能已耗尽。为保证过半 (Quorum) 的服务器可用，数据量最大的读取将等到集群能够承受再失去一台服务器时才继续。任务最多等待十分钟',
     waitingForAddress:
       '读取大量数据时与 {server} 的连接中断，堆内存可能已耗尽。该地址后面的服务器可能正在重启，因此数据量最大的读取将至少等待一分钟。任务最多等待十分钟',
     noSpareServer:
-      '读取 {path} 时与 {server} 的连接中断，{minutes} 分钟后集群仍无法承受再失去一台服务器。同样的读取可能使集群失去多数派，请先检查该服务器的日志和堆内存。“zooscope export --exclude”可以跳过该节点。在窗口中点击“恢复读取”或重启 Zooscope 后，会再次发送该读取',
+      '读取 {path} 时与 {server} 的连接中断，{minutes} 分钟后集群仍无法承受再失去一台服务器。同样的读取可能使可用的服务器不再过半 (Quorum)，请先检查该服务器的日志和堆内存。“zooscope export --exclude”可以跳过该节点。在窗口中点击“恢复读取”或重启 Zooscope 后，会再次发送该读取',
     heldList:
       '未再次列出 {path}，因为列出该节点时与 {server} 的连接中断，下一台服务器也可能耗尽内存。请先检查各服务器的堆内存。“zooscope export --exclude”可以跳过该节点。在窗口中点击“恢复读取”或重启 Zooscope 后，会再次发送该请求',
     heldValue:
