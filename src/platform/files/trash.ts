@@ -126,7 +126,8 @@ export class Trash {
  * Deletes the expired entries. Beyond a size limit, large and old entries go first, so that a frequent export of a
  * large file does not displace a user's own script.
  *
- * @param inUse The entries that contain these paths neither count nor are deleted.
+ * @param inUse The entries that contain these paths neither count nor are deleted. The first is the new entry, which
+ *   never displaces one of a lower rank.
  * @param addedBytes The size of the new entry. The default is that of the first file in `inUse`.
  */
 export async function pruneTrash(
@@ -155,10 +156,12 @@ export async function pruneTrash(
     entries.push({ path, ageMs, group, bytes, rank: RANK_BY_SUFFIX[suffix] ?? 0 } as const);
   }
   const room = { ...MAX_TRASH_BYTES };
+  const addedRank = RANK_BY_SUFFIX[ENTRY_PATTERN.exec(basename(inUse[0] ?? ''))?.[5] ?? ''] ?? 0;
   entries.sort((a, b) => a.rank - b.rank || a.ageMs * a.bytes - b.ageMs * b.bytes);
-  for (const { path, ageMs, group, bytes } of entries) {
+  for (const { path, ageMs, group, bytes, rank } of entries) {
     if (ageMs <= MAX_TRASH_AGE_MS && bytes <= room[group]) room[group] -= bytes;
-    else await rm(path, { recursive: true, force: true }).catch(() => undefined);
+    else if (ageMs > MAX_TRASH_AGE_MS || rank >= addedRank)
+      await rm(path, { recursive: true, force: true }).catch(() => undefined);
   }
 }
 

@@ -11,6 +11,7 @@ import {
   create,
   FOREIGN,
   numbered,
+  OVERWRITE,
   PRIVATE,
   read,
   readValues,
@@ -50,15 +51,21 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command with a best-effort a
     expect(readdirSync(join(world.home, 'trash'))).toEqual(entries);
   });
 
-  test('a move beyond the limit succeeds, and its undo keeps the copy', async () => {
+  test('a move beyond the limit succeeds, and its undo keeps the copy and says how to recover the target', async () => {
     await createChildren(numbered(18, 'x'.repeat(1_000_000)));
-    const { code, err, archive } = await runJson(COMMANDS.move());
+    await create({ b: '', 'b/n0': 'overwritten' });
+    const { code, err, archive } = await runJson([...COMMANDS.move(), ...OVERWRITE]);
     expect([code, err]).toEqual([0, expect.stringContaining('limit of 10,000 znodes or 16 MB')]);
     expect(archive).toMatchObject({ isPartial: true, restore: [expect.stringContaining('/source')] });
     expect(await listChanges()).toMatchObject([{ state: 'done', isPartial: true }]);
     const undone = await run(['undo', archive?.undoId ?? '']);
     expect(undone).toMatchObject({ code: 1, err: expect.stringContaining('is partial') });
     expect([await countChildren('/a'), await countChildren('/b')]).toEqual([16, 18]);
+    const [, file = '', options = ''] = /Then import (.+) at the move's target with (.+)/.exec(undone.err) ?? [];
+    await run(['copy', ...at('/b'), ...at('/a'), '--policy', 'skip']);
+    const recovered = await run(['import', file, ...at('/b'), ...options.split(' ')]);
+    expect([recovered.code, await countChildren('/a'), await countChildren('/b')], recovered.err).toEqual([0, 18, 18]);
+    expect((await readValues())['b/n0']).toBe('overwritten');
   });
 
   test('a killed deletion is listed as partial, and still is after a resume', async () => {

@@ -60,6 +60,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a private value', () 
     expect([(await run(undo)).code, await readValues()]).toEqual([0, { a: SECRET }]);
   });
 
+  test('keeps its other copy while an undo skips it', async () => {
+    await create({ a: SECRET }, PRIVATE);
+    await run([...importFiles({ a: 'new', b: SECRET }), ...OVERWRITE, '--accept-acl']);
+    await setAcl('a', OPEN_ACL_TEXT);
+    const undo = await findUndo();
+    expect([(await run(undo)).code, await readValues()]).toEqual([1, { a: 'new', b: SECRET }]);
+    expect([(await run([...undo, '--accept-acl'])).code, await readValues()]).toEqual([0, { a: SECRET }]);
+  });
+
   test.each([
     ['a command', () => ['copy', ...at('/open'), ...at('/a'), ...OVERWRITE]],
     ['the console', () => ['sh', world.address, '--yes', '-c', `cp -r -f ${world.root}/open ${world.root}/a`]],

@@ -7,68 +7,88 @@ import type { NodeRecord } from '../record.ts';
 
 export const MAX_BEST_EFFORT_ARCHIVE = { nodes: 10_000, bytes: 16_000_000 };
 
-/** Why an archive lacks znodes. It continues only after `unreadable`. */
-export const ARCHIVE_GAPS = ['unreadable', 'limit', 'failed'] as const;
+/** Why an archive lacks znodes. */
+export const ARCHIVE_GAPS = ['unreadable', 'copyLimit', 'limit', 'failed', 'lost'] as const;
 export type ArchiveGap = (typeof ARCHIVE_GAPS)[number];
+const ENDING_GAPS: readonly ArchiveGap[] = ['limit', 'failed', 'lost'];
 
 export interface ArchiveBudgetOptions {
-  /** A move has two lines for each znode: one for the copy, and one for the source. */
-  readonly linesPerZnode: number;
   /** The gap that an interrupted run has left. */
   readonly gap: ArchiveGap | null;
   /** Records a gap. The job waits for it before it makes a write that the archive lacks. */
   onGap(gap: ArchiveGap): Promise<void>;
 }
 
+interface Usage {
+  nodes: number;
+  bytes: number;
+}
+
+const fits = ({ nodes, bytes }: Usage, dataLength: number): boolean =>
+  nodes < MAX_BEST_EFFORT_ARCHIVE.nodes && bytes + dataLength <= MAX_BEST_EFFORT_ARCHIVE.bytes;
+const isCopyLine = ({ write }: NodeRecord): boolean => write !== undefined && write.action !== 'delete';
+
 export class ArchiveBudget {
   readonly #options: ArchiveBudgetOptions;
-  #lines = 0;
-  #bytes = 0;
-  #gap: ArchiveGap | null;
+  readonly #deleted: Usage = { nodes: 0, bytes: 0 };
+  /** The lines of a move's copy come first, and must not take the room of its source. */
+  readonly #copied: Usage = { nodes: 0, bytes: 0 };
+  readonly #gaps: Set<ArchiveGap>;
+  #hasLostValue = false;
   #recording: Promise<void> = Promise.resolve();
 
   constructor(options: ArchiveBudgetOptions) {
     this.#options = options;
-    this.#gap = options.gap;
+    this.#gaps = new Set(options.gap === null ? [] : [options.gap]);
   }
 
   get isPartial(): boolean {
-    return this.#gap !== null;
+    return this.#gaps.size > 0;
   }
 
   get hasEnded(): boolean {
-    return this.#gap !== null && this.#gap !== 'unreadable';
+    return ENDING_GAPS.some((gap) => this.#gaps.has(gap));
   }
 
-  /** Counts what an interrupted run has saved. */
-  resume({ nodes, bytes }: { readonly nodes: number; readonly bytes: number }): void {
-    this.#lines = nodes;
-    this.#bytes = bytes;
+  /** Whether the read of a large value was lost or withheld, so that records may lack their data. */
+  get hasLostValue(): boolean {
+    return this.#hasLostValue;
   }
 
-  /** Whether a value of this size is worth reading. If it is not, `admit` never accepts its znode either. */
+  recordLostValue(): Promise<void> {
+    this.#hasLostValue = true;
+    return this.addGap('lost');
+  }
+
+  /** Counts a saved record. Call it for each one that an interrupted run has saved. */
+  count(record: NodeRecord): void {
+    const usage = isCopyLine(record) ? this.#copied : this.#deleted;
+    usage.nodes++;
+    usage.bytes += record.stat?.dataLength ?? 0;
+  }
+
+  /** Whether a value of this size is worth reading. If it is not, `admit` never accepts its deletion either. */
   hasRoomFor(dataLength: number): boolean {
-    const { nodes, bytes } = MAX_BEST_EFFORT_ARCHIVE;
-    return !this.hasEnded && this.#lines < nodes * this.#options.linesPerZnode && this.#bytes + dataLength <= bytes;
+    return !this.hasEnded && fits(this.#deleted, dataLength);
   }
 
   /** Returns the first records, as far as they fit. Their data may still be unread, because their stats have its size. */
   async admit(records: readonly NodeRecord[]): Promise<readonly NodeRecord[]> {
-    for (const [index, { stat }] of records.entries()) {
-      const dataLength = stat?.dataLength ?? 0;
-      if (!this.hasRoomFor(dataLength)) {
-        await this.addGap('limit');
+    for (const [index, record] of records.entries()) {
+      const dataLength = record.stat?.dataLength ?? 0;
+      const isCopy = isCopyLine(record);
+      if (isCopy ? this.#gaps.has('copyLimit') || !fits(this.#copied, dataLength) : !this.hasRoomFor(dataLength)) {
+        await this.addGap(isCopy ? 'copyLimit' : 'limit');
         return records.slice(0, index);
       }
-      this.#lines++;
-      this.#bytes += dataLength;
+      this.count(record);
     }
     return records;
   }
 
   addGap(gap: ArchiveGap): Promise<void> {
-    if (this.hasEnded || gap === this.#gap) return this.#recording;
-    this.#gap = gap;
+    if (this.hasEnded || this.#gaps.has(gap)) return this.#recording;
+    this.#gaps.add(gap);
     return (this.#recording = this.#recording.then(() => this.#options.onGap(gap)));
   }
 }

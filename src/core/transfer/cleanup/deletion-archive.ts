@@ -59,10 +59,10 @@ export class DeletionArchive {
   ): Promise<DeletionArchive | null> {
     const budget = run.deps.archiveBudget;
     try {
-      const existing = fileBytes === 0 ? null : await readPartialExport(run, output, fileBytes);
+      const existing =
+        fileBytes === 0 ? null : await readPartialExport(run, output, fileBytes, (record) => budget?.count(record));
       if ((existing?.takenBytes ?? 0) !== fileBytes) return null;
       await output.begin(fileBytes);
-      if (existing !== null) budget?.resume(existing);
       return new DeletionArchive(run, at, output, existing, purpose);
     } catch (error) {
       if (budget === undefined || !(error instanceof UsageError)) throw error;

@@ -23,6 +23,9 @@ import { NodeReader, type NodeMetadataResult } from '../walk/node-reader.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { DeletionBaseline } from './deletion-spec.ts';
 
+/** This is more than a walk reads ahead. A parent that is forgotten only costs the reads of its children's values. */
+const MAX_UNMATCHED_PARENTS = 32_768;
+
 /** A record from a live ensemble, which always has a stat. */
 export type LiveNodeRecord = NodeRecord & { readonly stat: Stat };
 
@@ -59,6 +62,8 @@ export class DeletionMatcher {
   readonly #context: FilterEvaluationContext;
   readonly #zxid: bigint;
   readonly #exclusions: readonly WrittenCondition[];
+  /** The absolute paths of parents that are certainly outside every match, least recently used first. */
+  readonly #unmatchedParents = new Set<string>();
 
   constructor(
     filter: NodeFilter,
@@ -100,8 +105,21 @@ export class DeletionMatcher {
     return unopened ? null : evaluateFilter(this.#filter, { ...candidate, ...texts }, this.#context);
   }
 
+  /** Whether the znode at an absolute path, or an ancestor, may match. Call it for a parent before its children. */
+  mayBeInMatch(path: string, head: NodeMetadataResult): boolean {
+    const unmatched = this.#unmatchedParents;
+    const parent = getParentPath(path) ?? '';
+    const isParentUnmatched = unmatched.delete(parent);
+    if (isParentUnmatched) unmatched.add(parent);
+    unmatched.delete(path);
+    if (this.mayMatch(path, head) || (!isParentUnmatched && this.#mayBeBelowMatch(path))) return true;
+    if (head.stat.numChildren > 0 && unmatched.add(path).size > MAX_UNMATCHED_PARENTS)
+      for (const old of [...unmatched].slice(0, MAX_UNMATCHED_PARENTS / 2)) unmatched.delete(old);
+    return false;
+  }
+
   /** Whether an ancestor of the znode at an absolute path may match, judging by its path alone. */
-  mayBeBelowMatch(path: string): boolean {
+  #mayBeBelowMatch(path: string): boolean {
     for (let at = getParentPath(path); at !== null && at.length > this.#root.length; at = getParentPath(at))
       if (evaluateFilter(this.#filter, toFilterCandidate(at, undefined), this.#context) !== false) return true;
     return false;

@@ -4,7 +4,7 @@
  * scan collects the next batch in the meantime, so a slower link results in larger batches.
  */
 
-import { getKindFromStat } from '../../model/stat.ts';
+import { getKindFromStat, type Stat } from '../../model/stat.ts';
 import { FilterPreviewCollector } from '../../filter/preview.ts';
 import { listPathExclusions } from '../../filter/written-filter.ts';
 import type { MatchDeletionSpec } from '../api.ts';
@@ -169,7 +169,7 @@ class MatchDeletion {
     const { run, endpoint, matcher, root } = this.#deps;
     const walker = new LiveSubtreeWalker(endpoint, root, {
       acl: this.#readsAcl,
-      data: (path, head) => matcher.mayMatch(path, head) || (this.#checker !== null && matcher.mayBeBelowMatch(path)),
+      data: (path, head) => (this.#checker === null ? matcher.mayMatch(path, head) : matcher.mayBeInMatch(path, head)),
       ephemerals: true,
       within: (relative) => {
         if (this.#planner.isInSkippedSubtree(relative)) return false;
@@ -231,13 +231,15 @@ class MatchDeletion {
   async #saveToArchive(records: readonly NodeRecord[]): Promise<void> {
     if (this.#archive === null) return;
     const { run, endpoint, root } = this.#deps;
-    const admitted = (await run.deps.archiveBudget?.admit(records)) ?? records;
+    const budget = run.deps.archiveBudget;
+    const admitted = (await budget?.admit(records)) ?? records;
     const unread = admitted.filter(({ isAncestor, data }) => isAncestor === true && data === null);
-    const reader = new NodeReader(endpoint, false);
+    const reader = new NodeReader(endpoint, false, {}, budget);
     const values = await endpoint.scheduler.map(unread, undefined, async ({ path, stat }) => {
-      const value = await reader.readData(toAbsolutePath(root, path), stat?.dataLength);
+      const value = await reader.readValue(toAbsolutePath(root, path), stat as Stat);
       return [path, value.absent === null ? value.data : null] as const;
     });
+    if (budget?.hasLostValue === true) return;
     const dataByPath = new Map(values);
     await this.#archive.append(admitted.map((each) => ({ ...each, data: dataByPath.get(each.path) ?? each.data })));
   }

@@ -31,6 +31,7 @@ export async function runDeleteJob(
   if (budget !== undefined) {
     const bestEffort = {
       ...strategy,
+      dataOptionalFor: budget,
       get data() {
         return !budget.hasEnded;
       },
@@ -93,10 +94,11 @@ async function applyToSubtree(
   scope: Pick<SubtreeReadOptions, 'needsRoot'> & Partial<SubtreeReadOptions>,
 ): Promise<void> {
   throwIfSystemPath(await run.prepare(at), at.path);
-  const { data, acl } = strategy;
+  const { data, dataOptionalFor, acl } = strategy;
   // A resumed job does not require the root to exist, because the interrupted run may already have deleted it.
   const { source, nodesTotal } = await openSubtreeForReading(run, at, {
     data,
+    dataOptionalFor,
     acl,
     ephemerals: true,
     ...scope,

@@ -99,7 +99,8 @@ export async function writeSubtree(
       ? await executeWritePlan(run, extras.holdBack(read(from, true)), { ...plan, from: writing })
       : { nodes: 0, first: null };
   if (extras.isEmpty) return missing;
-  const hasFailed = removal === null && run.report.counts.fail + (run.report.leftOut['aclNotStated'] ?? 0) > 0;
+  const { aclNotStated = 0, exposesValue = 0 } = run.report.leftOut;
+  const hasFailed = removal === null && run.report.counts.fail + aclNotStated + exposesValue > 0;
   if (!hasFailed) run.phase = 'removing';
   if (!hasFailed && removal === null) run.checkpoint(null, [], null);
   const pairs = extras.release(() => read(removal, false), removal);

@@ -1,7 +1,7 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Watcher } from '../../client/api.ts';
 import type { Stat } from '../../model/stat.ts';
-import type { AclReadMode, NodeMetadataResult } from './node-reader.ts';
+import type { AclReadMode, NodeMetadataResult, OptionalValueConsumer } from './node-reader.ts';
 import type { NodeRecordOptions } from './slot-record.ts';
 
 /** Selects the znodes that a `LiveSubtreeWalker` reads, and the parts of each. */
@@ -13,6 +13,8 @@ export interface LiveWalkOptions extends NodeRecordOptions {
    * null.
    */
   readonly data: boolean | ((path: string, head: NodeMetadataResult) => boolean);
+  /** Set if the data is read only for this consumer. */
+  readonly dataOptionalFor?: OptionalValueConsumer | undefined;
   /**
    * Returns whether a znode or any descendant is needed. If not, it is not read. Null means that all znodes are read.
    */

@@ -73,7 +73,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.#options = options;
     this.kinds = options.kinds !== null;
     this.acls = options.acl !== false;
-    this.#reader = new NodeReader(endpoint, options.acl, { signal: options.signal, isWithdrawn: () => this.#finished });
+    const callOptions = { signal: options.signal, isWithdrawn: () => this.#finished };
+    this.#reader = new NodeReader(endpoint, options.acl, callOptions, options.dataOptionalFor);
     this.#batch = new NodeReadBatcher(endpoint, (pending) => this.#sendBatch(pending));
   }
 

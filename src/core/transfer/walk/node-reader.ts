@@ -7,7 +7,8 @@
  */
 
 import { getStatWithAclFallback, isNoAuthError } from '../../client/znode-existence.ts';
-import type { CallOptions, MultiReadOp, MultiResult, Watcher } from '../../client/api.ts';
+import type { CallOptions, MultiReadOp, MultiResult, Watcher, ZooKeeper } from '../../client/api.ts';
+import { ServerAtRiskError } from '../../client/read-policy.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, getServerErrorText } from '../../model/error-code.ts';
 import { CancelledError, KeeperError } from '../../model/errors.ts';
@@ -29,6 +30,12 @@ export type WalkSession = Pick<
  * show to everyone.
  */
 export type AclReadMode = boolean | 'ifPermitted';
+
+/** Needs values only as a best effort, so no large read for it may be repeated or make the job wait. */
+export interface OptionalValueConsumer {
+  readonly hasLostValue: boolean;
+  recordLostValue(): Promise<void>;
+}
 
 /** A znode that was deleted or cannot be read. */
 export interface UnavailableNode {
@@ -93,9 +100,16 @@ export class NodeReader {
   readonly #endpoint: WalkSession;
   readonly #acls: AclReadMode;
   readonly #options: CallOptions;
+  readonly #optionalFor: OptionalValueConsumer | undefined;
   #multiReadFailed = false;
 
-  constructor(endpoint: WalkSession, acls: AclReadMode, options: CallOptions = {}) {
+  constructor(
+    endpoint: WalkSession,
+    acls: AclReadMode,
+    options: CallOptions = {},
+    optionalFor?: OptionalValueConsumer,
+  ) {
+    this.#optionalFor = optionalFor;
     this.#options = options;
     this.#endpoint = endpoint;
     this.#acls = acls;
@@ -152,6 +166,26 @@ export class NodeReader {
     }
   }
 
+  /** Like `readData`, but an optional large value is null once such a read has been lost or withheld. */
+  async readValue(path: string, stat: Stat): Promise<ZnodeDataReadResult | UnavailableNode> {
+    const consumer = this.#optionalFor;
+    const replyBytes = stat.dataLength;
+    if (consumer === undefined || replyBytes <= MAX_BATCH_REPLY_BYTES) return this.readData(path, replyBytes);
+    const isWithdrawn = (): boolean => consumer.hasLostValue || this.#options.isWithdrawn?.() === true;
+    const read = async (client: ZooKeeper): Promise<ZnodeDataReadResult> => {
+      try {
+        if (consumer.hasLostValue) return { absent: null, data: null, stat };
+        const reply = await client.getData(path, { ...this.#options, replyBytes, isWithdrawn });
+        return { absent: null, data: reply.data, stat: reply.stat };
+      } catch (error) {
+        if (!consumer.hasLostValue && !isConnectionFailure(error) && !(error instanceof ServerAtRiskError)) throw error;
+        await consumer.recordLostValue();
+        return { absent: null, data: null, stat };
+      }
+    };
+    return this.#endpoint.read(read).catch(toUnavailableNode);
+  }
+
   /** Reads the data or child names of several znodes. The results are in request order. */
   async readMany(
     requests: readonly NodeReadRequest[],
@@ -182,7 +216,7 @@ export class NodeReader {
   ): Promise<(ZnodeDataReadResult | ChildNamesResult | UnavailableNode)[]> {
     return Promise.all(
       requests.map(({ path, part, stat }) =>
-        part === 'data' ? this.readData(path, stat.dataLength) : this.readChildren(path, stat),
+        part === 'data' ? this.readValue(path, stat) : this.readChildren(path, stat),
       ),
     );
   }

@@ -161,9 +161,9 @@ async function pushAll(
 export function createNodeRereader(
   run: TransferJobRun,
   target: LiveSubtreeRef,
-  strategy: Pick<NodeWriteStrategy, 'acl' | 'data'>,
+  strategy: Pick<NodeWriteStrategy, 'acl' | 'data' | 'dataOptionalFor'>,
 ): ReadTargetZnodeFn {
-  const reader = new NodeReader(run.endpoint(target), strategy.acl);
+  const reader = new NodeReader(run.endpoint(target), strategy.acl, {}, strategy.dataOptionalFor);
   return async (path, relative, withData) => {
     const head = await reader.readMetadata(path);
     const toUnreadableEntry = (
@@ -200,7 +200,7 @@ export function createNodeRereader(
       changed: false,
     } as const;
     if (!strategy.data || !withData) return record;
-    const data = await reader.readData(path, stat.dataLength);
+    const data = await reader.readValue(path, stat);
     if (data.absent !== null) return data.absent === 'vanished' ? null : toUnreadableEntry(data.message, head);
     return { ...record, data: data.data, stat: data.stat };
   };

@@ -5,6 +5,7 @@ import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import type { OptionalValueConsumer } from '../walk/node-reader.ts';
 import {
   decideZnodeWriteAction,
   createDecision,
@@ -43,6 +44,8 @@ export interface NodeWriteStrategy {
   readonly childrenFirst: boolean;
   /** Whether the job reads the data of the target znodes. */
   readonly data: boolean;
+  /** Set if the data is read only for this consumer. */
+  readonly dataOptionalFor?: OptionalValueConsumer;
   readonly acl: boolean;
 }
 

@@ -28,8 +28,10 @@ export const BEST_EFFORT_LIMIT_TEXT = `${formatCount(MAX_BEST_EFFORT_ARCHIVE.nod
 
 const GAP_CAUSES: Readonly<Record<ArchiveGap, string>> = {
   unreadable: 'the archive cannot hold unreadable znodes',
+  copyLimit: `the archive records only the first ${BEST_EFFORT_LIMIT_TEXT} of the copy`,
   limit: `the archive has reached its limit of ${BEST_EFFORT_LIMIT_TEXT} (--archive FILE has no limit)`,
   failed: 'the archive in the trash is lost or cannot be written (check the free space)',
+  lost: 'the archive ends here, because a server was lost during a large read',
 };
 
 const getGapFile = (jobFolder: string): string => join(jobFolder, 'archive-gap');
@@ -55,7 +57,6 @@ export async function addArchiveBudget(
     await rm(getPartialExportPath(getArchiveFile(command.task) ?? ''), { force: true }).catch(() => undefined);
   };
   const archiveBudget = new ArchiveBudget({
-    linesPerZnode: command.task.verb === 'move' ? 2 : 1,
     gap: ARCHIVE_GAPS.find((gap) => gap === stored) ?? null,
     onGap,
   });

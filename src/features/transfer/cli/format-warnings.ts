@@ -8,6 +8,7 @@ import { suggestConfigFormat } from '#core/model/config-formats.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { getJobWarningMessageParams, ENGLISH_JOB_WARNING_MESSAGES } from '#core/model/warning-message.ts';
 import type { JobResult } from '#core/transfer/api.ts';
+import { MOVE_ARCHIVE_SUBTREES } from '#core/transfer/format/layout.ts';
 import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { getArchiveFile } from './archive.ts';
@@ -163,7 +164,7 @@ export function listMassDeletionWarnings({ task, settings, undoes }: TransferCom
 export function listSkippedAclHints({ progress: { leftOut } }: JobResult): string[] {
   const hints = {
     aclNotStated:
-      'for which the source has no complete ACL. Create such a znode with the right ACL first, or use --accept-acl to accept an inherited or substitute ACL',
+      'for which the source has no complete ACL. Create such a znode with the right ACL first, or restrict its ACL, or use --accept-acl to accept an inherited or substitute ACL',
     exposesValue: 'whose old value would get more readers. Restore the old ACL first, or use --accept-acl',
   };
   return Object.entries(hints).flatMap(([reason, hint]) =>
@@ -189,6 +190,11 @@ export function listWarningsBeforeTransferWrites({ task, settings, undoes }: Tra
   if (undoes?.isPartial)
     notices.push(
       `the archive of the ${undoes.name} is partial, so the undo restores only some znodes, and deletes none`,
+    );
+  // Only the archive of a move has subtrees.
+  if (undoes?.isPartial && task.verb === 'import' && task.from.part === MOVE_ARCHIVE_SUBTREES.from)
+    notices.push(
+      `the copy stays, and so do the values that it overwrote. To recover those that the archive holds, first copy the missing znodes back. Then import ${task.from.file} at the move's target with --subpath /${MOVE_ARCHIVE_SUBTREES.to} --policy unchanged --allow-edited`,
     );
   if (!settings.dryRun && getArchiveFile(task) === null)
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);

@@ -12,7 +12,7 @@ import { describeNewerJobLog } from '#core/transfer/job-log.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
-import { chooseWritableDirectory } from '#platform/files/writable-directory.ts';
+import { chooseWritableDirectory, findSubstituteDirectory } from '#platform/files/writable-directory.ts';
 import { createAppendOnlyLogFile } from '#platform/transfer/append-log.ts';
 import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import type { SubtreeOrExportFileArgument, TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
@@ -50,9 +50,9 @@ export async function openJobFolderOrWarn(
   try {
     const chosen = await chooseWritableDirectory(home, 'transfers');
     // An interrupted job must not start over elsewhere.
-    const staysHome = chosen.warning === undefined || (await hasLog(await getJobFolder(home, command)));
-    if (!staysHome) warn(chosen.warning);
-    const folder = await openTransferJobFolder(staysHome ? home : chosen.directory, command);
+    const directory = (await findInterruptedJobHome(home, command)) ?? chosen.directory;
+    if (directory !== home && chosen.warning !== undefined) warn(chosen.warning);
+    const folder = await openTransferJobFolder(directory, command);
     const isVerifiedLater = command.task.verb === 'import' || command.task.verb === 'copy';
     if (folder.isRouteUnknown && command.settings.resume === 'resume' && !isVerifiedLater)
       warn(
@@ -152,6 +152,13 @@ async function toJobFolder(
 
 const getJobFolder = async (home: string, command: TransferCommand): Promise<string> =>
   join(home, 'transfers', await computeJobKey(command));
+
+/** Returns the data directory or its substitute, whichever has an interrupted run of the command. */
+async function findInterruptedJobHome(home: string, command: TransferCommand): Promise<string | null> {
+  for (const directory of [home, await findSubstituteDirectory(home)])
+    if (directory !== null && (await hasLog(await getJobFolder(directory, command)))) return directory;
+  return null;
+}
 
 /** Finds a job that an older release left unfinished. */
 async function findLegacyFolder(home: string, command: TransferCommand): Promise<string | null> {

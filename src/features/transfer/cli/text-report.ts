@@ -52,7 +52,7 @@ const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
   hasChildren: 'with remaining descendants',
   newest: 'kept as newest',
   inUse: 'in use',
-  age: 'with a descendant of another age',
+  age: 'with a descendant that fails the age condition',
   aclNotStated: 'without a safe ACL',
   writesFailed: 'not deleted because another write failed',
   notExported: 'possibly unreadable during the export',

@@ -1,8 +1,9 @@
 /** Tests that a best-effort archive never changes what a job does, and what the undo of a filtered deletion restores. */
 
 import { describe, expect, test } from 'vitest';
+import { ServerAtRiskError } from '#core/client/read-policy.ts';
 import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
-import { UsageError } from '#core/model/errors.ts';
+import { ConnectionLostError, UsageError } from '#core/model/errors.ts';
 import type { ConflictPolicy, JobSpec } from '#core/transfer/api.ts';
 import { ArchiveBudget, type ArchiveGap } from '#core/transfer/archive/archive-budget.ts';
 import {
@@ -38,10 +39,10 @@ function createSpec(kind: Kind, ensemble: FakeTransferEnsemble, archive?: Memory
   return { kind, at, filter: 'name n*', archive: archive ?? null, ...options };
 }
 
-function createBudget(kind: Kind, gap: ArchiveGap | null = null) {
+function createBudget(gap: ArchiveGap | null = null) {
   const gaps: ArchiveGap[] = [];
   const onGap = (each: ArchiveGap) => Promise.resolve(void gaps.push(each));
-  const archiveBudget = new ArchiveBudget({ linesPerZnode: kind === 'move' ? 2 : 1, gap, onGap });
+  const archiveBudget = new ArchiveBudget({ gap, onGap });
   return { gaps, deps: { before: null, archiveBudget } };
 }
 
@@ -71,7 +72,7 @@ describe.each(KINDS)('the best-effort archive of %s', (kind) => {
     [17, ['limit']],
   ])('holds the first 16 MB of %i MB, and the job deletes everything', async (count, expected) => {
     const ensemble = createTree(numbered(count), new Uint8Array(1_000_000).fill(97));
-    const { gaps, deps } = createBudget(kind);
+    const { gaps, deps } = createBudget();
     const file = new MemoryExportFile();
     const { end } = await runTransferJob(createSpec(kind, ensemble, file), {}, deps);
     expect([end.state, gaps, ensemble.dump('/t').size]).toEqual(['done', expected, kind === 'deleteMatches' ? 1 : 0]);
@@ -80,7 +81,7 @@ describe.each(KINDS)('the best-effort archive of %s', (kind) => {
 
   test.each([0, 1])('lets the job finish if the archive fails after %i writes', async (writesLeft) => {
     const ensemble = createTree(numbered(600));
-    const { gaps, deps } = createBudget(kind);
+    const { gaps, deps } = createBudget();
     const file = Object.assign(new FailingFile(), { writesLeft });
     const { end } = await runTransferJob(createSpec(kind, ensemble, file), {}, deps);
     expect([end.state, gaps, ensemble.dump('/t').size]).toEqual(['done', ['failed'], kind === 'deleteMatches' ? 1 : 0]);
@@ -92,11 +93,11 @@ describe.each(KINDS)('the best-effort archive of %s', (kind) => {
     const log = new MemoryAppendLog();
     const file = new MemoryExportFile();
     const write = file.write.bind(file);
-    const { job } = startTransferJob(createSpec(kind, ensemble, file), {}, { ...createBudget(kind).deps, log });
+    const { job } = startTransferJob(createSpec(kind, ensemble, file), {}, { ...createBudget().deps, log });
     file.write = (lines) => write(lines).then(() => void (file.bytes.length > 100_000 && job.cancel()));
     expect((await job.run()).state).toBe('cancelled');
     const resumed = new MemoryExportFile(isLost ? undefined : file.bytes);
-    const { gaps, deps } = createBudget(kind);
+    const { gaps, deps } = createBudget();
     const { end } = await runTransferJob(createSpec(kind, ensemble, resumed), {}, { ...deps, log });
     expect([end.state, gaps, ensemble.dump('/t').size < 2]).toEqual(['done', isLost ? ['failed'] : [], true]);
     if (!isLost) await undo(kind, ensemble, resumed);
@@ -109,7 +110,7 @@ describe.each(KINDS)('the best-effort archive of %s', (kind) => {
       const ensemble = createTree(['n1']);
       ensemble.put('/t/n2', 'secret', withPerms(16));
       ensemble.put('/t/n3', 'secret', withPerms(2));
-      const deps = archive === undefined ? { before: null } : createBudget(kind).deps;
+      const deps = archive === undefined ? { before: null } : createBudget().deps;
       const spec = { ...createSpec(kind, ensemble, archive), isUndoable: archive !== undefined };
       const { end } = await runTransferJob(spec, { acl }, deps);
       outcomes.push([end.state, end.progress.counts, end.progress.leftOut, [...ensemble.nodes.keys()]]);
@@ -123,12 +124,76 @@ test.each([
   [10_000, ['limit']],
 ])('a deletion with %i children restores the first 10,000 znodes', async (count, expected) => {
   const ensemble = createTree(numbered(count));
-  const { gaps, deps } = createBudget('delete');
+  const { gaps, deps } = createBudget();
   const file = new MemoryExportFile();
   await runTransferJob(createSpec('delete', ensemble, file), {}, deps);
   expect([gaps, ensemble.dump('/t').size]).toEqual([expected, 0]);
   await undo('delete', ensemble, file);
   expect(ensemble.dump('/t').size).toBe(10_000);
+});
+
+test.each([
+  [10_000, []],
+  [20_000, ['copyLimit', 'limit']],
+])('a move of %i znodes restores 10,000 of its source', async (count, expected) => {
+  const ensemble = createTree(numbered(count - 1));
+  const { gaps, deps } = createBudget();
+  const file = new MemoryExportFile();
+  await runTransferJob(createSpec('move', ensemble, file), {}, deps);
+  await undo('move', ensemble, file);
+  expect([gaps, ensemble.dump('/t').size]).toEqual([expected, 10_000]);
+});
+
+test('a resumed move counts the saved lines of its copy and its source separately', async () => {
+  const ensemble = createTree(numbered(10_000));
+  const log = new MemoryAppendLog();
+  const file = new MemoryExportFile();
+  const { job } = startTransferJob(createSpec('move', ensemble, file), {}, { ...createBudget().deps, log });
+  ensemble.after = () => void (ensemble.node('/t').children.size < 9_000 && job.cancel());
+  expect((await job.run()).state).toBe('cancelled');
+  ensemble.after = () => undefined;
+  const resumed = new MemoryExportFile(file.bytes);
+  const { gaps, deps } = createBudget('copyLimit');
+  await runTransferJob(createSpec('move', ensemble, resumed), {}, { ...deps, log });
+  await undo('move', ensemble, resumed);
+  expect(gaps).toEqual(['limit']);
+  // The znodes that were saved but not yet deleted are saved again.
+  expect(ensemble.dump('/t').size).toBeGreaterThan(8_000);
+});
+
+describe.each(['delete', 'deleteMatches'] as const)('a value that %s reads only for its archive', (kind) => {
+  test.each([
+    ['lost', 600_000, ['lost']],
+    ['withheld', 600_000, ['lost']],
+    ['lost', 10, []],
+  ])('ends the archive only if it is large (%s, %i bytes)', async (fault, bytes, expected) => {
+    const ensemble = createTree(['p'], new Uint8Array(bytes));
+    ensemble.put('/t/p/n1', 'old');
+    const before = ensemble.dump('/t');
+    let reads = 0;
+    const source = ensemble.source({ singleReads: true });
+    const open = async () => {
+      const client = await source.open();
+      const getData = client.getData.bind(client);
+      client.getData = (path, options) => {
+        if (path !== '/t/p' || ++reads > 1) return getData(path, options);
+        const refusal = { reason: 'held', mayWait: false };
+        return Promise.reject(
+          fault === 'lost' ? new ConnectionLostError('lost', false) : new ServerAtRiskError(0, refusal, () => null),
+        );
+      };
+      return client;
+    };
+    const { gaps, deps } = createBudget();
+    const file = new MemoryExportFile();
+    const at = createLiveEnsembleSubtreeRef({ ...source, open }, '/t');
+    const { end } = await runTransferJob({ ...createSpec(kind, ensemble, file), at } as JobSpec, {}, deps);
+    expect([end.state, gaps, reads]).toEqual(['done', expected, bytes === 10 ? 2 : 1]);
+    expect(ensemble.dump('/t').size).toBe(kind === 'delete' ? 0 : 2);
+    if (bytes > 10) return expect(Buffer.from(file.bytes).toString()).not.toContain('"path":"p"');
+    await undo(kind, ensemble, file);
+    expect(ensemble.dump('/t')).toEqual(before);
+  });
 });
 
 test('a deletion reads no values once its archive has ended, nor one that could not fit', async () => {
@@ -140,7 +205,7 @@ test('a deletion reads no values once its archive has ended, nor one that could 
     const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
     ensemble.put('/t', new Uint8Array(bytes));
     const spec = createSpec('delete', ensemble, new MemoryExportFile());
-    const { end } = await runTransferJob(spec, {}, createBudget('delete', gap).deps);
+    const { end } = await runTransferJob(spec, {}, createBudget(gap).deps);
     expect([end.progress.counts.remove, ensemble.requests.get('getData') ?? 0]).toEqual([1, reads]);
   }
 });
@@ -148,7 +213,7 @@ test('a deletion reads no values once its archive has ended, nor one that could 
 test('the undo of a deletion does not invent an unreadable znode, and the archive continues after it', async () => {
   const ensemble = createTree(['z']);
   ensemble.put('/t/a', 'secret', withPerms(16));
-  const { gaps, deps } = createBudget('delete');
+  const { gaps, deps } = createBudget();
   const file = new MemoryExportFile();
   await runTransferJob(createSpec('delete', ensemble, file), {}, deps);
   await undo('delete', ensemble, file);

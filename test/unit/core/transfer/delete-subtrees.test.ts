@@ -183,3 +183,14 @@ test.each([
   const { end } = await runTransferJob(createSpec(ensemble), {}, { log });
   expect([listRemaining(ensemble), end.progress.leftOut]).toEqual([kept, isBack ? { ephemeral: 1 } : {}]);
 });
+
+test('the values below a znode that fails the age condition are not read', async () => {
+  const ensemble = createJobs();
+  for (const path of ['job-2', 'job-2/a', 'job-2/a/b']) ensemble.node(`/t/${path}`).ctime = BigInt(Date.now());
+  const read: string[] = [];
+  ensemble.after = (operation, path) => void (operation === 'getData' && read.push(path));
+  const at = createLiveEnsembleSubtreeRef(ensemble.source({ singleReads: true }), '/t');
+  await runTransferJob(createSpec(ensemble, { at, filter: 'name job-* and age > 1 h' }));
+  expect(listRemaining(ensemble)).toEqual(['job-2', 'job-2/a', 'job-2/a/b', 'other']);
+  expect([read.includes('/t/job-1/a'), read.filter((path) => path.startsWith('/t/job-2'))]).toEqual([true, []]);
+});

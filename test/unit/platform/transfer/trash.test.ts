@@ -15,6 +15,7 @@ import {
 import { dirname, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { MS_PER_HOUR } from '#core/base/units.ts';
+import { pruneTrash } from '#platform/files/trash.ts';
 import { createFileExportOutput } from '#platform/transfer/export-output.ts';
 import { posixTest, skipWithoutSymlinks } from '#test/support/platform.ts';
 import { runTransferJob } from '../../core/transfer/engine-helpers.ts';
@@ -67,6 +68,17 @@ test('an archive without deletions never displaces an older and larger one with 
 test.each(['.jsonl.gz', '.writes.jsonl.gz'])('a best-effort archive never displaces an older %s', async (suffix) => {
   const entries = [addEntry(48, 900, suffix), addEntry(2, 200, '.best-effort.jsonl.gz')];
   expect(await saveAndCheck(...entries, addEntry(3, 20, '.best-effort.jsonl.gz'))).toEqual([true, false, true]);
+});
+
+test.each([
+  ['.best-effort.jsonl.gz', [true, true, false, false]],
+  ['.writes.jsonl.gz', [true, false, false, false]],
+  ['.jsonl.gz', [false, false, false, false]],
+])('a new %s deletes only expired entries and oversized ones that are no more important', async (suffix, expected) => {
+  const oversized = ['', '.writes', '.best-effort'].map((kind) => addEntry(2, 1500, `${kind}.jsonl.gz`));
+  const entries = [...oversized, addEntry(31 * 24, 1)];
+  await pruneTrash(join(home, 'trash'), [addEntry(0, 0, suffix)]);
+  expect(entries.map((entry) => existsSync(entry))).toEqual(expected);
 });
 
 test('a saved file does not change with the original, or with its other hard link', async () => {

@@ -14,7 +14,7 @@ export const renameMessages = {
   others: 'Clients that use or watch the old path will see the znode as deleted.',
   resets: 'Renaming resets versions, zxids and timestamps. Container and TTL znodes become persistent.',
   resetsCounters:
-    'Renaming resets the sequence {n|counter|counters} of {paths}, so new sequential znodes there would repeat earlier numbers. If {n|it is|they are} only too high for one transaction, “Move to…” can keep {n|it|them}.',
+    'Renaming resets the sequence {n|counter|counters} of {paths}, so new sequential znodes there would repeat earlier numbers. “Move to…” can keep counters of up to 10,000 steps in total.',
   itself: 'An ephemeral znode cannot be renamed, because it belongs to a client session.',
   unreadable: '{n} {n|znode|znodes} in this subtree cannot be copied, because this session cannot read {n|it|them}.',
   aclMasked:
