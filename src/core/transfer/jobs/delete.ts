@@ -31,7 +31,13 @@ export async function runDeleteJob(
   if (budget !== undefined) {
     const bestEffort = {
       ...strategy,
-      dataOptionalFor: budget,
+      // The walk has chosen its reads long before it sends them, and needs none once the archive has ended.
+      dataOptionalFor: {
+        get hasLostValue() {
+          return budget.hasEnded;
+        },
+        recordLostValue: () => budget.recordLostValue(),
+      },
       get data() {
         return !budget.hasEnded;
       },

@@ -196,6 +196,14 @@ describe.each(['delete', 'deleteMatches'] as const)('a value that %s reads only 
   });
 });
 
+test('a deletion reads little more than the 16 MB that its archive can hold', async () => {
+  const ensemble = createTree(numbered(100), new Uint8Array(1_000_000).fill(97));
+  const { gaps, deps } = createBudget();
+  const { end } = await runTransferJob(createSpec('delete', ensemble, new MemoryExportFile()), {}, deps);
+  expect([end.progress.counts.remove, gaps]).toEqual([101, ['limit']]);
+  expect(ensemble.requests.get('getData')).toBeLessThanOrEqual(16 + 2 * 8);
+});
+
 test('a deletion reads no values once its archive has ended, nor one that could not fit', async () => {
   for (const [gap, bytes, reads] of [
     [null, 10, 1],
