@@ -59,13 +59,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     expect(await other.children('/killed/frozen')).toHaveLength(60);
   });
 
-  test('an export is refused if its file exists, and an import if its home is not writable', async () => {
+  test('an export is refused if its file exists, and an import if neither its home nor the temporary folder is writable', async () => {
     const file = join(options.home, 'taken.jsonl');
     writeFileSync(file, 'old');
     const command = ['export', address(), '/', '-o', file];
     const dryRun = await runCliCommand(options, ...command, '--dry-run');
     expect([dryRun.code, dryRun.err]).toEqual([2, expect.stringContaining('--overwrite-file')]);
-    const unwritableHome = await runCliCommand({ ...options, home: file }, 'import', file, address(), '/a', '--json');
+    const unwritable = { ...options, home: file, env: { TMPDIR: file } };
+    const unwritableHome = await runCliCommand(unwritable, 'import', file, address(), '/a', '--json');
     expect([unwritableHome.code, parseFinalJsonReport(unwritableHome)['state']]).toEqual([2, 'refused']);
   });
 

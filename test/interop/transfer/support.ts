@@ -82,14 +82,16 @@ export interface CliProcessOptions {
   readonly auth?: string | null;
   /** The maximum size of a file that the command may write, in blocks of 1,024 bytes (`ulimit -f`). */
   readonly fileKbMax?: number;
+  /** Further environment variables. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 /** Starts a CLI command without waiting for it. */
 export function spawnCliCommand(
-  { home, auth = SUPER_USER_AUTH, fileKbMax }: CliProcessOptions,
+  { home, auth = SUPER_USER_AUTH, fileKbMax, env: extraEnv }: CliProcessOptions,
   ...args: readonly string[]
 ): RunningCliProcess {
-  const env = { ZOOSCOPE_HOME: home, ...(auth === null ? {} : { ZOOSCOPE_AUTH: auth }) };
+  const env = { ZOOSCOPE_HOME: home, ...(auth === null ? {} : { ZOOSCOPE_AUTH: auth }), ...extraEnv };
   if (fileKbMax === undefined) return spawnProcess(process.execPath, [CLI, ...args], env);
   return spawnProcess(
     '/bin/bash',
