@@ -235,7 +235,7 @@ test('open starts a browser with a single-use URL when there is a display but no
   const address = await waitForUrl(run);
   await vi.waitFor(() => expect(existsSync(opened)).toBe(true), { timeout: 10_000 });
   const [reason, ...otherLines] = run.err().split(/(?<=\n)/);
-  expect(reason).toBe('zooscope: Electron is not installed. Starting the browser version instead\n');
+  expect(reason).toMatch(/^zooscope: ELECTRON_OVERRIDE_DIST_PATH names .*\. Starting the browser version instead\n$/);
   expect(otherLines.join('')).toMatch(FIRST_START_MESSAGE);
   const [, url = ''] = /^--app=(\S+)\n$/.exec(readFileSync(opened, 'utf8')) ?? [];
   expect(new URL(url).origin).toBe(new URL(address).origin);
