@@ -71,6 +71,12 @@ function canTransfer(driver: WindowDriver, verb: string, path: string, to: strin
   const parent = posix.dirname(to);
   const subtree = model.listSubtree(path);
   if (verb === 'Copy' && model.expected.size + subtree.length > MAX_ZNODES) return false;
+  // The copy of an emptied parent loses its counter, and so opens the review. `interop/transfer/hazards` tests that.
+  const isEmptied = (each: string): boolean => {
+    const stat = model.server.get(each)?.stat;
+    return stat?.numChildren === 0 && stat.cversion > 0;
+  };
+  if (verb === 'Copy' && subtree.some(isEmptied)) return false;
   if (isInSubtree(parent, path) || model.server.has(to)) return false;
   const isOpen = (each: string): boolean => model.canRead(each) && permits(model.server.get(each), Perms.ADMIN);
   return isReachable(driver, path) && isReachable(driver, parent) && [parent, ...subtree].every(isOpen);
