@@ -5,7 +5,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { realpathSync } from 'node:fs';
+import { realpathSync, type Stats } from 'node:fs';
 import { chmod, lstat, mkdir, mkdtemp, rm, symlink, unlink } from 'node:fs/promises';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -72,6 +72,16 @@ export async function openPrivateTempDirectory(): Promise<string> {
   return directory;
 }
 
+/** Like `openPrivateTempDirectory`, but creates nothing. Returns null if the directory is missing or not private. */
+export async function findPrivateTempDirectory(): Promise<string | null> {
+  const directory = getPrivateTempDirectory();
+  const stats = await lstat(directory).catch(() => null);
+  return stats !== null && (process.platform === 'win32' || isPrivateDirectory(stats)) ? directory : null;
+}
+
+const isPrivateDirectory = (stats: Stats): boolean =>
+  stats.isDirectory() && stats.uid === process.getuid?.() && (stats.mode & GROUP_AND_OTHER_BITS) === 0;
+
 /**
  * Creates a private directory inside the shared temporary directory. Another user may already have created a directory
  * with this name, so the owner and the permissions are checked.
@@ -81,9 +91,7 @@ export async function openPrivateTempDirectory(): Promise<string> {
  */
 async function ensurePrivateDirectory(directory: string): Promise<void> {
   await mkdir(directory, { mode: OWNER_ONLY_DIRECTORY }).catch(() => undefined);
-  const stats = await lstat(directory);
-  const isOwn = stats.isDirectory() && stats.uid === process.getuid?.() && (stats.mode & GROUP_AND_OTHER_BITS) === 0;
-  if (!isOwn)
+  if (!isPrivateDirectory(await lstat(directory)))
     throw new UsageError(
       'BadDataDirectory',
       `the folder ${directory} is owned by another user or is accessible to other users. Remove the folder, or set TMPDIR to another location`,

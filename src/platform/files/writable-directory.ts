@@ -7,7 +7,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
-import { openPrivateTempDirectory } from './instance-lock.ts';
+import { findPrivateTempDirectory, openPrivateTempDirectory } from './instance-lock.ts';
 import { makeDirectoryRecursive } from './make-directory.ts';
 
 /** This is more than the records of a small change need. */
@@ -20,13 +20,16 @@ export interface WritableDirectory {
   readonly warning?: string;
 }
 
-/** Returns the substitute for a data directory, which may not exist, or null if the temporary folder is not private. */
-export async function findSubstituteDirectory(dataDirectory: string): Promise<string | null> {
+/**
+ * Returns the substitute for a data directory, which may not exist, or null if the user has no private temporary
+ * folder. It creates nothing.
+ */
+export const findSubstituteDirectory = async (dataDirectory: string): Promise<string | null> =>
+  getSubstitute(await findPrivateTempDirectory(), dataDirectory);
+
+function getSubstitute(temp: string | null, dataDirectory: string): string | null {
   const name = `home-${createHash('sha256').update(resolve(dataDirectory)).digest('hex').slice(0, 8)}`;
-  return openPrivateTempDirectory().then(
-    (temp) => join(temp, name),
-    () => null,
-  );
+  return temp === null ? null : join(temp, name);
 }
 
 /** Returns the code of the error with which a write fails, or null. */
@@ -51,7 +54,8 @@ async function probeFolder(folder: string): Promise<string | null> {
  */
 export async function chooseWritableDirectory(dataDirectory: string, subfolder: string): Promise<WritableDirectory> {
   const code = await probeFolder(join(dataDirectory, subfolder));
-  const directory = code === null ? null : await findSubstituteDirectory(dataDirectory);
+  const temp = code === null ? null : await openPrivateTempDirectory().catch(() => null);
+  const directory = getSubstitute(temp, dataDirectory);
   if (directory === null || (await probeFolder(join(directory, subfolder))) !== null)
     return { directory: dataDirectory };
   return {
