@@ -42,7 +42,8 @@ export async function startFragileEnsemble({
     name: 'a fragile ensemble',
     quorum: true,
     prepare,
-    config: { tickTime: '2000', '4lw.commands.whitelist': 'srvr' },
+    // The limits of zoo_sample.cfg. A failed election lasts for initLimit, which must be less than the start's timeout.
+    config: { tickTime: '2000', initLimit: '10', syncLimit: '5', '4lw.commands.whitelist': 'srvr' },
     members: Array.from({ length: voters + observers }, (_, index) => ({
       kind: 'apache',
       launcher: apacheLauncher,

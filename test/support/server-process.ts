@@ -107,7 +107,12 @@ export function createServerProcess(spec: ServerProcessSpec): ServerHandle {
   const log = (): string => (existsSync(spec.logFile) ? readFileSync(spec.logFile, 'utf8') : '');
 
   const failure = (problem: string): Error => {
-    const tail = log().split('\n').slice(-40).join('\n');
+    // Our own probes would displace everything else.
+    const lines = log().split('\n');
+    const tail = lines
+      .filter((line) => !line.includes('Processing srvr command'))
+      .slice(-40)
+      .join('\n');
     return new Error(
       `${engine.kind} server ${spec.id} (${host}:${spec.clientPort}) ${problem}. The end of its log:\n${tail}`,
     );
