@@ -59,6 +59,14 @@ test('saving the ACL of one znode warns of wider access and of a lockout, and a 
   expect(document.querySelector('[role=dialog] .callout.error')?.textContent).toContain(
     'No client keeps ADMIN on 1 znode.',
   );
+  const rows = [...document.querySelectorAll('[role=dialog] tbody tr')];
+  expect(rows.map((row) => [...row.children].slice(1).map((cell) => cell.textContent))).toEqual([
+    ['cdrwa', 'cdrw-'],
+    ['c-rw-', 'c-rw-'],
+    ['No entry', '--r--'],
+  ]);
+  expect([...document.querySelectorAll('[role=dialog] .widens')].map((letter) => letter.textContent)).toEqual(['r']);
+  expect(document.querySelector('.review-layout')?.textContent).toMatch(/^No client keeps ADMIN.*2 changes/);
   await click('Keep editing');
   await click('Admin permission for entry 1');
   await click('Save');

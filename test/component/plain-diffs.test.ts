@@ -31,7 +31,6 @@ const DIFFS = {
       },
       root: undefined,
       status: 'edited',
-      obstacle: undefined,
     }),
   History: (connectionId: string) =>
     h(ValueDiff, { connectionId, path: '/a', before: toColumn(BEFORE), after: toColumn(AFTER) }),

@@ -66,11 +66,56 @@ test.each([
   expect([await isDisabled('Change 2 values'), await listHistory()]).toEqual([true, []]);
 });
 
+/** Opens Save all with these old and new values. */
+async function reviewValues(
+  changes: readonly (readonly [before: string, after: string])[],
+  profile = {},
+): Promise<void> {
+  const { harness, connectionId, showDialog } = await openWindow(profile);
+  harness.ensemble.put('/a');
+  useWorkbenchStore().openNode(connectionId, '/a', true);
+  for (const [at, [before, after]] of changes.entries()) {
+    const path = `/a/${at}`;
+    harness.ensemble.put(path, before);
+    const shown = await harness.call('node.read', { connectionId, path });
+    useConfigurationStore().edit(toConfigTableId(connectionId, '/a'), path, shown, toUtf8Bytes(after));
+  }
+  await showDialog({ kind: 'saveAll', connectionId });
+}
+
+test('broken JSON in the last of five values is named above the changes, and the button says "anyway"', async () => {
+  await reviewValues(['1}', '2}', '3}', '4}', '5'].map((end) => ['{"retries":0}', `{"retries":${end}`]));
+  expect((await findControl('Change 5 values anyway')).classes()).toContain('danger');
+  expect(document.querySelector('.review-layout')?.textContent).toMatch(/^\/a\/4: The new data has a syntax error/);
+});
+
+test('a changed password is mentioned, but not coloured', async () => {
+  await reviewValues([['db.password=old', 'db.password=new']]);
+  await waitForText('A hidden secret has changed.');
+  await waitFor(async () => expect(await isDisabled('Change 1 value')).toBe(false));
+  expect(document.querySelectorAll('[role=dialog] :is(.warning, .error, .text-warning, .danger)')).toHaveLength(0);
+});
+
+test('Next and Previous change step through the changes of all values, and start again at the end', async () => {
+  await reviewValues([
+    ['a=1\nb=1\nc=1\nd=1', 'a=2\nb=2\nc=1\nd=2'],
+    ['', 'e=1'],
+  ]);
+  await waitForText('3 changes');
+  const visited: string[] = [];
+  for (const direction of ['Next', 'Next', 'Next', 'Next', 'Previous']) {
+    await click(`${direction} change`);
+    visited.push([...document.querySelectorAll('[aria-current] .after .text')].map((line) => line.textContent).join());
+  }
+  expect(visited).toEqual(['a=2', 'd=2', 'e=1', 'a=2', 'e=1']);
+  await waitForText('3 changes, showing 3');
+});
+
 test('a pasted mask is a warning in the review, and no second question', async () => {
   const { listHistory } = await review('password=••••••');
   await waitForText('Applications would read these dots');
   expect(await listHistory()).toEqual([]);
-  await click('Change 2 values');
+  await click('Change 2 values anyway');
   await waitForText('Changed 2 values');
 });
 
@@ -93,12 +138,12 @@ test('a conflict shows the lines that the other client has changed, also in a lo
   expect(document.querySelector('.theirs')?.textContent).toMatch(/31−max=131\+max=3/);
 });
 
-test('Cancel tries to withdraw the running save', async () => {
+test('Keep editing tries to withdraw the running save', async () => {
   const { holdCalls } = await review('new');
   const { release, count } = holdCalls('node.writeValues');
   await click('Change 2 values');
   await waitFor(() => expect(count()).toBe(1));
-  await click('Cancel');
+  await click('Keep editing');
   // A held call misses the cancellation, like a write that was already sent.
   release();
   await waitForText('It was too late to withdraw the save of 2 values');
@@ -112,7 +157,7 @@ test('a discarded save is not reported as withdrawn if its first transaction was
   const { release, count } = holdCalls('node.writeValues');
   await click('Change 2 values');
   await waitFor(() => expect(count()).toBe(1));
-  await click('Cancel');
+  await click('Keep editing');
   useNodeStore().takeTheirs(connectionId, '/a');
   useConfigurationStore().discardEdit(toConfigTableId(connectionId, '/a'), '/a/b');
   release();
@@ -125,16 +170,10 @@ test.each([
   [10, false],
   [11, true],
 ])('in production, %i values need the typed name: %s', async (total, needsName) => {
-  const { harness, connectionId, showDialog } = await openWindow({ environment: 'production', readOnly: true });
-  harness.ensemble.put('/a');
-  useWorkbenchStore().openNode(connectionId, '/a', true);
-  for (let at = 0; at < total; at++) {
-    const path = `/a/${at}`;
-    harness.ensemble.put(path, 'old');
-    const shown = await harness.call('node.read', { connectionId, path });
-    useConfigurationStore().edit(toConfigTableId(connectionId, '/a'), path, shown, toUtf8Bytes('new'));
-  }
-  await showDialog({ kind: 'saveAll', connectionId });
+  await reviewValues(
+    Array.from({ length: total }, () => ['old', 'new']),
+    { environment: 'production', readOnly: true },
+  );
   expect(document.body.textContent.includes('to confirm')).toBe(needsName);
   if (needsName) return;
   await click('Allow writes and change 10 values');

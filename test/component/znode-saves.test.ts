@@ -87,6 +87,20 @@ test('Ctrl+S without a connection says that the ACL was not saved', async () => 
   await waitForText(`The ACL was not saved. Your changes are still in the editor.${NOT_CONNECTED}`);
 });
 
+test('a conflict ends with the same buttons as a save, but does not recommend Overwrite', async () => {
+  const listButtons = () =>
+    [...document.querySelectorAll('[role=dialog] > footer button')].map(
+      (button) => `${button.textContent.trim()}${button.matches('.secondary') ? '' : '!'}`,
+    );
+  const { writeTheirs } = await openEditedZnode(PRODUCTION);
+  await pressSave();
+  await waitFor(() => expect(listButtons()).toEqual(['Keep editing', 'Save!']));
+  await click('Keep editing');
+  await writeTheirs();
+  await click('Compare');
+  await waitFor(() => expect(listButtons()).toEqual(['Take theirs', 'Keep editing', 'Overwrite version 1']));
+});
+
 test('Keep editing tries to withdraw an overwrite, and a save that follows it still needs its review', async () => {
   const { type, writeTheirs, holdCalls } = await openEditedZnode(PRODUCTION);
   await writeTheirs();

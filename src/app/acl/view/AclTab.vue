@@ -11,9 +11,7 @@ import {
   type AclChangeMode,
 } from '#core/model/acl-change.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
-import { formatAcl, type Acl } from '#core/model/acl.ts';
-import { formatZnodePath } from '#core/values/readable-names.ts';
-import { encodeUtf8Text } from '../../values/view/utf8-text.ts';
+import type { Acl } from '#core/model/acl.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useSessionIdentities } from './stores/acl-identities.ts';
 import { getCurrentAclEntries, hasBlockingAclProblem, isIncrementalAclMode, useAclStore } from './stores/acl.ts';
@@ -33,12 +31,11 @@ import AclWarnings from './AclWarnings.vue';
 import { useNodeSaveAction } from '../../znodes/view/node-save-action.ts';
 import NoticeBar from '../../shared/view/components/base/NoticeBar.vue';
 import NodeTabToolbar from '../../znodes/view/NodeTabToolbar.vue';
-import SaveReviewDialog from '../../znodes/view/SaveReviewDialog.vue';
+import AclReviewDialog from './AclReviewDialog.vue';
 import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 import { toEditRef } from '#app/znodes/core/save-state.ts';
 import { runWhileOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
-import { getWriteUnlock } from '../../connections/view/stores/connections.ts';
 import AclHolders from './AclHolders.vue';
 import { isViewer } from '../../shared/view/base/viewer.ts';
 
@@ -111,8 +108,6 @@ let overwriting = false;
 // A confirmation holds only for the ACL version that the user has reviewed.
 watch([() => current.value?.stat.czxid, () => current.value?.stat.aversion], () => (isReviewing.value = false));
 
-/** Formats an ACL with one entry per line, in zkCli's syntax. */
-const encodeAclAsText = (acl: readonly Acl[]): Uint8Array => encodeUtf8Text(acl.map(formatAcl).join('\n'), false);
 const resolved = computed(() =>
   session.value ? expandAuthSchemeAclEntries(entries.value, session.value) : entries.value,
 );
@@ -211,7 +206,7 @@ useNodeSaveAction({
             <Button size="small" @click="acls.takeTheirs(connectionId, path)">{{
               t('node.conflict.takeTheirs')
             }}</Button>
-            <Button size="small" variant="danger" :disabled="!canSave" :busy="isSaving" @click="save(true)">
+            <Button size="small" :disabled="!canSave" :busy="isSaving" @click="save(true)">
               {{ t('node.acl.overwrite') }}
             </Button>
           </div>
@@ -242,22 +237,19 @@ useNodeSaveAction({
       </ErrorNote>
     </div>
     <LoadingIndicator v-else />
-    <SaveReviewDialog
+    <AclReviewDialog
       v-if="isReviewing"
-      shows-secrets
-      :title="t('review.aclTitle', { name: formatZnodePath(path) })"
+      :connection-id="connectionId"
+      :path="path"
+      :before="current?.acl ?? []"
+      :after="resolved"
       :is-risky="isRisky"
-      :unlock="getWriteUnlock(connectionId)"
-      :before="encodeAclAsText(current?.acl ?? [])"
-      :after="encodeAclAsText(resolved)"
-      :before-label="t('review.aclNow')"
-      :after-label="t('review.aclAfter')"
       @save="write"
       @back="isReviewing = false"
     >
+      <template #problems><AclWarnings :changes="changes" /></template>
       <AclHolders :acl="resolved" />
-      <AclWarnings :changes="changes" />
-    </SaveReviewDialog>
+    </AclReviewDialog>
   </div>
 </template>
 

@@ -1,26 +1,44 @@
 <script setup lang="ts">
 /** Draws a diff without an editor: side by side, with the changed words marked. Hidden text stays out of the DOM. */
-import { computed } from 'vue';
+import { computed, shallowRef, useTemplateRef } from 'vue';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
+import { useChangeSource } from './change-navigation.ts';
 import DiffLineText from './DiffLineText.vue';
-import { buildDiffRows } from './diff-rows.ts';
+import { buildDiffRows, findChangeStarts } from './diff-rows.ts';
 import type { ValueDiffModel } from './use-value-diff.ts';
 
-const { diff } = defineProps<{
+const { diff, isUncounted } = defineProps<{
   diff: ValueDiffModel;
   /** Says for each side why it has no text. */
   emptyNotes?: readonly (string | null)[];
+  /** Whether a review leaves these changes out of its count, because they are not the user's. */
+  isUncounted?: boolean;
 }>();
 const { t } = useText();
 const rows = computed(() => buildDiffRows(diff.maskable.value));
+const root = useTemplateRef<HTMLElement>('root');
+const starts = computed(() => {
+  const [before, after] = diff.difference.value.texts;
+  return (before === '') !== (after === '') ? [0] : findChangeStarts(rows.value);
+});
+const selectedRow = shallowRef<number>();
+useChangeSource({
+  getElement: () => root.value,
+  count: () => (isUncounted ? 0 : starts.value.length),
+  isPartial: () => !isUncounted && rows.value.at(-1) === 'more',
+  select(index) {
+    selectedRow.value = starts.value[index ?? -1];
+    root.value?.children[selectedRow.value ?? -1]?.scrollIntoView({ block: 'center' });
+  },
+});
 </script>
 
 <template>
-  <div class="lines" tabindex="0" role="group" :aria-label="t('value.diff.label')">
+  <div ref="root" class="lines" tabindex="0" role="group" :aria-label="t('value.diff.label')">
     <template v-for="(row, index) in rows.length > 0 ? rows : [[null, null]]" :key="index">
       <p v-if="typeof row === 'string'" class="skipped">{{ row === 'more' ? t('value.diff.more') : '⋯' }}</p>
-      <div v-else class="pair">
+      <div v-else class="pair" :aria-current="index === selectedRow || undefined">
         <template v-for="(line, at) in row" :key="at">
           <div v-if="line" class="line mono" :class="[at === 0 ? 'before' : 'after', { changed: line.changed }]">
             <span class="number">{{ line.number }}</span>
@@ -48,6 +66,11 @@ const rows = computed(() => buildDiffRows(diff.maskable.value));
 .pair {
   display: grid;
   grid-template-columns: repeat(2, minmax(0, 1fr));
+}
+
+.pair[aria-current] {
+  outline: 1px solid var(--accent);
+  outline-offset: -1px;
 }
 
 .pair > :first-child {

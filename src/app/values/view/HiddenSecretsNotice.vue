@@ -13,7 +13,6 @@ const { t } = useText();
 <template>
   <NoticeBar
     v-if="present"
-    :severity="hasChanged ? 'warning' : 'info'"
     :text="t(hasChanged ? 'value.secrets.changed' : hidden ? 'value.secrets.hidden' : 'value.secrets.shown')"
   >
     <Button size="small" @click="revealed = hidden">{{

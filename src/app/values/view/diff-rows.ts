@@ -97,3 +97,9 @@ export function buildDiffRows(sides: Pair<MaskableText>): DiffRow[] {
   }
   return shown.at(-1) === 'skipped' ? shown.slice(0, -1) : shown;
 }
+
+/** Returns the index of the first row of each run of changed rows. */
+export function findChangeStarts(rows: readonly DiffRow[]): number[] {
+  const isChanged = (row: DiffRow | undefined): boolean => typeof row === 'object' && row.some((line) => line?.changed);
+  return rows.flatMap((row, at) => (isChanged(row) && !isChanged(rows[at - 1]) ? [at] : []));
+}

@@ -4,7 +4,7 @@
  * edits shown here are written. The user must first resolve the conflicts.
  */
 import { until } from '@vueuse/core';
-import { computed, reactive, ref, watch } from 'vue';
+import { computed, reactive, ref, useTemplateRef, watch } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import {
@@ -16,9 +16,6 @@ import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
-import Button from '#app/shared/view/components/base/Button.vue';
-import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
-import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { describeIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
@@ -30,6 +27,9 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { toEditKey } from '#app/znodes/core/save-state.ts';
 import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+import type { DisplayedSyntaxError } from '#app/values/view/use-syntax-check.ts';
+import ReviewDialog from '#app/znodes/view/ReviewDialog.vue';
+import { toSyntaxProblem, type ReviewProblem } from '#app/znodes/view/review-problem.ts';
 import { nodeTabRequest } from '../node-tabs.ts';
 import { countTransactions, listValueEditors, saveValues } from '../stores/save-all.ts';
 import { useUnsavedEditsStore } from '../stores/unsaved.ts';
@@ -61,10 +61,9 @@ const rows = computed(() =>
 const edits = computed(() => rows.value.map(({ edit }) => edit));
 const aclEdits = computed(() => (root ? [] : unsaved.list(connectionId).filter(({ kind }) => kind === 'acl')));
 const hasConflicts = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
-/** Whether an edit causes a syntax error. Its key is missing until it has been checked. */
-const brokenByKey = reactive(new Map<string, boolean | undefined>());
-const isChecking = computed(() => rows.value.some(({ key }) => brokenByKey.get(key) === undefined));
-const isBroken = computed(() => rows.value.some(({ key }) => brokenByKey.get(key)));
+/** The syntax error that each edit causes. It is undefined until the edit has been checked. */
+const errorByKey = reactive(new Map<string, DisplayedSyntaxError | null | undefined>());
+const isChecking = computed(() => rows.value.some(({ key }) => errorByKey.get(key) === undefined));
 const isSaving = computed(() => edits.value.some(saves.isSaving));
 const saveFailure = computed(() => edits.value.map(saves.getFailure).find((each) => each !== null));
 const transactionCount = computed(() => countTransactions(edits.value, access.value.juteMaxBuffer));
@@ -89,11 +88,42 @@ const warnings = computed(() => {
     after: data,
     layers: within && getLayerNames(within),
   }));
-  const notAtomic = transactionCount.value > 1 ? count('edits.all.notAtomic', transactionCount.value) : undefined;
-  return [notAtomic, describeIntroducedMask(changes), describeUnencoded(connectionId, edits.value)].filter(
+  return [describeIntroducedMask(changes), describeUnencoded(connectionId, edits.value)].filter(
     (text) => text !== undefined,
   );
 });
+const isBroken = computed(() => warnings.value.length > 0 || rows.value.some(({ key }) => errorByKey.get(key)));
+const list = useTemplateRef<HTMLElement>('list');
+
+function listEditProblems({ edit, key }: (typeof rows.value)[number], index: number): ReviewProblem[] {
+  const obstacle = findObstacle(edit);
+  const error = errorByKey.get(key);
+  const found: ReviewProblem[] = [];
+  if (obstacle) found.push({ severity: 'error', text: obstacle });
+  if (error) found.push(toSyntaxProblem(error));
+  if (edit.theirs !== undefined) found.push({ severity: 'warning', text: t('edits.all.open') });
+  return found.map(({ severity, text }) => ({
+    severity,
+    text: t('review.problemAt', { path: edit.path, problem: text }),
+    show: () => list.value?.children[index]?.scrollIntoView({ block: 'start' }),
+  }));
+}
+
+const problems = computed(() => {
+  const { canSubmit, connected, readOnlyReason } = access.value;
+  const found: ReviewProblem[] = [];
+  if (!canSubmit) found.push({ severity: 'error', text: connected ? readOnlyReason : t('node.data.notConnected') });
+  found.push(...rows.value.flatMap(listEditProblems));
+  for (const text of warnings.value) found.push({ severity: 'warning', text });
+  if (hadConcurrentChange.value) found.push({ severity: 'info', text: t('edits.all.late') });
+  if (transactionCount.value > 1)
+    found.push({ severity: 'info', text: count('edits.all.notAtomic', transactionCount.value) });
+  for (const { path } of aclEdits.value)
+    found.push({ severity: 'info', text: t('edits.all.acl', { path }), show: () => showAcl(path) });
+  // A znode that is edited in two places has that problem twice.
+  return [...new Map(found.map((problem) => [problem.text, problem])).values()];
+});
+const submit = computed(() => count(isBroken.value ? 'edits.all.applyAnyway' : 'edits.all.apply', edits.value.length));
 const isBulk = computed(() => edits.value.length > MAX_VALUES_WITHOUT_NAME || transactionCount.value > 1);
 
 async function apply(closed: AbortSignal): Promise<boolean> {
@@ -111,7 +141,7 @@ async function apply(closed: AbortSignal): Promise<boolean> {
   return isComplete || edits.value.length === 0;
 }
 
-/** Cancel withdraws this dialog's save, or says that it is too late. */
+/** Withdraws this dialog's save, or says that it is too late. */
 function close(): void {
   if (applying) saves.withdraw(applying);
   emit('close');
@@ -136,21 +166,20 @@ void load(async () => {
 </script>
 
 <template>
-  <FormDialog
-    :width="960"
+  <ReviewDialog
     :title="
       edits.length > 0
         ? count('edits.all.title', edits.length, { name: access.connectionName })
         : t('node.status.unsaved')
     "
-    :description="transactionCount === 1 ? t('edits.all.text') : undefined"
-    :submit="edits.length > 0 ? count('edits.all.apply', edits.length) : undefined"
+    :problems="problems"
+    :submit="edits.length > 0 ? submit : undefined"
     :unlock="getWriteUnlock(connectionId)"
     :action="apply"
     :disabled="!access.canSubmit || hasConflicts || edits.some(findObstacle)"
     :busy="busy || isChecking || isSaving"
-    :has-warning="isBroken || warnings.length > 0"
-    :cancel="isBroken ? t('review.back') : undefined"
+    :has-warning="isBroken || transactionCount > 1"
+    :danger="isBroken"
     :confirmation="
       hasConflicts || !isBulk ? undefined : getProductionConfirmation(connectionId, root && (getZnodeName(root) || '/'))
     "
@@ -158,39 +187,32 @@ void load(async () => {
     :failure-title="({ retrySafe }) => t(retrySafe ? 'edits.all.failed' : 'edits.all.unconfirmed')"
     @close="close"
   >
-    <NoticeBar
-      v-if="!access.canSubmit"
-      severity="warning"
-      :text="access.connected ? access.readOnlyReason : t('node.data.notConnected')"
-    />
-    <NoticeBar v-for="text in warnings" :key="text" severity="warning" :text="text" />
-    <NoticeBar v-for="{ path } in aclEdits" :key="path" severity="warning" :text="t('edits.all.acl', { path })">
-      <Button size="small" @click="showAcl(path)">{{ t('edits.show') }}</Button>
-    </NoticeBar>
-    <EncodingStatus :connection-id="connectionId" />
-    <p v-if="hadConcurrentChange" class="text-warning" role="alert">{{ t('edits.all.late') }}</p>
-    <ul v-if="rows.length > 0" class="changes">
+    <template #problems>
+      <EncodingStatus :connection-id="connectionId" />
+      <HistorySpaceWarning
+        :bytes="edits.reduce((sum, { before }) => sum + estimateUndoBytes(1, before.stat.dataLength), 0)"
+      />
+    </template>
+    <ul v-if="rows.length > 0" ref="list" class="edits">
       <ValueEditDiff
         v-for="{ key, edit, editor } in rows"
         :key="key"
         :edit="edit"
         :root="root"
         :status="saves.getStatus(edit)"
-        :obstacle="findObstacle(edit)"
-        @checked="brokenByKey.set(key, $event)"
+        @checked="errorByKey.set(key, $event)"
         @discard="editor.discard(edit.path)"
         @rebase="editor.rebase(edit.path, $event)"
       />
     </ul>
-    <HistorySpaceWarning
-      :bytes="edits.reduce((sum, { before }) => sum + estimateUndoBytes(1, before.stat.dataLength), 0)"
-    />
-    <p v-if="hasConflicts" class="text-warning">{{ t('edits.all.open') }}</p>
-  </FormDialog>
+    <template #notes>
+      <p v-if="transactionCount === 1" class="text-note">{{ t('edits.all.text') }}</p>
+    </template>
+  </ReviewDialog>
 </template>
 
 <style scoped>
-.changes {
+.edits {
   border-top: 1px solid var(--line);
 }
 </style>

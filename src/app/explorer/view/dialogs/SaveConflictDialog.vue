@@ -22,10 +22,10 @@ import type { DecodedEditorState } from '#app/znodes/view/stores/decoded-doc.ts'
 import { getDraftEncodingError } from '#app/znodes/view/stores/node-doc.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
-import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
+import ReviewDialog from '#app/znodes/view/ReviewDialog.vue';
+import { toSyntaxProblem, type ReviewProblem } from '#app/znodes/view/review-problem.ts';
 import Select from '#app/shared/view/components/base/Select.vue';
 import { useValueErrorFormatter } from '#app/values/view/use-value-error-formatter.ts';
-import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import type { ZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useSavesStore } from '#app/znodes/view/stores/saves.ts';
 import { toEditRef } from '#app/znodes/core/save-state.ts';
@@ -162,16 +162,36 @@ const hasChangedAgain = ref<boolean>(false);
 watch(theirsVersion, (version) => {
   hasChangedAgain.value = version !== firstVersion;
 });
+
+const problems = computed(() => {
+  const text = hasChangedAgain.value
+    ? t('node.conflict.again', { theirs: theirsVersion.value })
+    : t('node.conflict.text', {
+        base: doc.base?.stat.version ?? '',
+        theirs: theirsVersion.value,
+        time: dateTime(Number(doc.conflict?.stat.mtime ?? 0n)),
+      });
+  const found: ReviewProblem[] = [{ severity: 'warning', text }];
+  if (tooLarge.value) {
+    const over = size.value - access.maxDataBytes;
+    const limit = access.juteMaxBuffer;
+    const params = { size: size.value, over, limit, needed: limit + over };
+    found.push({ severity: 'error', text: t('node.data.tooLarge', params) });
+  }
+  if (encodingError.value)
+    found.push({ severity: 'error', text: joinText(formatFault(encodingError.value), t('value.unwritable')) });
+  if (problem.value?.isNew) found.push(toSyntaxProblem(problem.value));
+  return found;
+});
 </script>
 
 <template>
-  <FormDialog
-    danger
+  <ReviewDialog
+    is-quiet
     ignores-enter
-    :width="1080"
     :title="t('node.conflict.title', { name: formatZnodeLabel(getZnodeName(doc.path)) || '/' })"
     :submit="t('node.conflict.overwrite', { version: theirsVersion })"
-    :cancel="t('node.conflict.cancel')"
+    :problems="problems"
     :unlock="getWriteUnlock(doc.connectionId)"
     :action="overwrite"
     :disabled="!access.canSubmit || tooLarge || encodingError !== null || doc.isDecoding"
@@ -180,30 +200,21 @@ watch(theirsVersion, (version) => {
     :failure-title="({ retrySafe }) => t(retrySafe ? 'node.banner.saveFailed' : 'node.banner.saveUnconfirmed')"
     @close="cancel"
   >
-    <p class="muted">
-      {{
-        hasChangedAgain
-          ? t('node.conflict.again', { theirs: theirsVersion })
-          : t('node.conflict.text', {
-              base: doc.base?.stat.version ?? '',
-              theirs: theirsVersion,
-              time: dateTime(Number(doc.conflict?.stat.mtime ?? 0n)),
-            })
-      }}
-    </p>
-    <CustomFormatStatus
-      v-if="doc.format"
-      :name="doc.format.name"
-      :is-decoding="doc.isDecoding"
-      :failure="doc.decodeFailure"
-    />
-    <MergeOffer
-      v-if="doc.base && doc.conflict && !doc.isDecoding && !doc.decodeFailure && !saves.isSaving(editRef)"
-      :sides="[doc.base.data, getCurrentNodeData(doc), doc.conflict.data]"
-      :within="draftLayers"
-      @merge="nodes.rebase(doc.connectionId, doc.path, $event)"
-    />
-    <div class="hstack gap-3">
+    <template #problems>
+      <CustomFormatStatus
+        v-if="doc.format"
+        :name="doc.format.name"
+        :is-decoding="doc.isDecoding"
+        :failure="doc.decodeFailure"
+      />
+      <MergeOffer
+        v-if="doc.base && doc.conflict && !doc.isDecoding && !doc.decodeFailure && !saves.isSaving(editRef)"
+        :sides="[doc.base.data, getCurrentNodeData(doc), doc.conflict.data]"
+        :within="draftLayers"
+        @merge="nodes.rebase(doc.connectionId, doc.path, $event)"
+      />
+    </template>
+    <template #tools>
       <Select
         v-model="pair"
         class="pair"
@@ -213,7 +224,7 @@ watch(theirsVersion, (version) => {
         :options="PAIRS.map((value) => ({ value, label: t(`node.conflict.pairs.${value}`) }))"
       />
       <span class="note">{{ note }}</span>
-    </div>
+    </template>
     <div class="frame">
       <MonacoDiff
         :key="diffKey"
@@ -228,29 +239,11 @@ watch(theirsVersion, (version) => {
         @update:modified="onEdit"
       />
     </div>
-    <DiffNotes :diff="diff" />
-    <NoticeBar
-      v-if="tooLarge"
-      severity="error"
-      :text="
-        t('node.data.tooLarge', {
-          size,
-          over: size - access.maxDataBytes,
-          limit: access.juteMaxBuffer,
-          needed: access.juteMaxBuffer + size - access.maxDataBytes,
-        })
-      "
-    />
-    <NoticeBar
-      v-if="encodingError"
-      severity="error"
-      :text="joinText(formatFault(encodingError), t('value.unwritable'))"
-    />
-    <NoticeBar v-if="problem?.isNew" severity="warning" :text="t('review.problem', { problem: problem.text })" />
-    <template #buttons>
+    <template #notes><DiffNotes :diff="diff" /></template>
+    <template #aside>
       <Button @click="nodes.takeTheirs(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
     </template>
-  </FormDialog>
+  </ReviewDialog>
 </template>
 
 <style scoped>

@@ -10,7 +10,7 @@ import { isInSubtree } from '#core/model/znode-path.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import { toTextForSyntaxCheck, useSyntaxCheck } from '#app/values/view/use-syntax-check.ts';
+import { toTextForSyntaxCheck, useSyntaxCheck, type DisplayedSyntaxError } from '#app/values/view/use-syntax-check.ts';
 import { getLayerNames } from '#app/values/view/layered-value.ts';
 import { isProblemStatus, type EditStatus } from '#app/znodes/core/save-state.ts';
 import type { ValueEdit } from '../stores/value-edits.ts';
@@ -31,14 +31,12 @@ const { edit, root } = defineProps<{
   edit: ValueEdit;
   root: string | undefined;
   status: EditStatus;
-  /** Why this edit cannot be written. */
-  obstacle: string | undefined;
 }>();
 const emit = defineEmits<{
   discard: [];
   rebase: [draft: Pick<ValueEdit, 'data' | 'within'>];
   /** The result is undefined while the check runs. */
-  checked: [isBroken: boolean | undefined];
+  checked: [newError: DisplayedSyntaxError | null | undefined];
 }>();
 const { t } = useText();
 const { time } = useFormat();
@@ -74,7 +72,7 @@ watch(
   () => edit.data,
   async () => {
     emit('checked', undefined);
-    emit('checked', (await checkNow()) !== null);
+    emit('checked', await checkNow());
   },
   { immediate: true },
 );
@@ -111,8 +109,7 @@ const name = computed(() =>
     />
     <DiffLines :diff="myChange" :empty-notes="emptyNotes" />
     <DiffNotes :diff="myChange" />
-    <p v-if="obstacle" class="text-danger" role="alert">{{ obstacle }}</p>
-    <p v-if="problem" class="text-warning" role="alert">{{ problem.text }}</p>
+    <p v-if="problem && !problem.isNew" class="text-note">{{ problem.text }}</p>
     <div v-if="edit.theirs !== undefined" class="theirs" role="group" :aria-label="t('node.conflict.takeTheirs')">
       <p>
         {{
@@ -122,7 +119,7 @@ const name = computed(() =>
         }}
       </p>
       <template v-if="edit.theirs && !decoding?.isDecoding">
-        <DiffLines :diff="theirChange" :empty-notes="emptyNotes.toSpliced(1, 1)" />
+        <DiffLines is-uncounted :diff="theirChange" :empty-notes="emptyNotes.toSpliced(1, 1)" />
         <DiffNotes :diff="theirChange" />
       </template>
       <!-- A queued save would write its older text over the version that the user accepts here. -->

@@ -10,6 +10,7 @@ import { computed, onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vu
 import type { editor } from 'monaco-editor/editor';
 import { getAllowedEditorFeatures } from '../view-mode.ts';
 import { findFirstChangePosition } from './first-change.ts';
+import { useDiffChanges } from './use-diff-changes.ts';
 import { useEditorFont } from './editor-font.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
@@ -41,6 +42,7 @@ const host = useTemplateRef<HTMLDivElement>('host');
 const { monaco, failed } = useMonaco();
 const { font, fontStyle } = useEditorFont();
 const instance = shallowRef<editor.IStandaloneDiffEditor | null>(null);
+useDiffChanges(instance);
 let models: { original: editor.ITextModel; modified: editor.ITextModel } | null = null;
 let comparison: editor.IDiffEditorViewModel | null = null;
 let lastEmitted = '';
@@ -205,6 +207,10 @@ onBeforeUnmount(() => {
   color: var(--text-muted);
   font-size: var(--text-sm);
   line-height: 24px;
+}
+
+.surface :deep(.current-change) {
+  border-inline-start: 3px solid var(--accent);
 }
 
 .heads span {

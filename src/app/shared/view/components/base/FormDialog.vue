@@ -31,6 +31,8 @@ const {
   disabled = false,
   busy = false,
   danger = false,
+  isQuiet = false,
+  isDefault = false,
   cancel = undefined,
   confirmation = undefined,
   unlock = undefined,
@@ -49,6 +51,10 @@ const {
   /** Whether other work than the action keeps the main button busy. */
   busy?: boolean | undefined;
   danger?: boolean | undefined;
+  /** Whether the main button looks like the others. Set this if its action is not the recommended one. */
+  isQuiet?: boolean | undefined;
+  /** Whether the main button has the initial focus, unless there is a warning. */
+  isDefault?: boolean | undefined;
   /** The label of the button that closes the dialog. */
   cancel?: string | undefined;
   /** The name that the user must type first. `getProductionConfirmation` returns it. */
@@ -174,9 +180,10 @@ defineExpose({ submit: submitForm, clearFailure: request.clear });
         :key="`${danger} ${!unlock}`"
         :type="unlock ? 'button' : 'submit'"
         :form="formId"
-        :variant="danger ? 'danger' : 'primary'"
+        :variant="isQuiet ? 'secondary' : danger ? 'danger' : 'primary'"
         :disabled="disabled || !isConfirmed"
         :busy="isBusy"
+        :data-first="isDefault && !unlock ? '' : undefined"
         :data-unlocks="unlock && ''"
         @click="unlock && run(unlockAndAct)"
       >

@@ -129,7 +129,6 @@ export const nodeMessages = {
     editable: 'You can edit the right side before you save.',
     overwrite: 'Overwrite version {version}',
     takeTheirs: 'Take theirs',
-    cancel: 'Keep editing',
   },
   stat: {
     title: 'Stat',

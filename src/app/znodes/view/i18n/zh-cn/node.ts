@@ -127,7 +127,6 @@ export const nodeMessages: TranslationOf<typeof en> = {
     editable: '保存前可以编辑右侧内容。',
     overwrite: '覆盖版本 {version}',
     takeTheirs: '采用对方版本',
-    cancel: '继续编辑',
   },
   stat: {
     title: 'Stat',
