@@ -35,6 +35,7 @@ import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/serv
 import { MAX_MERGE_LINES } from '../../src/app/values/core/merge-text.ts';
 import { MAX_BULK_EDIT_NODES } from '../../src/app/znodes/contract/value-writes.ts';
 import { MAX_BULK_EDIT_BYTES } from '../../src/features/bulk-edit/contract.ts';
+import { MAX_PACKED_CHARACTERS, MAX_PACKED_PATHS } from '../../src/core/model/packed-paths.ts';
 import { MAX_SEARCH_HITS } from '../../src/features/search/contract.ts';
 import { MAX_FILTER_LENGTH } from '../../src/core/filter/parse-filter.ts';
 import { MAX_HEALTH_EVENTS } from '../../src/features/health/core/history/timeline.ts';
@@ -163,6 +164,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Lines in the console panel': formatNumber(MAX_CONSOLE_LINES),
   'Concurrent searches and size analyses': formatNumber(MAX_CONCURRENT_SCANS),
   'Search filter': `${formatNumber(MAX_FILTER_LENGTH)} characters`,
+  'Names that Go to path keeps from a search': `${formatNumber(MAX_PACKED_PATHS)}, or ${formatNumber(MAX_PACKED_CHARACTERS)} characters`,
   'Listed search results': formatNumber(MAX_SEARCH_HITS),
   'Bulk edit of data or ACLs': `${formatNumber(MAX_BULK_EDIT_NODES)} znodes, ${formatMebibytes(MAX_BULK_EDIT_BYTES)}`,
   'Znodes in a size analysis sample': formatNumber(MAX_ZNODES_IN_SPACE_USAGE_SAMPLE),

@@ -86,8 +86,14 @@ export const searchCommands = {
       withPreview: v.optional(v.boolean()),
       /** Whether to search the unescaped text of JSON and properties too. */
       unescape: v.optional(v.boolean()),
+      /** Whether to return the paths of all visited znodes, as `PackedPaths`. */
+      withPaths: v.optional(v.boolean()),
     }),
-    v.object({ ...SubtreeScanCounters.entries, filterPreview: v.optional(FilterPreviewSchema) }),
+    v.object({
+      ...SubtreeScanCounters.entries,
+      filterPreview: v.optional(FilterPreviewSchema),
+      paths: v.optional(v.object({ steps: v.string(), isTruncated: v.boolean() })),
+    }),
   ),
   /**
    * Measures the space usage of a subtree. With `sample`, only some znodes of an ensemble are read. A file is always

@@ -278,7 +278,7 @@ export class ActiveEnsembleConnection {
   async reopen(settings: SessionSettings | undefined, isRequested: boolean): Promise<void> {
     await this.#endSession();
     if (this.#closed) throw new UsageError('UnknownConnection', serviceMessages.connectionClosed({ id: this.id }));
-    if (settings && !haveSameIdentity(this.binding.settings, settings)) this.subscriptions.observed.clear();
+    if (settings && !haveSameIdentity(this.binding.settings, settings)) this.subscriptions.onIdentityChanged();
     if (settings !== undefined) this.binding.renew(settings);
     const { credentials, route } = this.binding.settings;
     this.#route.close();

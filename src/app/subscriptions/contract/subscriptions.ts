@@ -66,5 +66,10 @@ export const subscriptionEvents = {
   /** Values for the UI's cache, which were polled or read ahead. */
   'subscriptions.values': v.object({ connectionId: v.string(), values: v.array(CachedValue) }),
   /** The cached values of a subtree must be dropped, because of a write by the app or a change of the session. */
-  'subscriptions.invalidated': v.object({ connectionId: v.string(), root: v.string() }),
+  'subscriptions.invalidated': v.object({
+    connectionId: v.string(),
+    root: v.string(),
+    /** Set if the session has other credentials now, so that it may see other znodes. */
+    isNewIdentity: v.optional(v.literal(true)),
+  }),
 };

@@ -49,10 +49,10 @@ export class ValueFeed {
     this.#emit([...values].filter(isNews));
   }
 
-  invalidate(root: string): void {
+  invalidate(root: string, isNewIdentity = false): void {
     const { connectionId, emit, znodes } = this.#deps;
     for (const znode of znodes.values()) if (isInSubtree(znode.path, root)) this.#emitted.delete(znode);
-    emit('subscriptions.invalidated', { connectionId, root });
+    emit('subscriptions.invalidated', { connectionId, root, ...(isNewIdentity && { isNewIdentity }) });
   }
 
   /** Reads the small values among the znodes, without watches. Failures are ignored, because nothing waits for them. */

@@ -130,8 +130,13 @@ export class ZnodeSubscriptions {
     }
   }
 
-  onCredentialsAdded(): void {
+  onIdentityChanged(): void {
     this.observed.clear();
+    this.values.invalidate('/', true);
+  }
+
+  onCredentialsAdded(): void {
+    this.onIdentityChanged();
     this.onSessionChanged();
   }
 

@@ -4,12 +4,13 @@ import { ArrowLeft, ArrowRight, Search } from '@lucide/vue';
 import { computed, useTemplateRef } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
+import { usePathListsStore } from '../../tree/view/stores/path-lists.ts';
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import NodePathField from '../../tree/view/path-field/NodePathField.vue';
-import { usePathFieldChoices } from './use-path-field-choices.ts';
+import { usePathFieldChoices, usePathListNote } from './use-path-field-choices.ts';
 
 const MAX_RECENT_PATHS = 12;
 const STEPS = [
@@ -22,6 +23,7 @@ const commands = useCommandsStore();
 const tree = useTreeStore();
 const workbench = useWorkbenchStore();
 const findChoices = usePathFieldChoices();
+const describeChoices = usePathListNote();
 const field = useTemplateRef<{ focus: (text: string) => Promise<void> }>('field');
 const recent = computed(() => workbench.getWorkspace(workbench.shownId ?? '')?.recent.slice(0, MAX_RECENT_PATHS) ?? []);
 const label = computed(() => t(workbench.shownId === null ? 'workbench.commandField' : 'workbench.pathField'));
@@ -44,7 +46,10 @@ function focusField(): void {
 }
 
 function go(path: string): void {
-  if (workbench.shownId !== null) void tree.goTo(workbench.shownId, path);
+  if (workbench.shownId !== null) {
+    void tree.goTo(workbench.shownId, path);
+    void usePathListsStore().forgetIfMissing(workbench.shownId, path);
+  }
   commands.run(workbench.isTreeHidden ? 'focusNode' : 'focusTree');
   previousFocus = null;
 }
@@ -77,6 +82,7 @@ useCommandHandler('goToPath', focusField);
       :placeholder="label"
       :recent="recent"
       :find-choices="findChoices"
+      :describe-choices="describeChoices"
       @go="go"
       @leave="restoreFocus"
     >

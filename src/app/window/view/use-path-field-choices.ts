@@ -5,7 +5,8 @@ import { nextTick } from 'vue';
 import { quoteFilterTextIfNeeded } from '#core/filter/tokenizer.ts';
 import { unescapeDisplayText } from '#core/model/display-escape.ts';
 import { describeInvalidPath } from '#core/model/znode-path.ts';
-import { containsQueryTerms, fuzzyMatchPaths } from './fuzzy-paths.ts';
+import { MAX_PACKED_PATHS } from '#core/model/packed-paths.ts';
+import { containsQueryTerms } from '../../tree/view/path-field/fuzzy-paths.ts';
 import {
   filterPaletteEntries,
   isDestructiveCommand,
@@ -23,6 +24,8 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
 import { useLinksStore } from './stores/links.ts';
 import { usePathCompletionStore } from '../../tree/view/stores/path-completion.ts';
+import { usePathListsStore } from '../../tree/view/stores/path-lists.ts';
+import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { nodeNameSearchProviders } from '../../workbench/view/extensions.ts';
 import { listPaletteEntries, type CommandPaletteEntry } from './palette-entries.ts';
@@ -39,6 +42,23 @@ const toSearchFilter = (text: string): string =>
         `${at < all.length - 1 || term.includes('/') ? 'path' : 'name'} ${quoteFilterTextIfNeeded(term)}`,
     )
     .join(' ');
+
+/** Says how old and how complete the list of searched paths is, if the choices for a text use it. */
+export function usePathListNote(): (text: string) => string | null {
+  const { t, count } = useText();
+  const format = useFormat();
+  const workbench = useWorkbenchStore();
+  return (text) => {
+    const list = /^\s*(?:[>》]|zk:\/\/)/i.test(text) ? undefined : usePathListsStore().of(workbench.shownId ?? '');
+    if (list === undefined) return null;
+    const { root, atMs, index, hasGaps } = list;
+    return [
+      t(`workbench.pathList.${root === '/' ? 'whole' : 'subtree'}`, { path: root, ago: format.ago(atMs, Date.now()) }),
+      ...(index.isTruncated ? [count('workbench.pathList.truncated', MAX_PACKED_PATHS)] : []),
+      ...(hasGaps ? [t('workbench.pathList.gaps')] : []),
+    ].join(' ');
+  };
+}
 
 export function usePathFieldChoices(): (text: string) => readonly PathFieldChoice[] {
   const { t, language } = useText();
@@ -72,14 +92,13 @@ export function usePathFieldChoices(): (text: string) => readonly PathFieldChoic
     if (/^zk:\/\//i.test(text))
       return [{ id: 'link', label: t('workbench.link.follow'), icon: Link, run: () => links.open(text) }];
     if (connectionId === null || /^[>》]/.test(text)) return findCommands(text.replace(/^[>》]/, '')).map(toAction);
-    const knownPaths = usePathCompletionStore().listKnownPaths(connectionId);
     const query = unescapeDisplayText(input);
-    const paths = fuzzyMatchPaths(knownPaths, query, MAX_NAME_MATCHES);
+    const paths = usePathCompletionStore().findKnownPaths(connectionId, query, MAX_NAME_MATCHES);
     // Text that contains a slash may be a path without its leading slash.
     const rooted = normalizeTypedPath(text);
-    const searches = nodeNameSearchProviders.items.slice(0, 1).map(({ label, run }) => ({
+    const searches = nodeNameSearchProviders.items.slice(0, 1).map(({ label, repeatLabel, run }) => ({
       id: 'search',
-      label: t(label, { text }),
+      label: t(usePathListsStore().of(connectionId)?.root === '/' ? repeatLabel : label, { text }),
       icon: Search,
       run: () => run(connectionId, toSearchFilter(text)),
     }));

@@ -90,5 +90,7 @@ export const managedServerProviders =
 export const nodeNameSearchProviders = defineExtensionPoint<{
   /** The label of the suggestion that starts the search. */
   readonly label: MessageKey;
+  /** The label while the field suggests the paths of an earlier search. */
+  readonly repeatLabel: MessageKey;
   readonly run: (connectionId: string, filter: string) => void;
 }>();

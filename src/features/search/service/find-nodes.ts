@@ -18,6 +18,7 @@ import {
   type FilterEvaluationContext,
 } from '#core/filter/matcher.ts';
 import { UsageError } from '#core/model/errors.ts';
+import type { PathPacker } from '#core/model/packed-paths.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { isSkippedEntry } from '#core/transfer/source.ts';
 import { recordUnreadablePath, scanSubtree, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
@@ -30,6 +31,8 @@ const MAX_EXCERPT_LENGTH = 160;
 
 interface FindOptions {
   readonly preview?: FilterPreviewCollector | undefined;
+  /** Receives the path of every visited znode, whether or not it matches. */
+  readonly paths?: PathPacker | undefined;
   /**
    * `match` also searches the unescaped text of JSON and properties, and counts the results that this changes. `count`
    * only counts them.
@@ -48,7 +51,7 @@ export async function findMatchingNodes(
   filter: NodeFilter,
   filterContext: FilterEvaluationContext,
   onHit: (hit: SearchHit) => void,
-  { preview, unescape }: FindOptions = {},
+  { preview, paths, unescape }: FindOptions = {},
 ): Promise<void> {
   const { source, counts } = context;
   const conditions = listFilterConditions(filter);
@@ -102,6 +105,7 @@ export async function findMatchingNodes(
       if (lacksOnlyOwner)
         counts.ownerUnknown = { count: (counts.ownerUnknown?.count ?? 0) + 1, path: counts.ownerUnknown?.path ?? path };
       if ((verdict === null && !lacksOnlyOwner) || isSkippedEntry(entry)) recordUnreadablePath(counts, path);
+      paths?.add(path);
       preview?.add(path, verdict === true ? 'selected' : 'kept');
       if (verdict !== true) return;
       counts.found++;

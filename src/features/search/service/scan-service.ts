@@ -12,6 +12,7 @@ import { createEmptyScanCounts } from '#app/sources/contract/scan.ts';
 import type { TransferSourceOrTarget } from '#app/jobs/contract/jobs.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { PathPacker } from '#core/model/packed-paths.ts';
 import { JobController } from '#core/transfer/control.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
@@ -101,11 +102,17 @@ export class TreeScanService {
               params.withPreview === true
                 ? new FilterPreviewCollector(params.filter, getFilterRootPath(filter), time)
                 : undefined;
+            const paths = params.withPaths === true ? new PathPacker() : undefined;
             await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, {
               preview: collector,
+              paths,
               unescape: params.unescape === true ? 'match' : undefined,
             });
-            return { ...context.counts, ...(collector && { filterPreview: collector.preview }) };
+            return {
+              ...context.counts,
+              ...(collector && { filterPreview: collector.preview }),
+              ...(paths && { paths: paths.result }),
+            };
           },
         );
       },

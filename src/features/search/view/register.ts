@@ -7,6 +7,7 @@ import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
 import { nodeNameSearchProviders } from '#app/workbench/view/extensions.ts';
 import { pathSuggestionProviders } from '#app/tree/view/stores/path-completion.ts';
+import { usePathListsStore } from '#app/tree/view/stores/path-lists.ts';
 import { pointInTimeChangedListeners } from '#app/sources/view/stores/source-events.ts';
 import { quoteFilterTextIfNeeded } from '#core/filter/tokenizer.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
@@ -48,6 +49,7 @@ pointInTimeChangedListeners.add((connectionId) => {
   for (const { walk } of [search, space]) walk.reset();
   search.hits = [];
   space.report = null;
+  usePathListsStore().drop(connectionId);
 });
 
 registerView('search', {
@@ -100,5 +102,6 @@ treeFilterSlot.add(
 
 nodeNameSearchProviders.addForAll({
   label: 'search.wholeTree',
+  repeatLabel: 'search.wholeTreeAgain',
   run: (connectionId, filter) => useSearchStore().showSearch(connectionId, filter, 'run'),
 });

@@ -5,6 +5,8 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { findNearMiss } from '#core/filter/near-misses/find-near-miss.ts';
 import { describeNearMiss } from '#core/filter/near-misses/near-miss.ts';
 import { createFilterPreview } from '#core/filter/preview.ts';
+import { listWrittenConditions } from '#core/filter/written-filter.ts';
+import { usePathListsStore } from '#app/tree/view/stores/path-lists.ts';
 import { useSearchStore, type SearchViewState } from './store.ts';
 
 const MAX_RECENT_SEARCHES = 8;
@@ -15,22 +17,29 @@ function addRecentSearch(searches: readonly string[], filter: string): string[] 
 }
 
 /** Scans a subtree, and appends the hits to the view's state as they arrive. */
-async function collectHits(search: SearchViewState, root: string, filter: string): Promise<void> {
+async function collectHits(connectionId: string, search: SearchViewState, root: string, filter: string): Promise<void> {
   const zoneMinutes = -new Date().getTimezoneOffset();
   const clock = { nowMs: Date.now(), zoneMinutes };
   const { unescape } = search;
   const miss = findNearMiss(filter, root, clock);
   search.nearMiss = miss && describeNearMiss(miss);
   search.filterPreview = createFilterPreview(filter, clock);
+  const lists = usePathListsStore();
+  const visitsAll = listWrittenConditions(filter).every(({ node }) => node.on !== 'below' || node.path === root);
+  const options = { filter, zoneMinutes, withPreview: true, unescape };
   const result = await search.walk.run(
     root,
-    (params, signal) =>
-      getBackend().call('search.run', { ...params, filter, zoneMinutes, withPreview: true, unescape }, { signal }),
+    (params, signal) => {
+      const run = (withPaths: boolean) =>
+        getBackend().call('search.run', { ...params, ...options, withPaths }, { signal });
+      return visitsAll ? lists.record(connectionId, root, run) : run(false);
+    },
     (hits) => {
       search.hits = search.hits.concat(hits);
     },
   );
   if (result?.filterPreview !== undefined) search.filterPreview = result.filterPreview;
+  if (result?.paths === undefined) lists.of(connectionId)?.index.add(search.hits.map(({ path }) => path));
 }
 
 /**
@@ -44,5 +53,5 @@ export async function runSearch(connectionId: string, root: string, unescape: bo
   Object.assign(search, { ran: filter, unescape, hits: [] });
   const workspace = useWorkbenchStore().getWorkspace(connectionId);
   if (workspace !== undefined) workspace.searches = addRecentSearch(workspace.searches, filter);
-  await collectHits(search, root, filter);
+  await collectHits(connectionId, search, root, filter);
 }

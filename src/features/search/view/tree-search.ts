@@ -2,6 +2,7 @@
 
 import { ref } from 'vue';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { usePathListsStore } from '#app/tree/view/stores/path-lists.ts';
 import { useTreeStore, type ZnodeTreeController } from '#app/tree/view/stores/tree.ts';
 import { escapeRegExp } from '#core/filter/text-pattern.ts';
 import { quoteFilterText } from '#core/filter/tokenizer.ts';
@@ -29,7 +30,10 @@ export class TreeSearch {
     this.#tree.collapseMatches();
     await this.scan.run(
       '/',
-      (params, signal) => getBackend().call('search.run', { ...params, filter, zoneMinutes: 0 }, { signal }),
+      (params, signal) =>
+        usePathListsStore().record(params.connectionId, '/', (withPaths) =>
+          getBackend().call('search.run', { ...params, filter, zoneMinutes: 0, withPaths }, { signal }),
+        ),
       (hits) => void this.#show(hits.map(({ path }) => path)),
     );
   }

@@ -25,6 +25,7 @@ const {
   keep = false,
   placeholder = undefined,
   findChoices = undefined,
+  describeChoices = undefined,
 } = defineProps<{
   /** The connection whose paths are completed, or null if there is none. */
   connectionId: string | null;
@@ -40,6 +41,8 @@ const {
    */
   keep?: boolean | undefined;
   findChoices?: ((text: string) => readonly PathFieldChoice[]) | undefined;
+  /** Returns a note to show below the suggestions of `findChoices`. */
+  describeChoices?: ((text: string) => string | null) | undefined;
 }>();
 const emit = defineEmits<{ go: [path: string]; leave: [] }>();
 const { t } = useText();
@@ -65,6 +68,7 @@ const suggestions = computed((): readonly PathFieldChoice[] => {
   if (isQuery.value) return findChoices?.(inputText.value) ?? [];
   return edited.value ? completedPaths.value : [...new Set([...favourites.value, ...recent])];
 });
+const queryNote = computed(() => (focused.value && isQuery.value ? describeChoices?.(inputText.value) : null));
 const open = computed(() => focused.value && (suggestions.value.length > 0 || note.value !== null || isQuery.value));
 const problem = computed(() =>
   edited.value && !isQuery.value && inputText.value.trim() !== ''
@@ -259,7 +263,7 @@ defineExpose({ focus });
           </template>
         </li>
       </ul>
-      <p v-if="note" class="note">{{ note }}</p>
+      <p v-if="note ?? queryNote" class="note">{{ note ?? queryNote }}</p>
       <p v-else-if="isQuery && suggestions.length === 0" class="note">{{ t('workbench.paletteEmpty') }}</p>
     </div>
   </div>

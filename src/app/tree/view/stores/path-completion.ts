@@ -13,6 +13,8 @@ import { NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import type { ChildNames } from '#app/shared/view/names/child-names.ts';
 import { sortJuteNameVector } from '#app/shared/view/names/sort-names.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
+import { fuzzyMatchPaths } from '../path-field/fuzzy-paths.ts';
+import { usePathListsStore } from './path-lists.ts';
 import { useTreeStore } from './tree.ts';
 import { useBookmarksStore } from '#app/workbench/view/stores/bookmarks.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -72,14 +74,14 @@ export const usePathCompletionStore = defineStore('paths', () => {
   /**
    * Yields the paths that are known without asking the server. Favourites, recent znodes and search results come first.
    * The child lists loaded in the tree follow, shortest list first.
+   *
+   * @param isInList Whether the list of the last search has the search results and the tree, in a more recent state.
    */
-  function* listKnownPaths(connectionId: string): Generator<string> {
-    const workspace = useWorkbenchStore().getWorkspace(connectionId);
-    yield* [
-      ...useBookmarksStore().of(connectionId).favourites,
-      ...(workspace?.recent ?? []),
-      ...pathSuggestionProviders.items.flatMap((listPaths) => listPaths(connectionId)),
-    ];
+  function* listKnownPaths(connectionId: string, isInList: boolean): Generator<string> {
+    yield* useBookmarksStore().of(connectionId).favourites;
+    yield* useWorkbenchStore().getWorkspace(connectionId)?.recent ?? [];
+    if (isInList) return;
+    for (const listPaths of pathSuggestionProviders.items) yield* listPaths(connectionId);
     let remaining = MAX_KNOWN_PATHS;
     for (const { path, names } of [...tree.of(connectionId).model.listings()]
       .filter(({ parent }) => parent !== null)
@@ -91,5 +93,16 @@ export const usePathCompletionStore = defineStore('paths', () => {
     }
   }
 
-  return { getChildNames, listKnownPaths };
+  /** Returns the known paths that match a fuzzy query best. It sends no request. */
+  function findKnownPaths(connectionId: string, query: string, limit: number): string[] {
+    const list = usePathListsStore().of(connectionId);
+    const known = listKnownPaths(connectionId, list?.root === '/' && !list.index.isTruncated);
+    return fuzzyMatchPaths(
+      [...fuzzyMatchPaths(known, query, limit), ...(list?.index.match(query, limit) ?? [])],
+      query,
+      limit,
+    );
+  }
+
+  return { getChildNames, findKnownPaths };
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '#core/base/random.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import type { Stat } from '#core/model/stat.ts';
-import { fuzzyMatchPaths } from '#app/window/view/fuzzy-paths.ts';
+import { fuzzyMatchPaths } from '#app/tree/view/path-field/fuzzy-paths.ts';
 import { isPreviewOfChangedZnode, previewValueEdit } from '#features/bulk-edit/view/preview-rows.ts';
 import { toBulkEditSelection, formatSearchHitsAsCsv } from '#features/search/view/hit-rows.ts';
 import { layOutTreemap } from '#features/search/view/space/treemap-layout.ts';

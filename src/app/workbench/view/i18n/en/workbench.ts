@@ -162,6 +162,12 @@ export const workbenchMessages = {
   favouritesAndRecent: 'Favourites and recent',
   views: 'Views',
   applications: 'Apps',
+  pathList: {
+    whole: 'Names from the last search ({ago}). Newer znodes may be missing.',
+    subtree: 'Names from the last search of {path} ({ago}). Newer znodes may be missing.',
+    truncated: 'The list holds at most {n} names, so it has only a part of the tree.',
+    gaps: 'Some subtrees are not in the list.',
+  },
   pathField: 'Go to path or run a command',
   commandField: 'Run a command or paste a zk:// link',
   rightTabs: 'Tabs in the right editor group',

@@ -158,6 +158,12 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   favouritesAndRecent: '收藏与最近打开',
   views: '视图',
   applications: '应用',
+  pathList: {
+    whole: '名称来自上次搜索（{ago}），可能缺少之后创建的节点。',
+    subtree: '名称来自上次对 {path} 的搜索（{ago}），可能缺少之后创建的节点。',
+    truncated: '列表最多保存 {n} 个名称，因此只包含树的一部分。',
+    gaps: '部分子树不在列表中。',
+  },
   pathField: '转到路径或运行命令',
   commandField: '运行命令或粘贴 zk:// 链接',
   rightTabs: '右侧编辑器组的标签页',

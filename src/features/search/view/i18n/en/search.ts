@@ -30,6 +30,8 @@ export const searchMessages = {
   field: 'Filter',
   intro: 'Find znodes by name, data, size, age, owner or ACL.',
   placeholder: 'Enter a name, or a filter such as: below /config value db-7',
+  valuePlaceholder: 'Enter text to find in the data, or a filter',
+  scope: { label: 'Search in', name: 'Names', value: 'Data' },
   start: 'Search',
   offers: 'Suggestions',
   offersText: 'Press Tab to accept a suggestion. All conditions must match, unless you use “or” or “not”.',
@@ -94,7 +96,7 @@ export const searchMessages = {
   none: 'No matching znodes',
   noneRead: 'No matches in the znodes that could be searched',
   noneText:
-    'If you enter text without a filter keyword, only znode names are searched. The = operator requires an exact match. Quoted text is case-sensitive.',
+    'Text without a filter keyword is searched only in names, unless you select Data. The = operator requires an exact match. Quoted text is case-sensitive.',
   noValueText:
     'With the = operator, your text must equal the znode’s entire data. Quoted text is case-sensitive. Compressed data is searched only if its uncompressed size is at most 4 MiB.',
   noName: 'No znodes with a matching name',
@@ -117,6 +119,7 @@ export const searchMessages = {
   rawBytesText: 'Text that only {names} can decode is not found.',
   outdatedText: 'The results may be out of date.',
   again: 'Search again',
+  wholeTreeAgain: 'Search the whole tree again for “{text}”',
   wholeTree: 'Search the whole tree for “{text}”',
   tree: {
     start: 'Search the whole tree',
