@@ -17,7 +17,11 @@ import HighlightedFilterText from './HighlightedFilterText.vue';
 
 const MAX_PATH_COMPLETIONS = 12;
 
-const { connectionId, problem } = defineProps<{ connectionId: string; problem: FilterProblem | null }>();
+const { connectionId, problem } = defineProps<{
+  connectionId: string;
+  problem: FilterProblem | null;
+  placeholder: string;
+}>();
 const filterText = defineModel<string>({ required: true });
 const emit = defineEmits<{ start: [] }>();
 const { t, tryTranslate } = useText();
@@ -130,7 +134,7 @@ defineExpose({ focus: () => input.value?.focus() });
           spellcheck="false"
           aria-autocomplete="list"
           :aria-label="t('search.field')"
-          :placeholder="t('search.placeholder')"
+          :placeholder="placeholder"
           :aria-expanded="choices.length > 0"
           :aria-controls="`${id}-list`"
           :aria-activedescendant="activeIndex < 0 ? undefined : `${id}-option-${activeIndex}`"

@@ -18,6 +18,7 @@ import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
 import { runSearch } from './run-search.ts';
+import { useSearchScope } from './search-scope.ts';
 import { useSearchStore } from './store.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -84,13 +85,14 @@ const outdated = computed(
     history.newest?.profileId === workbench.getWorkspace(connectionId)?.profileId,
 );
 
+const { filterText: scopedInput, scope, options: scopes } = useSearchScope(search);
 const parsedInput = computed(() => parseFilter(search.typed));
 /**
  * The root path of the search and whether it reads znode data, for estimating its cost. While the typed filter is
  * invalid, the values of the last valid filter are kept.
  */
 const cost = computed<{ root: string; values: boolean }>((before) => {
-  const { filter } = parsedInput.value;
+  const { filter } = parseFilter(scopedInput.value);
   return filter === null
     ? (before ?? { root: '/', values: false })
     : { root: getFilterRootPath(filter), values: filterNeedsZnodeData(filter) };
@@ -161,7 +163,7 @@ const exportMenuItems = computed(() => [
   },
 ]);
 
-function start(filterText = search.typed, unescape = true): void {
+function start(filterText = scopedInput.value, unescape = true): void {
   search.typed = filterText;
   selection.value = EMPTY_ROW_SELECTION;
   lastWriteBeforeSearch.value = history.newest;
@@ -193,9 +195,12 @@ function deleteMatches(): void {
 }
 
 function fill(filter: string): void {
-  search.typed = filter;
+  Object.assign(search, { typed: filter, scope: 'name' });
   field.value?.focus();
 }
+
+/** The arrow keys also click a choice, and must keep the focus in the switch. */
+const focusAfterClick = ({ detail }: MouseEvent): void => void (detail > 0 && field.value?.focus());
 
 /**
  * Handles another view's request to focus the input or run the search. On a production connection the user must start
@@ -249,12 +254,14 @@ watch(
         v-model="search.typed"
         :connection-id="connectionId"
         :problem="parsedInput.problem"
+        :placeholder="t(scope === 'value' ? 'search.valuePlaceholder' : 'search.placeholder')"
         @start="start()"
       >
+        <SegmentedSwitch v-model="scope" :label="t('search.scope.label')" :options="scopes" @click="focusAfterClick" />
         <ScanControls v-if="access.capabilities.servers || walk.isActive" :walk="walk" />
       </SearchFilterInput>
       <SearchCostEstimate
-        v-if="!isViewer() && (state.phase === 'idle' || search.typed.trim() !== search.ran)"
+        v-if="!isViewer() && (state.phase === 'idle' || scopedInput.trim() !== search.ran)"
         v-bind="cost"
         :walk="walk"
         :live="access.capabilities.servers"

@@ -19,6 +19,8 @@ export interface SearchViewState {
   readonly walk: ScanController;
   /** The text in the filter input. */
   typed: string;
+  /** What a word without a keyword in `typed` is searched in. */
+  scope: 'name' | 'value';
   /** The filter that produced the current hits. */
   ran: string;
   /** Whether that search also matched the unescaped text of JSON and properties. */
@@ -51,6 +53,7 @@ function createViewStates(connectionId: string, isProduction: boolean): ViewStat
     search: shallowReactive<SearchViewState>({
       walk: createScan(),
       typed: '',
+      scope: 'name',
       ran: '',
       unescape: true,
       hits: [],
@@ -117,7 +120,7 @@ export const useSearchStore = defineStore('search', () => {
     showSearch(connectionId: string, filterText: string, action: SearchViewState['pendingAction']): void {
       const { search } = of(connectionId);
       search.walk.stop('idle');
-      Object.assign(search, { typed: filterText, pendingAction: action, hits: [] });
+      Object.assign(search, { typed: filterText, scope: 'name', pendingAction: action, hits: [] });
       workbench.openView(connectionId, 'search', true);
       focusView();
     },
