@@ -8,6 +8,7 @@ import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
+import { ORDINARY_VALUES } from '../support/ordinary-values.ts';
 import { click, fill, findControl, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
@@ -30,6 +31,22 @@ test('a configuration file with a profile needs a document, which another file d
   await fill(/^File/, '/exports/other.yml');
   await waitForText('Choose a document');
   expect(await isDisabled('Preview')).toBe(true);
+});
+
+test('a .json configuration file gets its format, which a .json export does not inherit', async () => {
+  const { harness, connectionId, showDialog } = await openWindow();
+  harness.transfer.files.contents.set('/exports/app.json', encodeUtf8(ORDINARY_VALUES['/config/orders/app.json']));
+  harness.transfer.files.contents.set('/exports/dump.json', encodeUtf8('{"/app": {"content": "MQ==", "acls": []}}'));
+  await showDialog({ kind: 'transfer', what: 'import', connectionId, path: '/' });
+  for (const [file, format] of [
+    ['app.json', /^JSON configuration/],
+    ['dump.json', /export/i],
+  ] as const) {
+    await fill(/^File/, `/exports/${file}`);
+    await waitFor(async () => expect((await findControl('Format')).text()).toMatch(format));
+    await waitFor(async () => expect(await isDisabled('Preview')).toBe(false));
+  }
+  await waitForText('zk_shell');
 });
 
 test("the review of a profile's document selects no deletion, and asks before it deletes most of the target", async () => {

@@ -6,8 +6,13 @@ export type ConfigFormat = (typeof CONFIG_FORMATS)[number];
 export const isConfigFormat = (format: string | undefined): format is ConfigFormat =>
   CONFIG_FORMATS.some((each) => each === format);
 
-/** Returns the format that a file name suggests. Many other formats also end with `.json`. */
-export function suggestConfigFormat(file: string): ConfigFormat | null {
+/**
+ * Returns the format that a file name suggests.
+ *
+ * @param includesJson Many other formats also end with `.json`, so set this only if a review follows.
+ */
+export function suggestConfigFormat(file: string, includesJson = false): ConfigFormat | null {
+  if (includesJson && /\.json$/i.test(file)) return 'json';
   if (/\.ya?ml$/i.test(file)) return 'yaml';
   return /\.properties$/i.test(file) ? 'properties' : null;
 }

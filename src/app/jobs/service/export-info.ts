@@ -30,7 +30,7 @@ export async function readExportFileMetadata(
 ): Promise<ExportFileSummary> {
   const file = resolveEnteredPath(files, entered);
   const bytes = await files.bytes(file);
-  const configFormat = requested === 'infer' ? await inferConfigFormat(files.input(file)) : requested;
+  const configFormat = requested === 'infer' ? await inferConfigFormat(files.input(file), true) : requested;
   if (configFormat) {
     const parsed = await parseConfigFile(files.input(file), configFormat, tools);
     const documents = parsed.documents.map(({ line, profile, isConditional }) => ({ line, profile, isConditional }));

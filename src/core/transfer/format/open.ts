@@ -141,8 +141,8 @@ export async function detectExportFormat(input: ExportInput): Promise<DetectedEx
 }
 
 /** Returns the format that the file's name suggests, unless it is a folder or an export, even a damaged one. */
-export async function inferConfigFormat(input: ExportInput): Promise<ConfigFormat | null> {
-  const named = suggestConfigFormat(input.name);
+export async function inferConfigFormat(input: ExportInput, includesJson = false): Promise<ConfigFormat | null> {
+  const named = suggestConfigFormat(input.name, includesJson);
   try {
     return named !== null && (await detectFormat(input)) === named ? named : null;
   } catch (error) {

@@ -149,7 +149,9 @@ watch(info, (summary) => {
 watch([fileToRead, () => form.value.config?.format], ([file, format], [previousFile]) => {
   if (file === previousFile && format !== undefined && format === info.value?.format) return;
   // A format that came from the name, and the number of a document, mean nothing for another file.
-  const isOutdated = format === suggestConfigFormat(previousFile) && format !== suggestConfigFormat(file);
+  // Another `.json` file may be an export, so its format is inferred again.
+  const isOutdated =
+    file !== previousFile && format === suggestConfigFormat(previousFile, true) && format !== suggestConfigFormat(file);
   if (format !== undefined) form.value.config = isOutdated ? undefined : { format, keys: form.value.config?.keys };
   clear();
   infoTimer.start();
