@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/connections/contract/connections.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
@@ -17,10 +17,13 @@ import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
   clickTreeRowMenuItem,
+  getSaveButton,
   getTreeRow,
   navigateToNode,
+  pasteIntoEditor,
   retryUntilPasses,
   selectNodeTab,
+  waitForEditorText,
 } from './support/workbench.ts';
 
 const OPEN = { perms: 31, scheme: 'world', id: 'anyone' };
@@ -48,6 +51,36 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     suite.other.run('for path, data in args.items(): zk.create(path, data.encode(), makepath=True)', tree);
   const read = (path: string) =>
     suite.other.run("result = {n: zk.get(args + '/' + n)[0].decode() for n in zk.get_children(args)}", path);
+
+  test('a save waits for a running snapshot, which then has the old value, and Backups tells its rows apart', async () => {
+    const root = '/waiting/configuration-of-the-order-service/europe-west';
+    await create({ [`${root}/limit`]: 'old' });
+    const proxy = await startFaultProxy({ port: suite.server.clientPort });
+    onTestFinished(() => proxy.close());
+    const { page, app } = await suite.open(`127.0.0.1:${proxy.port}`, {}, { width: 1366, height: 768 });
+    await navigateToNode(page, `${root}/limit`);
+    await waitForEditorText(page, `${root}/limit`, 'old');
+    await pasteIntoEditor(page, `${root}/limit`, 'new');
+    proxy.setLatency(1_000);
+    await clickTreeRowMenuItem(page, root, 'Take snapshot');
+    await page.getByRole('button', { name: /^Snapshot: \d/ }).waitFor();
+    await getSaveButton(page, `${root}/limit`).click();
+    await page.getByRole('dialog', { name: 'Waiting for the snapshot' }).waitFor();
+    await captureScreenshotVariants(app, page, 'snapshot-wait');
+    proxy.setLatency(0);
+    await retryUntilPasses(async () => expect(await read(root)).toEqual({ limit: 'new' }), 30_000);
+    const folder = join(app.home, 'snapshots');
+    const stored = gunzipSync(readFileSync(join(folder, readdirSync(folder)[0]!))).toString();
+    expect(stored).toContain('"old"');
+
+    await openBackups(page);
+    const row = getSnapshotRow(page, root);
+    await row.getByRole('button', { name: 'Restore…' }).waitFor();
+    expect(await row.innerText()).not.toContain('Snapshot');
+    const countClipped = (cells: Element[]) => cells.filter((cell) => cell.scrollWidth > cell.clientWidth).length;
+    expect(await row.locator('.truncate').evaluateAll(countClipped)).toBe(0);
+    await captureScreenshotVariants(app, page, 'snapshot-rows');
+  });
 
   test('a snapshot is restored from History in one transaction, never over a later change, and undone', async () => {
     const { other } = suite;

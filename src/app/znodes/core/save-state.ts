@@ -77,6 +77,8 @@ export function getEditStatus(state: SaveState, key: string): EditStatus {
 }
 
 export function toFailedResult(save: Save, failure: Failure): SaveResult {
+  // The user has cancelled the save while a write guard held it back.
+  if (failure.kind === 'cancelled' && failure.code === 'NotSent') return { status: 'withdrawn' };
   // A cancelled read that precedes the write is not `retrySafe`, although it has changed nothing.
   if (failure.kind === 'cancelled' && save.unwanted && (failure.retrySafe || save.status === 'waiting'))
     return { status: 'withdrawn' };

@@ -11,6 +11,7 @@ import type { Acl } from '#core/model/acl.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import { getBackend, toUiFailure, isCallCancelledError } from '#app/shared/view/stores/backend.ts';
+import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { UnconfirmedWriteTracker, type UnconfirmedWriteOutcomes } from './unconfirmed-writes.ts';
 
 export { MAX_BULK_EDIT_NODES };
@@ -104,7 +105,12 @@ async function sendValues(
   changes: BulkValueChange[],
 ): Promise<BulkWriteOutcome> {
   try {
-    return await getBackend().call('node.writeValues', { connectionId, changes }, { signal });
+    return await callWrite(
+      'node.writeValues',
+      { connectionId, changes },
+      { znodes: changes.map(({ path }) => path) },
+      { signal },
+    );
   } catch (thrown) {
     const stopped = toUiFailure(thrown);
     if (stopped.retrySafe) throw thrown;
@@ -159,12 +165,15 @@ async function writeAcl(
     nodes: nodes.map(({ path, stat: { aversion, czxid } }) => ({ path, aversion, czxid })),
   };
   state.unconfirmed = 0;
-  const { written, path, changed, refused, unconfirmed, stopped } = await getBackend()
-    .call('bulkEdit.writeAcl', params, { signal })
-    .catch((thrown: unknown) => {
-      reloadAcls(context);
-      throw thrown;
-    });
+  const { written, path, changed, refused, unconfirmed, stopped } = await callWrite(
+    'bulkEdit.writeAcl',
+    params,
+    { znodes: params.nodes.map(({ path }) => path) },
+    { signal },
+  ).catch((thrown: unknown) => {
+    reloadAcls(context);
+    throw thrown;
+  });
   Object.assign(state, { late: changed, refused, unconfirmed, failure: stopped ?? null });
   if (stopped) reloadAcls(context);
   else if (written < nodes.length) await readPreview(context).catch((thrown: unknown) => showFailure(state, thrown));

@@ -17,6 +17,7 @@ import type { TableColumn } from '#app/shared/view/components/patterns/table-row
 import { translateDefaultLocalName } from '#app/shared/view/i18n/default-local-names.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
+import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
 import { formatSnapshotLabel } from './snapshot-jobs.ts';
 import { useSnapshotActions } from './use-snapshot-actions.ts';
@@ -28,7 +29,7 @@ const { connectionId, path = undefined } = defineProps<{
   path?: string | undefined;
 }>();
 const { t, count } = useText();
-const { bytes, number, shortTime, dateTime } = useFormat();
+const { bytes, number, dateTime } = useFormat();
 const actions = useSnapshotActions();
 const activity = useActivityStore();
 const connections = useConnectionsStore();
@@ -38,21 +39,23 @@ const deleting = shallowRef<SubtreeSnapshot | null>(null);
 const isLive = computed(() => connections.byId.get(connectionId)?.source === undefined);
 const columns = computed(() => {
   const column = (
-    key: 'name' | 'path' | 'connection' | 'time' | 'size' | 'state' | 'actions',
+    key: 'name' | 'time' | 'size' | 'state' | 'actions',
     width: string,
     rest: Partial<TableColumn<SubtreeSnapshot>> = {},
   ): TableColumn<SubtreeSnapshot> => ({ key, label: t(`snapshots.columns.${key}`), width, ...rest });
   return [
-    column('name', 'minmax(0, 3fr)', { text: ({ name }) => name || t('snapshots.unnamed') }),
-    column('path', 'minmax(0, 3fr)', { path: (row) => row.path }),
-    ...(path === undefined ? [column('connection', 'minmax(0, 2fr)')] : []),
-    column('time', 'minmax(0, 2fr)', { compare: (a, b) => b.atMs - a.atMs, largestFirst: true }),
-    column('size', 'minmax(0, 4fr)', {
+    column('name', 'minmax(0, 5fr)'),
+    column('time', '156px', {
+      text: ({ atMs }) => dateTime(atMs),
+      compare: (a, b) => b.atMs - a.atMs,
+      largestFirst: true,
+    }),
+    column('size', 'minmax(0, 2fr)', {
       text: ({ content }) => (content ? count('snapshots.size', content.nodes, { size: bytes(content.bytes) }) : '–'),
       compare: (a, b) => (b.content?.bytes ?? 0) - (a.content?.bytes ?? 0),
       largestFirst: true,
     }),
-    column('state', 'minmax(0, 4fr)', { spare: true }),
+    column('state', 'minmax(0, 3fr)', { spare: true }),
     column('actions', '128px'),
   ];
 });
@@ -115,12 +118,15 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
     :rows="snapshots"
     :key-of="({ id }) => id"
   >
-    <template #connection="{ row }"
-      ><span :title="formatTarget(row.target)">{{ translateDefaultLocalName(row.connectionName) }}</span></template
-    >
-    <template #time="{ row }"
-      ><span :title="dateTime(row.atMs)">{{ shortTime(row.atMs, Date.now()) }}</span></template
-    >
+    <template #name="{ row }">
+      <span class="name">
+        <span v-if="row.name" class="text-strong">{{ row.name }}</span>
+        <span class="mono">{{ formatZnodePath(row.path) }}</span>
+        <span v-if="path === undefined" class="text-note" :title="formatTarget(row.target)">{{
+          translateDefaultLocalName(row.connectionName)
+        }}</span>
+      </span>
+    </template>
     <template #state="{ row }"
       ><span :class="{ 'text-warning': !row.content?.zxid && !isRunning(row) }" :title="describeState(row)">{{
         describeState(row)
@@ -149,3 +155,22 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
     @confirm="confirmDelete(deleting)"
   />
 </template>
+
+<style scoped>
+/* Rows wrap instead of clipping, because any part of a name, path or state may be what tells them apart. */
+:global(.table.snapshots > .row.item) {
+  height: auto;
+  min-height: var(--row-list);
+  padding-block: var(--s-1);
+}
+
+:global(.table.snapshots > .row.item .truncate) {
+  overflow-wrap: anywhere;
+  white-space: normal;
+}
+
+.name {
+  display: flex;
+  flex-direction: column;
+}
+</style>

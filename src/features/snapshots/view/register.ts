@@ -8,6 +8,9 @@ import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
 import { registerDialog } from '#app/shared/view/stores/dialogs.ts';
 import { znodeHistorySlot } from '#app/znodes/view/extensions.ts';
 import { backupSectionSlot } from '../../backup/view/extensions.ts';
+import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
+import { writeGuards, type WriteScope } from '#app/shared/view/stores/write-guards.ts';
+import { describeProgress, findRunningSnapshots } from './running-snapshots.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
 import { snapshotsMessages } from './i18n/en/snapshots.ts';
 
@@ -30,14 +33,30 @@ declare module '#app/shared/view/base/commands.ts' {
 declare module '#app/shared/view/stores/dialogs.ts' {
   interface Dialogs {
     nameSnapshot: { readonly id: string; readonly name: string };
+    waitForSnapshot: {
+      readonly connectionId: string;
+      readonly scope: WriteScope;
+      readonly completion: Promise<boolean>;
+      readonly accept: () => void;
+    };
   }
 }
 
 const NameSnapshotDialog = defineAsyncComponent(() => import('./NameSnapshotDialog.vue'));
+const WaitForSnapshotDialog = defineAsyncComponent(() => import('./WaitForSnapshotDialog.vue'));
 const loadActions = async () => (await import('./use-snapshot-actions.ts')).useSnapshotActions();
 const when = ({ work: { from } }: ReviewSlotProps): boolean => from.kind === 'file' && from.snapshot !== undefined;
 
 registerDialog('nameSnapshot', NameSnapshotDialog);
+registerDialog('waitForSnapshot', WaitForSnapshotDialog);
+// A snapshot that holds the new value could not undo the change for which the user has taken it.
+writeGuards.add((connectionId, scope, signal) => {
+  const running = findRunningSnapshots(connectionId, scope);
+  if (running.length === 0) return undefined;
+  return import('./wait-for-snapshots.ts').then(({ waitForSnapshots }) =>
+    waitForSnapshots(connectionId, scope, running, signal),
+  );
+});
 znodeHistorySlot.add(defineAsyncComponent(() => import('./ZnodeSnapshots.vue')));
 backupSectionSlot.add(defineAsyncComponent(() => import('./AllSnapshots.vue')));
 reviewSourceSlot.add(
@@ -58,6 +77,12 @@ registerNodeCommand('snapshotNode', {
   live: true,
   when: hasCommandTargetZnode,
   run: ({ connectionId, path }) => void loadActions().then(({ take }) => take(connectionId, path)),
+  getProgress({ connectionId, path }) {
+    const [running] = findRunningSnapshots(connectionId, { znodes: [path] });
+    return (
+      running && { label: describeProgress(running), run: () => useActivityStore().showJob(running.job?.jobId ?? null) }
+    );
+  },
 });
 
 registerNodeCommand('restoreSnapshot', {

@@ -19,6 +19,7 @@ import { toRelativePath } from '#core/model/relative-path.ts';
 import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
 import { buildRestoreJob, canRestoreAt, placeSnapshot, toSnapshotSide } from './snapshot-jobs.ts';
+import { startingSnapshots } from './running-snapshots.ts';
 import { useSnapshotsStore } from './store.ts';
 import { nodeTabRequest } from '#app/explorer/view/node-tabs.ts';
 
@@ -43,11 +44,16 @@ async function restoreNewest(connectionId: string, path: string): Promise<void> 
   else useToastsStore().show(useText().t('snapshots.noneCovers', { path }), 'info', undefined, connectionId);
 }
 
-/** A snapshot stays in the background. The status bar shows that it runs, and a notification gives its result. */
+/** A snapshot stays in the background. Its button shows the progress, and a notification gives its result. */
 async function take(connectionId: string, path: string): Promise<void> {
   const { t, count } = useText();
   const jobs = useJobsStore();
-  const { id } = await useSnapshotsStore().take(connectionId, path);
+  const jobId = useSnapshotsStore()
+    .take(connectionId, path)
+    .then(({ id }) => id);
+  const starting = { connectionId, path, jobId };
+  startingSnapshots.add(starting);
+  const id = await jobId.finally(() => startingSnapshots.delete(starting));
   const job = await jobs.waitForEnd(id);
   if (job === undefined || job.state === 'cancelled') return;
   const unreadable = job.leftOut['unreadable'] ?? 0;

@@ -20,6 +20,7 @@ import {
   type AclEditorState,
 } from './acl-doc.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { toEditRef, type EditRef, type SaveResult } from '#app/znodes/core/save-state.ts';
 import { offerToRestoreEdit, useSavesStore, type SaveContext } from '#app/znodes/view/stores/saves.ts';
 import { EditorStates } from '#app/znodes/view/stores/editor-states.ts';
@@ -57,7 +58,7 @@ function saveAcl(
     const { aversion, czxid, ctime } = expected.stat;
     const params = { connectionId, path, acl: [...draft], aversion, shown: { czxid, ctime }, saveId };
     return subscription.write([path], async () => {
-      const outcome = await getBackend().call('acl.write', params, { signal });
+      const outcome = await callWrite('acl.write', params, { znodes: [path] }, { signal });
       state.value = applyAclWriteOutcome(state.value, draft, outcome, saves.hasNextSave(edit));
       return { status: outcome.kind === 'written' ? 'saved' : 'conflict' };
     });

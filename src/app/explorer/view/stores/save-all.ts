@@ -3,7 +3,7 @@
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
-import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { splitIntoTransactions } from '#app/writes/core/transactions.ts';
 import type { TabRef } from '#app/workbench/view/editor-groups.ts';
@@ -130,7 +130,8 @@ export async function saveValues(
       const { version, czxid, ctime } = before.stat;
       return { path, data, version, shown: { czxid, ctime } };
     });
-    const calling = getBackend().call('node.writeValues', { connectionId, changes, saveId }, { signal });
+    const znodes = changes.map(({ path }) => path);
+    const calling = callWrite('node.writeValues', { connectionId, changes, saveId }, { znodes }, { signal });
     const writing = calling.then(
       (outcome) => listWritten(encoded, outcome),
       (): WrittenValues => new Map(),

@@ -8,6 +8,7 @@ import type { CommandResult } from '#app/shared/contract/contract.ts';
 import type { HistoryOperation, UndoPreview, UndoRequest } from '../../contract/history.ts';
 import type { TransferJob, TransferZnodeDetails } from '#app/jobs/contract/jobs.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 
 export type { HistoryEntry, HistoryOperation, UndoPreview } from '../../contract/history.ts';
 export type HistoryPage = CommandResult<'history.list'>;
@@ -50,7 +51,7 @@ const readRecordedNode = (operationId: string, index: number): Promise<TransferZ
  *
  * @throws ApiError if the job cannot be started.
  */
-const undo = (request: UndoRequest): Promise<TransferJob> => getBackend().call('history.undo', request);
+const undo = (request: UndoRequest): Promise<TransferJob> => callWrite('history.undo', request, { subtrees: ['/'] });
 
 /**
  * Predicts the result of an undo.

@@ -16,6 +16,7 @@ import type {
 import { downloadFile, uploadFile } from '#app/shared/view/api/host-files.ts';
 import { ApiError } from '#app/shared/view/api/api-client.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
+import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 import type { ReviewSelection } from '../../contract/review.ts';
 import type { ConfigFormat } from '#core/model/config-formats.ts';
@@ -222,8 +223,10 @@ export const useJobsStore = defineStore('transfers', () => {
     nodesPerSecondMax: number | null,
     selection?: ReviewSelection,
   ): Promise<TransferJob> {
+    const isLocalMove = work.kind === 'move' && work.from.connectionId === work.connectionId;
+    const subtrees = isLocalMove ? [work.path, work.from.path] : [work.path];
     const params = { connectionId: work.connectionId, work, previewId, nodesPerSecondMax };
-    return getLatestState(await getBackend().call('jobs.write', { ...params, ...(selection && { selection }) }));
+    return getLatestState(await callWrite('jobs.write', { ...params, ...(selection && { selection }) }, { subtrees }));
   }
 
   return {

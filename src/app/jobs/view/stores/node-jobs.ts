@@ -6,6 +6,7 @@ import type { CommandParams, CommandResult } from '#app/shared/contract/contract
 import type { DeletePreview, RenamePreview } from '#app/znodes/contract/nodes.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 
 export { NODE_CREATE_MODES } from '#app/znodes/contract/nodes.ts';
@@ -28,7 +29,8 @@ export const MAX_DELETE_PREVIEW_NODES = 100_000;
  *
  * @throws ApiError if the znode cannot be created.
  */
-const create = (node: CreateZnodeCallParams): Promise<CreateZnodeCallResult> => getBackend().call('node.create', node);
+const create = (node: CreateZnodeCallParams): Promise<CreateZnodeCallResult> =>
+  callWrite('node.create', node, { znodes: [node.path] });
 
 /**
  * Returns a znode's stat, or null if the znode does not exist or the call fails. Errors are ignored because the stat
@@ -63,13 +65,17 @@ const rename = async (
   to: string,
   { ephemerals, resetCounters }: RenamePreview,
 ): Promise<void> =>
-  void (await getBackend().call('node.rename', {
-    connectionId,
-    path,
-    to,
-    ephemerals,
-    resetCounters: resetCounters?.count ?? 0,
-  }));
+  void (await callWrite(
+    'node.rename',
+    {
+      connectionId,
+      path,
+      to,
+      ephemerals,
+      resetCounters: resetCounters?.count ?? 0,
+    },
+    { subtrees: [path, to] },
+  ));
 
 /**
  * The store for creating, renaming and deleting znodes. It tracks the progress of each operation by a job ID that the
@@ -122,7 +128,9 @@ export const useZnodeOperationsStore = defineStore('nodeJobs', () => {
     jobId: string,
     signal: AbortSignal,
   ): Promise<ZnodeDeletionReport> {
-    return run(jobId, () => getBackend().call('node.delete', { connectionId, path, token, jobId }, { signal }));
+    return run(jobId, () =>
+      callWrite('node.delete', { connectionId, path, token, jobId }, { subtrees: [path] }, { signal }),
+    );
   }
 
   return { progress, newJobId, create, tryReadStat, previewDelete, remove, renamePreview, rename };

@@ -41,9 +41,14 @@ export interface NodeCommandDefinition extends CommandDefinition {
   /** A shorter title for the context menu of a znode. */
   readonly menuTitle?: MessageKey;
   readonly run: (node: ZnodeCommandTarget) => void;
+  /** Returns what the command's toolbar button says and does while its work for this znode is running. */
+  readonly getProgress?: (node: ZnodeCommandTarget) => { readonly label: string; readonly run: () => void } | undefined;
 }
 
-const definitions = new Map<string, CommandDefinition & Partial<Pick<NodeCommandDefinition, 'menuTitle' | 'run'>>>(
+const definitions = new Map<
+  string,
+  CommandDefinition & Partial<Pick<NodeCommandDefinition, 'menuTitle' | 'run' | 'getProgress'>>
+>(
   (Object.keys(BUILT_IN_COMMANDS) as StaticCommandId[]).map((id) => [
     id,
     { ...BUILT_IN_COMMANDS[id], title: `command.${id}` },

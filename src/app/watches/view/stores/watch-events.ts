@@ -4,6 +4,7 @@ import { defineStore } from 'pinia';
 import type { NodeReadResult, NodeWriteOutcome } from '#app/znodes/contract/nodes.ts';
 import { DEFAULT_WATCH_EVENT_FILTER, type WatchEventFilter } from '../event-filter.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { usePerConnectionState } from '#app/connections/view/stores/connection-state.ts';
 import type { SequencedLog } from '#app/shared/view/stores/entry-log.ts';
 import type { EventFeedEntry } from './feed.ts';
@@ -27,7 +28,7 @@ function replaceValue(
   { path, stat: { version, czxid, ctime } }: NodeReadResult,
   data: NodeReadResult['data'],
 ): Promise<NodeWriteOutcome> {
-  return getBackend().call('node.write', { connectionId, path, data, version, shown: { czxid, ctime } });
+  return callWrite('node.write', { connectionId, path, data, version, shown: { czxid, ctime } }, { znodes: [path] });
 }
 
 export const useWatchEventsStore = defineStore('watchEvents', () => {

@@ -3,7 +3,7 @@
 import type { NodeReadResult } from '../../contract/nodes.ts';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
 import type { LayeredValueEdit } from '#app/values/view/layered-value.ts';
-import { getBackend } from '#app/shared/view/stores/backend.ts';
+import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import type { ZnodeCreateAclParams } from './create-plan.ts';
 import {
   applyNodeWriteOutcome,
@@ -126,7 +126,7 @@ export function createNodeEditorWriteActions(nodes: OpenZnodeRegistry): NodeEdit
       const { data } = encoded;
       return subscription.write([path], async () => {
         const params = { connectionId, path, kind: 'persistent', data, ttlMs: null, parents: true, ...acls } as const;
-        const created = await getBackend().call('node.create', params);
+        const created = await callWrite('node.create', params, { znodes: [path] });
         flushPendingEdits();
         nodes.change(connectionId, path, (now) => applyNodeWriteOutcome(now, data, { ...created, kind: 'written' }));
         return created;
@@ -184,7 +184,7 @@ function save(
     const { version, czxid, ctime } = (replaced ?? doc.base).stat;
     const params = { connectionId, path, data, version, shown: { czxid, ctime }, saveId };
     return subscription.write([path], async () => {
-      const outcome = await getBackend().call('node.write', params, { signal });
+      const outcome = await callWrite('node.write', params, { znodes: [path] }, { signal });
       flushPendingEdits();
       state.value = applyNodeWriteOutcome(state.value, data, outcome, saves.hasNextSave(edit));
       return { status: outcome.kind === 'written' ? 'saved' : 'conflict' };
