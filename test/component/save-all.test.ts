@@ -108,7 +108,7 @@ test('Next and Previous change step through the changes of all values, and start
     visited.push([...document.querySelectorAll('[aria-current] .after .text')].map((line) => line.textContent).join());
   }
   expect(visited).toEqual(['a=2', 'd=2', 'e=1', 'a=2', 'e=1']);
-  await waitForText('3 changes, showing 3');
+  await waitForText('Change 3 of 3');
 });
 
 test('a pasted mask is a warning in the review, and no second question', async () => {

@@ -152,6 +152,46 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'ordinary 
     await page.keyboard.press('Escape');
   });
 
+  test('a laptop shows 18 lines beside the feed and a conflict, and the three reviews have one layout', async () => {
+    const path = '/room/db.properties';
+    const text = `${ORDINARY_VALUES['/config/orders/db.properties']}${'# a comment\n'.repeat(30)}retries=3\n`;
+    const { page, app, pane, dialog } = await open(path, text);
+    await click(pane, 'Watch');
+    await page.getByRole('tab', { name: 'Watch events', selected: true }).waitFor();
+    await doubleClickEditorText(pane, '20');
+    await page.keyboard.type('50');
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.insertText('timeout=5');
+    const layouts: unknown[] = [];
+    async function measureReview(name: string, changes: number): Promise<void> {
+      await dialog.getByText(`${changes} changes`).waitFor();
+      await click(dialog, 'Previous change');
+      await dialog.getByText(`Change ${changes} of ${changes}`).waitFor();
+      await dialog.locator('.current-change, [aria-current]').waitFor();
+      await dialog.getByText('timeout=5', { exact: true }).waitFor();
+      await captureScreenshotVariants(app, page, `review-${name}`);
+      const frame = (await dialog.boundingBox())!;
+      const main = (await dialog.locator('footer button').last().boundingBox())!;
+      const next = (await dialog.getByRole('button', { name: 'Next change' }).boundingBox())!;
+      const buttons = await dialog.locator('footer button').allInnerTexts();
+      layouts.push([main.x + main.width, frame.y + frame.height - main.y, next.x, buttons.at(-2)]);
+      await click(dialog, 'Keep editing');
+    }
+    await click(pane, 'Show diff');
+    await measureReview('save', 2);
+    await click(page, '1 unsaved');
+    await measureReview('all', 2);
+    await suite.other.set(path, text.replace('# orders database', '# orders'));
+    await pane.getByRole('button', { name: 'Merge changes' }).waitFor();
+    await captureScreenshotVariants(app, page, 'room');
+    const { height } = (await pane.locator('.monaco-host').boundingBox())!;
+    await click(pane, 'Compare');
+    await measureReview('conflict', 3);
+    expect(layouts.slice(1)).toEqual([layouts[0], layouts[0]]);
+    // The editor has a padding of 6 px, and lines of 20 px.
+    expect((height - 6) / 20).toBeGreaterThanOrEqual(18);
+  });
+
   test('one-line JSON has a read-only decoded view, and stays on one line after an edit in a conflict', async () => {
     const { page, app, pane, dialog, expectStored } = await open('/json', ONE_LINE_JSON);
     await pane.getByRole('radio', { name: 'Decoded' }).click();

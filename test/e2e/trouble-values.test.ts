@@ -42,7 +42,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await getEditedBadge(page, path).waitFor();
     await suite.other.set(path, '{"who": "them"}');
     await getZnodeDetailPane(page, path)
-      .getByText(/^The znode changed on the server while you were editing it \(version 1/)
+      .getByText(/^Changed on the server: version 1/)
       .waitFor();
     await waitForEditorText(page, path, '"me"');
     return page;

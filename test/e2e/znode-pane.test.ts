@@ -142,7 +142,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the znode
       '/first': '.view-line',
       [longPath]: '.view-line',
       '/empty': '.note-bar',
-      '/secret-a': '.note-bar',
+      '/secret-a': '.view-footer .secrets',
       '/gzip': '.layer-bar',
       '/ephemeral': '.status-line .link',
       '/zookeeper/config': '[role=note]',

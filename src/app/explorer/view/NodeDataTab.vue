@@ -3,7 +3,7 @@
  * Shows and edits a znode's data. One instance serves all znodes of an editor group, so the state of a znode belongs in
  * its `DataTabModel`, and a child component with state of its own needs the tab's key.
  */
-import { FileCog, FileDiff, Search, Undo2, WrapText } from '@lucide/vue';
+import { Eye, EyeOff, FileCog, FileDiff, Search, Undo2, WrapText } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue';
 import MonacoEditor from '../../values/view/editor/MonacoEditor.vue';
 import type { EditorKeyboardState } from '../../values/view/editor/tab-focus-escape.ts';
@@ -22,7 +22,6 @@ import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import ValueLayerBar from './ValueLayerBar.vue';
 import ValueLayerNotes from './ValueLayerNotes.vue';
-import HiddenSecretsNotice from '../../values/view/HiddenSecretsNotice.vue';
 import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
 import NodeDataNotes from './NodeDataNotes.vue';
 import NodeDataStatusBar from './NodeDataStatusBar.vue';
@@ -60,6 +59,7 @@ const formatSuffix = computed(() =>
   doc.value.format ? t('common.comma') + t('value.custom.decodedWith', { name: doc.value.format.name }) : '',
 );
 const isProperties = computed(() => view.value.shown.value.mode === 'properties' && model.value.binaryAsJson === null);
+const hidesSecrets = computed(() => model.value.secrets.hidden.value);
 const showsViewer = computed(() => model.value.isHex || model.value.layout === 'table');
 const cursorText = computed(() => {
   const position = model.value.cursor;
@@ -178,7 +178,6 @@ useNodeSaveAction({
       <NoticeBar v-if="model.binaryFormatNote" :text="model.binaryFormatNote">
         <Button size="small" variant="ghost" @click="model.setMode('hex')">{{ t('value.showBytes') }}</Button>
       </NoticeBar>
-      <HiddenSecretsNotice :key="tab.id" :secrets="model.secrets" />
       <NodeDataNotes
         :view="view"
         :data="model.data"
@@ -204,6 +203,17 @@ useNodeSaveAction({
       :encoding="encoding ? VALUE_LAYER_CODECS[encoding].label : null"
       @go-to="(line, column) => editor?.goTo(line, column)"
     >
+      <button
+        v-if="model.secrets.present.value"
+        :key="tab.id"
+        type="button"
+        class="secrets link hstack gap-1"
+        :title="t(hidesSecrets ? 'value.secrets.hidden' : 'value.secrets.shown')"
+        @click="model.secrets.revealed.value = hidesSecrets"
+      >
+        <component :is="hidesSecrets ? Eye : EyeOff" :size="12" aria-hidden="true" />
+        {{ t(hidesSecrets ? 'value.secrets.show' : 'value.secrets.hide') }}
+      </button>
       <span v-if="view.canEditFormatted.value && dirty && !model.problem">{{
         t(isProperties ? 'node.data.savedEscaped' : 'node.data.savedPacked')
       }}</span>
@@ -241,6 +251,12 @@ useNodeSaveAction({
 
 .view-footer {
   order: 1;
+}
+
+.secrets {
+  flex: none;
+  height: 100%;
+  outline-offset: -2px;
 }
 
 /* When the editor shrinks, Monaco keeps its size for one more frame, and must not cover the notices. */

@@ -164,4 +164,20 @@ const summary = computed((): string[] => {
   margin-inline: 7px;
   content: '·';
 }
+
+@container znode (width >= 900px) {
+  .status-line {
+    flex-wrap: nowrap;
+    height: 19px;
+  }
+
+  .marks {
+    flex: none;
+    max-width: 100%;
+  }
+
+  .summary {
+    -webkit-line-clamp: 1;
+  }
+}
 </style>

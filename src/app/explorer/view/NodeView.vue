@@ -211,7 +211,7 @@ useCommandHandler(
   flex: 1 0 auto;
   gap: var(--s-5);
   max-width: 100%;
-  height: 35px;
+  height: 30px;
 }
 
 .node-view > :deep(.tabs > .bar > .list > .tab) {
@@ -239,9 +239,9 @@ useCommandHandler(
 
 .tools {
   min-width: 0;
-  min-height: 34px;
+  min-height: 30px;
   justify-content: flex-end;
-  padding-block: var(--s-1);
+  padding-block: 2px;
 }
 
 .tools:empty {

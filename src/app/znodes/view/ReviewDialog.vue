@@ -26,8 +26,8 @@ const sortedProblems = computed(() =>
   ['error', 'warning', 'info'].flatMap((level) => problems.filter(({ severity }) => severity === level)),
 );
 const position = computed(() => {
-  const all = count(isPartial.value ? 'review.atLeastChanges' : 'review.changes', total.value);
-  return current.value === null ? all : t('review.position', { at: current.value + 1, all });
+  if (current.value === null) return count(isPartial.value ? 'review.atLeastChanges' : 'review.changes', total.value);
+  return count('review.position', total.value, { at: current.value + 1, more: isPartial.value ? '+' : '' });
 });
 </script>
 

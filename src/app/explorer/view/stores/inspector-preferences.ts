@@ -12,7 +12,7 @@ export interface InspectorPreferences {
 }
 
 export const INSPECTOR_WIDTH_LIMITS_PX = { min: 240, max: 560 } as const;
-const DEFAULT_PREFERENCES: InspectorPreferences = { widthPx: 304, tabs: ['data', 'children'], wrapsLines: true };
+const DEFAULT_PREFERENCES: InspectorPreferences = { widthPx: 264, tabs: ['data', 'children'], wrapsLines: true };
 const STORAGE_KEY = 'zooscope.inspector';
 const VERSION = 1;
 

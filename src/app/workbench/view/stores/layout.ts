@@ -51,7 +51,7 @@ export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
   rightShare: 45,
   treePx: 340,
   isTreeHidden: false,
-  panelShare: 32,
+  panelShare: 25,
   panelOpen: false,
   panel: null,
   expanded: ['/'],

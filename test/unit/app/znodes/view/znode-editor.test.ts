@@ -79,9 +79,9 @@ test('the inspector lists every Stat field, even with a time that Date cannot re
 test.each([
   ['{"version":1,"widthPx":400,"tabs":["acl"]}', { widthPx: 400, tabs: ['acl'] }],
   ['{"version":1,"widthPx":9000,"tabs":[7]}', { widthPx: 560, tabs: [] }],
-  ['{"version":2,"widthPx":400}', { widthPx: 304, tabs: ['data', 'children'] }],
+  ['{"version":2,"widthPx":400}', { widthPx: 264, tabs: ['data', 'children'] }],
   ['{"version":1,"widthPx":400,"tabs":[],"wrapsLines":false}', { widthPx: 400, tabs: [], wrapsLines: false }],
-  ['null', { widthPx: 304, tabs: ['data', 'children'] }],
+  ['null', { widthPx: 264, tabs: ['data', 'children'] }],
 ])('the stored inspector preferences %s are validated', (stored, expected) => {
   expect(loadInspectorPreferences({ getItem: () => stored })).toEqual({ wrapsLines: true, ...expected });
 });

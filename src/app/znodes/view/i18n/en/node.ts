@@ -95,7 +95,7 @@ export const nodeMessages = {
     deleted: 'The znode was deleted. Its last known data is shown.',
     deletedEdited: 'The znode was deleted. Your unsaved changes are kept.',
     createAgain: 'Recreate with this data…',
-    changed: 'The znode changed on the server while you were editing it (version {version}, {time}).',
+    changed: 'Changed on the server: version {version}, {time}.',
     compare: 'Compare',
     keepMine: 'Keep mine',
     stale: 'The znode changed on the server.',

@@ -17,7 +17,7 @@ export const reviewMessages = {
   problemAt: '{path}: {problem}',
   changes: '{n} {n|change|changes}',
   atLeastChanges: 'At least {n} {n|change|changes}',
-  position: '{all}, showing {at}',
+  position: 'Change {at} of {n}{more}',
   previous: 'Previous change',
   next: 'Next change',
   save: 'Save',

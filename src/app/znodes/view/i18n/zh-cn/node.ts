@@ -95,7 +95,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     deleted: '该节点已被删除，当前显示的是最后一次读取的数据。',
     deletedEdited: '该节点已被删除，未保存的修改仍然保留。',
     createAgain: '用此数据重新创建…',
-    changed: '您编辑期间，该节点在服务器上已被修改（版本 {version}，{time}）。',
+    changed: '已在服务器上被修改：版本 {version}，{time}。',
     compare: '比较',
     keepMine: '保留我的修改',
     stale: '该节点在服务器上已被修改。',

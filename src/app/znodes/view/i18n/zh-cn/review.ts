@@ -17,7 +17,7 @@ export const reviewMessages: TranslationOf<typeof en> = {
   problemAt: '{path}：{problem}',
   changes: '{n} 处更改',
   atLeastChanges: '至少 {n} 处更改',
-  position: '{all}，当前第 {at} 处',
+  position: '第 {at} 处更改，共 {n}{more} 处',
   previous: '上一处更改',
   next: '下一处更改',
   save: '保存',
