@@ -26,7 +26,9 @@ test('a quota can be saved only with valid limits', async () => {
   );
 });
 
-test('a read-only connection cannot edit the limits', async () => {
+test('on a read-only connection, the button that saves the limits also allows writes', async () => {
   await openQuotaDialog(true);
-  expect(await isDisabled('Soft limit (znodes)')).toBe(true);
+  await fill('Soft limit (znodes)', '50');
+  await click('Allow writes and save');
+  await waitForText('Saved the quota for /app');
 });

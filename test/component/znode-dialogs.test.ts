@@ -68,6 +68,16 @@ test('the Delete dialog cannot be closed while it runs, and a new preview clears
   expect(await isDisabled('Delete 2 znodes')).toBe(true);
 });
 
+test('a bulk edit on a read-only connection allows writes with its own button', async () => {
+  const { connectionId, harness, showDialog } = await openWindow({ readOnly: true });
+  harness.ensemble.put('/db', 'host=db1');
+  await showDialog({ kind: 'changeValues', connectionId, paths: ['/db'] });
+  await fill('Find', 'db1');
+  await fill('Replace with', 'db2');
+  await click('Allow writes and change 1 znode');
+  await waitFor(() => expect(Buffer.from(harness.ensemble.node('/db').data ?? []).toString()).toBe('host=db2'));
+});
+
 test('a bulk edit asks before it stores a secret mask', async () => {
   const { connectionId, harness, showDialog } = await openWindow();
   harness.ensemble.put('/db', 'password=real');

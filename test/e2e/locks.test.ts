@@ -257,16 +257,13 @@ kept += [lock('/shop/locks/cart', 'worker-2', False), lock('/shop/eu/billing', '
     await page.getByRole('button', { name: 'Scan more paths…' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Scan' }).click();
     await page.getByRole('button', { name: '/shop/eu/billing' }).click();
-    expect(await page.getByRole('button', { name: 'Force release…' }).isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'locks-read-only');
-    await page.getByRole('button', { name: 'Allow writes…' }).click();
-    await page.getByRole('alertdialog').getByRole('button', { name: 'Allow writes' }).click();
     await page.getByRole('button', { name: 'Force release…' }).click();
     await page.getByRole('dialog', { name: 'Force worker-4 to release billing?' }).getByRole('textbox').fill('billing');
     await captureScreenshotVariants(app, page, 'locks-break');
-    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: /^Allow writes and/ }).click();
     await page.getByRole('row', { name: /billing.*worker-9/ }).waitFor();
     await page.getByRole('button', { name: /^Writable until/ }).click();
-    await page.getByRole('button', { name: 'Allow writes…' }).waitFor();
+    await page.getByRole('button', { name: 'Read-only' }).waitFor();
   });
 });

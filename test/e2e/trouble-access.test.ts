@@ -6,6 +6,7 @@
 import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/connections/contract/connections.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
+import { getReview } from './support/activity.ts';
 import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
@@ -19,6 +20,7 @@ import {
   getChildrenPlaceholderRow,
   selectNodeTab,
   getTreeRow,
+  clickTreeRowMenuItem,
   getSaveButton,
   getStatusLine,
   waitForEditorText,
@@ -173,11 +175,6 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     await captureScreenshot(page, 'trouble-read-only');
     await page.keyboard.press('Enter');
     expect(await other.get('/look')).toMatchObject({ data: Buffer.from('but do not touch') });
-    await getTreeRow(page, '/look').click({ button: 'right' });
-    for (const command of ['Cut', 'Import']) {
-      expect(await page.getByRole('menuitem', { name: command }).getAttribute('aria-disabled')).toBe('true');
-    }
-    await page.keyboard.press('Escape');
 
     const api = await app.api();
     const [connection] = await api.call('connections.list', {});
@@ -189,6 +186,35 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied ac
     });
     await expect(write).rejects.toMatchObject({ failure: { code: 'ReadOnlyConnection', kind: 'denied' } });
     expect((await other.get('/look')).stat.version).toBe(0);
+  });
+
+  test('on a read-only connection, Duplicate, Cut, Paste and Import lead to a review that can allow writes', async () => {
+    const { other } = suite;
+    for (const path of ['/locked', '/locked/from', '/locked/to']) await other.create(path, 'value');
+    const { page, app } = await suite.openShared(undefined, { readOnly: true });
+    await navigateToNode(page, '/locked/from');
+    await clickTreeRowMenuItem(page, '/locked/from', 'Import');
+    await page.getByRole('dialog').getByRole('combobox', { name: 'Connection' }).getByText('orders').waitFor();
+    await page.keyboard.press('Escape');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await getTreeRow(page, '/locked/from').click();
+    await page.keyboard.press('ControlOrMeta+d');
+    await page.locator('input:focus').press('Enter');
+    await getReview(page)
+      .getByRole('button', { name: /^Allow writes and copy/, disabled: false })
+      .waitFor();
+    await getReview(page).getByRole('button', { name: 'Cancel' }).click();
+    await getTreeRow(page, '/locked/from').click();
+    await page.keyboard.press('ControlOrMeta+x');
+    await getTreeRow(page, '/locked/to').click();
+    await page.keyboard.press('ControlOrMeta+v');
+    const move = getReview(page).getByRole('button', { name: /^Allow writes and move/, disabled: false });
+    await move.waitFor();
+    await captureScreenshotVariants(app, page, 'locked-paste');
+    expect([await other.exists('/locked/from-copy'), await other.exists('/locked/to/from')]).toEqual([null, null]);
+    await move.click();
+    await getTreeRow(page, '/locked/to/from').waitFor();
+    expect(await other.exists('/locked/from')).toBeNull();
   });
 
   test('a production connection is marked, and requires the typed name before a delete', async () => {

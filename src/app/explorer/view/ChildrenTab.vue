@@ -28,7 +28,6 @@ import VirtualList from '../../shared/view/components/base/VirtualList.vue';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import RowCheckbox from '../../shared/view/components/patterns/RowCheckbox.vue';
-import AllowWritesButton from '../../connections/view/AllowWritesButton.vue';
 import SelectionActionBar from '../../shared/view/components/patterns/SelectionActionBar.vue';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
 import SortButton from '../../shared/view/components/patterns/SortButton.vue';
@@ -87,7 +86,6 @@ const selectionCommands = computed(() =>
   getBulkCommands(
     connectionId,
     selection.names.value.map((name) => joinPath(path, name)),
-    access.value.readOnly,
   ),
 );
 const listLabel = computed(() => t('node.children.listAll', { size: bytes(table.listBytes.value) }));
@@ -129,8 +127,7 @@ function onCommand(event: KeyboardEvent): boolean {
   const id = listZnodeCommandIds().find((each) => each === command);
   if (name === undefined || id === undefined || !ROW_COMMANDS.includes(id)) return false;
   const node = { connectionId, path: joinPath(path, name) };
-  if (canRunCommand(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.capabilities.write)
-    nodeCommands.run(id, node);
+  if (canRunCommand(id, { path: node.path }) && access.value.capabilities.write) nodeCommands.run(id, node);
   return true;
 }
 
@@ -258,8 +255,7 @@ watch(
         :count="selection.names.value.length"
         :items="selectionCommands"
         @clear="selection.clear()"
-        ><AllowWritesButton :connection-id="connectionId"
-      /></SelectionActionBar>
+      />
     </template>
     <LoadingIndicator v-else-if="!failure" />
   </div>

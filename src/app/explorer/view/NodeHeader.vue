@@ -10,6 +10,8 @@ import type { NodeEditorState } from '../../znodes/view/stores/node.ts';
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
+import Spinner from '../../shared/view/components/base/Spinner.vue';
+import { getCommandDefinition } from '../../shared/view/base/commands.ts';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import { joinMenuGroups, type MenuAction, type MenuItem } from '../../shared/view/components/base/menu-item.ts';
 import type { NodeSaveAction } from '../../znodes/view/node-save-action.ts';
@@ -41,7 +43,7 @@ const segments = computed(() => {
 });
 const isAbsent = computed(() => doc.gone || (doc.base === null && doc.failure?.code === 'NoNode'));
 const isEphemeral = computed(() => isEphemeralStat(doc.base?.stat));
-const getTarget = () => ({ connectionId: connectionId.value, path: path.value, readOnly: access.readOnly });
+const getTarget = () => ({ connectionId: connectionId.value, path: path.value });
 // A watch on a znode that does not exist is still useful, because it reports the znode's creation.
 const disableIfImpossible = (action: MenuAction): MenuAction => ({
   ...action,
@@ -51,6 +53,13 @@ const disableIfImpossible = (action: MenuAction): MenuAction => ({
     (isEphemeral.value && action.id === 'createChild'),
 });
 const actions = computed(() => buildToolbar(getTarget()).map(disableIfImpossible));
+const buttonActions = computed(() =>
+  actions.value.map((action) => {
+    const progress = getCommandDefinition(action.id)?.getProgress?.(getTarget());
+    if (progress) return { ...action, ...progress, icon: Spinner, disabled: false };
+    return { ...action, label: tryTranslate(`node.toolbar.${action.id}`) ?? action.label };
+  }),
+);
 // A znode that has been deleted can still be restored.
 const getSnapshotMenu = () => buildToolbar(getTarget()).filter(({ id }) => SNAPSHOT_MENU_COMMANDS.includes(id));
 const buttons = useTemplateRef<HTMLElement>('buttons');
@@ -98,13 +107,16 @@ async function save(): Promise<void> {
       >
     </h2>
     <slot />
-    <div class="hstack gap-1" role="group" :aria-label="t('node.toolbar.label')">
+    <div class="toolbar hstack gap-1" role="group" :aria-label="t('node.toolbar.label')">
       <div ref="buttons" class="buttons hstack gap-1">
         <!-- Watch and Unwatch are one button, which keeps the focus. -->
-        <template v-for="{ id, icon, label, disabled, run } in actions" :key="id === 'unwatchNode' ? 'watchNode' : id">
+        <template
+          v-for="{ id, icon, label, disabled, run } in buttonActions"
+          :key="id === 'unwatchNode' ? 'watchNode' : id"
+        >
           <IconButton v-if="id === 'createChild'" :icon="Plus" :label="label" :disabled="disabled" @click="run()" />
           <Button v-else-if="!SNAPSHOT_MENU_COMMANDS.includes(id)" :icon="icon" :disabled="disabled" @click="run()">
-            {{ tryTranslate(`node.toolbar.${id}`) ?? label }}
+            {{ label }}
           </Button>
           <DropdownMenu v-if="id === 'snapshotNode'" :items="getSnapshotMenu" align="end">
             <IconButton size="small" :icon="ChevronDown" :label="t('node.toolbar.snapshots')" />
@@ -167,6 +179,23 @@ h2 {
   color: var(--text);
   cursor: pointer;
   text-decoration: underline;
+}
+
+/* The buttons are beside both the path and the status line, which leaves the editor more lines. */
+@container znode (width >= 900px) {
+  .node-header {
+    padding-top: 2px;
+  }
+
+  h2 {
+    grid-column: 1;
+    height: 19px;
+    line-height: 19px;
+  }
+
+  .toolbar {
+    grid-area: 1 / 2 / 3;
+  }
 }
 
 @container znode (width < 720px) {

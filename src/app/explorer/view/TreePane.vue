@@ -108,9 +108,7 @@ const { buildTreeGroups } = useNodeMenu();
 const getBulkCommands = useBulkNodeCommands({ inTree: true });
 const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 const selectionActions = computed(() =>
-  selection.value.names.size === 0
-    ? []
-    : getBulkCommands(id.value, [...selection.value.names].sort(), connection.readOnly),
+  selection.value.names.size === 0 ? [] : getBulkCommands(id.value, [...selection.value.names].sort()),
 );
 watch(selected, () => (selection.value = EMPTY_ROW_SELECTION));
 watch(requestedSelection, (request) => {
@@ -154,7 +152,7 @@ const menu = computed<MenuItem[]>(() => {
         run: () => workbench.openBeside(id.value, path),
       },
     ],
-    ...buildTreeGroups({ connectionId: id.value, path, readOnly: connection.readOnly }),
+    ...buildTreeGroups({ connectionId: id.value, path }),
     tree.isExtraRoot(path)
       ? [{ id: 'unroot', label: t('tree.menu.removeRoot'), icon: X, run: () => tree.removeRoot(path) }]
       : [],

@@ -26,8 +26,6 @@ export interface SelectedZnodes {
   readonly paths: readonly string[];
   /** Whether the znodes are selected in the tree rather than in a table. */
   readonly inTree?: boolean;
-  /** Whether the connection is read-only. */
-  readonly readOnly: boolean;
   /** Whether the znodes can be written at all. This is false if they come from an opened file instead of a server. */
   readonly supportsWrites: boolean;
   /**
@@ -53,15 +51,14 @@ export function registerSelectionCommand(
   run: (selection: SelectedZnodes) => void,
 ): void {
   nodeSelectionActions.add((selection) => {
-    const { connectionId, paths, readOnly, supportsWrites, inTree = false } = selection;
+    const { connectionId, paths, supportsWrites, inTree = false } = selection;
     if (!inTree && CLIPBOARD_COMMANDS.includes(id)) return undefined;
     if (!supportsWrites && !isCommandAvailableOffline(id, useConnectionsStore().byId.get(connectionId)?.source?.format))
       return undefined;
     const { icon, danger, treeKeys } = getCommandDefinition(id) ?? {};
     const label = useText().tryTranslate(`tree.many.${id}`) ?? getNodeCommandMenuLabel(id);
     // Disable the command if the root is selected, because it would affect the whole tree.
-    const disabled =
-      !canRunCommand(id, { path: paths[0] ?? null, readOnly }) || (id !== 'copyPath' && paths.includes('/'));
+    const disabled = !canRunCommand(id, { path: paths[0] ?? null }) || (id !== 'copyPath' && paths.includes('/'));
     const keys = inTree && treeKeys ? useCommandsStore().getShortcutLabel(id) : undefined;
     return { id, icon, danger, label, keys, disabled, run: () => run(selection) };
   }, order);
@@ -90,13 +87,12 @@ registerSelectionCommand('deleteNode', 60, ({ connectionId, paths, found }) =>
 export function useBulkNodeCommands({ inTree = false } = {}): (
   connectionId: string,
   paths: readonly string[],
-  readOnly: boolean,
   found?: () => ZnodesSelectedFromSearch,
 ) => MenuAction[] {
   const connections = useConnectionsStore();
-  return (connectionId, paths, readOnly, found) => {
+  return (connectionId, paths, found) => {
     const supportsWrites = getSourceCapabilities(connections.byId.get(connectionId)).write;
-    const selection = { connectionId, paths, readOnly, supportsWrites, found, inTree };
+    const selection = { connectionId, paths, supportsWrites, found, inTree };
     return nodeSelectionActions.items.flatMap((createAction) => createAction(selection) ?? []);
   };
 }

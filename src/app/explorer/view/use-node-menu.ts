@@ -26,10 +26,6 @@ import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, more: Ellipsis };
 
-export interface NodeMenuTarget extends ZnodeCommandTarget {
-  readonly readOnly: boolean;
-}
-
 /** Lists the znode commands that a connection supports, without those that act on the whole tree. */
 function listOfferedCommands(connectionId: string): NodeCommandId[] {
   const state = useConnectionsStore().byId.get(connectionId);
@@ -84,7 +80,7 @@ function createUnwatchItem({ connectionId, path }: ZnodeCommandTarget): MenuActi
 function createNodeAction(
   nodeCommands: ReturnType<typeof useNodeCommands>,
   id: NodeCommandId,
-  { readOnly, ...node }: NodeMenuTarget,
+  node: ZnodeCommandTarget,
   inTree: boolean,
 ): MenuAction {
   const unwatch = id === 'watchNode' ? createUnwatchItem(node) : null;
@@ -96,7 +92,7 @@ function createNodeAction(
     danger,
     label: getNodeCommandMenuLabel(id),
     keys: (inTree ? treeKeys : keys) ? useCommandsStore().getShortcutLabel(id) : undefined,
-    disabled: !canRunCommand(id, { path: node.path, readOnly }) || usePasteStore().blocks(id, node.connectionId),
+    disabled: !canRunCommand(id, node) || usePasteStore().blocks(id, node.connectionId),
     run: () => nodeCommands.run(id, node),
   };
 }
@@ -113,7 +109,7 @@ export function useNodeMenu() {
       ? [{ id: 'copyLink', icon: Link, label: t('command.copyLink'), run: () => copyLink(connectionId, path) }]
       : [];
 
-  function createSections(target: NodeMenuTarget, inTree: boolean) {
+  function createSections(target: ZnodeCommandTarget, inTree: boolean) {
     const offered = listOfferedCommands(target.connectionId).filter((id) => !CLIPBOARD_COMMANDS.includes(id));
     const layout = layOutNodeMenu(offered, (id) => getCommandDefinition(id)?.menu);
     const submenus = layout.submenus.map(({ name, ids }) => ({
@@ -132,20 +128,20 @@ export function useNodeMenu() {
 
   return {
     /** Returns the groups of a row's context menu. */
-    buildTreeGroups(target: NodeMenuTarget): MenuItem[][] {
+    buildTreeGroups(target: ZnodeCommandTarget): MenuItem[][] {
       const { main, submenus } = createSections(target, true);
       const clipboard = listOfferedCommands(target.connectionId).filter((id) => CLIPBOARD_COMMANDS.includes(id));
       return [main, clipboard.map((id) => createAction(id, target, true)), submenus];
     },
     /** Returns the actions that have a button in the header of the znode editor. */
-    buildToolbar(target: NodeMenuTarget): MenuAction[] {
+    buildToolbar(target: ZnodeCommandTarget): MenuAction[] {
       const offered = listOfferedCommands(target.connectionId);
       return NODE_TOOLBAR_COMMANDS.flatMap((wanted) => offered.filter((id) => id === wanted)).map((id) =>
         createAction(id, target, false),
       );
     },
     /** Returns the groups of the header's menu, which has all other commands. The destructive ones come last. */
-    buildHeaderGroups(target: NodeMenuTarget): { groups: MenuItem[][]; destructive: MenuAction[] } {
+    buildHeaderGroups(target: ZnodeCommandTarget): { groups: MenuItem[][]; destructive: MenuAction[] } {
       const { main, submenus } = createSections(target, false);
       const others = main.filter(
         ({ id, danger }) => !NODE_TOOLBAR_COMMANDS.includes(id) && id !== 'refreshBranch' && danger !== true,

@@ -63,7 +63,7 @@ export function useTreeCommands(source: TreeCommandSource): TreeCommands {
     if (bulk !== undefined) return bulk.disabled === true ? null : bulk.run;
     const [first, second] = CURSOR_COMMANDS.has(id) ? [] : source.selection();
     const path = first ?? source.cursor() ?? fallbackPath;
-    if (second !== undefined || !canRunCommand(id, { path, readOnly: connection.readOnly })) return null;
+    if (second !== undefined || !canRunCommand(id, { path })) return null;
     return () => nodeCommands.run(id, { connectionId: connection.connectionId, path: path ?? '/' });
   }
 

@@ -6,7 +6,7 @@
 import { shallowRef } from 'vue';
 import type { ZnodeCommandTarget } from '../../shared/view/base/commands.ts';
 import type { PasteSource } from '#app/shared/view/base/znode-clipboard.ts';
-import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import { getSourceCapabilities, useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { describePasteProblem, usePasteStore } from './stores/paste.ts';
 import { getZnodePathFromRowKey, useTreeStore } from './stores/tree.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
@@ -122,7 +122,7 @@ export class TreeDrag {
     const { ctrlKey, altKey, shiftKey } = this.#modifiers;
     const { connectionId } = this.#source;
     if (ctrlKey || altKey) return 'copy';
-    const isWritable = useConnectionsStore().byId.get(connectionId)?.readOnly === false;
+    const isWritable = getSourceCapabilities(useConnectionsStore().byId.get(connectionId)).write;
     return shiftKey || (isWritable && targetId === connectionId) ? 'move' : 'copy';
   }
 

@@ -9,7 +9,12 @@ import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useClusterStore } from '../../ensemble/view/stores/cluster.ts';
-import { getConnectionHealth, useConnectionsStore } from '../../connections/view/stores/connections.ts';
+import {
+  getConnectionHealth,
+  getWriteUnlock,
+  toWriteLabel,
+  useConnectionsStore,
+} from '../../connections/view/stores/connections.ts';
 import { useEnsembleStatusStore } from '../../ensemble/view/stores/status-store.ts';
 import { editProfile, useProfilesStore } from '../../connections/view/stores/profiles.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
@@ -103,7 +108,7 @@ function describeSettingsProblem(): BannerContent | null {
       text: t('workbench.replacedText'),
     };
   if (connection.chrootMissing === true) {
-    const text = t(connection.readOnly ? 'workbench.chrootMissingReadOnly' : 'workbench.chrootMissingText');
+    const text = t('workbench.chrootMissingText');
     return {
       icon: FolderX,
       severity: 'warning',
@@ -245,9 +250,14 @@ const isEvent = computed(() => connection.state === 'expired' || connection.stat
 async function createChroot(): Promise<void> {
   const { connectionId, chroot } = connection;
   const title = t('workbench.chrootFailed', { chroot: escapeForDisplay(chroot) });
-  await attempt(() =>
-    connections.createChroot(connectionId).catch((error) => toasts.showError(title, error, connectionId)),
-  );
+  await attempt(async () => {
+    try {
+      await getWriteUnlock(connectionId)?.run();
+      await connections.createChroot(connectionId);
+    } catch (error) {
+      toasts.showError(title, error, connectionId);
+    }
+  });
 }
 
 const reopen = (): Promise<boolean> =>
@@ -302,14 +312,9 @@ useCommandHandler(
       >
         {{ managed.startLabel }}
       </Button>
-      <Button
-        v-if="chrootMissing && !connection.readOnly"
-        size="small"
-        variant="primary"
-        :busy="busy"
-        @click="createChroot"
-        >{{ t('workbench.makeChroot') }}</Button
-      >
+      <Button v-if="chrootMissing && !isViewer()" size="small" variant="primary" :busy="busy" @click="createChroot">{{
+        toWriteLabel(connection.connectionId, t('workbench.makeChroot'))
+      }}</Button>
       <Button v-if="canReopen && !switchToSasl" size="small" variant="primary" :busy="busy" @click="reopen">{{
         t('workbench.reopen')
       }}</Button>

@@ -18,7 +18,7 @@ export interface CommandPaletteEntry extends PaletteEntry {
   readonly command: CommandId;
 }
 
-type ShownConnection = Pick<ConnectionState, 'readOnly' | 'source'> | null | undefined;
+type ShownConnection = Pick<ConnectionState, 'source'> | null | undefined;
 
 /** Returns the message that explains why a command has no enabled handler. */
 function explainUnavailable(command: CommandId, connection: ShownConnection): MessageKey {
@@ -27,13 +27,12 @@ function explainUnavailable(command: CommandId, connection: ShownConnection): Me
   if (!connection) return 'workbench.unavailable.noConnection';
   // Only the commands that open a view have no definition.
   if (definition === undefined) return 'workbench.unavailable.connection';
-  const { source, readOnly } = connection;
+  const { source } = connection;
   if (source !== undefined && !isCommandAvailableOffline(command as RegisteredCommandId, source.format))
     return 'workbench.unavailable.file';
   const { when } = definition;
-  if (when === undefined) return 'workbench.unavailable.now';
-  if (!when({ path: '/znode', readOnly })) return 'workbench.unavailable.readOnly';
-  return when({ path: '/', readOnly }) ? 'workbench.unavailable.noZnode' : 'workbench.unavailable.noChildZnode';
+  if (when?.({ path: '/znode' }) !== true) return 'workbench.unavailable.now';
+  return when({ path: '/' }) ? 'workbench.unavailable.noZnode' : 'workbench.unavailable.noChildZnode';
 }
 
 /** Returns the words of a command's English title, so that they find the command in every language. */

@@ -23,7 +23,7 @@ import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePrevie
 import BulkEditPreview from './BulkEditPreview.vue';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
-import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
+import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 
 const {
   connectionId,
@@ -82,7 +82,7 @@ const alerts = computed(() =>
   ).filter(({ total }) => total > 0),
 );
 const canApply = computed(
-  () => !blocked && state.busy === null && access.value.canWrite && includedNodes.value.length > 0,
+  () => !blocked && state.busy === null && access.value.canSubmit && includedNodes.value.length > 0,
 );
 
 async function apply(closing: AbortSignal): Promise<boolean> {
@@ -108,6 +108,7 @@ async function apply(closing: AbortSignal): Promise<boolean> {
     :title="count(`bulkEdit.${of}.title`, selectedCount, { name: access.connectionName })"
     :description="t(`bulkEdit.${of}.text`)"
     :submit="count('bulkEdit.apply', includedNodes.length)"
+    :unlock="getWriteUnlock(connectionId)"
     :action="apply"
     :disabled="!canApply"
     :confirmation="getProductionConfirmation(connectionId)"
@@ -116,6 +117,7 @@ async function apply(closing: AbortSignal): Promise<boolean> {
     <p v-if="selectedCount > MAX_BULK_EDIT_NODES" role="alert">{{ count('bulkEdit.tooMany', MAX_BULK_EDIT_NODES) }}</p>
     <template v-else>
       <slot />
+      <p v-if="access.readOnly && !access.canSubmit" role="alert">{{ access.readOnlyReason }}</p>
       <div v-for="{ kind, total } in alerts" :key="kind" role="alert">
         <ul>
           <FindingRow severity="warning" :title="count(`bulkEdit.${kind}`, total)" :text="t(`bulkEdit.${kind}Text`)" />

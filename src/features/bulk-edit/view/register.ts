@@ -36,9 +36,9 @@ for (const [kind, icon, order] of [
   ['changeValues', Replace, 10],
   ['changeAcls', KeyRound, 20],
 ] as const) {
-  nodeSelectionActions.add(({ connectionId, paths, readOnly, supportsWrites, found }) => {
+  nodeSelectionActions.add(({ connectionId, paths, supportsWrites, found }) => {
     if (!supportsWrites) return undefined;
     const run = (): void => useDialogsStore().open({ kind, connectionId, paths, found: found?.() });
-    return { id: kind, icon, label: useText().t(`bulkEdit.${kind}`), disabled: readOnly, run };
+    return { id: kind, icon, label: useText().t(`bulkEdit.${kind}`), run };
   }, order);
 }

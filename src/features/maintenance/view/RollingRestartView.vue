@@ -14,7 +14,12 @@ import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
-import { getProductionConfirmation, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import {
+  getProductionConfirmation,
+  getWriteUnlock,
+  toWriteLabel,
+  useConnectionsStore,
+} from '#app/connections/view/stores/connections.ts';
 import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
 import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
@@ -57,12 +62,7 @@ const { form, settings } = useRestartForm(
 const confirmation = computed(() => getProductionConfirmation(connectionId));
 const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
 const canStart = computed(
-  () =>
-    settings.value !== null &&
-    steps.value.length > 0 &&
-    connection.value?.readOnly === false &&
-    !isElsewhere.value &&
-    isConfirmed.value,
+  () => settings.value !== null && steps.value.length > 0 && !isElsewhere.value && isConfirmed.value,
 );
 const startLabel = computed(() => {
   if (run.value === null) return t('maintenance.restart.start');
@@ -117,7 +117,11 @@ const refresh = (): Promise<boolean> => loading.attempt(() => store.load(connect
 
 async function start(): Promise<void> {
   const values = settings.value;
-  if (values !== null) await action.attempt(() => store.start(connectionId, values, run.value !== null));
+  if (values === null) return;
+  await action.attempt(async () => {
+    await getWriteUnlock(connectionId)?.run();
+    await store.start(connectionId, values, run.value !== null);
+  });
 }
 
 async function abort(): Promise<void> {
@@ -172,7 +176,7 @@ runWhileOnScreen(
         :disabled="!canStart"
         :busy="action.busy.value"
         @click="start"
-        >{{ startLabel }}</Button
+        >{{ toWriteLabel(connectionId, startLabel) }}</Button
       >
       <Button
         v-else-if="!isElsewhere"

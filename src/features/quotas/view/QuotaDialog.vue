@@ -18,7 +18,7 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
-import { getProductionConfirmation } from '#app/connections/view/stores/connections.ts';
+import { getProductionConfirmation, getWriteUnlock, toWriteLabel } from '#app/connections/view/stores/connections.ts';
 
 const MEASURE_BY_LIMIT = { count: 'count', countHardLimit: 'count', bytes: 'bytes', byteHardLimit: 'bytes' } as const;
 type LimitKey = keyof QuotaLimits;
@@ -68,9 +68,9 @@ const limits = computed(() =>
   }),
 );
 const showsForm = computed(() => reachable && failure.value === null && conflictingQuota.value === undefined);
-const canEdit = computed(() => showsForm.value && access.value.canWrite);
+const canEdit = computed(() => showsForm.value && access.value.canSubmit);
 const confirmation = computed(() =>
-  showsForm.value && !access.value.readOnly ? getProductionConfirmation(connectionId, getZnodeName(path)) : undefined,
+  showsForm.value ? getProductionConfirmation(connectionId, getZnodeName(path)) : undefined,
 );
 const canSave = computed(
   () =>
@@ -88,6 +88,11 @@ async function save(next: QuotaLimits): Promise<void> {
     connectionId,
   );
 }
+
+async function remove(): Promise<void> {
+  await getWriteUnlock(connectionId)?.run();
+  await save(mapLimits(() => null));
+}
 </script>
 
 <template>
@@ -97,6 +102,7 @@ async function save(next: QuotaLimits): Promise<void> {
     :title="t('quotas.title', { path })"
     :description="t('quotas.text')"
     :submit="t('common.save')"
+    :unlock="getWriteUnlock(connectionId)"
     :action="() => save(limits)"
     :disabled="!canSave"
     :confirmation="confirmation"
@@ -124,15 +130,15 @@ async function save(next: QuotaLimits): Promise<void> {
         v-model="inputs[key]"
         :label="t(`quotas.limits.${key}`)"
         :placeholder="t('quotas.noLimit')"
-        :disabled="access.readOnly"
+        :disabled="access.readOnly && !access.canSubmit"
         :problem="Number.isNaN(limits[key]) ? t(`quotas.bad.${MEASURE_BY_LIMIT[key]}`) : undefined"
         :hint="(limits[key] ?? Infinity) < (used[MEASURE_BY_LIMIT[key]] ?? 0) ? t('quotas.exceeded') : undefined"
       />
-      <p class="wide text-note">{{ access.readOnlyReason || t('quotas.effect') }}</p>
+      <p class="wide text-note">{{ (!access.canSubmit && access.readOnlyReason) || t('quotas.effect') }}</p>
     </div>
     <template v-if="ownQuota" #aside="{ run, blocked }">
-      <Button :disabled="blocked || !canEdit" @click="run(() => save(mapLimits(() => null)))">
-        {{ t('quotas.remove') }}
+      <Button :disabled="blocked || !canEdit" @click="run(remove)">
+        {{ toWriteLabel(connectionId, t('quotas.remove')) }}
       </Button>
     </template>
   </FormDialog>

@@ -30,7 +30,6 @@ import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vu
 import { saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
 import { useBulkNodeCommands } from '#app/explorer/view/use-bulk-node-commands.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
-import AllowWritesButton from '#app/connections/view/AllowWritesButton.vue';
 import SelectionActionBar from '#app/shared/view/components/patterns/SelectionActionBar.vue';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import { isSecretName, maskSecretsInText } from '#core/values/secrets.ts';
@@ -124,14 +123,15 @@ const valueSearchFilter = computed(() => executedFilter.value && suggestBroaderF
 const unescapeEffects = computed(() =>
   (['addedByUnescape', 'removedByUnescape'] as const).filter((key) => state.counts[key] !== undefined),
 );
-const blocksWrites = computed(() => access.value.readOnly || search.nearMiss !== null);
+/** A filter that is probably mistyped must not select znodes for these. */
+const WRITE_ACTIONS = ['changeValues', 'changeAcls', 'deleteNode'];
 const selectionActions = computed(() =>
-  getBulkCommands(connectionId, [...selection.value.names].sort(), blocksWrites.value, () => ({
+  getBulkCommands(connectionId, [...selection.value.names].sort(), () => ({
     ...toBulkEditSelection(executedFilter.value, search.hits),
     filterPreview: search.filterPreview,
-  }))
-    // Read-only alone does not disable Delete, because its confirmation can allow writes.
-    .map((action) => (action.danger && search.nearMiss !== null ? { ...action, disabled: true } : action)),
+  })).map((action) =>
+    search.nearMiss !== null && WRITE_ACTIONS.includes(action.id) ? { ...action, disabled: true } : action,
+  ),
 );
 const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
 
@@ -184,7 +184,7 @@ onSearchResultsEdited(connectionId, () => {
 function replace(): void {
   if (selection.value.names.size === 0)
     selection.value = { anchor: null, names: new Set(search.hits.map(({ path }) => path)) };
-  if (!access.value.readOnly) selectionActions.value.find(({ id }) => id === 'changeValues')?.run();
+  selectionActions.value.find(({ id }) => id === 'changeValues')?.run();
 }
 
 /** Opens the job that deletes all matches of the filter, including those beyond the listed results. */
@@ -350,8 +350,7 @@ watch(
         :count="selection.names.size"
         :items="selectionActions"
         @clear="selection = EMPTY_ROW_SELECTION"
-        ><AllowWritesButton :connection-id="connectionId"
-      /></SelectionActionBar>
+      />
     </template>
   </section>
 </template>

@@ -9,7 +9,7 @@ import Select from '#app/shared/view/components/base/Select.vue';
 import NodePathField from '#app/tree/view/path-field/NodePathField.vue';
 
 const { writing = false } = defineProps<{
-  /** Whether only writable connections can be selected. */
+  /** Whether opened files are left out, because nothing can be written to them. */
   writing?: boolean | undefined;
 }>();
 const connectionId = defineModel<string>('connectionId', { required: true });
@@ -21,9 +21,8 @@ const getPathProblem = usePathValidator();
 const options = computed(() =>
   connections.list
     .filter((state) => !writing || getSourceCapabilities(state).write)
-    .map((state) => ({ value: state.connectionId, label: state.name, disabled: writing && state.readOnly })),
+    .map((state) => ({ value: state.connectionId, label: state.name })),
 );
-const noTarget = computed(() => options.value.every(({ disabled }) => disabled));
 const problem = computed(() => {
   const why = getPathProblem(path.value);
   return why === null ? undefined : t('workbench.pathInvalid', { why });
@@ -42,7 +41,7 @@ const problem = computed(() => {
         @go="path = $event"
       />
     </FormField>
-    <p v-if="noTarget" class="none" role="status">{{ t('file.noTarget') }}</p>
+    <p v-if="options.length === 0" class="none" role="status">{{ t('file.noTarget') }}</p>
   </div>
 </template>
 

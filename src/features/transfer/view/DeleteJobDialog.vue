@@ -6,8 +6,7 @@
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
-import AllowWritesButton from '#app/connections/view/AllowWritesButton.vue';
-import { getProductionConfirmation, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import JobFilter from '#app/jobs/view/JobFilter.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
 import { isJobActive, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
@@ -40,7 +39,6 @@ const {
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const jobs = useJobsStore();
-const connections = useConnectionsStore();
 const showJobResult = useJobOutcomeReporter();
 const { busy, failure, attempt } = useRequest();
 
@@ -57,7 +55,6 @@ const spec = computed((): DeletionJobSpec | null =>
 const preview = computed(() => jobs.byId.get(previewId.value));
 const deletions = computed(() => preview.value?.counts.remove ?? 0);
 const hasWork = computed(() => preview.value?.state === 'done' && deletions.value > 0);
-const canDelete = computed(() => hasWork.value && connections.byId.get(connectionId)?.readOnly === false);
 /** The question is withdrawn between two previews, so each preview needs its own answer. */
 const confirmation = computed(() => (hasWork.value ? getProductionConfirmation(connectionId, name.value) : undefined));
 const step = computed(() =>
@@ -66,7 +63,8 @@ const step = computed(() =>
     : {
         submit: count('jobReview.apply.delete', deletions.value),
         action: remove,
-        disabled: !canDelete.value,
+        disabled: !hasWork.value,
+        unlock: getWriteUnlock(connectionId),
         danger: true,
         width: 860,
       },
@@ -131,9 +129,8 @@ if (filter === undefined) void startPreview();
       <p class="nothing-yet">{{ t('transfer.preview.title') }}</p>
       <DeletionPreviewPane v-if="preview" :job="preview" />
     </div>
-    <template v-if="previewed !== null" #aside>
-      <Button v-if="filter !== undefined" @click="discardPreview">{{ t('jobReview.back') }}</Button>
-      <span class="push-end"><AllowWritesButton v-if="preview" :connection-id="connectionId" /></span>
+    <template v-if="previewed !== null && filter !== undefined" #aside>
+      <Button @click="discardPreview">{{ t('jobReview.back') }}</Button>
     </template>
   </FormDialog>
 </template>

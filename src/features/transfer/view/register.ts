@@ -2,11 +2,7 @@
 
 import { Download, FolderInput, GitCompare, MoveRight, Upload } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import {
-  canRenameOrDeleteTargetZnode,
-  hasCommandTargetZnode,
-  canModifyTargetZnode,
-} from '#app/shared/view/base/app-commands.ts';
+import { hasCommandTargetZnode, isBelowRoot } from '#app/shared/view/base/app-commands.ts';
 import { registerNodeCommand, type ZnodeCommandTarget } from '#app/shared/view/base/commands.ts';
 import { groupUnderCommonParent } from '#app/shared/view/base/common-parent.ts';
 import { registerSelectionCommand, type SelectedZnodes } from '#app/explorer/view/use-bulk-node-commands.ts';
@@ -76,7 +72,7 @@ registerNodeCommand('importNode', {
   order: 20,
   live: true,
   destroys: true,
-  when: canModifyTargetZnode,
+  when: hasCommandTargetZnode,
   run: openForNode('import'),
 });
 
@@ -100,7 +96,7 @@ registerNodeCommand('moveNode', {
   order: 40,
   live: true,
   destroys: true,
-  when: canRenameOrDeleteTargetZnode,
+  when: isBelowRoot,
   run: openForNode('move'),
 });
 

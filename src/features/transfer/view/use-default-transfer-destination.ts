@@ -43,11 +43,11 @@ export function useDefaultTransferDestination({
   );
   /**
    * The connection to suggest as the destination, or undefined to suggest the source connection. If the source is an
-   * opened file, the first writable connection is suggested. For a comparison, the ensemble in the other editor group
+   * opened file, an ensemble is suggested, preferably a writable one. For a comparison, the ensemble in the other editor group
    * is suggested, or else another open one.
    */
   const preferredId = isFile
-    ? (connections.list.find((state) => !state.readOnly)?.connectionId ?? '')
+    ? ((otherWritableConnections.find((state) => !state.readOnly) ?? otherWritableConnections[0])?.connectionId ?? '')
     : kind === 'compare'
       ? (besideId ?? otherWritableConnections[0]?.connectionId)
       : undefined;

@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { getWriteUnlock, toWriteLabel } from '#app/connections/view/stores/connections.ts';
 import { useZnodeOperationsStore } from '#app/jobs/view/stores/node-jobs.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
@@ -17,15 +17,14 @@ const { connectionId, path } = defineProps<{
 }>();
 const emit = defineEmits<{ created: [] }>();
 const { t } = useText();
-const connections = useConnectionsStore();
 const operations = useZnodeOperationsStore();
 const toasts = useToastsStore();
 const { busy, failure, attempt } = useRequest();
 const parent = computed(() => getParentPath(path) ?? '/');
-const isWritable = computed(() => connections.byId.get(connectionId)?.readOnly === false);
 
 async function create(): Promise<void> {
   await attempt(async () => {
+    await getWriteUnlock(connectionId)?.run();
     const created = await operations.create({
       connectionId,
       path: parent.value,
@@ -43,7 +42,9 @@ async function create(): Promise<void> {
 
 <template>
   <div class="hstack gap-3">
-    <Button :disabled="!isWritable" :busy="busy" @click="create">{{ t('jobReview.createParent') }}</Button>
+    <Button :title="getWriteUnlock(connectionId)?.note" :busy="busy" @click="create">{{
+      toWriteLabel(connectionId, t('jobReview.createParent'))
+    }}</Button>
     <p class="text-note break-anywhere">{{ t('jobReview.createParentHint', { path: parent }) }}</p>
   </div>
   <ErrorNote v-if="failure" :failure="failure" />

@@ -300,7 +300,7 @@ export function getWriteUnlock(connectionId: string): WriteUnlock | undefined {
   const { t } = useText();
   const connections = useConnectionsStore();
   const state = connections.byId.get(connectionId);
-  if (state?.readOnly !== true || state.source !== undefined) return undefined;
+  if (state?.readOnly !== true || !getSourceCapabilities(state).write) return undefined;
   return {
     note: t('connection.permit.note', { minutes: TEMPORARY_WRITE_ACCESS_MINUTES }),
     extendLabel: (label) => t('connection.permit.and', { action: label.charAt(0).toLowerCase() + label.slice(1) }),
@@ -308,3 +308,7 @@ export function getWriteUnlock(connectionId: string): WriteUnlock | undefined {
     run: () => connections.allowWrites(connectionId, true).then(() => nextTick()),
   };
 }
+
+/** Returns the label of a button that writes. Its action must first run the result of `getWriteUnlock`. */
+export const toWriteLabel = (connectionId: string, label: string): string =>
+  getWriteUnlock(connectionId)?.extendLabel(label) ?? label;

@@ -54,7 +54,7 @@ async function confirm(): Promise<boolean> {
   >
     <p class="text-note">{{ t('tree.question.modes') }}</p>
     <template #buttons="{ run, blocked }">
-      <Button data-first variant="primary" :disabled="!access.canWrite" :busy="blocked" @click="run(confirm)">
+      <Button data-first variant="primary" :disabled="!access.canSubmit" :busy="blocked" @click="run(confirm)">
         {{ count(`tree.drag.${verb}`, nodes) }}
       </Button>
     </template>

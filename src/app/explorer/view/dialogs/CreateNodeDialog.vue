@@ -20,7 +20,7 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { toUiFailure } from '#app/shared/view/stores/backend.ts';
-import { useConnectionsStore, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
+import { useConnectionsStore, getWriteUnlock, toWriteLabel } from '#app/connections/view/stores/connections.ts';
 import { NODE_CREATE_MODES, useZnodeOperationsStore, type ZnodeCreateMode } from '#app/jobs/view/stores/node-jobs.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
@@ -242,6 +242,11 @@ function hasUnsavedInput(): boolean {
 }
 const toOptions = <V extends string>(values: readonly V[], label: (value: V) => string) =>
   values.map((value) => ({ value, label: label(value) }));
+
+async function createAgain(closed: AbortSignal): Promise<unknown> {
+  await getWriteUnlock(connectionId)?.run();
+  return create(closed);
+}
 </script>
 
 <template>
@@ -318,8 +323,8 @@ const toOptions = <V extends string>(values: readonly V[], label: (value: V) => 
     </template>
     <!-- If the previous create may have succeeded, the form has no main action, so that Enter cannot repeat it. -->
     <template v-if="mayDuplicate" #buttons="{ run, blocked }">
-      <Button variant="primary" :busy="blocked" :disabled="!canCreate || access.readOnly" @click="run(create)">
-        {{ t('node.create.submitAnyway') }}
+      <Button variant="primary" :busy="blocked" :disabled="!canCreate" @click="run(createAgain)">
+        {{ toWriteLabel(connectionId, t('node.create.submitAnyway')) }}
       </Button>
     </template>
   </FormDialog>

@@ -28,7 +28,6 @@ import { znodeClipboard } from './znode-clipboard.ts';
 export interface CommandTargetZnode {
   /** The path of the znode, or null if no znode is selected. */
   readonly path: string | null;
-  readonly readOnly: boolean;
 }
 
 export type MenuName = 'file' | 'node' | 'view' | 'go' | 'help';
@@ -53,7 +52,7 @@ export interface UiCommandOptions {
   readonly treeKeys?: readonly string[];
   /**
    * Returns whether the command is enabled for the selected znode. Without this function, the command is always
-   * enabled.
+   * enabled. A read-only connection disables no command, because each write leads to a review that can allow writes.
    */
   readonly when?: (target: CommandTargetZnode) => boolean;
   /** Whether the command needs a live ensemble. Such a command is not offered for znodes in a file. */
@@ -83,12 +82,7 @@ export interface UiCommandOptions {
 }
 
 export const hasCommandTargetZnode = ({ path }: CommandTargetZnode): boolean => path !== null;
-const isBelowRoot = ({ path }: CommandTargetZnode): boolean => path !== null && path !== '/';
-/** A command whose dialog can allow writes needs no such condition. */
-export const canModifyTargetZnode = ({ path, readOnly }: CommandTargetZnode): boolean => path !== null && !readOnly;
-/** Returns whether the target znode may be renamed or deleted. This is never true for the root. */
-export const canRenameOrDeleteTargetZnode = (target: CommandTargetZnode): boolean =>
-  canModifyTargetZnode(target) && target.path !== '/';
+export const isBelowRoot = ({ path }: CommandTargetZnode): boolean => path !== null && path !== '/';
 
 /** Type-checks each definition. The returned type keeps only the command IDs and their `menu` literals. */
 const defineCommandTable = <const Rows extends Readonly<Record<string, UiCommandOptions>>>(
@@ -207,7 +201,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     menu: 'node:change',
     keywords: ['rm', 'rmr', 'deleteall', 'remove', 'znode', 'node', '移除'],
   },
-  cutNodes: { live: true, icon: Scissors, treeKeys: ['Mod+X'], when: canRenameOrDeleteTargetZnode, menu: 'node:edit' },
+  cutNodes: { live: true, icon: Scissors, treeKeys: ['Mod+X'], when: isBelowRoot, menu: 'node:edit' },
   copyNodes: {
     icon: Copy,
     treeKeys: ['Mod+C'],
@@ -218,7 +212,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     live: true,
     icon: ClipboardPaste,
     treeKeys: ['Mod+V'],
-    when: (target: CommandTargetZnode) => canModifyTargetZnode(target) && znodeClipboard.value !== null,
+    when: (target: CommandTargetZnode) => hasCommandTargetZnode(target) && znodeClipboard.value !== null,
     destroys: true,
     menu: 'node:edit',
   },
@@ -226,7 +220,7 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     live: true,
     icon: CopyPlus,
     treeKeys: ['Mod+D'],
-    when: canRenameOrDeleteTargetZnode,
+    when: isBelowRoot,
     menu: 'node:edit',
   },
   undoLastWrite: { live: true, icon: Undo2, treeKeys: ['Mod+Z'], destroys: true, menu: 'node:edit' },

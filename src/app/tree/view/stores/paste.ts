@@ -26,7 +26,8 @@ import {
 } from '#app/shared/view/base/znode-clipboard.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { onConnectionClosed } from '#app/connections/view/stores/connection-state.ts';
-import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { getSourceCapabilities, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import type { CommandParams } from '#app/shared/contract/contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useDialogsStore, type DialogRequest } from '#app/shared/view/stores/dialogs.ts';
@@ -36,6 +37,8 @@ import { useReviewsStore, withAllDifferences } from '#app/jobs/view/stores/revie
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { MAX_ROWS_PER_CALL, type ResetCounters } from '#app/znodes/contract/nodes.ts';
+import { chooseTransferConfirmation } from '#app/znodes/core/transfer-confirmation.ts';
+import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { useTreeStore } from './tree.ts';
 import { checkWhichZnodesMayExist } from './existence.ts';
 import { prepareToSelectResults } from './select-results.ts';
@@ -55,7 +58,7 @@ export function describePasteProblem(source: PasteSource, parent: ZnodeCommandTa
   const from = byId.get(source.connectionId);
   const to = byId.get(parent.connectionId);
   if (from === undefined || to === undefined) return t('tree.paste.closed');
-  const blocked = (source.kind === 'move' ? [to, from] : [to]).find(({ readOnly }) => readOnly);
+  const blocked = (source.kind === 'move' ? [to, from] : [to]).find((side) => !getSourceCapabilities(side).write);
   if (blocked !== undefined) return t('tree.paste.readOnly', { name: blocked.name });
   const problem = findPastePathProblem(source, parent);
   if (problem !== null) return t(`tree.paste.${problem}`);
@@ -177,6 +180,18 @@ export function startTransfer(transfer: TreeTransfer, options: TransferOptions =
   return runTransfer(transfer, options).finally(beginNavigation());
 }
 
+/** The backend refuses the call on a read-only connection, so that leads directly to the review, which can allow writes. */
+async function requestTransfer(params: CommandParams<'node.transfer'>, signal?: AbortSignal) {
+  const { kind, isDragged, connectionId, sourceConnectionId, mappings } = params;
+  const { readOnly, environment } = useConnectionsStore().byId.get(connectionId) ?? {};
+  if (readOnly) return { kind: 'review' } as const;
+  const isProduction = environment === 'production';
+  const circumstances = { kind, isDragged, isProduction, isOtherConnection: sourceConnectionId !== connectionId };
+  const mayWrite = chooseTransferConfirmation(circumstances) !== 'review';
+  const subtrees = mappings.flatMap(({ from, to }) => (kind === 'copy' ? [to] : [from, to]));
+  return callWrite('node.transfer', params, mayWrite ? { subtrees } : {}, { signal });
+}
+
 async function runTransfer(
   transfer: TreeTransfer,
   { confirmedNodes, onAccepted, signal }: TransferOptions,
@@ -185,8 +200,10 @@ async function runTransfer(
   const ownDialog = confirmedNodes === undefined ? null : dialogs.current;
   const hasEnteredField = trackFocusChange('*');
   const report = prepareToReportTransfer(transfer);
-  const params = { ...transfer, ...(confirmedNodes !== undefined && { confirmedNodes }) };
-  const outcome = await getBackend().call('node.transfer', params, { signal });
+  const outcome = await requestTransfer(
+    { ...transfer, ...(confirmedNodes !== undefined && { confirmedNodes }) },
+    signal,
+  );
   const taken = outcome.kind === 'review' ? await findTakenName(transfer) : undefined;
   if (taken !== undefined) return taken;
   const isTypingElsewhere = hasEnteredField();

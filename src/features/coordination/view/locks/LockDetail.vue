@@ -17,7 +17,6 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
 import StaleBadge from '#app/shared/view/components/patterns/StaleBadge.vue';
-import AllowWritesButton from '#app/connections/view/AllowWritesButton.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
@@ -146,12 +145,11 @@ function breakLock(): void {
         <Button
           class="harmful"
           size="small"
-          :disabled="!access.canWrite"
-          :title="access.readOnlyReason"
+          :disabled="!access.canSubmit"
+          :title="access.canSubmit ? undefined : access.readOnlyReason"
           @click="breakLock"
           >{{ t('coordination.locks.detail.break') }}</Button
         >
-        <AllowWritesButton :connection-id="connectionId" />
       </div>
     </DetailSection>
   </DetailPane>

@@ -225,7 +225,7 @@ function showFinding(finding: Finding): void {
       :findings="findings"
       :scanned-paths="scannedPaths"
       :now-ms="nowMs"
-      :can-write="access.canWrite"
+      :can-write="access.canSubmit"
       @show="showFinding"
     />
     <MissingServerSettingNote

@@ -19,6 +19,7 @@ import TextField from '#app/shared/view/components/base/TextField.vue';
 import CreateNodeNotes from '#app/acl/view/CreateNodeNotes.vue';
 import NewNodeAclFields from '#app/acl/view/NewNodeAclFields.vue';
 import { useNewNodeAcl } from '#app/acl/view/use-new-node-acl.ts';
+import { getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 import { buildServiceInstanceNode } from './service-instance-node.ts';
@@ -132,8 +133,9 @@ async function register(closed: AbortSignal): Promise<boolean> {
     :title="t('coordination.services.register.title', { name: access.connectionName })"
     :width="560"
     :submit="t('coordination.services.register.submit')"
+    :unlock="getWriteUnlock(connectionId)"
     :action="register"
-    :disabled="!access.canWrite || !aclForm.ready.value"
+    :disabled="!access.canSubmit || !aclForm.ready.value"
     :failure-title="({ retrySafe }) => t(retrySafe ? 'node.create.failed' : 'node.create.unconfirmed')"
     @close="emit('close')"
   >

@@ -124,7 +124,7 @@ const isHidden = (name: string): boolean => isMaskedName(name) && !revealedSecre
       <p class="muted">{{ t('coordination.services.choice.unmeasured') }}</p>
     </DetailSection>
     <DetailSection>
-      <p v-if="access.canWrite && isProvider" class="muted">{{ t('coordination.services.detail.afterwards') }}</p>
+      <p v-if="access.canSubmit && isProvider" class="muted">{{ t('coordination.services.detail.afterwards') }}</p>
       <div class="buttons hstack wrap">
         <Button
           v-if="instance.session !== null && access.capabilities.servers"
@@ -133,7 +133,7 @@ const isHidden = (name: string): boolean => isMaskedName(name) && !revealedSecre
           >{{ t('sessions.owner') }}</Button
         >
         <Button
-          v-if="access.canWrite && isProvider"
+          v-if="access.canSubmit && isProvider"
           size="small"
           class="harmful"
           @click="dialogs.open({ kind: 'deleteNode', connectionId, path: instance.node })"

@@ -160,7 +160,9 @@ function selectNewInstance(path: string): void {
         v-model="filterText"
         :label="t('coordination.services.filter')"
       />
-      <Button v-if="access.canWrite" @click="registering = true">{{ t('coordination.services.register.open') }}</Button>
+      <Button v-if="access.canSubmit" @click="registering = true">{{
+        t('coordination.services.register.open')
+      }}</Button>
       <SlotOutlet :of="locksAndServicesToolbarSlot" :props="{ connectionId, recipe: 'service' }" />
       <RefreshControl
         :at-ms="state.report?.atMs"
@@ -184,7 +186,7 @@ function selectNewInstance(path: string): void {
       :findings="findings"
       :scanned-paths="state.report?.scannedPaths ?? []"
       :now-ms="nowMs"
-      :can-write="access.canWrite"
+      :can-write="access.canSubmit"
       @show="showFinding"
     />
     <MissingServerSettingNote

@@ -9,7 +9,12 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
-import { getProductionConfirmation, useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import {
+  getProductionConfirmation,
+  getWriteUnlock,
+  toWriteLabel,
+  useConnectionsStore,
+} from '#app/connections/view/stores/connections.ts';
 import TypedConfirmation from '#app/shared/view/components/base/TypedConfirmation.vue';
 import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
 import { splitAddress } from '#core/model/server-address.ts';
@@ -79,7 +84,7 @@ const status = computed(() => {
   if (step.kind === 'wait') return { variant: 'warning', icon: Hourglass, text };
   if ('host' in step)
     return { variant: 'accent', icon: Hand, text, lines: step.configuration, hint: t('maintenanceMembers.yourStep') };
-  const hint = access.value.readOnlyReason || t('maintenanceMembers.noUndo');
+  const hint = (!access.value.canSubmit && access.value.readOnlyReason) || t('maintenanceMembers.noUndo');
   return { variant: 'accent', icon: CircleCheck, text: t('maintenanceMembers.ready'), hint };
 });
 
@@ -116,7 +121,7 @@ function previewOnEnter({ target }: KeyboardEvent): void {
       </div>
       <MemberChangePreview v-if="plan?.preview" :preview="plan.preview" :clients="plan.clients" />
     </div>
-    <template v-if="isReady && confirmation && !access.readOnly" #confirm>
+    <template v-if="isReady && confirmation" #confirm>
       <TypedConfirmation v-model="typedName" :of="confirmation" />
     </template>
     <template #footer>
@@ -131,10 +136,11 @@ function previewOnEnter({ target }: KeyboardEvent): void {
       <Button
         v-if="plan?.preview?.method === 'reconfig' && next?.kind !== 'done'"
         :variant="change?.kind === 'remove' || change?.kind === 'replace' ? 'danger' : 'primary'"
-        :disabled="!isReady || !access.canWrite || !isConfirmed || busy === 'preview'"
+        :disabled="!isReady || !access.canSubmit || !isConfirmed || busy === 'preview'"
         :busy="busy === 'apply'"
+        :title="getWriteUnlock(connectionId)?.note"
         @click="apply"
-        >{{ t('maintenanceMembers.apply') }}</Button
+        >{{ toWriteLabel(connectionId, t('maintenanceMembers.apply')) }}</Button
       >
     </template>
   </Dialog>

@@ -1,6 +1,7 @@
 /** Loads the plan of a membership change, follows it while the user does the steps, and sends the `reconfig`. */
 
 import { onScopeDispose, ref, shallowRef, watch } from 'vue';
+import { getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import type { CommandParams } from '#app/shared/contract/contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { isWindowVisible } from '#app/shared/view/base/window-visibility.ts';
@@ -88,6 +89,8 @@ export function useMemberPlan(connectionId: string, request: () => MemberChangeR
       const change = request()?.change;
       const configuration = plan.value?.preview?.configuration;
       if (change === undefined || configuration === undefined) return;
+      await getWriteUnlock(connectionId)?.run();
+      if (signal.aborted) return;
       const step = await reconfigure({ connectionId, change, configuration }, signal);
       if (signal.aborted) return;
       await load(signal);

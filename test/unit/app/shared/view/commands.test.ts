@@ -59,34 +59,10 @@ describe('commands', () => {
     );
   });
 
-  test('write on a read-only connection only through a dialog that allows it, and cannot remove the root', () => {
-    const listEnabled = (path: string | null, readOnly: boolean): string[] =>
-      listCommandIds().filter(
-        (id) => getCommandDefinition(id)?.when !== undefined && canRunCommand(id, { path, readOnly }),
-      );
-    expect(listEnabled('/a', true)).toEqual([
-      'readNewest',
-      'searchBelow',
-      'spaceBelow',
-      'createChild',
-      'renameNode',
-      'watchNode',
-      'deleteNode',
-      'copyNodes',
-      'snapshotNode',
-      'restoreSnapshot',
-      'showSnapshots',
-      'exportNode',
-      'copyNode',
-      'compareNode',
-      'setAclBelow',
-      'editQuota',
-      'asConfiguration',
-      'subtreeHistory',
-      'copyPath',
-      'copyName',
-    ]);
-    expect(listEnabled('/a', false).filter((id) => !listEnabled('/', false).includes(id))).toEqual([
+  test('need a znode, and cannot remove the root', () => {
+    const listEnabled = (path: string | null): string[] =>
+      listCommandIds().filter((id) => getCommandDefinition(id)?.when !== undefined && canRunCommand(id, { path }));
+    expect(listEnabled('/a').filter((id) => !listEnabled('/').includes(id))).toEqual([
       'renameNode',
       'deleteNode',
       'cutNodes',
@@ -95,7 +71,7 @@ describe('commands', () => {
       'moveNode',
       'editQuota',
     ]);
-    expect(listEnabled(null, false)).toEqual([]);
+    expect(listEnabled(null)).toEqual([]);
   });
 });
 

@@ -12,7 +12,9 @@ const cut = (paths: string[], connectionId = 'c') =>
 beforeEach(() => {
   connectStores(createFakeApi(), 'c');
   const connections = useConnectionsStore();
-  connections.byId = new Map(connections.byId).set('prod', { ...connections.list[0]!, name: 'prod', readOnly: true });
+  const locked = { ...connections.list[0]!, name: 'prod', readOnly: true };
+  const file = { ...locked, name: 'dump', source: { can: { write: false } } } as typeof locked;
+  connections.byId = new Map(connections.byId).set('prod', locked).set('file', file);
 });
 
 const plan = (...args: [Parameters<typeof planPaste>[0], ReturnType<typeof at>]) => ({
@@ -48,12 +50,16 @@ test('a paste is one job, however many parents its znodes have', () => {
   expect(toJob('/a/x', '/b/y')).toMatchObject({ from: at('/'), path: '/to', mappings });
 });
 
+test('a read-only connection refuses no paste, because the review can allow writes', () => {
+  expect(describePasteProblem(cut(['/a'], 'prod'), at('/to'))).toBeNull();
+});
+
 test.each([
   ['into itself', cut(['/a']), at('/a/b')],
   ['already the parent', cut(['/a/b']), at('/a')],
   ['the same name', cut(['/a/x', '/b/x']), at('/to')],
-  ['prod is read-only', cut(['/a']), at('/to', 'prod')],
-  ['prod is read-only', cut(['/a'], 'prod'), at('/to')],
+  ['dump is read-only', cut(['/a']), at('/to', 'file')],
+  ['dump is read-only', cut(['/a'], 'file'), at('/to')],
   ['is closed', cut(['/a'], 'closed'), at('/to')],
 ])('a paste is refused with "%s"', (text, source, parent) => {
   expect(describePasteProblem(source, parent)).toContain(text);

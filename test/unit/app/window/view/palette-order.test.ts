@@ -67,7 +67,7 @@ test('recent commands come first, then common ones, and saving and closing come 
 });
 
 describe('searching the palette', () => {
-  const WRITABLE = { readOnly: false };
+  const WRITABLE = { source: undefined };
   const listAllCommands = (): CommandId[] => listPaletteEntries([], null).map(({ command }) => command);
   const search = (query: string, available = listAllCommands(), connection: typeof WRITABLE | null = WRITABLE) =>
     sortPaletteEntries(filterPaletteEntries(listPaletteEntries(available, connection), query), [], 'en', query);
@@ -127,7 +127,7 @@ describe('searching the palette', () => {
     ['exportNode', null, 'Open a connection first'],
     ['exportNode', WRITABLE, 'Select one znode first'],
     ['deleteNode', WRITABLE, 'Select a znode other than the root'],
-    ['cutNodes', { readOnly: true }, 'The connection is read-only'],
+    ['pasteNodes', WRITABLE, 'Not available here'],
     ['showLab', WRITABLE, 'Not available for this connection'],
   ] as const)('the unavailable command %s on the connection %j shows "%s"', (id, connection, reason) => {
     expect(listPaletteEntries([], connection).find(({ command }) => command === id)?.unavailableReason).toBe(reason);

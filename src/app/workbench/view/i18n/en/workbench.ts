@@ -64,7 +64,6 @@ export const workbenchMessages = {
     noConnection: 'Open a connection first',
     noZnode: 'Select one znode first',
     noChildZnode: 'Select a znode other than the root',
-    readOnly: 'The connection is read-only',
     file: 'Not available for files',
     connection: 'Not available for this connection',
     now: 'Not available here',
@@ -125,7 +124,6 @@ export const workbenchMessages = {
   chrootMissingTitle: 'The chroot {chroot} does not exist',
   chrootMissingText:
     'Correct the connection string, or create the chroot. The chroot znode will get the ACL of its nearest existing ancestor. You cannot undo its creation.',
-  chrootMissingReadOnly: 'This connection is read-only and cannot create the chroot. Correct the connection string.',
   makeChroot: 'Create chroot',
   chrootFailed: '{chroot} could not be created',
   expiredTitle: 'The session expired',

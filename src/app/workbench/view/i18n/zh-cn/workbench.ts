@@ -63,7 +63,6 @@ export const workbenchMessages: TranslationOf<typeof en> = {
     noConnection: '请先打开连接',
     noZnode: '请先选择一个节点',
     noChildZnode: '请先选择根节点以外的节点',
-    readOnly: '当前连接为只读',
     file: '查看文件时不可用',
     connection: '不适用于当前连接',
     now: '当前不可用',
@@ -124,7 +123,6 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   chrootMissingTitle: 'chroot {chroot} 不存在',
   chrootMissingText:
     '请更正连接字符串，或创建该 chroot。创建时，Zooscope 会向上查找最近一个已存在的祖先节点，并沿用其 ACL。创建操作无法撤销。',
-  chrootMissingReadOnly: '此连接为只读，无法创建 chroot。请更正连接字符串。',
   makeChroot: '创建 chroot',
   chrootFailed: '无法创建 {chroot}',
   expiredTitle: '会话已过期',

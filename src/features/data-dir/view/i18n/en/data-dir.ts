@@ -152,7 +152,7 @@ export const dataDirMessages = {
     open: 'Restore…',
     into: 'Restore to',
     preview: 'You can preview all changes before anything is written.',
-    noTarget: 'To restore znodes, first save a connection that is not read-only.',
+    noTarget: 'To restore znodes, first save a connection.',
     failed: 'Could not restore the znodes',
     all: 'Restore{n| {n} znode| all {n} znodes}…',
     node: 'Restore this znode only…',

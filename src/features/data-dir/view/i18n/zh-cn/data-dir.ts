@@ -140,7 +140,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     open: '恢复…',
     into: '恢复到',
     preview: '写入前可以预览全部变更。',
-    noTarget: '如需恢复节点，请先保存一个非只读的连接。',
+    noTarget: '如需恢复节点，请先保存一个连接。',
     failed: '无法恢复节点',
     all: '恢复全部 {n} 个节点…',
     node: '仅恢复此节点…',

@@ -38,7 +38,7 @@ export const maintenanceMessages = {
     abortText:
       'No further server will be restarted, and the run cannot be resumed. A restart that has begun continues without checks.',
     abortConfirm: 'Abort',
-    readOnly: 'This connection is read-only. To restart servers, click Read-only in the status bar.',
+    readOnly: 'This connection is read-only. The restart pauses when the time for which writes are allowed ends.',
     busyElsewhere: 'Another process or connection is running a maintenance operation on this ensemble.',
     observersOffline:
       '{n|Observer {ids} is|Observers {ids} are} offline or {n|was|were} not found. To leave {n|it|them} out, select “Skip offline observers”.',

@@ -39,7 +39,7 @@ export const maintenanceMessages: typeof en = {
     abortTitle: '中止滚动重启？',
     abortText: '不会再重启其他服务器，本次运行也无法继续。已经开始的重启会继续进行，但不再检查。',
     abortConfirm: '中止',
-    readOnly: '此连接为只读。如需重启服务器，请点击状态栏中的“只读”。',
+    readOnly: '此连接为只读。允许写入的时限结束后，重启将暂停。',
     busyElsewhere: '另一个进程或连接正在对此集群执行维护操作。',
     observersOffline: 'Observer {ids} 已离线或未找到。如需跳过，请勾选“跳过离线的 Observer”。',
     observersSkipped: 'Observer {ids} 已离线或未找到，将被跳过。',
