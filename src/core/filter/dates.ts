@@ -3,6 +3,9 @@
 import { MS_PER_DAY, MS_PER_MINUTE } from '../base/units.ts';
 import type { RelativeOrAbsoluteFilterTime } from './filter.ts';
 
+/** The months as Java and syslog print them. */
+export const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+
 /**
  * Returns the number of days from 1970-01-01 to the first day of a month. The formula starts each year in March, so
  * that the leap day comes last.

@@ -4,7 +4,9 @@
  * a follower adds the timeouts (LearnerSessionTracker). Keeper adds neither (KeeperStorage::dumpSessionsAndEphemerals).
  */
 
+import { MS_PER_DAY } from '#core/base/units.ts';
 import { splitIntoIndependentLines } from '#core/base/utf8.ts';
+import { daysSinceEpoch, MONTHS } from '#core/filter/dates.ts';
 import { parseHexId } from '#core/model/zxid.ts';
 
 export interface SessionDump {
@@ -24,7 +26,7 @@ export interface SessionDump {
 }
 
 const EPHEMERALS_HEADING = /^Sessions with Ephemerals \((\d+)\):/;
-const DEADLINE = /^\d+ expire at \w{3} \w{3} \d+ \d+:(\d{2}):(\d{2}) /;
+const DEADLINE = /^\d+ expire at \w{3} (\w{3}) (\d+) (\d+):(\d{2}):(\d{2}) (\S+) (\d{4})/;
 const QUARTER_HOUR_MS = 15 * 60_000;
 /**
  * The maximum time by which a session's expiry time in `dump` can be in the past. This margin is needed because clocks
@@ -53,10 +55,17 @@ function parseSessions(lines: readonly string[], nowMs: number): Omit<SessionDum
   const sessions = new Set<bigint>();
   const expiresAtMs = new Map<bigint, number>();
   const timeoutMs = new Map<bigint, number>();
+  const zoneOffsetsMs = new Map<string, number>();
   let deadlineMs: number | null = null;
   for (const line of lines) {
-    const deadline = DEADLINE.exec(line);
-    if (deadline !== null) deadlineMs = resolveDeadline(Number(deadline[1]), Number(deadline[2]), nowMs);
+    const [, monthName = '', day, hour, minute, second, zone, year] = DEADLINE.exec(line) ?? [];
+    if (zone !== undefined) {
+      const days = daysSinceEpoch(Number(year), MONTHS.indexOf(monthName) + 1) + Number(day) - 1;
+      const localMs = days * MS_PER_DAY + ((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1_000;
+      const offsetMs = zoneOffsetsMs.get(zone) ?? inferZoneOffset(localMs, nowMs);
+      zoneOffsetsMs.set(zone, offsetMs);
+      deadlineMs = MONTHS.includes(monthName) ? localMs - offsetMs : null;
+    }
     const [id = '', timeout] = line.trim().split('\t');
     const session = id.startsWith('0x') ? parseHexId(id) : null;
     if (session === null) continue;
@@ -84,12 +93,8 @@ function parseEphemerals(lines: readonly string[]): Map<bigint, string[]> {
 }
 
 /**
- * Converts an expiry time in the `dump` reply to a timestamp near `nowMs`. The reply's time zone name is ambiguous, so
- * only the minutes and seconds are used. These are enough for two reasons: time zones differ by multiples of 15
- * minutes, and every session expires less than 15 minutes from now.
+ * Returns the offset of the server's time zone, whose name is ambiguous. Time zones differ by multiples of 15 minutes.
+ * The reply lists the earliest expiry time first, and that one is normally less than 15 minutes from now.
  */
-function resolveDeadline(minutes: number, seconds: number, nowMs: number): number {
-  const offsetMs = ((minutes % 15) * 60 + seconds) * 1_000;
-  const from = nowMs - MAX_DEADLINE_AGE_MS;
-  return from + ((((offsetMs - from) % QUARTER_HOUR_MS) + QUARTER_HOUR_MS) % QUARTER_HOUR_MS);
-}
+const inferZoneOffset = (firstLocalMs: number, nowMs: number): number =>
+  Math.floor((firstLocalMs - nowMs + MAX_DEADLINE_AGE_MS) / QUARTER_HOUR_MS) * QUARTER_HOUR_MS;

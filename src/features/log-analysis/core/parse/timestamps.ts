@@ -1,9 +1,8 @@
 /** Parses the timestamps of log lines. A time without a zone is read as UTC. */
 
 import { MS_PER_DAY } from '#core/base/units.ts';
-import { daysSinceEpoch } from '#core/filter/dates.ts';
+import { daysSinceEpoch, MONTHS } from '#core/filter/dates.ts';
 
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const MONTH = `(?:${MONTHS.join('|')})`;
 const CLOCK = String.raw`\d\d:\d\d:\d\d(?:[.,]\d{1,9})?`;
 

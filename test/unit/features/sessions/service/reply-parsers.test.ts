@@ -102,6 +102,14 @@ test('the dump format of 3.4 is parsed, and so are IPv6 addresses with and witho
   expect(addresses).toEqual(['[::1]:4711', '[fe80:0:0:0:0:0:0:2]:9']);
 });
 
+test('a session with a timeout of 30 minutes expires in 30 minutes, also beyond midnight', () => {
+  const dump =
+    'SessionTracker dump:\nSession Sets (2):\n1 expire at Fri Mar 01 23:59:58 CET 2019:\n\t0x1\n' +
+    '1 expire at Sat Mar 02 00:29:50 CET 2019:\n\t0x2\nephemeral nodes dump:\nSessions with Ephemerals (0):\n';
+  const nowMs = Date.UTC(2019, 2, 1, 22, 59, 50);
+  expect([...(parseSessionDump(dump, nowMs)?.expiresAtMs.values() ?? [])]).toEqual([nowMs + 8_000, nowMs + 1_800_000]);
+});
+
 test('refusals and error replies parse as null, and long numbers in strings stay intact', () => {
   const refusal = 'dump is not executed because it is not in the whitelist.\n';
   expect(parseSessionDump(refusal, 0)).toBeNull();
