@@ -3,6 +3,7 @@
  * MANUAL_COMMAND_EXPECTATIONS lists the commands that cannot run here, each with its reason.
  */
 
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
@@ -10,6 +11,7 @@ import { CONFIG_KEY_GROUPS } from '#server/config/keys/key-registry.ts';
 import { createLogFolderOnDisk } from '#platform/transfer/log-folder.ts';
 import { toAccessForm, accessFormToSettings } from '#app/connections/view/access-form.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone } from '../../support/embedded.ts';
+import { COMMAND_EXAMPLES, getOutputFile } from '../../support/manual/command-examples.ts';
 import { createUserManualTestSandbox, type UserManualTestSandbox } from '../../support/manual/sandbox.ts';
 import { findManualCommandPrefix, MANUAL_COMMAND_EXPECTATIONS } from '../../support/manual/expected.ts';
 import {
@@ -242,3 +244,43 @@ describeWithPrerequisites(
     });
   },
 );
+
+const MAX_SHOWN_LINES = 16;
+const OMITTED_LINES = '…';
+
+/** Returns the start of an output as the reference shows it, with the manual's address and a short home folder. */
+function toShownOutput(printed: string, { folder, fixtures }: UserManualTestSandbox): string {
+  const lines = printed
+    .replaceAll(folder, '/home/ann')
+    .replaceAll(fixtures.server.dataDir, '/home/ann/data')
+    .replaceAll(fixtures.server.connectString, 'zk1:2181\0')
+    .replaceAll(fixtures.substitute('zk9'), 'zk9:2181\0')
+    // Both addresses were seven characters longer, so a table's next column must be moved back.
+    .replaceAll('\0  ', ' '.repeat(9))
+    .replaceAll('\0', '')
+    .replace(/(?<=token=)[\w-]+/g, 'TOKEN')
+    .trimEnd()
+    .split('\n');
+  return `${(lines.length > MAX_SHOWN_LINES ? [...lines.slice(0, MAX_SHOWN_LINES), OMITTED_LINES] : lines).join('\n')}\n`;
+}
+
+describeWithPrerequisites(['shell', 'openssl', 'sshd', 'kubectl'], 'the examples of the command reference', () => {
+  // These servers are separate, because the other examples change the tree.
+  let fixtures: UserManualTestFixtures;
+  beforeAll(async () => {
+    fixtures = await startUserManualTestFixtures();
+  });
+  afterAll(() => fixtures?.stop());
+
+  test.each(Object.entries(COMMAND_EXAMPLES))('%s prints what its page shows', async (name, example) => {
+    const sandbox = createUserManualTestSandbox(fixtures);
+    const shown = toShownOutput(await sandbox.run(example.line, example), sandbox);
+    if (process.env['ZOOSCOPE_RECORD_OUTPUT'] === '1') writeFileSync(getOutputFile(name), shown);
+    const normalize = (text: string): string[] =>
+      text
+        .replace(/\b[\da-f]{8}\b/g, 'ID')
+        .split('\n', example.varies ? 1 : undefined)
+        .map(normalizeLine);
+    expect(normalize(shown)).toEqual(normalize(readFileSync(getOutputFile(name), 'utf8')));
+  });
+});

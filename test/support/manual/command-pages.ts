@@ -1,5 +1,7 @@
 /** Renders the pages in docs/reference/cli from the help of the commands. */
 
+import { readFileSync } from 'node:fs';
+import { COMMAND_EXAMPLES, getOutputFile } from './command-examples.ts';
 import { listSubcommandHelp, readCommandHelp, type CommandHelp, type HelpList } from './command-help.ts';
 
 type Row = HelpList['rows'][number];
@@ -68,6 +70,12 @@ function renderList(
   ];
 }
 
+function renderExample(name: string): string {
+  const line = COMMAND_EXAMPLES[name]?.line;
+  if (line === undefined) throw new Error(`"zooscope ${name}" needs an entry in command-examples.ts`);
+  return `\`\`\`console\n$ ${line}\n${readFileSync(getOutputFile(name), 'utf8')}\`\`\``;
+}
+
 function renderCommand(
   help: CommandHelp,
   sharedLists: readonly HelpList[],
@@ -78,6 +86,7 @@ function renderCommand(
     `${name.includes(' ') ? '##' : '#'} zooscope ${name}`,
     `${capitalise(toMarkdown(description))}.`,
     `\`\`\`synopsis\n${usage}\n\`\`\``,
+    ...(name.includes(' ') ? [] : [renderExample(name)]),
     ...lists
       .filter(({ heading }) => heading !== 'Commands')
       .flatMap((list) => renderList(list, sharedLists, described)),

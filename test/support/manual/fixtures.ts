@@ -63,7 +63,7 @@ export async function startUserManualTestFixtures(): Promise<UserManualTestFixtu
   const chat = createHttpServer(({ url = '' }, response) => response.end(void posted.push(url)));
   const events = createServer((socket) => socket.resume().on('error', () => undefined));
   const replacements: readonly (readonly [RegExp, string])[] = [
-    [/127\.0\.0\.1:2181\b|\bzk9\b/g, second.connectString],
+    [/127\.0\.0\.1:2181\b|\bzk9(:2181)?\b/g, second.connectString],
     [/zk1\.internal:2281/g, `127.0.0.1:${secure}`],
     [/\bzk[123](\.internal)?(:2181)?/g, server.connectString],
     [/localhost:8080/g, `127.0.0.1:${admin}`],
