@@ -177,7 +177,9 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
       const output = run('npm', ['install', '--global', '--prefix', prefix, tarball], folder, env);
       expect(output).toMatch(/added \d+ packages?/);
       expect(readdirSync(getPackageDir(prefix)).sort()).toEqual([
+        'ARCHITECTURE.md',
         'CHANGELOG.md',
+        'CONTRIBUTING.md',
         'LICENSE',
         'README.md',
         'README.zh-CN.md',
@@ -189,6 +191,10 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
         'package.json',
         'resources',
       ]);
+      for (const readme of ['README.md', 'README.zh-CN.md']) {
+        const links = readFileSync(join(getPackageDir(prefix), readme), 'utf8').match(/(?<=\]\()(?!https:)[^)#]+/g);
+        expect(links?.filter((link) => !existsSync(join(getPackageDir(prefix), link)))).toEqual([]);
+      }
 
       const home = createEmptyDir(`home-${npm}`);
       const cli = { PATH: path, ZOOSCOPE_KEYCHAIN: 'no' };
