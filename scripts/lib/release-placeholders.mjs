@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 
 export const PLACEHOLDERS = {
   /** The paragraph that explains `ADDRESS` to readers. */
-  notice: /^Zooscope is not published yet\..*\n\n/gm,
+  notice: /^Zooscope (is not published yet\.|尚未发布。).*\n\n/gm,
   address: /\bADDRESS\b|https:\/\/zooscope\.example/g,
   appId: /example\.zooscope\.Zooscope/g,
   email: /authors@zooscope\.example/g,

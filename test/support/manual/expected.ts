@@ -56,6 +56,8 @@ const ON_APACHE: SkippedManualCommand = {
 };
 
 export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandExpectation | SkippedManualCommand>> = {
+  'git clone': { why: 'the repository has no address yet', by: 'test/tooling/release-checklist.test.ts' },
+  'cd zooscope': { why: 'it needs that clone' },
   'npm ci': { why: 'it replaces the packages under the tests', by: '.ci/run' },
   'npm start': { why: 'it fetches Electron', by: 'test/e2e/hosts-cli.test.ts' },
   'npm test': { why: 'it is this run', by: '.ci/run' },
@@ -218,10 +220,6 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   "zooscope delete zk1 /jobs --where 'name job-*' --keep-newest 5 --archive": { says: /2 deleted, 5 skipped/ },
   'zooscope undo': { given: 'zooscope create zk1 /undo-example', says: /create +done .*\/undo-example/ },
   'zooscope undo 1a2b3c4d': { why: 'each ID is random', by: 'test/interop/transfer/undo-command.test.ts' },
-  'zooscope import jobs.jsonl.gz': {
-    given: `zooscope sh zk1 create -p /jobs/old; zooscope delete zk1 /jobs --where 'name = old' --archive jobs.jsonl.gz --yes`,
-    says: /1 created/,
-  },
   'zooscope export zk1 /app -o app-backup.jsonl.gz': { says: /\d written/ },
   'zooscope export zk1 /app -o app-consistent.jsonl': { says: /consistent at zxid 0x/ },
   'git init zk-config': { says: /Initialized empty Git repository/ },
