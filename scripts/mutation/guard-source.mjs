@@ -19,7 +19,7 @@ export const wrapCallsInBlocks = (source) =>
 export function findFunctionLines(file, name) {
   const source = readFileSync(file, 'utf8');
   const pattern = new RegExp(
-    `^( *)(?:(?:export|async|function|get) )*${name}(?:<\\w+>)?\\((?:.*\\{)?$[^]*?^\\1\\},?$`,
+    `^( *)(?:(?:export|async|function|get) )*\\*?${name}(?:<\\w+>)?\\((?:.*\\{)?$[^]*?^\\1\\},?$`,
     'gm',
   );
   const lineAt = (/** @type {number} */ offset) => source.slice(0, offset).split('\n').length;

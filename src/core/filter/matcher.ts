@@ -1,6 +1,7 @@
 /**
  * Evaluates a filter against a znode whose data may be only partly known. A result of true or false never changes when
- * more data is read, so the caller can stop reading as soon as it has one.
+ * more data is read, so the caller can stop reading as soon as it has one. A pattern that could block for long is also
+ * unknown, until `resolveCostlyPatterns` has matched it in steps.
  */
 
 import type { Acl } from '../model/acl.ts';
@@ -12,6 +13,8 @@ import {
   splitSequenceSuffix,
   findCommonAncestor,
 } from '../model/znode-path.ts';
+import type { TimeSlicedTask } from '../tasks/time-slicer.ts';
+import type { Expression } from './expression.ts';
 import {
   listFilterConditions,
   type NumericComparison,
@@ -19,8 +22,8 @@ import {
   type NodeFilter,
   type RelativeOrAbsoluteFilterTime,
 } from './filter.ts';
-import { selectJsonFields, getJsonFieldText, parseJsonTree } from './json-path.ts';
-import type { TextRange } from './text-pattern.ts';
+import { selectJsonFields, getJsonFieldText, parseJsonTree, type JsonNode } from './json-path.ts';
+import { findFirstInSteps, type TextPattern, type TextRange } from './text-pattern.ts';
 
 /** Whether a znode matches a filter, or null if that depends on data that has not been read. */
 export type FilterMatchResult = boolean | null;
@@ -87,6 +90,42 @@ export const evaluateFilter = (
   context: FilterEvaluationContext,
 ): FilterMatchResult => evaluateTree(filter, (condition) => evaluateCondition(condition, node, context));
 
+/** Returns the filter with the results of its costly patterns for one znode in place of those conditions. */
+export function* resolveCostlyPatterns(filter: NodeFilter, node: FilterCandidateNode): TimeSlicedTask<NodeFilter> {
+  if ('of' in filter) {
+    const of: NodeFilter[] = [];
+    for (const each of filter.of) of.push(yield* resolveCostlyPatterns(each, node));
+    return of.every((each, at) => each === filter.of[at]) ? filter : ({ ...filter, of } as NodeFilter);
+  }
+  const expression = getExpression(filter);
+  if (expression === undefined) return filter;
+  const texts = listPatternTexts(filter, node) ?? [];
+  if (!texts.some((text) => expression.isCostly(text))) return filter;
+  const subjects =
+    filter.on === 'field'
+      ? texts.flatMap((text) => selectFields(filter, text).map((field) => getJsonFieldText(text, field)))
+      : texts;
+  // An empty `all` is true, and an empty `any` is false.
+  for (const text of subjects) if (yield* expression.testInSteps(text)) return { on: 'all', of: [] };
+  return { on: 'any', of: [] };
+}
+
+/** Like `evaluateFilter`, but also matches the costly patterns. */
+export function* evaluateFilterInSteps(
+  filter: NodeFilter,
+  node: FilterCandidateNode,
+  context: FilterEvaluationContext,
+): TimeSlicedTask<FilterMatchResult> {
+  const verdict = evaluateFilter(filter, node, context);
+  if (verdict !== null) return verdict;
+  const resolved = yield* resolveCostlyPatterns(filter, node);
+  return resolved === filter ? null : evaluateFilter(resolved, node, context);
+}
+
+/** Whether a filter has a glob or a regular expression. No other condition can take long. */
+export const hasExpressions = (filter: NodeFilter): boolean =>
+  listFilterConditions(filter).some((condition) => getExpression(condition) !== undefined);
+
 /** Whether the znode at `path`, or any of its descendants, can match the filter. */
 export const canMatchInSubtree = (filter: NodeFilter, path: string): boolean =>
   evaluateTree(filter, (condition) =>
@@ -105,38 +144,60 @@ export function getFilterRootPath(filter: NodeFilter): string {
 }
 
 /** Returns the range of the znode data that matches the filter, or null if there is none. */
-export function findValueMatchRange(filter: NodeFilter, text: string): TextRange | null {
+export function* findValueMatchRange(filter: NodeFilter, text: string): TimeSlicedTask<TextRange | null> {
   for (const condition of listFilterConditions(filter, true)) {
-    const range = findInValue(condition, text);
+    const range = yield* findInValue(condition, text);
     if (range !== null) return range;
   }
   return null;
 }
 
+function getExpression(condition: FilterCondition): Expression | undefined {
+  if ('pattern' in condition) return condition.pattern.expression;
+  return condition.on === 'field' && condition.test !== null && 'find' in condition.test
+    ? condition.test.expression
+    : undefined;
+}
+
+/** Returns the spellings of the name, path or data that a condition examines, or null if the data is unknown. */
+function listPatternTexts(condition: FilterCondition, node: FilterCandidateNode): string[] | null {
+  if (condition.on === 'name' || condition.on === 'path') {
+    const name = condition.on === 'name' ? getZnodeName(node.path) : node.path;
+    const decoded = condition.pattern.how === 'differs' ? null : decodeUrlEncodedName(name);
+    return decoded === null ? [name] : [name, decoded];
+  }
+  const value = node.text ?? (node.stat?.dataLength === 0 ? '' : null);
+  if (value === null) return null;
+  if (condition.on === 'field') return [value];
+  return [value, node.storedText, node.unescapedText].filter((each) => each !== undefined);
+}
+
+const matchesText = (pattern: TextPattern, text: string): boolean =>
+  pattern.expression?.test(text) ?? pattern.find(text) !== null;
+
 function evaluateCondition(
   condition: FilterCondition,
-  { path, kind, stat, acl, text, storedText, unescapedText, bytes }: FilterCandidateNode,
+  node: FilterCandidateNode,
   context: FilterEvaluationContext,
 ): FilterMatchResult {
+  const { path, kind, stat, acl, bytes } = node;
   switch (condition.on) {
     case 'name':
-    case 'path': {
-      const name = condition.on === 'name' ? getZnodeName(path) : path;
-      if (condition.pattern.find(name) !== null) return true;
-      const decoded = condition.pattern.how === 'differs' ? null : decodeUrlEncodedName(name);
-      return decoded !== null && condition.pattern.find(decoded) !== null;
+    case 'path':
+    case 'value':
+    case 'field': {
+      const texts = listPatternTexts(condition, node);
+      const expression = getExpression(condition);
+      if (texts === null || (expression !== undefined && texts.some((text) => expression.isCostly(text)))) return null;
+      if (condition.on === 'field')
+        return texts.some((text) =>
+          selectFields(condition, text).some((field) => matchesField(condition, getJsonFieldText(text, field))),
+        );
+      const matches = (text: string): boolean => matchesText(condition.pattern, text);
+      return condition.pattern.how === 'differs' ? texts.every(matches) : texts.some(matches);
     }
     case 'below':
       return isInSubtree(path, condition.path);
-    case 'value':
-    case 'field': {
-      const value = text ?? (stat?.dataLength === 0 ? '' : null);
-      if (value === null) return null;
-      const matches = (each: string): boolean => findInValue(condition, each) !== null;
-      if (condition.on === 'field') return matches(value);
-      const spellings = [value, storedText, unescapedText].filter((each) => each !== undefined);
-      return condition.pattern.how === 'differs' ? spellings.every(matches) : spellings.some(matches);
-    }
     case 'kind':
       return condition.kind === 'sequential'
         ? splitSequenceSuffix(getZnodeName(path)) !== null
@@ -157,13 +218,7 @@ function evaluateCondition(
     case 'machine':
       return stat && isOwnedBy(condition.address, getOwnerSession(stat) ?? 0n, context);
     case 'acl':
-      return (
-        acl &&
-        acl.some(
-          (entry) =>
-            (entry.perms & condition.perms) === condition.perms && listAclEntryNames(entry).includes(condition.who),
-        )
-      );
+      return acl && acl.some((entry) => (entry.perms & condition.perms) === condition.perms && listAclEntryNames(entry).includes(condition.who));
   }
 }
 
@@ -190,17 +245,27 @@ export function satisfiesComparison(amount: number, { is, than }: NumericCompari
   return amount === than ? is.endsWith('=') : is.startsWith(amount < than ? '<' : '>');
 }
 
-function findInValue(condition: FilterCondition, text: string): TextRange | null {
-  if (condition.on === 'value') return condition.pattern.find(text);
-  if (condition.on !== 'field') return null;
-  const { path, test } = condition;
+type FieldCondition = Extract<FilterCondition, { on: 'field' }>;
+
+function selectFields({ path }: FieldCondition, text: string): JsonNode[] {
   const root = parseJsonTree(text);
-  const field = (root === null ? [] : selectJsonFields(root, path)).find((each) => {
-    if (test === null) return true;
-    const value = getJsonFieldText(text, each);
-    return 'find' in test
-      ? test.find(value) !== null
-      : value.trim() !== '' && !Number.isNaN(Number(value)) && satisfiesComparison(Number(value), test);
-  });
-  return field === undefined ? null : { start: field.offset, end: field.offset + field.length };
+  return root === null ? [] : selectJsonFields(root, path);
+}
+
+function matchesField({ test }: FieldCondition, value: string): boolean {
+  if (test === null) return true;
+  if ('find' in test) return matchesText(test, value);
+  return value.trim() !== '' && !Number.isNaN(Number(value)) && satisfiesComparison(Number(value), test);
+}
+
+function* findInValue(condition: FilterCondition, text: string): TimeSlicedTask<TextRange | null> {
+  if (condition.on === 'value') return yield* findFirstInSteps(condition.pattern, text);
+  if (condition.on !== 'field') return null;
+  const expression = getExpression(condition);
+  for (const field of selectFields(condition, text)) {
+    const value = getJsonFieldText(text, field);
+    if (expression === undefined ? matchesField(condition, value) : yield* expression.testInSteps(value))
+      return { start: field.offset, end: field.offset + field.length };
+  }
+  return null;
 }

@@ -68,7 +68,8 @@ export class FilterPreviewCollector {
     else this.#checkedParent = parent;
   }
 
+  /** An exclusion that is too costly to match here may apply. */
   #excludes({ node, isNegated }: WrittenCondition, path: string): boolean {
-    return evaluateFilter(node, toFilterCandidate(path, undefined), this.#context) === isNegated;
+    return evaluateFilter(node, toFilterCandidate(path, undefined), this.#context) !== !isNegated;
   }
 }

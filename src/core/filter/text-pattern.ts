@@ -3,8 +3,9 @@
  * RE2. In JavaScript's own engine, a pattern such as `(a+)+$` would block the app until all its sessions expired.
  */
 
-import { RE2JS } from 're2js';
 import { unescapeDisplayText } from '../model/display-escape.ts';
+import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../tasks/time-slicer.ts';
+import { Expression } from './expression.ts';
 
 export interface TextRange {
   readonly start: number;
@@ -15,7 +16,9 @@ export interface TextPattern {
   readonly how: 'contains' | 'equals' | 'differs' | 'glob' | 'expression';
   /** The pattern as the user typed it. */
   readonly text: string;
-  /** Returns the first match, or null if there is none. */
+  /** Set for a glob and a regular expression. */
+  readonly expression?: Expression;
+  /** Returns the first match, or null if there is none. For a text that may be long, use `findFirstInSteps`. */
   find(text: string): TextRange | null;
 }
 
@@ -47,32 +50,24 @@ export const createNotEqualsPattern = (text: string): TextPattern => ({
   find: (other) => toFullRange(other, other !== text),
 });
 
-/**
- * Compiles a regular expression with RE2. By default, `^` and `$` match at line boundaries.
- *
- * @returns Null if the text is not valid RE2 syntax.
- */
-export function compileRe2Regex(text: string, flags = RE2JS.MULTILINE): RE2JS | null {
-  try {
-    return RE2JS.compile(text, flags);
-  } catch {
-    return null;
-  }
+/** Returns the first match of a pattern, or null if there is none. */
+export function* findFirstInSteps(pattern: TextPattern, text: string): TimeSlicedTask<TextRange | null> {
+  if (pattern.expression === undefined) return pattern.find(text);
+  let range: TextRange | null = null;
+  yield* pattern.expression.findInSteps(text, 0, ([start = 0, end = 0]) => {
+    range = { start, end };
+    return false;
+  });
+  return range;
 }
 
 /** Creates a pattern from a regular expression. Returns null if the text is not valid RE2 syntax. */
 export function createRegexPattern(text: string): TextPattern | null {
-  const expression = compileRe2Regex(text);
-  return (
-    expression && {
-      how: 'expression',
-      text,
-      find(within) {
-        const matcher = expression.test(within) ? expression.matcher(within) : null;
-        return matcher?.find() === true ? { start: matcher.start(), end: matcher.end() } : null;
-      },
-    }
-  );
+  const expression = Expression.compile(text);
+  if (expression === null) return null;
+  const find = (within: string): TextRange | null => runSlicedTaskWithoutPausing(findFirstInSteps(pattern, within));
+  const pattern: TextPattern = { how: 'expression', text, expression, find };
+  return pattern;
 }
 
 /**
@@ -105,9 +100,6 @@ export function createGlobPattern(text: string, ignoreCase: boolean, isPath: boo
       return wildcards[piece] ?? escapeRegExp(piece.length > 1 && piece.startsWith('\\') ? piece.slice(1) : piece);
     });
   const source = toRegexSource(text);
-  const expression = compileRe2Regex(
-    isPath && !text.startsWith('/') ? `.*/${source}` : source,
-    RE2JS.DOTALL | (ignoreCase ? RE2JS.CASE_INSENSITIVE : 0),
-  );
-  return expression && { how: 'glob', text, find: (other) => toFullRange(other, expression.testExact(other)) };
+  const expression = Expression.compile(isPath && !text.startsWith('/') ? `.*/${source}` : source, { ignoreCase });
+  return expression && { how: 'glob', text, expression, find: (other) => toFullRange(other, expression.test(other)) };
 }

@@ -8,6 +8,7 @@ import type { CancelTimerFn, Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import { CancelledError } from '../model/errors.ts';
 import { createCancelSource } from '../tasks/cancel.ts';
+import { TimeSlicer } from '../tasks/time-slicer.ts';
 
 /**
  * The rate limiter's token bucket holds the tokens for this many milliseconds. The value is small enough to keep a low
@@ -19,6 +20,8 @@ export class JobController {
   readonly #clock: Clock;
   readonly #onChange: () => void;
   readonly #cancel = createCancelSource();
+  /** Runs the job's long computations, such as matching a user's pattern. They pause and end with the job. */
+  readonly slicer: TimeSlicer;
   #paused = false;
   #perSecondMax: number | null;
   /**
@@ -35,6 +38,7 @@ export class JobController {
     this.#perSecondMax = toPositiveOrNull(nodesPerSecondMax);
     this.#filledAtMs = clock.monotonicMs();
     this.#onChange = onChange;
+    this.slicer = new TimeSlicer(clock, this.signal, () => this.waitWhilePaused());
   }
 
   get signal(): CancelSignal {

@@ -10,18 +10,20 @@ import {
   type JsonNode,
   type JsonPath,
 } from '#core/filter/json-path.ts';
-import { compileRe2Regex, type TextRange } from '#core/filter/text-pattern.ts';
+import { Expression } from '#core/filter/expression.ts';
+import type { TextRange } from '#core/filter/text-pattern.ts';
+import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
 
 /** A range of a text, and the text that replaces it. */
 export interface TextSplice extends TextRange {
   readonly text: string;
 }
 
-/**
- * Computes the changes for one value. Returns ordered, non-overlapping splices, or the reason why the edit does not
- * apply.
- */
-export type ValueEditFn = (text: string) => readonly TextSplice[] | 'notJson' | 'notProperties' | 'notThere';
+/** Ordered, non-overlapping splices, or the reason why the edit does not apply. */
+export type ValueEditResult = readonly TextSplice[] | 'notJson' | 'notProperties' | 'notThere';
+
+/** Computes the changes for one value. An edit that can take long does so in steps. */
+export type ValueEditFn = (text: string) => ValueEditResult | TimeSlicedTask<ValueEditResult>;
 
 export function applyTextSplices(text: string, splices: readonly TextSplice[]): string {
   return (
@@ -31,7 +33,7 @@ export function applyTextSplices(text: string, splices: readonly TextSplice[]): 
   );
 }
 
-const splicesOrNotFound = (splices: readonly TextSplice[]): ReturnType<ValueEditFn> =>
+const splicesOrNotFound = (splices: readonly TextSplice[]): ValueEditResult =>
   splices.length === 0 ? 'notThere' : splices;
 
 /** Creates an edit that replaces every occurrence of `search`, which must not be empty. */
@@ -51,34 +53,32 @@ export const createTextReplaceEdit =
  * @returns Null if the regular expression is invalid.
  */
 export function createRegexReplaceEdit(search: string, replacement: string): ValueEditFn | null {
-  const expression = compileRe2Regex(search);
+  const expression = Expression.compile(search);
   const mentionsCarriageReturn = /\\r|\r/.test(search);
   return (
     expression &&
-    ((text) => {
+    function* (text) {
       // Match against the text with LF line endings. In RE2, `.` matches a carriage return, so replacing `host=.*`
       // would otherwise remove the CR from a CRLF.
       const { folded, offsetOf } = mentionsCarriageReturn
         ? { folded: text, offsetOf: (at: number) => at }
         : foldCrlf(text);
-      const matcher = expression.matcher(folded);
-      const captured = (index: number): string =>
-        matcher.start(index) < 0 ? '' : text.slice(offsetOf(matcher.start(index)), offsetOf(matcher.end(index)));
-      const group = (whole: string, which: string): string =>
-        which === '$'
-          ? '$'
-          : Number(which) > matcher.groupCount()
-            ? whole
-            : captured(which === '&' ? 0 : Number(which));
+      const groups = /\$[1-9]/.test(replacement) ? Math.min(9, expression.groupCount) : 0;
       const splices: TextSplice[] = [];
-      while (matcher.find()) {
-        const end = offsetOf(matcher.end());
+      yield* expression.findInSteps(folded, groups, (offsets) => {
+        const [start = 0, end = 0, ...others] = offsets.map((at) => (at < 0 ? 0 : offsetOf(at)));
+        const group = (whole: string, which: string): string => {
+          if (which === '$') return '$';
+          const index = which === '&' ? 0 : Number(which);
+          if (index > groups) return whole;
+          return index === 0 ? text.slice(start, end) : text.slice(others[2 * index - 2], others[2 * index - 1]);
+        };
         // As in sed, skip an empty match directly after the previous match, so that `.*` replaces a line only once.
-        if (end === splices.at(-1)?.end) continue;
-        splices.push({ start: offsetOf(matcher.start()), end, text: replacement.replace(/\$([\d&$])/g, group) });
-      }
+        if (end !== splices.at(-1)?.end) splices.push({ start, end, text: replacement.replace(/\$([\d&$])/g, group) });
+        return true;
+      });
       return splicesOrNotFound(splices);
-    })
+    }
   );
 }
 

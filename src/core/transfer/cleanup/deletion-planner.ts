@@ -152,8 +152,9 @@ export class DeletionPlanner {
     }
     const record = entry as LiveNodeRecord;
     const { path, stat } = record;
-    const matches = parent === undefined ? false : isBelowMatch || this.#deps.matcher.matches(record);
-    if (matches === null) this.#skip(record, 'undecodable');
+    const { run, matcher } = this.#deps;
+    const matches = parent !== undefined && (isBelowMatch || (await run.control.slicer.run(matcher.matches(record))));
+    if (typeof matches === 'string') this.#skip(record, matches);
     if (parent !== undefined) parent.state.hasIssuedSequence ||= parseSequenceNumber(path) !== null;
     const verdict =
       matches === true && parent !== undefined ? await this.#judgeMatch(record, parent, isBelowMatch) : null;

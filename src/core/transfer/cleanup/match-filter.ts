@@ -5,6 +5,8 @@ import { filterNeedsZnodeData, listFilterConditions, type NodeFilter } from '../
 import {
   canMatchInSubtree,
   evaluateFilter,
+  evaluateFilterInSteps,
+  resolveCostlyPatterns,
   type FilterClock,
   type FilterEvaluationContext,
 } from '../../filter/matcher.ts';
@@ -16,6 +18,7 @@ import type { Stat } from '../../model/stat.ts';
 import { findNearMiss } from '../../filter/near-misses/find-near-miss.ts';
 import { describeNearMiss } from '../../filter/near-misses/near-miss.ts';
 import { listExcludedPaths } from '../../filter/near-misses/texts.ts';
+import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import type { NodeRecord } from '../record.ts';
 import { toAbsolutePath, toRelativePath } from '../../model/relative-path.ts';
 import { getParentPath, isInSubtree } from '../../model/znode-path.ts';
@@ -96,13 +99,16 @@ export class DeletionMatcher {
     return evaluateFilter(this.#filter, toFilterCandidate(path, head), this.#context) !== false;
   }
 
-  /** Returns whether a znode matches, or null if that depends on compressed data that cannot be decoded. */
-  matches(record: LiveNodeRecord): boolean | null {
+  /** Returns whether a znode matches, or why that cannot be decided. */
+  *matches(record: LiveNodeRecord): TimeSlicedTask<boolean | 'undecodable'> {
     const candidate = toFilterCandidate(toAbsolutePath(this.#root, record.path), record);
-    const verdict = evaluateFilter(this.#filter, candidate, this.#context);
+    const verdict = yield* evaluateFilterInSteps(this.#filter, candidate, this.#context);
     if (verdict !== null) return verdict;
     const { unopened, ...texts } = extractFilterTexts(record.data);
-    return unopened ? null : evaluateFilter(this.#filter, { ...candidate, ...texts }, this.#context);
+    const withData = unopened
+      ? null
+      : yield* evaluateFilterInSteps(this.#filter, { ...candidate, ...texts }, this.#context);
+    return withData ?? 'undecodable';
   }
 
   /** Whether the znode at an absolute path, or an ancestor, may match. Call it for a parent before its children. */
@@ -126,11 +132,12 @@ export class DeletionMatcher {
   }
 
   /** Whether a negated `name` or `path` applies to the znode at a relative path. */
-  isExcluded(relative: string): boolean {
+  *isExcluded(relative: string): TimeSlicedTask<boolean> {
     const candidate = toFilterCandidate(toAbsolutePath(this.#root, relative), undefined);
-    return this.#exclusions.some(
-      ({ node, isNegated }) => node.on !== 'below' && evaluateFilter(node, candidate, this.#context) === isNegated,
-    );
+    for (const { node, isNegated } of this.#exclusions)
+      if (node.on !== 'below' && (yield* evaluateFilterInSteps(node, candidate, this.#context)) === isNegated)
+        return true;
+    return false;
   }
 
   /** Returns the relative path of a descendant that `not below` names. The scan does not read such a znode. */
@@ -143,7 +150,7 @@ export class DeletionMatcher {
   }
 
   /** Returns a test of whether a match would still match with the times of a descendant, or null if times are irrelevant. */
-  createAgeCheck(match: LiveNodeRecord): ((descendant: Stat) => boolean) | null {
+  *createAgeCheck(match: LiveNodeRecord): TimeSlicedTask<((descendant: Stat) => boolean) | null> {
     if (match.stat.numChildren === 0 || !listFilterConditions(this.#filter).some((each) => 'moment' in each))
       return null;
     const texts = filterNeedsZnodeData(this.#filter) ? extractFilterTexts(match.data) : null;
@@ -151,8 +158,9 @@ export class DeletionMatcher {
       ...toFilterCandidate(toAbsolutePath(this.#root, match.path), match),
       ...(texts?.unopened === false && texts),
     };
+    const filter = yield* resolveCostlyPatterns(this.#filter, candidate);
     return ({ ctime, mtime }) =>
-      evaluateFilter(this.#filter, { ...candidate, stat: { ...match.stat, ctime, mtime } }, this.#context) === true;
+      evaluateFilter(filter, { ...candidate, stat: { ...match.stat, ctime, mtime } }, this.#context) === true;
   }
 
   /** Whether a znode was created or modified after the preview or the start of the job. */

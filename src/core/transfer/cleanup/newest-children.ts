@@ -115,7 +115,10 @@ async function* rankDescendants(
         if (showsProgress) run.count(parent.path, 0);
         const path = parent.path === '' ? entry.path : `${parent.path}/${entry.path}`;
         const record = isSkippedEntry(entry) ? null : ({ ...entry, path } as LiveNodeRecord);
-        const isMatch = record !== null && matcher.matches(record) === true && !matcher.hasChanged(record);
+        const isMatch =
+          record !== null &&
+          (await run.control.slicer.run(matcher.matches(record))) === true &&
+          !matcher.hasChanged(record);
         yield isMatch ? { czxid: record.stat.czxid, path } : null;
       }
     }

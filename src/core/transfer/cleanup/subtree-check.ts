@@ -4,6 +4,7 @@
  */
 
 import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
+import type { Stat } from '../../model/stat.ts';
 import { getZnodeName } from '../../model/znode-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
@@ -53,7 +54,7 @@ export class SubtreeChecker {
       for (const entry of batch) {
         if (current === null || !isInRelativeSubtree(entry.path, current)) {
           if (held !== null) out.push(held.match, ...held.descendants);
-          const match = this.#asMatch(entry);
+          const match = await this.#asMatch(entry);
           const excluded = match && this.#deps.matcher.findExcludedSubtree(match.path);
           current = match?.path ?? null;
           held =
@@ -78,9 +79,11 @@ export class SubtreeChecker {
     return this.#scanSubtrees(matches, () => this.#createCheck(null));
   }
 
-  #asMatch(entry: ZnodeRecordOrSkippedEntry): LiveNodeRecord | null {
+  async #asMatch(entry: ZnodeRecordOrSkippedEntry): Promise<LiveNodeRecord | null> {
+    if (entry.path === '' || isSkippedEntry(entry)) return null;
+    const { run, matcher } = this.#deps;
     const record = entry as LiveNodeRecord;
-    return entry.path !== '' && !isSkippedEntry(entry) && this.#deps.matcher.matches(record) === true ? record : null;
+    return (await run.control.slicer.run(matcher.matches(record))) === true ? record : null;
   }
 
   /** Returns the verdict on the match, or undefined if that needs further descendants. */
@@ -119,7 +122,8 @@ export class SubtreeChecker {
   /** @param match Null for a resumed job, whose own deletions are no change. It has applied the filter before. */
   #createCheck(match: LiveNodeRecord | null): DescendantCheck {
     const { run, root, matcher } = this.#deps;
-    const hasAge = match && matcher.createAgeCheck(match);
+    const { slicer } = run.control;
+    let hasAge: ((descendant: Stat) => boolean) | null | undefined;
     /** The usage of the children of each open parent, by the length of its path. */
     const usages = new Map<number, { readonly parent: string; readonly usage: ChildUsage | undefined }>();
     const isNeeded = async (path: string): Promise<boolean> => {
@@ -139,7 +143,8 @@ export class SubtreeChecker {
       if (record.kind === 'ephemeral' && !run.options.ephemerals) return { reason: 'ephemeral', path };
       if (match === null ? matcher.wasWritten(record) : matcher.hasChanged(record)) return { reason: 'changed', path };
       if (path === match?.path) return null;
-      if (match !== null && matcher.isExcluded(path)) return { reason: 'excluded', path };
+      if (match !== null && (await slicer.run(matcher.isExcluded(path)))) return { reason: 'excluded', path };
+      if (hasAge === undefined) hasAge = match && (await slicer.run(matcher.createAgeCheck(match)));
       if (hasAge?.(record.stat) === false) return { reason: 'age', path };
       return (await isNeeded(path)) ? { reason: 'inUse', path } : null;
     };

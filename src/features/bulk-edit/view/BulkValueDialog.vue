@@ -1,13 +1,15 @@
 <script setup lang="ts">
 /** Applies one edit to the values of many znodes: replaces text, sets a property or sets a JSON field. */
-import { computed, reactive, ref, watch } from 'vue';
+import { computed, onScopeDispose, reactive, ref, shallowRef, watch } from 'vue';
 import { VALUE_LAYER_CODECS } from '#core/values/layers.ts';
 import {
   createTextReplaceEdit,
   createRegexReplaceEdit,
   createSetJsonFieldEdit,
   createSetPropertyEdit,
+  type ValueEditFn,
 } from '#app/values/view/value-edits.ts';
+import { LatestOnlyTaskRunner, type TimeSlicedTask } from '#app/shared/view/base/time-slicing.ts';
 import { confirmUnencoded } from '#app/values/view/confirm-unencoded.ts';
 import { confirmIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -19,7 +21,12 @@ import TextField from '#app/shared/view/components/base/TextField.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import BulkEditDialog from './BulkEditDialog.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
-import { createCachingValueDecoder, previewValueEdit, type ValueChangePreview } from './preview-rows.ts';
+import {
+  createCachingValueDecoder,
+  previewValueEdit,
+  type SkippedNodePreview,
+  type ValueChangePreview,
+} from './preview-rows.ts';
 
 const EDIT_MODES = ['replace', 'property', 'field'] as const;
 
@@ -78,11 +85,30 @@ const layers = computed(
       ),
     ),
 );
-const nodes = computed(() =>
-  state.nodes.map((node) =>
-    previewValueEdit(node, awaitsReplacement.value ? null : edit.value, access.value.maxDataBytes, decode),
-  ),
+const nodes = shallowRef<readonly (ValueChangePreview | SkippedNodePreview)[]>([]);
+/** While this is set, `nodes` belongs to an earlier form, and must not be written. */
+const isPreviewing = ref<boolean>(false);
+const previewRunner = new LatestOnlyTaskRunner();
+function* previewAll(current: ValueEditFn | null, bytesMax: number): TimeSlicedTask<typeof nodes.value> {
+  const previews: (ValueChangePreview | SkippedNodePreview)[] = [];
+  for (const node of state.nodes) {
+    previews.push(yield* previewValueEdit(node, current, bytesMax, decode));
+    yield;
+  }
+  return previews;
+}
+watch(
+  [() => (awaitsReplacement.value ? null : edit.value), () => access.value.maxDataBytes, () => state.nodes],
+  ([current, bytesMax]) => {
+    isPreviewing.value = true;
+    void previewRunner.run(previewAll(current, bytesMax), (previews) => {
+      nodes.value = previews;
+      isPreviewing.value = false;
+    });
+  },
+  { immediate: true },
 );
+onScopeDispose(() => previewRunner.stop());
 /** The znodes that might match, but whose values cannot be edited as text. */
 const uneditableNodes = computed(() =>
   nodes.value.filter((node) => 'stays' in node && ['binary', 'packed', 'unwritable'].includes(node.stays ?? '')),
@@ -102,7 +128,7 @@ async function write(previews: readonly ValueChangePreview[]): ReturnType<typeof
     :connection-id="connectionId"
     :filter-preview="found?.filterPreview"
     :selected-count="paths.length"
-    :state="state"
+    :state="isPreviewing ? { ...state, busy: state.busy ?? 'reading' } : state"
     :nodes="nodes"
     :write="write"
     @close="emit('close')"

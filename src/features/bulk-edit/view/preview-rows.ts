@@ -10,6 +10,7 @@ import {
   decodeValueLayers,
   type DecodedValue,
 } from '#core/values/decode-value.ts';
+import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
 import { returnNullOnValueError } from '#core/values/value-error.ts';
 import { isTextEncodingLayer } from '#app/values/view/layered-value.ts';
 import { encodeUtf8Text, decodeUtf8Text } from '#app/values/view/utf8-text.ts';
@@ -86,23 +87,28 @@ export function createCachingValueDecoder(): (node: ValueNode) => DecodedValue {
  *
  * @param bytesMax The size limit for the value and the znode's path together.
  */
-export function previewValueEdit(
+export function* previewValueEdit(
   node: BulkEditNode,
   edit: ValueEditFn | null,
   bytesMax: number,
   decode = createCachingValueDecoder(),
-): ValueChangePreview | SkippedNodePreview {
+): TimeSlicedTask<ValueChangePreview | SkippedNodePreview> {
   const { path } = node;
   if (node.kind !== 'value') return { path, stays: node.kind === 'acl' ? null : node.kind };
   const decoded = decode(node);
   if (decoded.stopped?.fault === 'tooLarge') return { path, stays: 'packed' };
-  const decodedPreview = previewContentEdit(node, decoded, edit, bytesMax);
+  const decodedPreview = yield* previewContentEdit(node, decoded, edit, bytesMax);
   const [outermost] = decoded.layers;
   if (isPreviewOfChangedZnode(decodedPreview) || decodedPreview.stays !== 'notThere' || outermost?.name !== 'base64')
     return decodedPreview;
   // The decoded text has no match, so also try the edit on the base64 text itself. Accept that result only if the whole
   // text matches, because replacing a part of base64 text would corrupt the value.
-  const storedPreview = previewContentEdit(node, { layers: [], bytes: outermost.outer, stopped: null }, edit, bytesMax);
+  const storedPreview = yield* previewContentEdit(
+    node,
+    { layers: [], bytes: outermost.outer, stopped: null },
+    edit,
+    bytesMax,
+  );
   const firstDiff = isPreviewOfChangedZnode(storedPreview) ? storedPreview.getDiff(0).goes : null;
   return firstDiff?.before === '' && /^=*$/.test(firstDiff.after) ? storedPreview : decodedPreview;
 }
@@ -131,18 +137,19 @@ function createLazyEncoder(
   return worstCaseBytes > bytesMax && stored().length > bytesMax ? 'tooLarge' : stored;
 }
 
-function previewContentEdit(
+function* previewContentEdit(
   { path, stat }: ValueNode,
   decoded: DecodedValue,
   edit: ValueEditFn | null,
   bytesMax: number,
-): ValueChangePreview | SkippedNodePreview {
+): TimeSlicedTask<ValueChangePreview | SkippedNodePreview> {
   const form = decodeUtf8Text(decoded.bytes);
   // Skip text with control characters too. Binary formats such as Protobuf are often valid UTF-8, but an edit that
   // changes the length of a field corrupts them.
   if (form === null || /[\u0000-\u0008\u000e-\u001f]/.test(form.text)) return { path, stays: 'binary' };
   const { text, bom } = form;
-  const all = edit?.(text) ?? null;
+  const started = edit?.(text) ?? null;
+  const all = typeof started === 'object' && started !== null && 'next' in started ? yield* started : started;
   if (all === null || typeof all === 'string') return { path, stays: all };
   const splices = all.filter(({ start, end, text: replacement }) => text.slice(start, end) !== replacement);
   if (splices.length === 0) return { path, stays: 'same' };

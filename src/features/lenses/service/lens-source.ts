@@ -6,6 +6,7 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import type { ReplayedTree } from '../../data-dir/core/replayed-tree.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
+import { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import { createNodeSourceReadOperations, type NodeReadOperations } from '#app/shared/service/znodes/budgeted-reader.ts';
 import { toLensReadOperations } from './lens-reads.ts';
 import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
@@ -25,6 +26,7 @@ export const createLensSourceForLiveEnsemble = (
   signal,
   hasEphemerals: true,
   atMs: queryContext.clock.wallMs(),
+  slicer: new TimeSlicer(queryContext.clock, signal),
   sleep: (ms) => cancellableSleep(queryContext.clock, ms, signal),
   owners: (sessions) => lookUpSessionsUnlessRefused(queryContext, sessions, signal),
 });

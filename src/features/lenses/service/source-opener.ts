@@ -4,6 +4,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import { createReadAccount } from '#core/client/read-policy.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
+import { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import type { ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
@@ -39,7 +40,12 @@ export function createSourceOpener({ ports, askServer, askAdmin, connections, so
   ): Promise<LensZnodeSource> => {
     const connection = connections.find(connectionId);
     const isPartial = sources.files.find(connectionId)?.pointInTime?.isPartial === true;
-    if (connection === undefined) return { ...(await createLensSourceForOpenedFile(source, signal)), isPartial };
+    if (connection === undefined)
+      return {
+        ...(await createLensSourceForOpenedFile(source, signal)),
+        isPartial,
+        slicer: new TimeSlicer(ports.clock, signal),
+      };
     const cache = caches.get(connection) ?? new SessionQueryCache();
     caches.set(connection, cache);
     const queries = createServerQueryDeps(connection, askServer, ports.clock, askAdmin, createReadAccount('report'));

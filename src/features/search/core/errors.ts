@@ -12,6 +12,8 @@ export const searchErrors = defineMessages('search', {
     'cannot list the clients of {servers}. Add cons to 4lw.commands.whitelist, or use a session ID instead of an IP address',
   invalidFilter: 'invalid filter at character {position}',
   tooManyScans: '{limit} searches or size analyses are already running. Stop one of them and retry',
+  patternTooSlow:
+    'a view-only search may spend {seconds} s on matching patterns. Simplify the pattern, or search a smaller subtree with "below"',
   searchTitle: 'search: {filter}',
   measureTitle: 'size analysis: {path}',
 });

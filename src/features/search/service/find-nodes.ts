@@ -14,13 +14,17 @@ import {
   findValueMatchRange,
   getFilterRootPath,
   evaluateFilter,
+  evaluateFilterInSteps,
+  hasExpressions,
   type FilterCandidateNode,
   type FilterEvaluationContext,
 } from '#core/filter/matcher.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { PathPacker } from '#core/model/packed-paths.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
-import { isSkippedEntry } from '#core/transfer/source.ts';
+import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '#core/tasks/time-slicer.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '#core/transfer/source.ts';
+import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import { recordUnreadablePath, scanSubtree, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import type { FilterPreviewCollector } from '#core/filter/preview.ts';
 import type { TextRange } from '#core/filter/text-pattern.ts';
@@ -38,6 +42,14 @@ interface FindOptions {
    * only counts them.
    */
   readonly unescape?: 'match' | 'count' | undefined;
+}
+
+interface RunningSearch extends FindOptions {
+  readonly filter: NodeFilter;
+  readonly filterContext: FilterEvaluationContext;
+  readonly counts: SubtreeScanCounters;
+  readonly needsData: boolean;
+  readonly onHit: (hit: SearchHit) => void;
 }
 
 /**
@@ -65,7 +77,17 @@ export async function findMatchingNodes(
   if (acl && !source.acls) throw new UsageError('NotInFile', searchErrors.noAcls());
   const root = getFilterRootPath(filter);
   const values = filterNeedsZnodeData(filter);
-  const unescapes = unescape !== undefined && conditions.some(({ on }) => on === 'value');
+  const search: RunningSearch = {
+    filter,
+    filterContext,
+    counts,
+    needsData: values,
+    onHit,
+    preview,
+    paths,
+    unescape: conditions.some(({ on }) => on === 'value') ? unescape : undefined,
+  };
+  const isSliced = hasExpressions(filter);
   await scanSubtree(
     context,
     root,
@@ -80,51 +102,70 @@ export async function findMatchingNodes(
       },
     },
     (path, entry) => {
-      let node: FilterCandidateNode = isSkippedEntry(entry)
-        ? toFilterCandidate(path, entry.head)
-        : { path, kind: entry.kind, stat: entry.stat, acl: entry.acl, text: null, bytes: entry.data?.length ?? 0 };
-      let verdict = evaluateFilter(filter, node, filterContext);
-      if (verdict === null && values && !isSkippedEntry(entry)) {
-        counts.values++;
-        const { unopened, ...texts } = extractFilterTexts(entry.data);
-        if (unopened)
-          counts.unopened = { count: (counts.unopened?.count ?? 0) + 1, path: counts.unopened?.path ?? path };
-        node = { ...node, ...texts };
-        verdict = evaluateFilter(filter, node, filterContext);
-      }
-      const unescaped = unescapes && node.text !== null ? unescapeValue(node.text) : null;
-      if (unescaped !== null) {
-        const unescapedNode = { ...node, unescapedText: unescaped.text };
-        const unescapedVerdict = evaluateFilter(filter, unescapedNode, filterContext);
-        const counter = verdict === true ? 'removedByUnescape' : 'addedByUnescape';
-        if ((unescapedVerdict === true) !== (verdict === true)) counts[counter] = (counts[counter] ?? 0) + 1;
-        if (unescape === 'match') [node, verdict] = [unescapedNode, unescapedVerdict];
-      }
-      const lacksOnlyOwner =
-        verdict === null && evaluateFilter(filter, node, { ...filterContext, listedSessions: undefined }) !== null;
-      if (lacksOnlyOwner)
-        counts.ownerUnknown = { count: (counts.ownerUnknown?.count ?? 0) + 1, path: counts.ownerUnknown?.path ?? path };
-      if ((verdict === null && !lacksOnlyOwner) || isSkippedEntry(entry)) recordUnreadablePath(counts, path);
-      paths?.add(path);
-      preview?.add(path, verdict === true ? 'selected' : 'kept');
-      if (verdict !== true) return;
-      counts.found++;
-      onHit({ path, stat: node.stat, excerpt: findExcerpt(filter, node, unescape === 'match' ? unescaped : null) });
+      const steps = visitZnode(search, path, entry);
+      return isSliced ? context.control.slicer.run(steps) : runSlicedTaskWithoutPausing(steps);
     },
   );
 }
 
-function findExcerpt(
+const countSkipped = (earlier: SubtreeScanCounters['unopened'], path: string) => ({
+  count: (earlier?.count ?? 0) + 1,
+  path: earlier?.path ?? path,
+});
+
+function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSkippedEntry): TimeSlicedTask {
+  const { filter, filterContext, counts, unescape } = search;
+  let node: FilterCandidateNode = isSkippedEntry(entry)
+    ? toFilterCandidate(path, entry.head)
+    : { path, kind: entry.kind, stat: entry.stat, acl: entry.acl, text: null, bytes: entry.data?.length ?? 0 };
+  let verdict = yield* evaluateFilterInSteps(filter, node, filterContext);
+  if (verdict === null && search.needsData && !isSkippedEntry(entry)) {
+    counts.values++;
+    const { unopened, ...texts } = extractFilterTexts(entry.data);
+    if (unopened) counts.unopened = countSkipped(counts.unopened, path);
+    node = { ...node, ...texts };
+    verdict = yield* evaluateFilterInSteps(filter, node, filterContext);
+  }
+  const unescaped = unescape !== undefined && node.text !== null ? unescapeValue(node.text) : null;
+  if (unescaped !== null) {
+    const unescapedNode = { ...node, unescapedText: unescaped.text };
+    const unescapedVerdict = yield* evaluateFilterInSteps(filter, unescapedNode, filterContext);
+    const counter = verdict === true ? 'removedByUnescape' : 'addedByUnescape';
+    if ((unescapedVerdict === true) !== (verdict === true)) counts[counter] = (counts[counter] ?? 0) + 1;
+    if (unescape === 'match') [node, verdict] = [unescapedNode, unescapedVerdict];
+  }
+  const cause = verdict === null ? yield* findUndecidedCause(search, node) : undefined;
+  if (cause) counts[cause] = countSkipped(counts[cause], path);
+  if (cause === null || isSkippedEntry(entry)) recordUnreadablePath(counts, path);
+  search.paths?.add(path);
+  search.preview?.add(path, verdict === true ? 'selected' : 'kept');
+  if (verdict !== true) return;
+  const excerpt = yield* findExcerpt(filter, node, unescape === 'match' ? unescaped : null);
+  counts.found++;
+  search.onHit({ path, stat: node.stat, excerpt });
+}
+
+/** Returns null if a part of the znode could not be read. */
+function* findUndecidedCause(
+  { filter, filterContext }: RunningSearch,
+  node: FilterCandidateNode,
+): TimeSlicedTask<'ownerUnknown' | null> {
+  if ((yield* evaluateFilterInSteps(filter, node, { ...filterContext, listedSessions: undefined })) !== null)
+    return 'ownerUnknown';
+  return null;
+}
+
+function* findExcerpt(
   filter: NodeFilter,
   node: FilterCandidateNode,
   unescaped: UnescapedValue | null,
-): SearchHit['excerpt'] {
+): TimeSlicedTask<SearchHit['excerpt']> {
   for (const text of [node.text, node.storedText].filter((each) => typeof each === 'string')) {
-    const range = findValueMatchRange(filter, text);
+    const range = yield* findValueMatchRange(filter, text);
     if (range !== null) return buildExcerpt(text, range);
   }
   if (unescaped === null) return null;
-  const range = findValueMatchRange(filter, unescaped.text);
+  const range = yield* findValueMatchRange(filter, unescaped.text);
   return range && buildExcerpt(...unescaped.toExcerptSource(range));
 }
 

@@ -30,7 +30,7 @@ import { FilterPreviewCollector } from '#core/filter/preview.ts';
 import { findSessionIdsForFilteredHosts } from './host-sessions.ts';
 import { measureSpaceUsage } from './measure-space.ts';
 import { createScanProgressSender } from './progress-sender.ts';
-import { restrictToViewer } from './viewer-scan.ts';
+import { restrictToViewer, VIEWER_MATCHING_LIMIT } from './viewer-scan.ts';
 import { estimateSpaceUsage } from './sample-space.ts';
 
 export const MAX_CONCURRENT_SCANS = 4;
@@ -156,6 +156,7 @@ export class TreeScanService {
     const { connectionId, scanId: id } = request;
     const task = tasks.start({ title, group: SCANS, id, connectionId, signal });
     const control = new JobController(clock, request.nodesPerSecondMax, () => undefined);
+    if (this.#deps.ports.app.isViewer) control.slicer.limit = VIEWER_MATCHING_LIMIT;
     const counts = createEmptyScanCounts();
     let waiting = false;
     // Queued hits are not counted yet, so that the count of a stopped search matches its list.

@@ -1,11 +1,21 @@
 import { maskDigestHashes } from '#core/model/acl-comparison.ts';
 import type { Acl } from '#core/model/acl.ts';
+import { UsageError } from '#core/model/errors.ts';
 import { isWideParent } from '#core/model/read-cost.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { isSkippedEntry } from '#core/transfer/source.ts';
 import type { ScanSource } from '#app/shared/service/znodes/scan-source.ts';
 import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
+import { searchErrors } from '../core/errors.ts';
+
+const MAX_MATCHING_SECONDS = 30;
+
+/** Only a viewer's patterns have a time limit, because they use the owner's CPU. */
+export const VIEWER_MATCHING_LIMIT = {
+  ms: MAX_MATCHING_SECONDS * 1_000,
+  createError: () => new UsageError('ViewOnly', searchErrors.patternTooSlow({ seconds: MAX_MATCHING_SECONDS })),
+};
 
 const maskAcl = <T extends { readonly acl: readonly Acl[] | null }>(node: T): T => ({
   ...node,

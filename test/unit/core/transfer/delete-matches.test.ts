@@ -81,6 +81,26 @@ describe('selection', () => {
   });
 
   test.each([
+    ['value', ['spaced']],
+    ['not value', ['long']],
+  ])('"%s" with a pattern that is matched in steps decides every znode', async (condition, remaining) => {
+    const ensemble = createTree([]);
+    ensemble.put('/t/long', 'x'.repeat(5_000));
+    ensemble.put('/t/spaced', `${'x'.repeat(5_000)} y`);
+    const { end } = await runTransferJob(createSpec(ensemble, String.raw`${condition} ~ "\S{100,}$"`));
+    expect([listRemaining(ensemble), end.progress.leftOut]).toEqual([remaining, {}]);
+  });
+
+  test('a subtree obeys an age and an exclusion beside a pattern that is matched in steps', async () => {
+    const long = 'x'.repeat(5_000);
+    const ensemble = createTree([]);
+    for (const path of ['a', 'a/child', 'b', `b/${long}`]) ensemble.put(`/t/${path}`, path.length === 1 ? long : null);
+    const filter = String.raw`value ~ "\S{100,}$" not changed before 1969-12-31 not name ~ "x{100,}$"`;
+    const { end } = await runTransferJob(createSpec(ensemble, filter, { subtrees: true }));
+    expect([listRemaining(ensemble), end.progress.leftOut]).toEqual([['b', `b/${long}`], { excluded: 1 }]);
+  });
+
+  test.each([
     '',
     '  ',
     'size >',

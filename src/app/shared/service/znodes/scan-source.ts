@@ -55,13 +55,14 @@ export async function openLiveScanSource(endpoint: TransferEnsembleConnection): 
 /**
  * Visits `root` and all its descendants, parents before children. `/zookeeper` is included only if `root` is inside it.
  *
+ * @param visit If it returns a promise, the scan waits for it.
  * @throws KeeperError (NoNode) if `root` does not exist, or any read error of the source.
  */
 export async function scanSubtree(
   { source, control, counts, onStep }: ScanContext,
   root: string,
   fields: ScanFields,
-  visit: (path: string, entry: ZnodeRecordOrSkippedEntry) => void,
+  visit: (path: string, entry: ZnodeRecordOrSkippedEntry) => unknown,
 ): Promise<void> {
   if (source.endpoint !== null) source.endpoint.control = control;
   for await (const batch of source.entries(root, fields)) {
@@ -73,7 +74,8 @@ export async function scanSubtree(
           continue;
         }
         counts.nodes++;
-        visit(toAbsolutePath(root, entry.path), entry);
+        const visiting = visit(toAbsolutePath(root, entry.path), entry);
+        if (visiting instanceof Promise) await visiting;
       }
       await onStep();
     }

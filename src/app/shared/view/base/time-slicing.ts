@@ -1,7 +1,8 @@
 /** Splits long computations into short steps, so that the window keeps rendering and responding to input. */
 
-/** A computation written as a generator, which yields at every point where it may be paused. */
-export type TimeSlicedTask<Result = void> = Generator<void, Result, void>;
+import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
+
+export { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '#core/tasks/time-slicer.ts';
 
 /** The maximum time for which a task blocks the page before it yields to the event loop. */
 const SLICE_MS = 8;
@@ -18,14 +19,6 @@ export function* processIndexRangeInChunks(
   for (let at = from; at < to; at += ITEMS_PER_TIME_SLICE) {
     if (at > from) yield;
     work(at, Math.min(to, at + ITEMS_PER_TIME_SLICE));
-  }
-}
-
-/** Runs a task to completion without pausing. */
-export function runSlicedTaskWithoutPausing<Result>(steps: TimeSlicedTask<Result>): Result {
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
   }
 }
 

@@ -6,7 +6,8 @@ import type { LensQuestionAndAnswer, LensColumn, LensFinding, LensTable } from '
 import { fillTemplate } from '#core/base/keyed-message.ts';
 import type { LensTemplate } from '../kit/templates.ts';
 import { selectJsonFields, getJsonFieldText, parseJsonTree, parseJsonPath } from '#core/filter/json-path.ts';
-import { evaluateFilter } from '#core/filter/matcher.ts';
+import { evaluateFilterInSteps } from '#core/filter/matcher.ts';
+import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { MAX_BULK_DECODED_VALUE_BYTES } from '#core/values/decode-value.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
@@ -140,15 +141,12 @@ class CustomLensEvaluator {
     return tree.mapConcurrently(await expandPathPattern(tree, path, maxPerLevel), async (match) => {
       const node = await this.#readNode(match.path);
       if (node == null) return null;
-      if (
-        where !== undefined &&
-        evaluateFilter(
-          where,
-          { ...node, kind: node.session === null ? 'persistent' : 'ephemeral', acl: null },
-          filterContext,
-        ) !== true
-      )
-        return null;
+      if (where !== undefined) {
+        const kind = node.session === null ? 'persistent' : 'ephemeral';
+        const steps = evaluateFilterInSteps(where, { ...node, kind, acl: null }, filterContext);
+        const { slicer } = tree.reader.source;
+        if ((slicer === undefined ? runSlicedTaskWithoutPausing(steps) : await slicer.run(steps)) !== true) return null;
+      }
       return lacks === undefined || (await tree.stat(joinPath(node.path, lacks))) === null
         ? { ...node, captures: match.captures }
         : null;

@@ -4,6 +4,7 @@
  * means that the znode could not be read.
  */
 
+import type { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { reportDenied, reportLimit, type IncompleteReasons, type LimitUnit } from '#core/model/completeness.ts';
@@ -59,6 +60,8 @@ export interface LensZnodeSource {
    * does not change.
    */
   readonly sleep?: (ms: number) => Promise<void>;
+  /** Runs the patterns of a custom lens. Without it, they run without pausing. */
+  readonly slicer?: TimeSlicer | undefined;
   /** The point in time at which the znodes had the state that is being read, in Unix milliseconds. */
   readonly atMs: number;
   readonly signal: CancelSignal;

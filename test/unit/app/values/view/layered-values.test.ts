@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import type { Stat } from '#core/model/stat.ts';
 import { encodeValueLayers } from '#core/values/decode-value.ts';
+import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { isPreviewOfChangedZnode, previewValueEdit } from '#features/bulk-edit/view/preview-rows.ts';
 import { detectSingleLineJsonStyle } from '#core/values/json-text.ts';
 import { hasJsonTable, findJsonTables } from '#app/values/view/json-tables.ts';
@@ -86,10 +87,12 @@ test('view preferences stored as version 1 load completely', () => {
 
 test('a bulk edit skips values that it would corrupt', () => {
   function outcome(data: Uint8Array, search: string, replacement: string): string | null {
-    const preview = previewValueEdit(
-      { kind: 'value', path: '/a', stat: {} as Stat, data: new Uint8Array(data) },
-      createTextReplaceEdit(search, replacement),
-      1_000,
+    const preview = runSlicedTaskWithoutPausing(
+      previewValueEdit(
+        { kind: 'value', path: '/a', stat: {} as Stat, data: new Uint8Array(data) },
+        createTextReplaceEdit(search, replacement),
+        1_000,
+      ),
     );
     return isPreviewOfChangedZnode(preview) ? Buffer.from(preview.data).toString() : preview.stays;
   }

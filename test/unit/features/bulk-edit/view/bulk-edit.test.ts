@@ -3,6 +3,7 @@ import { randomIntBelow, createSeededRandom } from '#core/base/random.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { fuzzyMatchPaths } from '#app/tree/view/path-field/fuzzy-paths.ts';
+import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { isPreviewOfChangedZnode, previewValueEdit } from '#features/bulk-edit/view/preview-rows.ts';
 import { toBulkEditSelection, formatSearchHitsAsCsv } from '#features/search/view/hit-rows.ts';
 import { layOutTreemap } from '#features/search/view/space/treemap-layout.ts';
@@ -17,10 +18,12 @@ import {
 
 /** Returns the edited value, or the reason why the value is skipped. */
 function applyEdit(value: string | Uint8Array, edit: ValueEditFn | null): string | null {
-  const preview = previewValueEdit(
-    { kind: 'value', path: '/a', stat: {} as Stat, data: new Uint8Array(Buffer.from(value)) },
-    edit,
-    1_000,
+  const preview = runSlicedTaskWithoutPausing(
+    previewValueEdit(
+      { kind: 'value', path: '/a', stat: {} as Stat, data: new Uint8Array(Buffer.from(value)) },
+      edit,
+      1_000,
+    ),
   );
   return isPreviewOfChangedZnode(preview) ? Buffer.from(preview.data).toString() : preview.stays;
 }

@@ -6,6 +6,7 @@ import { READ_ACL } from '#core/model/acl.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { ConnectionLostError, KeeperError } from '#core/model/errors.ts';
 import { ApiError, type BackendApiClient } from '#app/shared/view/api/api-client.ts';
+import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { isPreviewOfChangedZnode, previewValueEdit } from '#features/bulk-edit/view/preview-rows.ts';
 import { createTextReplaceEdit } from '#app/values/view/value-edits.ts';
 import { provideBackend } from '#app/shared/view/stores/backend.ts';
@@ -62,7 +63,10 @@ describe('bulk replace of db by db-2', () => {
   async function openDialog(connectionId: string) {
     const { state, writeValues } = effectScope().run(() => useBulkEdit(connectionId, PATHS, 'value'))!;
     await flushAsyncWork();
-    const changes = () => state.nodes.map((node) => previewValueEdit(node, createTextReplaceEdit('db', 'db-2'), 1_000));
+    const changes = () =>
+      state.nodes.map((node) =>
+        runSlicedTaskWithoutPausing(previewValueEdit(node, createTextReplaceEdit('db', 'db-2'), 1_000)),
+      );
     return { state, apply: () => writeValues(changes().filter(isPreviewOfChangedZnode)) };
   }
 

@@ -11,6 +11,7 @@ import { createCustomLens } from '#features/lenses/core/custom/custom-lens.ts';
 import { readLensReport } from '#features/lenses/core/read-report.ts';
 import { createCustomLensFolder } from '#features/lenses/node/lens-folder.ts';
 import { loadLenses } from '#features/lenses/service/lens-registry.ts';
+import { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
 import {
@@ -33,6 +34,28 @@ async function readWithLens(text: string, tree: TreeFixture, root: string, optio
   );
   return report && toLensReportJson(report);
 }
+
+test('a slow pattern in "where" pauses, and decides every znode', async () => {
+  const where = String.raw`value ~ "\S{100,}$"`;
+  const lens = parseCustomLensFile(lensWith({ findings: [{ path: 'a/{id}', severity: 'error', title: 'x', where }] }));
+  const long = 'x'.repeat(50_000);
+  const values = { '/r': '', '/r/a': '', '/r/a/long': long, '/r/a/spaced': `${long} y` };
+  const source = createFixtureLensSource(
+    Object.fromEntries(Object.entries(values).map(([path, text]) => [path, createPersistentZnodeFixture(text)])),
+  );
+  let nowMs = 0;
+  let pauses = 0;
+  const after = (_: number, resume: () => void) => {
+    pauses++;
+    queueMicrotask(resume);
+    return () => undefined;
+  };
+  const slicer = new TimeSlicer({ monotonicMs: () => (nowMs += 20), wallMs: () => 0, after }, source.signal);
+  const reader = new LensReader({ ...source, slicer }, LENS_READ_BUDGETS.first);
+  const report = await readLensReport(reader, createCustomLens('mine', lens as CustomLensDefinition), '/r');
+  expect(new Set(JSON.stringify(report?.findings).match(/\/r\/a\/\w+/g))).toEqual(new Set(['/r/a/long']));
+  expect(pauses).toBeGreaterThan(0);
+});
 
 test('a finding selects the singular or plural of its English text and of its translation', async () => {
   const title = { en: '{name} is {down|up} | {n} are down', zh: '{name} 已停止 | {n} 个已停止' };
