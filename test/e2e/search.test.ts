@@ -219,4 +219,38 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await captureScreenshotVariants(app, page, 'space-within');
     expect(await findAxeViolations(page)).toEqual([]);
   });
+
+  test('reports hidden hashes, keeps the searched names, and stops a slow pattern', async () => {
+    await suite.other.run(`
+from kazoo.security import make_acl, make_digest_acl
+zk.create('/guarded', b'x', acl=[make_digest_acl('ann', 'pw', all=True), make_acl('world', 'anyone', read=True)])
+`);
+    const { page, app } = await suite.openShared(undefined, { environment: 'development' });
+    await waitUntilConnected(page);
+    await page.keyboard.press('ControlOrMeta+Shift+F');
+    const search = view(page, 'Search');
+    const field = search.getByRole('combobox', { name: 'Filter' });
+    await field.fill('acl digest:ann:aGFzaA==');
+    await field.press('Enter');
+    await search.getByText('No matches in the znodes that could be searched').waitFor({ timeout: 60_000 });
+    await search.getByText('1 znode was skipped because the digest hashes in its ACL are hidden').waitFor();
+    await captureScreenshotVariants(app, page, 'search-hidden-hash');
+
+    await page.keyboard.press('ControlOrMeta+p');
+    await getPathField(page).fill('day-2 job-417');
+    await page.getByText('Newer znodes may be missing').waitFor();
+    await captureScreenshotVariants(app, page, 'go-to-searched-name');
+    await page.keyboard.press('Enter');
+    await getZnodeDetailPane(page, '/jobs/day-2/job-417').waitFor();
+
+    // Matching this pattern on /blobs/catalogue would take minutes.
+    await page.keyboard.press('ControlOrMeta+Shift+F');
+    await field.fill(String.raw`below /blobs value ~ "\S{1000,}$"`);
+    await field.press('Enter');
+    await captureScreenshotVariants(app, page, 'search-slow-pattern');
+    await search.getByRole('button', { name: 'Stop' }).click();
+    await field.fill('below /blobs name catalogue');
+    await field.press('Enter');
+    await getViewSummary(search, '1 found').waitFor();
+  });
 });

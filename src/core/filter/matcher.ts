@@ -4,7 +4,7 @@
  * unknown, until `resolveCostlyPatterns` has matched it in steps.
  */
 
-import type { Acl } from '../model/acl.ts';
+import { hasMaskedDigest, type Acl } from '../model/acl.ts';
 import { getOwnerSession, type Stat } from '../model/stat.ts';
 import {
   decodeUrlEncodedName,
@@ -126,6 +126,10 @@ export function* evaluateFilterInSteps(
 export const hasExpressions = (filter: NodeFilter): boolean =>
   listFilterConditions(filter).some((condition) => getExpression(condition) !== undefined);
 
+/** Whether a condition of the filter names a digest hash that the server hides in this ACL. */
+export const needsHiddenHash = (filter: NodeFilter, acl: readonly Acl[] | null): boolean =>
+  acl !== null && listFilterConditions(filter).some((each) => each.on === 'acl' && matchAcl(each, acl) === null);
+
 /** Whether the znode at `path`, or any of its descendants, can match the filter. */
 export const canMatchInSubtree = (filter: NodeFilter, path: string): boolean =>
   evaluateTree(filter, (condition) =>
@@ -218,8 +222,19 @@ function evaluateCondition(
     case 'machine':
       return stat && isOwnedBy(condition.address, getOwnerSession(stat) ?? 0n, context);
     case 'acl':
-      return acl && acl.some((entry) => (entry.perms & condition.perms) === condition.perms && listAclEntryNames(entry).includes(condition.who));
+      return acl && matchAcl(condition, acl);
   }
+}
+
+/** Without ADMIN permission, the server hides digest hashes, so a condition on a user's hash cannot be decided. */
+function matchAcl({ who, perms }: Extract<FilterCondition, { on: 'acl' }>, acl: readonly Acl[]): FilterMatchResult {
+  const entries = acl.filter((entry) => (entry.perms & perms) === perms);
+  if (entries.some((entry) => listAclEntryNames(entry).includes(who))) return true;
+  const mayBeMeant = (entry: Acl): boolean => {
+    const userPrefix = entry.id.id.slice(0, -1);
+    return hasMaskedDigest([entry]) && (who.startsWith(userPrefix) || who.startsWith(`digest:${userPrefix}`));
+  };
+  return entries.some(mayBeMeant) ? null : false;
 }
 
 function isOwnedBy(

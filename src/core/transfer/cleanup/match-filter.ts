@@ -6,6 +6,7 @@ import {
   canMatchInSubtree,
   evaluateFilter,
   evaluateFilterInSteps,
+  needsHiddenHash,
   resolveCostlyPatterns,
   type FilterClock,
   type FilterEvaluationContext,
@@ -100,7 +101,7 @@ export class DeletionMatcher {
   }
 
   /** Returns whether a znode matches, or why that cannot be decided. */
-  *matches(record: LiveNodeRecord): TimeSlicedTask<boolean | 'undecodable'> {
+  *matches(record: LiveNodeRecord): TimeSlicedTask<boolean | 'undecodable' | 'hashHidden'> {
     const candidate = toFilterCandidate(toAbsolutePath(this.#root, record.path), record);
     const verdict = yield* evaluateFilterInSteps(this.#filter, candidate, this.#context);
     if (verdict !== null) return verdict;
@@ -108,7 +109,7 @@ export class DeletionMatcher {
     const withData = unopened
       ? null
       : yield* evaluateFilterInSteps(this.#filter, { ...candidate, ...texts }, this.#context);
-    return withData ?? 'undecodable';
+    return withData ?? (needsHiddenHash(this.#filter, record.acl) ? 'hashHidden' : 'undecodable');
   }
 
   /** Whether the znode at an absolute path, or an ancestor, may match. Call it for a parent before its children. */

@@ -135,6 +135,7 @@ async function scanForRule(
       if (!isKeeperError(error, 'NoNode')) throw error;
     });
     if (counts.ownerUnknown) result.unchecked = healthErrors.ownerUnknown({ path: counts.ownerUnknown.path });
+    if (counts.hashHidden) result.unchecked = healthErrors.hashHidden({ path: counts.hashHidden.path });
     if (counts.unreadable > 0)
       result.unchecked = healthErrors.unreadable({ path: counts.unreadablePaths[0] ?? rule.path });
   } finally {

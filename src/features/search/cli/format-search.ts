@@ -115,11 +115,15 @@ export function formatSpaceUsageFootnotes(
     .join('');
 }
 
-export function formatSkippedNodeNotes({ unopened, ownerUnknown }: SubtreeScanCounters): string {
+export function formatSkippedNodeNotes({ unopened, ownerUnknown, hashHidden }: SubtreeScanCounters): string {
   const notes: string[] = [];
   if (ownerUnknown !== undefined)
     notes.push(
       `skipped ${formatNodeCount(ownerUnknown.count)} because no server lists the owner session (first: ${escapeForDisplay(ownerUnknown.path)}). Run "zooscope who" on that path to see why\n`,
+    );
+  if (hashHidden !== undefined)
+    notes.push(
+      `skipped ${formatNodeCount(hashHidden.count)} because the server hides digest hashes without ADMIN permission (first: ${escapeForDisplay(hashHidden.path)}). Use --auth to provide credentials, or omit the hash from the filter\n`,
     );
   if (unopened !== undefined)
     notes.push(

@@ -176,7 +176,7 @@ async function scanAndPrint(
     await findMatchingNodes(context, filter, filterContext, onHit, { unescape: task.unescape ? 'match' : 'count' });
     stderr(formatSkippedNodeNotes(counts));
     const wider = suggestBroaderFilter(filter);
-    if (counts.found === 0 && !quiet)
+    if (counts.found === 0 && counts.hashHidden === undefined && !quiet)
       stderr(
         `no matches in ${formatNodeCount(counts.nodes)}${wider === null ? '' : `. To search znode data instead of names, use the filter: ${wider}`}\n`,
       );
@@ -190,7 +190,7 @@ async function scanAndPrint(
     stderr(formatSpaceUsageFootnotes(report, task, source.endpoint?.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER));
   }
   stderr(formatUnreadableNodesNote(counts));
-  return counts.unreadable > 0 ? EXIT_INCOMPLETE : 0;
+  return counts.unreadable > 0 || counts.hashHidden !== undefined ? EXIT_INCOMPLETE : 0;
 }
 
 /**

@@ -16,6 +16,7 @@ import {
   evaluateFilter,
   evaluateFilterInSteps,
   hasExpressions,
+  needsHiddenHash,
   type FilterCandidateNode,
   type FilterEvaluationContext,
 } from '#core/filter/matcher.ts';
@@ -149,10 +150,10 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
 function* findUndecidedCause(
   { filter, filterContext }: RunningSearch,
   node: FilterCandidateNode,
-): TimeSlicedTask<'ownerUnknown' | null> {
+): TimeSlicedTask<'ownerUnknown' | 'hashHidden' | null> {
   if ((yield* evaluateFilterInSteps(filter, node, { ...filterContext, listedSessions: undefined })) !== null)
     return 'ownerUnknown';
-  return null;
+  return needsHiddenHash(filter, node.acl) ? 'hashHidden' : null;
 }
 
 function* findExcerpt(

@@ -111,8 +111,9 @@ const summary = computed(() =>
     : count(byName.value ? 'search.foundByName' : 'search.found', state.counts.found),
 );
 const noneTitle = computed(() => {
-  const { unreadable, unopened, ownerUnknown, unlistedPath } = state.counts;
-  if (unreadable > 0 || (unopened ?? ownerUnknown ?? unlistedPath) !== undefined) return t('search.noneRead');
+  const { unreadable, unopened, ownerUnknown, hashHidden, unlistedPath } = state.counts;
+  if (unreadable > 0 || (unopened ?? ownerUnknown ?? hashHidden ?? unlistedPath) !== undefined)
+    return t('search.noneRead');
   return t(byName.value ? 'search.noName' : 'search.none');
 });
 const noneText = computed(() =>

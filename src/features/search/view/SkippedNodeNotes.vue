@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** Reports the znodes that a scan could not fully examine, with their count and example paths. */
+import { computed } from 'vue';
 import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
@@ -8,13 +9,19 @@ import { formatZnodePath } from '#core/values/readable-names.ts';
 
 const MAX_LISTED_PATHS = 4;
 
-defineProps<{ connectionId: string; counts: SubtreeScanCounters }>();
+const { counts } = defineProps<{ connectionId: string; counts: SubtreeScanCounters }>();
 const { t, count } = useText();
 const tree = useTreeStore();
+const skipped = computed(() =>
+  (['ownerUnknown', 'hashHidden', 'unopened'] as const).flatMap((cause) => {
+    const znodes = counts[cause];
+    return znodes === undefined ? [] : { cause, ...znodes };
+  }),
+);
 </script>
 
 <template>
-  <ul v-if="counts.unreadable > 0 || counts.unopened || counts.ownerUnknown || counts.unlistedPath">
+  <ul v-if="counts.unreadable > 0 || skipped.length > 0 || counts.unlistedPath">
     <FindingRow
       v-if="counts.unlistedPath"
       severity="info"
@@ -22,21 +29,14 @@ const tree = useTreeStore();
       :text="formatZnodePath(counts.unlistedPath)"
     />
     <FindingRow
-      v-if="counts.ownerUnknown"
+      v-for="{ cause, count: total, path } in skipped"
+      :key="cause"
       severity="info"
-      confidence="unknown"
-      :title="count('search.walk.ownerUnknown', counts.ownerUnknown.count)"
-      :text="formatZnodePath(counts.ownerUnknown.path) + (counts.ownerUnknown.count > 1 ? ', …' : '')"
+      :confidence="cause === 'unopened' ? undefined : 'unknown'"
+      :title="count(`search.walk.${cause}`, total)"
+      :text="formatZnodePath(path) + (total > 1 ? ', …' : '')"
       :repair="t('common.openNode')"
-      @repair="tree.goTo(connectionId, counts.ownerUnknown.path)"
-    />
-    <FindingRow
-      v-if="counts.unopened"
-      severity="info"
-      :title="count('search.walk.unopened', counts.unopened.count)"
-      :text="formatZnodePath(counts.unopened.path) + (counts.unopened.count > 1 ? ', …' : '')"
-      :repair="t('common.openNode')"
-      @repair="tree.goTo(connectionId, counts.unopened.path)"
+      @repair="tree.goTo(connectionId, path)"
     />
     <FindingRow
       v-if="counts.unreadable > 0"

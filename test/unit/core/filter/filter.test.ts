@@ -134,6 +134,20 @@ describe('the filter language', () => {
     ).toBe(true);
   });
 
+  test.each([
+    ['acl digest:ann:aGFzaA==', null],
+    ['not acl digest:ann:aGFzaA==', null],
+    ['acl ann:aGFzaA== can write', null],
+    ['acl digest:ann:aGFzaA==:w', null],
+    ['acl digest:ann:aGFzaA== can admin', false],
+    ['acl digest:anna:aGFzaA==', false],
+    ['acl digest:ann', true],
+    ['acl digest:ann:aGFzaA== or acl digest', true],
+  ])('with a hidden hash, "%s" is %s', (text, expected) => {
+    const acl = [{ perms: 3, id: { scheme: 'digest', id: 'ann:x' } }];
+    expect(evaluateFilter(parseOrThrow(text), { ...NODE, acl }, CONTEXT)).toBe(expected);
+  });
+
   test('handles regular expressions with catastrophic backtracking and very deeply nested JSON', () => {
     expect(evaluateFilter(parseOrThrow('value ~ "(a+)+$"'), { ...NODE, text: `${'a'.repeat(20_000)}!` }, CONTEXT)).toBe(
       false,

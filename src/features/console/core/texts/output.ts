@@ -184,6 +184,8 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   andMore: 'and {count} more',
   lineCut: 'The output is truncated. Use "zooscope sh" in a terminal to see the full output.',
   found: 'Matched {found} of {nodes} {nodes|znode|znodes}',
+  hashHidden:
+    'Skipped {count} {count|znode|znodes}, starting with {path}, because the server hides digest hashes without ADMIN permission. Use "addauth", or omit the hash from the filter.',
   unreadable: 'Insufficient permission for {nodes} {nodes|znode|znodes}: {paths}',
   shownThrough: 'Decoded from {layers} ({bytes} {bytes|byte|bytes} stored)',
   notText: 'The data of {path} cannot be edited as text. Use "get -x" to view the bytes and "set -b" to write bytes.',

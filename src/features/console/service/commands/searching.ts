@@ -73,11 +73,12 @@ async function search(
       { unescape },
     ),
   );
-  const { found, nodes, unopened, ownerUnknown } = counts;
+  const { found, nodes, unopened, ownerUnknown, hashHidden } = counts;
   for (const key of ['addedByUnescape', 'removedByUnescape'] as const)
     if (unescape === 'count' && counts[key] !== undefined) call.note(key, { count: counts[key] });
   if (unopened !== undefined) call.note('unopened', unopened);
   if (ownerUnknown !== undefined) call.note('ownerUnknown', ownerUnknown);
+  if (hashHidden !== undefined) throw createCommandError('hashHidden', hashHidden);
   if (call.output.canAsk) call.note('found', { found: Math.min(found, limit), nodes });
   else if (found === 0 && call.name.endsWith('grep')) throw createCommandError('noMatch');
 }

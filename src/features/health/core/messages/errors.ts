@@ -25,6 +25,7 @@ export const healthErrors = defineMessages('health', {
   probeParentMissing: '{path} does not exist (NoNode)',
   probeRejected: 'the server rejected the write under {path} ({code})',
   tooManyZnodes: 'the rule covers more than {limit} znodes',
+  hashHidden: 'the server hides the digest hashes of {path} without ADMIN permission',
   ownerUnknown: 'no server lists the session that owns {path}',
   noSession: 'this connection has no session, although a server is serving',
   unreadable: 'this connection cannot read {path}',

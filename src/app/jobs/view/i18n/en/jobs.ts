@@ -251,6 +251,7 @@ export const jobsMessages = {
     hasChildren: 'has children',
     newest: 'kept as newest',
     inUse: 'still needed by a ClickHouse replica',
+    hashHidden: 'the filter names a digest hash that is hidden without ADMIN permission',
     undecodable: 'the compressed data is corrupt or too large',
     counterNotKept: 'could not advance the sequence counter',
     equalsSign: 'the zkui format does not support paths that contain “=”',

@@ -161,6 +161,8 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     andMore: '另有 {count} 项',
     lineCut: '输出已截断。在终端中使用“zooscope sh”可查看完整输出。',
     found: '已扫描 {nodes} 个节点，匹配 {found} 个',
+    hashHidden:
+      '已跳过 {count} 个节点（例如 {path}），因为没有 ADMIN 权限时服务器会隐藏 digest 哈希。请使用“addauth”，或从筛选条件中去掉哈希。',
     unreadable: '无权读取 {nodes} 个节点：{paths}',
     shownThrough: '已按 {layers} 解码（原始大小 {bytes} 字节）',
     notText: '{path} 的数据无法作为文本编辑。可使用“get -x”查看字节，使用“set -b”写入字节。',

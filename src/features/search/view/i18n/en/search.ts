@@ -20,6 +20,8 @@ export const treeScanMessages = {
   done: 'Scanned {n} {n|znode|znodes} at {time}',
   ownerUnknown:
     '{n} {n|znode was|znodes were} skipped because {n|its owner session was|their owner sessions were} not found on any server',
+  hashHidden:
+    '{n} {n|znode was|znodes were} skipped because the digest hashes in {n|its ACL|their ACLs} are hidden without ADMIN permission',
   unlisted: 'A view-only link does not search below very wide parents, such as this one',
   unopened: 'The compressed data of {n} {n|znode|znodes} was not searched because it is corrupt or too large',
   unreadable:
