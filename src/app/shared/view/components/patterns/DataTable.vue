@@ -16,6 +16,7 @@ import {
   groupTableRows,
   sortTableRows,
   getNextSortOrder,
+  toGridStyle,
   type TableColumn,
   type SortDirection,
   type TableSortOrder,
@@ -83,13 +84,6 @@ const shownGroups = computed(() => limitGroupedRows(expandedGroups.value, rowLim
 const hiddenRowCount = computed(() =>
   Math.max(0, expandedGroups.value.reduce((sum, group) => sum + group.rows.length, 0) - rowLimit.value),
 );
-const gridStyle = computed(() => ({
-  '--columns': columns.map(({ width }) => width).join(' '),
-  '--columns-narrow': columns
-    .filter(({ spare }) => spare !== true)
-    .map(({ width }) => width)
-    .join(' '),
-}));
 
 const getColumnDirection = ({
   key,
@@ -128,7 +122,7 @@ function onKey(event: KeyboardEvent): void {
     role="table"
     :aria-label="label"
     :aria-rowcount="rows.length + 1"
-    :style="gridStyle"
+    :style="toGridStyle(columns)"
     @keydown="onKey"
   >
     <div class="row head table-head" role="row">

@@ -4,12 +4,13 @@
  * the keys.
  */
 import { Check, Minus } from '@lucide/vue';
+import type { SelectionState } from './use-row-selection.ts';
 
-const { state } = defineProps<{ state: 'all' | 'some' | 'none' }>();
+const { state } = defineProps<{ state: SelectionState | undefined }>();
 </script>
 
 <template>
-  <span class="box" :class="{ ticked: state !== 'none' }" aria-hidden="true">
+  <span v-if="state" class="box" :class="{ ticked: state !== 'none' }" aria-hidden="true">
     <component :is="state === 'some' ? Minus : Check" v-if="state !== 'none'" :size="11" :stroke-width="3" />
   </span>
 </template>

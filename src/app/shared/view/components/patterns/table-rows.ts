@@ -27,6 +27,29 @@ export interface TableColumn<Row> {
   readonly largestFirst?: boolean;
 }
 
+/** A column of a `VirtualTable`. A numeric column sorts its largest value first. */
+export interface VirtualTableColumn<Row> extends Pick<
+  TableColumn<Row>,
+  'key' | 'label' | 'width' | 'text' | 'numeric' | 'spare'
+> {
+  readonly class?: string;
+  /** Returns the tooltip of a cell. */
+  readonly title?: (row: Row) => string | undefined;
+  /** Makes the heading a sort button, whose tooltip is `hint`. */
+  readonly sorting?: 'enabled' | 'disabled';
+  readonly hint?: string | undefined;
+  /** Returns whether a row omits the following columns, so that this cell can span them. */
+  readonly isLast?: (row: Row) => boolean;
+}
+
+/** Returns the custom properties with the column widths of a wide and of a narrow table. */
+export const toGridStyle = (
+  columns: readonly Pick<TableColumn<never>, 'width' | 'spare'>[],
+): Record<string, string> => ({
+  '--columns': columns.map(({ width }) => width).join(' '),
+  '--columns-narrow': columns.flatMap(({ width, spare }) => (spare ? [] : width)).join(' '),
+});
+
 export interface TableSortOrder {
   readonly key: string;
   readonly reversed: boolean;

@@ -12,7 +12,7 @@ import { findCommandForKeyPress } from '../../base/key-bindings.ts';
 import { getPressedShortcut, isMac } from '../../stores/commands.ts';
 import type { MenuAction } from '../base/menu-item.ts';
 
-type SelectionState = 'all' | 'some' | 'none';
+export type SelectionState = 'all' | 'some' | 'none';
 
 export interface RowSelectionOptions {
   /** The names of all selectable rows, in display order. A name that is removed from this list is deselected. */
@@ -41,6 +41,8 @@ export interface RowSelectionController {
    * it further.
    */
   readonly handleClick: (at: number, event: MouseEvent) => boolean;
+  /** Handles a click on the checkbox of a row, and keeps it from the row. */
+  readonly handleCheck: (at: number, event: MouseEvent) => void;
   /**
    * Handles a key press. Call this after the list has moved its active row.
    *
@@ -71,13 +73,7 @@ export function useRowSelection(
       if (currentNames !== null) selection.value = pruneRowSelection(selection.value, currentNames);
     },
   );
-  watch(
-    active,
-    (_now, previousIndex) => {
-      [previousName] = namesAt(previousIndex);
-    },
-    { flush: 'sync' },
-  );
+  watch(active, (_now, previousIndex) => void ([previousName] = namesAt(previousIndex)), { flush: 'sync' });
 
   const stateAmong = (subset: readonly string[]): SelectionState =>
     !subset.some(isSelected) ? 'none' : subset.every(isSelected) ? 'all' : 'some';
@@ -113,6 +109,11 @@ export function useRowSelection(
       if (shiftKey || !(ctrlKey || metaKey)) return moveTo(at, shiftKey);
       toggle(namesAt(at));
       return true;
+    },
+    handleCheck(at, event) {
+      event.stopPropagation();
+      if (event.shiftKey) moveTo(at, true);
+      else toggle(namesAt(at));
     },
     handleKey(event) {
       const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
