@@ -192,12 +192,12 @@ describe('visible rows', () => {
     for (const path of paths) await world.set(path, 'x'.repeat(1_500));
     const table = world.openChildren('/a');
     table.visibleRange.value = [0, 19];
-    table.order.value = { by: 'size', descending: true };
+    table.order.value = { key: 'size', reversed: false };
     await world.advance(1_000);
     expect(table.isDelayed.value).toBe(false);
     await world.advance(12_000);
     expect(table.isDelayed.value).toBe(true);
-    table.order.value = { by: 'name', descending: false };
+    table.order.value = { key: 'name', reversed: false };
     await world.advance(20_000);
     expect(table.isDelayed.value).toBe(false);
   });
@@ -207,7 +207,7 @@ describe('visible rows', () => {
     async (by) => {
       const world = await SubscriptionWorld.start(['/a', '/a/b', '/a/c', '/a/d']);
       const table = world.openChildren('/a');
-      table.order.value = { by, descending: true };
+      table.order.value = { key: by, reversed: by === 'name' };
       await world.advance(500);
       table.active.value = 1;
       table.visibleRange.value = [1, 2];

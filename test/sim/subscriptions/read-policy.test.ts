@@ -204,7 +204,7 @@ test('polls of 500 rows of 1 kB slow down, and do not delay the open znode', asy
   const world = await startWithQueue(500);
   for (let n = 0; n < 500; n++) await world.set(getItemPath(n), 'x'.repeat(1_000));
   const table = world.openChildren('/queue');
-  table.order.value = { by: 'size', descending: true };
+  table.order.value = { key: 'size', reversed: false };
   const editor = world.openEditor('/a');
   await world.advance(1_000);
   expect(await countBytes(world, () => world.advance(60_000))).toBeLessThan(AUTOMATIC_BYTES_PER_MINUTE / 2);

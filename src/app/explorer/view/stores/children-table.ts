@@ -13,6 +13,7 @@ import { NameMatchCache } from '#app/shared/view/names/name-filter.ts';
 import { findNameIndex, NATURAL_NAME_ORDER } from '#app/shared/view/names/name-order.ts';
 import { createChildNamesView, type ChildNames } from '#app/shared/view/names/child-names.ts';
 import { getStaleResultAtMs } from '#app/subscriptions/view/znode-subscription.ts';
+import type { TableSortOrder } from '#app/shared/view/components/patterns/table-rows.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { subscribeToChildList } from '#app/tree/view/stores/child-list.ts';
 import { subscribeToVisibleRows } from '#app/tree/view/stores/visible-rows.ts';
@@ -20,12 +21,7 @@ import { trackChangedRows } from '#app/tree/view/stores/changed-rows.ts';
 
 export type { NodeRowSummary } from '#app/znodes/contract/nodes.ts';
 
-export const CHILDREN_SORT_KEYS = ['name', 'size', 'changed'] as const;
-export type ChildrenSortKey = (typeof CHILDREN_SORT_KEYS)[number];
-export interface ChildrenSortOrder {
-  readonly by: ChildrenSortKey;
-  readonly descending: boolean;
-}
+const ORDER_BY_NAME: TableSortOrder = { key: 'name', reversed: false };
 
 /**
  * The maximum number of children that can be sorted by size or modification time, because that requires reading every
@@ -36,7 +32,8 @@ export const MAX_CHILDREN_FOR_SORT_BY_STAT = MAX_ROWS_PER_CALL;
 export interface ChildrenTable {
   /** The filtered and sorted names, or null until the children have been listed. */
   readonly names: ComputedRef<ChildNames | null>;
-  readonly order: ShallowRef<ChildrenSortOrder>;
+  /** The key is `name`, `size` or `changed`. The last two start with the largest or newest child. */
+  readonly order: ShallowRef<TableSortOrder>;
   readonly filter: ShallowRef<string>;
   /** The total number of children. It is set even if there are too many to list automatically. */
   readonly count: ComputedRef<number>;
@@ -81,15 +78,16 @@ function* filterNames(filter: string, listed: ChildNames | null): TimeSlicedTask
  */
 function sortChildren(
   found: ChildNames,
-  { by, descending }: ChildrenSortOrder,
+  { key, reversed }: TableSortOrder,
   summaryOf: ChildrenTable['summaryOf'],
 ): ChildNames {
   const getSortValue = (name: string): number => {
     const stat = summaryOf(name)?.stat;
     if (stat == null) return -1;
-    return by === 'size' ? stat.dataLength : Number(stat.mtime);
+    return key === 'size' ? stat.dataLength : Number(stat.mtime);
   };
-  const ascending = by === 'name' ? found : [...found].sort((a, b) => getSortValue(a) - getSortValue(b));
+  const ascending = key === 'name' ? found : [...found].sort((a, b) => getSortValue(a) - getSortValue(b));
+  const descending = key === 'name' ? reversed : !reversed;
   return descending ? createChildNamesView(ascending, ascending.length, (at) => ascending.length - 1 - at) : ascending;
 }
 
@@ -120,11 +118,11 @@ function useRowAnchors({
   const shift = shallowRef({ rows: 0 });
   let applied = { order: order.value, filter: filter.value };
   watch(names, (now, before) => {
-    const { by, descending } = order.value;
+    const { key, reversed: descending } = order.value;
     const findNewIndex = (index: number): number => {
       const name = index < 0 ? undefined : before?.at(index);
       if (name === undefined || now === null) return -1;
-      return by === 'name' ? findNameIndex(now, name, { ...NATURAL_NAME_ORDER, descending }) : [...now].indexOf(name);
+      return key === 'name' ? findNameIndex(now, name, { ...NATURAL_NAME_ORDER, descending }) : [...now].indexOf(name);
     };
     active.value = findNewIndex(active.value);
     const isUserChange = applied.order !== order.value || applied.filter !== filter.value;
@@ -154,7 +152,7 @@ export function getNamesInRange(names: ChildNames, first: number, last: number):
  * @param isShown Whether the table is visible.
  */
 export function useChildrenTable(connectionId: string, path: string, isShown: () => boolean): ChildrenTable {
-  const order = shallowRef<ChildrenSortOrder>({ by: 'name', descending: false });
+  const order = shallowRef(ORDER_BY_NAME);
   const filter = shallowRef('');
   const visibleRange = shallowRef<readonly [number, number]>([0, -1]);
   const workbench = useWorkbenchStore();
@@ -165,8 +163,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: ()
     isShownAutomatically: () => workbench.isRestoredTab(connectionId, path),
     getOrder: () => NATURAL_NAME_ORDER,
     onValue({ count }) {
-      if (count > MAX_CHILDREN_FOR_SORT_BY_STAT && order.value.by !== 'name')
-        order.value = { by: 'name', descending: false };
+      if (count > MAX_CHILDREN_FOR_SORT_BY_STAT && order.value.key !== 'name') order.value = ORDER_BY_NAME;
     },
   });
   const children = subscription.value;
@@ -179,7 +176,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: ()
   const listRowPaths = (): string[] => {
     // Sorting by size or time needs the details of every child.
     const needed =
-      order.value.by === 'name' ? getNamesInRange(names.value ?? [], ...visibleRange.value) : (filtered.value ?? []);
+      order.value.key === 'name' ? getNamesInRange(names.value ?? [], ...visibleRange.value) : (filtered.value ?? []);
     return Array.from(needed, (name) => joinPath(path, name));
   };
   const rows = subscribeToVisibleRows('node.summaries', connectionId, isShown, listRowPaths, () => [subscription]);
