@@ -16,23 +16,15 @@ import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import type { MenuAction } from '#app/shared/view/components/base/menu-item.ts';
-import VirtualList from '#app/shared/view/components/base/VirtualList.vue';
-import RowCheckbox from '#app/shared/view/components/patterns/RowCheckbox.vue';
 import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { formatSnippetForDisplay } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
 import HighlightedText from '#app/shared/view/components/patterns/HighlightedText.vue';
-import SortButton from '#app/shared/view/components/patterns/SortButton.vue';
-import {
-  getColumnSortDirection,
-  getNextSortOrder,
-  type TableSortOrder,
-} from '#app/shared/view/components/patterns/table-rows.ts';
+import type { TableSortOrder, VirtualTableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
+import VirtualTable from '#app/shared/view/components/patterns/VirtualTable.vue';
 import { runBulkActionForShortcut, useRowSelection } from '#app/shared/view/components/patterns/use-row-selection.ts';
-import { groupSearchHitsByParent, SEARCH_HIT_COLUMNS, sortSearchHits, type SearchHitRow } from './hit-rows.ts';
+import { groupSearchHitsByParent, sortSearchHits, type SearchHitRow } from './hit-rows.ts';
 
-const ROW_HEIGHT_PX = 30;
-
-const { hits, grouped, actions } = defineProps<{
+const { hits, grouped, excerpts, actions } = defineProps<{
   connectionId: string;
   hits: readonly SearchHit[];
   grouped: boolean;
@@ -53,9 +45,38 @@ const rows = computed(() =>
     : sortSearchHits(hits, order.value),
 );
 
+const statColumn = (
+  key: 'dataLength' | 'numChildren' | 'mtime' | 'version',
+  width: string,
+  format: (value: number) => string,
+): VirtualTableColumn<SearchHitRow> => ({
+  key,
+  label: t(`search.columns.${key}`),
+  width,
+  class: 'muted',
+  numeric: true,
+  sorting: 'enabled',
+  text: (row) =>
+    'stat' in row && row.stat && (row.stat[key] || key === 'version') ? format(Number(row.stat[key])) : '',
+});
+const columns = computed((): VirtualTableColumn<SearchHitRow>[] => [
+  {
+    key: 'path',
+    label: t('search.columns.path'),
+    width: 'minmax(110px, 2fr)',
+    sorting: 'enabled',
+    isLast: (row) => 'rows' in row,
+  },
+  ...(excerpts ? [{ key: 'found', label: t('search.columns.found'), width: 'minmax(0, 3fr)' }] : []),
+  statColumn('dataLength', '60px', bytes),
+  statColumn('numChildren', '68px', number),
+  statColumn('mtime', '100px', (atMs) => shortTime(atMs, app.nowMs)),
+  statColumn('version', '60px', number),
+]);
+
 const pathsOf = (row: SearchHitRow | undefined): readonly string[] =>
   (row === undefined ? [] : 'rows' in row ? row.rows : [row]).map(({ path }) => path);
-const { getState, toggle, ...choice } = useRowSelection(
+const choice = useRowSelection(
   {
     names: computed(() => hits.map(({ path }) => path)),
     active: activeIndex,
@@ -90,143 +111,50 @@ const groupNeighbours = computed(() => {
 </script>
 
 <template>
-  <div class="hits" :class="{ excerpts }">
-    <div class="line head table-head">
-      <button
-        type="button"
-        class="choose"
-        role="checkbox"
-        :aria-checked="getState() === 'some' ? 'mixed' : getState() === 'all'"
-        :aria-label="t('common.chooseAll')"
-        @click="toggle()"
-      >
-        <RowCheckbox :state="getState()" />
-      </button>
-      <template v-for="key in SEARCH_HIT_COLUMNS" :key="key">
-        <SortButton
-          :direction="getColumnSortDirection(order, key, key !== 'path')"
-          :class="{ numeric: key !== 'path' }"
-          :aria-pressed="order.key === key"
-          @click="order = getNextSortOrder(order, key)"
-        >
-          {{ t(`search.columns.${key}`) }}
-        </SortButton>
-        <span v-if="key === 'path' && excerpts">{{ t('search.columns.found') }}</span>
-      </template>
-    </div>
-    <VirtualList
-      v-slot="{ item, at }"
-      class="list"
-      role="listbox"
-      aria-multiselectable="true"
-      :label="t('search.results')"
-      :count="rows.length"
-      :row-px="ROW_HEIGHT_PX"
-      :item-of="(at: number) => rows[at] as SearchHitRow"
-      :active="activeIndex"
-      :attributes="(row: SearchHitRow) => ({ 'aria-selected': getState(pathsOf(row)) === 'all' })"
-      @activate="activeIndex = $event"
-      @click="(row: SearchHitRow, at: number, event: MouseEvent) => choice.handleClick(at, event) || open(row)"
-      @keydown="onKey"
-    >
-      <span class="line">
-        <span class="choose" @click.stop="$event.shiftKey ? choice.handleClick(at, $event) : toggle(pathsOf(item))"
-          ><RowCheckbox :state="getState(pathsOf(item))"
-        /></span>
-        <span v-if="'rows' in item" class="group">
-          <component
-            :is="collapsedGroups.names.has(item.name) ? ChevronRight : ChevronDown"
-            :size="14"
-            aria-hidden="true"
-          />
-          <NodeName :path="item.name" :neighbours="groupNeighbours.get(item.name)" /><span class="numeric">{{
-            number(item.rows.length)
-          }}</span>
-        </span>
-        <template v-else>
-          <span class="name" :class="{ within: grouped }">
-            <NodeName
-              :path="getShownPath(item)"
-              :neighbours="listNeighbours(rows, at, getShownPath)"
-              :title="formatZnodePath(item.path)"
-            />
-            <Zap v-if="isEphemeralStat(item.stat)" :size="12" role="img" :aria-label="t('tree.marks.ephemeral')" />
-          </span>
-          <HighlightedText
-            v-if="item.excerpt"
-            variant="found"
-            :text="formatSnippetForDisplay(isSecretZnode(connectionId, item.path), item.excerpt, false)"
-          />
-          <span v-else-if="excerpts" />
-          <template v-if="item.stat">
-            <span class="numeric">{{ item.stat.dataLength ? bytes(item.stat.dataLength) : '' }}</span>
-            <span class="numeric">{{ item.stat.numChildren ? number(item.stat.numChildren) : '' }}</span>
-            <span class="numeric">{{ item.stat.mtime ? shortTime(Number(item.stat.mtime), app.nowMs) : '' }}</span>
-            <span class="numeric">{{ number(item.stat.version) }}</span>
-          </template>
-        </template>
+  <VirtualTable
+    v-model:active="activeIndex"
+    v-model:order="order"
+    class="hits grow"
+    :label="t('search.results')"
+    :columns="columns"
+    :rows="rows"
+    :check-state-of="(row) => choice.getState(row && pathsOf(row))"
+    @check="choice.handleCheck"
+    @check-all="choice.toggle()"
+    @click="(row, at, event) => choice.handleClick(at, event) || open(row)"
+    @keydown="onKey"
+  >
+    <template #path="{ row, at }">
+      <span v-if="'rows' in row" class="group hstack gap-1">
+        <component
+          :is="collapsedGroups.names.has(row.name) ? ChevronRight : ChevronDown"
+          :size="14"
+          aria-hidden="true"
+        />
+        <NodeName :path="row.name" :neighbours="groupNeighbours.get(row.name)" />
+        <span class="numeric muted">{{ number(row.rows.length) }}</span>
       </span>
-    </VirtualList>
-  </div>
+      <span v-else class="hstack gap-1" :class="{ within: grouped }">
+        <NodeName
+          :path="getShownPath(row)"
+          :neighbours="listNeighbours(rows, at, getShownPath)"
+          :title="formatZnodePath(row.path)"
+        />
+        <Zap v-if="isEphemeralStat(row.stat)" :size="12" role="img" :aria-label="t('tree.marks.ephemeral')" />
+      </span>
+    </template>
+    <template #found="{ row }">
+      <HighlightedText
+        v-if="'excerpt' in row && row.excerpt"
+        variant="found"
+        :text="formatSnippetForDisplay(isSecretZnode(connectionId, row.path), row.excerpt, false)"
+      />
+      <span v-else />
+    </template>
+  </VirtualTable>
 </template>
 
 <style scoped>
-.hits {
-  --texts: minmax(110px, 1fr);
-
-  display: flex;
-  flex: 1;
-  flex-direction: column;
-  min-height: 0;
-  padding: 0 var(--s-4);
-}
-
-.excerpts {
-  --texts: minmax(110px, 2fr) minmax(0, 3fr);
-}
-
-.list {
-  flex: 1;
-  scrollbar-gutter: stable;
-}
-
-.list:focus-visible {
-  outline: none;
-}
-
-.list:focus :deep(.active) {
-  outline: 1px solid var(--focus);
-  outline-offset: -1px;
-}
-
-.line {
-  display: grid;
-  grid-template-columns: 24px var(--texts) 60px 68px 100px 60px;
-  gap: var(--s-2);
-  align-items: center;
-  height: 100%;
-  margin: 0 var(--s-2);
-  border-bottom: 1px solid var(--line);
-  white-space: nowrap;
-}
-
-.head {
-  flex: none;
-  height: var(--row-roomy);
-  overflow: hidden;
-  scrollbar-gutter: stable;
-}
-
-.choose,
-.name,
-.group {
-  display: flex;
-  align-items: center;
-  gap: var(--s-1);
-  height: 100%;
-  outline-offset: -2px;
-}
-
 .group {
   grid-column: 2 / -1;
   font-weight: var(--weight-medium);
@@ -239,11 +167,5 @@ const groupNeighbours = computed(() => {
 
 .within {
   padding-inline-start: 18px;
-}
-
-.numeric {
-  justify-content: end;
-  color: var(--text-muted);
-  text-align: end;
 }
 </style>

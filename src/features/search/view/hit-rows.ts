@@ -15,7 +15,7 @@ import {
 } from '#app/shared/view/components/patterns/table-rows.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
 
-export const SEARCH_HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
+const SEARCH_HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
 export type SearchHitRow = SearchHit | TableRowGroup<SearchHit>;
 
 /**
