@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A list of differences with a checkbox and a path in each row. The slots add further columns, whose widths the parent
- * sets in `--columns`. Space checks a row, and Shift extends the range.
+ * A list of differences with a checkbox and a path in each row. The parent declares the other columns. Space checks a
+ * row, and Shift extends the range.
  */
 import { computed } from 'vue';
 import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
@@ -9,13 +9,13 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import { getPressedShortcut } from '../../shared/view/stores/commands.ts';
 import type { TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
-import VirtualList from '../../shared/view/components/base/VirtualList.vue';
-import RowCheckbox from '../../shared/view/components/patterns/RowCheckbox.vue';
+import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
+import VirtualTable from '../../shared/view/components/patterns/VirtualTable.vue';
 
-const ROW_PX = 30;
-
-const { rows, checked, canCheck, root, checksOnRowClick } = defineProps<{
+const { rows, columns, pathWidth, checked, canCheck, root, checksOnRowClick } = defineProps<{
   rows: readonly TransferZnodeResult[];
+  columns: readonly VirtualTableColumn<TransferZnodeResult>[];
+  pathWidth: string;
   checked: ReadonlySet<string>;
   canCheck: (row: TransferZnodeResult) => boolean;
   /** The path to show in the row of the subtree's root. */
@@ -29,6 +29,7 @@ const emit = defineEmits<{
   open: [row: TransferZnodeResult];
   shown: [first: number, last: number];
 }>();
+const slots = defineSlots<Record<string, (props: { row: TransferZnodeResult }) => unknown>>();
 const { t } = useText();
 
 const checkState = computed(() => {
@@ -36,10 +37,16 @@ const checkState = computed(() => {
   const checkedCount = checkable.filter(({ path }) => checked.has(path)).length;
   return checkedCount === 0 ? 'none' : checkedCount === checkable.length ? 'all' : 'some';
 });
+const allColumns = computed(() => [{ key: 'path', label: t('jobs.items.columns.path'), width: pathWidth }, ...columns]);
 let anchor = 0;
 
 const rowAt = (at: number): TransferZnodeResult => rows[at] as TransferZnodeResult;
 const getShownPath = ({ path }: TransferZnodeResult): string => path || root;
+
+function getCheckState(row?: TransferZnodeResult) {
+  if (row === undefined) return checkState.value;
+  return checked.has(row.path) ? 'all' : canCheck(row) ? 'none' : undefined;
+}
 
 function toggle(at: number, extendsRange: boolean): void {
   const from = extendsRange ? anchor : at;
@@ -64,91 +71,51 @@ function onKey(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div class="difference-table">
-    <div class="head table-head">
-      <button
-        type="button"
-        role="checkbox"
-        :aria-checked="checkState === 'some' ? 'mixed' : checkState === 'all'"
-        :aria-label="t('compare.selectAll')"
-        @click="emit('check', rows, checkState !== 'all')"
-      >
-        <RowCheckbox :state="checkState" />
-      </button>
-      <span>{{ t('jobs.items.columns.path') }}</span>
-      <slot name="head" />
-    </div>
-    <VirtualList
-      v-slot="{ item: row, at }"
-      class="rows"
-      role="listbox"
-      aria-multiselectable="true"
-      :style="{ height: `${rows.length * ROW_PX}px` }"
-      :count="rows.length"
-      :row-px="ROW_PX"
-      :item-of="rowAt"
-      :active="active"
-      :label="t('compare.table')"
-      :attributes="(row) => ({ 'aria-selected': checked.has(row.path) })"
-      @activate="active = $event"
-      @click="(_row, at, event) => onClick(at, event)"
-      @dblclick="(row) => emit('open', row)"
-      @shown="(first, last) => emit('shown', first, last)"
-      @keydown="onKey"
-    >
-      <span class="check"><RowCheckbox v-if="canCheck(row)" :state="checked.has(row.path) ? 'all' : 'none'" /></span>
+  <VirtualTable
+    v-model:active="active"
+    class="difference-table text-sm"
+    :label="t('compare.table')"
+    :columns="allColumns"
+    :rows="rows"
+    :check-state-of="getCheckState"
+    :check-all-label="t('compare.selectAll')"
+    @check-all="emit('check', rows, checkState !== 'all')"
+    @click="(_row, at, event) => onClick(at, event)"
+    @dblclick="emit('open', $event)"
+    @shown="(first, last) => emit('shown', first, last)"
+    @keydown="onKey"
+  >
+    <template #path="{ row, at }">
       <NodeName :path="getShownPath(row)" :neighbours="listNeighbours(rows, at, getShownPath)" />
-      <slot :row="row" />
-    </VirtualList>
-  </div>
+    </template>
+    <template v-for="(_slot, name) in slots" #[name]="cell"><slot :name="name" v-bind="cell" /></template>
+  </VirtualTable>
 </template>
 
 <style scoped>
 .difference-table {
   border-top: 1px solid var(--line);
-  font-size: var(--text-sm);
 }
 
-.head,
-.rows :deep(.row) {
-  display: grid;
-  grid-template-columns: 14px var(--columns);
-  align-items: center;
-  gap: var(--s-3);
-  padding: 0 var(--s-6);
-  border-bottom: 1px solid var(--line);
-}
-
-.head {
+.difference-table :deep(.head) {
   height: var(--row-list);
   background: var(--bg-sunken);
+  scrollbar-gutter: auto;
 }
 
-/* The padding enlarges the target of a click. */
-.check {
-  display: flex;
-  align-items: center;
-  align-self: stretch;
-  margin-inline: calc(-1 * var(--s-2));
-  padding-inline: var(--s-2);
-}
-
-.rows {
+.difference-table :deep(.list) {
+  flex: none;
   max-height: max(210px, 34vh);
+  scrollbar-gutter: auto;
 }
 
-.rows:focus-visible {
-  outline: none;
-}
-
-.rows:focus-visible :deep(.row.active) {
-  outline: 2px solid var(--focus);
+.difference-table :deep(.list:focus-visible .row.active) {
+  outline-width: 2px;
   outline-offset: -2px;
 }
 
 @container page (max-width: 560px) {
-  .head,
-  .rows :deep(.row) {
+  .difference-table :deep(.line) {
     gap: var(--s-2);
   }
 }

@@ -3,8 +3,9 @@
  * The differences of a comparison, with a checkbox and a summary of both values in each row. A click or Space checks a
  * row, Shift extends the range, and Enter opens the znode.
  */
-import { shallowRef } from 'vue';
+import { computed, shallowRef } from 'vue';
 import { canCheckDifference } from './difference-selection.ts';
+import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
@@ -33,6 +34,15 @@ const { t } = useText();
 const { bytes } = useFormat();
 const formats = useCustomFormatsStore();
 
+const columns = computed((): VirtualTableColumn<TransferZnodeResult>[] => [
+  {
+    key: 'difference',
+    label: t('compare.difference'),
+    width: 'minmax(0, var(--difference-width, 5fr))',
+    isLast: (row) => !canCheckDifference(row),
+  },
+  ...sides.map(({ key }) => ({ key, label: '', width: 'minmax(0, 6fr)' })),
+]);
 const visibleRange = shallowRef<readonly [number, number]>([0, 12]);
 const summaries = useDifferenceSummaries(
   () => jobId,
@@ -67,6 +77,8 @@ function isRaw({ path, differences }: TransferZnodeResult, side: ComparisonSide)
     v-model:active="active"
     class="compare-table"
     checks-on-row-click
+    path-width="minmax(0, 9fr)"
+    :columns="columns"
     :rows="rows"
     :checked="checked"
     :can-check="canCheckDifference"
@@ -75,32 +87,27 @@ function isRaw({ path, differences }: TransferZnodeResult, side: ComparisonSide)
     @open="emit('open', $event)"
     @shown="(first, last) => (visibleRange = [first, last])"
   >
-    <template #head>
-      <span>{{ t('compare.difference') }}</span>
-      <span v-for="side in sides" :key="side.key" class="side"><CompareSideName :side="side" /></span>
+    <template v-for="side in sides" :key="side.key" #[`head-${side.key}`]>
+      <span class="side"><CompareSideName :side="side" /></span>
     </template>
-    <template #default="{ row }">
+    <template #difference="{ row }">
       <span class="truncate" :class="{ skipped: !canCheckDifference(row) }" :title="describeDifference(row, sides)">{{
         describeDifference(row, sides)
       }}</span>
-      <template v-if="canCheckDifference(row)">
-        <span v-for="side in sides" :key="side.key" class="side" :title="formatValue(row, side)">
-          <span v-if="isRaw(row, side)" class="raw muted">{{ t('value.custom.raw') }}</span>
-          <span class="truncate" :class="summaries.get(row.path)?.[side.key].kind === 'text' ? 'mono' : 'muted'">{{
-            formatValue(row, side)
-          }}</span>
-          <TrailingWhitespace class="mono" :symbols="getTrailing(row, side)" />
-        </span>
-      </template>
+    </template>
+    <template v-for="side in sides" :key="side.key" #[side.key]="{ row }">
+      <span class="side" :title="formatValue(row, side)">
+        <span v-if="isRaw(row, side)" class="raw muted">{{ t('value.custom.raw') }}</span>
+        <span class="truncate" :class="summaries.get(row.path)?.[side.key].kind === 'text' ? 'mono' : 'muted'">{{
+          formatValue(row, side)
+        }}</span>
+        <TrailingWhitespace class="mono" :symbols="getTrailing(row, side)" />
+      </span>
     </template>
   </DifferenceList>
 </template>
 
 <style scoped>
-.compare-table {
-  --columns: minmax(0, 9fr) minmax(0, 5fr) minmax(0, 6fr) minmax(0, 6fr);
-}
-
 .side {
   display: flex;
   align-items: center;
@@ -120,7 +127,7 @@ function isRaw({ path, differences }: TransferZnodeResult, side: ComparisonSide)
 
 @container page (max-width: 560px) {
   .compare-table {
-    --columns: minmax(0, 8fr) minmax(0, 8fr) minmax(0, 6fr) minmax(0, 6fr);
+    --difference-width: 9fr;
   }
 }
 </style>

@@ -3,6 +3,7 @@
 import { computed } from 'vue';
 import { needsExplicitSelection } from '#core/model/job-warnings.ts';
 import DifferenceList from '../DifferenceList.vue';
+import type { VirtualTableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { isSelectable, type ReviewRow } from './review-selection.ts';
@@ -21,6 +22,24 @@ const differenceHeading = computed(() => {
   return t(`jobReview.columns.${isFromSnapshot(preview.work) ? 'sinceSnapshot' : 'sinceThen'}`);
 });
 
+const columns = computed((): VirtualTableColumn<ReviewRow>[] => [
+  {
+    key: 'difference',
+    label: differenceHeading.value,
+    width: 'minmax(0, 5fr)',
+    text: (row) => describeRowDifference(row, kind.value),
+  },
+  { key: 'effect', label: t(`jobReview.columns.${kind.value}`), width: 'minmax(0, 10fr)' },
+  {
+    key: 'modified',
+    label: t('jobReview.columns.modified'),
+    width: 'minmax(0, 3fr)',
+    class: 'numeric',
+    text: ({ review }) => (review?.modifiedMs ? shortTime(review.modifiedMs, preview.job.startedAtMs) : '–'),
+    title: ({ review }) => (review?.modifiedMs ? dateTime(review.modifiedMs) : undefined),
+  },
+]);
+
 const describeEffect = (row: ReviewRow): string =>
   describeRowEffect(row, selected.has(row.path), preview.changed.has(row.path));
 
@@ -38,39 +57,27 @@ function getEffectClass(row: ReviewRow): string {
   <DifferenceList
     v-model:active="active"
     class="review-table"
+    path-width="minmax(0, 8fr)"
+    :columns="columns"
     :rows="preview.shownRows"
     :checked="selected"
     :can-check="isSelectable"
     :root="preview.work.path"
     @check="(rows, isChecked) => emit('check', rows, isChecked)"
   >
-    <template #head>
-      <span class="truncate">{{ differenceHeading }}</span>
-      <span class="truncate">{{ t(`jobReview.columns.${kind}`) }}</span>
-      <span class="truncate">{{ t('jobReview.columns.modified') }}</span>
-    </template>
-    <template #default="{ row }">
-      <span class="truncate">{{ describeRowDifference(row, kind) }}</span>
+    <template #effect="{ row }">
       <span class="truncate" :class="getEffectClass(row)" :title="describeEffect(row)">{{ describeEffect(row) }}</span>
-      <span v-if="row.review?.modifiedMs" class="truncate numeric" :title="dateTime(row.review.modifiedMs)">{{
-        shortTime(row.review.modifiedMs, preview.job.startedAtMs)
-      }}</span>
-      <span v-else>–</span>
     </template>
   </DifferenceList>
 </template>
 
 <style scoped>
-.review-table {
-  --columns: minmax(0, 8fr) minmax(0, 5fr) minmax(0, 10fr) minmax(0, 3fr);
-}
-
 /* Most rows are checked, so the highlight marks the row whose diff is shown. */
-.review-table :deep(.rows .row) {
+.review-table :deep(.list .row) {
   background: none;
 }
 
-.review-table :deep(.rows .row.active) {
+.review-table :deep(.list .row.active) {
   background: var(--bg-selected);
 }
 </style>
