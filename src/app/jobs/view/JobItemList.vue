@@ -3,7 +3,9 @@
  * Lists the znodes of a job or a preview, filtered by action. Only the visible pages are loaded. The arrow keys move
  * the selection, and Enter opens the selected znode.
  */
-import { reactive, ref, watch } from 'vue';
+import { CircleMinus, CirclePlus, CircleX, Equal, Pencil, SkipForward } from '@lucide/vue';
+import { computed, reactive, ref, watch } from 'vue';
+import { formatPathsInText } from '#core/values/readable-names.ts';
 import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -12,8 +14,10 @@ import type { Failure } from '../../shared/contract/shapes.ts';
 import { useJobsStore, type TransferAction, type TransferZnodeResult } from './stores/jobs.ts';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
-import VirtualList from '../../shared/view/components/base/VirtualList.vue';
-import JobItemRow from './JobItemRow.vue';
+import NodeName from '../../shared/view/components/base/NodeName.vue';
+import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
+import VirtualTable from '../../shared/view/components/patterns/VirtualTable.vue';
+import { useZnodeJobResultFormatter } from './use-znode-job-result-formatter.ts';
 
 const {
   jobId,
@@ -40,10 +44,24 @@ const {
 const selectedPath = defineModel<string | null>('selectedPath', { required: true });
 const emit = defineEmits<{ open: [item: TransferZnodeResult]; select: [item: TransferZnodeResult] }>();
 const { t } = useText();
-const { number } = useFormat();
+const { bytes, number } = useFormat();
+const describeItem = useZnodeJobResultFormatter();
 const jobs = useJobsStore();
 
-const ROW_PX = 22;
+const ICONS = {
+  create: CirclePlus,
+  change: Pencil,
+  remove: CircleMinus,
+  same: Equal,
+  leave: SkipForward,
+  fail: CircleX,
+};
+const COLOURS: Partial<Record<TransferAction, string>> = {
+  create: 'text-success',
+  change: 'text-warning',
+  remove: 'text-danger',
+  fail: 'text-danger',
+};
 const PAGE_SIZE = 200;
 
 const pages = reactive(new Map<number, readonly TransferZnodeResult[]>());
@@ -55,6 +73,21 @@ const active = ref<number>(0);
 let generation = 0;
 
 const itemAt = (at: number): TransferZnodeResult | undefined => pages.get(Math.floor(at / PAGE_SIZE))?.[at % PAGE_SIZE];
+const rows = computed(() => ({ length: total.value ?? 0, at: itemAt }));
+/** A row is undefined until its page has loaded. */
+const columns = computed((): VirtualTableColumn<TransferZnodeResult | undefined>[] => [
+  { key: 'action', label: t('jobs.items.columns.action'), width: '92px' },
+  { key: 'path', label: t('jobs.items.columns.path'), width: 'minmax(120px, 1fr)' },
+  { key: 'what', label: t('jobs.items.columns.what'), width: 'minmax(90px, 220px)' },
+  {
+    key: 'size',
+    label: t('jobs.items.columns.size'),
+    width: '72px',
+    class: 'text-sm',
+    numeric: true,
+    text: (row) => (row?.dataLength ? bytes(row.dataLength) : ''),
+  },
+]);
 
 async function load(page: number): Promise<void> {
   if (pages.has(page) || loadingPages.has(page)) return;
@@ -116,43 +149,52 @@ function onEnter(): void {
 
 <template>
   <div class="items">
-    <div class="heads table-head item-grid" aria-hidden="true">
-      <span v-for="column in ['action', 'path', 'what', 'size'] as const" :key="column" :class="column">{{
-        t(`jobs.items.columns.${column}`)
-      }}</span>
-    </div>
-    <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('jobs.items.loadFailed')" />
-    <EmptyState
-      v-else-if="total === 0"
-      compact
-      :title="t(words === 'done' || words === 'exported' ? 'jobs.items.noTrouble' : 'jobs.items.none')"
-    />
-    <VirtualList
-      v-else
-      v-slot="{ item, at }"
-      class="rows"
-      role="listbox"
-      :count="total ?? 0"
-      :row-px="ROW_PX"
-      :item-of="itemAt"
-      :active="active"
+    <VirtualTable
+      class="grow"
+      dense
       :label="t('jobs.items.label')"
-      :attributes="
-        (item) => ({ class: 'item-grid', 'aria-selected': item !== undefined && item.path === selectedPath })
-      "
-      @activate="select"
+      :columns="columns"
+      :rows="rows"
+      :hides-rows="failure !== null || total === 0"
+      :active="active"
+      :attributes="(row) => ({ 'aria-selected': row?.path === selectedPath })"
+      @update:active="select"
       @shown="loadVisiblePages"
-      @dblclick="(item) => item && emit('open', item)"
+      @dblclick="(row) => row && emit('open', row)"
       @keydown.enter.prevent="onEnter"
     >
-      <JobItemRow
-        v-if="item"
-        :item="item"
-        :neighbours="listNeighbours({ at: itemAt }, at, ({ path }) => path)"
-        :words="words"
-      />
-      <span v-else class="path faint">{{ number(at + 1) }}</span>
-    </VirtualList>
+      <template #notice>
+        <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('jobs.items.loadFailed')" />
+        <EmptyState
+          v-else-if="total === 0"
+          compact
+          :title="t(words === 'done' || words === 'exported' ? 'jobs.items.noTrouble' : 'jobs.items.none')"
+        />
+      </template>
+      <template #action="{ row }">
+        <span v-if="row" class="hstack gap-1 text-sm" :class="COLOURS[row.action] ?? 'muted'">
+          <component :is="ICONS[row.action]" :size="13" aria-hidden="true" />
+          <span class="truncate">{{ t(`jobs.${words}.${row.action}`) }}</span>
+        </span>
+      </template>
+      <template #path="{ row, at }">
+        <NodeName
+          v-if="row"
+          :path="row.path || t('jobs.items.root')"
+          :neighbours="listNeighbours(rows, at, ({ path }) => path)"
+        />
+        <span v-else class="faint">{{ number(at + 1) }}</span>
+      </template>
+      <template #what="{ row }">
+        <span
+          v-if="row"
+          class="text-sm truncate"
+          :class="row.warnings ? 'text-warning' : 'muted'"
+          :title="row.message === null ? undefined : formatPathsInText(row.message)"
+          >{{ formatPathsInText(describeItem(row)) }}</span
+        >
+      </template>
+    </VirtualTable>
     <p v-if="cutAt !== undefined" class="cut">{{ t('reason.limit.items', { most: number(cutAt) }) }}</p>
   </div>
 </template>
@@ -162,13 +204,6 @@ function onEnter(): void {
   display: flex;
   flex-direction: column;
   min-height: 0;
-}
-
-.heads {
-  flex: none;
-  height: 22px;
-  border-bottom: 1px solid var(--line);
-  line-height: 22px;
 }
 
 .failure {
@@ -181,29 +216,8 @@ function onEnter(): void {
   font-size: var(--text-xs);
 }
 
-.rows {
-  flex: 1;
-}
-
-.rows :deep(.item-grid) {
-  align-items: center;
-}
-
 .faint {
   grid-column: 2;
   color: var(--text-faint);
-}
-</style>
-
-<style>
-.item-grid {
-  display: grid;
-  grid-template-columns: 92px minmax(120px, 1fr) minmax(90px, 220px) 72px;
-  gap: 0 var(--s-3);
-  padding: 0 var(--s-3);
-}
-
-.item-grid .size {
-  text-align: end;
 }
 </style>
