@@ -4,6 +4,7 @@ import { ZooError } from '../model/errors.ts';
 import type { JobFactory, JobOptions, JobResult, SubtreeRef, JobSpec } from './api.ts';
 import { ChangeArchive } from './archive/change-archive.ts';
 import { checkExclusions } from './exclusion-check.ts';
+import { pickExclusionOptions, pickWriteOptions } from './options.ts';
 import { ControllableJob, TransferJobRun } from './run.ts';
 import { runCompareJob } from './jobs/compare.ts';
 import { runDeleteJob, runSetAclJob } from './jobs/delete.ts';
@@ -129,8 +130,8 @@ async function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoin
  * Returns a string that identifies a job by its settings. An interrupted job is resumed from its log only if this
  * string matches, so a job never resumes from the log of a different job.
  */
-function computeFingerprint(spec: JobSpec, { acl, ephemerals, exclude, skipIgnored }: JobOptions): string {
-  const options = { acl, ephemerals, exclude, skipIgnored };
+function computeFingerprint(spec: JobSpec, { acl, ephemerals, ...others }: JobOptions): string {
+  const options = { acl, ephemerals, ...pickExclusionOptions(others) };
   switch (spec.kind) {
     case 'export':
       return JSON.stringify({
@@ -142,20 +143,20 @@ function computeFingerprint(spec: JobSpec, { acl, ephemerals, exclude, skipIgnor
         only: spec.only ?? undefined,
       });
     case 'write': {
-      const { policy, removeExtra, only } = spec;
+      const { keepCounters, ...writeOptions } = pickWriteOptions(spec);
       return JSON.stringify({
         kind: spec.kind,
         from: describeSubtree(spec.from),
         to: describeSubtree(spec.to),
-        policy,
-        removeExtra,
-        trimLists: spec.trimLists,
+        ...writeOptions,
+        // Stored fingerprints lack this option.
+        parents: undefined,
         keys: spec.from.kind === 'file' ? spec.from.input.config?.keys : undefined,
-        only,
+        only: spec.only,
         mappings: spec.mappings,
         archive: spec.archive?.name,
         options,
-        keepCounters: spec.keepCounters === true || undefined,
+        keepCounters: keepCounters === true || undefined,
       });
     }
     case 'move':

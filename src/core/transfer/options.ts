@@ -48,16 +48,16 @@ export interface WriteOptions extends CopyOptions, RemovalOptions {
 
 export type TransferOptions = WriteOptions & ExclusionOptions;
 
-export const pickWriteOptions = ({
-  policy,
-  keepCounters,
-  removeExtra,
-  parents,
-  trimLists,
-}: WriteOptions): WriteOptions => ({
-  policy,
-  keepCounters,
-  removeExtra,
-  parents,
-  ...(trimLists && { trimLists }),
+/** Requires every key, so that a `pick` function that omits a new option does not compile. */
+type Complete<Options> = Options & Record<keyof Options, unknown>;
+
+export const pickExclusionOptions = ({ exclude, skipIgnored }: ExclusionOptions): Complete<ExclusionOptions> => ({
+  exclude,
+  skipIgnored,
 });
+
+/** The names of job folders and the fingerprints of stored jobs depend on the order of these keys. */
+export function pickWriteOptions(options: WriteOptions): Complete<WriteOptions> {
+  const { policy, removeExtra, parents, trimLists, keepCounters } = options;
+  return { policy, removeExtra, parents, trimLists, keepCounters };
+}

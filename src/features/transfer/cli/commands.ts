@@ -3,7 +3,7 @@
  */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { CONFLICT_POLICIES, policyAllowsRemoval, type WriteOptions } from '#core/transfer/options.ts';
+import { CONFLICT_POLICIES, pickWriteOptions, policyAllowsRemoval, type WriteOptions } from '#core/transfer/options.ts';
 import {
   createIdentityOption,
   createPointInTimeOption,
@@ -32,7 +32,7 @@ import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
 import { createKeepCountersOption, createNoKeepCountersOption } from './counter-options.ts';
 import { addDeleteCommand } from './delete-command.ts';
-import { createExcludeOption, createSkipIgnoredOption, parseExcludeOption } from './exclude-option.ts';
+import { createExcludeOption, createSkipIgnoredOption, parseExclusionOptions } from './exclude-option.ts';
 import { addExportCommand } from './export-command.ts';
 import { addTransferHelp, groupOptions } from './help.ts';
 import type {
@@ -134,8 +134,7 @@ function addReadCommands(add: AddTransferCommand): void {
         b,
         ...(options.counters && { counters: true }),
         ...(options.strict && { strict: true }),
-        ...parseExcludeOption(options, a, b),
-        ...(options.skipIgnored && { skipIgnored: true }),
+        ...parseExclusionOptions(options, a, b),
       };
     },
   );
@@ -181,6 +180,7 @@ function addMirrorCommands(add: AddTransferCommand): void {
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import',
+      // The name of a job folder is a hash in which this key precedes the others.
       ...(options.parents && { parents: true }),
       ...parseMirrorArguments(
         ...applyConfigFileOptions(
@@ -190,7 +190,6 @@ function addMirrorCommands(add: AddTransferCommand): void {
         parseEnsembleSubtreeArguments(connect, path),
         options,
       ),
-      ...(options.skipIgnored && { skipIgnored: true }),
     }),
   );
   add(
@@ -237,8 +236,9 @@ function addMoveCommand(add: AddTransferCommand): void {
       verb: 'move',
       from: parseEnsembleSubtreeArguments(connect, path),
       to: parseEnsembleSubtreeArguments(toConnect, toPath),
-      policy: parseConflictOptions(options).policy,
-      ...parseWriteOptions(options),
+      policy: parseWriteOptions(options).policy,
+      keepCounters: options.keepCounters,
+      ...parseArchiveOption(options),
     }),
   );
 }
@@ -251,16 +251,12 @@ const parseMirrorArguments = <Source extends SubtreeOrExportFileArgument>(
 ) => ({
   from,
   to,
-  ...parseConflictOptions(options),
   ...parseWriteOptions(options),
-  ...parseExcludeOption(options, from, to),
+  ...parseArchiveOption(options),
+  ...parseExclusionOptions(options, from, to),
   ...(options.yes && { yes: options.yes }),
 });
 
-const parseWriteOptions = (options: RawTransferOptions): { keepCounters?: boolean; archive?: string } => ({
-  ...(options.keepCounters !== undefined && { keepCounters: options.keepCounters }),
-  ...parseArchiveOption(options),
-});
 const createPolicyOption = (): Option =>
   new Option(
     '--policy <policy>',
@@ -289,12 +285,13 @@ const createEditedOption = (): Option =>
 const createPartOption = (what: string): Option =>
   new Option('--subpath <path>', what).argParser(parseExportSubtreePath);
 
-function parseConflictOptions({ policy = 'stop', removeExtra, trimLists }: RawTransferOptions): WriteOptions {
-  if (removeExtra === true && !policyAllowsRemoval(policy)) {
+function parseWriteOptions(options: RawTransferOptions): WriteOptions {
+  const { policy = 'stop', removeExtra = false, trimLists } = options;
+  if (removeExtra && !policyAllowsRemoval(policy)) {
     throw new InvalidArgumentError('--remove-extra requires --policy overwrite or --policy unchanged');
   }
   if (trimLists && policy !== 'overwrite') throw new InvalidArgumentError('--trim-lists requires --policy overwrite');
-  return { policy, removeExtra: removeExtra === true, ...(trimLists && { trimLists }) };
+  return pickWriteOptions({ ...options, policy, removeExtra });
 }
 
 function createSharedOptions({ hasTwoEnsembles, isResumable }: TransferCommandSpec): Option[] {

@@ -2,6 +2,7 @@
 
 import { InvalidArgumentError, Option } from 'commander';
 import { addRelativePatterns, isValidExcludePattern } from '#core/transfer/exclusions.ts';
+import { pickExclusionOptions, type ExclusionOptions } from '#core/transfer/options.ts';
 import type { SubtreeOrExportFileArgument } from './parsed-command.ts';
 import type { RawTransferOptions } from './raw-options.ts';
 
@@ -21,11 +22,10 @@ export const createSkipIgnoredOption = (): Option =>
     "skip a folder's files that git ignores, and those of editors and systems, unless their znodes exist. A znode whose file would be ignored is never deleted",
   );
 
-export function parseExcludeOption(
-  { exclude }: RawTransferOptions,
+export function parseExclusionOptions(
+  options: RawTransferOptions,
   ...sides: readonly SubtreeOrExportFileArgument[]
-): { exclude?: readonly string[] } {
-  if (exclude === undefined) return {};
+): ExclusionOptions {
   const roots = sides.flatMap((side) => (side.kind === 'live' ? [side.path] : []));
-  return { exclude: addRelativePatterns(exclude, roots) };
+  return pickExclusionOptions({ ...options, exclude: options.exclude && addRelativePatterns(options.exclude, roots) });
 }

@@ -6,7 +6,7 @@ import { isDataDirConnectArgument } from '#app/shared/cli/server-files/data-dir-
 import { createYesOption } from '#app/shared/cli/yes-option.ts';
 import { parseEnsembleSubtreeArguments, selectExportCompression } from './arguments.ts';
 import type { AddTransferCommand } from './command-spec.ts';
-import { createExcludeOption, parseExcludeOption } from './exclude-option.ts';
+import { createExcludeOption, parseExclusionOptions } from './exclude-option.ts';
 import type { RawTransferOptions } from './raw-options.ts';
 
 export function addExportCommand(add: AddTransferCommand, dataDirOptions: readonly Option[]): void {
@@ -63,7 +63,7 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
         ...(consistent && { consistent }),
         ...(removeExtra && { removeExtra }),
         ...(options.yes && { yes: true }),
-        ...parseExcludeOption(options, from),
+        ...parseExclusionOptions(options, from),
       };
     },
   );

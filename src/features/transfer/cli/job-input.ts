@@ -15,7 +15,7 @@ import {
   STANDARD_STREAM_ARGUMENT,
   createStreamExportOutput,
 } from '#platform/transfer/standard-streams.ts';
-import { pickWriteOptions } from '#core/transfer/options.ts';
+import { pickExclusionOptions, pickWriteOptions } from '#core/transfer/options.ts';
 import { wrapOutputToIgnorePartialExport } from '#core/transfer/restart-export.ts';
 import type { ExportFileSubtreeRef, JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '#core/transfer/api.ts';
 import type { OpenDataDirDeps } from '../../data-dir/cli/open-data-dir.ts';
@@ -42,8 +42,7 @@ export function toTransferJobOptions({ task, settings }: TransferCommand): JobOp
     ephemerals,
     acl,
     nodesPerSecondMax: rate,
-    ...('exclude' in task && { exclude: task.exclude }),
-    ...('skipIgnored' in task && { skipIgnored: task.skipIgnored }),
+    ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),
     ...(acl || inheritAcl ? {} : { openAcl: true }),
   };
 }

@@ -80,3 +80,21 @@ test('a job stored by commit d9a99a5e keeps its target', () => {
   const targets = parseStoredJob(readFixture('job.json', 'd9a99a5e'))?.record.targets;
   expect(Object.values(targets ?? {})).toMatchObject([{ servers: ['127.0.0.1:17161'], fingerprint: { pzxid: '12' } }]);
 });
+
+test('a copy with every option has the fingerprint that earlier releases stored', async () => {
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+  ensemble.put('/a');
+  const at = (path: string) => createLiveEnsembleSubtreeRef(ensemble.source({ name: 'orders' }), path);
+  const log = new MemoryAppendLog();
+  const switches = { keepCounters: true, trimLists: true, parents: true, removeExtra: true };
+  await runTransferJob(
+    { kind: 'write', from: at('/a'), to: at('/b'), only: null, policy: 'overwrite', ...switches },
+    { skipIgnored: true, exclude: ['x'] },
+    { log },
+  );
+  expect(JSON.parse(log.lines[0] ?? '')).toMatchObject({
+    work:
+      '{"kind":"write","from":"orders /a","to":"orders /b","policy":"overwrite","removeExtra":true,"trimLists":true,' +
+      '"only":null,"options":{"acl":true,"ephemerals":false,"exclude":["x"],"skipIgnored":true},"keepCounters":true}',
+  });
+});

@@ -38,26 +38,26 @@ test.each([
 const file = (name: string, part = '') => ({ kind: 'file', file: name, part });
 
 test('each transfer command parses with only its required arguments', () => {
-  expect(parse(['export', 'a:1', '/x', '-o', 'f'])).toStrictEqual({
+  expect(parse(['export', 'a:1', '/x', '-o', 'f'])).toEqual({
     kind: 'transfer',
     settings: SETTINGS,
     task: { verb: 'export', from: live('a:1', '/x'), file: 'f', compression: 'none', overwriteFile: false },
   });
-  expect(parseTask('import', 'f', 'a:1', '/x')).toStrictEqual({
+  expect(parseTask('import', 'f', 'a:1', '/x')).toEqual({
     verb: 'import',
     from: file('f'),
     to: live('a:1', '/x'),
     policy: 'stop',
     removeExtra: false,
   });
-  expect(parseTask('copy', 'a', '/x', 'b', '/y')).toStrictEqual({
+  expect(parseTask('copy', 'a', '/x', 'b', '/y')).toEqual({
     verb: 'copy',
     from: live('a', '/x'),
     to: live('b', '/y'),
     policy: 'stop',
     removeExtra: false,
   });
-  expect(parseTask('move', 'a', '/x', 'b', '/y')).toStrictEqual({
+  expect(parseTask('move', 'a', '/x', 'b', '/y')).toEqual({
     verb: 'move',
     from: live('a', '/x'),
     to: live('b', '/y'),
@@ -68,7 +68,7 @@ test('each transfer command parses with only its required arguments', () => {
     at: live('a', '/x'),
     yes: false,
   });
-  expect(parseTask('diff', 'f', 'g')).toStrictEqual({ verb: 'diff', a: file('f'), b: file('g') });
+  expect(parseTask('diff', 'f', 'g')).toEqual({ verb: 'diff', a: file('f'), b: file('g') });
 });
 
 test('diff identifies its sides by the number of arguments and by a leading slash', () => {
@@ -219,7 +219,7 @@ test('--format reads each file as a configuration file, except an export', () =>
   const config = { format: 'yaml', document: 2 };
   const options = ['--format', 'yml', '--document', '2'];
   expect(parseTask('import', 'a.yml', 'a:1', '/x', ...options)).toMatchObject({ from: { file: 'a.yml', config } });
-  expect(parseTask('diff', 'a.jsonl.gz', 'a.yml', ...options)).toStrictEqual({
+  expect(parseTask('diff', 'a.jsonl.gz', 'a.yml', ...options)).toEqual({
     verb: 'diff',
     a: file('a.jsonl.gz'),
     b: { ...file('a.yml'), config },
@@ -236,4 +236,17 @@ test.each([
   ['export a:1 /x -o a.yml --format yaml --consistent', '--consistent cannot be used with --format yaml'],
 ])('%s is a usage error', (line, message) => {
   expect(JSON.stringify(parse(line.split(' ')))).toContain(message);
+});
+
+test.each([
+  [
+    'import a.yml a:1 /x --skip-ignored --exclude b --archive c --keep-counters --trim-lists --policy overwrite -p',
+    'verb parents from to policy removeExtra trimLists keepCounters archive exclude skipIgnored',
+  ],
+  ['copy a:1 /x a:1 /y --exclude b --keep-counters', 'verb from to policy removeExtra keepCounters exclude'],
+  ['move a:1 /x a:1 /y --archive c --no-keep-counters', 'verb from to policy keepCounters archive'],
+  ['export a:1 /x -o a.jsonl --exclude b --consistent', 'verb from file compression overwriteFile consistent exclude'],
+])('%s keeps the order of keys from which released job folders are named', (line, keys) => {
+  const entries = Object.entries(parseTask(...line.split(' ')) ?? {});
+  expect(entries.flatMap(([key, value]) => (value === undefined ? [] : key)).join(' ')).toBe(keys);
 });
