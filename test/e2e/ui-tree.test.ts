@@ -253,6 +253,9 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     expect(await readSelectedNames()).toEqual(['b', 'c', 'd']);
     await page.keyboard.press('Delete');
     const deleteDialog = page.getByRole('dialog', { name: 'Delete 4 znodes under many?' });
+    await deleteDialog
+      .getByText(/^The deletion includes 1 descendant that is not selected: \/many\/c\/below$/)
+      .waitFor();
     await captureScreenshotVariants(app, page, 'children-delete');
     await deleteDialog.getByRole('button', { name: 'Delete 4 znodes' }).click();
     await retryUntilPasses(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(1));

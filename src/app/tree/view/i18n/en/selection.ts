@@ -8,9 +8,7 @@ export const selectionMessages = {
     title: 'Delete the selected znodes on {name}?',
     withDescendants: 'Also delete descendants that are not selected',
     nothing: 'There is nothing to delete.',
-    unselected:
-      '{n|The deletion includes {n} descendant that is not selected: {paths}|}' +
-      'The deletion includes {n} descendants that are not selected: {paths}',
+    unselected: 'The deletion includes {n} {n|descendant that is|descendants that are} not selected: {paths}',
     blocked:
       '{n} selected {n|znode is|znodes are} skipped because {n|it has|they have} descendants that are not being deleted: {paths}',
     changed:
