@@ -32,15 +32,19 @@ const FLUSH_BELOW_IN_FLIGHT = 16;
 interface NodeExistence {
   readonly relative: string;
   exists: 'unknown' | 'yes' | 'no';
+  /** The children that wait until that is known. */
+  waiting: Query[] | null;
 }
 
 /** The progress of looking up one source znode (`a`) in the destination, and the result (`b`). */
 interface Query {
+  /** The position in the source. */
+  readonly index: number;
   readonly a: ZnodeRecordOrSkippedEntry;
   readonly path: string;
   readonly existence: NodeExistence;
   readonly parent: NodeExistence | null;
-  state: 'new' | 'requested' | 'headed' | 'wanted' | 'done';
+  isDone: boolean;
   head: NodeMetadataResult | null;
   b: ZnodeRecordOrSkippedEntry | null;
 }
@@ -62,7 +66,11 @@ export class DestinationZnodeLookup {
   readonly #options: DestinationZnodeLookupOptions;
   readonly #batch: NodeReadBatcher<DataRead>;
   #chroot = '';
-  #queue: Query[] = [];
+  readonly #queue: Query[] = [];
+  /** The queries that can be sent, and those whose data can be read. Both lists are in the order of the source. */
+  readonly #sendable: Query[] = [];
+  #needingData: Query[] = [];
+  #added = 0;
   /** The most recently added znode and its ancestors. */
   readonly #ancestors: NodeExistence[] = [];
   #bytes = 0;
@@ -137,25 +145,23 @@ export class DestinationZnodeLookup {
       !isInRelativeSubtree(a.path, (ancestors[ancestors.length - 1] as NodeExistence).relative)
     )
       ancestors.pop();
-    const existence: NodeExistence = { relative: a.path, exists: 'unknown' };
+    const existence: NodeExistence = { relative: a.path, exists: 'unknown', waiting: null };
     const path = toAbsolutePath(this.#root, a.path);
-    const query: Query = {
-      a,
-      path,
-      existence,
-      parent: ancestors[ancestors.length - 1] ?? null,
-      state: 'new',
-      head: null,
-      b: null,
-    };
+    const parent = ancestors.at(-1) ?? null;
+    const query: Query = { index: this.#added++, a, path, existence, parent, isDone: false, head: null, b: null };
     ancestors.push(existence);
     this.#queue.push(query);
     this.#bytes += getZnodeEntryDataSize(a);
+    if (isSkippedEntry(a) && a.left !== 'vanished') this.#finish(query, null);
+    else if (this.#isSystem(path)) this.#finish(query, createSkippedEntry(query, 'system', null));
+    else if (parent?.exists === 'no') this.#finish(query, null);
+    else if (parent?.exists === 'unknown') (parent.waiting ??= []).push(query);
+    else this.#sendable.push(query);
   }
 
   #takeCompleted(): ZnodeEntryPair[] {
     let count = 0;
-    while (count < BATCH_NODES && this.#queue[count]?.state === 'done') count++;
+    while (count < BATCH_NODES && this.#queue[count]?.isDone === true) count++;
     if (count === 0) return [];
     return this.#queue.splice(0, count).map(({ a, b }) => {
       this.#bytes -= getZnodeEntryDataSize(a) + getZnodeEntryDataSize(b);
@@ -178,40 +184,35 @@ export class DestinationZnodeLookup {
   #plan(): void {
     if (this.#finished || this.#failure !== null) return;
     const { scheduler } = this.#endpoint;
-    this.#queue.forEach((query, index) => {
-      if (query.state === 'new') this.#begin(query, scheduler.hasRoom);
-      if (query.state !== 'headed') return;
-      const { stat } = query.head as NodeMetadataResult;
-      if (index > 0 && this.#bytes + stat.dataLength > READ_AHEAD_BYTES * 2) return;
-      query.state = 'wanted';
-      this.#bytes += stat.dataLength;
-      this.#batch.add({ query, path: query.path, part: 'data', stat });
-    });
+    for (let query; (query = this.#sendable[0]) !== undefined;) {
+      const isParentMissing = query.parent?.exists === 'no';
+      if (!isParentMissing && !scheduler.hasRoom) break;
+      this.#sendable.shift();
+      if (isParentMissing) this.#finish(query, null);
+      else this.#requestMetadata(query);
+    }
+    this.#needingData = this.#needingData.filter((query) => !this.#queueDataRead(query));
     if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
     if (this.#inFlight === 0 && !scheduler.hasRoom) void scheduler.waitForRoom().then(() => this.#planSoon());
   }
 
-  /**
-   * Starts looking up one znode in the destination. No request is needed if the source znode was skipped, or if the
-   * parent znode does not exist in the destination.
-   */
-  #begin(query: Query, hasRoom: boolean): void {
-    const { a, parent } = query;
-    if (isSkippedEntry(a) && a.left !== 'vanished') this.#finish(query, null);
-    else if (this.#isSystem(query.path)) this.#finish(query, createSkippedEntry(query, 'system', null));
-    else if (parent?.exists === 'no') this.#finish(query, null);
-    else if (hasRoom && parent?.exists !== 'unknown') this.#requestMetadata(query);
+  /** Returns false if the data must wait for memory. The next znode in order never does. */
+  #queueDataRead(query: Query): boolean {
+    const { stat } = query.head as NodeMetadataResult;
+    if (query !== this.#queue[0] && this.#bytes + stat.dataLength > READ_AHEAD_BYTES * 2) return false;
+    this.#bytes += stat.dataLength;
+    this.#batch.add({ query, path: query.path, part: 'data', stat });
+    return true;
   }
 
   #requestMetadata(query: Query): void {
-    query.state = 'requested';
     this.#track(this.#reader.readMetadata(query.path), (head) => {
       if (head.absent !== null) this.#onUnavailable(query, head);
       else {
         query.head = head;
-        query.existence.exists = 'yes';
+        this.#setExistence(query.existence, 'yes');
         if (isEphemeralStat(head.stat) || !this.#options.data) this.#finish(query, this.#toRecord(query, null));
-        else query.state = 'headed';
+        else insertInOrder(this.#needingData, query);
       }
     });
   }
@@ -254,8 +255,14 @@ export class DestinationZnodeLookup {
 
   #finish(query: Query, b: ZnodeRecordOrSkippedEntry | null): void {
     query.b = b;
-    query.state = 'done';
-    query.existence.exists = b === null || (isSkippedEntry(b) && b.left !== 'unreadable') ? 'no' : 'yes';
+    query.isDone = true;
+    this.#setExistence(query.existence, b === null || (isSkippedEntry(b) && b.left !== 'unreadable') ? 'no' : 'yes');
+  }
+
+  #setExistence(existence: NodeExistence, exists: 'yes' | 'no'): void {
+    existence.exists = exists;
+    for (const child of existence.waiting ?? []) insertInOrder(this.#sendable, child);
+    existence.waiting = null;
   }
 
   #track<T>(request: Promise<T>, onReply: (reply: T) => void): void {
@@ -273,6 +280,16 @@ export class DestinationZnodeLookup {
     this.#failure ??= { error };
     this.#planSoon();
   }
+}
+
+function insertInOrder(queries: Query[], query: Query): void {
+  let low = 0;
+  for (let high = queries.length; low < high;) {
+    const middle = (low + high) >>> 1;
+    if ((queries[middle] as Query).index < query.index) low = middle + 1;
+    else high = middle;
+  }
+  queries.splice(low, 0, query);
 }
 
 function createSkippedEntry(query: Query, left: SkippedNodeEntry['left'], message: string | null): SkippedNodeEntry {
