@@ -3,7 +3,9 @@
  * load on the server, so the window is what the link holds plus a short queue, as in FAST TCP. Other clients wait in the
  * same queue, so the window shrinks when it gets longer.
  *
- * The window is adjusted once per round, which lasts from the sending of a request until its reply.
+ * The window is adjusted once per round, which lasts from the sending of a request until its reply. Doubling it
+ * would take many round trips on a distant link, so until a queue has formed, it also jumps to a share of the rate at
+ * which the server has answered a burst.
  */
 
 /** The hard cap. After a network stall, this many requests reach the server at once. */
@@ -23,6 +25,14 @@ const FIRST_REDUCTION_FACTOR = 0.75;
 const SPEED_UP_FACTOR = 1.1;
 /** Each full round lowers the highest rate by this factor, so that one lucky round is forgotten. */
 const HIGHEST_RATE_DECAY = 0.98;
+
+/** A burst consists of the requests that are sent within this share of a round trip. A smaller one shows no rate. */
+const BURST_ROUND_TRIPS = 0.25;
+const MIN_BURST_REQUESTS = 64;
+/** Replies can be delivered in groups, so a burst counts as taking at least this long. A near server never causes a jump. */
+const MIN_BURST_MS = 5;
+const BURST_RATE_SHARE = 0.5;
+const MAX_JUMP_REQUESTS = MAX_WINDOW_REQUESTS / 2;
 
 /** The queue that keeps a server busy: what it answers in this time plus this share of a round trip, within the two bounds. */
 const TARGET_QUEUE_MS = 10;
@@ -96,6 +106,29 @@ class Round {
   }
 }
 
+/** Derives a window from the time that the server needs for requests that were sent together. */
+class BurstProbe {
+  /** The lowest latency of any request. That of writes alone can include the server's time for a whole burst. */
+  #linkMs = Infinity;
+  #sentAtMs = -Infinity;
+  #requests = 0;
+
+  /** Returns the number of requests that the link and the server can certainly take, or 0 if that is unknown. */
+  addReply(requests: number, sentAtMs: number, nowMs: number, baseMs: number): number {
+    this.#linkMs = Math.min(this.#linkMs, baseMs);
+    if (sentAtMs - this.#sentAtMs > BURST_ROUND_TRIPS * this.#linkMs) {
+      // The first request does not count, because the latency may include the server's time for it.
+      this.#sentAtMs = sentAtMs;
+      this.#requests = 0;
+      return 0;
+    }
+    this.#requests += requests;
+    if (this.#requests < MIN_BURST_REQUESTS) return 0;
+    const perMs = this.#requests / Math.max(MIN_BURST_MS, nowMs - this.#sentAtMs - this.#linkMs);
+    return Math.min(MAX_JUMP_REQUESTS, BURST_RATE_SHARE * perMs * this.#linkMs);
+  }
+}
+
 export class SendWindow {
   #requests = INITIAL_REQUESTS;
   #bytes = INITIAL_BYTES;
@@ -103,6 +136,9 @@ export class SendWindow {
   #highestPerMs = 0;
   #hasSeenQueue = false;
   #isQueueing = false;
+  #burstProbe = new BurstProbe();
+  /** Only a queue reduces the window below this. */
+  #startRequests = INITIAL_REQUESTS;
   #round = new Round(0);
   #drainedAtMs = 0;
   #lastReplyAtMs = -Infinity;
@@ -131,6 +167,8 @@ export class SendWindow {
       this.#bytes = INITIAL_BYTES;
       this.#highestPerMs = 0;
       this.#hasSeenQueue = false;
+      this.#burstProbe = new BurstProbe();
+      this.#startRequests = INITIAL_REQUESTS;
       this.#drainedAtMs = nowMs;
       this.#round = new Round(nowMs);
       this.#round.kind = 'first';
@@ -146,6 +184,12 @@ export class SendWindow {
   addReply(cost: RequestCost, sentAtMs: number, nowMs: number, baseMs: number): void {
     const round = this.#round;
     const waitMs = nowMs - sentAtMs - baseMs;
+    if (!this.#hasSeenQueue) {
+      // The jump waits for a later reply, because one of those that arrived with the burst may end the work.
+      if (nowMs > this.#lastReplyAtMs) this.#requests = Math.max(this.#requests, this.#startRequests);
+      const measured = this.#burstProbe.addReply(cost.requests, sentAtMs, nowMs, baseMs);
+      this.#startRequests = Math.max(this.#startRequests, measured);
+    }
     this.#lastReplyAtMs = nowMs;
     round.requests += cost.requests;
     round.bytes += cost.bytes;
@@ -182,12 +226,16 @@ export class SendWindow {
       const least = wasQueueing || shortestWaitMs > baseMs / 2 ? 0 : FIRST_REDUCTION_FACTOR * this.#requests;
       this.#requests = Math.min(this.#requests, Math.max(least, perMs * baseMs + target));
       this.#hasSeenQueue = true;
+      this.#startRequests = INITIAL_REQUESTS;
     } else if (wasFull) {
       // A change shows only in the round after the next, so the last steps are small.
       const hasNoQueue = isFaster || queued < target / 4;
       const growth = hasNoQueue ? Math.min(this.#requests, MAX_GROWTH_REQUESTS) : (target - queued) / 2;
       const gain = this.#hasSeenQueue ? PROBING_GAIN : STARTUP_GAIN;
-      const limit = Math.max(gain * this.#highestPerMs * baseMs + target, Math.min(this.#requests, INITIAL_REQUESTS));
+      const limit = Math.max(
+        gain * this.#highestPerMs * baseMs + target,
+        Math.min(this.#requests, this.#startRequests),
+      );
       this.#requests = Math.min(this.#requests + growth, limit, MAX_WINDOW_REQUESTS);
     }
   }

@@ -39,6 +39,28 @@ describe('the window', () => {
     expect(percentile(server.queueLengths, 1)).toBeLessThanOrEqual(MAX_BURST_REQUESTS);
   });
 
+  test.each([
+    { requestsPerMs: Infinity, maxRoundTrips: 6 },
+    { requestsPerMs: 15, maxRoundTrips: 5 },
+  ])('jumps to a share of the rate that a burst has shown: %j', async ({ requestsPerMs, maxRoundTrips }) => {
+    const { server, client } = await start({ roundTripMs: 100 }, requestsPerMs);
+    expect(await server.measureMs(readStats(client, 3_000))).toBeLessThanOrEqual(100 * maxRoundTrips);
+    // The jump causes no queue. Only the growth in later rounds reaches the server's capacity.
+    expect(percentile(server.queueLengths.slice(0, 250), 1)).toBeLessThanOrEqual(MAX_BURST_REQUESTS);
+    expect(percentile(server.queueLengths, 1)).toBeLessThanOrEqual(MAX_QUEUE_REQUESTS + 256);
+  });
+
+  test.each([
+    { roundTripMs: 8, requestsPerMs: Infinity },
+    { roundTripMs: 100, requestsPerMs: 1 },
+  ])('does not jump for a near or a slow server: %j', async ({ roundTripMs, requestsPerMs }) => {
+    const { server, client } = await start({ roundTripMs }, requestsPerMs);
+    const { window } = client.scheduler;
+    await server.run(readStats(client, window));
+    await server.run(readStats(client, 1));
+    expect(client.scheduler.window).toBe(window);
+  });
+
   test('grows in spite of jitter', async () => {
     const { server, client } = await start({ roundTripMs: 100 }, 15);
     server.jitterMs = 20;
@@ -91,7 +113,7 @@ describe('the window', () => {
   test('limits what reaches the server after a stall', async () => {
     const { server, client } = await start({ roundTripMs: 100 });
     const work = readStats(client, 16_000);
-    await server.run(server.sleep(1_200));
+    await server.run(server.sleep(900));
     server.stalledUntilMs = server.clock.nowMs + 500;
     await server.run(work);
     expect(percentile(server.queueLengths, 1)).toBeGreaterThan(MAX_WINDOW_REQUESTS / 2);
@@ -216,8 +238,8 @@ describe('map', () => {
   });
 
   test('starts no task after a failure or a cancellation', async () => {
-    const { server, client } = await start({ roundTripMs: 100 });
     for (const isCancelled of [false, true]) {
+      const { server, client } = await start({ roundTripMs: 100 });
       const cancel = createCancelSource();
       let started = 0;
       const work = client.scheduler.map(Array.from({ length: 5_000 }), cancel.signal, async (_, at) => {
