@@ -7,7 +7,7 @@ export const BATCHING_THRESHOLDS = {
   interactiveBatchNodes: 256,
   /** A job starts to batch after this many consecutive single deletes have succeeded. A lost batch doubles the number. */
   deletesBeforeBatching: 500,
-  /** A job starts to batch after this many consecutive single creates have succeeded. A failed batch doubles it. */
+  /** A job starts to batch after it has sent this many single creates without a failure. A failed batch doubles it. */
   createsBeforeBatching: 1_000,
   /** Fewer stats than this are read with single requests. */
   minStatBatchNodes: 8,

@@ -18,6 +18,7 @@ import { createFileExportOutput } from '#platform/transfer/export-output.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import type { NodeKindResolver } from '#core/transfer/source.ts';
 import { BATCHING_THRESHOLDS } from '#core/transfer/batching-thresholds.ts';
+import { listKafkaTopicPaths } from '#test/support/kafka-topics.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../../support/embedded.ts';
 import { startFaultProxy } from '../../support/fault-proxy.ts';
 import { isSoakTestRun, pickValueForRegularOrSoakRun } from '../../support/soak.ts';
@@ -432,6 +433,27 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name }) => TOPOLOGY_NAMES.inc
       expect(actual.filter((text, n) => text !== expected[n])).toEqual([
         `${btoa('in the way')} ${JSON.stringify([OPEN])}`,
       ]);
+    });
+
+    test('batches parents with their children, also those that are in flight behind a failed batch', async () => {
+      client = await connect();
+      const paths = listKafkaTopicPaths('/topics', 160, 4);
+      await Promise.all(paths.map((path) => client.create(path, encodeUtf8(path))));
+      const session = await connect();
+      const multi = session.bulk.multi.bind(session.bulk);
+      const contested = '/topics-copy/topic-0120';
+      vi.spyOn(session.bulk, 'multi').mockImplementation((ops) => {
+        if (ops.some(({ request }) => request.path === contested)) void session.bulk.create(contested, null);
+        return multi(ops);
+      });
+      const from = createLiveEnsembleSubtreeRef(createUserSource(), '/topics');
+      const source = { ...createUserSource(), open: () => Promise.resolve(session) };
+      const to = createLiveEnsembleSubtreeRef(source, '/topics-copy');
+      const { end } = await runTransferJob({ kind: 'write', from, to, ...WRITE_OPTIONS, policy: 'overwrite' });
+      expect(end.progress.counts).toMatchObject({ create: paths.length - 1, change: 1, leave: 0, fail: 0 });
+      const b = createLiveEnsembleSubtreeRef(createUserSource(), to.path);
+      const compared = await runTransferJob({ kind: 'compare', a: from, b, counters: true });
+      expect(compared.end.progress.counts).toMatchObject({ same: paths.length });
     });
 
     test('a move copies the whole subtree and then deletes the source', async () => {

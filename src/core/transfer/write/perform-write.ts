@@ -159,8 +159,7 @@ async function create(
   } catch (error) {
     // Another client created the znode first. The job must read that znode and decide again what to write.
     if (isKeeperError(error, 'NodeExists')) return { kind: 'again', error };
-    if (isKeeperError(error, 'NoNode'))
-      return { ...refused('NoNode', 'the parent znode does not exist'), blocks: true };
+    if (isKeeperError(error, 'NoNode')) return PARENT_MISSING;
     const outcome = classifyWriteError(error);
     return outcome.kind === 'refused' ? { ...outcome, blocks: true } : outcome;
   }
@@ -257,6 +256,11 @@ const refused = (reason: TransferZnodeActionReason, message: string): RefusedWri
   message,
   blocks: false,
 });
+
+export const PARENT_MISSING: JobWriteOutcome = {
+  ...refused('NoNode', 'the parent znode does not exist'),
+  blocks: true,
+};
 
 /** The error codes that end the job, because every later request would fail in the same way. */
 const FATAL_CODES = new Set<string>(['AuthFailed', 'SessionClosedRequireSaslAuth']);

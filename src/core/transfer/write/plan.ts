@@ -76,7 +76,7 @@ export interface WriteStep {
   readonly second: boolean;
   /**
    * Whether this create may be delayed, so that it can be batched with others. A delay is safe only if no later step
-   * needs the znode, and no later step revokes the permission to create it.
+   * revokes the permission to create the znode.
    */
   free: boolean;
   /**

@@ -295,9 +295,7 @@ export class TransferWritePlanner {
       this.#stack.push({ ...final, before: null, note, second: true, blocked: false });
     }
     const role = grant.final === null ? {} : { leads: true, finalAcl: { value: acl, aversion: 0 } };
-    out.steps.push(
-      createWriteStep(this.#options, relative, act, note, null, { ...role, free: !hasChildren && this.#stack.isEmpty }),
-    );
+    out.steps.push(createWriteStep(this.#options, relative, act, note, null, { ...role, free: this.#stack.isEmpty }));
   }
 
   #change(

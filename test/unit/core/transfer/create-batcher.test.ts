@@ -5,8 +5,11 @@
 
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { KeeperError } from '#core/model/errors.ts';
 import { BATCHING_THRESHOLDS } from '#core/transfer/batching-thresholds.ts';
 import { MAX_FAKE_BULK_REQUESTS } from '#test/support/fake-scheduler.ts';
+import { listKafkaTopicPaths } from '#test/support/kafka-topics.ts';
 import {
   FakeTransferEnsemble,
   listJobOutcomesForPath,
@@ -99,6 +102,117 @@ test('znodes are not batched below a parent whose final ACL denies creates', asy
   await copy();
   expect(to.dump('/a')).toEqual(from.dump('/a'));
   expect(to.requests.has('multi')).toBe(false);
+});
+
+describe('a tree in which half of the znodes are parents', () => {
+  const LOGIN = { scheme: 'digest', id: 'operator:hash' };
+
+  function setUpTopics(seed = 1) {
+    const from = new FakeTransferEnsemble(createSeededRandom(seed));
+    const to = new FakeTransferEnsemble(createSeededRandom(seed));
+    for (const path of listKafkaTopicPaths('/a', 200, 4)) from.put(path, path);
+    const copy = () =>
+      runTransferJob({
+        kind: 'write',
+        from: createLiveEnsembleSubtreeRef(from.source(), '/a'),
+        to: createLiveEnsembleSubtreeRef(to.source({ ids: [LOGIN] }), '/a'),
+        policy: 'skip',
+        removeExtra: false,
+        only: null,
+      });
+    /** Lets another client create a topic just before the multi that contains it. */
+    const contest = (topic: string, acl = OPEN_ACL): void => {
+      const { multi } = FakeZooKeeperClientForTransfers.prototype;
+      const spy = vi.spyOn(FakeZooKeeperClientForTransfers.prototype, 'multi');
+      spy.mockImplementation(function (this: FakeZooKeeperClientForTransfers, ops) {
+        if (ops.some(({ request }) => request.path === topic)) to.put(topic, 'theirs', acl);
+        return multi.call(this, ops);
+      });
+      onTestFinished(() => spy.mockRestore());
+    };
+    return { from, to, copy, contest };
+  }
+  const listNotCreated = (items: readonly { path: string; action: string; reason: string | null }[]) =>
+    items.filter(({ action }) => action !== 'create').map(({ path, action, reason }) => `${path} ${action} ${reason}`);
+
+  test('is created in full batches, and each znode is recorded for undo with its czxid', async () => {
+    const { from, to, copy } = setUpTopics();
+    const { images } = await copy();
+    expect(to.dump('/a')).toEqual(from.dump('/a'));
+    expect(to.requests.get('create')).toBeLessThan(BATCHING_THRESHOLDS.createsBeforeBatching + 10);
+    expect(to.requests.get('multi')).toBeLessThan(45);
+    expect(images.map(({ path, stat }) => [path, stat.czxid])).toEqual(
+      [...from.dump('/a').keys()]
+        .map((path) => `/a/${path}`.replace(/\/$/, ''))
+        .map((path) => [path, to.node(path).czxid]),
+    );
+  });
+
+  test('a large znode is sent after the batch that holds its parent', async () => {
+    const { from, to, copy } = setUpTopics();
+    from.set('/a/topic-0150/partitions/1/state', new Uint8Array(5_000));
+    const attempts: string[] = [];
+    to.after = (_operation, path) => void (path.includes('0150/partitions/1/state') && attempts.push(path));
+    await copy();
+    expect(to.dump('/a')).toEqual(from.dump('/a'));
+    expect(attempts).toHaveLength(1);
+  });
+
+  test.each([1, 2, 3])('a failed batch does not fail the descendants that are in flight (seed %i)', async (seed) => {
+    const { from, to, copy, contest } = setUpTopics(seed);
+    // These are created alone. The second gets its final ACL last, and that ACL forbids its children.
+    from.set('/a/topic-0121/partitions/0', new Uint8Array(5_000));
+    from.setAcl('/a/topic-0121/partitions', READ_ONLY);
+    contest('/a/topic-0120');
+    const { items, images } = await copy();
+    expect(listNotCreated(items)).toEqual(['topic-0120 leave exists']);
+    from.set('/a/topic-0120', to.node('/a/topic-0120').data);
+    expect(to.dump('/a')).toEqual(from.dump('/a'));
+    expect(new Set(images.map(({ path }) => path)).size).toBe(from.dump('/a').size - 1);
+    expect(images.map(({ path }) => path)).not.toContain('/a/topic-0120');
+  });
+
+  test('a forbidden create fails alone, and only its subtree is skipped', async () => {
+    const { from, to, copy, contest } = setUpTopics();
+    contest('/a/topic-0120', READ_ONLY);
+    const { items, end } = await copy();
+    expect(listNotCreated(items)).toEqual(['topic-0120 leave exists', 'topic-0120/partitions fail NoAuth']);
+    expect(end.progress.counts).toMatchObject({ create: from.dump('/a').size - 10, leave: 9, fail: 1 });
+    expect(to.dump('/a').size).toBe(from.dump('/a').size - 9);
+  });
+
+  test('the descendants of a throttled batch are retried with it', async () => {
+    const { from, to, copy } = setUpTopics();
+    const multi = vi.spyOn(FakeZooKeeperClientForTransfers.prototype, 'multi');
+    onTestFinished(() => multi.mockRestore());
+    multi.mockImplementationOnce(function (this: FakeZooKeeperClientForTransfers) {
+      return this.sync('/').then(() => Promise.reject(new KeeperError(ErrorCode.ThrottledOp)));
+    });
+    const { items } = await copy();
+    expect(listNotCreated(items)).toEqual([]);
+    expect(to.dump('/a')).toEqual(from.dump('/a'));
+  });
+
+  test.each([
+    ['cut', 1],
+    ['cut', 2],
+    ['drop', 3],
+    ['expire', 4],
+  ] as const)(
+    'each znode is created once if "%s" interrupts the repair of a failed batch (seed %i)',
+    async (fault, seed) => {
+      const { from, to, copy, contest } = setUpTopics(seed);
+      contest('/a/topic-0120');
+      let faults = 0;
+      to.fault = (operation, path) =>
+        operation === 'create' && path === '/a/topic-0121' && ++faults === 1 ? fault : null;
+      const { items, end } = await copy();
+      expect([end.state, faults > 0, listNotCreated(items)]).toEqual(['done', true, ['topic-0120 leave exists']]);
+      expect(items).toHaveLength(from.dump('/a').size);
+      from.set('/a/topic-0120', to.node('/a/topic-0120').data);
+      expect(to.dump('/a')).toEqual(from.dump('/a'));
+    },
+  );
 });
 
 describe('a recursive delete', () => {
