@@ -388,6 +388,8 @@ export interface WritePlanCheck {
   readonly asks: boolean;
   /** Whether to plan even a script's large job into an empty target. */
   readonly isRequired?: boolean;
+  /** Whether `confirm` has waited for the user. The plan may then be outdated, so the job compares all znodes again. */
+  readonly hasWaitedForUser?: boolean;
   /** Receives the planned results. */
   onItems(items: readonly JobNodeResult[]): void;
   /** Returns whether the user has accepted those ACLs, or throws to end the job. A resumed job plans only its rest. */

@@ -90,6 +90,13 @@ export class JobResultCollector {
     this.#warnings.set(kind, { kind, count: count + 1, paths: isListed ? [...paths, path] : paths });
   }
 
+  /** Counts identical znodes that the job has not read itself. */
+  addIdentical(nodes: number, warnings: readonly JobWarning[]): void {
+    this.#counts.same += nodes;
+    for (const warning of warnings)
+      this.#warnings.set(warning.kind, addWarning(this.#warnings.get(warning.kind), warning));
+  }
+
   /** Warns about a whole subtree, which a job may read repeatedly or resume. */
   warnOnce(kind: JobWarningKind, path: string): void {
     if (this.#warnings.get(kind)?.paths.includes(path) !== true) this.warn(kind, path);
@@ -138,6 +145,19 @@ export class JobResultCollector {
     this.#logged = items.length;
     if (items.length > 0) this.#onItems(items);
   }
+}
+
+function addWarning(earlier: JobWarning | undefined, { kind, count, paths }: JobWarning): JobWarning {
+  if (earlier === undefined) return { kind, count, paths };
+  return { kind, count: earlier.count + count, paths: [...earlier.paths, ...paths].slice(0, MAX_WARNING_PATHS) };
+}
+
+/** Adds the warnings of later identical znodes to those of earlier ones. */
+export function mergeJobWarnings(earlier: readonly JobWarning[], later: readonly JobWarning[]): readonly JobWarning[] {
+  if (later.length === 0) return earlier;
+  const merged = new Map(earlier.map((warning) => [warning.kind, warning]));
+  for (const warning of later) merged.set(warning.kind, addWarning(merged.get(warning.kind), warning));
+  return [...merged.values()];
 }
 
 function zeroCounts(): Record<TransferZnodeAction, number> {

@@ -92,11 +92,11 @@ async function openLive(
   const since = options.since ?? last;
   const { acl, data, dataOptionalFor, ephemerals } = options;
   const kinds = subtree.kinds ?? null;
-  const within = options.mappings === undefined ? (options.within ?? null) : null;
-  const walkOptions = { acl, data, dataOptionalFor, ephemerals, within, isExcluded: run.exclusions.has, kinds, since };
-  const read = createSubtreeReader(options, (relative, after) => {
+  const selected = options.mappings === undefined ? (options.within ?? null) : null;
+  const walkOptions = { acl, data, dataOptionalFor, ephemerals, isExcluded: run.exclusions.has, kinds, since };
+  const read = createSubtreeReader(options, (relative, after, within) => {
     const root = toAbsolutePath(subtree.path, relative);
-    const entries = new LiveSubtreeWalker(endpoint, root, walkOptions).read(after);
+    const entries = new LiveSubtreeWalker(endpoint, root, { ...walkOptions, within: within ?? selected }).read(after);
     if (options.needsRoot === false) return entries;
     // As in a selection, one unreadable subtree among several is reported as skipped.
     return throwIfSubtreeRootMissing(entries, root, options.needsRoot !== 'unread' && relative === '');
@@ -107,9 +107,9 @@ async function openLive(
 /** @param readBelow Streams the subtree at a relative path. */
 function createSubtreeReader(
   { mappings }: SubtreeReadOptions,
-  readBelow: (relative: string, after: string | null) => AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+  readBelow: (relative: string, ...range: Parameters<NodeRecordSource['read']>) => ReturnType<NodeRecordSource['read']>,
 ): NodeRecordSource['read'] {
-  if (mappings === undefined) return (after) => readBelow('', after);
+  if (mappings === undefined) return (after, within) => readBelow('', after, within);
   const subtrees = mappings.map(({ from, to }) => ({ path: to, read: (at: string | null) => readBelow(from, at) }));
   return (after) => concatenateSubtrees(subtrees, after);
 }

@@ -77,9 +77,10 @@ export interface NodeRecordSource {
    * Streams the entries that follow the path `after`. If `after` is null, it streams all entries. Each call reads the
    * source again.
    *
+   * @param within Accepts the needed znodes and their ancestors. A source may omit the others, if that saves requests.
    * @throws UsageError BadExport, FileFailed or Unreachable; AuthFailedError; or CancelledError.
    */
-  read(after: string | null): AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
+  read(after: string | null, within?: (path: string) => boolean): AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
 }
 
 /** The formats that are recognised without the user's help. */

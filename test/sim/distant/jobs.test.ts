@@ -2,6 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import type { JobSpec } from '#core/transfer/api.ts';
+import { listKafkaTopicPaths } from '../../support/kafka-topics.ts';
 import {
   createExportFileSubtreeRef,
   createLiveEnsembleSubtreeRef,
@@ -13,21 +14,23 @@ import { DistantServer, listTreePaths } from './server.ts';
 
 const WRITE = { kind: 'write', policy: 'overwrite', removeExtra: false, only: null } as const;
 
+const createLiveRefFactory = (server: DistantServer) => (path: string) =>
+  createLiveEnsembleSubtreeRef(
+    {
+      name: 'zk',
+      open: () => Promise.resolve(server.connect()),
+      close: (client) => client.close(),
+      requestBytesMax: 1_048_575,
+      identities: [],
+    },
+    path,
+  );
+
 test('jobs fill the link', async () => {
   const server = await DistantServer.start({ roundTripMs: 100 });
   const paths = listTreePaths('/t', [10, 20, 21]);
   await server.populate(paths);
-  const live = (path: string) =>
-    createLiveEnsembleSubtreeRef(
-      {
-        name: 'zk',
-        open: () => Promise.resolve(server.connect()),
-        close: (client) => client.close(),
-        requestBytesMax: 1_048_575,
-        identities: [],
-      },
-      path,
-    );
+  const live = createLiveRefFactory(server);
   const countRoundTrips = async (spec: JobSpec): Promise<number> => {
     const job = runTransferJob(spec, {}, { clock: server.clock });
     const durationMs = await server.measureMs(job);
@@ -42,6 +45,29 @@ test('jobs fill the link', async () => {
     diff: await countRoundTrips({ kind: 'compare', a: live('/imported'), b: live('/copy') }),
   };
   for (const [name, count] of Object.entries(counts)) expect(count, name).toBeLessThanOrEqual(40);
+});
+
+test('an import of Kafka topics takes few requests, and a second one hardly more than its dry run', async () => {
+  const server = await DistantServer.start({ roundTripMs: 100 });
+  const paths = listKafkaTopicPaths('/topics', 500, 10);
+  await server.populate(paths, 80);
+  const live = createLiveRefFactory(server);
+  const planCheck = { acceptsAcls: false, asks: false, onItems: () => undefined, confirm: async () => false };
+  const run = async (spec: JobSpec, dryRun = false) =>
+    (await server.run(runTransferJob(spec, { dryRun }, { clock: server.clock, planCheck }))).end.progress;
+  const file = new MemoryExportFile();
+  await run({ kind: 'export', from: live('/topics'), to: file });
+  const spec = { ...WRITE, from: createExportFileSubtreeRef(file), to: live('/imported') };
+
+  const first = await run(spec);
+  expect(first.counts.create).toBe(paths.length);
+  expect(first.requests / paths.length).toBeLessThanOrEqual(0.15);
+
+  await server.run(server.connectDirectly().setData('/imported/topic-0250/partitions/5/state', null, -1));
+  const dryRun = await run(spec, true);
+  const second = await run(spec);
+  expect(second.counts).toMatchObject({ change: 1, same: paths.length - 1 });
+  expect(second.requests / dryRun.requests).toBeLessThanOrEqual(1.01);
 });
 
 test('an export of a few large values saves its progress, so that resuming does not read them again', async () => {

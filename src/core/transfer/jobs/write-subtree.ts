@@ -16,14 +16,15 @@ import { markOmittedZnodes } from '../omitted-znodes.ts';
 import { policyAllowsRemoval, type WriteOptions } from '../options.ts';
 import { createSelectionWalkFilter, filterSelectedEntries, type OpenedSubtree } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
-import { isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
-import { LiveSubtreeWalker } from '../walk/live-walk.ts';
+import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { LiveSubtreeWalker, type LiveWalkOptions } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair, type ZnodePairStream } from '../walk/pairs.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { DeniedWritePredictor } from '../write/denied-writes.ts';
 import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
 import { ExtraZnodeQueue, keepExtraZnodes } from '../write/extra-znodes.ts';
+import type { DifferenceRecorder, PlannedDifferences } from '../write/planned-differences.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import type { PrivateValueIndex } from '../write/private-values.ts';
 import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
@@ -56,6 +57,10 @@ export interface WriteSubtreeOptions extends WriteOptions {
   /** Selects the znodes that the job neither writes nor reports. */
   readonly isIgnored?: ((pair: ZnodeEntryPair) => boolean) | undefined;
   readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
+  /** Set for a plan that lists its differences. */
+  readonly recorder?: DifferenceRecorder | undefined;
+  /** Limits the pass to those differences. The plan has then also predicted the sequence counters. */
+  readonly differences?: PlannedDifferences | undefined;
 }
 
 /** @returns For a dry run, a summary of the znodes that a real run would not copy to the target. */
@@ -70,7 +75,7 @@ export async function writeSubtree(
       removeExtra: true,
       removalScope: selectKeysAndLeftovers(opened.keys),
     });
-  const { to, from, counters, mode, privateValues } = options;
+  const { to, from, counters, mode, privateValues, differences } = options;
   const acls = run.options.acl && opened.source.acls;
   const session = await run.endpoint(to).readIdentities();
   const predictor = predictsDenials(mode)
@@ -80,30 +85,36 @@ export async function writeSubtree(
   const strategy = predictor?.adapt(unpredicted) ?? unpredicted;
   const selection = mode.kind === 'reviewed' ? mode.selection : undefined;
   const plan = { target: to, strategy, acls, from, counters, selection };
-  const read = (after: JobCheckpoint | null, isFirstPass: boolean): ZnodePairStream => {
-    const pairs = readPairs(run, opened, options, after?.at ?? null, isFirstPass);
-    const readAgain = (at: string | null) => readPairs(run, opened, options, at, false);
-    const checked = (isFirstPass && privateValues?.observe(pairs, readAgain)) || pairs;
-    return predictor?.observe(checked, () => readParentAcl(run, to)) ?? checked;
+  const readAgain = (after: string | null) => readPairs(run, opened, options, after, null);
+  const predict = (pairs: ZnodePairStream) => predictor?.observe(pairs, () => readParentAcl(run, to)) ?? pairs;
+  const readFirstPass = (): ZnodePairStream => {
+    const read =
+      differences?.read((after, within) => readPairs(run, opened, options, after, within)) ??
+      readPairs(run, opened, options, from?.at ?? null, null, (pairs) => counters.observe(pairs, options.isIgnored));
+    const pairs = countChanged(run, privateValues?.observe(read, readAgain) ?? read);
+    return predict(options.recorder?.observe(pairs) ?? pairs);
+  };
+  const executeFirstPass = async (pairs: ZnodePairStream, start: JobCheckpoint | null) => {
+    const uncopied = await executeWritePlan(run, pairs, { ...plan, from: start, differences });
+    differences?.reportBefore(run, null);
+    return uncopied;
   };
   // A review lists every deletion for the user to select, and a multi makes all of its writes or none.
   if (!options.removeExtra || mode.kind === 'review' || selection?.atomic === true)
-    return executeWritePlan(run, read(from, true), plan);
+    return executeFirstPass(readFirstPass(), from);
 
   const extras = new ExtraZnodeQueue(session, acls, from !== null);
   const removal = from?.phase === 'removing' ? from : null;
   // The checkpoint of an older release can include deletions. The second pass finds them again.
   const writing = from && { ...from, postponed: from.postponed.filter(({ act }) => act !== 'remove') };
   const missing =
-    removal === null
-      ? await executeWritePlan(run, extras.holdBack(read(from, true)), { ...plan, from: writing })
-      : { nodes: 0, first: null };
+    removal === null ? await executeFirstPass(extras.holdBack(readFirstPass()), writing) : { nodes: 0, first: null };
   if (extras.isEmpty) return missing;
   const { aclNotStated = 0, exposesValue = 0 } = run.report.leftOut;
   const hasFailed = removal === null && run.report.counts.fail + aclNotStated + exposesValue > 0;
   if (!hasFailed) run.phase = 'removing';
   if (!hasFailed && removal === null) run.checkpoint(null, [], null);
-  const pairs = extras.release(() => read(removal, false), removal);
+  const pairs = extras.release(() => predict(readAgain(removal?.at ?? null)), removal);
   await executeWritePlan(run, pairs, {
     ...plan,
     from: removal,
@@ -147,16 +158,21 @@ async function createStrategy(
   return guardUnstatedAcls(strategy, options.privateValues, session, !isReviewed && !mode.acceptsAcls);
 }
 
+/**
+ * @param within Accepts the only znodes to read, and their ancestors.
+ * @param observe Receives the pairs before the znodes that an export omitted are marked.
+ */
 function readPairs(
   run: TransferJobRun,
   { source, file, incompleteParents }: OpenedSubtree,
   options: WriteSubtreeOptions,
   after: string | null,
-  isFirstPass: boolean,
+  within: ((path: string) => boolean) | null,
+  observe = (pairs: ZnodePairStream) => pairs,
 ): ZnodePairStream {
-  const { to, removeExtra, only, counters } = options;
-  const stored = adaptEntriesToTargetStorage(run, to, source.read(after));
-  const entries = filterSelectedEntries(countChanged(isFirstPass ? run : null, stored), only);
+  const { to, removeExtra, only } = options;
+  const stored = adaptEntriesToTargetStorage(run, to, source.read(after, within ?? undefined));
+  const entries = filterSelectedEntries(prepareEntries(stored, within), only);
   // Undo needs the ACL of each deleted or overwritten znode, and a preview must say if it is hidden, even if ACLs are
   // not copied. The ACL comes with the stat, so it costs no request.
   const savesAcl = run.deps.before !== null || options.privateValues !== null || (removeExtra && run.options.dryRun);
@@ -164,9 +180,9 @@ function readPairs(
   // A change archive names the znodes to delete, so the rest of the target is never read.
   const pairs =
     removeExtra && file?.metadata.changes === undefined
-      ? pairWithWholeTarget(run, entries, options, after, acl)
+      ? pairWithWholeTarget(run, entries, options, { after, within, acl })
       : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
-  return markOmittedZnodes(isFirstPass ? counters.observe(pairs, options.isIgnored) : pairs, 'a', incompleteParents);
+  return markOmittedZnodes(observe(pairs), 'a', incompleteParents);
 }
 
 /**
@@ -192,14 +208,13 @@ async function* pairWithWholeTarget(
   run: TransferJobRun,
   entries: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
   { to, only, removalScope }: WriteSubtreeOptions,
-  after: string | null,
-  acl: boolean,
+  { after, within, acl }: Pick<LiveWalkOptions, 'within'> & { readonly after: string | null; readonly acl: boolean },
 ): AsyncGenerator<readonly ZnodeEntryPair[]> {
   const options = {
     acl,
     data: true,
     ephemerals: false,
-    within: createSelectionWalkFilter(removalScope ?? only),
+    within: within ?? createSelectionWalkFilter(removalScope ?? only),
     isExcluded: run.exclusions.has,
     kinds: null,
     since: null,
@@ -234,14 +249,19 @@ async function* dropVanished(
   }
 }
 
-async function* countChanged(
-  run: TransferJobRun | null,
-  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
-): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
-  for await (const batch of batches) {
-    for (const entry of batch) if (run !== null && 'changed' in entry && entry.changed) run.report.changed++;
-    yield batch.map(markMasked);
+async function* countChanged(run: TransferJobRun, pairs: ZnodePairStream): ZnodePairStream {
+  for await (const batch of pairs) {
+    for (const { a } of batch) if (asNodeRecord(a)?.changed === true) run.report.changed++;
+    yield batch;
   }
+}
+
+async function* prepareEntries(
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+  within: LiveWalkOptions['within'],
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
+  for await (const batch of batches)
+    yield (within === null ? batch : batch.filter(({ path }) => within(path))).map(markMasked);
 }
 
 /**

@@ -15,6 +15,7 @@ import { findKeptZnodes } from '../archive/undo-deletion.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
 import { validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
+import type { CounterTally } from '../counters/counter-tally.ts';
 import { watchExclusions, type ExclusionCheck } from '../exclusion-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { selectMappedTargets } from '../mapped-subtrees.ts';
@@ -25,6 +26,7 @@ import {
   filterSelectedEntries,
   openSubtreeForReading,
   type OpenedSubtree,
+  type SubtreeReadOptions,
 } from '../read-subtree.ts';
 import { describeSubtreeOverlap, isSystemPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
@@ -33,8 +35,10 @@ import { isSkippedEntry } from '../source.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
+import type { ZnodeEntryStream } from '../walk/pairs.ts';
 import { createMissingParents, deleteCreatedParents } from '../write/create-parents.ts';
 import { findOwnExportZxid, keepLaterChanges, rejectPossibleReverts } from '../write/later-changes.ts';
+import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-differences.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
 import type { NodeWriteStrategy } from '../write/strategy.ts';
@@ -44,9 +48,19 @@ import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-
 const SMALL_FILE_ZNODES = 10_000;
 const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
 
-type PlanFn = (dryRun: TransferJobRun, pass: Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy'>) => Promise<void>;
+type PlanFn = (
+  dryRun: TransferJobRun,
+  pass: Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder'>,
+) => Promise<void>;
 type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> &
   Pick<WriteSubtreeOptions, 'adaptStrategy'> & { readonly kind: 'write' | 'move' };
+
+interface CheckedPlan {
+  /** Whether the job may write ACLs that nobody has stated. */
+  readonly acceptsAcls: boolean;
+  /** Set if the plan is complete and current. */
+  readonly reusable?: { readonly differences: PlannedDifferences; readonly counters: CounterTally };
+}
 
 export async function runWriteJob(
   run: TransferJobRun,
@@ -210,24 +224,37 @@ export async function copySubtree(
   if (spec.policy === 'unchanged' && lacksVersions && !run.resumed && typeof spec.review !== 'object')
     await rejectDifferences(run, spec, plan);
   const isCopied = checkpoint?.phase === 'counters';
-  const acceptsAcls = !isCopied && (await checkPlan(run, opened, to, plan, exclusions));
-  if (keepsCreatedCounters(spec, opened)) await counters.keepCreatedCounters();
+  const checked = isCopied ? null : await checkPlan(run, opened, to, plan, exclusions);
+  const keepsCreated = keepsCreatedCounters(spec, opened);
+  if (keepsCreated) await counters.keepCreatedCounters();
+  // A job that advances counters must see every znode itself. A resumed job's plan does not know its earlier writes.
+  const reused = keepsCreated || counters.keeps || run.resumed ? undefined : checked?.reusable;
   if (spec.parents === true) await createMissingParents(run, to);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
-  const write = () => writeSubtree(run, opened, { ...options, counters, mode: chooseMode(run, spec, acceptsAcls) });
+  const mode = chooseMode(run, spec, checked?.acceptsAcls === true);
+  const write = () => writeSubtree(run, opened, { ...options, counters, mode, differences: reused?.differences });
   const missing = isCopied ? NONE_MISSING : await finishAfter(write(), run.options.dryRun ? exclusions : null);
+  if (reused !== undefined) run.counters = reused.counters;
   measureTarget(run);
   // A review does not list the parents, so it keeps them.
   if (spec.removeExtra && only === null && spec.review === undefined)
     await deleteCreatedParents(run, to, opened.file?.metadata.createdParents ?? []);
-  if (counters.needsSecondPass) {
-    const names = { data: false, acl: false, ephemerals: false, needsRoot: false };
-    // A file can be streamed again without a second validation, and a live source is opened again without its data.
-    const { source } = from.kind === 'file' ? opened : await openSubtreeForReading(run, from, { ...names, ...scope });
-    await counters.synchronize(filterSelectedEntries(source.read(null), only));
-  }
+  if (counters.needsSecondPass)
+    await counters.synchronize(filterSelectedEntries(await readNamesAgain(run, from, opened, scope), only));
   await counters.advanceCreatedCounters();
   return { missing, counterFailures: counters.failures };
+}
+
+/** A file can be streamed again without a second validation, and a live source is opened again without its data. */
+async function readNamesAgain(
+  run: TransferJobRun,
+  from: CopySpec['from'],
+  opened: OpenedSubtree,
+  scope: Pick<SubtreeReadOptions, 'within' | 'mappings'>,
+): Promise<ZnodeEntryStream> {
+  const names = { data: false, acl: false, ephemerals: false, needsRoot: false };
+  const { source } = from.kind === 'file' ? opened : await openSubtreeForReading(run, from, { ...names, ...scope });
+  return source.read(null);
 }
 
 /** The undo of a move is an import of its archive. */
@@ -295,33 +322,44 @@ async function rejectDifferences(run: TransferJobRun, spec: CopySpec, plan: Plan
   if (deletes) throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
 }
 
-/** Plans the whole job for `deps.planCheck`, and returns whether the job may write ACLs that nobody has stated. */
+/** Plans the whole job for `deps.planCheck`. */
 async function checkPlan(
   run: TransferJobRun,
   { file, nodesTotal }: OpenedSubtree,
   to: LiveSubtreeRef,
   plan: PlanFn,
   exclusions: ExclusionCheck | null,
-): Promise<boolean> {
+): Promise<CheckedPlan> {
   const check = run.deps.planCheck;
-  if (run.options.dryRun) return check?.acceptsAcls ?? true;
+  const unplanned = { acceptsAcls: check?.acceptsAcls ?? true };
+  if (run.options.dryRun) return unplanned;
   const isEmpty = check !== undefined && (await isTargetEmpty(run, to));
   const isQuick = file === undefined ? nodesTotal === 1 : file.nodes <= SMALL_FILE_ZNODES;
   if (check === undefined || (isEmpty && !check.asks && !check.isRequired && !isQuick)) {
     await exclusions?.finish(false);
-    return check?.acceptsAcls ?? true;
+    return unplanned;
   }
   run.begin('checking', nodesTotal);
   const readsEnsemble = !isEmpty || file === undefined;
-  const dryRun = run.createDryRun((items) => check.onItems(items), readsEnsemble);
+  const recorder = new DifferenceRecorder(to.path);
+  const dryRun = run.createDryRun((items) => {
+    recorder.addResults(items);
+    check.onItems(items);
+  }, readsEnsemble);
   const mode = { kind: 'plan', acceptsAcls: check.acceptsAcls || check.asks } as const;
-  await finishAfter(plan(dryRun, { mode }), exclusions).catch((error: unknown) => {
-    // Released scripts rely on the writes before the conflict, at which the real job stops too.
-    if (!isConflict(error) || check.asks) throw error;
-  });
-  const { report, warnings, targetNodes } = dryRun;
+  const isComplete = await finishAfter(plan(dryRun, { mode, recorder }), exclusions).then(
+    () => true,
+    (error: unknown) => {
+      // Released scripts rely on the writes before the conflict, at which the real job stops too.
+      if (!isConflict(error) || check.asks) throw error;
+      return false;
+    },
+  );
+  const { report, warnings, targetNodes, counters } = dryRun;
   report.flush();
-  return (await check.confirm({ counts: report.counts, warnings, targetNodes })) || check.acceptsAcls;
+  const acceptsAcls = (await check.confirm({ counts: report.counts, warnings, targetNodes })) || check.acceptsAcls;
+  const differences = isComplete && check.hasWaitedForUser !== true ? recorder.finish() : null;
+  return differences === null ? { acceptsAcls } : { acceptsAcls, reusable: { differences, counters } };
 }
 
 /** Counts the target's znodes, without those that no job deletes, such as ephemeral and excluded ones. */

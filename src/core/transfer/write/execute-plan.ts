@@ -21,6 +21,7 @@ import { DeleteBatcher } from './delete-batcher.ts';
 import { createWritePipelineHooks } from './hooks.ts';
 import { WritePipeline } from './pipeline.ts';
 import type { WritePlanStep } from './plan.ts';
+import type { PlannedDifferences } from './planned-differences.ts';
 import type { ReadTargetZnodeFn } from './planner-options.ts';
 import { TransferWritePlanner, type UncopiedNodeSummary } from './planner.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
@@ -36,6 +37,8 @@ export interface ExecuteWritePlanOptions {
   /** Set for a job that copies znodes. */
   readonly counters?: SequenceCounterCopier;
   readonly selection?: ReviewSelection | undefined;
+  /** Set if the pairs lack the znodes that the job's plan has found identical. */
+  readonly differences?: PlannedDifferences | undefined;
 }
 
 /**
@@ -85,7 +88,7 @@ export async function executeWritePlan(
   const created = run.deps.before === null || isArchived ? null : new CreatedZnodeJournalWriter(run.deps.before);
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
-  const hooks = createWritePipelineHooks({ run, root: target.path, planner, created, temporary, counters });
+  const hooks = createWritePipelineHooks({ ...options, run, root: target.path, planner, created, temporary });
   const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint, run.control) : new CreateBatcher(endpoint);
   const pipeline = new WritePipeline(endpoint, hooks, batcher);
   try {

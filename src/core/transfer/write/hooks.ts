@@ -7,6 +7,7 @@ import { createNewZnodeJournalEntry } from './before-images.ts';
 import { MAX_UNDOABLE_CREATES_PER_JOB, type CreatedZnodeJournalWriter } from './created-journal.ts';
 import type { WritePipelineHooks } from './pipeline.ts';
 import type { NodeWriteReport, NoRequestPlanStep, WriteStep } from './plan.ts';
+import type { PlannedDifferences } from './planned-differences.ts';
 import type { TransferWritePlanner } from './planner.ts';
 import type { JobWriteOutcome } from './perform-write.ts';
 import type { TemporaryAclTracker } from './temporary-acls.ts';
@@ -21,13 +22,15 @@ export interface WritePipelineHookDeps {
   readonly created: CreatedZnodeJournalWriter | null;
   readonly temporary: TemporaryAclTracker;
   readonly counters?: SequenceCounterCopier | undefined;
+  readonly differences?: PlannedDifferences | undefined;
 }
 
 export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipelineHooks {
-  const { run, root, planner } = deps;
+  const { run, root, planner, differences } = deps;
   let creates = 0;
   return {
     onSettled(step, report) {
+      differences?.reportBefore(run, step.relative);
       if (step.kind === 'write' && step.second) return reportFinalAcl(run, step, report);
       if (report.action === 'create' && ++creates > MAX_UNDOABLE_CREATES_PER_JOB) {
         run.report.warn('undoLimit', toAbsolutePath(root, step.relative));
@@ -46,7 +49,10 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
       run.report.count('leave', 'below');
       run.count(step.relative, 0);
     },
-    onCheckpoint: ({ at, postponed }) => run.checkpoint(at, postponed, null),
+    onCheckpoint({ at, postponed }) {
+      differences?.reportBefore(run, at);
+      run.checkpoint(at, postponed, null);
+    },
     onBeforeRetry: (rechecks) => planner.saveRetryImages(rechecks),
   };
 }

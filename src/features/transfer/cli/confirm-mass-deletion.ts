@@ -25,20 +25,25 @@ export const formatDeletionShare = ({ deleted, total, unit, target }: Omit<Plann
  * Returns without a question for a smaller deletion, with `--yes`, and in a script. A script that imports a
  * configuration file is refused instead.
  *
+ * @returns Whether it has waited for the user.
  * @throws UsageError NotConfirmed
  */
-export async function confirmMassDeletion(terminal: Terminal, yes: boolean, deletion: PlannedDeletion): Promise<void> {
-  if (yes || !isMostOfTarget(deletion)) return;
+export async function confirmMassDeletion(
+  terminal: Terminal,
+  yes: boolean,
+  deletion: PlannedDeletion,
+): Promise<boolean> {
+  if (yes || !isMostOfTarget(deletion)) return false;
   if (!terminal.isTty && deletion.isFromConfigFile === true)
     throw new UsageError(
       'NotConfirmed',
       `--remove-extra would delete ${formatDeletionShare(deletion)}, so nothing was changed. Check the file, the document and the path with --dry-run. To delete them, add --yes`,
     );
-  if (!(terminal.isTty || terminal.pause)) return;
+  if (!(terminal.isTty || terminal.pause)) return false;
   const examples = deletion.paths.slice(0, MAX_EXAMPLES).map((path) => `  ${escapeForDisplay(path)}\n`);
   const more = deletion.deleted - examples.length;
   if (more > 0) examples.push(`  and ${formatCount(more)} more (--dry-run lists all)\n`);
   terminal.print(`--remove-extra deletes ${formatDeletionShare(deletion)}:\n${examples.join('')}`);
-  if ((await terminal.pause?.()) ?? (await askYesOrNo(terminal, 'Delete them?'))) return;
+  if ((await terminal.pause?.()) ?? (await askYesOrNo(terminal, 'Delete them?'))) return true;
   throw new UsageError('NotConfirmed', 'the deletion was not confirmed, so nothing was changed');
 }

@@ -35,6 +35,7 @@ export function createPlanCheck(
   const unchanged = isResuming || (undoes?.step ?? 0) > 0 ? 'Nothing more' : 'Nothing';
   const deleted = new DeletedZnodeList();
   const unwritten = { count: 0, lines: '' };
+  let hasWaited = false;
 
   const confirm = async ({ counts, warnings, targetNodes = Infinity }: WritePlanSummary): Promise<boolean> => {
     const unstated = warnings.filter(({ kind }) => kind === 'aclNotCopied' || kind === 'exposesValue');
@@ -54,6 +55,7 @@ export function createPlanCheck(
         undoes === undefined
           ? `${unchanged} has been written yet. Continue the ${verb}?`
           : `Undo the ${undoes.name} in ${task.to.connect} ${task.to.path} (${formatNodeCount(writes - counts.remove)} to restore, ${counts.remove} to delete)?`;
+      hasWaited = true;
       if (!(await askYesOrNo(terminal, question)))
         throw new UsageError(
           'NotConfirmed',
@@ -63,12 +65,13 @@ export function createPlanCheck(
     // An undo that can write nothing must leave its job resumable.
     if (writes > 0 || counts.fail + counts.leave === 0) await undoes?.begin();
     const share = { deleted: counts.remove, total: targetNodes, paths: deleted.paths };
-    await confirmMassDeletion(terminal, task.yes === true || undoes !== undefined, {
+    const hasConfirmed = await confirmMassDeletion(terminal, task.yes === true || undoes !== undefined, {
       ...share,
       unit: 'znode',
       target: `${task.to.connect} ${task.to.path}`,
       isFromConfigFile: task.from.kind === 'file' && task.from.config !== undefined,
     });
+    hasWaited ||= hasConfirmed;
     return asks && unstated.length > 0;
   };
 
@@ -76,6 +79,9 @@ export function createPlanCheck(
     asks,
     isRequired: undoes !== undefined,
     acceptsAcls,
+    get hasWaitedForUser() {
+      return hasWaited;
+    },
     onItems(items) {
       deleted.addResults(task, items);
       unencoded?.add(items);

@@ -65,10 +65,11 @@ export function createFolderPrompts(
     return { confirmStrayFiles: (paths) => withoutProgress(() => askToUpload(terminal, paths)) };
   if (task.verb !== 'export') return {};
   return {
-    confirmLocalDeletion: ({ total, deleted: { count, paths } = { count: 0, paths: [] } }) =>
-      withoutProgress(() =>
+    async confirmLocalDeletion({ total, deleted: { count, paths } = { count: 0, paths: [] } }) {
+      await withoutProgress(() =>
         confirmMassDeletion(terminal, false, { deleted: count, total, paths, unit: 'file', target: task.file }),
-      ),
+      );
+    },
   };
 }
 

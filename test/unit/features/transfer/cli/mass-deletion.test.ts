@@ -370,3 +370,17 @@ test('a script reads the source only once for an empty target', async () => {
   expect((await run(['copy', 'a:1', '/s', 'a:1', '/new'])).code).toBe(0);
   expect(ensemble.requests.get('getACL')).toBeLessThan(110);
 });
+
+test.each([
+  { route: 'a script', answer: undefined, pause: undefined, reads: 1 },
+  { route: 'a question', answer: 'y', pause: undefined, reads: 2 },
+  { route: 'a pause', answer: undefined, pause: () => Promise.resolve(true), reads: 2 },
+])('identical znodes are read again only after waiting for the user: $route', async ({ answer, pause, reads }) => {
+  put('/s/same');
+  ensemble.put('/t/same', '/s/same');
+  put(...range(20, '/t/extra'));
+  const paths: string[] = [];
+  ensemble.after = (operation, path) => void (operation === 'getACL' && paths.push(path));
+  expect((await run(COPY, answer, pause)).code).toBe(0);
+  expect(paths.filter((path) => path === '/t/same')).toHaveLength(reads);
+});
