@@ -37,6 +37,8 @@ export class DeleteBatcher implements WriteBatcher {
   readonly #queue: DeleteQueue<QueuedDelete>;
   #successes = 0;
   #requiredSuccesses = BATCHING_THRESHOLDS.deletesBeforeBatching;
+  #unansweredSingles = 0;
+  #hasSingleFailed = false;
 
   constructor(endpoint: TransferEnsembleConnection, control: JobController) {
     this.#endpoint = endpoint;
@@ -53,7 +55,10 @@ export class DeleteBatcher implements WriteBatcher {
   }
 
   get hasRoom(): boolean {
-    return this.#queue.hasRoom;
+    // A pause does not stop single deletes, so a wide window must not hold more of them than batching needs.
+    const hasEnoughSingles =
+      this.#successes < this.#requiredSuccesses && this.#successes + this.#unansweredSingles >= this.#requiredSuccesses;
+    return this.#queue.hasRoom && (this.#hasSingleFailed || !hasEnoughSingles);
   }
 
   perform(step: WriteStep): Promise<JobWriteOutcome> {
@@ -65,7 +70,10 @@ export class DeleteBatcher implements WriteBatcher {
   }
 
   async #deleteSingle({ path, act, czxid }: WriteStep): Promise<JobWriteOutcome> {
+    this.#unansweredSingles++;
     const outcome = await performNodeWrite(this.#endpoint, path, act, czxid);
+    this.#unansweredSingles--;
+    this.#hasSingleFailed ||= outcome.kind !== 'done';
     if (this.#successes < this.#requiredSuccesses) this.#successes = outcome.kind === 'done' ? this.#successes + 1 : 0;
     return outcome;
   }
