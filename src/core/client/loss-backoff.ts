@@ -11,7 +11,7 @@
 
 import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
-import type { MessageText } from '../base/keyed-message.ts';
+import type { KeyedMessage, MessageText } from '../base/keyed-message.ts';
 import { MS_PER_MINUTE } from '../base/units.ts';
 import { clientMessages } from '../messages/client.ts';
 import { jobMessages } from '../messages/jobs.ts';
@@ -58,7 +58,7 @@ export interface LargeReadPause extends ReadRestriction {
 }
 
 export interface ReadRefusal {
-  readonly reason: MessageText;
+  readonly reason: KeyedMessage;
   /** False for a held path. */
   readonly mayWait: boolean;
 }

@@ -29,6 +29,7 @@ import { AutomaticBudget } from './automatic-budget.ts';
 import { FifoQueue } from './fifo.ts';
 import { LossBackoff, type ReadRefusal } from './loss-backoff.ts';
 import type { RequestSize } from './request-size.ts';
+import { toViewerReason } from './viewer-reasons.ts';
 
 /** Lists are sent together only if they would fit with names this long, so at most one reply can exceed the budget. */
 const VERY_LONG_NAME_BYTES = 1_024;
@@ -134,19 +135,31 @@ export class ReadPolicy {
     this.#requestsPaidAtMs ??= -Infinity;
   }
 
+  /** Words a reason of the back-off for those who use this connection. */
+  describe(reason: KeyedMessage): KeyedMessage {
+    return this.#requestsPaidAtMs === null ? reason : toViewerReason(reason);
+  }
+
   /** Returns the error for an unattended large read, while those are paused. */
   checkPause(bytes = 0): ReadWithheldError | null {
     this.backoff.update();
     const { pause } = this.backoff;
     if (pause === null) return null;
-    const message = clientMessages.largeReadsPaused({ minutes: pause.durationMs / MS_PER_MINUTE, cause: pause.reason });
+    const message = clientMessages.largeReadsPaused({
+      minutes: pause.durationMs / MS_PER_MINUTE,
+      cause: this.describe(pause.reason),
+    });
     return new ReadWithheldError('lostServer', bytes, message);
   }
 
   /** Returns the error for a read that could cost another server. Not even a click is exempt. */
   checkLoss(read: PolicyRead): ReadWithheldError | null {
-    const refusal = read.size.isLarge ? this.backoff.findRefusal(read) : null;
-    return refusal && new ServerAtRiskError(read.size.reservedBytes, refusal, () => this.backoff.findRefusal(read));
+    const findRefusal = (): ReadRefusal | null => {
+      const found = this.backoff.findRefusal(read);
+      return found && { ...found, reason: this.describe(found.reason) };
+    };
+    const refusal = read.size.isLarge ? findRefusal() : null;
+    return refusal && new ServerAtRiskError(read.size.reservedBytes, refusal, findRefusal);
   }
 
   /** The traffic of all the connection's sessions. */

@@ -69,7 +69,10 @@ export class RequestLog {
       ...this.loginState,
       totals: this.#totals,
       traffic: this.#readPolicy.listTraffic(),
-      ...(loss && reason && { largeReadLoss: { server: loss.server, atMs: loss.atMs, reason } }),
+      ...(loss &&
+        reason && {
+          largeReadLoss: { server: loss.server, atMs: loss.atMs, reason: this.#readPolicy.describe(reason) },
+        }),
       ...(hugeLists.length > 0 && { hugeLists }),
     };
   }

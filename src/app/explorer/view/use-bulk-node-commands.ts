@@ -16,6 +16,7 @@ import { getSourceCapabilities, useConnectionsStore } from '../../connections/vi
 import { useDialogsStore, type ZnodesSelectedFromSearch } from '../../shared/view/stores/dialogs.ts';
 import type { MenuAction } from '../../shared/view/components/base/menu-item.ts';
 import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
+import { isCommandOffered } from '../../shared/view/base/viewer.ts';
 import { getNodeCommandMenuLabel } from './use-node-commands.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
 import { usePasteStore } from '../../tree/view/stores/paste.ts';
@@ -50,7 +51,8 @@ export function registerSelectionCommand(
   order: number,
   run: (selection: SelectedZnodes) => void,
 ): void {
-  nodeSelectionActions.add((selection) => {
+  nodeSelectionActions.addForAll((selection) => {
+    if (!isCommandOffered(id)) return undefined;
     const { connectionId, paths, supportsWrites, inTree = false } = selection;
     if (!inTree && CLIPBOARD_COMMANDS.includes(id)) return undefined;
     if (!supportsWrites && !isCommandAvailableOffline(id, useConnectionsStore().byId.get(connectionId)?.source?.format))

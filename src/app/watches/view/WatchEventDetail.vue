@@ -2,6 +2,7 @@
 /** The expanded part of an event row: the diff and its actions. It reports its height to the virtual list. */
 import { useResizeObserver } from '@vueuse/core';
 import { computed, useTemplateRef } from 'vue';
+import { isViewer } from '../../shared/view/base/viewer.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { EventFeedEntry } from './stores/feed.ts';
 import { describeMissingValue } from './event-text.ts';
@@ -42,7 +43,7 @@ useResizeObserver(root, () => root.value?.offsetHeight && emit('resize', root.va
         <button v-if="entry.type !== 'NodeDeleted'" type="button" class="link" @click="emit('open')">
           {{ t('watches.diff.open') }}
         </button>
-        <button v-if="entry.before !== undefined" type="button" class="link" @click="emit('restore')">
+        <button v-if="entry.before !== undefined && !isViewer()" type="button" class="link" @click="emit('restore')">
           {{ t('watches.restore.open') }}
         </button>
       </template>

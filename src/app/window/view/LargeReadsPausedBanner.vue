@@ -25,7 +25,7 @@ const resume = () =>
 <template>
   <Banner :icon="CirclePause" severity="warning">
     <strong>{{ t('workbench.largeReads.paused') }}{{ t('common.sentences') }}</strong>
-    {{ isViewer() ? '' : t('workbench.largeReads.reason', { cause: translateBackend(reason), time: time(atMs) }) }}
+    {{ t('workbench.largeReads.reason', { cause: translateBackend(reason), time: time(atMs) }) }}
     <template v-if="!isViewer()" #actions>
       <Button size="small" @click="resume">{{ t('workbench.largeReads.resume') }}</Button>
     </template>

@@ -4,6 +4,7 @@
  * znodes, a link to that session is also shown.
  */
 import { formatHexId } from '#core/model/zxid.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
@@ -20,7 +21,8 @@ const lenses = useLensesStore();
 
 <template>
   <DetailSection v-if="session !== null && !connections.byId.get(connectionId)?.source" :title="t('lenses.session')">
-    <button type="button" class="link mono" @click="sessions.show(connectionId, session)">
+    <span v-if="isViewer()" class="mono selectable">{{ formatHexId(session) }}</span>
+    <button v-else type="button" class="link mono" @click="sessions.show(connectionId, session)">
       {{ formatHexId(session) }}
     </button>
   </DetailSection>

@@ -31,10 +31,11 @@ export function describeWithheldReport(
   const { t } = useText();
   const large = isRead ? 'notUpdated' : 'large';
   const reason = lostServer !== null ? 'paused' : retryAfterMs === null ? large : 'delayed';
+  const viewerReason = reason === 'paused' ? 'viewerPaused' : reason === 'delayed' ? reason : 'viewer';
   const size = useFormat().bytes(bytes);
   return {
     title: t(`lenses.withheld.${reason}`, { name }),
-    text: t(`lenses.withheld.${isViewer() && reason === large ? 'viewer' : reason}Text`, { server: lostServer ?? '' }),
+    text: t(`lenses.withheld.${isViewer() ? viewerReason : reason}Text`, { server: lostServer ?? '' }),
     action:
       reason === 'delayed' || isViewer()
         ? undefined

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { ServerAtRiskError } from '#core/client/read-policy.ts';
+import { clientMessages } from '#core/messages/client.ts';
 import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
 import { ConnectionLostError, UsageError } from '#core/model/errors.ts';
 import type { ConflictPolicy, JobSpec } from '#core/transfer/api.ts';
@@ -177,7 +178,7 @@ describe.each(['delete', 'deleteMatches'] as const)('a value that %s reads only 
       const getData = client.getData.bind(client);
       client.getData = (path, options) => {
         if (path !== '/t/p' || ++reads > 1) return getData(path, options);
-        const refusal = { reason: 'held', mayWait: false };
+        const refusal = { reason: clientMessages.heldValue({ path, minutes: 10 }), mayWait: false };
         return Promise.reject(
           fault === 'lost' ? new ConnectionLostError('lost', false) : new ServerAtRiskError(0, refusal, () => null),
         );

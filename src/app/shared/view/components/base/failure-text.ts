@@ -13,6 +13,9 @@ const LOST_SERVER_KEYS = new Set([
   'client.noSpareServer',
   'client.heldList',
   'client.heldValue',
+  'client.viewerWaiting',
+  'client.viewerHeldList',
+  'client.viewerHeldValue',
 ]);
 
 /**

@@ -25,6 +25,7 @@ export const lensesMessages = {
     large: 'The {name} report is too large to read automatically',
     largeText: 'To protect the server, Zooscope reads this report only when you ask for it.',
     viewerText: 'A view-only link shows only a part of it.',
+    viewerPausedText: 'The connection to {server} was lost during a large read. The pause ends by itself.',
     notUpdated: 'The {name} report was read, but is too large to keep up to date',
     notUpdatedText: 'Zooscope follows only its key znodes. Click Read report for a newer result.',
     delayed: 'The {name} report is being read slowly',

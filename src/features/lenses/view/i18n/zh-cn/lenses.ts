@@ -27,7 +27,8 @@ export const lensesMessages: TranslationOf<typeof en.lensesMessages> = {
   withheld: {
     large: '{name} 报告过大，不会自动读取',
     largeText: '大量读取会增加服务器负载，因此 Zooscope 仅在您每次要求时读取一次。',
-    viewerText: '通过仅查看链接只能查看其中一部分。',
+    viewerText: '通过只读链接只能查看其中一部分。',
+    viewerPausedText: '与 {server} 的连接在大量读取期间断开。暂停会自动结束。',
     notUpdated: '{name} 报告已读取，但因过大不会自动更新',
     notUpdatedText: 'Zooscope 仅跟踪其关键节点。如需最新结果，请点击“读取报告”。',
     delayed: '正在低速读取 {name} 报告',
