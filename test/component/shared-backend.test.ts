@@ -2,6 +2,16 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { h, type Component } from 'vue';
+import AddCredentialsButton from '#app/acl/view/AddCredentialsButton.vue';
+import { createRoutePromptCallbacks } from '#app/connections/service/route.ts';
+import RoutePromptDialog from '#app/connections/view/RoutePromptDialog.vue';
+import { editProfile, useProfilesStore } from '#app/connections/view/stores/profiles.ts';
+import LostQuorumLink from '#app/ensemble/view/LostQuorumLink.vue';
+import { useBulkNodeCommands } from '#app/explorer/view/use-bulk-node-commands.ts';
+import { useAppStore } from '#app/shared/view/stores/app.ts';
+import WatchEventDetail from '#app/watches/view/WatchEventDetail.vue';
+import { createCancelSource } from '#core/tasks/cancel.ts';
+import LensSourceLinks from '#features/lenses/view/LensSourceLinks.vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import * as viewer from '#app/shared/view/base/viewer.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
@@ -70,4 +80,87 @@ test("a viewer's link to a connection that is not shared shows no other connecti
   expect(await useBrowserAddressStore().openCurrent()).toBe(true);
   expect(useWorkbenchStore().shownId).toBeNull();
   expect(useToastsStore().toasts).toMatchObject([{ text: expect.stringContaining('not shared'), isSticky: true }]);
+});
+
+test.each([
+  ['Add credentials', true],
+  ['Add credentials', false],
+  ['the connection dialog', true],
+  ['an SSH prompt', true],
+])(
+  'before %s saves a login, it says that viewers get it only if the connection is shared (%s)',
+  async (form, isShared) => {
+    const { harness, connectionId, show } = await openWindow({ name: 'prod' });
+    const [profile] = await harness.call('profiles.list', {});
+    await harness.call('sharing.set', { profileId: profile!.id, isShared });
+    if (form === 'Add credentials') {
+      await show(() => h(AddCredentialsButton, { connectionId, path: '/' }));
+      await click('Add credentials…');
+    } else if (form === 'an SSH prompt') {
+      const request = {
+        kind: 'password',
+        through: 'b',
+        about: 'b',
+        text: '',
+        fingerprint: null,
+        refused: false,
+        canKeep: true,
+      } as const;
+      void createRoutePromptCallbacks(harness.services.graph, profile!.id, 'prod').ask?.(
+        request,
+        createCancelSource().signal,
+      );
+      const [question] = await harness.call('questions.list', {});
+      await show(() => h(RoutePromptDialog, { question: question! }));
+    } else {
+      await show();
+      editProfile(profile!);
+    }
+    if (form !== 'the connection dialog') {
+      await waitFor(() => expect(document.querySelector('[role=checkbox]')).not.toBeNull());
+      document.querySelector<HTMLElement>('[role=checkbox]')!.click();
+    }
+    if (isShared) return waitForText('Everyone with the view-only link gets the login');
+    await waitFor(() => expect(document.querySelector('[aria-checked=true]')).not.toBeNull());
+    await harness.call('sharing.list', {});
+    expect(document.body.textContent).not.toContain('view-only link');
+  },
+);
+
+test('with viewers, a link names the connection unless that is ambiguous, and an ID still works', async () => {
+  const { harness } = await openWindow({ name: 'prod', group: 'shop' });
+  const [app, profiles] = [useAppStore(), useProfilesStore()];
+  const profile = profiles.profiles[0]!;
+  expect(profiles.getLinkName(profile.id)).toBe(profile.id);
+  app.info = { ...app.info!, hasViewers: true };
+  expect(profiles.getLinkName(profile.id)).toBe('shop/prod');
+  expect(['shop/prod', profile.id, 'prod'].map(profiles.findLinkedId)).toEqual([profile.id, profile.id, undefined]);
+  await harness.call('profiles.save', { ...profile, id: null });
+  await waitFor(() => expect(profiles.getLinkName(profile.id)).toBe(profile.id));
+  expect(profiles.findLinkedId('shop/prod')).toBeUndefined();
+});
+
+test.each([
+  [false, ['Open znode', 'Restore old value…', 'If a majority is lost for good…', '0x7']],
+  [true, ['Open znode']],
+])('with a view-only link (%s), the feed, an outage and a report offer %j', async (isViewer, expected) => {
+  const { connectionId, show } = await openWindow();
+  const spies = [vi.spyOn(viewer, 'isViewer').mockReturnValue(isViewer)];
+  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
+  const entry = {
+    connectionId,
+    path: '/a',
+    type: 'NodeDataChanged',
+    before: Uint8Array.of(49),
+    after: Uint8Array.of(50),
+  };
+  await show(() =>
+    h('div', [
+      h(WatchEventDetail, { entry: entry as never }),
+      h(LostQuorumLink),
+      h(LensSourceLinks, { connectionId, paths: [], session: 7n }),
+    ]),
+  );
+  await waitFor(() => expect(listButtons()).toEqual(expected));
+  expect(useBulkNodeCommands()(connectionId, ['/a', '/b']).map(({ id }) => id)).toContain('copyPath');
 });

@@ -1,11 +1,11 @@
-/** Owners and viewers work at once behind nginx, on the tight rig. The set-up needs no window, as in a container. */
+/** Owners and viewers work at once behind nginx, on the tight rig. The set-up has only variables, as in a container. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { connect } from '#hosts/library/client.ts';
-import { findFirstCodeBlock } from '../support/manual/pages.ts';
+import { MANUAL_CODE_BLOCKS } from '../support/manual/pages.ts';
 import { pickFreePorts } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { RIG_USERS } from '../support/production-rig.ts';
@@ -21,13 +21,12 @@ import { HarmMonitor, TEST_TREE } from './tight/harm-monitor.ts';
 const ENV = {
   ZOOSCOPE_TOKEN: 'owner-8f2c61d09ab34e75',
   ZOOSCOPE_VIEWER_TOKEN: 'viewer-31b7e9a4c6d2058f',
-  ZOOSCOPE_PASSPHRASE: 'correct horse battery',
   ZOOSCOPE_KEYCHAIN: 'no',
 };
 const CONFIG = '/apps/shop/config.json';
 const OWNER_CONTROLS =
-  /^(Save|New |Edit|Delete|Rename|Import|Export.|Snapshot|Allow writes|Read report|Console|Health|Activity|Sessions|Custom format|Open file|Replace|Add credentials|List )/;
-const home = createTemporaryDirectory();
+  /^(Save|New |Edit|Delete|Rename|Import|Export.|Snapshot|Allow writes|Read report|Console|Health|Activity|Sessions|Custom format|Open file|Replace|Add credentials|List |Restore|Undo|Resume large)/;
+const variables: Record<string, string> = {};
 /** The pages' errors, and the calls that the backend has denied. */
 const denials: string[] = [];
 let cli: CliProcess | undefined;
@@ -36,15 +35,22 @@ let publicUrl = '';
 let port = 0;
 let page: Page;
 
+/** Replaces the process and its data folder. */
 async function serve(...args: string[]): Promise<string> {
   cli?.child.kill();
   await cli?.ended;
-  const started = (cli = spawnCli(home, ['serve', '--port', String(port), '--share', 'prod', ...args], ENV));
+  const started = (cli = spawnCli(
+    createTemporaryDirectory(),
+    ['serve', '--port', String(port), '--connections-from-env', '--share', 'prod', ...args],
+    { ...ENV, ...variables },
+  ));
   await vi.waitFor(() => expect(started.out(), started.err()).toContain('Zooscope: '), 120_000);
   return parsePrintedUrl(started.out()) ?? '';
 }
 
-async function signIn(token: string): Promise<Page> {
+const signIn = (token: string): Promise<Page> => openInNewProfile(`${publicUrl}/?token=${token}`);
+
+async function openInNewProfile(url: string): Promise<Page> {
   const permissions = ['clipboard-read', 'clipboard-write'];
   const context = await browser.newContext({
     ignoreHTTPSErrors: true,
@@ -63,7 +69,7 @@ async function signIn(token: string): Promise<Page> {
       denials.push(calls.find((call) => call.includes(id)) ?? String(payload));
     });
   });
-  await page.goto(`${publicUrl}/?token=${token}`);
+  await page.goto(url);
   return page;
 }
 
@@ -81,19 +87,20 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
   let stopNginx: () => Promise<void>;
   let owner: Page;
   let viewer: Page;
+  let proxyPort = 0;
+  let bookmark = '';
+  const [location = '', tokenHeader = ''] = MANUAL_CODE_BLOCKS.filter(({ language }) => language === 'nginx').map(
+    ({ text }) => text,
+  );
   captureScreenshotOnFailure(() => page);
   beforeAll(async () => {
-    const lines = [
-      `CONN=${monitor.rig.address}`,
-      'NAME=prod',
-      'AUTH_1_SCHEME=digest',
-      `AUTH_1_ID=${RIG_USERS.operator}`,
-    ];
-    writeFileSync(join(home, 'prod.env'), lines.map((line) => `CONNECTION_PROD_${line}\n`).join(''));
-    expect(await spawnCli(home, ['connections', 'import', join(home, 'prod.env')], ENV).ended).toBe(0);
-    const [proxyPort = 0, ownPort = 0] = await pickFreePorts(2);
-    [port, publicUrl] = [ownPort, `https://localhost:${proxyPort}/zooscope`];
-    stopNginx = await startNginx(proxyPort, findFirstCodeBlock('nginx').replace(':7181', `:${port}`));
+    const passwordFile = join(createTemporaryDirectory(), 'password');
+    writeFileSync(passwordFile, `${RIG_USERS.operator}\n`);
+    const settings = { CONN: monitor.rig.address, NAME: 'prod', AUTH_1_SCHEME: 'digest', AUTH_1_ID_FILE: passwordFile };
+    for (const [name, value] of Object.entries(settings)) variables[`CONNECTION_PROD_${name}`] = value;
+    [proxyPort = 0, port = 0] = await pickFreePorts(2);
+    publicUrl = `https://localhost:${proxyPort}/zooscope`;
+    stopNginx = await startNginx(proxyPort, location.replace(':7181', `:${port}`));
     await serve('--public-url', publicUrl, '--connection', 'prod');
     browser = await launchBrowser();
     owner = await signIn(ENV.ZOOSCOPE_TOKEN);
@@ -139,26 +146,40 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
     await ui.waitForEditorText(viewer, CONFIG, 'changed');
     await viewer.getByText('Data changed').first().click();
     await expectOnlyViewerControls('watch');
+    await ui.getTreeRow(viewer, '/apps/shop').click({ modifiers: ['ControlOrMeta'] });
+    await ui.getTreeRow(viewer, CONFIG).click({ button: 'right' });
+    await viewer.getByRole('menuitem', { name: /^Copy path/ }).waitFor();
+    await expectOnlyViewerControls('selection');
+    await viewer.keyboard.press('Escape');
   });
 
   test("a second viewer follows a link, shares the first one's session, and has their own language", async () => {
     await ui.navigateToNode(owner, CONFIG);
     await ui.runPaletteCommand(owner, 'Copy link');
-    await expect.poll(() => readClipboard(owner)).toContain(`${publicUrl}/#connection=`);
-    const second = await signIn(ENV.ZOOSCOPE_VIEWER_TOKEN);
-    await ui.waitUntilConnected(second);
-    await second.goto(await readClipboard(owner));
+    await expect.poll(() => readClipboard(owner)).toBe(`${publicUrl}/#connection=prod&path=${CONFIG}`);
+    bookmark = await readClipboard(owner);
+    const second = await openInNewProfile(bookmark);
+    await second.getByText('Authorisation required').waitFor();
+    await captureScreenshot(second, 'viewer-sign-in');
+    await second.goto(`${publicUrl}/?token=${ENV.ZOOSCOPE_VIEWER_TOKEN}`);
     await ui.waitForEditorText(second, CONFIG, 'changed');
+    const [cookie] = await second.context().cookies();
+    expect((cookie!.expires - Date.now() / 1_000) / 86_400).toBeCloseTo(30, 1);
+    await second.context().clearCookies();
+    await second.reload();
+    await second.evaluate((token) => void (window.location.hash += `?token=${token}`), ENV.ZOOSCOPE_VIEWER_TOKEN);
+    await ui.waitForEditorText(second, CONFIG, 'changed');
+    expect(second.url()).toBe(bookmark);
     const [own, ...shared] = await Promise.all([owner, viewer, second].map(ui.readDisplayedSessionId));
     expect([shared[0] === shared[1], shared[0] === own]).toEqual([true, false]);
     await ui.runPaletteCommand(second, 'dark');
     await ui.runPaletteCommand(second, '中文');
     await second.reload();
-    await second.getByText('仅查看').waitFor();
+    await second.getByText('只读链接', { exact: true }).waitFor();
     await expectOnlyViewerControls('chinese');
     await second.getByRole('navigation').getByRole('combobox').fill('/apps/vault/keys/signing');
     await second.keyboard.press('Enter');
-    await second.getByText('此仅查看链接所用的账号没有该节点的 READ 权限').waitFor();
+    await second.getByText('此只读链接所用的账号没有该节点的 READ 权限').waitFor();
     await expectOnlyViewerControls('chinese-denied');
     await second.context().close();
   });
@@ -198,6 +219,41 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
     await expect.poll(() => readClipboard(owner)).toBe('my unsaved text');
     await viewer.reload();
     await ui.waitUntilConnected(viewer);
+  });
+
+  test("with the proxy's header, an old bookmark opens in a new browser profile, and the owner stays an owner", async () => {
+    await viewer.context().close();
+    await stopNginx();
+    const header = tokenHeader.replace('VIEW_ONLY_TOKEN', ENV.ZOOSCOPE_VIEWER_TOKEN);
+    stopNginx = await startNginx(proxyPort, location.replace(':7181;', `:${port}; ${header}`));
+    await owner.reload();
+    await owner.getByRole('button', { name: 'New connection' }).first().waitFor();
+    denials.length = 0;
+    viewer = await openInNewProfile(bookmark);
+    await ui.waitForEditorText(viewer, CONFIG, 'changed');
+    await viewer.getByText('View only').waitFor();
+    await expectOnlyViewerControls('bookmark');
+  });
+
+  test('a 65th tab names the limit, and opens its link once another tab has closed', async () => {
+    await viewer.evaluate(async () => {
+      const protocols = ['zooscope', `zooscope.key.${localStorage.getItem('zooscope.key/zooscope')}`];
+      for (let tab = 1; tab < 64; tab++) {
+        const socket = new WebSocket(`wss://${window.location.host}/zooscope/socket`, protocols);
+        await new Promise((resolve) => socket.addEventListener('open', resolve));
+        socket.addEventListener('message', () => undefined);
+      }
+    });
+    page = await viewer.context().newPage();
+    await page.goto(bookmark);
+    await page.getByText('already open in 64 browser tabs, which is the limit for').waitFor();
+    await captureScreenshot(page, 'viewer-tab-limit');
+    await viewer.close();
+    await ui.retryUntilPasses(async () =>
+      expect((await page.request.get(`${publicUrl}/window-limit`)).status()).toBe(200),
+    );
+    await page.getByRole('link', { name: 'Try again' }).click();
+    await ui.waitForEditorText(page, CONFIG, 'changed');
     await browser.close();
   });
 

@@ -16,6 +16,8 @@ import {
   MAX_REQUEST_LOG_ENTRIES,
 } from '../../src/app/watches/contract/watches.ts';
 import { MAX_RENDERER_FRAME_BYTES } from '../../src/app/shared/contract/wire-api.ts';
+import { VIEWER_WATCH_LIMITS } from '../../src/app/subscriptions/service/subscription-watches.ts';
+import { MAX_VIEWER_WATCH_PATH_BYTES } from '../../src/hosts/web/viewer-access.ts';
 import { MAX_BROWSER_CLIENTS } from '../../src/hosts/web/web-host.ts';
 import { LENS_READ_BUDGETS, type LensReadBudget } from '../../src/features/lenses/core/kit/reader.ts';
 import { MAX_LENS_FILE_BYTES, MAX_LENS_FILES } from '../../src/features/lenses/node/lens-folder.ts';
@@ -143,6 +145,8 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Differences in a review': formatNumber(MAX_REVIEW_ROWS),
   'Subtrees with new names or different parents in a review': formatNumber(MAX_MAPPED_SUBTREES),
   'Differences listed in the Compare view': formatNumber(MAX_LOADED_DIFFERENCES),
+  "Watches that keep the views of a connection's viewers current": `${formatNumber(VIEWER_WATCH_LIMITS.paths)} paths, ${VIEWER_WATCH_LIMITS.bytes / 1e3} kB`,
+  'Path of a watch that a viewer creates': `${formatNumber(MAX_VIEWER_WATCH_PATH_BYTES)} bytes`,
   'Watches that keep one view current': formatNumber(MAX_WATCHED_ZNODES),
   'Stored drafts': `${MAX_STORED_DRAFTS} drafts, ${formatMebibytes(MAX_STORED_DRAFT_BYTES)}`,
   'Listed znodes per job': formatNumber(MAX_JOB_ITEMS),

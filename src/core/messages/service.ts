@@ -11,6 +11,9 @@ export const serviceMessages = defineMessages('service', {
   viewOnly: 'this is not available with a view-only link',
   viewerLacksPassword:
     'a password of this connection is not saved, or the saved passwords are locked. Ask the person who shares it',
+  viewerWatchPathTooLong: 'a view-only link cannot watch a path of more than {max} bytes',
+  configuredProfile:
+    '{name} is defined by the environment variables of "zooscope serve". Change them and restart Zooscope, or duplicate the connection',
   readOnly: '{command} is not allowed because the connection is read-only',
   tooManyConnections: 'cannot open more than {max} connections. Close a connection first',
   tooManyFiles: 'cannot open more than {max} files. Close a file first',
@@ -49,6 +52,8 @@ export const serviceMessages = defineMessages('service', {
   backendUnreachable: 'cannot reach the Zooscope backend',
   backendStopped: 'Zooscope has stopped',
   backendRestarted: 'Zooscope was restarted. Open the new URL that is shown in the terminal',
+  viewerSignedOut: 'this browser is no longer signed in. Reload the page, or ask for the current view-only link',
+  tooManyWindows: 'Zooscope is already open in {max} browser tabs, which is the limit. Close one of them',
   backendSentInvalid: 'received an invalid message from the Zooscope backend',
   pageTooSlow: 'this page could not keep up with the events from Zooscope',
   callTooLarge: 'the request size of {bytes} bytes exceeds the limit of {max} bytes',

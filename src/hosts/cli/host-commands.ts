@@ -51,6 +51,7 @@ export interface ParsedServeCommand {
   readonly port: number | null;
   readonly publicUrl?: PublicUrl;
   readonly share?: readonly string[];
+  readonly connectionsFromEnv?: boolean;
   readonly connect: string | null;
   readonly environment?: ProfileEnvironment;
   readonly access?: ConnectionAccessArguments;
@@ -75,6 +76,7 @@ interface RawServeOptions extends RawConnectionCliOptions {
   readonly port?: number;
   readonly publicUrl?: PublicUrl;
   readonly share?: readonly string[];
+  readonly connectionsFromEnv?: boolean;
   readonly connect?: string;
   readonly environment?: ProfileEnvironment;
 }
@@ -214,6 +216,7 @@ function addServeCommand(program: Command, onParsed: (command: ParsedServeComman
     .option('--port <port>', 'port to listen on, or 0 for any free port (default: 7181 if free)', parsePort)
     .option('--public-url <url>', 'URL at which browsers reach the app through a reverse proxy', parsePublicUrlArgument)
     .option('--connect <hosts>', 'connection string of an ensemble to open at startup', parseConnectArgument)
+    .option('--connections-from-env', 'add the connections that the CONNECTION_* variables define, for this run only')
     .option(
       '--share <name>',
       'let viewers read this saved connection during this run, with its saved credentials (repeatable)',
@@ -230,19 +233,22 @@ function addServeCommand(program: Command, onParsed: (command: ParsedServeComman
       '\nEach start prints a new access token. To keep one, set ZOOSCOPE_TOKEN or\nZOOSCOPE_TOKEN_FILE. For a view-only link, also set ZOOSCOPE_VIEWER_TOKEN or\nZOOSCOPE_VIEWER_TOKEN_FILE.\n\nDocumentation: docs/server.md\n',
     )
     .allowExcessArguments(false)
-    .action(({ host, port, publicUrl, share, connect, environment, ...options }: RawServeOptions) => {
-      const environmentField = environment === undefined ? {} : { environment };
-      onParsed({
-        kind: 'serve',
-        host,
-        port: port ?? null,
-        ...(publicUrl && { publicUrl }),
-        ...(share && { share }),
-        connect: connect ?? null,
-        ...environmentField,
-        ...parseAccess(connect, options, '--connect'),
-      });
-    });
+    .action(
+      ({ host, port, publicUrl, share, connectionsFromEnv, connect, environment, ...options }: RawServeOptions) => {
+        const environmentField = environment === undefined ? {} : { environment };
+        onParsed({
+          kind: 'serve',
+          host,
+          port: port ?? null,
+          ...(publicUrl && { publicUrl }),
+          ...(share && { share }),
+          ...(connectionsFromEnv && { connectionsFromEnv }),
+          connect: connect ?? null,
+          ...environmentField,
+          ...parseAccess(connect, options, '--connect'),
+        });
+      },
+    );
   addHelpExamples(serve, [
     ['Serve the app on port 8080 and connect to an ensemble', 'zooscope serve --port 8080 --connect zk-1:2181'],
     ['Serve the app behind a reverse proxy', 'zooscope serve --public-url https://tools.example.com/zooscope'],

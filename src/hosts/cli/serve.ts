@@ -34,6 +34,8 @@ export interface ServeCommandOptions {
   readonly viewerToken?: string | undefined;
   /** The names of the saved connections that viewers can open during this run. */
   readonly share?: readonly string[];
+  /** Whether to add the connections that the `CONNECTION_*` variables in `env` define. */
+  readonly connectionsFromEnv?: boolean;
   readonly connect: string | null;
   /** The environment of the saved connection for `connect`. */
   readonly environment?: ProfileEnvironment;
@@ -90,6 +92,7 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
     logger,
     serverEnv: getRunAsNodeEnv(),
     viewerAccess: options.viewerToken === undefined ? undefined : VIEWER_ACCESS,
+    configured: options.connectionsFromEnv === true ? await readConnectionsFromEnv(options) : [],
   });
   try {
     const host = await listen(options, app);
@@ -120,6 +123,11 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
     await app.close();
   }
   return 0;
+}
+
+async function readConnectionsFromEnv({ env = {}, dataDirectory, stderr }: ServeCommandOptions) {
+  const { readConfiguredConnections } = await import('#features/connection-files/cli/configured-connections.ts');
+  return readConfiguredConnections(env, dataDirectory, stderr);
 }
 
 /** Prints who can reach the app, if that is more than this machine, and what the printed URL lacks. */

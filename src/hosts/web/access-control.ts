@@ -8,7 +8,7 @@
  * obtains it in exchange for a single-use code in the URL fragment, and keeps it in its origin's storage.
  *
  * The owner's token and the optional view-only token each have their own pair. That of a supplied token is derived from
- * it, so that it survives a restart.
+ * it, so that it survives a restart. A reverse proxy may send the view-only token in a header, in place of the URL.
  *
  * Host and Origin are checked on every request, to block DNS rebinding and requests from other sites. Secrets are
  * compared in constant time, and a refusal says what to do but reveals nothing about the secret.
@@ -26,6 +26,7 @@ import {
   formatBearerHeader,
   parseAccessKeyFromSubprotocols,
 } from '../../app/shared/contract/wire-api.ts';
+import { SIGN_IN_SCRIPT_URL_PATH } from './error-page.ts';
 import type { PublicUrl } from './public-url.ts';
 import { deriveSecret, generateSecret, secretsEqual } from './secret.ts';
 import { SingleUseTickets } from './tickets.ts';
@@ -36,6 +37,8 @@ export type WebAccessDecision =
    * The access token in the request is valid. The caller must set the cookie and redirect the browser to `location`.
    */
   | { readonly kind: 'enter'; readonly cookie: string; readonly location: string }
+  /** A browser has loaded the page with the view-only token. The caller must set the cookie and put the code in the page. */
+  | { readonly kind: 'enterInPage'; readonly cookie: string; readonly code: string }
   /** The single-use code is valid. Send the key to the page. */
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'refused'; readonly status: 401 | 403; readonly reason: string };
@@ -75,6 +78,14 @@ function createRole(name: 'owner' | 'viewer', token: string | undefined): Role {
 /** The URL path for health checks. It needs no credentials, so its response must be empty. */
 export const HEALTH_CHECK_URL_PATH = '/healthz';
 
+/** The header in which a reverse proxy sends the view-only token for the people whom it has signed in. */
+const VIEWER_TOKEN_HEADER = 'x-zooscope-viewer-token';
+const VIEWER_COOKIE_SECONDS = 30 * 24 * 60 * 60;
+
+const WRONG_PROXY_TOKEN_MESSAGE =
+  "The reverse proxy's X-Zooscope-Viewer-Token header does not contain the view-only token. Ask the person who runs Zooscope to correct it.";
+const WRONG_PROXY_HOST_MESSAGE =
+  "The X-Zooscope-Viewer-Token header is accepted only with --public-url, and only if the reverse proxy forwards the browser's Host header.";
 const NOT_AUTHENTICATED_MESSAGE = 'This browser is not authorised to access Zooscope.';
 const WRONG_HOST_MESSAGE =
   'Zooscope does not accept the host name in this URL. Use localhost, or start Zooscope with this URL as --public-url.';
@@ -116,7 +127,8 @@ export class WebAccessControl {
   checkRequest(message: IncomingMessage, url: URL): WebAccessDecision {
     const refusal = this.#checkHost(message) ?? this.#checkOrigin(message, false);
     if (refusal !== null) return refusal;
-    if (url.pathname === HEALTH_CHECK_URL_PATH) return { kind: 'allowed', isOwner: false };
+    if (url.pathname === HEALTH_CHECK_URL_PATH || url.pathname === SIGN_IN_SCRIPT_URL_PATH)
+      return { kind: 'allowed', isOwner: false };
     const tokens = url.searchParams.getAll('token');
     if (url.pathname === '/' && tokens.length > 0) {
       // A base64 token is pasted into the URL unescaped, and URL parsing turns each of its plus signs into a space.
@@ -127,7 +139,10 @@ export class WebAccessControl {
       return entering ? this.#enter(message, entering) : refused(401, 'The token in this URL is wrong or has expired.');
     }
     const role = this.#findRoleByCookie(message);
-    if (role === undefined) return refused(401, NOT_AUTHENTICATED_MESSAGE);
+    const byProxy = url.pathname === '/' && role?.isOwner !== true ? this.#checkProxyToken(message) : null;
+    // A viewer who has the cookie enters again, because the browser may have lost the key.
+    if (byProxy?.kind === 'enterInPage') return byProxy;
+    if (role === undefined) return byProxy ?? refused(401, NOT_AUTHENTICATED_MESSAGE);
     const secret = readSecretHeader(message);
     if (url.pathname === KEY_EXCHANGE_URL_PATH)
       return role.codes.redeem(secret) ? { kind: 'key', key: role.key } : refused(401, NOT_AUTHENTICATED_MESSAGE);
@@ -153,7 +168,18 @@ export class WebAccessControl {
       : refused(401, NOT_AUTHENTICATED_MESSAGE);
   }
 
+  /** Returns null unless the request loads a page and has the proxy's header. */
+  #checkProxyToken(message: IncomingMessage): WebAccessDecision | null {
+    const token = message.headers[VIEWER_TOKEN_HEADER];
+    if (typeof token !== 'string' || !isPageLoad(message)) return null;
+    if (!this.#hasPublicHost(message)) return refused(401, WRONG_PROXY_HOST_MESSAGE);
+    const viewer = this.#roles.find((each) => !each.isOwner && secretsEqual(token, each.token));
+    return viewer === undefined ? refused(401, WRONG_PROXY_TOKEN_MESSAGE) : this.#enter(message, viewer);
+  }
+
   #enter(message: IncomingMessage, role: Role): WebAccessDecision {
+    if (!role.isOwner && isPageLoad(message))
+      return { kind: 'enterInPage', cookie: this.#setCookie(message, role), code: role.codes.issue(true) };
     return {
       kind: 'enter',
       cookie: this.#setCookie(message, role),
@@ -177,7 +203,7 @@ export class WebAccessControl {
   }
 
   #setCookie(message: IncomingMessage, { session, isOwner }: Role): string {
-    const cookie = `${this.#getCookieName(message)}=${session}`;
+    const cookie = `${this.#getCookieName(message)}=${session}${isOwner ? '' : `; Max-Age=${VIEWER_COOKIE_SECONDS}`}`;
     const { publicUrl } = this.#options;
     // Viewers follow links from a chat, for which a browser omits a Strict cookie.
     if (publicUrl === undefined) return `${cookie}; Path=/; HttpOnly; SameSite=${isOwner ? 'Strict' : 'Lax'}`;
@@ -186,10 +212,16 @@ export class WebAccessControl {
     return `${cookie}; Path=${publicUrl.basePath}; HttpOnly; SameSite=Lax${secure}`;
   }
 
+  #hasPublicHost({ headers }: IncomingMessage): boolean {
+    const host = parseHostHeader(headers.host ?? '');
+    const { publicUrl } = this.#options;
+    return host !== null && publicUrl !== undefined && isPublicHost(host, publicUrl);
+  }
+
   #checkHost(message: IncomingMessage): WebAccessDecision | null {
+    if (this.#hasPublicHost(message)) return null;
     const host = parseHostHeader(message.headers.host ?? '');
     const { publicUrl } = this.#options;
-    if (host !== null && publicUrl !== undefined && isPublicHost(host, publicUrl)) return null;
     // A proxy that does not forward the browser's Host header sends the address that the web host listens on.
     // A tunnel or a container may map any port to ours. DNS rebinding shows in the name, and a page on another port
     // shows in an Origin that differs from Host, so the port adds nothing to this check.
@@ -233,6 +265,15 @@ function isPublicHost({ name, port }: HostHeader, { origin }: PublicUrl): boolea
   const { host, protocol } = new URL(origin);
   const expected = parseHostHeader(host);
   return name === expected?.name && (port === null || port === (expected.port ?? (protocol === 'https:' ? 443 : 80)));
+}
+
+/**
+ * Whether a browser is loading a page into a tab. It then sends its cookie even if the link is on another site, so a
+ * missing cookie means that it is not signed in. Browsers omit Sec-Fetch-Dest over plain HTTP.
+ */
+function isPageLoad({ method, headers }: IncomingMessage): boolean {
+  const isDocument = (headers['sec-fetch-dest'] ?? 'document') === 'document';
+  return method === 'GET' && isDocument && headers.accept?.includes('text/html') === true;
 }
 
 /** Returns the access key or entry code of a request, or an empty string if it has none. */

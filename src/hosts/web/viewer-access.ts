@@ -11,6 +11,8 @@ import type { ViewerAccess } from '#app/backend/service/viewer-services.ts';
 import type {} from '#features/overview/contract.ts';
 
 const SEARCH_NODES_PER_SECOND = 2_000;
+/** With the limit on their number, this bounds the memory that the viewers' own watches take in a server. */
+export const MAX_VIEWER_WATCH_PATH_BYTES = 2_000;
 
 const hideLogin = (profile: ConnectionProfile): ConnectionProfile => ({
   ...profile,
@@ -49,7 +51,10 @@ const calls: ViewerAccess['calls'] = {
   },
   'subscriptions.readAhead': true,
   'subscriptions.end': true,
-  'watches.add': true,
+  async 'watches.add'(params, run) {
+    if (Buffer.byteLength(params.path) <= MAX_VIEWER_WATCH_PATH_BYTES) return run(params);
+    throw new UsageError('ViewOnly', serviceMessages.viewerWatchPathTooLong({ max: MAX_VIEWER_WATCH_PATH_BYTES }));
+  },
   'watches.remove': true,
   'watches.list': true,
   'feed.history': true,

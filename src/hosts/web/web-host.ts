@@ -13,10 +13,13 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import { bracketIpv6 } from '../../core/model/server-address.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import {
+  ENTRY_CODE_META_NAME,
   FILE_TRANSFER_URL_PATH,
   KEY_EXCHANGE_URL_PATH,
   SESSION_CHECK_URL_PATH,
   WEBSOCKET_URL_PATH,
+  WINDOW_LIMIT_HEADER,
+  WINDOW_LIMIT_URL_PATH,
   MAX_RENDERER_FRAME_BYTES,
 } from '../../app/shared/contract/wire-api.ts';
 import { SECURITY_HEADERS } from '../../app/shared/node/security-headers.ts';
@@ -27,7 +30,13 @@ import { UsageError } from '../../core/model/errors.ts';
 import { listenExclusively } from '../../platform/network/listen-exclusively.ts';
 import { HEALTH_CHECK_URL_PATH, WebAccessControl } from './access-control.ts';
 import { BrowserFileTransferHandler } from './file-transfer-handler.ts';
-import { renderErrorPage } from './error-page.ts';
+import {
+  describeWindowLimit,
+  renderErrorPage,
+  SIGN_IN_SCRIPT,
+  SIGN_IN_SCRIPT_URL_PATH,
+  type ErrorPageContent,
+} from './error-page.ts';
 import { removeBasePath, type PublicUrl } from './public-url.ts';
 import { toReachableHost } from './reachable-host.ts';
 import { DEFAULT_SOCKET_CHANNEL_LIMITS, createWebSocketChannel, type SocketChannelLimits } from './socket-channel.ts';
@@ -73,15 +82,15 @@ export const MAX_BROWSER_CLIENTS = 64;
 /** A WebSocket close code from RFC 6455, section 7.4.1. */
 const GOING_AWAY = 1001;
 const CLOSE_TIMEOUT_MS = 500;
-export const API_PATHS = [
-  WEBSOCKET_URL_PATH,
+/** Apart from these, a viewer gets only the page's own files. */
+const VIEWER_PATHS = [
   SESSION_CHECK_URL_PATH,
   KEY_EXCHANGE_URL_PATH,
-  FILE_TRANSFER_URL_PATH,
   HEALTH_CHECK_URL_PATH,
+  SIGN_IN_SCRIPT_URL_PATH,
+  WINDOW_LIMIT_URL_PATH,
 ];
-/** Apart from these, a viewer gets only the page's own files. */
-const VIEWER_PATHS = [SESSION_CHECK_URL_PATH, KEY_EXCHANGE_URL_PATH, HEALTH_CHECK_URL_PATH];
+export const API_PATHS = [WEBSOCKET_URL_PATH, FILE_TRANSFER_URL_PATH, ...VIEWER_PATHS];
 const MAX_VIEWER_FRAME_BYTES = 1024 * 1024;
 
 /**
@@ -108,6 +117,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     access,
     basePath: publicUrl?.basePath ?? '/',
     files,
+    getAudience: (isOwner) => (isOwner ? owner : viewer),
     fileTransfers: options.exports === undefined ? null : new BrowserFileTransferHandler(options.exports),
   };
 
@@ -116,7 +126,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   });
   server.on('upgrade', (message: IncomingMessage, stream: Duplex, head: Buffer) => {
     stream.on('error', () => stream.destroy());
-    const audience = checkUpgrade(message, site, (isOwner) => (isOwner ? owner : viewer));
+    const audience = checkUpgrade(message, site);
     if ('status' in audience) return refuseUpgrade(stream, audience);
     audience.sockets.handleUpgrade(message, stream, head, (socket) => {
       serveRendererRpc(createWebSocketChannel(socket, limits), audience.createDispatcher, options.logger);
@@ -153,6 +163,8 @@ const createAudience = (createDispatcher: RendererDispatcherFactory, maxPayload:
 });
 type Audience = ReturnType<typeof createAudience>;
 
+const isFull = (audience?: Audience): boolean => (audience?.sockets.clients.size ?? 0) >= MAX_BROWSER_CLIENTS;
+
 async function loadStaticFiles({ folder, icon }: WebHostOptions): Promise<StaticFilesByUrlPath> {
   const files = await listStaticFiles(folder);
   if (icon === undefined || files.has('/favicon.ico')) return files;
@@ -178,6 +190,7 @@ interface Site {
   /** The path of the app in the browser's address bar. It begins and ends with a slash. */
   readonly basePath: string;
   readonly files: StaticFilesByUrlPath;
+  readonly getAudience: (isOwner: boolean) => Audience | undefined;
   readonly fileTransfers: BrowserFileTransferHandler | null;
 }
 
@@ -230,23 +243,28 @@ async function route(message: IncomingMessage, response: ServerResponse, site: S
     response.setHeader('Allow', 'GET, HEAD');
     return sendPage(response, site, 405, 'Method not allowed', 'This URL accepts only GET and HEAD requests.');
   }
-  if (decision.kind === 'enter') {
-    response.writeHead(303, { 'Set-Cookie': decision.cookie, Location: decision.location }).end();
-    return undefined;
-  }
-  if (decision.kind === 'key') {
-    response
-      .writeHead(200, { 'Content-Type': 'text/plain; charset=utf-8' })
-      .end(message.method === 'HEAD' ? undefined : decision.key);
-    return undefined;
-  }
-  if (url.pathname === SESSION_CHECK_URL_PATH || url.pathname === HEALTH_CHECK_URL_PATH) {
-    response.writeHead(204).end();
-    return undefined;
-  }
-  const file = files.get(url.pathname);
+  if (decision.kind === 'enter')
+    return void response.writeHead(303, { 'Set-Cookie': decision.cookie, Location: decision.location }).end();
+  if (decision.kind === 'key') return sendText(response, 200, 'text/plain', decision.key);
+  if (decision.kind === 'allowed') return sendResource(response, site, url.pathname, decision.isOwner);
+  const page = await readFile(files.get('/')?.file ?? '', 'utf8');
+  const meta = `<meta name="${ENTRY_CODE_META_NAME}" content="${decision.code}">`;
+  response.setHeader('Set-Cookie', decision.cookie);
+  return sendText(response, 200, 'text/html', page.replace(/<\/head>|$/, `${meta}$&`));
+}
+
+async function sendResource(response: ServerResponse, site: Site, path: string, isOwner: boolean): Promise<void> {
+  const isAtLimit = isFull(site.getAudience(isOwner));
+  if (path === SESSION_CHECK_URL_PATH && isAtLimit) response.setHeader(WINDOW_LIMIT_HEADER, MAX_BROWSER_CLIENTS);
+  if (path === SESSION_CHECK_URL_PATH || path === HEALTH_CHECK_URL_PATH) return void response.writeHead(204).end();
+  if (path === SIGN_IN_SCRIPT_URL_PATH) return sendText(response, 200, 'text/javascript', SIGN_IN_SCRIPT);
+  if (path === WINDOW_LIMIT_URL_PATH)
+    return isAtLimit
+      ? sendErrorPage(response, site, describeWindowLimit(MAX_BROWSER_CLIENTS))
+      : void response.writeHead(303, { Location: site.basePath }).end();
+  const file = site.files.get(path);
   if (file === undefined) return sendPage(response, site, 404, 'Not found', 'This page does not exist.');
-  return sendFile(message, response, file);
+  return sendFile(response.req, response, file);
 }
 
 /** Handles a request to `FILE_TRANSFER_URL_PATH`: an upload, a request for a download code, or a download. */
@@ -303,29 +321,31 @@ async function sendFile(message: IncomingMessage, response: ServerResponse, file
   response.end(body);
 }
 
-function sendPage(response: ServerResponse, { basePath }: Site, status: number, title: string, text: string): void {
-  response.writeHead(status, { 'Content-Type': 'text/html; charset=utf-8' });
-  response.end(response.req.method === 'HEAD' ? undefined : renderErrorPage({ status, title, text, basePath }));
+function sendText(response: ServerResponse, status: number, type: string, text: string): void {
+  response.writeHead(status, { 'Content-Type': `${type}; charset=utf-8` });
+  response.end(response.req.method === 'HEAD' ? undefined : text);
 }
+
+const sendErrorPage = (response: ServerResponse, { basePath }: Site, page: Omit<ErrorPageContent, 'basePath'>): void =>
+  sendText(response, page.status, 'text/html', renderErrorPage({ ...page, basePath }));
+
+const sendPage = (response: ServerResponse, site: Site, status: number, title: string, text: string): void =>
+  sendErrorPage(response, site, { status, title, text });
 
 interface UpgradeRefusal {
   readonly status: string;
   readonly reason: string;
 }
 
-function checkUpgrade(
-  message: IncomingMessage,
-  site: Site,
-  getAudience: (isOwner: boolean) => Audience | undefined,
-): UpgradeRefusal | Audience {
+function checkUpgrade(message: IncomingMessage, site: Site): UpgradeRefusal | Audience {
   const decision = site.access.checkUpgrade(message);
   if (decision.kind === 'refused') {
     return { status: decision.status === 401 ? '401 Unauthorized' : '403 Forbidden', reason: decision.reason };
   }
-  const audience = getAudience(decision.kind === 'allowed' && decision.isOwner);
+  const audience = site.getAudience(decision.kind === 'allowed' && decision.isOwner);
   if (audience === undefined || parseRequestTarget(message.url ?? '', site)?.pathname !== WEBSOCKET_URL_PATH)
     return { status: '404 Not Found', reason: 'Not found.' };
-  if (audience.sockets.clients.size >= MAX_BROWSER_CLIENTS)
+  if (isFull(audience))
     return {
       status: '503 Service Unavailable',
       reason: `The limit of ${MAX_BROWSER_CLIENTS} open windows has been reached.`,

@@ -33,6 +33,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   'connections list': { args: '' },
   'connections import': { args: 'MISSING' },
   'connections export': { args: 'orders' },
+  'connections remove': { args: 'orders' },
   'formats list': { args: '' },
   'formats add': { args: 'xz --decoder unxz' },
   'formats remove': { args: 'xz' },

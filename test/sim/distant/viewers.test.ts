@@ -7,6 +7,9 @@ import type { AppServices } from '#app/backend/service/services.ts';
 import { createViewerServices } from '#app/backend/service/viewer-services.ts';
 import { WINDOW_RETURN_MS } from '#app/connections/service/window-connections.ts';
 import type { CommandName, CommandParams, CommandResult, EventName } from '#app/shared/contract/contract.ts';
+import { getErrorText } from '#core/base/keyed-message.ts';
+import { createReadAccount } from '#core/client/read-policy.ts';
+import type { RequestSize } from '#core/client/request-size.ts';
 import { createSeededRandom, randomIntBelow } from '#core/base/random.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import { createLensesFeature } from '#features/lenses/service/register.ts';
@@ -238,4 +241,88 @@ test('in a random sequence, a session lasts exactly while a window shows it', as
     );
   }
   expect(ids.length).toBeGreaterThan(2);
+});
+
+test.each([
+  ['long', 100, 100_000, 1],
+  ['short', 2_010, 10, 2_000],
+])(
+  'viewers who open many %s missing paths get a limited number of watches, and polls',
+  async (_what, count, length, expected) => {
+    const { owner, viewer, services, connectionId } = await start();
+    const { client } = services.graph.connections.get(connectionId);
+    const before = client.load.watches;
+    const toPath = (n: number) => `/${String(n).padStart(length, 'x')}`;
+    const subscribe = (n: number) => ({ path: toPath(n), subscription: { id: `${n}`, readsAll: false } });
+    for (let n = 0; n < count; n++)
+      expect(await viewer.send('node.read', { connectionId, ...subscribe(n) })).toMatchObject({
+        failure: { code: 'NoNode' },
+      });
+    expect(client.load.watches - before).toBe(expected);
+    for (let n = expected; n < count - 1; n++) await viewer.call('subscriptions.end', { connectionId, id: `${n}` });
+    viewer.events.length = 0;
+    await owner.server.run(owner.server.connectDirectly().create(toPath(count - 1), null, { acl: OPEN_ACL }));
+    await owner.sleep(20_000);
+    expect(viewer.events).toContain('subscriptions.outdated');
+
+    await viewer.call('subscriptions.end', { connectionId, id: '0' });
+    await owner.sleep(2_000);
+    expect(client.load.watches - before).toBe(expected - 1);
+    await viewer.send('node.read', { connectionId, ...subscribe(count) });
+    expect(client.load.watches - before).toBe(expected);
+  },
+);
+
+test("the owner's watches have no such limit, and a viewer cannot add one on a very long path", async () => {
+  const { owner, viewer, connectionId } = await start();
+  const { client } = owner.services.graph.connections.get(owner.connectionId);
+  const before = client.load.watches;
+  for (const id of ['1', '2', '3']) {
+    const params = {
+      connectionId: owner.connectionId,
+      path: `/${id.repeat(100_000)}`,
+      subscription: { id, readsAll: false },
+    };
+    await expect(owner.call('node.read', params)).rejects.toThrow('NoNode');
+  }
+  expect(client.load.watches - before).toBe(3);
+  const watch = (length: number) =>
+    viewer.call('watches.add', { connectionId, path: '/'.padEnd(length, 'x'), kind: 'exists' });
+  await watch(2_000);
+  await expect(watch(2_001)).rejects.toThrow('more than 2000 bytes');
+});
+
+test('after a lost server, no message sends a viewer to a control or a command that they lack', async () => {
+  const { owner, viewer, services, connectionId } = await start();
+  const { readPolicy } = services.graph.connections.get(connectionId).scheduler;
+  const size = { isLarge: true, isHeavy: true, bytes: 600_000, reservedBytes: 600_000 } as RequestSize;
+  const toRead = (path: string, childCount: number) => ({
+    account: createReadAccount('interactive'),
+    path,
+    size: { ...size, childCount },
+  });
+  const reads = [toRead('/list', 5_000), toRead('/value', 0), toRead('/other', 0)];
+  const messages = new Map<string, string>();
+  for (let loss = 0; loss < 6; loss++) {
+    const atMs = services.graph.ports.clock.wallMs();
+    const probe = () => Promise.resolve('closed' as const);
+    readPolicy.backoff.record({
+      server: 'zk:2181',
+      others: [],
+      atMs,
+      heavyReads: reads.slice(0, 2),
+      mayBeCached: false,
+      probe,
+    } as never);
+    // The first wait lasts until the message about an overdue server.
+    for (let step = 0; step < (loss === 0 ? 9 : 1); step++) await owner.sleep(70_000);
+    const banner = (await viewer.call('connections.list', {}))[0]?.largeReadLoss?.reason;
+    const errors = [...reads.map((read) => readPolicy.checkLoss(read)), readPolicy.checkPause()];
+    for (const each of [banner, ...errors.map((error) => error && getErrorText(error))])
+      if (typeof each === 'object' && each !== null) messages.set(each.key, each.text);
+  }
+  expect([...messages.keys()].sort()).toEqual(
+    ['largeReadsPaused', 'viewerHeldList', 'viewerHeldValue', 'viewerWaiting'].map((name) => `client.${name}`),
+  );
+  expect([...messages.values()].join()).not.toMatch(/Resume|export|job|Check/);
 });

@@ -15,6 +15,8 @@ import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import Select from '../../shared/view/components/base/Select.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
+import SharedLoginWarning from '../../connections/view/SharedLoginWarning.vue';
+import { useProfilesStore } from '../../connections/view/stores/profiles.ts';
 import { validateAuthScheme } from '../../connections/view/validate-auth-scheme.ts';
 import PasswordStorageNote from '../../secrets/view/PasswordStorageNote.vue';
 import { isViewer } from '../../shared/view/base/viewer.ts';
@@ -45,8 +47,13 @@ const saslOffer = useSaslOffer(() =>
   isStillDenied.value && deniedDigest.value ? { connectionId, path, typed: deniedDigest.value } : null,
 );
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');
+const profileId = computed(() => connections.byId.get(connectionId)?.profileId ?? '');
 /** A saved connection with another address would send the credentials to other servers. */
-const canSave = computed(() => connections.byId.get(connectionId)?.retargeted !== true);
+const canSave = computed(
+  () =>
+    connections.byId.get(connectionId)?.retargeted !== true &&
+    useProfilesStore().byId(profileId.value)?.isConfigured !== true,
+);
 const isDigest = computed(() => form.kind === 'digest');
 const userProblem = computed(() => (form.user.includes(':') ? t('connection.problem.colon') : undefined));
 const schemeProblemKey = computed(() => validateAuthScheme(form.scheme));
@@ -140,6 +147,7 @@ function acceptSaslOffer(): void {
       v-model="form.keep"
       :label="t(credentials.digestUsersOf(connectionId).includes(form.user) ? 'login.replace' : 'login.keep')"
     />
+    <SharedLoginWarning v-if="canSave && form.keep" :profile-id="profileId" />
     <PasswordStorageNote v-if="canSave && form.keep" />
     <p v-if="isStillDenied" class="still" role="alert">{{ saslOffer?.text ?? t('login.still', { path }) }}</p>
     <template v-if="saslOffer" #aside>

@@ -52,6 +52,10 @@ import type { AppFilePaths } from '../../shared/node/app-files.ts';
 import { createFilterRunner } from '../../values/node/filter-runner.ts';
 import { createCallDispatcher } from './dispatcher.ts';
 import { createEnsembleRequestHandler, type EnsembleRequest } from './ensemble-requests.ts';
+import {
+  withConfiguredSecrets,
+  type ConfiguredProfile,
+} from '../../connections/service/profiles/configured-profiles.ts';
 import type { DigestLogin } from '../../connections/service/profiles/credentials.ts';
 import type { FeatureHostContext, NodeFeatures } from './features.ts';
 import type { RendererDispatcherFactory } from '../../shared/node/renderer-session.ts';
@@ -71,6 +75,8 @@ export interface ComposeAppOptions {
   readonly chooseFile?: ExportFileSystem['choose'];
   readonly window?: NativeWindowFunctions;
   readonly viewerAccess?: ViewerAccess | undefined;
+  /** Connections for this run only, beside the saved ones. */
+  readonly configured?: readonly ConfiguredProfile[];
 }
 
 /** Additional options for what the app opens at startup. */
@@ -221,6 +227,7 @@ function createPorts({
   chooseFile,
   window,
   viewerAccess,
+  configured = [],
 }: ComposeAppOptions): PlatformAdapters {
   return {
     app: {
@@ -233,7 +240,8 @@ function createPorts({
     },
     openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),
     listSetAside: (name) => listSetAsideFiles(join(dataDirectory, `${name}.json`)),
-    secrets,
+    secrets: withConfiguredSecrets(secrets, configured),
+    configuredProfiles: configured.map(({ profile }) => profile),
     transport: createNodeTcpTransport({ random: cryptoRandomGenerator }),
     openRoute: createRouteFactory(dataDirectory, serverEnv),
     kerberos: createNodeJsKerberosAdapter(files.root),

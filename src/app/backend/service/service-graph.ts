@@ -81,7 +81,7 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
   const registry = new ServiceRegistry();
   const extensions = { hooks, registry, timelineSources: new Map() };
-  const sharing = createSharedProfiles(ports.openStore('shared-connections'), notices, emit);
+  const sharing = createSharedProfiles(ports.openStore('shared-connections'), notices, emit, ports.configuredProfiles);
   const windows = new WindowConnections(ports.clock, connections, ports.app.isViewer === true);
   return {
     ...core,
@@ -113,7 +113,14 @@ function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, h
   const askServer = ports.askServer ?? createFourLetterSender(ports);
   const notices = createUserNotificationService(clock, random, logger, emit);
   const settings = createSettingsService(ports.openStore('settings'), notices, emit);
-  const profiles = createProfilesService(ports.openStore('profiles'), secrets, random, notices, emit);
+  const profiles = createProfilesService(
+    ports.openStore('profiles'),
+    secrets,
+    random,
+    notices,
+    emit,
+    ports.configuredProfiles,
+  );
   ports
     .listSetAside?.('profiles')
     .then((stores) => offerProfileRecovery(stores, profiles, notices))

@@ -18,6 +18,7 @@ import type {
 } from '../../shared/contract/contract.ts';
 import type { CommandHandler, CommandHandlers, ServiceEvent } from '../../shared/service/context.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
+import { VIEWER_WATCH_LIMITS } from '../../subscriptions/service/subscription-watches.ts';
 import type { BackendFeature } from './feature.ts';
 import type { SharedBackendServices } from './service-graph.ts';
 import { createServices, type AppServices } from './services.ts';
@@ -70,6 +71,7 @@ function createViewerPorts(ports: PlatformAdapters, openRoute: PlatformAdapters[
     ...(kubernetes && { kubernetes }),
     ...(askServer && { askServer }),
     app: { ...app, isViewer: true },
+    watchLimits: VIEWER_WATCH_LIMITS,
     openStore: () => ({ load: () => Promise.resolve({ kind: 'none' }), save: ignore, setAside: deny }),
     // A viewer must not open a prompt in the owner's window.
     secrets: {
@@ -95,7 +97,7 @@ function createViewerPorts(ports: PlatformAdapters, openRoute: PlatformAdapters[
   };
 }
 
-const toViewerProfile = (profile: ConnectionProfile): ConnectionProfile => ({
+const toViewerProfile = ({ isConfigured: _isConfigured, ...profile }: ConnectionProfile): ConnectionProfile => ({
   ...profile,
   auth: profile.auth.filter(({ scheme, hasSecret }) => hasSecret || scheme !== 'digest'),
   readOnly: true,

@@ -36,8 +36,7 @@ export const AuthEntrySchema = v.object({
   hasSecret: v.boolean(),
 });
 
-const millisecondsSchema = (min: number, max: number) =>
-  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+const millisSchema = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 
 export const ConnectionProfile = v.object({
   id: v.string(),
@@ -47,8 +46,8 @@ export const ConnectionProfile = v.object({
   environment: v.picklist(PROFILE_ENVIRONMENTS),
   readOnly: v.boolean(),
   connectString: v.pipe(v.string(), v.trim(), v.minLength(1)),
-  sessionTimeoutMs: millisecondsSchema(1_000, 3_600_000),
-  connectTimeoutMs: millisecondsSchema(100, 600_000),
+  sessionTimeoutMs: millisSchema(1_000, 3_600_000),
+  connectTimeoutMs: millisSchema(100, 600_000),
   /** Whether the client may connect to a read-only server that has lost its quorum. */
   canBeReadOnly: v.boolean(),
   /** The servers' jute.maxbuffer, in bytes. */
@@ -61,6 +60,8 @@ export const ConnectionProfile = v.object({
   /** The ID of the local ensemble that this profile connects to, or null for any other profile. */
   labId: v.nullable(v.string()),
   lastOpenedMs: v.nullable(v.number()),
+  /** Set if the environment of `zooscope serve` defines the profile. It is then never stored, and cannot be changed. */
+  isConfigured: v.optional(v.boolean()),
 });
 export type ConnectionProfile = v.InferOutput<typeof ConnectionProfile>;
 
@@ -69,7 +70,7 @@ export type ConnectionProfile = v.InferOutput<typeof ConnectionProfile>;
  * value, and a null secret deletes it.
  */
 export const ProfileDraft = v.object({
-  ...v.omit(ConnectionProfile, ['id', 'auth', 'keptSecrets', 'labId', 'lastOpenedMs']).entries,
+  ...v.omit(ConnectionProfile, ['id', 'auth', 'keptSecrets', 'labId', 'lastOpenedMs', 'isConfigured']).entries,
   id: v.nullable(v.string()),
   auth: v.array(
     v.object({

@@ -33,6 +33,8 @@ export const ConnectionRoutePrompt = v.object({
   refused: v.boolean(),
   /** Whether the answer may be stored for later use. */
   canKeep: v.boolean(),
+  /** The saved connection with which the answer would be stored. */
+  profileId: v.optional(v.string()),
 });
 export type ConnectionRoutePrompt = v.InferOutput<typeof ConnectionRoutePrompt>;
 

@@ -49,7 +49,7 @@ const STATE_INTERVAL_MS = 250;
 
 export interface OpenConnectionDeps {
   readonly id: string;
-  readonly ports: Pick<PlatformAdapters, 'clock' | 'logger' | 'resolver' | 'getScheduler'>;
+  readonly ports: Pick<PlatformAdapters, 'clock' | 'logger' | 'resolver' | 'getScheduler' | 'watchLimits'>;
   readonly emit: ServiceEventEmitFn;
   /** Opens the route to the servers. `onFailure` is called for each failed connection attempt. */
   readonly openRoute: (settings: RouteSettings, onFailure: (failure: ConnectAttemptFailure) => void) => ConnectionRoute;
@@ -126,7 +126,7 @@ export class ActiveEnsembleConnection {
       (watches) => emit('watches.changed', { connectionId: id, watches }),
       (path) => this.subscriptions.onWatchRemoved(path),
     );
-    this.subscriptions = new ZnodeSubscriptions(this, clock, emit);
+    this.subscriptions = new ZnodeSubscriptions(this, clock, emit, ports.watchLimits);
     this.#feedSender = new LogEntryBatchSender(clock, this.feed, (entries) => emit('feed.entries', entries));
     this.#requestSender = new LogEntryBatchSender(clock, this.requests, (entries) => emit('requests.entries', entries));
     this.#stateThrottle = createThrottle(clock, STATE_INTERVAL_MS, () => emit('connections.changed', this.state()));

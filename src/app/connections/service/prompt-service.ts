@@ -23,7 +23,7 @@ export interface RoutePromptService {
    *
    * @param connection The connection's name.
    */
-  createPrompter(connection: string): RoutePrompter;
+  createPrompter(connection: string, profileId?: string | null): RoutePrompter;
   list(): ConnectionRoutePrompt[];
   claim(id: string, caller: CallingRenderer): boolean;
   /** Resolves a pending prompt. A null answer means that the user dismissed it. */
@@ -37,7 +37,7 @@ export function createRoutePromptService(random: Random, emit: ServiceEventEmitF
   const changed = (): void => emit('questions.changed', list());
   return {
     list,
-    createPrompter: (connection) => (request, signal) =>
+    createPrompter: (connection, profileId) => (request, signal) =>
       new Promise((resolve) => {
         const id = createRandomId(random);
         let removeCancelListener: () => void = () => undefined;
@@ -47,7 +47,8 @@ export function createRoutePromptService(random: Random, emit: ServiceEventEmitF
           resolve(response);
           changed();
         };
-        pending.set(id, { question: { ...request, id, connection }, answer, shownBy: null });
+        const question = { ...request, id, connection, ...(request.canKeep && profileId ? { profileId } : {}) };
+        pending.set(id, { question, answer, shownBy: null });
         changed();
         removeCancelListener = onCancel(signal, () => answer(null));
       }),

@@ -74,7 +74,7 @@ export function createRoutePromptCallbacks(
   profileId: string | null,
   name: string,
 ): Pick<RouteSettings, 'ask' | 'keepSecret'> {
-  const ask = questions.createPrompter(name);
+  const ask = questions.createPrompter(name, profileId);
   return profileId === null
     ? { ask }
     : { ask, keepSecret: (secret, value) => void profiles.saveAccessSecret(profileId, secret, value) };

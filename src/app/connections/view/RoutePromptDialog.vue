@@ -13,6 +13,7 @@ import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
+import SharedLoginWarning from './SharedLoginWarning.vue';
 
 const { question } = defineProps<{ question: ConnectionRoutePrompt }>();
 const { t } = useText();
@@ -85,6 +86,7 @@ function cancel(): void {
       />
       <Checkbox v-if="question.kind === 'code'" v-model="isRevealed" :label="t('question.show')" />
       <Checkbox v-if="question.canKeep" v-model="remember" :label="t('question.keep')" :hint="t('question.keepHint')" />
+      <SharedLoginWarning v-if="remember && question.profileId" :profile-id="question.profileId" />
     </template>
 
     <template v-else-if="question.waitsFor && question.waitsFor !== 'cluster'">

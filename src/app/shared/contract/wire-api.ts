@@ -27,6 +27,12 @@ export const WEBSOCKET_URL_PATH = '/socket';
 /** The URL path at which a page checks its access key. The web host responds with 204, or 401 if the key is unknown. */
 export const SESSION_CHECK_URL_PATH = '/session';
 
+/** The response to that check has this header, with the limit as its value, while no further window can connect. */
+export const WINDOW_LIMIT_HEADER = 'x-zooscope-window-limit';
+
+/** The URL path of the page that names that limit. It leads back to the app once a window can connect. */
+export const WINDOW_LIMIT_URL_PATH = '/window-limit';
+
 /** The URL path at which a page exchanges the one-time code from its URL fragment for an access key. */
 export const KEY_EXCHANGE_URL_PATH = '/key';
 
@@ -45,6 +51,18 @@ export const FILE_TRANSFER_URL_PATH = '/files';
  * web host. The code is in the fragment because browsers never send the fragment to a server.
  */
 export const ENTRY_CODE_URL_FRAGMENT_PREFIX = '#entry=';
+
+/**
+ * The name of the meta element that carries a viewer's entry code. A redirect to the code would replace the fragment of
+ * the viewer's link, which names the znode.
+ */
+export const ENTRY_CODE_META_NAME = 'zooscope-entry';
+
+/**
+ * The prefix of the localStorage key under which the sign-in page keeps the link that led to it, as
+ * `{ fragment, atMs }`. The base path is appended.
+ */
+export const PENDING_LINK_STORAGE_PREFIX = 'zooscope.link';
 
 /**
  * The header in which a page sends its access key or entry code. A page cannot use Authorization, because that would

@@ -6,6 +6,7 @@
 
 import type { MessageText } from '#core/base/keyed-message.ts';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
+import type { ConnectionProfile } from '../../connections/contract/connections.ts';
 import type { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { FourLetterOptions } from '#core/client/four-letter.ts';
 import type { ServerAddress, Transport } from '#core/client/transport.ts';
@@ -252,4 +253,8 @@ export interface PlatformAdapters extends ConnectionPlatformAdapters {
   readonly askAdmin?: MonitoringCommandSender;
   /** By default, each open connection has a new scheduler. */
   readonly getScheduler?: (profileId: string) => RequestScheduler;
+  /** Limits the number of paths that a connection's subscriptions watch, and their total length. */
+  readonly watchLimits?: { readonly paths: number; readonly bytes: number };
+  /** The connections that the host's configuration defines for this run. `secrets` has their passwords. */
+  readonly configuredProfiles?: readonly ConnectionProfile[];
 }

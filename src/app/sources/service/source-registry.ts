@@ -65,7 +65,9 @@ export class NodeSourceRegistry {
     const { subscriptions } = connection;
     return subscriptions.runCall(subscription, call, policy, (reads) => {
       const getWatcher: WatcherProvider = (path) =>
-        reads.reserveWatch(path) ? subscriptions.watches.getWatcher(path) : undefined;
+        subscriptions.watches.hasRoomFor(path) && reads.reserveWatch(path)
+          ? subscriptions.watches.getWatcher(path)
+          : undefined;
       const options = { ...policy, payer: subscription.isAutomatic === true ? reads.account : payer, getWatcher };
       const source = createZnodeSourceForLiveEnsemble(this.#deps, connection, options);
       const getClient = () => getSourceClient(connection, options);

@@ -2,6 +2,7 @@
 
 import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
 import type { Watcher, ZooKeeper } from '#core/client/api.ts';
 import { WatcherType } from '#core/model/watch.ts';
 import { createThrottle, type Throttle } from '#core/tasks/throttle.ts';
@@ -13,6 +14,16 @@ const REMOVAL_DELAY_MS = 250;
  * than the session's own limit, so that a click is not queued behind it.
  */
 const MAX_REMOVALS_PER_ROUND = 100;
+
+/** A server keeps the path of each watch in memory, even if no such znode exists. */
+export interface WatchLimits {
+  readonly paths: number;
+  /** The total length of those paths. */
+  readonly bytes: number;
+}
+
+/** The limits for all viewers of a connection together. Further znodes are polled. */
+export const VIEWER_WATCH_LIMITS: WatchLimits = { paths: 2_000, bytes: 200_000 };
 
 /** Returns the watcher, if any, for a read of data or children. Call it when the request is sent, and not earlier. */
 export type WatcherProvider = (path: string) => Watcher | undefined;
@@ -27,6 +38,7 @@ export interface SubscriptionWatchesDeps {
   /** Returns whether the user has a persistent or recursive watch at exactly this path. */
   readonly hasUserWatch: (path: string) => boolean;
   readonly isNeeded: (path: string) => boolean;
+  readonly limits?: WatchLimits | undefined;
 }
 
 /** Subscriptions receive all watch events of the session, so their watcher only identifies their watches. */
@@ -34,13 +46,21 @@ const WATCHER: Watcher = () => undefined;
 
 export class SubscriptionWatches {
   readonly #deps: SubscriptionWatchesDeps;
-  /** The paths that may have a watch. */
-  readonly #paths = new Set<string>();
+  /** The paths that may have a watch, each with the bytes that count towards the limit. */
+  readonly #paths = new Map<string, number>();
+  #bytes = 0;
   readonly #removal: Throttle;
 
   constructor(deps: SubscriptionWatchesDeps) {
     this.#deps = deps;
     this.#removal = createThrottle(deps.clock, REMOVAL_DELAY_MS, () => this.#removeUnneeded());
+  }
+
+  /** Returns whether a watch on this path stays within the limits. Ask before `getWatcher`. */
+  hasRoomFor(path: string): boolean {
+    const { limits } = this.#deps;
+    if (limits === undefined || this.#paths.has(path)) return true;
+    return this.#paths.size < limits.paths && this.#bytes + encodeUtf8(path).length <= limits.bytes;
   }
 
   /**
@@ -49,7 +69,10 @@ export class SubscriptionWatches {
    */
   getWatcher(path: string): Watcher | undefined {
     if (this.#deps.hasUserWatch(path) || !this.#deps.isNeeded(path)) return undefined;
-    this.#paths.add(path);
+    if (this.#paths.has(path)) return WATCHER;
+    const bytes = this.#deps.limits === undefined ? 0 : encodeUtf8(path).length;
+    this.#paths.set(path, bytes);
+    this.#bytes += bytes;
     return WATCHER;
   }
 
@@ -64,11 +87,12 @@ export class SubscriptionWatches {
 
   #removeUnneeded(): void {
     const client = this.#deps.getClient();
-    const unneeded = [...this.#paths].filter((path) => !this.#deps.isNeeded(path));
+    const unneeded = [...this.#paths.keys()].filter((path) => !this.#deps.isNeeded(path));
     // The client registers a watch only when its reply arrives. A removal that is sent before then could take that
     // watch, which may be the user's, from the server too.
     const isIdle = client.load.inFlight + client.load.queued === 0;
     for (const path of isIdle ? unneeded.splice(0, MAX_REMOVALS_PER_ROUND) : []) {
+      this.#bytes -= this.#paths.get(path) ?? 0;
       this.#paths.delete(path);
       // If the watch has already fired, this fails without a request.
       client.removeWatches(path, WATCHER, WatcherType.Any, { local: true }).catch(ignoreZooError);

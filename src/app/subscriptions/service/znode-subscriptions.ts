@@ -14,7 +14,7 @@ import type { OutdatedCause, PollingState, SubscriptionParam } from '../contract
 import type { RendererCallContext, ServiceEventEmitFn } from '../../shared/service/context.ts';
 import { ObservedVersions } from './observed-versions.ts';
 import { SubscriptionReads } from './subscription-reads.ts';
-import { SubscriptionWatches } from './subscription-watches.ts';
+import { SubscriptionWatches, type WatchLimits } from './subscription-watches.ts';
 import { applyObservation, markOutdated, type SubscriptionPolicy, type TrackedZnode } from './tracked-read.ts';
 import { ValueFeed } from './value-feed.ts';
 import { ZnodePoller } from './znode-poller.ts';
@@ -47,7 +47,7 @@ export class ZnodeSubscriptions {
   readonly #writtenRoots = new Set<string>();
   readonly #ownWritePoll: Throttle;
 
-  constructor(connection: SubscribedConnection, clock: Clock, emit: ServiceEventEmitFn) {
+  constructor(connection: SubscribedConnection, clock: Clock, emit: ServiceEventEmitFn, limits?: WatchLimits) {
     this.#clock = clock;
     this.#emit = emit;
     const getClient = (): ZooKeeper => connection.client;
@@ -72,6 +72,7 @@ export class ZnodeSubscriptions {
     this.watches = new SubscriptionWatches({
       clock,
       getClient,
+      limits,
       hasUserWatch: (path) => connection.watches.covers(path),
       isNeeded: (path) => [...(this.#znodes.get(path)?.reads ?? [])].some(({ policy }) => policy.setsWatches),
     });

@@ -11,7 +11,7 @@ import { findView } from '../../shared/view/base/views.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
 
 export interface PageLocation {
-  /** The ID of a saved connection. For an opened file, it is the ID of the open connection. */
+  /** The name or the ID of a saved connection. For an opened file, it is the ID of the open connection. */
   readonly connection: string;
   readonly tab: string | null;
 }
@@ -54,7 +54,7 @@ function parseTabParameter(parameters: URLSearchParams): string | null {
   return findView(parseViewTabId(view).name)?.location === 'tab' ? view : null;
 }
 
-/** Returns a URL fragment such as `#connection=ID&path=/app`. It is empty for the start page. */
+/** Returns a URL fragment such as `#connection=prod&path=/app`. It is empty for the start page. */
 export function formatPageFragment(location: PageLocation | null): string {
   if (location === null) return '';
   return `#connection=${encode(location.connection)}${location.tab === null ? '' : `&${formatTabParameter(location.tab)}`}`;

@@ -19,7 +19,9 @@ export function useCopyLink(): (connectionId: string, tab: string) => void {
     const connectString = profiles.getConnectString(state);
     // Viewers have no desktop app that could open a zk:// link.
     const link = useAppStore().info?.hasViewers
-      ? location.origin + location.pathname + formatPageFragment({ connection: state.profileId, tab })
+      ? location.origin +
+        location.pathname +
+        formatPageFragment({ connection: profiles.getLinkName(state.profileId), tab })
       : formatZkLink(connectString, tab);
     if (link !== null)
       void copyText(link, t(toLinkableTab(tab) === tab ? 'workbench.link.copied' : 'workbench.link.copiedAncestor'));

@@ -1,6 +1,6 @@
 /** Defines the subcommands and options of `zooscope connections`. */
 
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 
 export interface ConnectionImportArguments {
@@ -12,6 +12,13 @@ export interface ConnectionImportArguments {
   readonly file: string | null;
   readonly dryRun: boolean;
   readonly passwords: boolean;
+  /** Whether the file's credentials replace those of a connection that is already saved. */
+  readonly replace?: boolean;
+}
+
+export interface ConnectionRemoveArguments {
+  readonly verb: 'remove';
+  readonly names: readonly string[];
 }
 
 export interface ConnectionExportArguments {
@@ -25,7 +32,16 @@ export interface ConnectionExportArguments {
 export interface ParsedConnectionsCliCommand {
   readonly kind: 'connections';
   readonly task:
-    { readonly verb: 'list'; readonly json: boolean } | ConnectionImportArguments | ConnectionExportArguments;
+    | { readonly verb: 'list'; readonly json: boolean }
+    | ConnectionImportArguments
+    | ConnectionExportArguments
+    | ConnectionRemoveArguments;
+}
+
+interface RawImportOptions {
+  readonly dryRun?: boolean;
+  readonly passwords: boolean;
+  readonly replace?: boolean;
 }
 
 export function addConnectionsCommand(
@@ -35,7 +51,7 @@ export function addConnectionsCommand(
   const run = (task: ParsedConnectionsCliCommand['task']): void => onParsed({ kind: 'connections', task });
   const connections = program
     .command('connections')
-    .description('list, import and export saved connections')
+    .description('list, import, export and remove saved connections')
     .helpCommand(false);
   connections.addHelpText('afterAll', '\nDocumentation: docs/saved-connections.md');
   const list = connections
@@ -52,8 +68,14 @@ export function addConnectionsCommand(
     )
     .option('--dry-run', 'show which connections would be imported, without saving them')
     .option('--no-passwords', 'do not import passwords')
-    .action((file: string | undefined, { dryRun = false, passwords }: { dryRun?: boolean; passwords: boolean }) => {
-      run({ verb: 'import', file: file ?? null, dryRun, passwords });
+    .addOption(
+      new Option(
+        '--replace',
+        'give a connection that is already saved the credentials in the file, and change nothing else',
+      ).conflicts('passwords'),
+    )
+    .action((file: string | undefined, { dryRun = false, passwords, replace }: RawImportOptions) => {
+      run({ verb: 'import', file: file ?? null, dryRun, passwords, ...(replace && { replace }) });
     });
   const exportCommand = connections
     .command('export')
@@ -66,6 +88,12 @@ export function addConnectionsCommand(
         run({ verb: 'export', names, output: output === '-' ? null : output, overwriteFile });
       },
     );
+  const remove = connections
+    .command('remove')
+    .description('remove saved connections and their passwords, which cannot be undone')
+    .argument('<names...>', 'the connections to remove, each as NAME or GROUP/NAME')
+    .action((names: string[]) => run({ verb: 'remove', names }));
+  addHelpExamples(remove, [['Remove a saved connection', 'zooscope connections remove orders-prod']]);
   addHelpExamples(connections, [['List the saved connections', 'zooscope connections list']]);
   addHelpExamples(list, [['List the saved connections as JSON', 'zooscope connections list --json']]);
   addHelpExamples(importCommand, [

@@ -10,7 +10,7 @@ export const connectionsCli: CliCommandRegistration<ParsedConnectionsCliCommand>
   order: 130,
   define: addConnectionsCommand,
   async suggestValues({ command, name, dataDirectory }) {
-    if (command !== 'connections export' || name !== 'names') return [];
+    if (!['connections export', 'connections remove'].includes(command) || name !== 'names') return [];
     return (await import('#app/connections/cli/suggest-connections.ts')).suggestSavedConnections(dataDirectory);
   },
   async run(command, { deps }) {

@@ -1,6 +1,6 @@
 /**
- * Runs `zooscope connections`. It never prints a password. It refuses to import while the app is running, because the
- * app would overwrite the imported connections.
+ * Runs `zooscope connections`. It never prints a password. It changes nothing while the app is running, because the
+ * app would overwrite the change.
  */
 
 import { formatQuantity } from '#core/base/units.ts';
@@ -9,7 +9,8 @@ import { realpath } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Logger } from '#core/base/logger.ts';
 import { summarizeConnectionAccess } from '#app/connections/contract/access-summary.ts';
-import { MAX_CONNECTION_FILE_BYTES } from '../contract.ts';
+import { getQualifiedProfileName } from '#app/connections/contract/profile-name.ts';
+import { MAX_CONNECTION_FILE_BYTES, type ConnectionImportEntry } from '../contract.ts';
 import type { ConnectionProfile, ProfileDraft } from '#app/connections/contract/connections.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
@@ -29,6 +30,7 @@ import {
   planConnectionRecovery,
 } from '../service/import-plan.ts';
 import { findConnectionFilesOfOtherTools } from '../service/installed.ts';
+import { planCredentialReplacement } from '../service/replace-credentials.ts';
 import { formatTeamConnectionFile } from '../service/team-file.ts';
 import {
   createProfilesService,
@@ -86,7 +88,8 @@ export async function runConnectionsCommand(options: ConnectionsCommandOptions):
     () => undefined,
   );
   if (task.verb === 'import') return runImport(task, { ...options, profiles, vault });
-  if (task.verb === 'export')
+  if (task.verb === 'remove') await runRemove(task.names, { ...options, profiles, vault });
+  else if (task.verb === 'export')
     await runExport(
       task,
       saved.filter(({ labId }) => labId === null),
@@ -115,9 +118,9 @@ function toJsonLine(profile: ConnectionProfile): string {
 }
 
 function toTableCells(draft: ProfileDraft): string[] {
-  const { group, name, connectString, environment, readOnly } = draft;
+  const { connectString, environment, readOnly } = draft;
   const access = [...(readOnly ? ['read-only'] : []), ...summarizeConnectionAccess(draft)];
-  return [group === null ? name : `${group}/${name}`, connectString, environment, access.join(', ')].map(toSingleLine);
+  return [getQualifiedProfileName(draft), connectString, environment, access.join(', ')].map(toSingleLine);
 }
 
 async function runExport(
@@ -149,6 +152,31 @@ async function runExport(
   );
 }
 
+async function runRemove(names: readonly string[], { profiles, dataDirectory, stdout }: ImportDeps): Promise<void> {
+  const lock = await acquireInstanceLock(dataDirectory);
+  if (lock === null)
+    throw new UsageError(
+      'AlreadyRunning',
+      'cannot remove a connection while the Zooscope app is running. Use "Remove…" on its start page, or quit the app first',
+    );
+  try {
+    const saved = await profiles.list();
+    const named = new Set(names.map((name) => getProfileByName(saved, name)));
+    const local = [...named].find(({ labId }) => labId !== null);
+    if (local !== undefined)
+      throw new UsageError('BadOptions', `'${local.name}' is a local ensemble. Delete it in the app, with its data`);
+    for (const profile of named) {
+      await profiles.remove(profile.id);
+      stdout(formatResultLine('removed', profile));
+    }
+  } finally {
+    await lock.release();
+  }
+}
+
+const formatResultLine = (label: string, draft: ProfileDraft): string =>
+  `${`${label} `.padEnd(10)}${toTableCells(draft).join('  ').trimEnd()}\n`;
+
 async function runImport(task: ConnectionImportArguments, deps: ImportDeps): Promise<number> {
   const files = await readInputFiles(task.file);
   if (task.file === null)
@@ -173,35 +201,67 @@ async function runImport(task: ConnectionImportArguments, deps: ImportDeps): Pro
 /** @returns The number of unusable connections in the file. */
 async function importFile(
   { file, bytes }: InputFile,
-  { dryRun, passwords }: ConnectionImportArguments,
-  { profiles, vault, stdout, stderr, dataDirectory }: ImportDeps,
+  { dryRun, passwords, replace = false }: ConnectionImportArguments,
+  deps: ImportDeps,
 ): Promise<number> {
+  const { profiles, vault, stdout, stderr, dataDirectory } = deps;
   const setAside = await findSetAsideProfiles(dataDirectory, file);
   const saved = await profiles.list();
   const plan =
     setAside === undefined
       ? planConnectionImport(bytes, saved, localHomeDirectoryAccess)
       : planConnectionRecovery(setAside, saved, localHomeDirectoryAccess);
-  const { tool, entries } = plan;
+  const replacements = replace && setAside === undefined ? planReplacements(bytes, saved) : [];
+  const updates = replacements.filter((draft) => draft !== null);
+  if (updates.length > 0) await replaceCredentials(updates, dryRun, deps);
+  const entries = plan.entries.filter((_entry, index) => !replacements[index]);
   const hasPasswordsToImport =
     !dryRun && passwords && entries.some((entry) => entry.state === 'new' && entry.passwords > 0);
   const storesPasswords = hasPasswordsToImport && (await vault.storage.state()).kind !== 'memory';
   if (!dryRun && setAside !== undefined) await profiles.restore(selectProfilesToRestore(setAside, plan));
   else if (!dryRun) await profiles.addAll(selectDraftsToSave(entries, storesPasswords));
   const stateLabels = { new: dryRun ? 'would add' : 'added', saved: 'skipped', unusable: 'invalid' };
-  stdout(`${toSingleLine(file)} (${tool})\n`);
+  stdout(`${toSingleLine(file)} (${plan.tool})\n`);
+  for (const draft of updates) stdout(formatResultLine(dryRun ? 'would update' : 'updated', draft));
   for (const { state, name, draft, notes } of entries) {
-    stdout(
-      `${stateLabels[state].padEnd(10)}${draft === null ? toSingleLine(name) : toTableCells(draft).join('  ').trimEnd()}\n`,
-    );
+    const label = stateLabels[state];
+    stdout(draft === null ? `${label.padEnd(10)}${toSingleLine(name)}\n` : formatResultLine(label, draft));
     for (const note of notes) stdout(`${' '.repeat(12)}${toSingleLine(note.text)}\n`);
   }
+  if (passwords && entries.some(hasSkippedPassword))
+    stderr('zooscope: the skipped connections keep their saved passwords. To use those in the file, add --replace\n');
   if (storesPasswords) stderr('zooscope: the imported passwords were added to your saved passwords\n');
   else if (hasPasswordsToImport)
     stderr(
       'zooscope: passwords were not imported because no keychain or passphrase is available. You will be prompted for them when you connect (see docs/saved-connections.md)\n',
     );
   return entries.filter(({ state }) => state === 'unusable').length;
+}
+
+const hasSkippedPassword = ({ state, passwords }: ConnectionImportEntry): boolean => state === 'saved' && passwords > 0;
+
+/** Returns, for each connection of the file, the saved one with its new credentials, or null. */
+function planReplacements(bytes: Uint8Array, saved: readonly ConnectionProfile[]): (ProfileDraft | null)[] {
+  // A plan against the saved connections would have renamed those whose name is taken.
+  return planConnectionImport(bytes, [], localHomeDirectoryAccess).entries.map(
+    ({ draft }) => draft && planCredentialReplacement(draft, saved, localHomeDirectoryAccess),
+  );
+}
+
+async function replaceCredentials(
+  updates: readonly ProfileDraft[],
+  dryRun: boolean,
+  { profiles, vault, stderr }: ImportDeps,
+): Promise<void> {
+  // A connection can be shared by `serve --share`, which leaves no record.
+  stderr('zooscope: if an updated connection is shared, its viewers can read whatever the new credentials can\n');
+  if (dryRun) return;
+  if ((await vault.storage.state()).kind === 'memory')
+    throw new UsageError(
+      'SecretsLocked',
+      'cannot replace passwords, because no keychain or passphrase is available. Set ZOOSCOPE_PASSPHRASE_FILE (see docs/saved-connections.md)',
+    );
+  for (const draft of updates) await profiles.save(draft);
 }
 
 /** Returns the connections of `file` if it is one that an older release has set aside in this data folder. */

@@ -203,7 +203,8 @@ function parseJson(text: string): unknown {
   }
 }
 
-function toImportEntry({ name, settings, notes }: ImportedConnection, index: number): ConnectionImportEntry {
+/** Validates a connection of a file, as if none were saved yet. */
+export function toImportEntry({ name, settings, notes }: ImportedConnection, index: number): ConnectionImportEntry {
   const unusable = (...reasons: readonly KeyedMessage[]): ConnectionImportEntry => ({
     name: name === '' ? `#${index + 1}` : maskEmbeddedPasswords(name),
     state: 'unusable',
@@ -239,7 +240,7 @@ function toImportEntry({ name, settings, notes }: ImportedConnection, index: num
 }
 
 /** Returns a key that is equal for connections with the same servers, route and users. */
-function toIdentityKey(draft: ProfileDraft, home: HomeFolderFiles | undefined): string {
+export function toIdentityKey(draft: ProfileDraft, home: HomeFolderFiles | undefined): string {
   const accessParts = summarizeConnectionAccess({
     auth: draft.auth,
     access: toShareableAccessSettings(draft.access, (path) => home?.expand(path) ?? path),

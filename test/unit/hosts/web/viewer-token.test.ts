@@ -4,18 +4,20 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { silentLogger } from '#core/base/logger.ts';
-import { formatBearerHeader } from '#app/shared/contract/wire-api.ts';
+import { buildWebSocketProtocols, formatBearerHeader } from '#app/shared/contract/wire-api.ts';
 import { createWebSocketLink } from '#app/shared/view/api/websocket-link.ts';
 import { readSuppliedTokens } from '#hosts/cli/access-token.ts';
-import { API_PATHS, startWebHost } from '#hosts/web/web-host.ts';
+import type { PublicUrl } from '#hosts/web/public-url.ts';
+import { API_PATHS, MAX_BROWSER_CLIENTS, startWebHost } from '#hosts/web/web-host.ts';
 import { createFakeDispatchers } from '#test/contract/fake-dispatcher.ts';
 import { createTemporaryDirectory } from '#test/support/process-guard.ts';
 import { createWebSocketLinkOptions, logInToWebHost, type WebHostCredentials } from '#test/support/web-page.ts';
+import { sendHttpRequest, sendUpgradeRequest } from './http.ts';
 
 const OWNER = 'owner-8f2c61d09ab34e75';
 const VIEWER = 'viewer-31b7e9a4c6d2058f';
 
-async function start(token = OWNER, viewerToken: string | null = VIEWER) {
+async function start(token = OWNER, viewerToken: string | null = VIEWER, publicUrl?: PublicUrl) {
   const folder = createTemporaryDirectory();
   writeFileSync(join(folder, 'index.html'), '<!doctype html>');
   const forOwner = vi.fn(createFakeDispatchers().open);
@@ -29,6 +31,7 @@ async function start(token = OWNER, viewerToken: string | null = VIEWER) {
     port: 0,
     token,
     viewers,
+    publicUrl,
     logger: silentLogger,
   });
   onTestFinished(() => host.close());
@@ -58,7 +61,7 @@ test('of all routes, a viewer gets only the page and the checks', async () => {
     for (const method of ['GET', 'POST'])
       if (![401, 403, 405].includes(await request(`${path}?name=a&code=a`, viewer, method)))
         served.push(`${method} ${path}`);
-  expect(served).toEqual(['GET /', 'GET /session', 'GET /healthz']);
+  expect(served).toEqual(['GET /', 'GET /session', 'GET /healthz', 'GET /sign-in.js', 'GET /window-limit']);
   expect(await request('/files?name=a.jsonl', await logIn(OWNER), 'POST')).toBe(200);
 });
 
@@ -97,4 +100,83 @@ test('the view-only token must be as strong as the first, differ from it, and ex
   expect(() => read('short')).toThrow('ZOOSCOPE_VIEWER_TOKEN must have');
   for (const token of [OWNER, `${OWNER}-view`]) expect(() => read(token)).toThrow('must differ');
   expect(() => read()).toThrow('--share needs');
+});
+
+const PUBLIC_URL = { origin: 'https://tools.example', basePath: '/' };
+const BY_PROXY = { host: 'tools.example', accept: 'text/html', 'x-zooscope-viewer-token': VIEWER };
+
+test("a proxy's header signs a viewer in for 30 days, but a WebSocket needs the cookie, the key and the origin", async () => {
+  const { port } = (await start(OWNER, VIEWER, PUBLIC_URL)).host;
+  const page = await sendHttpRequest({ port, headers: BY_PROXY });
+  const [setCookie = ''] = page.headers['set-cookie'] ?? [];
+  expect([page.status, setCookie]).toEqual([200, expect.stringContaining('; Max-Age=2592000;')]);
+  expect(JSON.stringify(page)).not.toContain(VIEWER);
+  const cookie = setCookie.split(';')[0]!;
+  const code = /name="zooscope-entry" content="(.+?)"/.exec(page.body)?.[1] ?? '';
+  const { body: key } = await sendHttpRequest({
+    port,
+    path: '/key',
+    headers: { ...BY_PROXY, cookie, 'x-zooscope-key': code },
+  });
+  expect(key).toMatch(/^viewer\./);
+  const all = { cookie, origin: PUBLIC_URL.origin, 'sec-websocket-protocol': buildWebSocketProtocols(key).join(', ') };
+  const statuses = ['', ...Object.keys(all)].map(async (omitted) => {
+    const headers = Object.fromEntries(Object.entries({ ...BY_PROXY, ...all }).filter(([name]) => name !== omitted));
+    return (await sendUpgradeRequest({ port, path: '/socket', headers })).status;
+  });
+  expect(await Promise.all(statuses)).toEqual([101, 401, 403, 401]);
+  // The browser may have kept the cookie and lost the key.
+  expect((await sendHttpRequest({ port, headers: { ...BY_PROXY, cookie } })).body).toContain('zooscope-entry');
+});
+
+test("the proxy's header counts only on a page load, with the view-only token and the public host", async () => {
+  const { port } = (await start(OWNER, VIEWER, PUBLIC_URL)).host;
+  const withoutPublicUrl = (await start()).host.port;
+  for (const request of [
+    { headers: { 'x-zooscope-viewer-token': OWNER } },
+    { headers: { 'x-zooscope-viewer-token': `${VIEWER}0` } },
+    { headers: { host: 'localhost' } },
+    { headers: { host: 'localhost' }, port: withoutPublicUrl },
+    { headers: { accept: '*/*' } },
+    { headers: { 'sec-fetch-dest': 'iframe' } },
+    { method: 'POST' },
+    { path: '/session' },
+    { path: '/index.html' },
+    { path: '/?token=wrong' },
+  ]) {
+    const { status, headers } = await sendHttpRequest({
+      port,
+      ...request,
+      headers: { ...BY_PROXY, ...request.headers },
+    });
+    expect([status, headers['set-cookie']], JSON.stringify(request)).toEqual([401, undefined]);
+  }
+});
+
+test('an owner signs in through that proxy for one browser session, and its header leaves the sign-in alone', async () => {
+  const { port } = (await start(OWNER, VIEWER, PUBLIC_URL)).host;
+  const entry = await sendHttpRequest({ port, path: `/?token=${OWNER}`, headers: BY_PROXY });
+  const [setCookie = ''] = entry.headers['set-cookie'] ?? [];
+  expect([entry.status, setCookie.includes('Max-Age')]).toEqual([303, false]);
+  const page = await sendHttpRequest({ port, headers: { ...BY_PROXY, cookie: setCookie.split(';')[0]! } });
+  expect([page.status, page.headers['set-cookie'], page.body]).toEqual([200, undefined, '<!doctype html>']);
+});
+
+test("the page names the limit on tabs only once the viewers have reached it, and the owner's tabs are apart", async () => {
+  const { host, logIn, connect } = await start();
+  const viewer = await logIn(VIEWER);
+  const get = (path: string) =>
+    sendHttpRequest({ port: host.port, path, headers: { cookie: viewer.cookie, 'x-zooscope-key': viewer.key } });
+  const openTab = async () => {
+    const link = createWebSocketLink(createWebSocketLinkOptions(host.origin, () => viewer));
+    onTestFinished(() => link.close());
+    await vi.waitUntil(() => link.state.kind === 'open', 30_000);
+  };
+  await Promise.all(Array.from({ length: MAX_BROWSER_CLIENTS - 1 }, openTab));
+  expect((await get('/session')).headers['x-zooscope-window-limit']).toBeUndefined();
+  expect(await get('/window-limit')).toMatchObject({ status: 303, headers: { location: '/' } });
+  await openTab();
+  expect(await get('/session')).toMatchObject({ status: 204, headers: { 'x-zooscope-window-limit': '64' } });
+  expect(await get('/window-limit')).toMatchObject({ status: 503, body: expect.stringContaining('64 browser tabs') });
+  expect([await connect(viewer), await connect(await logIn(OWNER))]).toEqual(['', 'owner']);
 });

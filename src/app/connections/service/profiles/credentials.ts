@@ -35,6 +35,9 @@ export function toAccessPasswordStoreKey(profileId: string, name: ConnectionPass
   return `profile/${profileId}/access/${name}`;
 }
 
+export const isSecretKeyOfProfile = (key: string, profileId: string): boolean =>
+  key.startsWith(`profile/${profileId}/`);
+
 /**
  * Returns the secret that the user has provided for a profile during this run. Null means that the user chose to
  * connect without it, and undefined means that none was provided.

@@ -2,6 +2,7 @@
 
 import { createPlainTcpAccessSettings, usesTunnelOrProxy, type AccessSettings } from '../../contract/access.ts';
 import { isRemoteEnsemble, type ConnectionProfile } from '../../contract/connections.ts';
+import { getQualifiedProfileName } from '../../contract/profile-name.ts';
 import { normalizeConnectString } from '#core/model/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';
 
@@ -63,15 +64,16 @@ const toAccessKey = ({ tls, sasl, ssh, kerberos, kubernetes, proxy }: AccessSett
     proxy && [proxy.protocol, proxy.host, proxy.port, proxy.user],
   ]);
 
-const qualifiedName = ({ group, name }: ConnectionProfile): string => (group === null ? name : `${group}/${name}`);
-const namesOf = (profile: ConnectionProfile): readonly string[] => [profile.name, qualifiedName(profile)];
+const namesOf = (profile: ConnectionProfile): readonly string[] => [profile.name, getQualifiedProfileName(profile)];
 
 /** Returns the connection's name, with its group if another connection has the same name. */
 export const getUnambiguousProfileName = (
   profiles: readonly ConnectionProfile[],
   profile: ConnectionProfile,
 ): string =>
-  profiles.some((other) => other !== profile && other.name === profile.name) ? qualifiedName(profile) : profile.name;
+  profiles.some((other) => other !== profile && other.name === profile.name)
+    ? getQualifiedProfileName(profile)
+    : profile.name;
 
 /** Suggests connections with similar names, or lists all connections if none is similar. */
 function suggestAlternatives(profiles: readonly ConnectionProfile[], wanted: string): string {
@@ -87,7 +89,7 @@ function suggestAlternatives(profiles: readonly ConnectionProfile[], wanted: str
 function formatProfileList(profiles: readonly ConnectionProfile[], separator = ', '): string {
   const names = profiles
     .slice(0, MAX_LISTED_PROFILES)
-    .map((profile) => `'${qualifiedName(profile)}' (${profile.connectString})`);
+    .map((profile) => `'${getQualifiedProfileName(profile)}' (${profile.connectString})`);
   return [
     ...names,
     ...(profiles.length > MAX_LISTED_PROFILES ? [`${profiles.length - MAX_LISTED_PROFILES} more`] : []),

@@ -104,21 +104,24 @@ export type ProfileChangeEvent =
   | { readonly before: ConnectionProfile | null; readonly now: ConnectionProfile }
   | { readonly before: ConnectionProfile; readonly now: null };
 
+/** @param configuredProfiles Profiles that are never stored. Each hides the stored profile that has its ID. */
 export function createProfilesService(
   store: DocumentStore,
   secrets: SecretStore,
   random: Random,
   notices: UserNotificationService,
   emit: ServiceEventEmitFn,
+  configuredProfiles: readonly ConnectionProfile[] = [],
 ): ProfilesService {
+  let configured = configuredProfiles;
   const document = openStoredDocument(store, notices, PROFILES_DOCUMENT);
   const changed = new Emitter<ProfileChangeEvent>();
+  const list = async () => withConfigured((await document.get()).profiles, configured);
   const change = async (edit: (profiles: readonly ConnectionProfile[]) => ConnectionProfile[]): Promise<void> => {
     const next = await document.update((now) => ({ profiles: edit(now.profiles) }));
-    emit('profiles.changed', next.profiles);
+    emit('profiles.changed', withConfigured(next.profiles, configured));
   };
-  const find = async (id: string): Promise<ConnectionProfile | undefined> =>
-    (await document.get()).profiles.find((profile) => profile.id === id);
+  const find = async (id: string) => (await list()).find((profile) => profile.id === id);
   const get = async (id: string): Promise<ConnectionProfile> => (await find(id)) ?? throwUnknownProfile(id);
   const add = async (candidates: readonly ConnectionProfile[]): Promise<ConnectionProfile[]> => {
     let added: ConnectionProfile[] = [];
@@ -131,12 +134,12 @@ export function createProfilesService(
   return {
     changed,
     restore: add,
-    list: async () => (await document.get()).profiles,
+    list,
     get,
     checkWritable: () => document.checkWritable(),
     async save(draft, labId) {
       await document.checkWritable();
-      const before = draft.id === null ? null : await get(draft.id);
+      const before = draft.id === null ? null : checkNotConfigured(await get(draft.id));
       const profile = await storeDraftSecrets(secrets, draftToProfile(draft, before, labId ?? null, random), draft);
       await change((profiles) =>
         before === null ? [...profiles, profile] : profiles.map((entry) => (entry.id === profile.id ? profile : entry)),
@@ -147,14 +150,12 @@ export function createProfilesService(
     },
     async addAll(drafts) {
       await document.checkWritable();
-      const added: ConnectionProfile[] = [];
-      for (const draft of drafts)
-        added.push(await storeDraftSecrets(secrets, draftToProfile(draft, null, null, random), draft));
-      return add(added);
+      return add(await createNewProfiles(drafts, secrets, random));
     },
     async remove(id) {
       const removed = await find(id);
       if (removed === undefined) return;
+      checkNotConfigured(removed);
       await change((profiles) => profiles.filter((profile) => profile.id !== id));
       changed.emit({ before: removed, now: null });
       await removeUnusedSecrets(secrets, id, removed, null);
@@ -168,9 +169,31 @@ export function createProfilesService(
         notices.add('warning', 'SecretNotKept', secretMessages.notSaved({ cause: getErrorText(error) }));
       }
     },
-    touch: (id, atMs) =>
-      change((profiles) => profiles.map((entry) => (entry.id === id ? { ...entry, lastOpenedMs: atMs } : entry))),
+    touch(id, atMs) {
+      configured = withLastOpened(configured, id, atMs);
+      return change((profiles) => withLastOpened(profiles, id, atMs));
+    },
   };
+}
+
+async function createNewProfiles(drafts: readonly ProfileDraft[], secrets: SecretStore, random: Random) {
+  const created: ConnectionProfile[] = [];
+  for (const draft of drafts)
+    created.push(await storeDraftSecrets(secrets, draftToProfile(draft, null, null, random), draft));
+  return created;
+}
+
+const withConfigured = (stored: readonly ConnectionProfile[], configured: readonly ConnectionProfile[]) => [
+  ...configured,
+  ...stored.filter(({ id }) => !configured.some((profile) => profile.id === id)),
+];
+
+const withLastOpened = (profiles: readonly ConnectionProfile[], id: string, atMs: number): ConnectionProfile[] =>
+  profiles.map((entry) => (entry.id === id ? { ...entry, lastOpenedMs: atMs } : entry));
+
+function checkNotConfigured(profile: ConnectionProfile): ConnectionProfile {
+  if (profile.isConfigured !== true) return profile;
+  throw new UsageError('BadOptions', serviceMessages.configuredProfile({ name: profile.name }));
 }
 
 function throwUnknownProfile(id: string): never {

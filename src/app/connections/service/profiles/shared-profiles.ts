@@ -14,10 +14,15 @@ export interface SharedProfiles {
   shareForThisRun(profileId: string): Promise<void>;
 }
 
+/**
+ * @param configured The profiles of this run's configuration. No choice is stored for them, and none that was stored
+ *   applies, because the same ID can have other credentials in another run.
+ */
 export function createSharedProfiles(
   store: DocumentStore,
   notices: UserNotificationService,
   emit: ServiceEventEmitFn,
+  configured: readonly { readonly id: string }[] = [],
 ): SharedProfiles {
   const document = openStoredDocument(store, notices, {
     title: storedFileMessages.sharedConnections(),
@@ -26,14 +31,20 @@ export function createSharedProfiles(
     empty: { profileIds: [] },
   });
   const forThisRun = new Set<string>();
-  const list = async (): Promise<string[]> => [...new Set([...(await document.get()).profileIds, ...forThisRun])];
+  const isConfigured = (profileId: string): boolean => configured.some(({ id }) => id === profileId);
+  async function list(): Promise<string[]> {
+    const stored = (await document.get()).profileIds.filter((id) => !isConfigured(id));
+    return [...new Set([...stored, ...forThisRun])];
+  }
   return {
     list,
     async set(profileId, isShared) {
-      await document.update(({ profileIds }) => ({
-        profileIds: [...profileIds.filter((id) => id !== profileId), ...(isShared ? [profileId] : [])],
-      }));
-      forThisRun.delete(profileId);
+      if (!isConfigured(profileId))
+        await document.update(({ profileIds }) => ({
+          profileIds: [...profileIds.filter((id) => id !== profileId), ...(isShared ? [profileId] : [])],
+        }));
+      if (isShared && isConfigured(profileId)) forThisRun.add(profileId);
+      else forThisRun.delete(profileId);
       emit('sharing.changed', await list());
     },
     async shareForThisRun(profileId) {

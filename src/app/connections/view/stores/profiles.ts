@@ -12,6 +12,8 @@ import {
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
 import { withTranslatedLocalName } from '#app/shared/view/i18n/default-local-names.ts';
+import { getQualifiedProfileName } from '../../contract/profile-name.ts';
+import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { useDialogsStore, type Dialogs } from '#app/shared/view/stores/dialogs.ts';
 
@@ -87,17 +89,33 @@ async function testConnection(
   }
 }
 
+/** Returns the connection that a link names by its ID, or by a name that no other connection has. */
+function findLinkedProfile(profiles: readonly ConnectionProfile[], linkName: string): ConnectionProfile | undefined {
+  const [named, another] = profiles.filter((profile) => getQualifiedProfileName(profile) === linkName);
+  return profiles.find(({ id }) => id === linkName) ?? (another === undefined ? named : undefined);
+}
+
+/**
+ * Returns how a link names a connection. A team keeps its links for longer than a container keeps its random IDs, so
+ * the name is used if there are viewers.
+ */
+function getLinkName(profiles: readonly ConnectionProfile[], profileId: string): string {
+  const profile = profiles.find(({ id }) => id === profileId);
+  if (profile === undefined || useAppStore().info?.hasViewers !== true) return profileId;
+  const name = getQualifiedProfileName(profile);
+  return findLinkedProfile(profiles, name) === profile ? name : profileId;
+}
+
+const listGroups = (profiles: readonly ConnectionProfile[]): string[] =>
+  [...new Set(profiles.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) => a.localeCompare(b));
+
 export const useProfilesStore = defineStore('profiles', () => {
   const storedProfiles = shallowRef<readonly ConnectionProfile[]>([]);
   const profiles = computed<readonly ConnectionProfile[]>(() => storedProfiles.value.map(withTranslatedLocalName));
   const loaded = shallowRef<boolean>(false);
   const failure = shallowRef<Failure | null>(null);
 
-  const groups = computed(() =>
-    [...new Set(profiles.value.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) =>
-      a.localeCompare(b),
-    ),
-  );
+  const groups = computed(() => listGroups(profiles.value));
 
   function setProfiles(next: readonly ConnectionProfile[]): void {
     storedProfiles.value = next;
@@ -153,6 +171,9 @@ export const useProfilesStore = defineStore('profiles', () => {
     remove,
     test: testConnection,
     byId,
+    // A link must not depend on the language, so these use the untranslated names.
+    findLinkedId: (linkName: string) => findLinkedProfile(storedProfiles.value, linkName)?.id,
+    getLinkName: (profileId: string) => getLinkName(storedProfiles.value, profileId),
     ofConnection,
     getConnectString,
   };

@@ -23,5 +23,12 @@ export const useSharingStore = defineStore('sharing', () => {
   );
   const set = (profileId: string, isShared: boolean): void =>
     void getBackend().call('sharing.set', { profileId, isShared }).catch(showError);
-  return { profileIds, isAvailable, set };
+  /** A run without viewers, such as the desktop app's, can change a connection that a later run shares. */
+  function loadStoredChoice(): void {
+    if (!isAvailable.value && !isViewer())
+      void getBackend()
+        .call('sharing.list', {})
+        .then(show, () => undefined);
+  }
+  return { profileIds, isAvailable, set, loadStoredChoice };
 });

@@ -2,12 +2,16 @@
  * Chooses the link to the host: Electron's bridge if it exists, otherwise a WebSocket to the host that served the page.
  */
 
+import { serviceMessages } from '#core/messages/service.ts';
 import {
   ACCESS_KEY_HEADER,
+  ENTRY_CODE_META_NAME,
   PRELOAD_BRIDGE_NAME,
   SESSION_CHECK_URL_PATH,
   VIEWER_KEY_PREFIX,
   WEBSOCKET_URL_PATH,
+  WINDOW_LIMIT_HEADER,
+  WINDOW_LIMIT_URL_PATH,
   type PreloadBridge,
 } from '../../contract/wire-api.ts';
 import { getBasePath } from './base-path.ts';
@@ -32,15 +36,18 @@ export async function openLinkToBackendHost(
   const bridge = (page as unknown as Record<string, unknown>)[PRELOAD_BRIDGE_NAME];
   if (isBridge(bridge)) return createElectronHostLink(bridge);
   const key = new PageAccessKey(page);
-  await key.redeemEntryCode();
+  await key.redeemEntryCode(
+    page.document.querySelector<HTMLMetaElement>(`meta[name="${ENTRY_CODE_META_NAME}"]`)?.content,
+  );
   const basePath = getBasePath(page.location);
+  const linkedFragment = page.location.hash;
   if (key.current === null) {
-    page.location.replace(basePath + SESSION_CHECK_URL_PATH);
+    page.location.replace(basePath + SESSION_CHECK_URL_PATH + linkedFragment);
     return null;
   }
   if (key.current.startsWith(VIEWER_KEY_PREFIX)) markAsViewer();
   const { protocol, host, origin } = page.location;
-  return createWebSocketLink({
+  const link: BackendConnection = createWebSocketLink({
     url: `${protocol === 'https:' ? 'wss' : 'ws'}://${host}${basePath}${WEBSOCKET_URL_PATH}`,
     key: () => key.current,
     accepted: async () => {
@@ -50,9 +57,14 @@ export async function openLinkToBackendHost(
         cache: 'no-store',
         signal: AbortSignal.timeout(PROBE_TIMEOUT_MS),
       });
-      return response.status !== 401 && response.status !== 403;
+      const max = response.headers.get(WINDOW_LIMIT_HEADER);
+      if (max === null) return response.status !== 401 && response.status !== 403;
+      // A page that has been connected may hold unsaved edits, so it stays and keeps trying.
+      if (link.state.opened === 0) page.location.replace(basePath + WINDOW_LIMIT_URL_PATH + linkedFragment);
+      return serviceMessages.tooManyWindows({ max });
     },
   });
+  return link;
 }
 
 function isBridge(value: unknown): value is PreloadBridge {

@@ -3,18 +3,25 @@
  * survives a reload and is shared between tabs, but pages on other ports cannot read it.
  */
 
-import { ACCESS_KEY_HEADER, ENTRY_CODE_URL_FRAGMENT_PREFIX, KEY_EXCHANGE_URL_PATH } from '../../contract/wire-api.ts';
+import {
+  ACCESS_KEY_HEADER,
+  ENTRY_CODE_URL_FRAGMENT_PREFIX,
+  KEY_EXCHANGE_URL_PATH,
+  PENDING_LINK_STORAGE_PREFIX,
+} from '../../contract/wire-api.ts';
 import { getBasePath } from './base-path.ts';
 
 /** The base path is appended, because one reverse proxy may serve several instances from the same origin. */
 const STORAGE_KEY_PREFIX = 'zooscope.key';
 const REQUEST_TIMEOUT_MS = 10_000;
+/** This leaves time to ask a colleague for the token. A later sign-in is unlikely to be meant for that link. */
+const PENDING_LINK_TTL_MS = 3_600_000;
 
 /** The members of the browser's `window` that this module uses. */
 export interface BrowserApisForAccessKey {
   readonly location: { readonly hash: string; readonly origin: string; readonly pathname: string };
   readonly history: { replaceState(data: unknown, unused: string, url: string): void };
-  readonly localStorage: Pick<Storage, 'getItem' | 'setItem'>;
+  readonly localStorage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
   fetch(url: string, init: RequestInit): Promise<Response>;
 }
 
@@ -44,15 +51,35 @@ export class PageAccessKey {
     }
   }
 
-  /** Exchanges the one-time code in the page's URL for the access key. Does nothing if the URL has no code. */
-  async redeemEntryCode(): Promise<void> {
+  /**
+   * Exchanges the one-time code for the access key, and returns to the link that needed the sign-in. Does nothing if
+   * there is no code.
+   *
+   * @param codeInPage The code that the page itself carries. Otherwise it is taken from the URL.
+   */
+  async redeemEntryCode(codeInPage?: string): Promise<void> {
     const { location, history } = this.#page;
-    if (!location.hash.startsWith(ENTRY_CODE_URL_FRAGMENT_PREFIX)) return;
-    const code = location.hash.slice(ENTRY_CODE_URL_FRAGMENT_PREFIX.length);
-    // Remove the code from the URL immediately, so that it cannot end up in a bookmark.
-    history.replaceState(null, '', location.pathname);
+    const isInUrl = location.hash.startsWith(ENTRY_CODE_URL_FRAGMENT_PREFIX);
+    const code = codeInPage ?? (isInUrl ? location.hash.slice(ENTRY_CODE_URL_FRAGMENT_PREFIX.length) : null);
+    if (code === null) return;
+    const pendingLink = this.#takePendingLink();
+    // Remove the code and the token from the URL immediately, so that they cannot end up in a bookmark.
+    history.replaceState(null, '', location.pathname + (isInUrl || location.hash === '' ? pendingLink : location.hash));
     const key = await this.#requestKey(code);
     if (key !== null) this.#store(key);
+  }
+
+  /** Returns the URL fragment that the sign-in page has recently kept, or an empty string. */
+  #takePendingLink(): string {
+    const name = PENDING_LINK_STORAGE_PREFIX + getBasePath(this.#page.location);
+    try {
+      const text = this.#page.localStorage.getItem(name) ?? '{}';
+      this.#page.localStorage.removeItem(name);
+      const { fragment, atMs } = JSON.parse(text) as { fragment?: string; atMs?: number };
+      return fragment?.startsWith('#') === true && Date.now() - (atMs ?? 0) < PENDING_LINK_TTL_MS ? fragment : '';
+    } catch {
+      return '';
+    }
   }
 
   /**

@@ -5,7 +5,7 @@
 
 import type { KeyedMessage, MessageText } from '#core/base/keyed-message.ts';
 import { serviceMessages } from '#core/messages/service.ts';
-import { MAX_RENDERER_FRAME_BYTES, buildWebSocketProtocols } from '../../contract/wire-api.ts';
+import { MAX_RENDERER_FRAME_BYTES, VIEWER_KEY_PREFIX, buildWebSocketProtocols } from '../../contract/wire-api.ts';
 import { decodeRpcFrame, encodeRpcFrame } from './frames.ts';
 import { LinkSendError, ListenerSet, type BackendConnection, type BackendConnectionState } from './link.ts';
 
@@ -51,9 +51,9 @@ export interface WebSocketLinkOptions {
   /**
    * Called before each reconnect attempt, to check whether the backend still accepts this page's access key. If the
    * promise resolves to false, the link closes permanently. If the promise rejects, the backend is unreachable, and the
-   * attempts continue.
+   * attempts continue. They also continue after a message, which says why the backend has no room for this page now.
    */
-  readonly accepted?: () => Promise<boolean>;
+  readonly accepted?: () => Promise<boolean | KeyedMessage>;
 }
 
 const openBrowserSocket = (url: string, protocols: string[]): WebSocketLike =>
@@ -121,9 +121,10 @@ class WebSocketLink implements BackendConnection {
     const first = this.#attempts === 1 && this.#state.opened === 0;
     const isAccepted = first || (await isStillAccepted(this.#options.accepted));
     if (this.#state.kind === 'closed' || this.#socket !== null) return;
-    const key = isAccepted ? this.#options.key() : null;
-    if (key === null) this.#end(UNAUTHORIZED_MESSAGE);
-    else this.#connect(key);
+    if (typeof isAccepted === 'object') return this.#handleConnectionLoss(isAccepted);
+    const key = this.#options.key();
+    if (isAccepted && key !== null) this.#connect(key);
+    else this.#end(key?.startsWith(VIEWER_KEY_PREFIX) ? serviceMessages.viewerSignedOut() : UNAUTHORIZED_MESSAGE);
   }
 
   #connect(key: string): void {
@@ -211,7 +212,7 @@ function readFrame(data: ArrayBuffer): unknown {
   }
 }
 
-async function isStillAccepted(check: (() => Promise<boolean>) | undefined): Promise<boolean> {
+async function isStillAccepted(check: WebSocketLinkOptions['accepted']): Promise<boolean | KeyedMessage> {
   if (check === undefined) return true;
   try {
     return await check();

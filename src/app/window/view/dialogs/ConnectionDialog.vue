@@ -10,7 +10,7 @@ import { suggestConnectionName } from '#app/connections/view/default-connection-
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
-import { useSharingStore } from '#app/connections/view/stores/sharing.ts';
+import SharedLoginWarning from '#app/connections/view/SharedLoginWarning.vue';
 import { useSecretsStore } from '#app/secrets/view/stores/secrets.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -49,7 +49,6 @@ const {
   saslSwitch?: SaslSwitch | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
-const sharing = useSharingStore();
 const { t } = useText();
 const profiles = useProfilesStore();
 const workbench = useWorkbenchStore();
@@ -58,6 +57,7 @@ const secrets = useSecretsStore();
 const connections = useConnectionsStore();
 const endSession = useEndSession();
 
+const isConfigured = profiles.byId(draft.id ?? '')?.isConfigured === true;
 const savedSecrets = (draft.id === null ? undefined : profiles.byId(draft.id))?.keptSecrets ?? [];
 const form = reactive(toProfileForm(draft, savedAuth, savedSecrets));
 const isSetByUser = useEnvironmentDefaults(form, draft);
@@ -180,7 +180,8 @@ const hasUnsavedInput = (): boolean => JSON.stringify(form) !== initialFormJson;
   >
     <div class="columns">
       <div ref="body" class="stack gap-4">
-        <p v-if="sharing.profileIds.includes(form.id ?? '')" class="text-warning">{{ t('start.sharing.text') }}</p>
+        <p v-if="isConfigured" class="text-warning">{{ t('start.configured') }}</p>
+        <SharedLoginWarning v-else-if="form.id !== null" :profile-id="form.id" />
         <!-- Enter in the servers field saves the form, because a connect string needs no line breaks. -->
         <div
           @paste="appConfig.onPaste"

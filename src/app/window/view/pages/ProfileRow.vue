@@ -43,7 +43,7 @@ const lastOpenedText = computed(() =>
 const ensemble = computed(() => healthStore.ofProfile(profile.id));
 const openedAt = computed(() => (profile.lastOpenedMs === null ? undefined : dateTime(profile.lastOpenedMs)));
 const sharing = useSharingStore();
-const isShared = computed(() => sharing.profileIds.includes(profile.id));
+const isShared = computed(() => sharing.isAvailable && sharing.profileIds.includes(profile.id));
 const isConfirming = ref<boolean>(false);
 function setShared(shared: boolean): void {
   isConfirming.value = false;
@@ -64,7 +64,14 @@ const ownerMenu = computed<MenuItem[]>(() => [
   { id: 'copy', label: t('start.copyConnectString'), icon: Link2, run: () => emit('copy') },
   ...(sharing.isAvailable ? [shareItem.value] : []),
   { kind: 'separator', id: 's2' },
-  { id: 'remove', label: t('start.remove'), icon: Trash2, danger: true, run: () => emit('remove') },
+  {
+    id: 'remove',
+    label: t('start.remove'),
+    icon: Trash2,
+    danger: true,
+    disabled: profile.isConfigured === true,
+    run: () => emit('remove'),
+  },
 ]);
 </script>
 

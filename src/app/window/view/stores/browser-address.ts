@@ -49,7 +49,9 @@ export const useBrowserAddressStore = defineStore('browserAddress', () => {
   const fragment = computed(() => {
     const { shown } = workbench;
     return formatPageFragment(
-      shown ? { connection: getAddressId(shown), tab: workbench.activeTab(shown.connectionId) } : null,
+      shown
+        ? { connection: profiles.getLinkName(getAddressId(shown)), tab: workbench.activeTab(shown.connectionId) }
+        : null,
     );
   });
   const write = createHistoryWriter(() => fragment.value);
@@ -64,15 +66,15 @@ export const useBrowserAddressStore = defineStore('browserAddress', () => {
     const target = parsePageFragment(location.hash);
     if (target === null) return false;
     if (location.hash === fragment.value) return true;
-    if (isViewer() && profiles.byId(target.connection) === undefined) {
+    const profileId = profiles.findLinkedId(target.connection);
+    if (isViewer() && profileId === undefined) {
       // Another connection in its place could be taken for the linked one.
       workbench.show(null);
       toasts.showSticky(t('workbench.link.notShared'));
       return true;
     }
-    let state = connections.list.find((each) => getAddressId(each) === target.connection);
-    if (state === undefined && mayConnect && profiles.byId(target.connection) !== undefined)
-      state = await connections.open(target.connection);
+    let state = connections.list.find((each) => getAddressId(each) === (profileId ?? target.connection));
+    if (state === undefined && mayConnect && profileId !== undefined) state = await connections.open(profileId);
     if (state === undefined) toasts.show(t('workbench.link.notOpen'), 'info');
     else showLinkedTab(state.connectionId, target.tab);
     return state !== undefined;

@@ -20,6 +20,7 @@ function createPage(hash: string, respond: () => Promise<Response>, isStorageFul
     history: { replaceState: (_data, _unused, url) => void shown.push(url) },
     localStorage: {
       getItem: (name) => stored.get(name) ?? null,
+      removeItem: (name) => void stored.delete(name),
       setItem(name, value) {
         if (isStorageFull) throw new TypeError('QuotaExceededError');
         stored.set(name, value);
@@ -65,3 +66,18 @@ test('keeps the key in memory if the storage is full, and ignores URLs without a
   await new PageAccessKey(other.page).redeemEntryCode();
   expect([other.requests, other.shown]).toStrictEqual([[], []]);
 });
+
+test.each([
+  ['#entry=abc', undefined, 60_000, '/#connection=prod&path=/a'],
+  ['', 'abc', 60_000, '/#connection=prod&path=/a'],
+  ['#connection=test', 'abc', 60_000, '/#connection=test'],
+  ['', 'abc', 3_700_000, '/'],
+])(
+  'a sign-in at "%s" with the page code %s, %i ms after a link was refused, shows %s',
+  async (hash, code, ageMs, url) => {
+    const { page, stored, shown } = createPage(hash, () => Promise.resolve(new Response('secret')));
+    stored.set('zooscope.link', JSON.stringify({ fragment: '#connection=prod&path=/a', atMs: Date.now() - ageMs }));
+    await new PageAccessKey(page).redeemEntryCode(code);
+    expect([shown, [...stored]]).toEqual([[url], [['zooscope.key', 'secret']]]);
+  },
+);

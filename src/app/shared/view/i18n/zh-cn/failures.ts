@@ -58,7 +58,7 @@ export const errorMessages: TranslationOf<typeof enError> = {
   RequestTooLarge: '请求大小超过上限（jute.maxbuffer）',
   QueueFull: '请求队列已满',
   ReadWithheld: '为保护服务器，未读取',
-  ViewOnly: '仅查看链接不支持此操作',
+  ViewOnly: '只读链接不支持此操作',
   TooManyCalls: '进行中的操作过多',
   ReadOnlyConnection: '此连接为只读',
   MaskedAcl: 'ACL 中的密码哈希已被隐藏',

@@ -20,11 +20,15 @@ export const startMessages = {
     shared: 'Shared',
     title: 'Share “{name}” with viewers?',
     text: 'Everyone with the view-only link can read whatever the saved credentials can, including passwords in values. Masks are not access control.',
+    loginWarning:
+      'This connection is shared. Everyone with the view-only link gets the login that you save here, and can read whatever it can.',
     confirm: 'Share',
     failed: 'Failed to load or change the shared connections',
     viewOnly: 'View only',
     none: 'No connection is shared with this view-only link. Ask the person who runs Zooscope to share one.',
   },
+  configured:
+    'The environment variables of “zooscope serve” define this connection, so changes cannot be saved. Change the variables, or duplicate the connection.',
   removeTitle: 'Remove “{name}”?',
   removeText:
     'The connection and its saved passwords will be deleted from Zooscope. Data on the servers is not affected.',

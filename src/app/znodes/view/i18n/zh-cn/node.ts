@@ -87,7 +87,7 @@ export const nodeMessages: TranslationOf<typeof en> = {
     text: '当前会话没有该节点的 READ 权限（NoAuth）。可在 ACL 中查看谁拥有该权限。',
     password:
       '当前认证身份为 {users}。使用 digest 认证时，即使密码错误，ZooKeeper 也不会报错，请确认密码正确。SASL 用户必须改用 SASL 登录。',
-    textForViewer: '此仅查看链接所用的账号没有该节点的 READ 权限（NoAuth）。',
+    textForViewer: '此只读链接所用的账号没有该节点的 READ 权限（NoAuth）。',
     textLocked: '当前会话无法读取该节点的数据和 ACL。请添加具有 READ 权限的凭据。',
     showAcl: '查看 ACL',
   },

@@ -20,7 +20,7 @@ export const overviewMessages: TranslationOf<typeof en> = {
   },
   findings: '诊断结果',
   noFindings: '未发现问题。如需检查配置、ACL 和各项限制，请查看检查项。',
-  noFindingsForViewer: '未发现问题。仅查看链接不显示告警。',
+  noFindingsForViewer: '未发现问题。只读链接不显示告警。',
   noFindingsYet: '暂未发现问题。尚未检查：{names}。',
   noFindingsInPart: '暂未发现问题，但应用识别尚不完整。',
   checkedInPart: '{name} 仅完成了部分检查',

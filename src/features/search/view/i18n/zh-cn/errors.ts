@@ -13,7 +13,7 @@ export const searchErrorTranslations: BackendTranslations<typeof searchErrors> =
     consDisabled: '无法列出 {servers} 的客户端。请将 cons 加入 4lw.commands.whitelist，或用会话 ID 代替 IP 地址',
     invalidFilter: '筛选条件的第 {position} 个字符处有语法错误',
     tooManyScans: '已有 {limit} 个搜索或空间分析正在运行。请停止一个后重试',
-    patternTooSlow: '通过仅查看链接搜索时，模式匹配最多可用 {seconds} 秒。请简化模式，或用“below”缩小搜索范围',
+    patternTooSlow: '通过只读链接搜索时，模式匹配最多可用 {seconds} 秒。请简化模式，或用“below”缩小搜索范围',
     searchTitle: '搜索：{filter}',
     measureTitle: '空间分析：{path}',
   },
