@@ -18,18 +18,24 @@ const { sides, within } = defineProps<{
 }>();
 const emit = defineEmits<{ merge: [merged: MergedValue] }>();
 const { t } = useText();
-const tryMerge = () => (within?.unwritable ? null : mergeValues(sides, within && getLayerNames(within)));
-const canMerge = ref(tryMerge() !== null);
+const canMerge = ref(false);
+
+async function tryMerge(isRequested = false): Promise<void> {
+  const used = sides;
+  const merged = within?.unwritable ? null : await mergeValues(used, within && getLayerNames(within));
+  // A side may have changed during the syntax check.
+  if (used.some((data, at) => data !== sides[at])) return;
+  canMerge.value = merged !== null;
+  if (merged !== null && isRequested) emit('merge', merged);
+}
+
+const merge = () => tryMerge(true);
+void tryMerge();
 watchDebounced(
   () => sides,
-  () => (canMerge.value = tryMerge() !== null),
+  () => tryMerge(),
   { debounce: CHECK_DELAY_MS },
 );
-
-function merge(): void {
-  const merged = tryMerge();
-  if (merged !== null) emit('merge', merged);
-}
 </script>
 
 <template>
