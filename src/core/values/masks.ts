@@ -3,7 +3,15 @@
  * next setting. Text that leaves the window gets the more generous redaction of secrets.ts. The time must stay linear.
  */
 
-import { findSecretSpans, findValueEnd, isSecretName, matchEnd, replaceSpans, type SecretSpan } from './secrets.ts';
+import {
+  findSecretSpans,
+  findValueEnd,
+  isSecretName,
+  matchEnd,
+  mergeSpans,
+  replaceSpans,
+  type SecretSpan,
+} from './secrets.ts';
 import { detectTextKind, type TextValueKind } from './text-kind.ts';
 
 /** A name such as `token-uri` or `tokenTtl` describes a secret, but does not hold it. */
@@ -19,9 +27,23 @@ const CLOSING_QUOTE = /\\?["'](?=[,}\]]|\s?\/?>| \w+="|$)/my;
 const PARAMETER_LIST = /^(?![^\n]*\n\s*\S)\w+=[^&;]*([&;])[a-z][\w ]{2,40}=\w/i;
 const BLOCK_HEADER = /[|>][+-]?\r?\n +|\s*/y;
 
-/** In `db.password.order-service`, the service only says whose password it is. */
+/** Matches the start of a ClickHouse table's metadata, whose keys are columns. */
+const CLICKHOUSE_METADATA = /^metadata format version: \d+\ndate column: /m;
+const CLICKHOUSE_KEY = /\n(?:primary|partition|sorting) $/;
+/** Matches an object or a list, but not a password such as `{cipher}abc`. */
+const CONTAINER = /^(?:\{\s*\\?["']?[\p{L}\w.-]+\\?["']?\s*:[^]*\}|\[\s*(?:\\?["'{]|[^,\]]*,)[^]*\])$/u;
+const CONTAINED_VALUE =
+  /\\"((?:[^"\\]|\\\\\\.|\\[^"])*)\\"|"((?:[^"\\]|\\.)*)"|'([^']*)'|[^\s,:[\]{}](?:[^,:[\]{}\n]*[^\s,:[\]{}])?/dg;
+
+/** In `db.password.order-service` and `DB_PASSWORD_ORDER_SERVICE`, the service only says whose password it is. */
+const namesOwner = (name: string): boolean =>
+  [/\.[^.]+service$/i, /[._][^._]+[._]?service$/i].some((owner) =>
+    isSecretName(name.slice(0, Math.max(0, name.search(owner)))),
+  );
+
+/** Everything below `secrets` is one, even a URL. */
 const isDescriptive = (name: string): boolean =>
-  DESCRIPTIVE_NAME.test(name) && !(/\.[^.]+service$/i.test(name) && isSecretName(name.slice(0, name.lastIndexOf('.'))));
+  DESCRIPTIVE_NAME.test(name) && !namesOwner(name) && !/(?:^|[._])secrets[._]/i.test(name);
 
 /** Whether the window masks the whole value of a setting or a path. */
 export const isMaskedName = (name: string): boolean =>
@@ -72,11 +94,33 @@ function locateValue(text: string, kind: TextValueKind, nameStart: number, start
 /** Returns the ranges to mask, sorted and without overlaps. */
 export function findMaskedSpans(text: string): SecretSpan[] {
   let kind: TextValueKind | undefined;
-  return findSecretSpans(text, (name, nameStart, valueStart) => {
-    if (isDescriptive(name)) return null;
+  let isTableMetadata: boolean | undefined;
+  /** The values of names such as `secrets.url`. They are searched further, because a secret in them may be longer. */
+  const doubtful: SecretSpan[] = [];
+  function locate(name: string, nameStart: number, valueStart: number): SecretSpan | null {
+    const isTableKey = name === 'key' && CLICKHOUSE_KEY.test(text.slice(Math.max(0, nameStart - 20), nameStart));
+    if (isTableKey && (isTableMetadata ??= CLICKHOUSE_METADATA.test(text))) return null;
+    const isDoubtful = DESCRIPTIVE_NAME.test(name);
+    if (isDoubtful && nameStart < (doubtful.at(-1)?.end ?? 0)) return null;
     const { start, end } = locateValue(text, (kind ??= detectTextKind(text)), nameStart, valueStart);
-    return { start, end: start + text.slice(start, end).trimEnd().length };
-  });
+    const span = { start, end: start + text.slice(start, end).trimEnd().length };
+    if (isDoubtful && span.end > start) doubtful.push(span);
+    return isDoubtful ? null : span;
+  }
+  const spans = findSecretSpans(text, locate, isDescriptive);
+  return mergeSpans([...spans, ...doubtful]);
+}
+
+/** Returns what a double-click in a mask selects: the secret, or one value if the mask covers an object or a list. */
+export function findValueInMask(text: string, mask: SecretSpan, offset: number): SecretSpan | undefined {
+  const secret = text.slice(mask.start, mask.end);
+  if (!CONTAINER.test(secret)) return mask;
+  for (const { index, indices, 0: token } of secret.matchAll(CONTAINED_VALUE)) {
+    const [start = 0, end = 0] = indices?.findLast(Boolean) ?? [];
+    const at = offset - mask.start - index;
+    if (at >= 0 && at <= token.length) return { start: mask.start + start, end: mask.start + end };
+  }
+  return undefined;
 }
 
 export const maskText = (text: string): string => replaceSpans(text, findMaskedSpans(text));

@@ -3,6 +3,10 @@
  * masks.ts narrows that for the window. Detection must take linear time.
  */
 
+import { findNestedSecrets, type SecretSpan } from './nested-secrets.ts';
+
+export type { SecretSpan };
+
 export const SECRET_MASK = '••••••';
 
 /** Counts the masks in a text, including those that JSON or a properties file has escaped. */
@@ -41,11 +45,6 @@ const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
 const INLINE_SECRET =
   /(?<=:\\?\/\\?\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|(?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,2})[\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
 
-export interface SecretSpan {
-  readonly start: number;
-  readonly end: number;
-}
-
 export function matchEnd(pattern: RegExp, text: string, start: number): number | null {
   pattern.lastIndex = start;
   return pattern.test(text) ? pattern.lastIndex : null;
@@ -68,6 +67,7 @@ export function findValueEnd(text: string, nameStart: number, start: number): nu
  * Returns the ranges of the secrets in a text, sorted and without overlaps.
  *
  * @param locate Returns the secret in the value of a secret name.
+ * @param isExempt Says that a dotted name is no secret, although it has a word such as `token`.
  */
 export function findSecretSpans(
   text: string,
@@ -75,11 +75,16 @@ export function findSecretSpans(
     start,
     end: findValueEnd(text, nameStart, start) ?? start,
   }),
+  isExempt = (_name: string): boolean => false,
 ): SecretSpan[] {
   if (!SECRET_HINT.test(text)) return [];
+  const isSecret = (name: string, parent?: string): boolean =>
+    parent === undefined
+      ? SECRET_HINT.test(name) && isSecretName(name) && !isExempt(name)
+      : !isExempt(`${parent}.${name}`);
   const named: SecretSpan[] = [];
   for (const { index, 0: lead, 1: name = '' } of text.matchAll(NAME_BEFORE_VALUE)) {
-    if (index < (named.at(-1)?.end ?? 0) || !SECRET_HINT.test(name) || !isSecretName(name)) continue;
+    if (index < (named.at(-1)?.end ?? 0) || !isSecret(name)) continue;
     const span = locate(name, index, index + lead.length);
     if (span !== null && span.end > span.start) named.push(span);
   }
@@ -87,7 +92,7 @@ export function findSecretSpans(
     start: index,
     end: index + secret.trimEnd().length,
   }));
-  return mergeSpans([...named, ...unnamed]);
+  return mergeSpans([...named, ...unnamed, ...findNestedSecrets(text, isSecret)]);
 }
 
 export function mergeSpans(unsorted: SecretSpan[]): SecretSpan[] {

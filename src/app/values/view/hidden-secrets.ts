@@ -6,6 +6,8 @@ import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts'
 
 /** Each stored secret costs one search of the edited text. */
 const MAX_STORED_SECRETS = 200;
+/** Monaco cuts an announcement at twice this length. */
+const MAX_COMPARED_LENGTH = 10_000;
 
 /** Says what to hide in a text. */
 export interface HiddenSecrets {
@@ -80,4 +82,21 @@ export function sliceMaskable({ text, secrets }: MaskableText, from: number, to:
 export function sliceMasked(source: MaskableText, start = 0, end = source.text.length): string {
   const { text, secrets } = sliceMaskable(source, start, end);
   return replaceSpans(text, secrets);
+}
+
+/** Masks the lines of a text that a message quotes. A message may end within a long line. */
+export function maskQuotedLines(message: string, source: MaskableText): string {
+  const quoted: { line: string; start: number }[] = [];
+  let next = 0;
+  for (const { 0: line, index: start } of source.text.matchAll(/[^\r\n]+/g)) {
+    while ((source.secrets[next]?.end ?? Infinity) <= start) next++;
+    const hasSecret = (source.secrets[next]?.start ?? Infinity) < start + line.length;
+    if (hasSecret && message.includes(line.slice(0, MAX_COMPARED_LENGTH))) quoted.push({ line, start });
+  }
+  // A shorter line may be a part of the quoted one.
+  const [longest] = quoted.sort((a, b) => b.line.length - a.line.length);
+  if (longest === undefined) return message;
+  const { line, start } = longest;
+  const at = message.indexOf(line.slice(0, MAX_COMPARED_LENGTH));
+  return message.slice(0, at) + sliceMasked(source, start, start + line.length) + message.slice(at + line.length);
 }

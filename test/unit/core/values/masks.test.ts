@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { findMaskedSpans, isMaskedName } from '#core/values/masks.ts';
-import { replaceSpans } from '#core/values/secrets.ts';
+import { findMaskedSpans, findValueInMask, isMaskedName, maskText } from '#core/values/masks.ts';
+import { maskSecretsInText, replaceSpans } from '#core/values/secrets.ts';
+import { ORDINARY_VALUES } from '#test/support/ordinary-values.ts';
 
 /** The text that must be masked is between « and ». */
 test.each([
@@ -35,6 +36,17 @@ test.each([
   '<property name="password" value="«x&amp;y»"/>',
   'token-uri=https://app:«x»@sso/token?secret=«y»&a=1\ntoken.timeout=5',
   '-----BEGIN RSA PRIVATE KEY-----\n«MIIE\nab==»\n-----END RSA PRIVATE KEY-----',
+  'secrets:\n  db: «a b»   # note\n\n# other\n  # old: «x»\n  api:\n    one: "«x»"\n  list:\n  - «y»\nhost: a\n',
+  'a:\r\n  tokens: «&t»\r\n  - «x»\r\n  - id: «y»\r\n  host: a\r\n',
+  'secrets:\n  pem: |\n    «user: x»\n\n    «# y»\nhost: a',
+  'token:\n  ttl: 5\n  value: «x»\ntoken-service:\n  port: 80',
+  'password:\nhost: a\nusers:\n- pw: «x»\n  name: a',
+  '<a><secrets>\n <!-- note -->\n <db>«x»</db><b value="«y»"/></secrets><host>a</host></a>',
+  'export TOKEN=«a,b;c» # note\ntokens[0]=«a b»\nhosts[0]=a\npassword[admin]=«x»',
+  '[{"name":"pw","value":«12»},{"name":"token","value":«null»},{"name":"host","value":"a"}]',
+  'metadata format version: 1\ndate column: \nprimary key: id\npartition key: day\nsorting key: id\nkey: «x»\n',
+  'u?secrets.url=«x&u?password=[a, b]»&a=1',
+  'account: a\nprimary key: «x»\n',
 ])('a mask covers exactly the secret in %j', (marked) => {
   const text = marked.replace(/[«»]/g, '');
   expect(replaceSpans(text, findMaskedSpans(text), (secret) => `«${secret}»`)).toBe(marked);
@@ -43,4 +55,83 @@ test.each([
 test('a name that only describes a secret is not masked, unless it is below a secret one', () => {
   const names = ['/config/token-service/app.yml', 'TOKEN_URL', '/secrets/db-url', 'service.token'];
   expect(names.filter(isMaskedName)).toEqual(['/secrets/db-url', 'service.token']);
+});
+
+const toVariable = (name: string): string =>
+  name
+    .replace(/([a-z])([A-Z])/g, '$1_$2')
+    .replace(/\W/g, '_')
+    .toUpperCase();
+const nest = (name: string, value: string, wrap: (part: string, inner: string) => string): string =>
+  name.split('.').reduceRight((inner, part) => wrap(part, inner), value);
+
+const SYNTAXES: Record<string, (name: string, value: string) => string> = {
+  JSON: (name, value) => `{"${name}":"${value}"}`,
+  'nested JSON': (name, value) => nest(name, `"${value}"`, (part, inner) => `{"${part}":${inner}}`),
+  'JSON pair': (name, value) => JSON.stringify([{ name, value }], null, 2),
+  YAML: (name, value) => `---\n${name}: ${value}\n`,
+  'nested YAML': (name, value) =>
+    nest(name, ` ${value}`, (part, inner) => `\n${part}:${inner.replaceAll('\n', '\n  ')}`),
+  'YAML list': (name, value) => `${name}:\n- ${value}\n`,
+  properties: (name, value) => `${name}=${value}\n`,
+  'properties list': (name, value) => `${name}[0]=${value}\n`,
+  environment: (name, value) => `${toVariable(name)}=${value}\n`,
+  shell: (name, value) => `export ${toVariable(name)}="${value}"\n`,
+  Compose: (name, value) => `environment:\n  - ${toVariable(name)}=${value}\n`,
+  Kubernetes: (name, value) => `env:\n  - name: ${toVariable(name)}\n    value: ${value}\n`,
+  'XML element': (name, value) => `<${name} encrypted="no">${value}</${name}>`,
+  'nested XML': (name, value) => nest(name, value, (part, inner) => `<${part}>\n${inner}\n</${part}>`),
+  'XML attribute': (name, value) => `<db ${name}="${value}"/>`,
+  Spring: (name, value) => `<property name='${name}' value='${value}'/>`,
+  'Spring element': (name, value) => `<property name="${name}"><value>${value}</value></property>`,
+  Solr: (name, value) => `<str name="${name}">${value}</str>`,
+  'XML properties': (name, value) => `<entry key="${name}">${value}</entry>`,
+  '.NET': (name, value) => `<add key="${name}" value="${value}"/>`,
+  Hadoop: (name, value) => `<property><name>${name}</name><final>true</final><value>${value}</value></property>`,
+  servlet: (name, value) => `<param><param-name>${name}</param-name><param-value>${value}</param-value></param>`,
+};
+
+test.each([
+  ['password', true],
+  ['db.password', true],
+  ['db.password.order-service', true],
+  ['secrets.db', true],
+  ['secrets.webhook-url', true],
+  ['app.credentials.user', true],
+  ['cosmos.primaryKey', true],
+  ['api-key', true],
+  ['auth.token', true],
+  ['db.host', false],
+  ['pool.max', false],
+  ['auth.token-uri', false],
+  ['tokenTtl', false],
+  ['app.token-service', false],
+  ['cache.keyPrefix', false],
+  ['bypass', false],
+])('the setting %s has the same mask in every syntax', (name, isSecret) => {
+  const listSyntaxes = (mask: (text: string) => string, isHidden: boolean): string[] =>
+    Object.keys(SYNTAXES).filter((syntax) => mask(SYNTAXES[syntax]!(name, 'v4lue')).includes('v4lue') !== isHidden);
+  expect(listSyntaxes(maskText, !isSecret)).toEqual([]);
+  if (isSecret) expect(listSyntaxes(maskSecretsInText, false)).toEqual([]);
+});
+
+test('ordinary values have masks only on their passwords', () => {
+  const masked = Object.values(ORDINARY_VALUES).flatMap((text) =>
+    findMaskedSpans(text).map(({ start, end }) => text.slice(start, end)),
+  );
+  expect([...new Set(masked)]).toEqual(['k3Yp', 'a&b c#d', '#7f: q', 'r3d1s', 'p\\"w', 'x&amp;y']);
+});
+
+test.each([
+  '{"credentials":{"user":"app","password":"«old 1,}»"}}',
+  '{"credentials": {\n  "user": "«app»",\n  "password": "x"\n}}',
+  '{"credentials":"{\\"user\\":\\"app\\",\\"password\\":\\"«old1»\\"}"}',
+  '{"tokens":["a","«bb»"]}',
+  'secrets: {db: «a b», api: c}\nhost: a',
+  'password=«{cipher}a:b}»',
+  'password=«[abc]»',
+])('a double-click selects one value in %j', (marked) => {
+  const text = marked.replace(/[«»]/g, '');
+  const start = marked.indexOf('«');
+  expect(findValueInMask(text, findMaskedSpans(text)[0]!, start + 1)).toEqual({ start, end: marked.indexOf('»') - 1 });
 });

@@ -5,12 +5,14 @@
 
 import type { editor, IRange, Range } from 'monaco-editor/editor';
 import { watchEffect } from 'vue';
+import { findValueInMask } from '#core/values/masks.ts';
 import type { SecretSpan } from '#core/values/secrets.ts';
 import { detectTextKind } from '#core/values/text-kind.ts';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
-import { findHiddenSpans, sliceMasked, type HiddenSecrets } from '../hidden-secrets.ts';
+import { findHiddenSpans, maskQuotedLines, sliceMasked, type HiddenSecrets } from '../hidden-secrets.ts';
+import { filterAnnouncements } from './announcements.ts';
 import './secret-masks.css';
 
 const MASK_DECORATION = { inlineClassName: 'secret-mask', inlineClassNameAffectsLetterSpacing: true };
@@ -63,6 +65,7 @@ export class SecretMasks {
     codeEditor.onDidChangeCursorPosition(({ position }) => {
       if (this.#revealed.getRanges().some((range) => !isOnLine(range, position.lineNumber))) this.hideAll();
     });
+    codeEditor.onDidDispose(filterAnnouncements((message) => this.#maskQuotedLines(message)));
     this.#protectFind();
     this.#handleClicks();
     this.#handleCopying();
@@ -115,6 +118,13 @@ export class SecretMasks {
     });
   }
 
+  /** Find, Go to Line and Next Problem announce the line that they move to. */
+  #maskQuotedLines(message: string): string {
+    const model = this.#editor.getModel();
+    if (model === null || this.#spans.length === 0) return message;
+    return maskQuotedLines(message, { text: model.getValue(), secrets: this.#spans });
+  }
+
   #handleClicks(): void {
     let selected: IRange | undefined;
     this.#editor.onMouseDown(({ event, target: { element, position } }) => {
@@ -129,7 +139,8 @@ export class SecretMasks {
         !/\n|\w=\w[^=]*[&;,]\w{2,40}=/.test(text.trim()) && !['json', 'xml'].includes(detectTextKind(text));
       const isDocument = this.#getHidden()?.isWholeValue === true && !isOneSecret;
       const span = findSpanAt(isDocument ? findHiddenSpans(text, { isWholeValue: false }) : this.#spans, offset);
-      selected = span && toRange(model, span);
+      const value = span && findValueInMask(text, span, offset);
+      selected = value && toRange(model, value);
     });
     // While the button is down, Monaco selects by words again at each movement.
     this.#editor.onMouseUp(() => {

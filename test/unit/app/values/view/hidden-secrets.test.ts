@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import '../../shared/view/load-features.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { confirmIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
-import { findHiddenSpans, maskHiddenSecrets } from '#app/values/view/hidden-secrets.ts';
+import { findHiddenSpans, maskHiddenSecrets, maskQuotedLines } from '#app/values/view/hidden-secrets.ts';
 
 const PARTS = { isWholeValue: false };
 
@@ -13,6 +13,17 @@ test('a stored secret stays hidden in a draft that renames it or comments it out
   expect(maskHiddenSecrets('# password=hunter too\nold=hunter too\nssl=true', hidden)).toBe(
     '# password=••••••\nold=••••••\nssl=true',
   );
+});
+
+test('an announcement quotes a line with its masks, even if it cuts the line off', () => {
+  const long = `token=${'x'.repeat(30_000)}`;
+  const text = `pw=a\r\npw=ab\r\nhost=db\r\n${long}`;
+  const messages = ['pw=ab, 1 of 2', 'Line 3, column 1: host=db', `Line 4: ${long}`.slice(0, 20_000)];
+  expect(messages.map((each) => maskQuotedLines(each, { text, secrets: findHiddenSpans(text, PARTS) }))).toEqual([
+    'pw=••••••, 1 of 2',
+    'Line 3, column 1: host=db',
+    'Line 4: token=••••••',
+  ]);
 });
 
 test('a mask that is stored as text is not hidden like a secret', () => {
