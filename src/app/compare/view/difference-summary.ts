@@ -6,6 +6,7 @@ import { escapeValueForDisplay } from '#core/model/display-escape.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { formatSequenceSuffix } from '#core/model/znode-path.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
+import { excerptChange, findCommonName } from '../../values/view/change-excerpt.ts';
 import { maskHiddenSecrets, type HiddenSecrets } from '../../values/view/hidden-secrets.ts';
 import { removeLineBreak, showTrailingWhitespace, toSummaryLine } from '../../values/view/trailing-whitespace.ts';
 import { buildValueDiffSides } from '../../values/view/layered-value.ts';
@@ -68,8 +69,10 @@ export function summarizeDifference(
     if (node.data === null || node.data.length === 0) return { kind: node.data === null ? 'noData' : 'empty' };
     if (!lines) return { kind: 'binary', bytes: node.data.length };
     const summaryLine = toSummaryLine(lines[lineAt] ?? '', otherLine, lines.length === 1);
-    const line = summaryLine.trimEnd();
-    const isCut = lines.length > 1 || lineAt > 0 || line.length > MAX_SUMMARY_LENGTH;
+    const other = toSummaryLine(otherLine, summaryLine, false).trimEnd();
+    const name = findCommonName(summaryLine, other);
+    const line = name + excerptChange(summaryLine.trimEnd().slice(name.length), other.slice(name.length));
+    const isCut = (!line.endsWith('…') && (lines.length > 1 || lineAt > 0)) || line.length > MAX_SUMMARY_LENGTH;
     return {
       kind: 'text',
       text: `${escapeValueForDisplay(sliceText(line, 0, MAX_SUMMARY_LENGTH))}${isCut ? ' …' : ''}`,

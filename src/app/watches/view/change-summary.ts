@@ -3,13 +3,12 @@
 import { sliceText, truncateText } from '#core/base/slice-text.ts';
 import { findJsonSyntaxProblem, minifyJson } from '#core/values/json-text.ts';
 import { detectTextKind } from '#core/values/text-kind.ts';
+import { excerptChange, findCommonName, findFirstDifference } from '../../values/view/change-excerpt.ts';
 import { toSummaryLine } from '../../values/view/trailing-whitespace.ts';
 import { sliceMasked, type MaskableText } from '../../values/view/hidden-secrets.ts';
 import { toMaskableText, type MaskingMode } from './value-text.ts';
 
 const MAX_SUMMARY_LENGTH = 120;
-/** The number of unchanged characters that are shown before the first difference in a long value. */
-const CONTEXT_LENGTH = 12;
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+/g;
 const PROPERTY_LINE = /^([ \t]*)([^\s=:#!]+)([ \t]*[=:][ \t]*)(.*)$/gm;
 
@@ -85,20 +84,10 @@ function summarizeFields(before: MaskableText, after: MaskableText): ChangeSumma
 
 const truncate = (text: string): string => truncateText(text, MAX_SUMMARY_LENGTH);
 
-function findFirstDifference(one: string, other: string): number {
-  let at = 0;
-  while (at < one.length && one[at] === other[at]) at++;
-  return at;
-}
-
-/** Shortens two masked texts so that their first difference stays visible. */
 function shortenPair(before: string | null, after: string | null): Pick<ChangeSummary, 'before' | 'after'> {
-  const common = before === null || after === null || before === after ? 0 : findFirstDifference(before, after);
-  const shorten = (text: string | null): string | null =>
-    text === null
-      ? null
-      : truncate(common > 2 * CONTEXT_LENGTH ? `…${sliceText(text, common - CONTEXT_LENGTH)}` : text);
-  return { before: shorten(before), after: shorten(after) };
+  const shorten = (text: string | null, other: string | null): string | null =>
+    text && truncate(other === null ? text : excerptChange(text, other));
+  return { before: shorten(before, after), after: shorten(after, before) };
 }
 
 /** Returns the masked line at an offset, with its line break. */
@@ -122,7 +111,11 @@ export function summarizeTextChange(oldText: string, newText: string, mode: Mask
   const newLine = getLineAt(after, offset);
   const show = ({ text, isWholeValue }: typeof oldLine, compared: string): string =>
     toSummaryLine(text, compared, isWholeValue) || (isWholeValue ? '' : '…');
-  return { key: null, ...shortenPair(show(oldLine, newLine.text), show(newLine, oldLine.text)), otherKeys: 0 };
+  const from = show(oldLine, newLine.text);
+  const to = show(newLine, oldLine.text);
+  const name = findCommonName(from, to);
+  const key = name.replace(/[\s=:]+$/, '') || null;
+  return { key, ...shortenPair(from.slice(name.length), to.slice(name.length)), otherKeys: 0 };
 }
 
 /** Returns the start of a single value on one line. */

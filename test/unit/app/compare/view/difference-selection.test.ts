@@ -94,6 +94,14 @@ describe('the summary of a difference', () => {
     });
   });
 
+  test('shows the name and the changed part of a long line', () => {
+    const [a, b] = ['db1', 'db2'].map((host) => znode(`url=jdbc:postgresql://${host}.example/orders?ssl=true\nmax=1`));
+    expect(summarizeDifference({ a: a!, b: b! }, ['data'], null).b).toEqual({
+      kind: 'text',
+      text: 'url=…l://db2.example/ord…',
+    });
+  });
+
   test.each([
     ['on', 'on ', { text: 'on', trailing: '·' }],
     ['on', 'on\n', { text: 'on', trailing: '↵' }],

@@ -7,6 +7,8 @@ import { formatWatchEventsAsCsv } from '#app/watches/view/export-events.ts';
 import { describeChange } from '#app/watches/view/event-text.ts';
 import { isSecretName, SECRET_MASK } from '#core/values/secrets.ts';
 
+const JDBC_URL = 'jdbc:postgresql://db1.example/orders?user=app&password=k3Yp&ssl=true';
+
 function createEntry(path: string, before: string, after: string): EventFeedEntry {
   const encoder = new TextEncoder();
   const fields = { connectionId: 'c', seq: 1, atMs: 0, zxid: 0x1_0000_002an, server: null, detail: null, watchId: 'w' };
@@ -43,6 +45,14 @@ describe('the summary of a change', () => {
       'a=1\nurl=db://u:two@h',
       ['url', `db://u:${SECRET_MASK}@h`, `db://u:${SECRET_MASK}@h`, 0],
     ],
+    [JDBC_URL, JDBC_URL.replace('db1', 'db2'), [null, '…l://db1.example/ord…', '…l://db2.example/ord…', 0]],
+    [`url=${JDBC_URL}`, `url=${JDBC_URL}0`, ['url', '…l=true', '…l=true0', 0]],
+    [
+      `db:\n  url: ${JDBC_URL}`,
+      `db:\n  url: ${JDBC_URL.replace('db1', 'db2')}`,
+      ['url', '…l://db1.example/ord…', '…l://db2.example/ord…', 0],
+    ],
+    [JDBC_URL, JDBC_URL.replace('k3Yp', 'n3w'), [null, '…sword=••••••&ssl=true', '…sword=••••••&ssl=true', 0]],
     ['token: |\n  one', 'token: |\n  two', [null, SECRET_MASK, SECRET_MASK, 0]],
   ])('from %j to %j', (before, after, expected) => {
     expect(Object.values(summarizeTextChange(before, after, 'detected'))).toEqual(expected);
@@ -73,10 +83,10 @@ describe('the summary of a change', () => {
 
   test('keeps the first difference of a long value visible', () => {
     const { before, after } = summarizeTextChange(`${'x'.repeat(500)}1`, `${'x'.repeat(500)}2`, 'none');
-    expect([before, after]).toEqual([`…${'x'.repeat(12)}1`, `…${'x'.repeat(12)}2`]);
+    expect([before, after]).toEqual([`…${'x'.repeat(6)}1`, `…${'x'.repeat(6)}2`]);
   });
 
-  test.for([10, 11, 12])('does not split an emoji that is %i characters before the difference', (distance) => {
+  test.for([3, 4, 5])('does not split an emoji that is %i characters before the difference', (distance) => {
     const prefix = `${'😀'.repeat(50)}${'x'.repeat(distance)}`;
     const { before } = summarizeTextChange(`${prefix}1${'𠮷'.repeat(99)}`, `${prefix}2`, 'none');
     expect(before).toMatch(/^…(😀)*x+1(𠮷)+…$/u);
