@@ -15,6 +15,8 @@ const MAX_STEPS = 20_000_000;
 export interface ChangedLines {
   readonly before: ReadonlySet<number>;
   readonly after: ReadonlySet<number>;
+  /** False if the comparison reached a limit, so that unchanged lines may be included. */
+  readonly isExact: boolean;
 }
 
 /**
@@ -34,24 +36,27 @@ export function findChangedLines(
     beforeEnd--;
     afterEnd--;
   }
-  const changes = diffWithinLimits(before.slice(start, beforeEnd), after.slice(start, afterEnd), maxEdits);
+  const exact = diffWithinLimits(before.slice(start, beforeEnd), after.slice(start, afterEnd), maxEdits);
+  const changes = exact ?? [
+    { added: false, removed: true, count: beforeEnd - start },
+    { added: true, removed: false, count: afterEnd - start },
+  ];
   const removals = changes.filter(({ added }) => !added);
   const additions = changes.filter(({ removed }) => !removed);
-  return { before: collectLineNumbers(removals, start), after: collectLineNumbers(additions, start) };
+  return {
+    before: collectLineNumbers(removals, start),
+    after: collectLineNumbers(additions, start),
+    isExact: exact !== undefined,
+  };
 }
 
 type Change = Pick<ArrayChange<string>, 'added' | 'removed' | 'count'>;
 
-function diffWithinLimits(before: string[], after: string[], maxEdits: number): readonly Change[] {
+function diffWithinLimits(before: string[], after: string[], maxEdits: number): readonly Change[] | undefined {
   const lines = before.length + after.length;
   const isSmall = before.length * after.length <= MAX_EXACT_PAIRS;
   const maxEditLength = Math.min(maxEdits, isSmall ? lines : Math.min(MAX_EDITS, Math.floor(MAX_STEPS / lines)));
-  return (
-    diffArrays(before, after, { maxEditLength }) ?? [
-      { added: false, removed: true, count: before.length },
-      { added: true, removed: false, count: after.length },
-    ]
-  );
+  return diffArrays(before, after, { maxEditLength });
 }
 
 /**

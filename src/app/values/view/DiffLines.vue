@@ -17,6 +17,7 @@ const { diff, isUncounted } = defineProps<{
 }>();
 const { t } = useText();
 const rows = computed(() => buildDiffRows(diff.maskable.value));
+const isMarked = computed(() => rows.value[0] !== 'unmarked');
 const root = useTemplateRef<HTMLElement>('root');
 const starts = computed(() => {
   const [before, after] = diff.difference.value.texts;
@@ -26,7 +27,7 @@ const selectedRow = shallowRef<number>();
 useChangeSource({
   getElement: () => root.value,
   count: () => (isUncounted ? 0 : starts.value.length),
-  isPartial: () => !isUncounted && rows.value.at(-1) === 'more',
+  isPartial: () => !isUncounted && (rows.value.at(-1) === 'more' || !isMarked.value),
   select(index) {
     selectedRow.value = starts.value[index ?? -1];
     root.value?.children[selectedRow.value ?? -1]?.scrollIntoView({ block: 'center' });
@@ -37,12 +38,16 @@ useChangeSource({
 <template>
   <div ref="root" class="lines" tabindex="0" role="group" :aria-label="t('value.diff.label')">
     <template v-for="(row, index) in rows.length > 0 ? rows : [[null, null]]" :key="index">
-      <p v-if="typeof row === 'string'" class="skipped">{{ row === 'more' ? t('value.diff.more') : '⋯' }}</p>
+      <p v-if="typeof row === 'string'" class="skipped">{{ row === 'skipped' ? '⋯' : t(`value.diff.${row}`) }}</p>
       <div v-else class="pair" :aria-current="index === selectedRow || undefined">
         <template v-for="(line, at) in row" :key="at">
-          <div v-if="line" class="line mono" :class="[at === 0 ? 'before' : 'after', { changed: line.changed }]">
+          <div
+            v-if="line"
+            class="line mono"
+            :class="[at === 0 ? 'before' : 'after', { changed: line.changed && isMarked }]"
+          >
             <span class="number">{{ line.number }}</span>
-            <span class="sign">{{ line.changed ? '−+'[at] : '' }}</span>
+            <span class="sign">{{ line.changed && isMarked ? '−+'[at] : '' }}</span>
             <span class="text selectable">
               <component
                 :is="!changed ? 'span' : at === 0 ? 'del' : 'ins'"

@@ -23,8 +23,11 @@ export interface DiffLine {
   readonly parts: readonly { readonly text: string; readonly changed: boolean }[];
 }
 
-/** `skipped` stands for unchanged lines, and `more` for those beyond the limit. */
-export type DiffRow = Pair<DiffLine | null> | 'skipped' | 'more';
+/**
+ * `skipped` stands for unchanged lines, and `more` for those beyond the limit. If the first row is `unmarked`, the
+ * comparison gave up, and the changed rows only may have changed.
+ */
+export type DiffRow = Pair<DiffLine | null> | 'skipped' | 'more' | 'unmarked';
 
 function splitLines(source: MaskableText) {
   const lines = source.text === '' ? [] : source.text.split(/\r\n?|\n/);
@@ -78,14 +81,16 @@ export function buildDiffRows(sides: Pair<MaskableText>): DiffRow[] {
     const words = [before.listWords(left), after.listWords(right)] as const;
     const reals = mapPair(words, (side) => side.map(({ real }) => real));
     const marked =
-      changed && left >= 0 && right >= 0 ? findChangedLines(...reals, MAX_WORD_EDITS / changedRows) : undefined;
+      changed && changes.isExact && left >= 0 && right >= 0
+        ? findChangedLines(...reals, MAX_WORD_EDITS / changedRows)
+        : undefined;
     return [
       left < 0 ? null : { number: left + 1, changed, parts: joinWords(words[0], marked?.before) },
       right < 0 ? null : { number: right + 1, changed, parts: joinWords(words[1], marked?.after) },
     ];
   }
 
-  const shown: DiffRow[] = [];
+  const shown: DiffRow[] = changes.isExact ? [] : ['unmarked'];
   for (const [at, row] of rows.entries()) {
     if (
       changedRows === 0 ||
@@ -93,7 +98,7 @@ export function buildDiffRows(sides: Pair<MaskableText>): DiffRow[] {
     ) {
       if (shown.length >= MAX_DIFF_ROWS) return [...shown, 'more'];
       shown.push(toRow(row));
-    } else if (shown.length > 0 && shown.at(-1) !== 'skipped') shown.push('skipped');
+    } else if (typeof shown.at(-1) === 'object') shown.push('skipped');
   }
   return shown.at(-1) === 'skipped' ? shown.slice(0, -1) : shown;
 }

@@ -4,10 +4,11 @@
  * set. Long lines wrap, and the first change is scrolled into view.
  *
  * The diff is computed in a worker. If that exceeds the time limit, as it can for very large texts, the texts are shown
- * without diff highlighting.
+ * without diff highlighting, below a note.
  */
 import { computed, onBeforeUnmount, shallowRef, useTemplateRef, watch } from 'vue';
 import type { editor } from 'monaco-editor/editor';
+import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { getAllowedEditorFeatures } from '../view-mode.ts';
 import { findFirstChangePosition } from './first-change.ts';
 import { useDiffChanges } from './use-diff-changes.ts';
@@ -42,7 +43,8 @@ const host = useTemplateRef<HTMLDivElement>('host');
 const { monaco, failed } = useMonaco();
 const { font, fontStyle } = useEditorFont();
 const instance = shallowRef<editor.IStandaloneDiffEditor | null>(null);
-useDiffChanges(instance);
+const timeout = useDiffChanges(instance);
+const { t } = useText();
 let models: { original: editor.ITextModel; modified: editor.ITextModel } | null = null;
 let comparison: editor.IDiffEditorViewModel | null = null;
 let lastEmitted = '';
@@ -169,7 +171,8 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <div class="diff">
+  <div class="diff" :class="timeout">
+    <p v-if="timeout" class="timeout text-note" role="status">{{ t(`value.diff.${timeout}`) }}</p>
     <div class="heads">
       <span class="truncate">{{ originalLabel }}</span>
       <span class="truncate">{{ modifiedLabel }}</span>
@@ -211,6 +214,19 @@ onBeforeUnmount(() => {
 
 .surface :deep(.current-change) {
   border-inline-start: 3px solid var(--accent);
+}
+
+.timeout {
+  padding: var(--s-1) var(--s-2);
+  border-bottom: 1px solid var(--line);
+}
+
+.unmarked :deep(:is(.line-insert, .line-delete, .char-insert, .char-delete, .gutter-insert, .gutter-delete)) {
+  background: none;
+}
+
+.unmarked :deep(:is(.insert-sign, .delete-sign)) {
+  visibility: hidden;
 }
 
 .heads span {

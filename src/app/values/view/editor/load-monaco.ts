@@ -1,9 +1,6 @@
-/**
- * Loads Monaco once, when the first editor is shown. Monaco's own messages use the UI language that is active at that
- * time.
- */
+/** Loads Monaco once, when the first editor is shown, and keeps its messages in the language of the UI. */
 
-import { shallowRef, type ShallowRef } from 'vue';
+import { shallowRef, watch, type ShallowRef } from 'vue';
 import { activeLanguage, getLanguageInfo } from '#app/shared/view/i18n/i18n.ts';
 import type { Monaco } from './monaco-type.ts';
 import { getDesignTokenValue } from '#app/shared/view/theme/theme.ts';
@@ -29,14 +26,28 @@ export function loadMonaco(): Promise<Monaco> {
   return loading;
 }
 
+/** Monaco looks a message up in this global table when it draws one. Only the labels of Find are read once. */
+const messageTable = globalThis as { _VSCODE_NLS_MESSAGES?: unknown };
+const tablesByLanguage = new Map<string, unknown>();
+
+async function applyLanguage(tag: string): Promise<void> {
+  const { loadEditorMessages } = getLanguageInfo(tag);
+  if (loadEditorMessages !== undefined && !tablesByLanguage.has(tag)) {
+    await loadEditorMessages();
+    tablesByLanguage.set(tag, messageTable._VSCODE_NLS_MESSAGES);
+  }
+  messageTable._VSCODE_NLS_MESSAGES = tablesByLanguage.get(activeLanguage.value);
+}
+
 async function load(): Promise<Monaco> {
-  await getLanguageInfo(activeLanguage.value).loadEditorMessages?.();
+  await applyLanguage(activeLanguage.value);
   // Monaco measures character widths only once, so the font must be loaded first.
   const font = document.fonts.load(`13px ${getDesignTokenValue('--font-mono')}`).catch(() => undefined);
   const { monaco, translateMonacoContextMenu } = await import('./monaco-setup.ts');
   await font;
   syncMonacoTheme(monaco);
   translateMonacoContextMenu();
+  watch(activeLanguage, (tag) => applyLanguage(tag).catch(() => undefined), { immediate: true });
   loadedMonaco = monaco;
   return monaco;
 }

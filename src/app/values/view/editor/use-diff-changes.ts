@@ -1,15 +1,23 @@
 /** Reports the changes of a diff editor to the review that contains it. */
 
 import type { editor } from 'monaco-editor/editor';
-import { shallowRef, watch, type Ref } from 'vue';
+import { computed, shallowRef, watch, type Ref } from 'vue';
 import { useChangeSource } from '../change-navigation.ts';
 
-export function useDiffChanges(instance: Readonly<Ref<editor.IStandaloneDiffEditor | null>>): void {
+/** Monaco's types omit this method. */
+type DiffResultSource = { getDiffComputationResult?(): { quitEarly: boolean } | null };
+
+/** Returns what a timeout has left of the marks: `unmarked` if all is one change, `coarse` if lines are still aligned. */
+export function useDiffChanges(instance: Readonly<Ref<(editor.IStandaloneDiffEditor & DiffResultSource) | null>>) {
   const changes = shallowRef<readonly editor.ILineChange[]>([]);
   let mark: editor.IEditorDecorationsCollection | undefined;
-  watch(instance, (created) => created?.onDidUpdateDiff(() => (changes.value = created.getLineChanges() ?? [])), {
-    flush: 'sync',
-  });
+  const hasTimedOut = shallowRef(false);
+  const timeout = computed(() => (!hasTimedOut.value ? null : changes.value.length > 1 ? 'coarse' : 'unmarked'));
+  function update(): void {
+    changes.value = instance.value?.getLineChanges() ?? [];
+    hasTimedOut.value = instance.value?.getDiffComputationResult?.()?.quitEarly === true;
+  }
+  watch(instance, (created) => created?.onDidUpdateDiff(update), { flush: 'sync' });
 
   function select(index: number | null): void {
     mark?.clear();
@@ -32,6 +40,8 @@ export function useDiffChanges(instance: Readonly<Ref<editor.IStandaloneDiffEdit
   useChangeSource({
     getElement: () => instance.value?.getContainerDomNode() ?? null,
     count: () => changes.value.length,
+    isPartial: () => timeout.value === 'unmarked',
     select,
   });
+  return timeout;
 }

@@ -66,6 +66,12 @@ test('the rows omit distant lines, and say if there are too many', () => {
   expect(listNewLines(null, 'x\n'.repeat(5_000)).slice(MAX_DIFF_ROWS)).toEqual(['more']);
 });
 
+test('a diff that gives up says so and marks nothing, but one of many new lines is exact', () => {
+  const lines = Array.from({ length: 3_000 }, (_, at) => `line ${at}`);
+  expect(listNewLines(lines.join('\n'), lines.toReversed().join('\n')).slice(0, 2)).toEqual(['unmarked', 'line 2999']);
+  expect(listNewLines('line 0', lines.join('\n'))).not.toContain('unmarked');
+});
+
 test.each([
   [ORDINARY_VALUES['/config/token-service/application.yml'], '8080', '9090', '  port: «9090»   # behind the gateway'],
   [ORDINARY_VALUES['/config/orders/db-crlf.properties'], 'k3Yp', 'k3Yq', 'password=«••••••»&ssl=true'],

@@ -137,6 +137,8 @@ export const valueMessages = {
   diff: {
     label: 'Differences',
     more: 'Further lines are not shown.',
+    unmarked: 'The comparison took too long, so the changes are not marked.',
+    coarse: 'The comparison took too long, so some lines are marked as a whole.',
     identical: 'The content is identical.',
     onlyEncoding: 'The content is identical, but it is encoded differently.',
     formatted: 'Formatted for this comparison only.',

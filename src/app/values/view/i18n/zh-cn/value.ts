@@ -132,6 +132,8 @@ export const valueMessages: TranslationOf<typeof en> = {
   diff: {
     label: '差异',
     more: '其余行未显示。',
+    unmarked: '比较耗时过长，因此未标出改动。',
+    coarse: '比较耗时过长，因此部分行只按整行标出。',
     identical: '内容相同。',
     onlyEncoding: '内容相同，但编码方式不同。',
     formatted: '格式化仅用于本次比较。',
