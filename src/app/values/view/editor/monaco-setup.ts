@@ -60,6 +60,20 @@ monaco.editor.addKeybindingRule({ keybinding: monaco.KeyMod.CtrlCmd | monaco.Key
 // F7 would list the differences without their masks.
 for (const keybinding of [monaco.KeyCode.F7, monaco.KeyMod.Shift | monaco.KeyCode.F7])
   monaco.editor.addKeybindingRule({ keybinding, command: null, when: 'hasSecrets' });
+// Monaco infers tabs only from indentation. Indenting with tabs instead would also convert the spaces of a new line.
+monaco.editor.addEditorAction({
+  id: 'typeTab',
+  label: 'Tab',
+  keybindings: [monaco.KeyCode.Tab],
+  keybindingContext: 'editorTextFocus && !editorReadonly && !editorTabMovesFocus',
+  run(codeEditor) {
+    const model = codeEditor.getModel();
+    const isInOneLine = codeEditor.getSelections()?.every((each) => each.startLineNumber === each.endLineNumber);
+    const hasFields =
+      /plaintext|properties/.test(model?.getLanguageId() ?? '') && /\S\t+\S/.test(model?.getValue() ?? '');
+    codeEditor.trigger('keyboard', isInOneLine && hasFields ? 'type' : 'tab', { text: '\t' });
+  },
+});
 
 export { monaco };
 export { translateMonacoContextMenu } from './monaco-menu.ts';
