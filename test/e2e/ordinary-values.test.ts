@@ -212,6 +212,91 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'ordinary 
     await expectStored(ONE_LINE_JSON.replace('3600', '[1,2]'));
   });
 
+  test('a double-click replaces one password in a hidden object, and a list that both changed is no merge', async () => {
+    const hosts = ['web1', 'web2', 'web3'].map((host) => ({ host, w: 1 }));
+    const render = (upstreams: object[], password: string, timeout = 5) =>
+      JSON.stringify({ timeout, upstreams, credentials: { user: 'app', password } });
+    const { page, pane, expectStored } = await open('/upstreams', render(hosts, 'old1'));
+    await doubleClickEditorText(pane, 'old1');
+    await page.keyboard.type('new2');
+    await doubleClickEditorText(pane, 'web3');
+    await page.keyboard.type('web4');
+    await suite.other.set('/upstreams', render(hosts, 'old1', 6));
+    await click(pane, 'Merge changes');
+    await click(pane, 'Save');
+    const merged = hosts.with(2, { host: 'web4', w: 1 });
+    await expectStored(render(merged, 'new2', 6));
+    await getEditedBadge(page, '/upstreams').waitFor({ state: 'detached' });
+    await doubleClickEditorText(pane, 'web1');
+    await page.keyboard.type('web0');
+    await suite.other.set('/upstreams', render(merged, 'new2', 7));
+    const offer = pane.getByRole('button', { name: 'Merge changes' });
+    await offer.waitFor();
+    await suite.other.set('/upstreams', render(merged.toReversed(), 'new2', 7));
+    await offer.waitFor({ state: 'detached' });
+  });
+
+  test('YAML is merged after its syntax check, and the feed shows the changed part of a URL', async () => {
+    const url = 'jdbc:postgresql://db1.example/orders?ssl=true';
+    const stored = `url: ${url}\nsecrets:\n  db: hunter2\n  api: hunter3\nmax: 20\n`;
+    const { page, app, pane, expectStored } = await open('/nested', stored);
+    await waitForEditorText(page, '/nested', 'db: ••••••\n  api: ••••••\nmax: 20');
+    await click(pane, 'Watch');
+    await getTreeRow(page, '/nested').getByLabel('Watched').waitFor();
+    await doubleClickEditorText(pane, '20');
+    await page.keyboard.type('30');
+    await suite.other.set('/nested', stored.replace('db1', 'db2'));
+    await page.getByRole('list', { name: 'Watch events' }).getByText('…l://db2.example').waitFor();
+    await click(pane, 'Merge changes');
+    await waitForEditorText(page, '/nested', 'db2.example');
+    await click(pane, 'Save');
+    await expectStored(stored.replace('db1', 'db2').replace('20', '30'));
+    await selectNodeTab(page, 'History');
+    await pane.getByText('…l://db2.example').waitFor();
+    await captureScreenshotVariants(app, page, 'change-summary');
+  });
+
+  test.each([
+    ['/rates.tsv', 'eur\t1.0\nusd\t1.1', '\t'],
+    ['/indented.yml', 'a:\n  b: 1\t# note\n  c: 1', '  '],
+  ])('Tab in %s types what separates its fields', async (path, stored, typed) => {
+    const { page, pane, expectStored } = await open(path, stored);
+    await pane.getByRole('textbox').focus();
+    for (const key of ['Control+End', 'Tab', 'x', 'Control+s']) await page.keyboard.press(key);
+    await expectStored(`${stored}${typed}x`);
+  });
+
+  test('Find announces a line with its masks', async () => {
+    const { page, pane } = await open('/announced', PROPERTIES);
+    await pane.getByRole('textbox').press('Control+f');
+    await pane.getByRole('textbox', { name: 'Find' }).pressSequentially('db.pass');
+    const regions = page.locator('.monaco-aria-container');
+    await retryUntilPasses(async () => expect(await regions.textContent()).toContain("found for 'db.pass', at 3:1"));
+    expect(await regions.textContent()).toMatch(/^db\.password=••••••, 1 of 1/);
+  });
+
+  test('a diff follows a change of the language, and says when it has timed out', async () => {
+    const lines = Array.from({ length: 20_000 }, (_, at) => `k${at}=1`);
+    const { page, app, pane, dialog } = await open('/slow', lines.join('\n'));
+    await pane.getByRole('textbox').press('x');
+    const api = await app.api();
+    await api.call('settings.set', { language: 'zh-CN' });
+    await click(page, '查看差异');
+    await dialog.getByText('个隐藏的行').first().waitFor();
+    await page.keyboard.press('Escape');
+    await api.call('settings.set', { language: 'en' });
+    await click(page, 'Show diff');
+    await dialog.getByText('hidden lines').first().waitFor();
+    expect(await dialog.getByText('took too long').count()).toBe(0);
+    await page.keyboard.press('Escape');
+    await pasteIntoEditor(page, '/slow', lines.toReversed().join('\n'));
+    await click(page, 'Show diff');
+    await dialog.getByText('so the changes are not marked').waitFor();
+    const mark = dialog.locator('.line-insert').first();
+    expect(await mark.evaluate((line) => getComputedStyle(line).backgroundColor)).toBe('rgba(0, 0, 0, 0)');
+    await captureScreenshotVariants(app, page, 'diff-timeout');
+  });
+
   test('long lines wrap until the user turns that off, and a line of 800 kB opens and is compared', async () => {
     const hosts = ORDINARY_VALUES['/config/orders/hosts'];
     const { page, pane, dialog } = await open('/wrapped', hosts);
