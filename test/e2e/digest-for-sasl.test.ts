@@ -1,4 +1,4 @@
-/** Tests what a SASL user of an Apache server is told after entering the right password as digest credentials. */
+/** Tests what a user of an Apache server with SASL is told when a login or a write is refused. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,11 +18,15 @@ import {
   pasteIntoEditor,
   waitForEditorText,
 } from './support/workbench.ts';
+import type { ProfileDraft } from '#app/connections/contract/connections.ts';
+import type { LogReport } from '#features/log-analysis/contract/report.ts';
 
 const PASSWORD = 'open:sesame:';
 const AS_DIGEST = ['--auth', `digest:ann:${PASSWORD}`];
 
-async function startSaslServer(...jvm: string[]): Promise<string> {
+const startSaslServer = async (...jvm: string[]): Promise<string> => (await startSaslServers(jvm)).connectString;
+
+async function startSaslServers(jvm: readonly string[]) {
   const jaas = join(createTemporaryDirectory(), 'jaas.conf');
   writeFileSync(
     jaas,
@@ -33,27 +37,43 @@ async function startSaslServer(...jvm: string[]): Promise<string> {
     jvm: [`-Djava.security.auth.login.config=${jaas}`, ...jvm],
   });
   onTestFinished(() => servers.stopAll());
-  return servers.connectString;
+  return servers;
 }
 
-async function runCli(...args: string[]) {
-  const run = spawnCli(createTemporaryDirectory(), args, { ZOOSCOPE_SASL_PASSWORD: PASSWORD });
-  return { code: await run.ended, err: run.err() };
+async function runCliIn(home: string, ...args: string[]) {
+  const run = spawnCli(home, args, { ZOOSCOPE_SASL_PASSWORD: PASSWORD });
+  return { code: await run.ended, err: run.err(), out: run.out() };
+}
+
+const runCli = (...args: string[]) => runCliIn(createTemporaryDirectory(), ...args);
+
+async function diagnose(log: string): Promise<string> {
+  const file = join(createTemporaryDirectory(), 'zookeeper.log');
+  writeFileSync(file, log);
+  return (await runCli('diagnose', file, '--json')).out;
 }
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'a SASL user with digest credentials', () => {
   let page: Page;
   captureScreenshotOnFailure(() => page);
 
-  async function openAsDigestUser(connectString: string) {
-    const app = await startWebApp(connectString, {
-      auth: [{ id: null, scheme: 'digest', user: 'ann', secret: PASSWORD }],
-    });
+  async function openWindow(connectString: string, profile: Partial<ProfileDraft>) {
+    const app = await startWebApp(connectString, profile);
     onTestFinished(() => app.stop());
     const opened = await openAppPage(app.url);
     onTestFinished(() => opened.close());
     ({ page } = opened);
     return app;
+  }
+
+  const openAsDigestUser = (connectString: string) =>
+    openWindow(connectString, { auth: [{ id: null, scheme: 'digest', user: 'ann', secret: PASSWORD }] });
+
+  async function openAsSaslUser(connectString: string, password: string, screenshot: string, expected: string) {
+    const access = { tls: null, sasl: { mechanism: 'DIGEST-MD5' as const, user: 'ann' }, ssh: null, addresses: [] };
+    const app = await openWindow(connectString, { access, accessSecrets: { sasl: password } });
+    await page.getByText(expected).first().waitFor();
+    await captureScreenshotVariants(app, page, screenshot);
   }
 
   async function acceptSwitch(): Promise<void> {
@@ -109,6 +129,61 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'a SASL user with d
     await captureScreenshotVariants(app, page, 'sasl-connection-test');
     await dialog.getByRole('button', { name: 'Switch to SASL' }).click();
     await dialog.getByText('ann (SASL DIGEST-MD5)').waitFor();
+  });
+
+  test('learns from the login and from the log that FIPS mode has refused the right password', async () => {
+    const { connectString, servers } = await startSaslServers(['-Dzookeeper.fips-mode=true']);
+    const { err } = await runCli('ls', connectString, '/', '--sasl', 'ann');
+    expect(err).toContain('zookeeper.fips-mode=false');
+    expect(err).not.toContain('Check the user name and password');
+    const report = JSON.parse(await diagnose(servers[0]!.log())) as LogReport;
+    expect(JSON.stringify(report.incidents)).toContain('zookeeper.fips-mode=false');
+    expect(report).toMatchObject({ incidents: [{ cause: 'sasl-failure', confidence: 'high' }], unexplainedErrors: [] });
+
+    await openAsSaslUser(connectString, PASSWORD, 'sasl-fips-mode', 'The password was not checked');
+    expect(await page.getByText('Correct the credentials').count()).toBe(0);
+  });
+
+  test('is told to check a password that really is wrong, and nothing about FIPS mode', async () => {
+    const { connectString, servers } = await startSaslServers([]);
+    const { err } = await runCli('ls', connectString, '/', '--sasl', 'bob');
+    expect(err).toContain('Check the user name and password');
+    await openAsSaslUser(connectString, 'wrong', 'sasl-wrong-password', 'Correct the credentials');
+    const out = await diagnose(servers[0]!.log());
+    expect(JSON.parse(out)).toMatchObject({ incidents: [{ cause: 'sasl-failure' }], unexplainedErrors: [] });
+    expect(err + out + (await page.locator('body').innerText())).not.toMatch(/fips.mode/i);
+  });
+
+  test('learns who may write, from a command, a job, an undo and the window', async () => {
+    const servers = await startSaslServer();
+    const home = createTemporaryDirectory();
+    const run = async (...args: string[]) => {
+      const { err, out } = await runCliIn(home, ...args);
+      return err + out;
+    };
+    await run('sh', servers, '-c', 'create /index a; create /index/x; create /source b');
+    const undoId = /"undoId":"(\w+)"/.exec(await run('set', servers, '/index', 'c', '--json'))?.[1] ?? '';
+    await run('sh', servers, '-c', 'setAcl /index world:anyone:r,sasl:indexer:cdw,ip:10.0.0.0/8:w');
+    const writers = 'The ACL of /index grants WRITE only to sasl:indexer, ip:10.0.0.0/8.';
+    const denied = await run('set', servers, '/index', 'd');
+    expect(denied).toContain(`${writers} This session is identified as ip:127.0.0.1.`);
+    expect(denied).not.toContain('digest');
+    expect(await run('undo', undoId)).toContain(writers);
+    expect(await run('copy', servers, '/source', servers, '/index/y')).toContain('grants CREATE only to sasl:indexer.');
+    expect(await run('copy', servers, '/source', servers, '/index/y', '--json')).toContain(
+      '"denials":["The ACL of /index grants CREATE only to sasl:indexer.',
+    );
+    expect(await run('sh', servers, '-c', 'deleteall /index/x')).toContain('grants DELETE only to sasl:indexer.');
+
+    const app = await openAsDigestUser(servers);
+    await navigateToNode(page, '/index');
+    await waitForEditorText(page, '/index', 'c');
+    await pasteIntoEditor(page, '/index', 'e');
+    await getSaveButton(page, '/index').click();
+    const alert = page.getByRole('alert').filter({ hasText: writers });
+    await alert.getByText(/identified as .*digest:ann[,.]/).waitFor();
+    expect(await alert.getByRole('button', { name: 'Add credentials…' }).count()).toBe(0);
+    await captureScreenshotVariants(app, page, 'denied-write-explained');
   });
 
   test('learns that the server requires a login, and switches from the banner', async () => {

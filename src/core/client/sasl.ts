@@ -83,21 +83,23 @@ export function createDigestMd5Login({ digests, random, user, password }: Digest
     begin() {
       const exchange = new DigestMd5ClientExchange({ digests, random, service: CLIENT_SASL_SERVICE, user, password });
       let challenged = false;
+      // The password is sent only in response to a challenge. A server refuses before that if its JAAS file has no
+      // section for the mechanism, or if FIPS mode disables DIGEST-MD5.
+      const denied = (): SaslStep =>
+        challenged ? badCredentials : { kind: 'refused', reason: clientMessages.digestMd5Unavailable() };
       return {
         first: () => ({ kind: 'response', token: new Uint8Array(0) }),
         next(token) {
           // A server with allowSaslFailedClients does not reject a wrong password. It sends a null token and leaves the
-          // session unauthenticated. Its first token is null if its JAAS file has no section for the mechanism, or if
-          // FIPS mode disables DIGEST-MD5.
-          if (token === null)
-            return challenged ? badCredentials : { kind: 'refused', reason: clientMessages.digestMd5Unavailable() };
+          // session unauthenticated.
+          if (token === null) return denied();
           challenged = true;
           const step = exchange.next(token);
           return step.kind === 'refused'
             ? { kind: 'refused', reason: clientMessages.saslFailed({ user, cause: step.reason }) }
             : step;
         },
-        denied: () => badCredentials,
+        denied,
       };
     },
   };

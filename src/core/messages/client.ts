@@ -30,7 +30,7 @@ export const clientMessages = defineMessages('client', {
   saslFailed: 'SASL authentication as {user} failed: {cause}',
   saslBadCredentials: 'the server rejected the SASL user {user} ({mechanism}). Check the user name and password',
   digestMd5Unavailable:
-    'the server does not accept DIGEST-MD5 authentication. Either its jaas.conf has no Server section, or it runs in FIPS mode, which is the default in newer releases. To turn off FIPS mode, set zookeeper.fips-mode=false',
+    'the server does not accept DIGEST-MD5 authentication. Either its jaas.conf has no Server section, or it runs in FIPS mode, which is the default in newer releases. The password was not checked. To turn off FIPS mode, start the servers with -Dzookeeper.fips-mode=false',
   md5Disabled: 'DIGEST-MD5 authentication requires MD5, which is disabled on this machine (FIPS mode)',
   invalidResponse: '{server} sent an invalid ZooKeeper response: {cause}',
   notZooKeeper: '{server} did not respond with the ZooKeeper protocol ({cause})',

@@ -21,6 +21,7 @@ import { jobMessages } from '#core/messages/jobs.ts';
 import { createEnsembleModel, openConnectionSession, openMainSession } from './sessions.ts';
 import { reportSkippedCredentials } from './skipped-credentials.ts';
 import { prepareSession, type PreparedSession, type SessionSettingsDeps } from './session-settings.ts';
+import { isSaslMechanismRefusal } from '#core/model/sasl-refusal.ts';
 
 export const MAX_OPEN_CONNECTIONS = 64;
 
@@ -297,8 +298,9 @@ class Connections implements ConnectionsService {
         createEnsembleModel: (opened) => createEnsembleModel(this.#deps, opened),
         openSession: (opened) => {
           const client = openMainSession(this.#deps, opened);
-          client.stateChanges.on(({ state }) => {
-            if (state === 'authFailed') needs.onSecretsRejected(profileId, ['sasl']);
+          client.stateChanges.on(({ state, reasonKeyed }) => {
+            if (state === 'authFailed' && !isSaslMechanismRefusal(reasonKeyed))
+              needs.onSecretsRejected(profileId, ['sasl']);
           });
           return client;
         },

@@ -12,6 +12,7 @@ import type { Failure, FailureLayer } from '../contract/shapes.ts';
 import { UnsupportedError } from '#core/model/capabilities.ts';
 import type { BuiltInFailureCode, FailureCode } from '#core/model/failure-codes.ts';
 import { KeeperError, UsageError, ZooError, type ErrorCategory, type TranslatableMessage } from '#core/model/errors.ts';
+import { isSaslMechanismRefusal } from '#core/model/sasl-refusal.ts';
 
 interface BuiltInAdvice {
   readonly layer: FailureLayer;
@@ -249,15 +250,15 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
   const reason = error instanceof UsageError || error instanceof UnsupportedError ? error.reason : null;
   const { layer, hint } =
     ADVICE_BY_REASON[reason?.key ?? ''] ?? findAdvice(error.code) ?? ADVICE_BY_CATEGORY[error.category];
+  // These messages already say what is required.
+  const needsNoHint = error instanceof UnsupportedError || isSaslMechanismRefusal(error.text);
   return {
     kind: error.category,
     code: error.code,
     ...toTextFields('message', error.text),
     layer,
-    // If the request certainly had no effect, advise a plain retry. An unsupported request gets no hint, because its
-    // message already says what is required.
-    hint:
-      error instanceof UnsupportedError ? null : hint === 'hint.lookThenRetry' && error.retrySafe ? 'hint.retry' : hint,
+    // If the request certainly had no effect, advise a plain retry.
+    hint: needsNoHint ? null : hint === 'hint.lookThenRetry' && error.retrySafe ? 'hint.retry' : hint,
     path: error instanceof KeeperError && error.path !== null ? error.path : path,
     retrySafe: error.retrySafe,
     ...(reason === null ? {} : { reason }),

@@ -28,6 +28,7 @@ import { useEndSession } from './use-end-session.ts';
 import { useHasLasted } from '../../shared/view/base/use-has-lasted.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 import { isViewer } from '../../shared/view/base/viewer.ts';
+import { isSaslMechanismRefusal } from '#core/model/sasl-refusal.ts';
 
 /**
  * How long a disconnection must last before the banner appears. The banner shifts the whole layout, so it is not shown
@@ -201,7 +202,9 @@ const banner = computed<BannerContent | null>(() => {
         icon: KeyRound,
         severity: 'error',
         title: t('workbench.authFailedTitle'),
-        text: t('workbench.authFailedText'),
+        text: isSaslMechanismRefusal(connection.reasonKeyed)
+          ? translateBackend(connection.reasonKeyed ?? '')
+          : t('workbench.authFailedText'),
       };
     case 'closed':
       return { icon: Unplug, severity: 'error', title: t('workbench.closedTitle'), text: '' };

@@ -167,8 +167,11 @@ function findStart({ episode, evidence }: Diagnosis): number {
 }
 
 export function buildIncident(diagnosis: Diagnosis): Incident {
-  const { cause, confidence, servers, episode, detail, evidence, rivals } = diagnosis;
+  const { cause, confidence, servers, episode, evidence, rivals } = diagnosis;
   const rule = CAUSE_RULES[cause];
+  const isSpecialCase = selectKinds(episode.triggers, ...(rule.specialCase?.kinds ?? [])).length > 0;
+  const specialCase = isSpecialCase ? rule.specialCase : undefined;
+  const detail = specialCase?.detail ?? diagnosis.detail;
   const outage = findOutage(episode);
   const impact = findImpact(diagnosis, outage);
   const start = findStart(diagnosis);
@@ -187,7 +190,7 @@ export function buildIncident(diagnosis: Diagnosis): Incident {
   // Only a timeout that fired on time shows that the client was running.
   if (cause === 'unknown' && hasLostSession && selectKinds(episode.triggers, 'client-timeout').length === 0)
     alternatives.unshift('client-pause');
-  const steps = [...rule.nextSteps];
+  const steps = [...(specialCase ?? rule).nextSteps];
   if (cause === 'unknown' && episode.timeline.servers.length > 1) steps.unshift('findLogGap');
   const hasOnlyClientSymptoms = impact === 'clients-disconnected' || impact === 'sessions-expired';
   if (cause === 'unknown' && hasOnlyClientSymptoms && detail === undefined) steps.unshift('checkClientServer');

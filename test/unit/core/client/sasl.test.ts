@@ -14,6 +14,7 @@ import { nodeJsMessageDigests } from '#platform/runtime/node-digests.ts';
 import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 import type { FakeServerConnection } from './fake-net.ts';
+import { toFailure } from '#app/shared/service/failure.ts';
 
 const SASL = 102;
 const AUTH = 100;
@@ -125,6 +126,10 @@ describe('a SASL login', () => {
     expect(error).toBeInstanceOf(AuthFailedError);
     expect((error as Error).message).toMatch(/a:1: the server rejected the SASL user bob/);
     expect((error as Error).message).not.toContain('secret');
+    expect(toFailure(error)).toMatchObject({
+      message: expect.not.stringMatching(/fips/i),
+      hint: 'hint.checkCredentials',
+    });
   });
 
   test('times out, and the client tries the next server', async () => {
@@ -133,6 +138,17 @@ describe('a SASL login', () => {
     await clock.advance(500);
     expect(net.links).toHaveLength(2);
     expect(changes.at(-1)?.reason).toBe('no response to the authentication request within 500 ms');
+  });
+
+  test('does not blame the password if it is rejected before any challenge', async () => {
+    const { zk, accept } = createClientFixture({ sasl });
+    const ready = zk.ready().catch((error: unknown) => error);
+    (await accept()).reply(1, 0n, -115);
+    const { message, hint } = toFailure(await ready);
+    expect([message, hint]).toEqual([
+      expect.stringMatching(/password was not checked.*zookeeper\.fips-mode=false/),
+      null,
+    ]);
   });
 
   test('fails with a hint about FIPS mode when the server does not support it', async () => {

@@ -104,3 +104,27 @@ test('moving the data aside is suggested only if a line states the damage', asyn
   expect(await suggestsRepair('java.io.IOException: CRC check failed')).toBe(true);
   expect(await suggestsRepair('java.io.IOException: Input/output error')).toBe(false);
 });
+
+const FIPS_NOTICE = server(
+  'WARN',
+  'SaslServer will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.',
+);
+const SASL_CLOSED = [
+  server('WARN', 'Client /10.0.0.9:5 failed to SASL authenticate: {}'),
+  server('WARN', 'Closing client connection due to SASL authentication failure.'),
+];
+const FIPS_REFUSAL = server(
+  'ERROR',
+  'SaslServer failed to initialize (FIPS mode may have blocked DIGEST-MD5). Cannot authenticate client.',
+);
+
+test.each([
+  ['a login that FIPS mode refused', 'high', true, [FIPS_NOTICE, FIPS_REFUSAL, ...SASL_CLOSED]],
+  ['FIPS mode without a refused login', 'medium', true, [FIPS_NOTICE]],
+  ['a wrong password', 'high', false, SASL_CLOSED],
+])('%s is a SASL failure of %s confidence, which names fips-mode: %s', async (_, confidence, namesFips, lines) => {
+  const report = await analyse(lines);
+  expect(report.incidents).toMatchObject([{ cause: 'sasl-failure', confidence }]);
+  expect(JSON.stringify(report.incidents[0]?.nextSteps).includes('zookeeper.fips-mode')).toBe(namesFips);
+  expect(report.unexplainedErrors).toEqual([]);
+});

@@ -22,7 +22,7 @@ export const HEALTH_FINDING_TEXTS = {
   loginFailed: {
     title: 'Authentication failed',
     why: 'No znode could be read, because authentication failed. Other clients that authenticate in the same way are also rejected.',
-    next: 'Check the credentials. For Kerberos, also check the ticket and the system clocks. The server log shows why authentication failed.',
+    next: 'Check the credentials. A SASL password also needs zookeeper.fips-mode=false on the servers. For Kerberos, also check the ticket and the system clocks. The server log shows why authentication failed.',
   },
   noLeader: {
     title: 'The ensemble has no leader',

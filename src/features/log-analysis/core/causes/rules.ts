@@ -1,7 +1,9 @@
 /** One entry for each cause. Among causes of equal confidence, the earlier entry wins, so causes precede their effects. */
 
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import type { CauseId } from '../../contract/cause-ids.ts';
 import type { nextStepMessages } from '../messages/next-steps.ts';
+import { detailMessages } from '../messages/report-messages.ts';
 import type { EventKind } from '../patterns.ts';
 import type { CauseConfidence, IncidentImpact } from '../../contract/report.ts';
 import {
@@ -42,6 +44,12 @@ export interface CauseRule {
   /** The causes that can produce the same lines. A finding of high confidence leaves only the first one open. */
   readonly notRuledOut?: readonly CauseId[];
   readonly nextSteps: readonly NextStep[];
+  /** If the episode has one of these events, the explanation gets this detail, and these steps replace the others. */
+  readonly specialCase?: {
+    readonly kinds: readonly EventKind[];
+    readonly detail: KeyedMessage;
+    readonly nextSteps: readonly NextStep[];
+  };
   /** A last step that changes the server's data. It is given only with high confidence. */
   readonly repair?: NextStep;
 }
@@ -120,10 +128,21 @@ export const CAUSE_RULES: Readonly<Record<CauseId, CauseRule>> = {
     nextSteps: ['compareTls'],
   },
   'sasl-failure': {
-    statedBy: { 'peer-sasl-failed': 'high', 'client-sasl-failed': 'high' },
-    clientKinds: ['client-sasl-failed'],
+    statedBy: {
+      'peer-sasl-failed': 'high',
+      'peer-sasl-fips': 'high',
+      'client-sasl-failed': 'high',
+      'client-sasl-fips': 'high',
+      'digest-md5-disabled': 'medium',
+    },
+    clientKinds: ['client-sasl-failed', 'client-sasl-fips', 'digest-md5-disabled'],
     impact: 'clients-rejected',
     nextSteps: ['checkJaas'],
+    specialCase: {
+      kinds: ['peer-sasl-fips', 'client-sasl-fips', 'digest-md5-disabled'],
+      detail: detailMessages.fipsMode(),
+      nextSteps: ['disableFipsMode'],
+    },
   },
   'server-pause': {
     infer: (episode) =>

@@ -76,6 +76,7 @@ export const CLIENT_PATTERNS = [
   ['SASL authentication with Zookeeper Quorum member failed', 'client-sasl-failed'],
   ['SASL authentication failed using login context', 'client-sasl-failed'],
   ['AUTH_FAILED closing', 'client-sasl-failed'],
+  ['Client will not use DIGEST-MD5', 'client-sasl-fips'],
 ] as const satisfies readonly MessagePattern[];
 
 export const CLIENT_NOISE: readonly string[] = [

@@ -37,6 +37,8 @@ export const nextStepMessages = defineMessages('logAnalysisStep', {
     'Check the path, type and password of each store, the expiry date and host names of each certificate, and that the other side trusts its CA certificate.',
   compareTls:
     'Check that TLS clients use secureClientPort and others use clientPort, and that sslQuorum is the same on all servers.',
+  disableFipsMode:
+    'Start the servers and their Java clients with -Dzookeeper.fips-mode=false. If you need FIPS mode, use Kerberos or client certificates instead.',
   checkJaas: 'Compare the JAAS sections of both sides. With Kerberos, also check the principals, keytabs and clocks.',
   checkGc: "Check the server's GC log, and the host's swapping, CPU throttling and snapshots at that time.",
   findLogGap:

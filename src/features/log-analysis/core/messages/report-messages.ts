@@ -7,6 +7,7 @@ export const detailMessages = defineMessages('logAnalysisDetail', {
   server: 'server {id}',
   errorsTitle: 'Errors with an unknown cause',
   errors: 'These logs have errors or warnings that healthy servers and clients do not log, and no rule explains them.',
+  fipsMode: 'FIPS mode, which newer releases enable by default, refuses DIGEST-MD5 before any password is checked.',
   restartLoop: 'The server was started {count} times in quick succession.',
   boundAddress: 'It tried to listen on {address}.',
   borrowedMyid: '{server} ran with myid {id}, which belongs to {owner}.',

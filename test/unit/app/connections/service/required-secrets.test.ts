@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Transport } from '#core/client/transport.ts';
+import { clientMessages } from '#core/messages/client.ts';
 import { flushAsyncWork } from '../../shared/service/fake-clock.ts';
 import { createServiceHarness, createProfileDraft, type ServiceHarness } from '../../shared/service/service-harness.ts';
 
@@ -137,6 +138,10 @@ describe('secrets that are not stored', () => {
     h.client.change('connected', null);
     h.client.change('connecting', 'the server is down');
     expect(await needsUser()).toBe(false);
+    const reasonKeyed = clientMessages.digestMd5Unavailable();
+    const refusal = { previous: 'connecting', server: null, reason: reasonKeyed.text, reasonKeyed, atMs: 0 } as const;
+    h.client.stateChanges.emit({ state: 'authFailed', ...refusal });
+    expect(await listUnanswered(), 'the server has not seen the password').toEqual(['keyFile']);
     h.client.change('authFailed', 'refused');
     expect(await listUnanswered()).toEqual(['keyFile', 'sasl']);
   });

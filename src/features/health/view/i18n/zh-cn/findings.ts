@@ -22,7 +22,7 @@ export const healthFindingTexts: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
   loginFailed: {
     title: '认证失败',
     why: '由于认证失败，无法读取任何节点。使用相同认证方式的其他客户端也会被拒绝。',
-    next: '请检查凭据；使用 Kerberos 时还需检查票据和系统时钟。失败原因可在服务器日志中查看。',
+    next: '请检查凭据；使用 SASL 密码时，服务器还需设置 zookeeper.fips-mode=false；使用 Kerberos 时还需检查票据和系统时钟。失败原因可在服务器日志中查看。',
   },
   noLeader: {
     title: '集群没有 Leader',

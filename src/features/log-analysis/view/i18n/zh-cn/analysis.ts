@@ -130,6 +130,8 @@ export const steps: BackendTranslations<typeof nextStepMessages> = {
     checkCertificates:
       '检查各密钥库和信任库的路径、类型和密码，以及每个证书的有效期和主机名，并确认对端信任其 CA 证书。',
     compareTls: '确认 TLS 客户端使用 secureClientPort，其他客户端使用 clientPort，且所有服务器的 sslQuorum 一致。',
+    disableFipsMode:
+      '启动服务器及其 Java 客户端时加上 -Dzookeeper.fips-mode=false。如果必须使用 FIPS 模式，请改用 Kerberos 或客户端证书。',
     checkJaas: '比较两端的 JAAS 配置。使用 Kerberos 时，还需检查主体、keytab 和时钟。',
     checkGc: '检查服务器当时的 GC 日志，以及主机的内存交换、CPU 限流和虚拟机快照情况。',
     findLogGap: '检查 Leader 的日志当时是否中断，而其他日志仍在继续。停顿的进程不会写日志。',
@@ -173,6 +175,7 @@ export const details: BackendTranslations<typeof detailMessages> = {
     server: '服务器 {id}',
     errorsTitle: '原因未知的错误',
     errors: '这些日志中有正常的服务器和客户端不会记录的错误或警告，且没有规则能够解释它们。',
+    fipsMode: '较新版本默认开启的 FIPS 模式会在校验密码之前拒绝 DIGEST-MD5。',
     restartLoop: '该服务器在短时间内启动了 {count} 次。',
     boundAddress: '服务器尝试监听的地址是 {address}。',
     sentences: '{first}{second}',

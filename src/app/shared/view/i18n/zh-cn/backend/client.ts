@@ -31,7 +31,7 @@ export const client: BackendTranslations<typeof clientMessages> = {
     saslFailed: '用户 {user} 的 SASL 认证失败：{cause}',
     saslBadCredentials: '用户 {user} 未通过服务器的 SASL 认证（{mechanism}）。请检查用户名和密码',
     digestMd5Unavailable:
-      '服务器不接受 DIGEST-MD5 认证。可能是服务器的 jaas.conf 中没有 Server 段，也可能是服务器开启了 FIPS 模式（较新版本默认开启）。设置 zookeeper.fips-mode=false 可关闭 FIPS 模式',
+      '服务器不接受 DIGEST-MD5 认证。可能是服务器的 jaas.conf 中没有 Server 段，也可能是服务器开启了 FIPS 模式（较新版本默认开启）。服务器并未校验密码。启动服务器时加上 -Dzookeeper.fips-mode=false 可关闭 FIPS 模式',
     md5Disabled: 'DIGEST-MD5 认证需要 MD5，但本机已禁用 MD5（FIPS 模式）',
     invalidResponse: '{server} 返回了无效的 ZooKeeper 响应：{cause}',
     notZooKeeper: '{server} 的响应不符合 ZooKeeper 协议（{cause}）',
