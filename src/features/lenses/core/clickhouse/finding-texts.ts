@@ -59,6 +59,31 @@ export const CLICKHOUSE_FINDING_TEXTS = defineLensTexts('clickhouseFindings', {
       },
     ],
   },
+  metadataDiffers: {
+    severity: 'warning',
+    title: {
+      en: 'The metadata of {n|replica {names} differs from its table’s|replicas {names} differs from their tables’}',
+    },
+    text: {
+      en: '{name} differs from {zkPath}/metadata: {differences}. No ALTER in the replica’s queue or in the table’s log would correct that. The replica may reject ALTER queries, or fail to load the table after a restart.',
+    },
+    steps: [
+      {
+        en: 'Run this statement on every replica’s server, and compare the results. Do not edit the znodes until you know which definition is right.',
+        command: 'SHOW CREATE TABLE {database:id}.{table:id}',
+      },
+      INSPECT_QUEUE,
+    ],
+  },
+  metadataUnchecked: {
+    severity: 'info',
+    confidence: 'unknown',
+    title: { en: '{n|Replica {names}|Replicas {names}} may be waiting for an ALTER' },
+    text: {
+      en: '{name} differs from {zkPath}/metadata: {differences}. Zooscope could not read all pending replication entries, so the replica may only be behind.',
+    },
+    steps: [INSPECT_QUEUE],
+  },
   abandoned: {
     severity: 'error',
     confidence: 'confirmed',

@@ -1,5 +1,6 @@
 /** Finds the problems of ClickHouse's replicated tables and ON CLUSTER queries. */
 
+import { joinMessages } from '#core/base/keyed-message.ts';
 import { MS_PER_DAY, MS_PER_MINUTE } from '#core/base/units.ts';
 import type { LensFinding } from '../../contract.ts';
 import {
@@ -8,7 +9,7 @@ import {
   formatLocalizedDuration,
   type LensTemplateParams,
 } from '../kit/phrases.ts';
-import { createLensFindingFactory } from '../kit/report.ts';
+import { createLensFindingFactory, LOCALIZED_NONE } from '../kit/report.ts';
 import { RESTART_GRACE_MS } from '../kit/restarts.ts';
 import { keepDestructiveStepsIf } from '../kit/steps.ts';
 import type { LensTree } from '../kit/tree.ts';
@@ -89,6 +90,7 @@ export function findClickHouseProblems(
       tables.length === 0 && tree.reader.hasReadEverything ? [{ name: '', path: tree.root }] : [],
     ),
     ...findMissingMetadata(tables, tableReplicas),
+    ...findDifferentMetadata(tableReplicas),
     ...findUnavailableReplicas(tables, tableReplicas),
     ...findBacklogs(tables, tableReplicas),
     ...findQueryProblems(tables, tasks),
@@ -117,6 +119,39 @@ function findMissingMetadata(
     replica: tableReplica?.name ?? '',
     lacks: formatNameList(lacks),
   }));
+}
+
+function findDifferentMetadata(tableReplicas: readonly QualifiedReplica[]): LensFinding[] {
+  const subjects = tableReplicas.flatMap((tableReplica) => {
+    const mismatch = tableReplica.of.mismatches.get(tableReplica.path);
+    return mismatch ? [{ ...tableReplica, ...mismatch }] : [];
+  });
+  const formatValue = (value: string) => (value === '' ? LOCALIZED_NONE : value);
+  const describe = (subject: (typeof subjects)[number]): LensTemplateParams => ({
+    ...describeReplica(subject),
+    differences: joinMessages(
+      'semicolon',
+      subject.differences.map(({ field, onReplica, onTable }) =>
+        renderLensTemplate(CLICKHOUSE_LABELS.difference, {
+          field,
+          onReplica: formatValue(onReplica),
+          onTable: formatValue(onTable),
+        }),
+      ),
+    ),
+  });
+  return [
+    ...createFindings(
+      'metadataDiffers',
+      subjects.filter(({ isChecked }) => isChecked),
+      describe,
+    ),
+    ...createFindings(
+      'metadataUnchecked',
+      subjects.filter(({ isChecked }) => !isChecked),
+      describe,
+    ),
+  ];
 }
 
 function findUnavailableReplicas(

@@ -40,6 +40,8 @@ export interface ClickHouseReplicaZnodes {
    * has finished none.
    */
   readonly mutated: string | undefined;
+  /** The replica's copy of the table's metadata. Old releases have no version. */
+  readonly metadata: { readonly text: string | undefined; readonly version: number | undefined };
 }
 
 export interface ClickHouseReplica extends ClickHouseReplicaZnodes {
@@ -73,7 +75,7 @@ export async function readClickHouseReplica(
   hasMutations: boolean,
 ): Promise<ClickHouseReplicaZnodes | null> {
   const readText = async (path: string): Promise<string | undefined> => (await tree.read(path))?.text;
-  const [node, names, host, pointer, active, lost, queued, parts, mutated] = await Promise.all([
+  const [node, names, host, pointer, active, lost, queued, parts, mutated, metadata] = await Promise.all([
     tree.stat(''),
     tree.listChildren(''),
     readText('host'),
@@ -83,6 +85,7 @@ export async function readClickHouseReplica(
     tree.countChildren('queue'),
     tree.countChildren('parts'),
     hasMutations ? readText('mutation_pointer') : undefined,
+    readReplicaMetadata(tree),
   ]);
   if (node === null) return null;
   const isMarkedLost = lost?.trim() === '1';
@@ -105,7 +108,13 @@ export async function readClickHouseReplica(
     insertDelayMs: queued ? await measureInsertDelay(tree, oldest) : 0,
     parts,
     mutated,
+    metadata,
   };
+}
+
+export async function readReplicaMetadata(tree: LensTree): Promise<ClickHouseReplicaZnodes['metadata']> {
+  const [metadata, version] = await Promise.all([tree.read('metadata'), tree.read('metadata_version')]);
+  return { text: metadata?.text, version: asInteger(version?.text) };
 }
 
 async function measureInsertDelay(tree: LensTree, oldest: ZnodeLookupResult<LensZnodeWithData>): Promise<number> {

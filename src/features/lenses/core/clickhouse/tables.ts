@@ -8,6 +8,7 @@ import { joinPath, splitSequenceSuffix } from '#core/model/znode-path.ts';
 import { countExpectedNamesFound } from '../kit/lens.ts';
 import type { LensTree, LensZnodeWithData } from '../kit/tree.ts';
 import { getClickHouseField } from './entries.ts';
+import { findMetadataMismatch, type MetadataMismatch } from './metadata.ts';
 import {
   MAX_LISTED_REPLICATION_ENTRIES,
   measureReplicationBacklog,
@@ -33,6 +34,8 @@ export interface ClickHouseTable {
   /** The number of partitions. Dropped partitions are included, because their znodes under `block_numbers` remain. */
   readonly partitions: number | undefined;
   readonly replicas: readonly ClickHouseReplica[];
+  /** The replicas whose metadata differs from the table's, by path. */
+  readonly mismatches: ReadonlyMap<string, MetadataMismatch>;
   /** Whether the table has replicas and all of them are known to be inactive. */
   readonly isOffline: boolean;
   /** The oldest mutations that at least one replica has not finished. */
@@ -54,7 +57,7 @@ export function listTableCandidatePaths(path: string, names: readonly string[]):
 }
 
 /** The usual number of requests for a table with three replicas. */
-const REQUESTS_PER_TABLE = 50;
+const REQUESTS_PER_TABLE = 57;
 
 /**
  * Finds and reads all replicated tables. Each table is read as soon as it is found. If the limit on requests is
@@ -77,16 +80,21 @@ export async function readClickHouseTables(tree: LensTree): Promise<ClickHouseTa
 }
 
 async function readTable(tree: LensTree, names: readonly string[]): Promise<ClickHouseTable> {
-  const [listed, mutationNames = [], log, blocks, partitions] = await Promise.all([
+  const [listed, mutationNames = [], log, blocks, partitions, metadata] = await Promise.all([
     tree.listChildren('replicas'),
     tree.listChildren('mutations'),
     tree.countChildren('log'),
     tree.countChildren('blocks'),
     tree.countChildren('block_numbers'),
+    tree.read('metadata'),
   ]);
   const replicaZnodes = await tree.mapConcurrently(listed, (name) =>
     readClickHouseReplica(tree.subtree(`replicas/${name}`), mutationNames.length > 0),
   );
+  const mismatches = await tree.mapConcurrently(metadata ? replicaZnodes : [], async (replica) => {
+    const mismatch = metadata && (await findMetadataMismatch(tree, metadata, replica));
+    return mismatch && ([replica.path, mismatch] as const);
+  });
   const next = await findNextEntry(tree, replicaZnodes);
   const replicas = await tree.mapConcurrently(replicaZnodes, (each) => measureReplicationBacklog(tree, each, next));
   const listPendingReplicas = (mutation: string): string[] =>
@@ -107,6 +115,7 @@ async function readTable(tree: LensTree, names: readonly string[]): Promise<Clic
     table,
     path: tree.root,
     replicas,
+    mismatches: new Map(mismatches),
     mutations,
     // Missing children are normal while a table is being dropped. DROP TABLE first creates the child `dropped`, and
     // then deletes the other znodes one by one.

@@ -9,6 +9,7 @@ export const CLICKHOUSE_LABELS = defineLensTexts('clickhouseLabels', {
   allActive: { en: '{n} {n|replica is|replicas are} active' },
   behindBy: { en: '{name}, with {n} pending {n|entry|entries}' },
   nodes: { en: '{name}, with {n} {n|znode|znodes} (log, blocks, partitions, parts and queues)' },
+  difference: { en: '{field} is {onReplica} on the replica, but {onTable} on the table' },
   oldest: { en: ' The oldest entry, “{action}”, has been waiting for {age}.' },
   active: { en: 'active' },
   inactive: { en: 'inactive' },

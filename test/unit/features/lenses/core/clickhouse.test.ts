@@ -189,3 +189,63 @@ it('reports a failed ON CLUSTER query only if it succeeded on another host', asy
   expect((await read(HEALTHY, failed)).says['ddlFailed']).toMatch(/failed on 127\.0\.0\.1:\d+ \(57\)/);
   expect((await read(omitSubtrees(HEALTHY, second), failed)).codes).not.toContain('ddlFailed');
 });
+
+describe('metadata that differs from the table’s', () => {
+  const base = new TextDecoder().decode(HEALTHY[`${EVENTS}/metadata`]?.data);
+  const altered = `${base}ttl: day + toIntervalDay(30)\n`;
+  const ofReplica = (name: string, text: string, version: number) => ({
+    [`${EVENTS}/replicas/${name}/metadata`]: createPersistentZnodeFixture(text),
+    [`${EVENTS}/replicas/${name}/metadata_version`]: createPersistentZnodeFixture(`${version}`),
+  });
+  const readAfterAlter = (...trees: TreeFixture[]) =>
+    read(
+      HEALTHY,
+      { [`${EVENTS}/metadata`]: createPersistentZnodeFixture(altered, { version: 1, ageMs: HOUR_MS }) },
+      ofReplica('ch1', altered, 1),
+      ofReplica('ch2', base, 0),
+      ...trees,
+    );
+  const alter = entry(`alter\nalter_version\n1\nhave_mutation\n0\nmetadata_str_size:\n9\n${altered}`, 1_000);
+
+  it('is reported with each difference', async () => {
+    const { findings, says } = await readAfterAlter();
+    expect(findings).toMatchObject([{ code: 'metadataDiffers', confidence: 'inferred', paths: [CH2] }]);
+    expect(says['metadataDiffers']).toContain(
+      'metadata_version is 0 on the replica, but 1 on the table; ttl is none on the replica, but day + toIntervalDay(30) on the table.',
+    );
+  });
+
+  it.each([
+    ['the version', ofReplica('ch2', altered, 7), 'metadata_version is 7 on the replica, but 1 on the table.'],
+    ['the text', ofReplica('ch2', altered.replace('30', '7'), 1), 'metadata: ttl is day + toIntervalDay(7) on'],
+  ])('is reported if only %s differs', async (_, replica, text) => {
+    expect((await readAfterAlter(replica)).says['metadataDiffers']).toContain(text);
+  });
+
+  it.each([
+    ['in its queue', `${CH2}/queue/queue-0000000007`],
+    ['in the log at its pointer', `${EVENTS}/log/log-0000000002`],
+  ])('is not reported while the replica has an ALTER %s', async (_, path) => {
+    expect((await readAfterAlter({ [path]: alter })).codes).toEqual([]);
+  });
+
+  it.each([
+    ['an ALTER that it has passed', { [`${EVENTS}/log/log-0000000001`]: alter }],
+    ['a pending insert', { [`${CH2}/queue/queue-0000000007`]: entry('get\nall_2_2_0', 1_000) }],
+  ])('is reported despite %s', async (_, entries) => {
+    expect((await readAfterAlter(entries)).codes).toEqual(['metadataDiffers']);
+  });
+
+  it('is unknown if there are too many pending entries to search', async () => {
+    const { codes } = await readAfterAlter(createSequentialZnodeFixtures(`${CH2}/queue/queue-`, 501));
+    expect(codes).toEqual(['metadataUnchecked', 'catchingUp']);
+  });
+
+  it('is not reported for the formatting and the fields of a newer release, or for a cloning replica', async () => {
+    const newer = `${altered.replace(' + ', '+')}granularity bytes: 10485760\nmerge parameters format version: 2\n`;
+    expect((await readAfterAlter(ofReplica('ch2', newer, 1))).codes).toEqual([]);
+    expect((await readAfterAlter({ [`${CH2}/is_lost`]: createPersistentZnodeFixture('1') })).codes).toEqual([
+      'cloning',
+    ]);
+  });
+});

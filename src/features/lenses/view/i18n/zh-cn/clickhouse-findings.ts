@@ -22,6 +22,15 @@ export const clickhouseFindings: LensTranslations<typeof en.CLICKHOUSE_FINDING_T
       '在 {replica} 所在的服务器上删除该副本残留的节点。如果缺失的是该表各副本共用的节点，请对每个副本都执行一次。尚未完成的复制任务会丢失。',
     'metadataMissing.steps.1':
       '删除副本的节点后，在该副本所在的服务器上执行以下语句重建节点（需要 ClickHouse 21.7 及以上版本）。请从数据最完整的副本开始，因为其他副本会把本地的 part 移到 detached/，再从该副本同步数据。',
+    'metadataDiffers.title': '副本 {names} 的元数据与表不一致',
+    'metadataDiffers.text':
+      '{name} 与 {zkPath}/metadata 不一致：{differences}。副本的队列和表的日志中都没有能消除该差异的 ALTER。该副本可能拒绝 ALTER 语句，或在重启后无法加载此表。',
+    'metadataDiffers.steps.0': '在每个副本所在的服务器上执行以下语句并比较结果。确定哪个定义正确之前，请勿修改节点。',
+    'metadataDiffers.steps.1': INSPECT_QUEUE,
+    'metadataUnchecked.title': '副本 {names} 可能正在等待执行 ALTER',
+    'metadataUnchecked.text':
+      '{name} 与 {zkPath}/metadata 不一致：{differences}。Zooscope 未能读取所有待执行的复制任务，因此该副本可能只是落后。',
+    'metadataUnchecked.steps.0': INSPECT_QUEUE,
     'abandoned.title': '表 {names} 没有活跃的副本',
     'abandoned.text':
       '{name} 当前无法写入：该表所在的服务器均已宕机或丢失了 ZooKeeper 会话。已 DETACH 或刚删除的表也会出现此提示。',

@@ -10,6 +10,7 @@ export const clickhouseLabels: LensTranslations<typeof en.CLICKHOUSE_LABELS> = {
     allActive: '{n} 个副本处于活跃状态',
     behindBy: '{name}，积压 {n} 个任务',
     nodes: '{name}，共占用 {n} 个节点（日志、去重块、分区、part 和队列）',
+    difference: '{field} 在副本上为 {onReplica}，在表上为 {onTable}',
     oldest: '最早的任务“{action}”已等待 {age}。',
     active: '活跃',
     inactive: '非活跃',
