@@ -140,3 +140,24 @@ test('in production, deleting an ephemeral leaf needs its name', async () => {
   await findControl(/to confirm/);
   expect(await isDisabled('Delete 1 znode')).toBe(true);
 });
+
+test('New znode offers to encode a name beside encoded names, and a URL without siblings, but no other', async () => {
+  const { harness, connectionId, showDialog } = await openWindow();
+  for (const path of ['/encoded', '/encoded/a%3Ab', '/plain', '/plain/a', '/empty']) harness.ensemble.put(path);
+  await showDialog({ kind: 'createNode', connectionId, parent: '/' });
+  for (const [typed, encoded] of [
+    ['/encoded/host:1', '/encoded/host%3A1'],
+    ['/empty/route://0.0.0.0/S?rule=a (b)', '/empty/route%3A%2F%2F0.0.0.0%2FS%3Frule%3Da+%28b%29'],
+  ] as const) {
+    await fill('Path', typed);
+    await click('Encode name');
+    expect((await findControl('Path')).element.value).toBe(encoded);
+    expect(document.body.textContent).not.toContain('Encode name');
+  }
+  for (const typed of ['/plain/host:1', '/empty/host:1', '/encoded/simple']) {
+    await fill('Path', typed);
+    await waitFor(async () => expect(await isDisabled('Create')).toBe(false));
+    await flushPromises();
+    expect(document.body.textContent).not.toContain('Encode name');
+  }
+});

@@ -47,6 +47,7 @@ import NewNodeAclFields from '#app/acl/view/NewNodeAclFields.vue';
 import { useNewNodeAcl } from '#app/acl/view/use-new-node-acl.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
+import EncodeNameOffer from './EncodeNameOffer.vue';
 
 const MonacoEditor = defineAsyncComponent(() => import('#app/values/view/editor/MonacoEditor.vue'));
 
@@ -235,6 +236,11 @@ async function create(closed: AbortSignal): Promise<boolean> {
 // text.
 onMounted(() => setTimeout(() => pathField.value?.focusEnd()));
 
+function useEncodedPath(encoded: string): void {
+  path.value = encoded;
+  pathField.value?.focusEnd();
+}
+
 /** A path alone does not count, because it is quick to type again. */
 function hasUnsavedInput(): boolean {
   editor.value?.flush();
@@ -274,6 +280,7 @@ async function createAgain(closed: AbortSignal): Promise<unknown> {
         @blur="touched = true"
         @keydown.enter="touched = true"
       />
+      <EncodeNameOffer :connection-id="connectionId" :path="path" @encode="useEncodedPath" />
       <div class="pair">
         <Select
           v-model="kind"

@@ -245,6 +245,9 @@ export const nodeMessages = {
   },
   create: {
     title: 'New znode',
+    encodedSiblings: 'Other names below this parent are URL-encoded.',
+    urlName: 'A URL can be a znode’s name only if it is encoded.',
+    encodeName: 'Encode name',
     path: 'Path',
     kind: 'Create mode',
     kinds: {

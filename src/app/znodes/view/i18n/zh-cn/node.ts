@@ -238,6 +238,9 @@ export const nodeMessages: TranslationOf<typeof en> = {
   },
   create: {
     title: '新建节点',
+    encodedSiblings: '此父节点下的其他名称经过了 URL 编码。',
+    urlName: 'URL 必须经过编码才能用作节点名称。',
+    encodeName: '编码名称',
     path: '路径',
     kind: '节点类型',
     kinds: {
