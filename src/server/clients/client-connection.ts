@@ -8,7 +8,7 @@ import type { Id } from '../../core/model/acl.ts';
 import type { ClientSocket, SocketHandler } from './listener.ts';
 import { ClientInputDecoder, type DecodedClientMessage } from '../processors/client-input-decoder.ts';
 import { ConnectionStats } from '../processors/server-stats.ts';
-import { readCertificateSubject } from '../processors/auth/x509/principal-name.ts';
+import { readCertificateSubject } from '#core/model/x500-name.ts';
 import type { DigestMd5ServerExchange } from '../../core/wire/sasl/digest-md5-server.ts';
 import type { ClientConnectionId } from '../watches/server-watches.ts';
 

@@ -11,7 +11,7 @@ import { afterEach, beforeAll, expect, test } from 'vitest';
 import { createSeededRandom } from '#core/base/random.ts';
 import { readTlsSettings } from '#server/config/tls-settings.ts';
 import type { TlsHandshakeGate, SocketListener, TlsListenOptions } from '#server/clients/listener.ts';
-import { readCertificateSubject } from '#server/processors/auth/x509/principal-name.ts';
+import { readCertificateSubject } from '#core/model/x500-name.ts';
 import { listenTcpWithNode } from '#platform/server/node-listener.ts';
 import { createTlsAcceptor } from '#platform/tls/tls-acceptor.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../../support/certificates.ts';

@@ -24,6 +24,7 @@ import {
   tryOpenSessionAndDescribeResult,
   type TlsTestServer,
 } from '../connections/tls-support.ts';
+import { adviseOnX509Id } from '#core/model/x509-id.ts';
 
 const CREATE = 1;
 const GET_DATA = 4;
@@ -99,6 +100,13 @@ describeWithPrerequisites(
       });
       expect(ours).toEqual(apache);
       expect(ours?.join()).toContain('x509:');
+      const id = apache?.find((each) => each.startsWith('x509:'))?.slice('x509:'.length) ?? '';
+      expect(adviseOnX509Id(id)?.neverMatches).not.toBe(true);
+      // A name whose string type is not the default has a form that only the certificate shows.
+      if (options.stringMask !== undefined) return;
+      const printed = ca.openssl(['x509', '-noout', '-subject'], certificate.certificate).replace(/\r?\n$/, '');
+      const needsFile = /title ?=|GN ?=|1\.2\.3\.4/.test(printed);
+      expect(adviseOnX509Id(printed)?.candidates, printed).toEqual(needsFile ? [] : [id]);
     });
 
     test('both grant the same access to x509 identities', async () => {

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { isDistinguishedName } from '#server/processors/auth/x509/distinguished-name.ts';
-import { readCertificateSubject, formatX500Name } from '#server/processors/auth/x509/principal-name.ts';
+import { readCertificateSubject, formatX500Name } from '#core/model/x500-name.ts';
 import { createX509AuthProvider, getCertificateIdentities } from '#server/processors/auth/x509/x509-provider.ts';
 
 const bytes = (hex: string): Uint8Array => Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));

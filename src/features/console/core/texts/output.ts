@@ -11,6 +11,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   NoNode: 'Node does not exist: {path}',
   NodeExists: 'Node already exists: {path}',
   NoAuth: 'Insufficient permission: {path} (NoAuth). To authenticate, run "addauth digest USER:PASSWORD".',
+  noAuthWithoutAdvice: 'Insufficient permission: {path} (NoAuth).',
   BadVersion:
     "version No is not valid: {path} (BadVersion). The znode's current version differs from the expected version.",
   InvalidAcl:
@@ -61,6 +62,9 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
     'Invalid ACL "{word}": expected scheme:id:permissions, such as world:anyone:cdrwa or auth::cdrwa. Put quotes around a value that contains spaces.',
   maskedAcl:
     '"USER:x" is a placeholder for a password hash that the server has hidden. Writing this entry would lock the user out. Read the ACL with ADMIN permission to get the real digest.',
+  x509NeverMatches: 'No certificate will match this x509 entry. The server would write that subject as {ids}.',
+  x509NeedsFile:
+    'No certificate will match this x509 entry. To see the form that the server compares, connect with the certificate and run "whoami".',
   digestIsNoHash:
     'This digest entry appears to contain a password instead of a hash, so no client will match the entry. To let the console compute the hash, use username_password:USER:PASSWORD:cdrwa.',
   locksOut: "This ACL removes your session's ADMIN permission, so you will not be able to change the ACL again.",

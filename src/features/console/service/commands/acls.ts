@@ -16,6 +16,7 @@ import { printLineDiff } from '../writing/single-node.ts';
 import { applyConsoleChange, expectTypedVersion, readBeforeImageOrThrow } from '../writing/recorded-writes.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import { getWrittenState } from '#app/writes/service/change.ts';
+import { adviseOnX509Id } from '#core/model/x509-id.ts';
 
 async function digestOf(call: CommandInvocation, login: string): Promise<Id> {
   const [user = '', ...password] = login.split(':');
@@ -36,6 +37,12 @@ export async function parseAclArgument(call: CommandInvocation, text: string): P
   }
   if (hasMaskedDigest(acl)) throw createUsageError('maskedAcl');
   if (acl.some(({ id }) => id.scheme === 'digest' && !/:[A-Za-z\d+/]{27,}=*$/.test(id.id))) call.note('digestIsNoHash');
+  for (const { id } of acl) {
+    const advice = id.scheme === 'x509' ? adviseOnX509Id(id.id) : null;
+    if (advice?.neverMatches !== true) continue;
+    const ids = advice.candidates.map((each) => `"${escapeForDisplay(each)}"`).join(' / ');
+    call.note(ids === '' ? 'x509NeedsFile' : 'x509NeverMatches', { ids });
+  }
   return acl.map(dropAuthId);
 }
 

@@ -10,6 +10,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     NoNode: '节点不存在：{path}',
     NodeExists: '节点已存在：{path}',
     NoAuth: '权限不足：{path}（NoAuth）。请执行“addauth digest 用户名:密码”进行认证。',
+    noAuthWithoutAdvice: '权限不足：{path}（NoAuth）。',
     BadVersion: '版本号不匹配：{path}（BadVersion）。节点的当前版本与预期版本不一致。',
     InvalidAcl:
       'ACL 无效：{path}（InvalidACL）。请检查权限模式和授权对象。“ip”的格式为 10.0.0.7 或 10.0.0.0/24，仅较新的服务器支持 IPv6；“x509”和“sasl”需要在服务器上配置 authProvider；使用“auth”前须先执行“addauth”。',
@@ -52,6 +53,8 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
       'ACL“{word}”无效，格式应为“权限模式:授权对象:权限”，例如 world:anyone:cdrwa 或 auth::cdrwa。含空格的值请加引号。',
     maskedAcl:
       '“用户名:x”是服务器隐藏密码哈希后返回的占位符，写入此条目会使该用户无法访问节点。请先使用具有 ADMIN 权限的身份读取 ACL，以获取真实的哈希值。',
+    x509NeverMatches: '没有证书能匹配此 x509 条目。服务器会将该主题表示为 {ids}。',
+    x509NeedsFile: '没有证书能匹配此 x509 条目。请使用该证书连接并执行“whoami”，查看服务器所比较的格式。',
     digestIsNoHash:
       'digest 条目应填写哈希值，但当前内容疑似明文密码，任何客户端都无法通过此条目获得权限。使用 username_password:用户名:密码:cdrwa 可自动生成哈希。',
     locksOut: '设置此 ACL 后，当前会话将失去 ADMIN 权限，无法再修改 ACL。',

@@ -4,12 +4,12 @@
  * in reverse order. If an attribute has no keyword such as CN, it is written as its OID with a hex-encoded DER value.
  */
 
-import { toHex } from '#core/base/bytes.ts';
-import { DerTag, readDerElement, readDerElements, decodeDerOid, type DerElement } from '#core/base/der.ts';
-import { decodeUtf8 } from '#core/base/utf8.ts';
+import { toHex } from '../base/bytes.ts';
+import { DerTag, readDerElement, readDerElements, decodeDerOid, type DerElement } from '../base/der.ts';
+import { decodeUtf8 } from '../base/utf8.ts';
 
 /** The attributes for which RFC 2253 defines a keyword. */
-const KEYWORDS_BY_OID: ReadonlyMap<string, string> = new Map([
+export const KEYWORDS_BY_OID: ReadonlyMap<string, string> = new Map([
   ['2.5.4.3', 'CN'],
   ['2.5.4.6', 'C'],
   ['2.5.4.7', 'L'],
@@ -58,14 +58,14 @@ function formatAttribute(attribute: DerElement): string | null {
   if (oid === null || value === undefined) return null;
   const keyword = KEYWORDS_BY_OID.get(oid);
   if (keyword === undefined || !TEXT_TAGS.has(value.tag)) return `${keyword ?? oid}=#${toHex(value.bytes)}`;
-  return `${keyword}=${escapeValue(decodeUtf8(value.contents))}`;
+  return `${keyword}=${escapeX500Value(decodeUtf8(value.contents))}`;
 }
 
 /**
  * Escapes an attribute value as Java does (sun.security.x509.AVA.toRFC2253String). Spaces and carriage returns are
  * escaped only at the start and the end.
  */
-function escapeValue(text: string): string {
+export function escapeX500Value(text: string): string {
   const inner = text.replace(ESCAPED, '\\$&').replaceAll('\0', '\\00');
   const lead = /^[ \r]*/.exec(inner)?.[0].length ?? 0;
   const end = inner.length - (/[ \r]*$/.exec(inner)?.[0].length ?? 0);
