@@ -173,7 +173,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'a SASL user with d
     expect(await run('copy', servers, '/source', servers, '/index/y', '--json')).toContain(
       '"denials":["The ACL of /index grants CREATE only to sasl:indexer.',
     );
-    expect(await run('sh', servers, '-c', 'deleteall /index/x')).toContain('grants DELETE only to sasl:indexer.');
+    const deletion = await run('sh', servers, '--yes', '-c', 'deleteall /index/x');
+    expect(deletion).toContain('grants DELETE only to sasl:indexer.');
 
     const app = await openAsDigestUser(servers);
     await navigateToNode(page, '/index');

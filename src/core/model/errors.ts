@@ -9,7 +9,7 @@
  * Bugs throw InvariantError instead.
  */
 
-import { KeyedError, joinMessages, prefixMessage, type MessageText } from '../base/keyed-message.ts';
+import { KeyedError, joinMessages, prefixMessage, type KeyedMessage, type MessageText } from '../base/keyed-message.ts';
 import { clientMessages } from '../messages/client.ts';
 import { networkMessages } from '../messages/network.ts';
 import { getErrorCodeName, getServerErrorText, type ErrorCode, type ServerErrorName } from './error-code.ts';
@@ -51,6 +51,13 @@ export function describeKeeperError(number: number, path: string | null): Messag
   return path === null ? getServerErrorText(number) : joinMessages('colon', [getServerErrorText(number), path]);
 }
 
+/** Why an ACL has denied a write. */
+export interface AccessDenial {
+  readonly text: KeyedMessage;
+  /** The schemes of the entries that would allow the write. */
+  readonly schemes: string[];
+}
+
 /** The server replied with an error code (KeeperException in Apache's client). */
 export class KeeperError extends ZooError {
   override readonly name = 'KeeperError';
@@ -59,6 +66,8 @@ export class KeeperError extends ZooError {
   readonly retrySafe = true;
   readonly number: number;
   readonly path: string | null;
+  /** Set on a NoAuth error by a caller that has read the deciding ACL. The client itself never sets it. */
+  declare denial?: AccessDenial | undefined;
 
   constructor(
     number: ErrorCode | number,

@@ -26,6 +26,7 @@ import type {
 } from './ports.ts';
 import type { NodeDifference, NodeKind } from './record.ts';
 import type { NodeKindResolver } from './source.ts';
+import type { KeyedMessage } from '../base/keyed-message.ts';
 
 export { CONFLICT_POLICIES, type ConflictPolicy } from './options.ts';
 export type { UndoBeforeImageStore, ZnodeBeforeImage } from './before-image-store.ts';
@@ -311,6 +312,8 @@ export interface JobResult {
   readonly localFiles?: LocalFileChanges | undefined;
   readonly cautions?: readonly TransferJobNotice[];
   readonly warnings?: readonly JobWarning[];
+  /** Why the first writes that failed with NoAuth were denied, as far as their ACLs are readable. */
+  readonly denials?: readonly KeyedMessage[];
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
   readonly undoBytes?: number;
   /** The estimated heap that the writes need on a server. Only a dry run has it. */

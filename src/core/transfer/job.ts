@@ -83,6 +83,7 @@ class EngineJob extends ControllableJob {
       ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
       ...(run.deletedParents.length > 0 && { deletedParents: run.deletedParents }),
       counters: run.counters.summary,
+      ...(run.denials.length > 0 && { denials: run.denials }),
       filterPreview: state === 'done' ? run.filterPreview?.preview : undefined,
     };
   }

@@ -30,6 +30,8 @@ import { JobResumeLog, parseCheckpointZxid, type JobCheckpoint, type DeferredNod
 import { JobProgressMeter } from './meter.ts';
 import { JobResultCollector } from './job-report.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from './source.ts';
+import { DeniedWrites, explainDenials, type DeniedWrite } from '../client/explain-denial.ts';
+import type { KeyedMessage } from '../base/keyed-message.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 
@@ -63,6 +65,9 @@ export class TransferJobRun {
   targetNodes: number | undefined;
   readonly createdParents: string[] = [];
   readonly deletedParents: string[] = [];
+  /** Why the first denied writes were denied. It is set when the run closes. */
+  readonly denials: KeyedMessage[] = [];
+  readonly #denied = new Map<TransferEnsembleConnection, DeniedWrites>();
 
   constructor(
     fingerprint: string,
@@ -171,6 +176,22 @@ export class TransferJobRun {
     this.scheduleProgress();
   }
 
+  /** Records a write that has finally failed with NoAuth, or that would in a dry run. */
+  noteDenial(endpoint: TransferEnsembleConnection, write: DeniedWrite): void {
+    if (!this.#denied.has(endpoint)) this.#denied.set(endpoint, new DeniedWrites());
+    this.#denied.get(endpoint)?.add(write);
+  }
+
+  async #explainDenials(): Promise<void> {
+    for (const [endpoint, denied] of this.#denied) {
+      const { ready: client, clock, signal, source } = endpoint;
+      if (client === null) continue;
+      const session = { client, clock, signal, identities: { own: source.identities, reported: null } };
+      const denials = await endpoint.sendImmediately(() => explainDenials(session, denied.all));
+      this.denials.push(...denials.map(({ text }) => text));
+    }
+  }
+
   /** Schedules a throttled progress update. */
   scheduleProgress(): void {
     this.#throttle.request();
@@ -247,6 +268,7 @@ export class TransferJobRun {
 
   async close(ended: 'done' | 'stopped' | 'cancelled'): Promise<void> {
     this.#tick();
+    if (this.#denied.size > 0) await this.#explainDenials();
     await Promise.all([...this.#endpoints.values()].map((endpoint) => endpoint.close()));
     this.ended = ended;
     this.report.flush();

@@ -40,6 +40,24 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
     expect((await main.type('json_set /k config.retention.ms 1')).notes).toContain('"retention.ms" exists');
   });
 
+  test('an x509 ID that can never match gets a note with the right form, and a right one gets none', async () => {
+    const readNotes = async (id: string) => (await main.type(`create /certified "" 'x509:${id}:cdrwa'`, 'y')).notes;
+    expect(await readNotes('O = Shop, CN = orders')).toContain('would write that subject as "CN=orders,O=Shop".');
+    expect(await readNotes('title = Dr, CN = orders')).toContain('run "whoami"');
+    expect(await readNotes('CN=orders,O=Shop')).not.toContain('No certificate');
+  });
+
+  test('a denied write names the entries that allow it, unless the ACL is unreadable', async () => {
+    const owner = 'username_password:owner:pw:cdrwa';
+    await main.ok(`create /readable a ${owner},ip:10.0.0.7:w,world:anyone:ra; create /unreadable a ${owner}`);
+    expect((await main.type('set /readable b', 'y')).error).toMatch(
+      /addauth digest.*grants WRITE only to digest:owner, ip:10\.0\.0\.7\. This session is identified as ip:127\.0\.0\.1\./,
+    );
+    const { error } = await main.type('set /unreadable b', 'y');
+    expect(error).toContain('addauth digest');
+    expect(error).not.toContain('grants');
+  });
+
   const gbkName = Buffer.from('b6a9b5a5b7fecef1b5c4c5e4d6c3cec4bcfe', 'hex');
   test.each<[string, (port: number) => Buffer]>([
     ['two byte order marks', (port) => Buffer.from(`\ufeff\ufeff{"a":"\ufffd订单" ,\r\n"port":${port}}\r\n`)],

@@ -207,7 +207,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
         /></template>
       </ErrorNote>
       <JobLocalFiles v-if="job.localFiles" :changes="job.localFiles" />
-      <JobWarnings :warnings="job.warnings" />
+      <JobWarnings :warnings="job.warnings" :denials="job.denials" />
       <JobCounterNotes :job="job" />
       <JobConsistencyNotes :job="job" />
       <JobCounts v-if="job.localFiles?.isApplied !== false" v-model:filter="filter" :job="job" :words="labelSet" />

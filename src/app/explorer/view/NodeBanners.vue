@@ -14,7 +14,11 @@ import {
   type NodeEditorState,
 } from '../../znodes/view/stores/node.ts';
 import Button from '../../shared/view/components/base/Button.vue';
-import { describeFailure, isLostServerStop } from '../../shared/view/components/base/failure-text.ts';
+import {
+  describeFailure,
+  isLostServerStop,
+  mayCredentialsHelp,
+} from '../../shared/view/components/base/failure-text.ts';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import { useSaslOffer } from '../../acl/view/use-sasl-offer.ts';
 import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
@@ -60,7 +64,9 @@ watch(
   () => (flash.value = true),
 );
 const saslOffer = useSaslOffer(() =>
-  doc.base && failure.value?.code === 'NoAuth' ? { connectionId: doc.connectionId, path: doc.path } : null,
+  doc.base && failure.value?.code === 'NoAuth' && failure.value.denial?.schemes.includes('sasl') !== false
+    ? { connectionId: doc.connectionId, path: doc.path }
+    : null,
 );
 </script>
 
@@ -104,7 +110,12 @@ const saslOffer = useSaslOffer(() =>
   <div v-else-if="failure && doc.base" class="failure">
     <ErrorNote :failure="saslOffer ? { ...failure, hint: 'hint.useSasl' } : failure" :title="t(failureTitle)">
       <Button v-if="saslOffer" size="small" @click="saslOffer.accept">{{ t('login.offerSasl') }}</Button>
-      <AddCredentialsButton v-if="failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
+      <AddCredentialsButton
+        v-if="mayCredentialsHelp(failure)"
+        small
+        :connection-id="doc.connectionId"
+        :path="doc.path"
+      />
       <Button v-if="saveFailure" size="small" @click="saves.dismiss(edit)">{{ t('common.dismiss') }}</Button>
     </ErrorNote>
   </div>

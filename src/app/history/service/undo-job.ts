@@ -157,6 +157,7 @@ class UndoJob extends ControllableJob {
       zxidAfter: null,
       changed: 0,
       counters: run.counters.summary,
+      ...(run.denials.length > 0 && { denials: run.denials }),
     };
   }
 
@@ -330,7 +331,8 @@ class UndoJob extends ControllableJob {
     this.jobRun.report.add({ path: '', differences: [], kind: 'persistent', dataLength: 0, ...outcome });
   }
 
-  #reportEntry({ index }: PlannedUndoEntry, entry: JournalEntry, outcome: UndoOutcome): void {
+  #reportEntry({ index }: PlannedUndoEntry, entry: JournalEntry, { denied, ...outcome }: UndoOutcome): void {
+    if (denied !== undefined) this.jobRun.noteDenial(this.#endpoint, denied);
     const { path, action, kind, data } = entry;
     const isEarlier = this.#undoneEarlier.has(index);
     if (action === 'delete' && (isEarlier || outcome.action === 'create')) this.#counters?.add(entry, isEarlier);

@@ -32,6 +32,7 @@ import {
   decideUndo,
   INVERSE_UNDO_ACTIONS,
   didUndoRestoreZnode,
+  createUndoFailedOutcome,
   createUndoSkippedOutcome,
   createUndoSuccessOutcome,
   type CurrentZnodeAtUndoPath,
@@ -64,7 +65,7 @@ export async function undoJournalEntry(context: UndoContext, entry: JournalEntry
     return await undo.run();
   } catch (error) {
     if (error instanceof KeeperError && !isRetryableError(error)) {
-      return { action: 'fail', reason: error.code, message: error.message };
+      return createUndoFailedOutcome(error, entry);
     }
     if (error instanceof UsageError && error.code === 'RequestTooLarge') {
       return { action: 'fail', reason: 'tooBig', message: error.message };

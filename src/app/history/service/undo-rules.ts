@@ -18,12 +18,16 @@ import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, isPlaceholderBeforeImage } from './read-before-image.ts';
 import { areAclsEquivalent, matchesRequestedAcl } from '#core/model/acl-comparison.ts';
 import { matchesAclHash } from './written-acl.ts';
+import type { DeniedWrite } from '#core/client/explain-denial.ts';
+import type { KeeperError } from '#core/model/errors.ts';
 
 /** The result of undoing one entry. */
 export interface UndoOutcome {
   readonly action: TransferZnodeAction;
   readonly reason: string | null;
   readonly message: string | null;
+  /** If `reason` is `NoAuth`, the write that was denied. It is absent if a read was denied. */
+  readonly denied?: DeniedWrite;
   /** If `reason` is `exists`, lists how the existing znode differs from the deleted one. */
   readonly differences?: readonly NodeDifference[];
 }
@@ -80,6 +84,15 @@ export const createUndoSuccessOutcome = (action: TransferZnodeAction): UndoOutco
 });
 export const createUndoSkippedOutcome = (reason: string): UndoOutcome => ({ action: 'leave', reason, message: null });
 export const didUndoRestoreZnode = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
+
+/** Returns the outcome for an entry whose inverse write the server has rejected. */
+export function createUndoFailedOutcome({ code, message }: KeeperError, entry: JournalEntry | undefined): UndoOutcome {
+  const outcome = { action: 'fail', reason: code, message } as const;
+  if (code !== 'NoAuth' || entry === undefined) return outcome;
+  const action = ({ create: 'delete', delete: 'create', setData: 'setData', setAcl: 'setAcl' } as const)[entry.action];
+  return { ...outcome, denied: { action, path: entry.path } };
+}
+
 const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null };
 
 /**
@@ -189,7 +202,7 @@ function decideAcl(rules: UndoDecisionInput, entry: JournalEntry, current: Curre
   const { acl, aclMasked, stat } = current.image;
   const original = entry.acl ?? [];
   // If the ACL is unreadable or has masked digests, this session lacks the ADMIN permission and cannot set the ACL.
-  if (acl === null || aclMasked) return NO_AUTH;
+  if (acl === null || aclMasked) return { ...NO_AUTH, denied: { action: 'setAcl', path: entry.path } };
   if (areAclsEquivalent(acl, original)) return createUndoSuccessOutcome('same');
   const isOwnWrite =
     entry.after === null

@@ -24,7 +24,7 @@ import {
   type UndoContext,
 } from './undo-node.ts';
 import type { PlannedUndoEntry } from './undo-plan.ts';
-import { createUndoSkippedOutcome, type UndoOutcome } from './undo-rules.ts';
+import { createUndoFailedOutcome, createUndoSkippedOutcome, type UndoOutcome } from './undo-rules.ts';
 
 /** The fixed fields of an operation in a multi, with room for a chroot. */
 const OPERATION_OVERHEAD_BYTES = 128;
@@ -78,7 +78,8 @@ export async function undoInTransaction(
       if (attempt < MAX_ATTEMPTS && (isTransient || isConflict)) {
         if (attempt > 1) await cancellableSleep(endpoint.clock, BACKOFF_MS * attempt, endpoint.signal);
       } else if (error instanceof KeeperError && !isTransient) {
-        return giveUp(steps, { action: 'fail', reason: error.code, message: error.message });
+        const rejected = steps.find((step) => isUndoWrite(step) && step.entry.path === error.path);
+        return giveUp(steps, createUndoFailedOutcome(error, rejected?.entry));
       } else throw error;
     }
   }

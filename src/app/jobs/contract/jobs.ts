@@ -20,6 +20,7 @@ import {
   NodeDataSchema,
   FailureSchema,
   Int64Schema,
+  KeyedMessageSchema,
   StatSchema,
   NodePathSchema,
 } from '../../shared/contract/shapes.ts';
@@ -278,6 +279,8 @@ export const TransferJob = v.object({
   ),
   /** Warnings that the job may restrict access to znodes or cannot be fully undone. */
   warnings: v.optional(v.array(TransferWarningSchema)),
+  /** Why the first writes that failed with NoAuth were denied. */
+  denials: v.optional(v.array(KeyedMessageSchema)),
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
   undoBytes: v.optional(CountSchema),
   /** The estimated heap that the writes need on a server. Only a dry run has it. */

@@ -95,6 +95,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     ...(end.consistency !== undefined && { consistency: end.consistency }),
     ...(end.cautions !== undefined && { cautions: [...end.cautions] }),
     ...(end.warnings !== undefined && { warnings: [...end.warnings] }),
+    ...(end.denials !== undefined && { denials: [...end.denials] }),
     ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
     ...(end.undoBytes !== undefined && { undoBytes: end.undoBytes }),
     ...(end.serverHeapBytes !== undefined && { serverHeapBytes: end.serverHeapBytes }),

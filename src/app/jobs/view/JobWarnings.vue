@@ -4,11 +4,17 @@
  * undone.
  */
 import { TriangleAlert } from '@lucide/vue';
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { formatWarningPaths, type JobWarning } from '#core/model/job-warnings.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
+import { formatPathsInText } from '#core/values/readable-names.ts';
 
-const { warnings = [] } = defineProps<{ warnings?: readonly JobWarning[] | undefined }>();
-const { count } = useText();
+const { warnings = [], denials = [] } = defineProps<{
+  warnings?: readonly JobWarning[] | undefined;
+  /** Why writes of the job were denied. */
+  denials?: readonly KeyedMessage[] | undefined;
+}>();
+const { count, translateBackend } = useText();
 
 function describe(warning: JobWarning): string {
   return count(`jobs.warnings.${warning.kind}`, warning.count, { paths: formatWarningPaths(warning) });
@@ -16,10 +22,14 @@ function describe(warning: JobWarning): string {
 </script>
 
 <template>
-  <div v-if="warnings.length > 0" class="warnings" role="alert">
+  <div v-if="warnings.length + denials.length > 0" class="warnings" role="alert">
     <p v-for="warning in warnings" :key="warning.kind">
       <TriangleAlert :size="14" aria-hidden="true" />
       <span class="selectable">{{ describe(warning) }}</span>
+    </p>
+    <p v-for="denial in denials" :key="denial.text">
+      <TriangleAlert :size="14" aria-hidden="true" />
+      <span class="selectable">{{ formatPathsInText(translateBackend(denial)) }}</span>
     </p>
   </div>
 </template>

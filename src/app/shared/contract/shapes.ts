@@ -111,6 +111,8 @@ export const FailureSchema = v.object({
   hint: v.nullable(v.string()),
   path: v.nullable(v.string()),
   retrySafe: v.boolean(),
+  /** Why an ACL has denied a write. It is shown instead of the hint. */
+  denial: v.optional(v.object({ text: KeyedMessageSchema, schemes: v.array(v.string()) })),
   /**
    * The translatable form of `message`: the key of a UI message (`reason.<name>`) and its parameters. Most failures
    * have none.

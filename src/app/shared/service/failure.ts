@@ -261,6 +261,7 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
     hint: needsNoHint ? null : hint === 'hint.lookThenRetry' && error.retrySafe ? 'hint.retry' : hint,
     path: error instanceof KeeperError && error.path !== null ? error.path : path,
     retrySafe: error.retrySafe,
+    ...(error instanceof KeeperError && error.denial && { denial: error.denial }),
     ...(reason === null ? {} : { reason }),
   };
 }

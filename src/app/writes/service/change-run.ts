@@ -1,8 +1,9 @@
 /** Sends the transactions of one change, and keeps its operation in the undo journal equal to what may have been written. */
 
+import { DeniedWrites, explainDenials } from '#core/client/explain-denial.ts';
 import { expandAuthSchemeAclEntries } from '#core/model/acl-change.ts';
 import { isContainerMode, isEphemeralMode, isTtlMode, type CreateMode } from '#core/model/create-mode.ts';
-import { ZooError } from '#core/model/errors.ts';
+import { isKeeperError, ZooError, type KeeperError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
@@ -50,6 +51,7 @@ export class ChangeRun {
   /** The saved images of the znodes that have certainly not been written, by path. */
   readonly #unwritten = new Map<string, ZnodeBeforeImage>();
   readonly #created: ZnodeBeforeImage[] = [];
+  readonly #denied = new DeniedWrites();
   #mayHaveWritten = false;
 
   /** @param record The operation in the journal, or null for a change that is not recorded. */
@@ -76,8 +78,9 @@ export class ChangeRun {
     feedEntry?: ChangeFeedEntry,
     parent: Stat | null = null,
   ): Promise<AppliedTransaction> {
-    const applied = await sendAtMostOnce(this.#deps, operations, parent).catch((error: unknown) => {
+    const applied = await sendAtMostOnce(this.#deps, operations, parent).catch(async (error: unknown) => {
       if (isFailedWriteOutcomeUnknown(error)) this.#markWritten(operations, null);
+      if (isKeeperError(error, 'NoAuth')) await this.#explainDenial(error, operations);
       throw error;
     });
     this.#markWritten(operations, applied);
@@ -107,6 +110,14 @@ export class ChangeRun {
     if (this.#mayHaveWritten) return { operationId: record.nodes > 0 ? record.operationId : null, created };
     await journal.forget([record.operationId]);
     return null;
+  }
+
+  async #explainDenial(error: KeeperError, operations: readonly ChangeOperation[]): Promise<void> {
+    const [write, ...others] = operations.filter(({ path }) => path === error.path);
+    // The path does not show which of several operations on one znode was denied.
+    if (write === undefined || write.action === 'check' || others.some(({ action }) => action !== write.action)) return;
+    const denied = { action: write.action, path: write.path };
+    if (this.#denied.add(denied)) [error.denial] = await explainDenials(this.#deps, [denied]);
   }
 
   /** Returns the hash by which undo recognizes the written data or ACL. */

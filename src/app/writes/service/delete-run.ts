@@ -28,6 +28,7 @@ import { DeleteQueue } from '#core/transfer/write/delete-queue.ts';
 import { deleteZnodes, deleteZnodesSingly, type ZnodeDeleter } from '#core/transfer/write/delete-znodes.ts';
 import { feedMessages } from '#core/messages/feed.ts';
 import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
+import { DeniedWrites, explainDenials, type DeniedWrite } from '#core/client/explain-denial.ts';
 
 export interface DeleteRunDeps {
   /** The session's `bulk` client. */
@@ -63,6 +64,7 @@ export class DeleteRun {
   readonly #recorded = new Map<string, bigint>();
   readonly #lostReplies: { nodes: readonly NodeToDelete[]; error: ZooError }[] = [];
   readonly #unconfirmed: string[] = [];
+  readonly #denied = new DeniedWrites();
   #alreadyGone = 0;
   #notDeletedCount = 0;
   #deleted = 0;
@@ -91,6 +93,7 @@ export class DeleteRun {
       run: (batch) => this.#runBatch(batch),
     }).runAll(this.#planned.toReversed());
     await this.#resolveLostReplies();
+    await this.#explainDenials();
     // If every planned znode is known to be deleted, report the run as complete, even if the connection was lost.
     if (this.#deleted + this.#alreadyGone === this.#planned.length) this.#stopped = null;
     // Undo must not recreate a znode that this run did not delete.
@@ -132,6 +135,7 @@ export class DeleteRun {
     onFailed: (nodes, error) => {
       if (!(error instanceof ZooError)) throw error;
       if (error.category === 'cancelled') return;
+      if (isKeeperError(error, 'NoAuth')) for (const { path } of nodes) this.#denied.add({ action: 'delete', path });
       if (error.category === 'transient')
         this.#stopped ??= toFailure(error, nodes.length === 1 ? nodes[0]?.path : undefined);
       if (isKeeperError(error, 'NoNode')) this.#alreadyGone++;
@@ -140,6 +144,16 @@ export class DeleteRun {
       this.#reportProgress(nodes.length);
     },
   };
+
+  async #explainDenials(): Promise<void> {
+    const session = { ...this.#deps, identities: { own: [], reported: null } };
+    const explain = async (write: DeniedWrite): Promise<void> => {
+      const [denial] = await explainDenials(session, [write]);
+      const row = this.#notDeleted.find(({ path }) => path === write.path);
+      if (row && denial) row.failure = { ...row.failure, denial };
+    };
+    await Promise.all(this.#denied.all.map(explain));
+  }
 
   get #canContinue(): boolean {
     return this.#stopped === null && !this.#deps.signal.aborted;

@@ -1,6 +1,6 @@
 /** Deletes the znodes that a filtered deletion has selected, if their whole stat is still as planned. */
 
-import { CancelledError, KeeperError } from '../../model/errors.ts';
+import { CancelledError, isKeeperError, KeeperError } from '../../model/errors.ts';
 import type { Stat } from '../../model/stat.ts';
 import { cancellableSleep, throwIfCancelled } from '../../tasks/cancel.ts';
 import { isRetryableError } from '../endpoint.ts';
@@ -115,7 +115,9 @@ export class MatchDeleter {
 
   /** @param cause The reason for skipping the znode, or the server's error. */
   #reportNotDeleted({ path, kind }: PlannedDeletion, cause: string | KeeperError, mayBeApplied: boolean): void {
-    const { run, root } = this.#deps;
+    const { run, root, endpoint } = this.#deps;
+    if (isKeeperError(cause, 'NoAuth'))
+      run.noteDenial(endpoint, { action: 'delete', path: toAbsolutePath(root, path) });
     // After a lost reply, the job may have deleted the znode before another client recreated it.
     if (!mayBeApplied) run.deps.before?.discard?.(toAbsolutePath(root, path), 'delete');
     const item = { path, differences: [], kind, dataLength: 0 };

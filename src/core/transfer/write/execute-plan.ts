@@ -88,7 +88,7 @@ export async function executeWritePlan(
   const created = run.deps.before === null || isArchived ? null : new CreatedZnodeJournalWriter(run.deps.before);
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
-  const hooks = createWritePipelineHooks({ ...options, run, root: target.path, planner, created, temporary });
+  const hooks = createWritePipelineHooks({ ...options, run, endpoint, root: target.path, planner, created, temporary });
   const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint, run.control) : new CreateBatcher(endpoint);
   const pipeline = new WritePipeline(endpoint, hooks, batcher);
   try {

@@ -2,6 +2,7 @@
 
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
+import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferJobRun } from '../run.ts';
 import { createNewZnodeJournalEntry } from './before-images.ts';
 import { MAX_UNDOABLE_CREATES_PER_JOB, type CreatedZnodeJournalWriter } from './created-journal.ts';
@@ -15,6 +16,7 @@ import { estimateUndoBytes } from '../../model/undo-size.ts';
 
 export interface WritePipelineHookDeps {
   readonly run: TransferJobRun;
+  readonly endpoint: TransferEnsembleConnection;
   /** The absolute path of the target. */
   readonly root: string;
   readonly planner: TransferWritePlanner;
@@ -36,6 +38,7 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
         run.report.warn('undoLimit', toAbsolutePath(root, step.relative));
       } else run.report.undoBytes += estimateRecordedBytes(report);
       run.report.serverHeap.add(report);
+      if (report.reason === 'NoAuth') noteDenial(deps, step, report);
       reportZnode(run, root, step, report);
     },
     onFinalOutcome(step, outcome, maybeApplied) {
@@ -55,6 +58,17 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
     },
     onBeforeRetry: (rechecks) => planner.saveRetryImages(rechecks),
   };
+}
+
+function noteDenial(deps: WritePipelineHookDeps, step: NoRequestPlanStep | WriteStep, report: NodeWriteReport): void {
+  const { plannedAction, differences } = report;
+  const kind = plannedAction ?? (step.kind === 'write' ? step.act.kind : null);
+  const setsData = differences.includes('data');
+  // A dry run can predict the denial of either write. A real job reports NoAuth only for the data.
+  if (plannedAction === 'change' && setsData && differences.includes('acl')) return;
+  if (kind !== 'create' && kind !== 'remove' && kind !== 'change') return;
+  const action = ({ create: 'create', remove: 'delete', change: setsData ? 'setData' : 'setAcl' } as const)[kind];
+  deps.run.noteDenial(deps.endpoint, { action, path: toAbsolutePath(deps.root, step.relative) });
 }
 
 function estimateRecordedBytes({ action, differences, dataLength, previousDataLength }: NodeWriteReport): number {

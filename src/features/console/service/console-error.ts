@@ -88,6 +88,12 @@ export function describeCommandError(
   }
   if (error instanceof UnsupportedError)
     return describe('failed', code, [{ text: describeUnsupported(error, translation) }]);
+  if (error instanceof KeeperError && error.denial !== undefined) {
+    const { text, schemes } = error.denial;
+    const key = schemes.includes('digest') ? 'NoAuth' : 'noAuthWithoutAdvice';
+    const heading = formatConsoleSegments(translation, key, { path: error.path ?? '' });
+    return describe('failed', code, [...heading, { text: ' ' }, toBackendMessageSegment(translation, text)]);
+  }
   const parts =
     error instanceof KeeperError && isConsoleTextKey(code)
       ? formatConsoleSegments(translation, code, { path: error.path ?? CONFIG_NODE_PATH })

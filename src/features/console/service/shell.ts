@@ -202,7 +202,8 @@ export class ConsoleShell implements CommandInterpreter {
       else
         output.line({ kind: 'error', parts: json ? [{ text: formatJsonLine({ error: code, ...details }) }] : parts });
       if (!json && error instanceof ConsoleError && SYNTAX_ERROR_KEYS.includes(error.key)) this.#showUsage(error.key);
-      if (!json && isNoAuthError(error) && error.path !== null) await this.#suggestSasl(error.path, signal);
+      if (!json && isNoAuthError(error) && error.path !== null && error.denial === undefined)
+        await this.#suggestSasl(error.path, signal);
       return outcome;
     } finally {
       this.#hasJsonFlag = false;

@@ -44,6 +44,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(error !== null && { error }),
         progress,
         ...(warnings.length > 0 && { warnings }),
+        ...(end.denials !== undefined && { denials: end.denials.map(({ text }) => text) }),
         ...(Object.keys(uncompared).length > 0 && { uncompared }),
         ...(consistency !== undefined && { consistency }),
         ...(end.localFiles !== undefined && { localFiles: end.localFiles }),

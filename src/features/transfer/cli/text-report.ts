@@ -239,6 +239,7 @@ function formatSummary(end: JobResult, options: TextTransferReportOptions, isRes
     lines.push(`  ${dryRun ? 'would create' : 'created'} the parent ${escapeForDisplay(path)}`);
   for (const path of end.deletedParents ?? [])
     lines.push(`  ${dryRun ? 'would delete' : 'deleted'} the parent ${escapeForDisplay(path)}`);
+  lines.push(...(end.denials ?? []).map(({ text }) => `  ${text}`));
   const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
   if (reasons.length > 0)
     lines.push(

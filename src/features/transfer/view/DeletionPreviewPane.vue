@@ -43,7 +43,7 @@ const hasUndoWarning = computed(
     <template v-else>
       <ErrorNote v-if="job.failure" :failure="job.failure" :title="t('jobReview.failed')" />
       <FilterPreviewNotes v-if="job.filterPreview" :preview="job.filterPreview" source="deletion" />
-      <JobWarnings :warnings="job.warnings" />
+      <JobWarnings :warnings="job.warnings" :denials="job.denials" />
       <HistorySpaceWarning :bytes="job.undoBytes ?? 0" />
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
       <p v-if="changeCount === 0 && skippedCount === 0 && !job.failure" class="nothing">

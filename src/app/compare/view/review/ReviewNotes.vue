@@ -78,7 +78,7 @@ function acceptEditedFile(): void {
     severity="warning"
     :text="count('jobReview.cut', preview.unlistedCreates, { listed: preview.rows.length })"
   />
-  <JobWarnings :warnings="warnings" />
+  <JobWarnings :warnings="warnings" :denials="preview.job.denials" />
   <NoticeBar v-if="isLockedOut" :text="t('jobReview.withoutAcls')" />
   <NoticeBar v-if="losesModes" severity="warning" :text="t('jobReview.modeUnknown')" />
   <NoticeBar v-if="heapWarning" severity="warning" :text="translateBackend(heapWarning)" />

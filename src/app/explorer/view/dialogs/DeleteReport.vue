@@ -6,11 +6,13 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { ZnodeDeletionReport } from '#app/jobs/view/stores/node-jobs.ts';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
+import JobWarnings from '#app/jobs/view/JobWarnings.vue';
 
 const { report } = defineProps<{ report: ZnodeDeletionReport }>();
 const { t, tryTranslate, translateBackend, count } = useText();
 const { number } = useFormat();
 const skippedCount = computed(() => report.leftCount ?? report.left.length);
+const denials = computed(() => report.left.flatMap(({ failure }) => failure.denial?.text ?? []));
 </script>
 
 <template>
@@ -40,6 +42,7 @@ const skippedCount = computed(() => report.leftCount ?? report.left.length);
       <p v-if="skippedCount > report.left.length">
         {{ t('common.andMore', { n: number(skippedCount - report.left.length) }) }}
       </p>
+      <JobWarnings :denials="denials" />
     </template>
   </div>
 </template>

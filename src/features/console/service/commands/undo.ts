@@ -25,7 +25,7 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
 import { isConsoleTextKey, type ConsoleTextKey, type ConsoleTextParams } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
-import { deleteAndReportNodes, printCountersNotKept, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
+import { deleteAndReportNodes, printCountersNotKept, printDenials, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
 import { toConsoleWriteSession, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { isSameTarget } from '#app/connections/contract/target.ts';
@@ -155,8 +155,10 @@ async function restoreOperation(
     failure,
     state,
     counters,
+    denials,
     progress: { counts },
   } = await writer.runJob(session, { kind: 'undo', path }, job, call.signal);
+  printDenials(call, denials);
   for (const fields of results.toObjects(path, counts, notRestored)) call.printResult(null, fields);
   const restored = counts.create + counts.change;
   if (restored > 0 || counts.remove === 0) call.note('putBack', { nodes: restored });

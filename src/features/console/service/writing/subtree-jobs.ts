@@ -28,6 +28,8 @@ import type { ConsoleSession } from '../ports.ts';
 import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
 import { toConsoleWriteSession, getUndoIdField, pushUndoEntry, printUndoHint } from './undo-stack.ts';
 import type { ChangeLabel, NodeToDelete } from '#app/writes/service/change.ts';
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
+import { toBackendMessageSegment } from '../texts/texts.ts';
 
 /** The number of paths that are printed in a preview or in a list of failures. */
 const MAX_LISTED_PATHS = 10;
@@ -47,6 +49,10 @@ export function printPathPreview(
   for (const { path, action } of items.slice(0, limit))
     call.print(SIGNS[action][0], [SIGNS[action][1], toZnodeLinkSegment(path)]);
   if (total > limit) call.note('andMore', { count: total - limit });
+}
+
+export function printDenials(call: CommandInvocation, denials: readonly KeyedMessage[] = []): void {
+  for (const denial of denials) call.print('note', [toBackendMessageSegment(call.state.translation, denial)]);
 }
 
 export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress' | 'onMoveCopied'>;
@@ -97,8 +103,10 @@ export async function runConsoleJob(
     counters,
     undoBytes = 0,
     serverHeapBytes,
+    denials,
     progress: { counts },
   } = await running;
+  printDenials(call, denials);
   return {
     counts,
     warnings,
@@ -313,6 +321,10 @@ export async function deleteAndReportNodes(
   if (unconfirmed.length > MAX_LISTED_PATHS) call.note('andMore', { count: unconfirmed.length - MAX_LISTED_PATHS });
   for (const { path, failure } of skippedCount.slice(0, MAX_LISTED_PATHS))
     call.note('leftNode', { path, reason: failure.messageKeyed ?? failure.message });
+  printDenials(
+    call,
+    skippedCount.flatMap(({ failure }) => failure.denial?.text ?? []),
+  );
   if (label.kind !== 'undo') pushUndoEntry(call, label.path, { operationId });
   const undoId = label.kind !== 'undo' && (await getUndoIdField(call));
   call.printResult(null, { path: label.path, deleted, left: planned.length - deleted, ...undoId });

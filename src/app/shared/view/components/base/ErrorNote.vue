@@ -21,16 +21,17 @@ const {
   compact?: boolean | undefined;
 }>();
 
-const { t, tryTranslate } = useText();
+const { t, tryTranslate, translateBackend } = useText();
 const copyText = useCopyToClipboard();
 const lines = computed(() => describeFailure(failure, title));
 const namesPath = computed(() =>
   lines.value.some((line) => line.split(/[.,:]?(?:\s|$)|[，。：（]/).includes(formatZnodePath(failure.path ?? ''))),
 );
 const cause = computed(() => formatPathsInText(String(failure.reason?.params['cause'] ?? '')));
-const hint = computed(() =>
-  failure.hint === null || isLostServerStop(failure) ? undefined : tryTranslate(failure.hint),
-);
+const hint = computed(() => {
+  if (failure.denial) return formatPathsInText(translateBackend(failure.denial.text));
+  return failure.hint === null || isLostServerStop(failure) ? undefined : tryTranslate(failure.hint);
+});
 const copied = ref<boolean>(false);
 
 async function copy(): Promise<void> {

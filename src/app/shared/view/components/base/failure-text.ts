@@ -24,6 +24,12 @@ const LOST_SERVER_KEYS = new Set([
  */
 export const isLostServerStop = ({ messageKeyed }: Failure): boolean => LOST_SERVER_KEYS.has(messageKeyed?.key ?? '');
 
+/** Whether adding credentials to the session can resolve a failure. These schemes depend on how the session connects. */
+export function mayCredentialsHelp({ code, denial }: Failure): boolean {
+  const schemes = denial?.schemes ?? [];
+  return code === 'NoAuth' && (schemes.length === 0 || schemes.some((each) => !['sasl', 'ip', 'x509'].includes(each)));
+}
+
 /**
  * Returns the heading and the optional second line of an error. Together they state the problem once, with ZooKeeper's
  * error code if there is one. Zooscope's own codes are only copied to the clipboard.
@@ -72,6 +78,7 @@ export function formatFailureForClipboard(failure: Failure, operation?: string):
   const lines = [
     ...(operation === undefined ? [] : [operation]),
     failure.message,
+    ...(failure.denial ? [failure.denial.text.text] : []),
     `code: ${failure.code}`,
     `kind: ${failure.kind}`,
     `layer: ${failure.layer}`,
