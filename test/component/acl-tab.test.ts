@@ -7,7 +7,7 @@ import { useAclStore } from '#app/acl/view/stores/acl.ts';
 import type { ProfileDraft } from '#app/connections/contract/connections.ts';
 import { provideNodeSaveAction } from '#app/znodes/view/node-save-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
-import { click, fill, isDisabled, selectOption, waitForText } from './support/controls.ts';
+import { click, fill, findControl, isDisabled, selectOption, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
@@ -17,11 +17,12 @@ vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
 
 const DEPLOY = `digest:deploy:${'A'.repeat(27)}=`;
 
-async function openAclTab(profile: Partial<ProfileDraft> = {}) {
+async function openAclTab(profile: Partial<ProfileDraft> = {}, path = '/live') {
   const { connectionId, logIn, create, show, readAcl } = await openWindow(profile);
   const keeper = await logIn('keeper');
-  const path = '/live';
-  create(path, `${keeper}:cdrwa`, `${DEPLOY}:crw`);
+  for (const open of ['/pay', '/pay/password', '/leaf']) create(open, 'world:anyone:cdrwa');
+  create('/pay/rates', 'world:anyone:ra');
+  create('/live', `${keeper}:cdrwa`, `${DEPLOY}:crw`);
   for (const child of ['payments', 'payments/card', 'payments/bank']) create(`/live/${child}`, `${keeper}:cdrwa`);
   create('/live/billing', `${keeper}:cdrwa`, `${DEPLOY}:cdrwa`);
   create('/live/public', 'world:anyone:cdrwa');
@@ -124,4 +125,74 @@ test('restricting a znode to another user takes one review, which says who keeps
   await click('Allow writes and save anyway');
   await waitForText('Saved the ACL of /live');
   expect(readAcl('/live')).toEqual([expect.stringMatching(/^digest:app:.*:cdrwa$/)]);
+});
+
+const INCLUDE_DESCENDANTS = /^Also change the descendants/;
+
+async function restrictToOwnUser(): Promise<void> {
+  await click('Add user…');
+  await fill('User', 'keeper');
+  await fill('Password', 'pw');
+  await click('Restrict to this user');
+  await click('Save');
+}
+
+test('restricting a parent says that its children keep their ACLs, and leaves them unless asked', async () => {
+  const { keeper, readAcl } = await openAclTab({}, '/pay');
+  await restrictToOwnUser();
+  await waitForText('the 2 children of this znode keep their own ACLs');
+  expect((await findControl(INCLUDE_DESCENDANTS)).attributes('aria-checked')).toBe('false');
+  await click('Save');
+  await waitForText('Saved the ACL of /pay');
+  expect([readAcl('/pay'), readAcl('/pay/password')]).toEqual([[`${keeper}:cdrwa`], ['world:anyone:cdrwa']]);
+});
+
+test('on production, including the descendants with the old ACL needs the typed name', async () => {
+  const { keeper, readAcl } = await openAclTab({ environment: 'production', readOnly: false }, '/pay');
+  await restrictToOwnUser();
+  await click(INCLUDE_DESCENDANTS);
+  await waitForText('1 descendant will change. 1 has another ACL, and keeps it.');
+  expect(await isDisabled('Save')).toBe(true);
+  await fill(/^Type “pay”/, 'pay');
+  await click('Save');
+  await waitForText('Changed the ACLs of 2 znodes');
+  const restricted = [`${keeper}:cdrwa`];
+  expect(['/pay', '/pay/password', '/pay/rates'].map(readAcl)).toEqual([restricted, restricted, ['world:anyone:ra']]);
+  expect(await isDisabled('Save')).toBe(true);
+});
+
+test('a new password can be revealed and copied, and the review of a leaf mentions no children', async () => {
+  await openAclTab({}, '/leaf');
+  await click('Add user…');
+  expect((await findControl('Password')).element.type).toBe('password');
+  await click('Show password');
+  expect((await findControl('Password')).element.type).toBe('text');
+  await click('Cancel');
+  await restrictToOwnUser();
+  await click('Copy password');
+  await findControl('Copied');
+  expect(await navigator.clipboard.readText()).toBe('pw');
+  expect(document.body.textContent).not.toContain('inherited');
+});
+
+test('a review that takes nothing away and adds no user mentions neither children nor a password', async () => {
+  await openAclTab({ environment: 'production', readOnly: false });
+  await click('Delete permission for entry 2');
+  await click('Save');
+  await findControl('Keep editing');
+  expect(document.body.textContent).not.toMatch(/inherited|Copy password/);
+});
+
+test('an x509 subject from OpenSSL changes only when the offer is accepted', async () => {
+  const { readAcl } = await openAclTab({}, '/leaf');
+  await click('Add entry');
+  await selectOption('Scheme of entry 2', 'x509');
+  await fill('ID of entry 2', 'CN = orders, O = Shop');
+  await waitForText('No certificate will match this ID');
+  expect((await findControl('ID of entry 2')).element.value).toBe('CN = orders, O = Shop');
+  await click('Use O=Shop,CN=orders');
+  expect(document.body.textContent).not.toMatch(/No certificate will match|reverse order/);
+  await click('Save');
+  await waitForText('Saved the ACL of /leaf');
+  expect(readAcl('/leaf')).toContain('x509:O=Shop,CN=orders:r');
 });

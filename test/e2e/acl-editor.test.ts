@@ -18,6 +18,7 @@ import {
   clickTreeRowMenuItem,
   getToast,
 } from './support/workbench.ts';
+import { TestCertificateAuthority } from '../support/certificates.ts';
 
 const CREATE_TREE_SCRIPT = `
 from kazoo.security import make_acl, make_digest_acl
@@ -33,7 +34,7 @@ zk.create(args + '/masked', acl=[stranger, make_acl('world', 'anyone', read=True
 zk.create(args + '/unreadable', acl=[stranger])
 `;
 
-describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL editor', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo', 'openssl'], 'the ACL editor', () => {
   const suite = setUpBrowserSuite();
 
   async function openTree(root: string) {
@@ -143,6 +144,70 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     await getToast(page, 'Changed the ACLs of 3 znodes').waitFor();
     for (const path of ['/shop/payments', '/shop/payments/bank']) expect(await readPerms(path)).toEqual([31]);
     expect(await readPerms('/shop/billing')).toEqual([31, 31, 1]);
+  });
+
+  test('restricting a parent can include its open child, with a checked password and an ID from a certificate', async () => {
+    await suite.other.run("zk.create('/pay/password', b's3cret', makepath=True)");
+    const { certificateFile, keyFile } = new TestCertificateAuthority('/O=Shop, Inc./CN=orders').own;
+    const { page, app } = await suite.openShared();
+    await navigateToNode(page, '/pay');
+    await selectNodeTab(page, 'ACL');
+    await clickButton(page, 'Add user…');
+    const fields = page.getByRole('group', { name: 'Add user' });
+    await fields.getByLabel('User').fill('keeper');
+    await fields.getByLabel('Password').fill('of-keys');
+    await clickButton(fields, 'Show password');
+    expect(await fields.getByLabel('Password').getAttribute('type')).toBe('text');
+    await captureScreenshotVariants(app, page, 'acl-password');
+    await clickButton(fields, 'Restrict to this user');
+
+    await clickButton(page, 'Add entry');
+    await selectDropdownOption(page, 'Scheme of entry 2', 'x509');
+    const id = page.getByRole('textbox', { name: 'ID of entry 2' });
+    await id.fill('O=Shop, CN=orders');
+    await page.getByRole('button', { name: 'Use CN=orders,O=Shop' }).waitFor();
+    await captureScreenshotVariants(app, page, 'acl-x509');
+    const chooseFile = async (file: string): Promise<void> => {
+      const [chooser] = await Promise.all([
+        page.waitForEvent('filechooser'),
+        clickButton(page, 'Read from certificate…'),
+      ]);
+      await chooser.setFiles(file);
+    };
+    await chooseFile(keyFile);
+    await page.getByText('is not a certificate in PEM or DER format').waitFor();
+    await chooseFile(certificateFile);
+    await retryUntilPasses(async () => expect(await id.inputValue()).toBe('CN=orders,O=Shop\\, Inc.'));
+    // This server has no x509 provider.
+    await clickButton(page, 'Remove entry 2');
+
+    await clickButton(getZnodeDetailPane(page, '/pay'), 'Save');
+    const review = page.getByRole('dialog');
+    await review.getByText('the child of this znode keeps its own ACL').waitFor();
+    await clickButton(review, 'Copy password');
+    await review.getByRole('button', { name: 'Copied' }).waitFor();
+    await checkbox(review, 'Also change the descendants').click();
+    await review.getByText('1 descendant will change.').waitFor();
+    await captureScreenshotVariants(app, page, 'acl-restrict-review');
+    await clickButton(review, 'Save anyway');
+    await getToast(page, 'Changed the ACLs of 2 znodes').waitFor();
+    for (const path of ['/pay', '/pay/password'])
+      expect((await suite.other.getAcl(path)).acl).toMatchObject([{ scheme: 'digest', perms: 31 }]);
+  });
+
+  test('New znode encodes the URL of a Dubbo rule', async () => {
+    const rule = 'override://0.0.0.0/shop.Orders?category=configurators&timeout=500';
+    await suite.other.run("zk.create('/configurators/override%3A%2F%2F10.0.0.7%2Fshop.Orders', makepath=True)");
+    const { page, app } = await suite.openShared();
+    await clickTreeRowMenuItem(page, '/configurators', 'New child…');
+    const dialog = page.getByRole('dialog', { name: 'New znode' });
+    await dialog.getByLabel('Path', { exact: true }).fill(`/configurators/${rule}`);
+    await dialog.getByText('Other names below this parent are URL-encoded.').waitFor();
+    await captureScreenshotVariants(app, page, 'create-encode-name');
+    await clickButton(dialog, 'Encode name');
+    await clickButton(dialog, 'Create');
+    await dialog.waitFor({ state: 'detached' });
+    expect(await readPerms(`/configurators/${encodeURIComponent(rule)}`)).toEqual([31]);
   });
 
   test('the tree unlocks a znode when credentials for it are added', async () => {

@@ -15,12 +15,15 @@ import type { ZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-res
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import HistorySpaceWarning from '../../history/view/HistorySpaceWarning.vue';
 import { getProductionConfirmation, getWriteUnlock } from '../../connections/view/stores/connections.ts';
+import NewPasswordNotes from './NewPasswordNotes.vue';
+import type { Acl } from '#core/model/acl.ts';
 
 const { changes } = defineProps<{
   connectionId: string;
   path: string;
   access: ZnodeEditRestrictions;
   changes: readonly AssessedAclChange[];
+  entries: readonly Acl[];
 }>();
 const emit = defineEmits<{ confirm: []; close: [] }>();
 const { t, count } = useText();
@@ -44,6 +47,7 @@ const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(as
     @close="emit('close')"
   >
     <AclWarnings :changes="changes" />
+    <NewPasswordNotes :acl="entries" />
     <HistorySpaceWarning :bytes="estimateUndoBytes(total)" />
     <Checkbox v-if="locksOut" v-model="lockoutAccepted" :label="t('aclEditor.acceptLockout')" />
   </FormDialog>

@@ -204,6 +204,7 @@ onBeforeMount(() => void startScan(excludePaths.value));
       :path="path"
       :access="access"
       :changes="included"
+      :entries="change?.entries ?? []"
       @confirm="confirm"
       @close="confirming = false"
     />

@@ -11,7 +11,7 @@ import {
   type AclChangeMode,
 } from '#core/model/acl-change.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
-import type { Acl } from '#core/model/acl.ts';
+import { equalIds, Perms, WORLD_ANYONE_ID, type Acl } from '#core/model/acl.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useSessionIdentities } from './stores/acl-identities.ts';
 import { getCurrentAclEntries, hasBlockingAclProblem, isIncrementalAclMode, useAclStore } from './stores/acl.ts';
@@ -38,6 +38,13 @@ import { toEditRef } from '#app/znodes/core/save-state.ts';
 import { runWhileOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import AclHolders from './AclHolders.vue';
 import { isViewer } from '../../shared/view/base/viewer.ts';
+import { mayCredentialsHelp } from '../../shared/view/components/base/failure-text.ts';
+import AclDescendantsChoice from './AclDescendantsChoice.vue';
+import NewPasswordNotes from './NewPasswordNotes.vue';
+import { useNewPasswordsStore } from './stores/new-passwords.ts';
+import { useApplySubtreeAcl } from './use-apply-subtree-acl.ts';
+import { getProductionConfirmation } from '../../connections/view/stores/connections.ts';
+import { getZnodeName } from '#core/model/znode-path.ts';
 
 const { connectionId, path, access, gone } = defineProps<{
   connectionId: string;
@@ -51,14 +58,16 @@ const acls = useAclStore();
 const toasts = useToastsStore();
 const undoAction = useUndoToastAction();
 const saves = useSavesStore();
+const newPasswords = useNewPasswordsStore();
+const subtreeJob = useApplySubtreeAcl();
 let isShown = false;
 runWhileOnScreen(
   () => (isShown = true),
   () => (isShown = false),
 );
 const edit = toEditRef('acl', connectionId, path);
-const isSaving = computed(() => saves.isSaving(edit));
-const saveFailure = computed(() => saves.getFailure(edit));
+const isSaving = computed(() => saves.isSaving(edit) || subtreeJob.applying.value);
+const saveFailure = computed(() => saves.getFailure(edit) ?? subtreeJob.failure.value);
 
 const doc = computed(() => acls.doc(connectionId, path));
 const base = computed(() => doc.value?.base ?? null);
@@ -96,7 +105,21 @@ const changes = computed(() => {
 const isRisky = computed(() =>
   changes.value.some(({ assessment }) => risksLockout(assessment) || assessment.losesLastAdmin),
 );
-const needsReview = computed(() => access.production || access.readOnly || isRisky.value);
+const lost = computed(() => changes.value.flatMap(({ assessment }) => assessment.lost));
+/** The number of children that keep their ACLs, if the change takes a permission away. */
+const keptChildCount = computed(() => (lost.value.length > 0 ? (current.value?.stat.numChildren ?? 0) : 0));
+/** Whether the znode becomes private, while its children may stay public or access depends on a password typed once. */
+const hasRestrictionNotes = computed(
+  () =>
+    lost.value.some(({ id, perms }) => equalIds(id, WORLD_ANYONE_ID) && (perms & Perms.READ) !== 0) &&
+    keptChildCount.value + newPasswords.findIn(entries.value).length > 0,
+);
+const needsReview = computed(() => access.production || access.readOnly || isRisky.value || hasRestrictionNotes.value);
+/** The number of descendants that the review includes, or null while they are being counted. */
+const descendantCount = ref<number | null>(0);
+const reviewedChanges = computed(() =>
+  changes.value.map((change) => ({ ...change, count: 1 + (descendantCount.value ?? 0) })),
+);
 const canSave = computed(() => {
   const isWritable = !readOnly.value && access.canSubmit && !gone && doc.value?.gone === false;
   // A review must show the ACL that it replaces, which a running save is about to change.
@@ -137,10 +160,24 @@ function cancelSubtree(): void {
   subtreeMode.value = null;
 }
 
+async function writeWithDescendants(count: number): Promise<void> {
+  const acl = [...entries.value];
+  const onlyIfAcl = [[...(current.value?.acl ?? [])]];
+  const spec = { kind: 'setAcl', connectionId, path, acl, mode: 'replace', ephemerals: true, onlyIfAcl } as const;
+  await subtreeJob.apply(spec, count + 1);
+  reload();
+}
+
 async function write(): Promise<void> {
+  const includedCount = isReviewing.value ? descendantCount.value : 0;
+  if (includedCount === null) return;
   isReviewing.value = false;
+  subtreeJob.failure.value = null;
+  if (includedCount > 0) return writeWithDescendants(includedCount);
+  const saved = entries.value;
   const offersUndo = !changes.value.some(({ assessment }) => assessment.adminLoss === 'certain');
   if (!(await acls.save(connectionId, path, overwriting, () => isShown))) return;
+  newPasswords.forget(saved);
   const undo = offersUndo ? undoAction(connectionId, path) : undefined;
   toasts.show(t('node.acl.saved', { path }), 'success', undo, connectionId);
 }
@@ -151,6 +188,7 @@ function save(overwrite: boolean): void {
   if (!access.canSubmit) return void acls.save(connectionId, path, false, () => isShown);
   if (!canSave.value) return;
   overwriting = overwrite;
+  descendantCount.value = 0;
   if (needsReview.value) isReviewing.value = true;
   else void write();
 }
@@ -196,7 +234,12 @@ useNodeSaveAction({
           :failure="saveFailure"
           :title="t(saveFailure.retrySafe ? 'node.acl.saveFailed' : 'aclEditor.saveUnconfirmed')"
         >
-          <AddCredentialsButton v-if="saveFailure.code === 'NoAuth'" small :connection-id="connectionId" :path="path" />
+          <AddCredentialsButton
+            v-if="mayCredentialsHelp(saveFailure)"
+            small
+            :connection-id="connectionId"
+            :path="path"
+          />
         </ErrorNote>
         <section v-if="doc.theirs && dirty" class="conflict">
           <NoticeBar severity="error" class="lead" :text="t('node.acl.conflict')" />
@@ -244,11 +287,22 @@ useNodeSaveAction({
       :before="current?.acl ?? []"
       :after="resolved"
       :is-risky="isRisky"
+      :disabled="descendantCount === null"
+      :confirmation="descendantCount ? getProductionConfirmation(connectionId, getZnodeName(path) || '/') : undefined"
       @save="write"
       @back="isReviewing = false"
     >
-      <template #problems><AclWarnings :changes="changes" /></template>
+      <template #problems><AclWarnings :changes="reviewedChanges" /></template>
       <AclHolders :acl="resolved" />
+      <NewPasswordNotes :acl="resolved" />
+      <AclDescendantsChoice
+        v-if="keptChildCount > 0"
+        :connection-id="connectionId"
+        :path="path"
+        :old-acl="current?.acl ?? []"
+        :child-count="keptChildCount"
+        @change="descendantCount = $event"
+      />
     </AclReviewDialog>
   </div>
 </template>

@@ -4,6 +4,7 @@
  * znodes and for znodes that are being created.
  */
 import { ArrowDown, ArrowUp, KeyRound, Trash2 } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { PERMISSIONS, type Acl } from '#core/model/acl.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -15,6 +16,8 @@ import IconButton from '../../shared/view/components/base/IconButton.vue';
 import Select from '../../shared/view/components/base/Select.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
 import Tooltip from '../../shared/view/components/base/Tooltip.vue';
+
+const X509IdHelp = defineAsyncComponent(() => import('./X509IdHelp.vue'));
 
 const {
   readOnly = false,
@@ -144,6 +147,12 @@ function getProblemText(index: number): string | undefined {
             @click="hashPassword(index)"
             >{{ t('node.acl.hash') }}</Button
           >
+          <X509IdHelp
+            v-if="!readOnly && entry.id.scheme === 'x509'"
+            :model-value="entry.id.id"
+            :identities="identities"
+            @update:model-value="updateEntry(index, { id: { scheme: 'x509', id: $event } })"
+          />
         </td>
         <td v-for="[name, bit] in PERMISSIONS" :key="name" class="perm">
           <Checkbox

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** Creates a `digest` ACL entry from a user name and a password. */
+import { Eye, EyeOff } from '@lucide/vue';
 import { computed, ref, watch, onMounted, useTemplateRef } from 'vue';
 import { Perms, type Acl } from '#core/model/acl.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -8,15 +9,18 @@ import Button from '../../shared/view/components/base/Button.vue';
 import TextField from '../../shared/view/components/base/TextField.vue';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
+import { useNewPasswordsStore } from './stores/new-passwords.ts';
 
 defineProps<{ canRestrict: boolean }>();
 const emit = defineEmits<{ add: [entry: Acl, replacesAll: boolean]; close: [] }>();
 const { t } = useText();
 const acls = useAclStore();
+const newPasswords = useNewPasswordsStore();
 
 const user = ref<string>('');
 const showsReminder = ref<boolean>(false);
 const password = ref<string>('');
+const isRevealed = ref<boolean>(false);
 const { result: id, failure, load, clear } = useRequest<string>();
 const userProblem = computed(() => (user.value.includes(':') ? t('node.digest.userColon') : undefined));
 const isValid = computed(() => user.value !== '' && password.value !== '' && userProblem.value === undefined);
@@ -27,7 +31,9 @@ watch([user, password], () => {
 });
 
 function add(perms: number, replacesAll = false): void {
-  if (id.value !== null) emit('add', { perms, id: { scheme: 'digest', id: id.value } }, replacesAll);
+  if (id.value === null) return;
+  newPasswords.remember({ id: id.value, user: user.value, password: password.value });
+  emit('add', { perms, id: { scheme: 'digest', id: id.value } }, replacesAll);
 }
 
 const fields = useTemplateRef<HTMLElement>('fields');
@@ -46,7 +52,15 @@ onMounted(() => fields.value?.querySelector('input')?.focus());
   >
     <div ref="fields" class="fields" :title="t('node.digest.text')" @keydown.enter.prevent.stop="add(Perms.READ)">
       <TextField v-model="user" :label="t('node.digest.user')" :problem="userProblem" />
-      <TextField v-model="password" type="password" :label="t('node.digest.password')" />
+      <TextField v-model="password" :type="isRevealed ? 'text' : 'password'" :label="t('node.digest.password')" />
+      <Button
+        class="reveal"
+        variant="ghost"
+        :icon="isRevealed ? EyeOff : Eye"
+        @keydown.enter.stop
+        @click="isRevealed = !isRevealed"
+        >{{ t(isRevealed ? 'aclEditor.password.hide' : 'aclEditor.password.show') }}</Button
+      >
     </div>
     <ErrorNote v-if="failure" :failure="failure" :title="t('node.digest.failed')" />
     <p v-if="showsReminder" class="text-warning" role="alert">{{ t('node.digest.unfinished') }}</p>
@@ -68,7 +82,11 @@ onMounted(() => fields.value?.querySelector('input')?.focus());
 
 .fields {
   display: grid;
-  grid-template-columns: repeat(2, minmax(0, 260px));
+  grid-template-columns: repeat(2, minmax(0, 260px)) max-content;
   gap: var(--s-3);
+}
+
+.reveal {
+  align-self: end;
 }
 </style>

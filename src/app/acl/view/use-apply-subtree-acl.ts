@@ -9,6 +9,8 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useJobsStore, type TransferJob, type TransferJobSpec } from '../../jobs/view/stores/jobs.ts';
 import { useUndoToastAction } from '../../jobs/view/use-undo-toast-action.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
+import { useNewPasswordsStore } from './stores/new-passwords.ts';
+import { equalAcls } from '#core/model/acl.ts';
 
 type SetAclJobSpec = Extract<TransferJobSpec, { kind: 'setAcl' }>;
 
@@ -39,16 +41,18 @@ export function useApplySubtreeAcl() {
   const jobId = ref<string | null>(null);
   const job = computed(() => (jobId.value === null ? undefined : jobs.byId.get(jobId.value)));
 
-  function report({ connectionId, path }: SetAclJobSpec, ended: TransferJob, expected: number): void {
+  function report({ connectionId, path, acl }: SetAclJobSpec, ended: TransferJob, expected: number): void {
     const { change, fail } = ended.counts;
     const showJob = { label: t('aclEditor.showJob'), run: () => activity.showJob(ended.jobId) };
     if (ended.state === 'done' && change === expected) {
       // Close the subtree editor only on full success. After any other result, the user can refresh the preview and
       // continue.
-      if (acls.doc(connectionId, path)?.subtreeMode != null) {
+      const doc = acls.doc(connectionId, path);
+      if (doc?.subtreeMode != null || equalAcls(doc?.draft ?? [], acl)) {
         acls.revert(connectionId, path);
         acls.setSubtreeMode(connectionId, path, null);
       }
+      useNewPasswordsStore().forget(acl);
       const undo = ended.operationId === null ? undefined : undoAction(connectionId, path);
       toasts.show(count('aclEditor.applied', change), 'success', undo ?? showJob, connectionId);
       return;

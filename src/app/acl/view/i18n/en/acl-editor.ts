@@ -113,6 +113,30 @@ export const aclEditorMessages = {
     text: 'Only a superuser can then change the ACL or undo this change.',
   },
   holders: { READ: 'Can read', WRITE: 'Can write', ADMIN: 'Can change the ACL', nobody: 'No client' },
+  children: {
+    keep: 'An ACL is not inherited, so {n|the child of this znode keeps its own ACL|the {n} children of this znode keep their own ACLs}.',
+    include: 'Also change the descendants that have this znode’s old ACL',
+    included: '{n} {n|descendant|descendants} will change.',
+    others: '{n} {n|has another ACL, and keeps it|have other ACLs, and keep them}.',
+    unreadable: 'Unreadable subtrees were not scanned.',
+    notAtomic: 'The change is not atomic.',
+  },
+  password: {
+    show: 'Show password',
+    hide: 'Hide password',
+    copy: 'Copy password',
+    text: 'Keep the password of {user}, because it cannot be recovered from the ACL.',
+  },
+  x509: {
+    neverMatches: 'No certificate will match this ID, because the server writes a subject in another form.',
+    twoOrders:
+      'No certificate will match this ID, because the server writes a subject in another form. Reverse the order if you copied it from OpenSSL, but not from keytool.',
+    needsFile: 'No certificate will match this ID. Only the certificate file shows the form that the server compares.',
+    maybeReversed: 'If you copied this subject from OpenSSL, the server expects the reverse order.',
+    use: 'Use {id}',
+    fromFile: 'Read from certificate…',
+    badFile: '{name} is not a certificate in PEM or DER format.',
+  },
   saveUnconfirmed:
     'The server did not confirm the save, so the ACL may or may not have changed. Your changes are still in the editor.',
   differentAcls: 'The selected znodes have different ACLs. Enter the ACL that you want all of these znodes to have.',
