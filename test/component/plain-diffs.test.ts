@@ -5,11 +5,15 @@ import { h } from 'vue';
 import DifferenceValues from '#app/compare/view/DifferenceValues.vue';
 import ChildValueCell from '#app/explorer/view/ChildValueCell.vue';
 import ValueEditDiff from '#app/explorer/view/dialogs/ValueEditDiff.vue';
+import NodeDiff from '#app/jobs/view/NodeDiff.vue';
+import { OPEN_ACL, READ_ACL } from '#core/model/acl.ts';
 import { useLensesStore } from '#features/lenses/view/store.ts';
 import type { TransferZnodeResult } from '#app/jobs/view/stores/jobs.ts';
 import ValueDiff from '#app/watches/view/ValueDiff.vue';
 import { createNodeReadResult, toUtf8Bytes } from '../unit/app/shared/view/fake-api.ts';
 import { openWindow } from './support/window.ts';
+
+vi.mock('#app/values/view/DiffFrame.vue', () => ({ default: () => null }));
 
 const BEFORE = 'port = 80';
 const AFTER = 'port = 80  ';
@@ -67,3 +71,19 @@ test.each(Object.entries({ ...DIFFS, Children: renderChild }))(
     expect(document.body.textContent).not.toContain('port = ');
   },
 );
+
+const OPEN = [...OPEN_ACL];
+const READ = [...READ_ACL];
+
+test.each([
+  ['a wider ACL', { acl: READ }, OPEN, OPEN, true],
+  ['a replaced unknown ACL', { acl: null }, OPEN, OPEN, true],
+  ['a new znode that is more open than its source', null, READ, OPEN, true],
+  ['a stricter ACL', { acl: OPEN }, READ, READ, false],
+  ['a new znode with the ACL of its source', null, OPEN, OPEN, false],
+])("a job's review colours only wider access: %s", async (_, old, sourceAcl, acl, isColoured) => {
+  const { show } = await openWindow();
+  const sides = { a: old && { ...toNode(''), ...old }, b: { ...toNode(''), acl }, sourceAcl };
+  await show(() => h(NodeDiff, { ...sides, path: '/a', labelA: 'Now', labelB: 'After' }));
+  expect(document.querySelector('.acls pre:last-child')?.matches('.widens')).toBe(isColoured);
+});

@@ -3,7 +3,7 @@
  * Compares two versions of a znode. The data appears in a diff editor, together with the kind and ACL of each version.
  */
 import { computed } from 'vue';
-import { matchAcls } from '#core/model/acl-comparison.ts';
+import { matchAcls, widensAccess } from '#core/model/acl-comparison.ts';
 import { formatAcl } from '#core/model/acl.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -72,6 +72,11 @@ const formatNodeAcl = (node: TransferZnodeDetails | null): string => {
   return node.acl === null ? t('jobs.compare.unknown') : node.acl.map(formatAcl).join('\n');
 };
 const acls = computed(() => ({ a: formatNodeAcl(a), b: formatNodeAcl(b) }));
+/** A new znode is compared with its source. An unknown ACL may have been stricter. */
+const mayWidenAccess = computed(() => {
+  const before = a ? a.acl : sourceAcl;
+  return b?.acl != null && before !== undefined && (before === null || widensAccess(before, b.acl));
+});
 const omittedAcl = computed(() =>
   sourceAcl && b?.acl && matchAcls(sourceAcl, b.acl) === 'different' ? sourceAcl.map(formatAcl).join(', ') : null,
 );
@@ -90,7 +95,7 @@ const omittedAcl = computed(() =>
     <div v-if="acls.a !== '' || acls.b !== ''" class="acls" :class="{ differ: acls.a !== acls.b }">
       <p class="caption">{{ t('jobs.compare.acl') }}</p>
       <pre class="mono">{{ acls.a }}</pre>
-      <pre class="mono">{{ acls.b }}</pre>
+      <pre class="mono" :class="{ widens: mayWidenAccess }">{{ acls.b }}</pre>
     </div>
     <p v-if="omittedAcl" class="text-note omitted selectable">
       {{ t('jobs.compare.omittedAcl', { acl: omittedAcl }) }}
@@ -146,6 +151,10 @@ const omittedAcl = computed(() =>
 }
 
 .acls.differ pre {
+  color: var(--text);
+}
+
+.acls pre.widens {
   color: var(--warning);
 }
 </style>
