@@ -129,7 +129,8 @@ test.each([
 
 test('with viewers, a link names the connection unless that is ambiguous, and an ID still works', async () => {
   const { harness } = await openWindow({ name: 'prod', group: 'shop' });
-  const [app, profiles] = [useAppStore(), useProfilesStore()];
+  const app = useAppStore();
+  const profiles = useProfilesStore();
   const profile = profiles.profiles[0]!;
   expect(profiles.getLinkName(profile.id)).toBe(profile.id);
   app.info = { ...app.info!, hasViewers: true };
