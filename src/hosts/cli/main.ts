@@ -8,13 +8,15 @@ import { enableCodeCache } from '../../platform/processes/code-cache.ts';
 import { BASIC_COMMAND_USAGES } from '../../features/console/service/commands/basic-usages.ts';
 
 /**
- * Returns the name of the code cache for a command that users run many times in a row, or else null. Completion has its
- * own file, because the console's is much larger.
+ * Returns the name of the code cache for a command that users run many times in a row, or else null. Each kind of command
+ * has its own file, because a file is read whole.
  */
 function chooseCodeCache(argv: readonly string[]): string | null {
   const [name = ''] = argv;
   if (argv.includes('--help')) return null;
   if (name === 'completion' && argv.includes('--suggest')) return 'completion-code-cache';
+  if (name === 'find' || name === 'du') return 'search-code-cache';
+  if (['export', 'import', 'copy', 'move', 'delete', 'diff'].includes(name)) return 'transfer-code-cache';
   return name === 'sh' || Object.hasOwn(BASIC_COMMAND_USAGES, name) ? 'code-cache' : null;
 }
 

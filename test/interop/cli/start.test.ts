@@ -48,6 +48,7 @@ test.each([
   { command: '--version', line: '', prints: /^\d+\./, maxKilobytes: 85 },
   { command: 'sh SERVER ls /', line: '', prints: /zookeeper/, maxKilobytes: 1750 },
   { command: 'stat SERVER /', line: '', prints: /cZxid/, maxKilobytes: 1750 },
+  { command: 'find SERVER /zookeeper name quota', line: '', prints: /quota/, maxKilobytes: 1800 },
   // Bash gets only the rest of each word.
   { command: 'completion bash --suggest', line: 'zooscope ex', prints: /^port$/m, maxKilobytes: 380 },
   { command: 'completion bash --suggest', line: 'zooscope find --', prints: /^json$/m, maxKilobytes: 380 },
@@ -64,6 +65,14 @@ test.each([
   expect(stdout).toMatch(each.prints);
   expect(heavy).toEqual([]);
   expect(kilobytes).toBeLessThan(each.maxKilobytes);
+});
+
+test.each([
+  ['find SERVER /', 'search-code-cache'],
+  ['diff SERVER / SERVER /', 'transfer-code-cache'],
+])('%s keeps a code cache for the next call', async (command, file) => {
+  await runAndListModules(command.replaceAll('SERVER', server.connectString).split(' '));
+  expect(statSync(join(home, 'console', file)).size).toBeGreaterThan(300_000);
 });
 
 test('a command that needs a lazy package loads it', async () => {
