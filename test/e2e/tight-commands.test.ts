@@ -14,7 +14,7 @@ import { createTemporaryDirectory, removeTemporaryDirectory } from '../support/p
 import { RIG_USERS, type ProductionRig } from '../support/production-rig.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { UNLISTABLE_LOCKS } from '../support/tight-rig.ts';
-import { TIGHT_PATHS } from '../support/tight-rig-tree.ts';
+import { EMPTY_TIGHT_TREE, TIGHT_PATHS } from '../support/tight-rig-tree.ts';
 import { spawnCli } from './cli-process.ts';
 import * as rows from './tight/commands.ts';
 import { HarmMonitor, TEST_TREE } from './tight/harm-monitor.ts';
@@ -135,6 +135,25 @@ describeWithPrerequisites(PREREQUISITES, 'on the tight rig', () => {
     (await exported).expectOutput(/: done\n[^]*wait until the ensemble can spare/);
     expect(rig.ensemble.servers.map(({ running }) => running)).toEqual([true, true, true]);
   });
+});
+
+describeWithPrerequisites(PREREQUISITES, 'with one unseen parent that has nearly all the names', () => {
+  const monitor = new HarmMonitor({ ...EMPTY_TIGHT_TREE, leakedLocks: 50_000, hiddenLongNames: [1_450, 3_000] });
+
+  test.each([
+    { count: 1_450, isListedAlone: false },
+    { count: 3_000, isListedAlone: true },
+  ])('a search by name does no harm with $count long names', async ({ count, isListedAlone }) => {
+    const command = `find RIG /hidden/${count} --name absent`;
+    const output = new RegExp(`no matches in ${(count + 701).toLocaleString('en')} znodes`);
+    const { exchanges } = await monitor.check(command, async () =>
+      (await run(monitor.rig, command)).expectOutput(output),
+    );
+    const lists = exchanges.filter(({ replyBytes }) => replyBytes > 1e6);
+    expect(lists.map(({ paths }) => paths.length === 1)).toEqual([isListedAlone]);
+  });
+
+  test('no server was harmed', () => monitor.checkAllServers());
 });
 
 describeWithPrerequisites(PREREQUISITES, 'with a list that the server cannot send', () => {

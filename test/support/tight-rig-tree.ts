@@ -17,6 +17,8 @@ const DEFAULT_TREE = {
   queueLength: 18_000,
   /** Children of `/names` with 1,000 names of 1,100 characters each, after 600 with two short names. */
   longNameParents: 8,
+  /** For each number, `/hidden/NUMBER` has 700 children. Only one is a parent, of that many names of 1,100 characters. */
+  hiddenLongNames: [] as readonly number[],
   /** Znodes below `/mixed`, whose value sizes, child counts and name lengths have Pareto distributions. */
   mixedZnodes: 3_000,
 };
@@ -52,6 +54,7 @@ const LARGE_STATE_SHARDS = 600;
 const LARGE_STATE_BYTES = 550_000;
 const LARGE_VALUE_BYTES = 900_000;
 const SHORT_NAME_PARENTS = 600;
+const HIDING_SIBLINGS = 700;
 
 const pad = (index: number, digits = 4): string => String(index).padStart(digits, '0');
 export const getQueueItemPath = (sequence: number): string => `${TIGHT_PATHS.queue}/queue-${pad(sequence, 10)}`;
@@ -90,12 +93,22 @@ function* listCollections({ smallCollections, largeCollections }: TightTree): It
   }
 }
 
+const createLongName = (random: Random): string => createHex(random, 20).padEnd(1_100, '%26key%3Dvalue');
+
 function* listLongNames({ longNameParents }: TightTree, random: Random): Iterable<SeededZnode> {
   for (let parent = 0; parent < (longNameParents > 0 ? SHORT_NAME_PARENTS : 0); parent++)
     for (const name of ['a', 'b']) yield [`${TIGHT_PATHS.longNames}/group-${pad(parent)}/${name}`];
   for (let parent = 0; parent < longNameParents; parent++)
     for (let child = 0; child < 1_000; child++)
-      yield [`${TIGHT_PATHS.longNames}/urls-${pad(parent)}/${createHex(random, 20).padEnd(1_100, '%26key%3Dvalue')}`];
+      yield [`${TIGHT_PATHS.longNames}/urls-${pad(parent)}/${createLongName(random)}`];
+}
+
+function* listHiddenParents({ hiddenLongNames }: TightTree, random: Random): Iterable<SeededZnode> {
+  for (const count of hiddenLongNames) {
+    const getPath = (index: number): string => `/hidden/${count}/service-${pad(index)}`;
+    for (let index = 0; index < HIDING_SIBLINGS; index++) yield [getPath(index)];
+    for (let child = 0; child < count; child++) yield [`${getPath(HIDING_SIBLINGS - 50)}/${createLongName(random)}`];
+  }
 }
 
 function* listMixed({ mixedZnodes }: TightTree, random: Random, text: Buffer): Iterable<SeededZnode> {
@@ -128,4 +141,5 @@ export function* listTightZnodes(options: Partial<TightTree>): Iterable<SeededZn
   for (let index = 0; index < tree.queueLength; index++) yield [getQueueItemPath(index), Buffer.from(`job ${index}`)];
   yield* listLongNames(tree, random);
   yield* listMixed(tree, random, text);
+  yield* listHiddenParents(tree, random);
 }

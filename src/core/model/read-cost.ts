@@ -14,6 +14,11 @@ export const LARGE_REPLY_BYTES = 128 * 1024;
 /** A request is heavy if it lists this many names, or reads one value of this size. One alone can end a full server. */
 export const HEAVY_LIST_CHILDREN = 2_000;
 export const HEAVY_VALUE_BYTES = 512 * 1024;
+/**
+ * Znodes are listed without their stats only if they can have at most this many children together. Such a batch is never
+ * heavy, and stays below 2 MB even with Dubbo's names of 1,100 characters.
+ */
+export const MAX_UNSIZED_NAMES = 1_800;
 
 /** Automatic reads may take this much at once, as on connecting, and the second amount in any minute. */
 export const AUTOMATIC_BURST_BYTES = 2_000_000;

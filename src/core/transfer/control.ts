@@ -17,6 +17,8 @@ import { TimeSlicer } from '../tasks/time-slicer.ts';
 const BURST_WINDOW_MS = 250;
 
 export class JobController {
+  /** How often the job has been paused. */
+  pauses = 0;
   readonly #clock: Clock;
   readonly #onChange: () => void;
   readonly #cancel = createCancelSource();
@@ -60,6 +62,7 @@ export class JobController {
   pause(): void {
     if (this.#paused || this.cancelled) return;
     this.#paused = true;
+    this.pauses++;
     this.#onChange();
   }
 

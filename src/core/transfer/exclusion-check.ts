@@ -28,10 +28,9 @@ function listRespellings(pattern: string, roots: readonly string[]): string[] {
 }
 
 function listNames(run: TransferJobRun, side: LiveSubtreeRef) {
-  const options = { data: false, acl: false, ephemerals: false, kinds: null, since: null, within: null };
-  return new LiveSubtreeWalker(run.endpoint(side), side.path, { ...options, isExcluded: run.exclusions.has }).read(
-    null,
-  );
+  const options = { data: false, acl: false, ephemerals: true, kinds: null, since: null, within: null };
+  const scope = { isExcluded: run.exclusions.has, needsStat: () => false };
+  return new LiveSubtreeWalker(run.endpoint(side), side.path, { ...options, ...scope }).read(null);
 }
 
 /** A file must be opened. A side that is not listed only contributes the name of its root. */

@@ -1,6 +1,7 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Watcher } from '../../client/api.ts';
 import type { Stat } from '../../model/stat.ts';
+import type { KnownWalkRoot } from './name-bound.ts';
 import type { AclReadMode, NodeMetadataResult, OptionalValueConsumer } from './node-reader.ts';
 import type { NodeRecordOptions } from './slot-record.ts';
 
@@ -22,7 +23,14 @@ export interface LiveWalkOptions extends NodeRecordOptions {
   /** Selects the znodes that are reported as excluded instead of being read. */
   readonly isExcluded?: (relative: string) => boolean;
   /** Returns whether a znode's children are needed. `within` can decide only after they have been listed. */
-  readonly descends?: ((relative: string, stat: Stat) => boolean) | undefined;
+  readonly descends?: ((relative: string, stat: Pick<Stat, 'numChildren'>) => boolean) | undefined;
+  /**
+   * Returns whether a znode's stat is needed. If not, its record may have only its path and children, and then counts as
+   * persistent. Such a walk sends far fewer requests, but may call `within`, `isExcluded` and `descends` in any order.
+   */
+  readonly needsStat?: ((relative: string) => boolean) | undefined;
+  /** Saves a walk with `needsStat` its first round trips. */
+  readonly knownRoot?: KnownWalkRoot | undefined;
   /** Returns the names to look up instead of listing a wide parent. The missing ones are reported as vanished. */
   readonly candidates?: (relative: string) => readonly string[];
   /** Whether the record of each listed znode has the names of its children. */

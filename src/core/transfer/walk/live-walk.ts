@@ -6,11 +6,11 @@
 import { isWideParent } from '../../model/read-cost.ts';
 import { isEphemeralStat, type Stat } from '../../model/stat.ts';
 import { joinPath } from '../../model/znode-path.ts';
-import { compareInTraversalOrder, isInRelativeSubtree } from '../../model/relative-path.ts';
+import { compareInTraversalOrder, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { isSystemPath } from '../path-guards.ts';
 import type { NodeSkipReason, NodeRecordSource } from '../source.ts';
 import type { LiveWalkOptions } from './live-walk-options.ts';
-import { sortChildNames } from './name-list.ts';
+import { sortChildNames, type SortedChildNames } from './name-list.ts';
 import {
   getReadAheadNodes,
   isPlanDue,
@@ -26,6 +26,7 @@ import {
 } from './node-reader.ts';
 import { resolveNodeKind, toNodeRecord, type LiveWalkEntry } from './slot-record.ts';
 import { findResumeChildIndex, ChildListCursor, PrefetchedZnode, PrefetchList } from './slots.ts';
+import { createUnsizedLister, type UnsizedLister } from './unsized-lister.ts';
 
 export type { LiveWalkOptions };
 
@@ -51,6 +52,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   readonly #reader: NodeReader;
   readonly #list = new PrefetchList();
   readonly #batch: NodeReadBatcher<PendingRead>;
+  /** Set if the walk needs few stats, and the server lets it avoid the others. */
+  #lister: UnsizedLister | null = null;
   #chroot = '';
   #after: string | null = null;
   #dataBytes = 0;
@@ -80,7 +83,16 @@ export class LiveSubtreeWalker implements NodeRecordSource {
 
   async *read(after: string | null): AsyncGenerator<readonly LiveWalkEntry[]> {
     this.#after = after;
-    this.#chroot = (await this.#endpoint.client()).chroot;
+    const client = await this.#endpoint.client();
+    this.#chroot = client.chroot;
+    this.#lister = createUnsizedLister(this.#endpoint, client, after, {
+      root: this.#root,
+      options: this.#options,
+      reader: this.#reader,
+      isIncluded: (relative) => this.#options.within?.(relative) !== false && this.#findSkipReason(relative) === null,
+      track: (pending, onReply) => this.#track(pending, onReply),
+      onListed: (slot, names) => this.#onListedWithoutStat(slot, names),
+    });
     const root = this.#createSlot('', this.#root, null, 0);
     const { subtrees } = this.#options;
     this.#list.insertAfter(subtrees ? new ChildListCursor(root, sortChildNames(subtrees), 0) : root, null);
@@ -95,6 +107,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       }
     } finally {
       this.#finished = true;
+      this.#lister?.stop();
     }
   }
 
@@ -113,7 +126,9 @@ export class LiveSubtreeWalker implements NodeRecordSource {
         continue;
       }
       if (!entry.isComplete) break;
-      this.#drop(entry);
+      this.#dataBytes -= entry.dataBytes;
+      this.#list.remove(entry);
+      this.#lister?.survey.finish(entry.relative);
       if (entry.silent) continue;
       if (entry.left !== null) {
         out.push(entry.left);
@@ -145,7 +160,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   /** Requests the unread parts of the queued znodes in order, within the read-ahead limits. */
   #plan(): void {
     if (this.#finished || this.#failure !== null) return;
-    const maxNodes = getReadAheadNodes(this.#endpoint);
+    const maxNodes = this.#lister?.beginPlan() ?? getReadAheadNodes(this.#endpoint);
     let nodes = 0;
     let dataBytes = 0;
     let names = 0;
@@ -170,7 +185,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     }
     // While many requests are in flight, wait for the batch to fill up instead of sending it.
     if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
-    this.#evict(maxNodes);
+    this.#lister?.endPlan();
+    this.#evict(this.#lister?.survey.maxReadAheadNodes ?? maxNodes);
     // Other readers on this session may use up the limit of in-flight requests. No reply would then resume this walk,
     // so wait until the limit allows a request.
     if (this.#inFlight === 0 && !this.#endpoint.scheduler.hasRoom)
@@ -198,17 +214,19 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     return created;
   }
 
-  #isSystem(path: string): boolean {
-    return isSystemPath({ chroot: this.#chroot, capabilities: this.#endpoint.capabilities }, path);
+  #findSkipReason(relative: string, path = toAbsolutePath(this.#root, relative)): NodeSkipReason | null {
+    const client = { chroot: this.#chroot, capabilities: this.#endpoint.capabilities };
+    if (this.#options.system !== true && isSystemPath(client, path) && !isSystemPath(client, this.#root))
+      return 'system';
+    return this.#options.isExcluded?.(relative) === true ? 'excluded' : null;
   }
 
   #createSlot(relative: string, path: string, from: ChildListCursor | null, index: number): PrefetchedZnode {
     const after = this.#after;
     const silent = after !== null && compareInTraversalOrder(relative, after) <= 0;
     const slot = new PrefetchedZnode(relative, path, from, index, silent);
-    if (from !== null && this.#options.system !== true && this.#isSystem(path) && !this.#isSystem(this.#root))
-      this.#skip(slot, 'system', null);
-    else if (this.#options.isExcluded?.(relative) === true) this.#skip(slot, 'excluded', null);
+    const reason = this.#findSkipReason(relative, path);
+    if (reason !== null) this.#skip(slot, reason, null);
     return slot;
   }
 
@@ -217,7 +235,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     slot.dataPart = 'none';
     slot.wantsData = false;
     slot.data = null;
-    this.#dropDescendants(slot);
+    this.#list.removeDescendants(slot, ({ dataBytes }) => (this.#dataBytes -= dataBytes));
     const kind =
       slot.head === null ? 'persistent' : resolveNodeKind(this.#options, this.#chroot, slot.path, slot.head.stat).kind;
     slot.left = { path: slot.relative, left, kind, message, ...toSkippedNodeMetadata(slot.head) };
@@ -240,8 +258,21 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   #requestMetadata(slot: PrefetchedZnode): void {
+    const lister = slot.retries === 0 ? this.#lister : null;
     slot.headPart = 'requested';
-    this.#track(this.#reader.readMetadata(slot.path), (head) => this.#onMetadata(slot, head));
+    if (lister?.add(slot) === true) return;
+    const reply = lister?.survey.readMetadata(slot.relative) ?? this.#reader.readMetadata(slot.path);
+    this.#track(reply, (head) => this.#onMetadata(slot, head));
+  }
+
+  /** @param names Null if the list failed. Only a read of the stat then gives the same outcome as in any other walk. */
+  #onListedWithoutStat(slot: PrefetchedZnode, names: SortedChildNames | null): void {
+    slot.needsStat = names === null;
+    slot.headPart = names === null ? 'none' : 'have';
+    if (names === null) return;
+    slot.dataPart = slot.namesPart = 'have';
+    if (names.count === 0 || this.#options.descends?.(slot.relative, { numChildren: names.count }) !== false)
+      this.#onChildren(slot, { absent: null, names });
   }
 
   #onMetadata(slot: PrefetchedZnode, head: NodeMetadataResult | UnavailableNode): void {
@@ -308,13 +339,16 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   #requestChildren(slot: PrefetchedZnode, stat: Stat): void {
     slot.namesPart = 'requested';
     const { watch, candidates } = this.#options;
-    if (candidates !== undefined && isWideParent(stat.numChildren))
+    const surveyed = this.#lister?.survey.claimList(slot.relative);
+    if (surveyed !== undefined) this.#track(surveyed, (names) => this.#onChildren(slot, names));
+    else if (candidates !== undefined && isWideParent(stat.numChildren))
       this.#onChildren(slot, { absent: null, names: sortChildNames(candidates(slot.relative)) });
     else if (watch === undefined) this.#batch.add({ slot, path: slot.path, part: 'names', stat });
     else this.#track(this.#reader.readChildren(slot.path, stat, watch), (names) => this.#onChildren(slot, names));
   }
 
   #onChildren(slot: PrefetchedZnode, result: ChildNamesResult | UnavailableNode): void {
+    this.#lister?.survey.recordNames(slot.relative, result);
     if (slot.dropped || slot.left !== null) return;
     if (result.absent !== null) return this.#skip(slot, result.absent, result.message);
     slot.namesPart = 'have';
@@ -323,24 +357,6 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     if (names.count === 0) return;
     slot.cursor = new ChildListCursor(slot, names, findResumeChildIndex(this.#after, slot, names));
     this.#list.insertAfter(slot.cursor, slot);
-  }
-
-  /** Drops the descendants of a skipped znode, because no znode may appear without its parent. */
-  #dropDescendants(slot: PrefetchedZnode): void {
-    const { cursor } = slot;
-    if (cursor === null) return;
-    slot.cursor = null;
-    for (let entry = slot.next; entry !== null;) {
-      const { next } = entry;
-      if (entry.isSlot) this.#drop(entry);
-      else this.#list.remove(entry);
-      entry = entry === cursor ? null : next;
-    }
-  }
-
-  #drop(slot: PrefetchedZnode): void {
-    this.#dataBytes -= slot.dataBytes;
-    this.#list.remove(slot);
   }
 
   /**

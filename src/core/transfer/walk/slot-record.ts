@@ -5,7 +5,6 @@ import { NO_ZXID } from '../../model/zxid.ts';
 import type { ZnodeKindAndTtl, NodeRecord } from '../record.ts';
 import type { NodeKindResolver, SkippedNodeEntry } from '../source.ts';
 import type { SortedChildNames } from './name-list.ts';
-import type { NodeMetadataResult } from './node-reader.ts';
 import type { PrefetchedZnode } from './slots.ts';
 
 export interface NodeRecordOptions {
@@ -28,7 +27,9 @@ const PERSISTENT: ZnodeKindAndTtl = { kind: 'persistent', ttlMs: null };
  * and is marked as changed.
  */
 export function toNodeRecord(slot: PrefetchedZnode, options: NodeRecordOptions, chroot: string): NodeRecord {
-  const { stat, acl, masked } = slot.head as NodeMetadataResult;
+  if (slot.head === null)
+    return { path: slot.relative, ...PERSISTENT, data: null, acl: null, aclMasked: false, stat: null, changed: false };
+  const { stat, acl, masked } = slot.head;
   const { kind, ttlMs } = resolveNodeKind(options, chroot, slot.path, stat);
   return {
     path: slot.relative,

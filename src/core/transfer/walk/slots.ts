@@ -60,6 +60,8 @@ export class PrefetchedZnode {
    */
   cursor: ChildListCursor | null = null;
   changed = false;
+  /** Whether an attempt to list the znode without its stat has failed. */
+  needsStat = false;
   /** How often the znode was read again because it changed between two replies. */
   retries = 0;
   /** Whether this znode was removed from the list. Replies that arrive for it afterwards are ignored. */
@@ -138,6 +140,19 @@ export class PrefetchList {
     }
     this.remove(last);
     return last;
+  }
+
+  /** Removes the descendants of a skipped znode, because no znode may appear without its parent. */
+  removeDescendants(slot: PrefetchedZnode, onRemoved: (descendant: PrefetchedZnode) => void): void {
+    const { cursor } = slot;
+    if (cursor === null) return;
+    slot.cursor = null;
+    for (let entry = slot.next; entry !== null;) {
+      const { next } = entry;
+      if (entry.isSlot) onRemoved(entry);
+      this.remove(entry);
+      entry = entry === cursor ? null : next;
+    }
   }
 
   remove(entry: PrefetchListEntry): void {

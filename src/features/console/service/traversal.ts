@@ -166,6 +166,7 @@ export async function forEachNodeWithChildNames(
     acl: false,
     data: false,
     names: true,
+    needsStat: () => false,
     system: true,
     watch: call.readOptions.watch,
     ...limitDepth(levels),

@@ -95,6 +95,7 @@ export async function findMatchingNodes(
     {
       acl,
       data: values && ((path, head) => evaluateFilter(filter, toFilterCandidate(path, head), filterContext) === null),
+      needsStat: createStatSelector(filter, root, filterContext),
       within: (relative) => {
         const path = toAbsolutePath(root, relative);
         const canMatch = canMatchInSubtree(filter, path);
@@ -107,6 +108,13 @@ export async function findMatchingNodes(
       return isSliced ? context.control.slicer.run(steps) : runSlicedTaskWithoutPausing(steps);
     },
   );
+}
+
+/** A znode whose path alone rules it out needs no stat. Returns undefined if the filter never looks at the path. */
+function createStatSelector(filter: NodeFilter, root: string, context: FilterEvaluationContext) {
+  if (!listFilterConditions(filter).some(({ on }) => on === 'name' || on === 'path')) return undefined;
+  return (relative: string): boolean =>
+    evaluateFilter(filter, toFilterCandidate(toAbsolutePath(root, relative), undefined), context) !== false;
 }
 
 const countSkipped = (earlier: SubtreeScanCounters['unopened'], path: string) => ({

@@ -26,12 +26,13 @@ const maskAcl = <T extends { readonly acl: readonly Acl[] | null }>(node: T): T 
 export const restrictToViewer = (source: ScanSource, counts: SubtreeScanCounters): ScanSource => ({
   ...source,
   async *entries(root, { data, ...fields }) {
-    const descends = (relative: string, { numChildren }: Stat): boolean => {
+    const descends = (relative: string, { numChildren }: Pick<Stat, 'numChildren'>): boolean => {
       if (isWideParent(numChildren)) counts.unlistedPath ??= toAbsolutePath(root, relative);
       return !isWideParent(numChildren);
     };
     const needsData: typeof data = typeof data === 'function' ? (path, head) => data(path, maskAcl(head)) : data;
-    for await (const batch of source.entries(root, { ...fields, descends, data: needsData }))
+    // A list without a stat is booked at its largest possible size, which would use up the viewers' budget sooner.
+    for await (const batch of source.entries(root, { ...fields, descends, data: needsData, needsStat: undefined }))
       yield batch.map((entry) =>
         isSkippedEntry(entry) ? { ...entry, ...(entry.head && { head: maskAcl(entry.head) }) } : maskAcl(entry),
       );

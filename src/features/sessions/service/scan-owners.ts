@@ -69,7 +69,7 @@ export class EphemeralOwners {
   }
 
   /** Returns whether a scan that the user has not confirmed may list a znode. If not, the result names it. */
-  admitList(path: string, { numChildren }: Stat): boolean {
+  admitList(path: string, { numChildren }: Pick<Stat, 'numChildren'>): boolean {
     if (numChildren > this.#maxChildren) this.#firstWide ??= { path, count: formatCount(numChildren) };
     return numChildren <= this.#maxChildren;
   }
@@ -118,7 +118,7 @@ export async function scanAllEphemeralOwners(
     valuesRead.set(owner, count + 1);
     return count < MAX_VALUES_PER_SESSION;
   };
-  const descends = (relative: string, stat: Stat): boolean =>
+  const descends = (relative: string, stat: Pick<Stat, 'numChildren'>): boolean =>
     maxNodes === Infinity || owners.admitList(toAbsolutePath('/', relative), stat);
   let nodes = 0;
   try {

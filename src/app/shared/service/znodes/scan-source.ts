@@ -11,12 +11,16 @@ import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '#core/transfer/source.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '#core/transfer/walk/live-walk.ts';
+import type { KnownWalkRoot } from '#core/transfer/walk/name-bound.ts';
 import type { LiveWalkEntry } from '#core/transfer/walk/slot-record.ts';
 
 const MAX_UNREADABLE_PATHS = 20;
 
 /** Selects the znode fields that a scan reads. A file source ignores this and provides all of its fields. */
-type ScanFields = Pick<LiveWalkOptions, 'acl' | 'data' | 'within' | 'descends' | 'names' | 'system' | 'watch'>;
+type ScanFields = Pick<
+  LiveWalkOptions,
+  'acl' | 'data' | 'within' | 'descends' | 'names' | 'needsStat' | 'system' | 'watch'
+>;
 
 export interface ScanSource {
   /** The connection to the live ensemble, or null for a file. */
@@ -39,16 +43,22 @@ export interface ScanContext {
 /**
  * Connects the endpoint and returns a scan source for the live ensemble.
  *
+ * @param knownRoot What the caller knows about the root of the one scan that it is about to start.
  * @throws The endpoint's error if it cannot connect.
  */
-export async function openLiveScanSource(endpoint: TransferEnsembleConnection): Promise<ScanSource> {
+export async function openLiveScanSource(
+  endpoint: TransferEnsembleConnection,
+  knownRoot?: KnownWalkRoot,
+): Promise<ScanSource> {
   await endpoint.prepare();
   return {
     endpoint,
     kinds: false,
     acls: true,
     entries: (root, fields) =>
-      new LiveSubtreeWalker(endpoint, root, { ...fields, ephemerals: true, kinds: null, since: null }).read(null),
+      new LiveSubtreeWalker(endpoint, root, { ...fields, knownRoot, ephemerals: true, kinds: null, since: null }).read(
+        null,
+      ),
   };
 }
 
