@@ -160,6 +160,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'on the production 
     ['cluster status RIG', /3 of 3 voters/, 18],
     ['monitor RIG --count 1', /3 of 3 online/, 15],
     ['diff RIG /apps/billing RIG /apps/payments', /config\.yaml/, 14],
+    // One is for the stat of an unreadable znode on the last of the four levels.
+    ['find RIG /apps --name password', /shop\/db\/password/, 9],
+    ['find RIG /apps/shop --name password', /shop\/db\/password/, 8],
     ['export RIG /apps/shop/db --consistent -o FILE', /3 written/, 14],
   ])('%s waits for few round trips', async (command, output, max) => {
     const placeholders: Record<string, string> = { RIG: rig.address, FILE: join(home, 'db.jsonl') };

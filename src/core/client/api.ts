@@ -64,6 +64,8 @@ export interface ClientOptions {
    * The known product and version of the server. Set this for an embedded server, so that the client does not probe it.
    */
   readonly knownServer?: ProbedServerProperties | undefined;
+  /** If set, the first server is asked for its version over this transport, already during the session's handshake. */
+  readonly earlyProbeTransport?: Transport | undefined;
   /** Called immediately before each write is sent. If it returns an error, the write fails with it and is not sent. */
   readonly checkWrite?: (() => ZooError | null) | undefined;
   readonly transport: Transport;

@@ -267,7 +267,7 @@ export class ClientEngine {
 
   #connect(server: ServerAddress): void {
     const connection = new FramedConnection(this.#transport, server, {
-      onOpen: () => this.#step({ kind: 'opened' }),
+      onOpen: () => (this.#step({ kind: 'opened' }), this.identifier.probeEarly(server)),
       onTunnelWait: (waits) => this.#step({ kind: 'tunnelWaiting', waits }),
       onChunkStart: () => {
         const nowMs = this.#clock.monotonicMs();

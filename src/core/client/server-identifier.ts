@@ -71,6 +71,7 @@ export function chooseCapabilityProbe(feature: Feature, evidence: ProbedServerPr
 
 export interface ServerCapabilityDetectorDeps {
   readonly transport: Transport;
+  readonly earlyProbeTransport?: Transport | undefined;
   readonly clock: Clock;
   readonly listServers: () => readonly ServerAddress[];
   /** Reads a znode by its server path, bypassing the request queue. */
@@ -133,6 +134,8 @@ export class ServerCapabilityDetector {
    * the members of an up-to-date ensemble are queried only once.
    */
   #peers: PeerProbeResult | null = null;
+  /** The state of a probe that was started before the handshake, until that handshake. */
+  #early: ConnectionProbeState | null = null;
 
   constructor(deps: ServerCapabilityDetectorDeps) {
     this.#deps = deps;
@@ -154,8 +157,20 @@ export class ServerCapabilityDetector {
     return oldest !== null && compareVersions(oldest, FEATURE_SUPPORT_RULES.persistentWatches.since as string) < 0;
   }
 
+  /** Starts `srvr` beside the first handshake, if the caller has asked for that. It saves a round trip. */
+  probeEarly(server: ServerAddress): void {
+    const { earlyProbeTransport, knownServer } = this.#deps;
+    if (earlyProbeTransport === undefined || knownServer !== undefined || this.#current.server !== null) return;
+    this.#current = this.#early = new ConnectionProbeState(server, { product: 'zookeeper' });
+    this.#run(this.#early, 'srvr').catch(ignoreZooError);
+  }
+
   /** Discards the previous probe results, because a new connection may lead to a different or upgraded server. */
   begin(server: ServerAddress, product: ServerProduct): void {
+    const early = this.#early;
+    this.#early = null;
+    if (early?.ended === false && product === 'zookeeper') return;
+    if (early !== null) this.stop();
     const peers = this.#peers === null || this.hasOldPeer ? {} : { oldestPeerVersion: this.#peers.oldestPeerVersion };
     this.#current = new ConnectionProbeState(server, this.#deps.knownServer ?? { product, ...peers });
   }
@@ -292,7 +307,8 @@ export class ServerCapabilityDetector {
    * tunnel.
    */
   async #querySrvr(target: ConnectionProbeState, server: ServerAddress, timeoutMs: number): Promise<string | null> {
-    const { transport, clock } = this.#deps;
+    const { clock, earlyProbeTransport } = this.#deps;
+    const transport = (target === this.#early ? earlyProbeTransport : undefined) ?? this.#deps.transport;
     let cancel = (): void => undefined;
     const signal: CancelSignal = {
       aborted: false,

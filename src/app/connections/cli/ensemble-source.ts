@@ -51,6 +51,8 @@ export interface CliSessionProviderOptions {
   /** Whether the user has passed `--allow-read-only`. */
   readonly canBeReadOnly?: boolean | undefined;
   readonly terminal?: Terminal;
+  /** Whether the command needs the server's version before its first request. */
+  readonly probesEarly?: boolean;
   /** Repeated jobs share one, so that it remembers a lost server. */
   readonly scheduler?: RequestScheduler;
 }
@@ -101,6 +103,8 @@ export async function createCliSessionProvider(
     scheduler: options.scheduler ?? createScheduler(options.terminal),
     sasl,
     transport,
+    // A server that grants no session may still answer `srvr`, which the diagnostics must not take for success.
+    earlyProbeTransport: options.probesEarly === true ? route.transport : undefined,
     clock: nodeJsClock,
     random: cryptoRandomGenerator,
     logger,

@@ -16,6 +16,7 @@ import { sendFourLetterCommand } from '#core/client/four-letter.ts';
 import { createPlainTcpAccessSettings, type AccessSettings } from '../../connections/contract/access.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
 import { isKeeperError, UsageError, ZooError } from '#core/model/errors.ts';
+import type { Stat } from '#core/model/stat.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
@@ -56,6 +57,8 @@ export interface CliEnsembleConnection {
   readonly isSessionEstablished: boolean;
   /** Whether the servers require a login that the command did not provide. */
   readonly lacksLogin?: boolean;
+  /** The stat of `scanRoot`, if the check of the login has read it. */
+  readonly scanRootStat?: Stat | undefined;
   readonly serverQueries: ServerQueryDeps;
   /** The servers' jute.maxbuffer as configured in the saved connection, or the default. */
   readonly requestBytesMax: number;
@@ -75,6 +78,8 @@ export interface OpenEnsembleDeps {
   /** Receives status messages while the command waits for the ensemble. */
   readonly stderr: (text: string) => void;
   readonly signal: CancelSignal;
+  /** The root of a scan that follows at once. Its first round trips are then shared with those of connecting. */
+  readonly scanRoot?: string;
 }
 
 /** Returns the error that all commands report when no session could be established. */
@@ -102,14 +107,15 @@ export async function connectEnsembleAndCheckLogin(
 ): Promise<CliEnsembleConnection> {
   const ensemble = await connectEnsembleWithoutLoginCheck(target, deps);
   if (!ensemble.isSessionEstablished) return ensemble;
-  const lacksLogin = await withTimeout(
-    nodeJsClock,
-    LOGIN_PROBE_TIMEOUT_MS,
-    deps.signal,
-    (signal) => ensemble.client.exists('/', { signal }).then(() => false),
-    false,
-  ).catch((error: unknown) => isKeeperError(error, 'SessionClosedRequireSaslAuth'));
-  if (!lacksLogin) return ensemble;
+  let scanRootStat: Stat | undefined;
+  const probe = async (signal: CancelSignal): Promise<boolean> => {
+    scanRootStat = (await ensemble.client.exists(deps.scanRoot ?? '/', { signal })).stat ?? undefined;
+    return false;
+  };
+  const lacksLogin = await withTimeout(nodeJsClock, LOGIN_PROBE_TIMEOUT_MS, deps.signal, probe, false).catch(
+    (error: unknown) => isKeeperError(error, 'SessionClosedRequireSaslAuth'),
+  );
+  if (!lacksLogin) return { ...ensemble, scanRootStat };
   ensemble.client.abandon();
   const message = target.auth.length > 0 ? AUTH_INSUFFICIENT_MESSAGE : LOGIN_REQUIRED_MESSAGE;
   return { ...ensemble, isSessionEstablished: false, lacksLogin, describeFailure: () => message };
@@ -129,7 +135,8 @@ export async function connectEnsembleWithoutLoginCheck(
   const { logger, stderr, signal } = deps;
   const { connect, profile, options } = await resolveEnsembleTarget(target, deps);
   const { route, settings, requestBytesMax } = options;
-  const source = await createCliSessionProvider({ ...options, connect, canBeReadOnly: target.canBeReadOnly }, logger);
+  const own = { connect, canBeReadOnly: target.canBeReadOnly, probesEarly: deps.scanRoot !== undefined };
+  const source = await createCliSessionProvider({ ...options, ...own }, logger);
   const openSession = createSessionOpener(options, logger);
   const model = createEnsembleModel(settings.access, openSession);
   // `open` waits for the login of a tunnel, which ends when the route is closed.

@@ -28,10 +28,15 @@ import { estimateSpaceUsage } from '../service/sample-space.ts';
 import { createScanSourceForReplayedTree } from '../../data-dir/service/tree-scan-source.ts';
 import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { JobController } from '#core/transfer/control.ts';
+import { getReadTime } from '#core/transfer/walk/name-bound.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import { toTransferEndpoint } from '#app/ensemble/cli/session-endpoint.ts';
-import { createSessionError, type OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
+import {
+  createSessionError,
+  type CliEnsembleConnection,
+  type OpenEnsembleDeps,
+} from '#app/ensemble/cli/ensemble-connection.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { openEnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { SearchHit } from '../contract.ts';
@@ -92,7 +97,7 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
         control,
         options,
       );
-    const ensemble = await openEnsembleOrDataDir(at, options);
+    const ensemble = await openEnsembleOrDataDir(at, { ...options, scanRoot: getFilterRootPath(filter) });
     try {
       if (ensemble.past !== undefined)
         return await scanAndPrint(
@@ -103,16 +108,8 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
           options,
         );
       if (!ensemble.isSessionEstablished) throw createSessionError(ensemble);
-      const { client } = ensemble;
-      if (client.chroot !== '' && !(await znodeExists(client, '/')))
-        throw new UsageError('BadPath', `the chroot ${escapeForDisplay(client.chroot)} does not exist`);
-      return await scanAndPrint(
-        await openLiveScanSource(toTransferEndpoint(ensemble, control.signal)),
-        ensemble.serverQueries,
-        filter,
-        control,
-        options,
-      );
+      const source = await openLiveSource(ensemble, getFilterRootPath(filter), control, options);
+      return await scanAndPrint(source, ensemble.serverQueries, filter, control, options);
     } finally {
       control.cancel();
       await ensemble.close();
@@ -127,6 +124,30 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
     return EXIT_INCOMPLETE;
   }
 }
+
+/** Also counts the znodes, and prints a notice about the cost if there are many. The scan does not wait for that. */
+async function openLiveSource(
+  ensemble: CliEnsembleConnection,
+  root: string,
+  control: JobController,
+  { command, stderr }: RunSearchOptions,
+): Promise<ScanSource> {
+  const { client, scanRootStat: stat } = ensemble;
+  if (stat === undefined && client.chroot !== '' && !(await znodeExists(client, '/')))
+    throw new UsageError('BadPath', `the chroot ${escapeForDisplay(client.chroot)} does not exist`);
+  const endpoint = toTransferEndpoint(ensemble, control.signal);
+  await endpoint.prepare();
+  const count = reportsProgress(command) && stat?.numChildren !== 0 ? endpoint.countSubtree(root) : undefined;
+  const printNotice = (total: number | null): void => {
+    if (total !== null && total >= MIN_NODES_FOR_COST_NOTICE)
+      stderr(`scanning ${formatNodeCount(total)} under ${escapeForDisplay(root)}. Use --rate to limit the load\n`);
+  };
+  // The scan's own requests report a failure.
+  count?.then(printNotice, () => undefined);
+  return openLiveScanSource(endpoint, { time: getReadTime(endpoint), stat, count });
+}
+
+const reportsProgress = ({ quiet, task }: SearchCommand): boolean => !quiet && !(task.verb === 'du' && task.sample);
 
 async function scanAndPrint(
   source: ScanSource,
@@ -150,10 +171,7 @@ async function scanAndPrint(
         resolve();
       }),
     );
-  const reportProgress =
-    quiet || (task.verb === 'du' && task.sample)
-      ? null
-      : await createProgressReporter(source, getFilterRootPath(filter), counts, stderr);
+  const reportProgress = reportsProgress(command) ? createProgressReporter(counts, stderr) : null;
   const context: ScanContext = {
     source,
     control,
@@ -193,20 +211,8 @@ async function scanAndPrint(
   return counts.unreadable > 0 || counts.hashHidden !== undefined ? EXIT_INCOMPLETE : 0;
 }
 
-/**
- * Counts the znodes to scan, and prints a notice about the cost if there are many.
- *
- * @returns A function that prints the progress, at most once every `PROGRESS_INTERVAL_MS`.
- */
-async function createProgressReporter(
-  { endpoint }: ScanSource,
-  root: string,
-  counts: SubtreeScanCounters,
-  stderr: (text: string) => void,
-): Promise<() => void> {
-  const total = (await endpoint?.countSubtree(root)) ?? 0;
-  if (total >= MIN_NODES_FOR_COST_NOTICE)
-    stderr(`scanning ${formatNodeCount(total)} under ${escapeForDisplay(root)}. Use --rate to limit the load\n`);
+/** Returns a function that prints the progress, at most once every `PROGRESS_INTERVAL_MS`. */
+function createProgressReporter(counts: SubtreeScanCounters, stderr: (text: string) => void): () => void {
   let lastProgressMs = nodeJsClock.monotonicMs();
   return () => {
     if (nodeJsClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;

@@ -13,7 +13,7 @@ import { PathRecord } from '#core/wire/operations/get-acl.ts';
 import { GetDataResponse } from '#core/wire/operations/get-data.ts';
 import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
-import type { FakeServerConnection } from './fake-net.ts';
+import { FakeClientTransport, type FakeServerConnection } from './fake-net.ts';
 
 const STAT = {
   ...{ czxid: 7n, mzxid: 7n, pzxid: 7n, ctime: 1_000n, mtime: 1_000n, ephemeralOwner: 0n },
@@ -191,6 +191,38 @@ describe('server identification', () => {
     await world.answerSrvr();
     expect([second.address.host, listSent(second), events]).toEqual(['b', [], [EventType.PersistentWatchRemoved]]);
     expect(world.zk.capabilities).toMatchObject({ version: '3.5.10', features: { persistentWatches: 'no' } });
+  });
+});
+
+describe('an early probe', () => {
+  /** The first server answers `srvr` before its handshake. */
+  async function probeEarly() {
+    const probes = new FakeClientTransport();
+    const world = createClientFixture({ knownServer: undefined, earlyProbeTransport: probes });
+    await flushPromises();
+    world.net.last.open();
+    await flushPromises();
+    probes.last.write = () => undefined;
+    probes.last.open();
+    probes.last.send(encodeUtf8(formatSrvr('3.9.7')));
+    probes.last.drop();
+    await flushPromises();
+    return world;
+  }
+
+  test('identifies the server without a further connection', async () => {
+    const { zk, net, accept } = await probeEarly();
+    await accept();
+    expect((await zk.identifyServer()).features.multiRead).toBe('yes');
+    expect(net.links).toHaveLength(1);
+  });
+
+  test('says nothing about the next server, if the first grants no session', async () => {
+    const { zk, net, clock, accept } = await probeEarly();
+    net.last.drop();
+    await clock.advance(1_000);
+    expect((await accept()).address.host).toBe('b');
+    expect(zk.capabilities.features.multiRead).toBe('unknown');
   });
 });
 
