@@ -1,8 +1,9 @@
 /**
  * Compares searches by name and by value on one Apache server with the method that zk_shell uses. Also measures another
- * client's latency during a search, and the UI's frame times while hits stream in.
+ * client's latency during a search, and the UI's frame times while hits stream in. `lib/name-search.mjs` compares a
+ * search by name with other clients.
  *
- * npm run bench:search -- [--parts 20] [--only window]
+ * npm run bench:search -- [--parts 20] [--only names|commands|window]
  *
  * A part is a subtree of 50,000 znodes of 100 bytes each. kazoo searches only one part, because the whole tree would
  * take 15 minutes. Zooscope searches one part and then the whole tree. Requires a build in out/.
@@ -20,6 +21,7 @@ import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
 import { launchBrowser, startWebHost } from './lib/app.mjs';
 import { runProgramAndMeasureUsage } from './lib/measured-run.mjs';
+import { compareNameSearches } from './lib/name-search.mjs';
 import { startLatencyProbe } from './lib/probe-client.mjs';
 import { printTable } from './lib/table.mjs';
 
@@ -164,9 +166,11 @@ try {
     options: ['-Xmx3g', '-XX:TieredStopAtLevel=4'],
     config: { snapCount: '10000000' },
   });
-  await createTestTree(server.port);
-  if (values.only !== 'window') await measureCommands(server.port);
-  await measureWindow(server.port);
+  const { only } = values;
+  if (only === undefined || only === 'names') await compareNameSearches(cli, server.port);
+  if (only !== 'names') await createTestTree(server.port);
+  if (only === undefined || only === 'commands') await measureCommands(server.port);
+  if (only === undefined || only === 'window') await measureWindow(server.port);
   await server.kill();
 } finally {
   cleanUpProcessesAndFiles();
