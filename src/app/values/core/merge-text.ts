@@ -11,14 +11,18 @@ const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<!\s)\s*[[\]{},]/g;
 /** Matches the end of a line that is neither blank, a comment nor continued. */
 const LINE_END = /(?=\r?\n)(?<![^\\]\\)(?<=^[ \t]*[^\s#!].*)/m;
 /** Captures the whitespace, comments and comma before a setting, and its name. */
-const SETTING = /^((?:[\s,]|[#!].*)*)(?:export )?("[^"\n]*"|<\S+ (?:name|key|id)="[^"]*"|[^\s=:>]*)/;
+const SETTING = /^((?:[\s,]|[#!].*)*)(?:export )?("[^"\n]*"|<\S+ (?:name|key|id)=(?:"[^"]*"|'[^']*')|[^\s=:>]*)/;
+/** Captures the name of a Hadoop-style property, which is a child element. */
+const PROPERTY_NAME = /^<property>[^]*?<name>([^<]*)/;
 
 /** A line with a higher level belongs to the one before it, as does a list item or a closing tag at its indentation. */
 function parseSetting(text: string, kind: TextValueKind) {
   const [, lead = '', name = ''] = SETTING.exec(text) ?? [];
   const indent = kind === 'json' || kind === 'properties' ? 0 : lead.length - lead.lastIndexOf('\n') - 1;
   const level = /^(?:\[.+\]|---)$/.test(name) ? -1 : indent + Number(/^(?:-$|[\]}]|<\/)/.test(name)) / 2;
-  return { lead, rest: text.slice(lead.length), level, id: `${level} ${unescapeProperty(name.replace(/["']/g, ''))}` };
+  const rest = text.slice(lead.length);
+  const label = PROPERTY_NAME.exec(rest)?.[1]?.trim() ?? '';
+  return { lead, rest, level, id: `${level} ${unescapeProperty(name.replace(/["']/g, ''))} ${label}` };
 }
 
 /** Cuts the outermost object around its fields. A list counts as two levels, so it is never cut. */

@@ -45,6 +45,9 @@ test('a merge keeps the compression and the line endings, and refuses another en
   expect(await mergeValues([Uint8Array.of(0, 10, 0), Uint8Array.of(1, 10, 0), Uint8Array.of(0, 10, 1)])).toBeNull();
 });
 
+const toHadoop = (name: string, value: unknown): string =>
+  `  <property>\n    <name>${name}</name>\n    <value>${String(value)}</value>\n  </property>\n`;
+
 const BASES = {
   json: '{"id":9007199254740993,"isr":[1,2,3],"db":{"a":"\\u8ba2","b":1.0},"rules":[{"x":1},{"y":2},{"z":3}]}',
   spaced: '{"a": 1, "b": {}, "c": 3}',
@@ -53,6 +56,8 @@ const BASES = {
   yaml: ORDINARY_VALUES['/config/token-service/application.yml'],
   lists: 'base: &b 1\nhosts:\n- h: a\n  w: 1\n  x: 1\nports: [\n  1,\n  2,\n  3\n]\nend: 0\n',
   xml: ORDINARY_VALUES['/config/orders/ds.xml'],
+  hadoop: `<configuration>\n${toHadoop('a', 'v1')}${toHadoop('b', 'v2')}${toHadoop('c', 'v3')}</configuration>\n`,
+  solr: "<schema>\n  <field name='a' type='int'/>\n  <field name='b' type='long'/>\n</schema>\n",
   ini: '[a]\nport=1\n[b]\nport=1\nmax=2\n',
   tsv: 'eur\t1.0\nusd\t1.1\n',
 };
@@ -105,6 +110,20 @@ test.each<[keyof typeof BASES, string, Replacement, Replacement, boolean]>([
   ['lists', 'an anchor and its new alias', ['&b ', ''], ['end: 0', 'end: *b'], false],
   ['xml', 'adjacent elements', ['x&amp;y', 'z'], ['30', '60'], true],
   ['xml', 'one new element', ['  <prop', '  <ttl>1</ttl>\n  <prop'], ['</data', '  <ttl>2</ttl>\n</data'], false],
+  ['hadoop', 'adjacent properties', ['v1', 'x'], ['v2', 'y'], true],
+  ['hadoop', 'a changed and a new property', ['v3', 'x'], ['</conf', `${toHadoop('d', 4)}</conf`], true],
+  ['hadoop', 'a removed and a changed property', [toHadoop('a', 'v1'), ''], ['v2', 'y'], true],
+  ['hadoop', 'one value', ['v1', 'x'], ['v1', 'y'], false],
+  ['hadoop', 'the name and the value of one property', ['>a<', '>z<'], ['v1', 'y'], false],
+  ['hadoop', 'one removed and changed property', [toHadoop('a', 'v1'), ''], ['v1', 'y'], false],
+  [
+    'hadoop',
+    'one new property',
+    ['  <prop', `${toHadoop('d', 4)}  <prop`],
+    ['</conf', `${toHadoop('d', 5)}</conf`],
+    false,
+  ],
+  ['solr', 'two elements with names in single quotes', ['int', 'date'], ['long', 'text'], true],
   ['ini', 'one name in two sections', ['port=1\n[', 'port=2\n['], ['port=1\nmax', 'port=3\nmax'], true],
   ['tsv', 'adjacent rows', ['1.0', '2.0'], ['1.1', '2.1'], true],
 ])('%s with edits of %s is merged exactly or not at all', async (format, _case, first, second, merges) => {
@@ -159,6 +178,11 @@ const NESTED: Settings = {
 };
 const FLAT: Settings = { a: 1, c: 1, d: 1, b: 1, e: 1, f: 1 };
 const toProperties = (tree: Tree): string => toYaml(tree).trim().replaceAll(': ', '=');
+const toHadoopFile = (tree: Tree): string =>
+  `<configuration>\n${Object.entries(tree)
+    .map(([name, value]) => toHadoop(name, value))
+    .join('')}</configuration>\n`;
+const fromHadoop = (text: string): string => text.replace(/<\/name>\s*<value>/g, '=').replace(/ *<[^>]*>/g, '');
 
 test.each<[string, Settings, (tree: Tree) => string]>([
   ['one-line JSON', NESTED, (tree) => JSON.stringify(tree)],
@@ -166,6 +190,7 @@ test.each<[string, Settings, (tree: Tree) => string]>([
   ['YAML', NESTED, (tree) => toYaml(tree, { aliasDuplicateObjects: false })],
   ['YAML without indented lists', NESTED, (tree) => toYaml(tree, { aliasDuplicateObjects: false, indentSeq: false })],
   ['properties', FLAT, toProperties],
+  ['Hadoop properties', FLAT, toHadoopFile],
 ])('no accepted merge of random edits of %s loses a change or repeats a name', async (_format, base, render) => {
   const rounds = 400;
   let seed = 1;
@@ -177,7 +202,7 @@ test.each<[string, Settings, (tree: Tree) => string]>([
     if (merged === null) continue;
     accepted++;
     // This parser also reads JSON, and rejects a duplicate name.
-    const parsed: unknown = parseYaml(merged.replaceAll('=', ': '));
+    const parsed: unknown = parseYaml(fromHadoop(merged).replaceAll('=', ': '));
     expect(parsed, [render(mine), render(theirs), merged].join('\n\n')).toEqual(mergeTrees(base, mine, theirs));
   }
   expect(accepted).toBeGreaterThan(rounds / 3);
