@@ -96,7 +96,7 @@ describeWithPrerequisites(['electron', 'desktop', 'kazoo'], 'drafts', () => {
     expect((await other.get('/same')).data.toString()).toBe('old mine');
     await getTab('changed').click();
     await waitForEditorText(page, '/changed', 'old mine');
-    await page.getByText('while you were editing it').waitFor();
+    await page.getByText('Changed on the server: version').waitFor();
     await session.screenshot('drafts-conflict');
     await getTab('locked').click();
     expect(await page.getByRole('textbox', { name: 'ID' }).inputValue()).toBe('ann:');

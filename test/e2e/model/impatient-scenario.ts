@@ -129,7 +129,8 @@ const ACTIONS: ModelActions<ImpatientDriver> = {
     choose: (_driver, pick) => [pick(['Keep', 'Take', 'Take'])],
     canRun: (driver) => !hasNoDialog(driver),
     async run(driver, button) {
-      if (await driver.callProbe('clickButton', 'Cancel')) return;
+      const isSaveAll = driver.shown.dialog.startsWith('Change');
+      if (await driver.callProbe('clickButton', isSaveAll ? 'Keep editing' : 'Cancel')) return;
       const before = await driver.callProbe('clickButton', button);
       if (before !== null && button === 'Take') driver.intents.get(before.path)!.discard(driver.stall);
     },

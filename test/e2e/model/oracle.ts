@@ -75,7 +75,7 @@ function* checkData(model: WindowModel, view: ShownZnode, znode: ServerZnode): P
   // During a conflict, the inspector describes the version that the draft started from.
   if (!hasConflict) yield* checkStat(view, znode);
   if (editor?.dismissedMzxid === znode.stat.mzxid) return;
-  const saysChanged = hasNote(view, new RegExp(`while you were editing it \\(version ${znode.stat.version},`));
+  const saysChanged = hasNote(view, new RegExp(`Changed on the server: version ${znode.stat.version},`));
   yield* compare(`data: the conflict notice of ${toKey(view)}`, saysChanged, hasConflict);
 }
 
