@@ -178,10 +178,7 @@ onSearchResultsEdited(connectionId, () => {
   if (byValue.value && state.phase === 'done' && !access.value.production) start(search.ran, search.unescape);
 });
 
-/**
- * Starts find-and-replace in the selected results, or in all results if none is selected. On a read-only connection it
- * only selects the results, and the selection bar then offers to allow writes.
- */
+/** Starts find-and-replace in the selected results, or in all results if none is selected. */
 function replace(): void {
   if (selection.value.names.size === 0)
     selection.value = { anchor: null, names: new Set(search.hits.map(({ path }) => path)) };
