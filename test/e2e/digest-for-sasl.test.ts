@@ -133,6 +133,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'a SASL user with d
 
   test('learns from the login and from the log that FIPS mode has refused the right password', async () => {
     const { connectString, servers } = await startSaslServers(['-Dzookeeper.fips-mode=true']);
+    await runCli('ls', connectString, '/');
+    expect(servers[0]!.log()).toContain('FIPS mode is enabled');
+    expect(JSON.parse(await diagnose(servers[0]!.log())), 'no login was refused').toMatchObject({ incidents: [] });
+
     const { err } = await runCli('ls', connectString, '/', '--sasl', 'ann');
     expect(err).toContain('zookeeper.fips-mode=false');
     expect(err).not.toContain('Check the user name and password');

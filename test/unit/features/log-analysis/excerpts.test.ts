@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { LogReport } from '#features/log-analysis/contract/report.ts';
+import { getDiagnosisStatus } from '#features/log-analysis/core/summary.ts';
 import { analyseLogs } from '#features/log-analysis/node/analyse-logs.ts';
 import { toPlainSources } from '#test/support/failures/log-forms.ts';
 
@@ -120,11 +121,19 @@ const FIPS_REFUSAL = server(
 
 test.each([
   ['a login that FIPS mode refused', 'high', true, [FIPS_NOTICE, FIPS_REFUSAL, ...SASL_CLOSED]],
-  ['FIPS mode without a refused login', 'medium', true, [FIPS_NOTICE]],
   ['a wrong password', 'high', false, SASL_CLOSED],
 ])('%s is a SASL failure of %s confidence, which names fips-mode: %s', async (_, confidence, namesFips, lines) => {
   const report = await analyse(lines);
   expect(report.incidents).toMatchObject([{ cause: 'sasl-failure', confidence }]);
   expect(JSON.stringify(report.incidents[0]?.nextSteps).includes('zookeeper.fips-mode')).toBe(namesFips);
   expect(report.unexplainedErrors).toEqual([]);
+});
+
+test('the notice about FIPS mode is no incident if no login was refused', async () => {
+  const report = await analyse([
+    server('INFO', 'binding to port 0.0.0.0/0.0.0.0:2181'),
+    ...Array.from({ length: 20 }, () => FIPS_NOTICE),
+  ]);
+  expect(report).toMatchObject({ incidents: [], unexplainedErrors: [] });
+  expect(getDiagnosisStatus(report)).toBe('no-incident');
 });

@@ -14,6 +14,7 @@ const REMARK = combine(
   /Non-optimal configuration|Invalid autopurge|ZKShutdownHandler|not specified for (?:client|X509)|\.location not spec/,
   /contextPath ends with|Empty contextPath|Unable to load jetty|log4j JMX|Failed to (?:un)?register (?:with JMX|MBean)/,
   /Will continue connection to Zookeeper server without SASL|Using DIGEST-MD5 for quorum|ALLOW_ANONYMOUS_LOGIN/,
+  // In FIPS mode, a server logs this for every new connection, whether or not the client tries to log in.
   /SaslServer will not use DIGEST-MD5/,
   /Got zxid 0x\w+ expected|Commit?ting zxid \w+ from \S+ not first|First is 0x|Restarting Leader Election|Clobbering/,
   /Truncating log to get in sync|Cannot send TRUNC|Unable to find proposals from txnlog|Last transaction was partial/,

@@ -153,8 +153,6 @@ const CAUSES = [
   ['server requires client SASL auth', 'client-sasl-failed'],
   ['Closing client connection due to SASL authentication failure', 'client-sasl-failed'],
   ['FIPS mode may have blocked DIGEST-MD5', 'client-sasl-fips'],
-  // A server logs this for every new connection, whether or not the client tries to log in.
-  ['SaslServer will not use DIGEST-MD5', 'digest-md5-disabled'],
   ['FIPS mode may be blocking DIGEST-MD5', 'peer-sasl-fips'],
   ['Failed to authenticate using SASL', 'ignored', /EOFException|Connection reset|timed out/],
   ['Failed to authenticate using SASL', 'peer-sasl-failed'],
