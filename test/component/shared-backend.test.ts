@@ -20,7 +20,7 @@ import { reportOtherWindows } from '#app/window/view/report-other-windows.ts';
 import SessionBanner from '#app/window/view/SessionBanner.vue';
 import { useBrowserAddressStore } from '#app/window/view/stores/browser-address.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import { click, waitFor, waitForText } from './support/controls.ts';
+import { click, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 const listButtons = () =>
@@ -126,6 +126,16 @@ test.each([
     expect(document.body.textContent).not.toContain('view-only link');
   },
 );
+
+test.each([true, false])('Save is disabled only if the variables define the connection (%s)', async (isConfigured) => {
+  const { harness, show } = await openWindow({ name: 'prod' });
+  const [saved] = await harness.call('profiles.list', {});
+  const profile = { ...saved!, isConfigured };
+  vi.spyOn(useProfilesStore(), 'byId').mockReturnValue(profile);
+  await show();
+  editProfile(profile);
+  expect([await isDisabled('Save'), await isDisabled(/^Save and/)]).toEqual([isConfigured, isConfigured]);
+});
 
 test('with viewers, a link names the connection unless that is ambiguous, and an ID still works', async () => {
   const { harness } = await openWindow({ name: 'prod', group: 'shop' });

@@ -27,11 +27,14 @@ export const SIGN_IN_SCRIPT_URL_PATH = '/sign-in.js';
 /**
  * Keeps the link that led to an error page, because only the browser knows its fragment. A token that the user appends
  * to such a link lands in the fragment too, so the script moves it to the query.
+ *
+ * The script navigates, because on a reload Firefox still omits an owner's cookie if the link was on another site. It
+ * first changes the page's query, so that the navigation changes more than the fragment.
  */
 export const SIGN_IN_SCRIPT = `const retry = document.querySelector('a');
 function load(query, fragment) {
-  history.replaceState(null, '', retry.pathname + query + fragment);
-  location.reload();
+  history.replaceState(null, '', '?retry' + fragment);
+  location.replace(retry.pathname + query + fragment);
 }
 function keepLink() {
   const [fragment, token] = location.hash.split(/[?&]token=/);

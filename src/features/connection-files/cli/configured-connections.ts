@@ -72,6 +72,9 @@ function toDrafts(variables: ContainerEnvVariables): ProfileDraft[] {
     for (const needed of connection === undefined ? [] : [`${connection}_CONN`, `${connection}${login}_SCHEME`])
       if (!variables.has(needed)) throw createError(`${name} needs ${needed}`);
   }
+  // Any other value would count as false, and the passwords would be sent without TLS.
+  if (!/^(true|false|)$/i.test(variables.get('ZK_CLIENT_SECURE') ?? ''))
+    throw createError('ZK_CLIENT_SECURE must be true or false, without quotes');
   const names = new Set<string>();
   return connections.map(toImportEntry).map(({ name, draft, notes }) => {
     // An import only notes what it skips. Here no one reads a note, and the connection would silently lack its login.

@@ -228,7 +228,7 @@ async function importFile(
     stdout(draft === null ? `${label.padEnd(10)}${toSingleLine(name)}\n` : formatResultLine(label, draft));
     for (const note of notes) stdout(`${' '.repeat(12)}${toSingleLine(note.text)}\n`);
   }
-  if (passwords && entries.some(hasSkippedPassword))
+  if (passwords && !replace && entries.some(hasSkippedPassword))
     stderr('zooscope: the skipped connections keep their saved passwords. To use those in the file, add --replace\n');
   if (storesPasswords) stderr('zooscope: the imported passwords were added to your saved passwords\n');
   else if (hasPasswordsToImport)
@@ -243,9 +243,15 @@ const hasSkippedPassword = ({ state, passwords }: ConnectionImportEntry): boolea
 /** Returns, for each connection of the file, the saved one with its new credentials, or null. */
 function planReplacements(bytes: Uint8Array, saved: readonly ConnectionProfile[]): (ProfileDraft | null)[] {
   // A plan against the saved connections would have renamed those whose name is taken.
-  return planConnectionImport(bytes, [], localHomeDirectoryAccess).entries.map(
+  const { entries } = planConnectionImport(bytes, [], localHomeDirectoryAccess);
+  const updates = entries.map(
     ({ draft }) => draft && planCredentialReplacement(draft, saved, localHomeDirectoryAccess),
   );
+  // If several entries match one connection, only that with its name counts, or else the first.
+  return updates.map((update, index) => {
+    const matches = [...updates.keys()].filter((at) => updates[at]?.id === update?.id);
+    return (matches.find((at) => entries[at]?.name === update?.name) ?? matches[0]) === index ? update : null;
+  });
 }
 
 async function replaceCredentials(

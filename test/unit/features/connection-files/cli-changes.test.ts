@@ -95,6 +95,17 @@ describe('connections import --replace', () => {
     expect(await listLogins()).toEqual(['prod reader:S3cret', 'prod (2) reader:new']);
   });
 
+  test("gives a saved connection only its own entry's credentials, if the file also has a similar one", async () => {
+    const withToken = (name: string, token: string) => ({
+      [`CONNECTION_${name}_CONN`]: 'zk1.invalid:2181',
+      [`CONNECTION_${name}_AUTH_1_SCHEME`]: 'token',
+      [`CONNECTION_${name}_AUTH_1_ID`]: token,
+    });
+    await importVariables(withToken('prod', 'old'));
+    await importVariables({ ...withToken('prod', 'reader'), ...withToken('admin', 'admin') }, { replace: true });
+    expect([output, await listLogins()]).toEqual([expect.stringMatching(/skipped +admin/), ['prod :reader']]);
+  });
+
   test('fails if passwords cannot be saved', async () => {
     vi.stubEnv('ZOOSCOPE_PASSPHRASE_FILE', '');
     await importVariables(PROD);
@@ -153,10 +164,21 @@ describe('serve --connections-from-env', () => {
     [{ CONNECTION_P_AUTH_1_ID_FILE: 'a' }, 'not both'],
     [{ CONNECTION_prod_CONN: 'zk2.invalid:2181' }, 'several connections'],
     [{ JAVA_JAAS_LOGIN_CONFIG: 'jaas.conf' }, 'not supported'],
+    [{ ZK_CLIENT_SECURE: '1' }, 'must be true or false'],
+    [{ ZK_CLIENT_SECURE: '"true"' }, 'must be true or false'],
   ])('does not start with %j', async (change, problem) => {
     const message = await read({ ...PROD, ...change }).catch(String);
     expect(message).toContain(problem);
     expect(message).not.toContain('S3cret');
+  });
+
+  test.each([
+    ['TRUE', true],
+    ['false', false],
+    ['', false],
+  ])('with ZK_CLIENT_SECURE=%s, the use of TLS is %s', async (value, usesTls) => {
+    const [configured] = await read({ ...PROD, ZK_CLIENT_SECURE: value });
+    expect(configured!.profile.access.tls !== null).toBe(usesTls);
   });
 
   test('takes over the ID of an imported connection, stores nothing, and refuses a change', async () => {

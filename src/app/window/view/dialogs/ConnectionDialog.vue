@@ -174,6 +174,7 @@ const hasUnsavedInput = (): boolean => JSON.stringify(form) !== initialFormJson;
     :title="form.id === null ? t('connection.newTitle') : t('connection.editTitle')"
     :submit="t('connection.saveAndOpen')"
     :action="() => save(true)"
+    :disabled="isConfigured"
     :failure-title="t('start.saveFailed')"
     :has-unsaved-input="hasUnsavedInput"
     @close="emit('close')"
@@ -312,7 +313,7 @@ const hasUnsavedInput = (): boolean => JSON.stringify(form) !== initialFormJson;
       }}</Button>
     </template>
     <template #buttons="{ run, blocked }">
-      <Button :disabled="blocked" @click="run(() => save(false))">{{ t('connection.save') }}</Button>
+      <Button :disabled="blocked || isConfigured" @click="run(() => save(false))">{{ t('connection.save') }}</Button>
     </template>
   </FormDialog>
 </template>
