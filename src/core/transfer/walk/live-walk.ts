@@ -54,6 +54,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   readonly #batch: NodeReadBatcher<PendingRead>;
   /** Set if the walk needs few stats, and the server lets it avoid the others. */
   #lister: UnsizedLister | null = null;
+  /** The last znode whose list has held up the results. */
+  #awaited: PrefetchedZnode | null = null;
   #chroot = '';
   #after: string | null = null;
   #dataBytes = 0;
@@ -184,13 +186,22 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       if (entry.namesPart !== 'have' || entry.cursor !== null) names += numChildren;
     }
     // While many requests are in flight, wait for the batch to fill up instead of sending it.
-    if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
+    if (this.#beginsToAwaitList() || this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
     this.#lister?.endPlan();
     this.#evict(this.#lister?.survey.maxReadAheadNodes ?? maxNodes);
     // Other readers on this session may use up the limit of in-flight requests. No reply would then resume this walk,
     // so wait until the limit allows a request.
     if (this.#inFlight === 0 && !this.#endpoint.scheduler.hasRoom)
       void this.#endpoint.scheduler.waitForRoom().then(() => this.#planSoon());
+  }
+
+  /** A survey keeps many stats in flight but adds no lists to the batch, so the next result must not wait for either. */
+  #beginsToAwaitList(): boolean {
+    const { first } = this.#list;
+    if (this.#lister === null || first?.isSlot !== true || first.namesPart !== 'requested') return false;
+    const isNew = first !== this.#awaited;
+    this.#awaited = first;
+    return isNew;
   }
 
   /**
