@@ -6,6 +6,7 @@
 import { unescapeDisplayText } from '../model/display-escape.ts';
 import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../tasks/time-slicer.ts';
 import { Expression } from './expression.ts';
+import { escapeRegExp, globToRegexSource } from './regex-source.ts';
 
 export interface TextRange {
   readonly start: number;
@@ -22,8 +23,6 @@ export interface TextPattern {
   find(text: string): TextRange | null;
 }
 
-/** Escapes a text so that a regular expression matches it literally. */
-export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 const toFullRange = (text: string, matches: boolean): TextRange | null =>
   matches ? { start: 0, end: text.length } : null;
 
@@ -89,17 +88,7 @@ export function decodeUnicodeEscapesInGlob(typed: string): string {
  * @returns Null if a character range is reversed, such as `[z-a]`.
  */
 export function createGlobPattern(text: string, ignoreCase: boolean, isPath: boolean): TextPattern | null {
-  const one = isPath ? '[^/]' : '.';
-  const wildcards: Readonly<Record<string, string>> = { '/**/': '/(?:.*/)?', '**': '.*', '*': `${one}*`, '?': one };
-  const toRegexSource = (part: string): string =>
-    part.replace(/\/\*\*\/|\*\*|\{[^{},]*,[^{}]*\}|\[[!^]?[^\]]+\]|\\?[^]/gu, (piece) => {
-      if (piece.length > 2 && piece.startsWith('{'))
-        return `(?:${piece.slice(1, -1).split(',').map(toRegexSource).join('|')})`;
-      if (piece.length > 2 && piece.startsWith('['))
-        return `[${piece.slice(1, -1).replace(/^!/, '^').replace(/[\\[]/g, '\\$&')}]`;
-      return wildcards[piece] ?? escapeRegExp(piece.length > 1 && piece.startsWith('\\') ? piece.slice(1) : piece);
-    });
-  const source = toRegexSource(text);
+  const source = globToRegexSource(text, isPath);
   const expression = Expression.compile(isPath && !text.startsWith('/') ? `.*/${source}` : source, { ignoreCase });
   return expression && { how: 'glob', text, expression, find: (other) => toFullRange(other, expression.test(other)) };
 }

@@ -3,7 +3,8 @@
 import type { ZnodeExplanation, DetectedProduct } from '../contract.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import type { Lens } from './kit/lens.ts';
-import { matchPathPattern, splitPathSegments } from './kit/patterns.ts';
+import { splitPathSegments } from './kit/path-matcher.ts';
+import { matchPathPattern } from './kit/patterns.ts';
 import { renderLensTemplate } from './kit/phrases.ts';
 import type { LensReader } from './kit/reader.ts';
 import { LensTree } from './kit/tree.ts';

@@ -7,7 +7,8 @@ import type { DetectedProduct } from '../contract.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
 import { detectProductAt } from './detect-products.ts';
 import type { Lens } from './kit/lens.ts';
-import { matchPathPattern, splitPathSegments } from './kit/patterns.ts';
+import { splitPathSegments } from './kit/path-matcher.ts';
+import { matchPathPattern } from './kit/patterns.ts';
 import type { LensReader, ZnodeLookupResult } from './kit/reader.ts';
 
 interface EnclosingProduct {

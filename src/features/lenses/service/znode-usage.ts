@@ -5,7 +5,7 @@ import { joinPath } from '#core/model/znode-path.ts';
 import type { ZnodeUsageInspector } from '#core/transfer/cleanup/deletion-spec.ts';
 import type { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import type { Lens } from '../core/kit/lens.ts';
-import { splitPathSegments } from '../core/kit/patterns.ts';
+import { splitPathSegments } from '../core/kit/path-matcher.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensZnodeSource } from '../core/kit/reader.ts';
 import { LensTree } from '../core/kit/tree.ts';
 import { describesPath, OwningProductFinder } from '../core/ownership.ts';

@@ -1,11 +1,17 @@
 /** Decides which znodes hold a product's secrets. It needs no round trip, because a cached value is painted at once. */
 
 import { shallowRef } from 'vue';
+import { globToRegexSource } from '#core/filter/regex-source.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
-import { matchesBelowAnyRoot, matchPathPattern, splitPathSegments } from '../core/kit/patterns.ts';
+import { createPathMatcher, splitPathSegments } from '../core/kit/path-matcher.ts';
 import type { ProductRef } from './report-follower.ts';
+
+// RE2 would be a tenth of the window's first script, and the backend has already validated these globs.
+const { matchesBelowAnyRoot, matchPathPattern } = createPathMatcher(
+  (glob) => new RegExp(`^(?:${globToRegexSource(glob, false)})$`, 'su'),
+);
 
 const matchesBelow = (root: string, pattern: string, path: string): boolean =>
   isInSubtree(path, root) && matchPathPattern(pattern, splitPathSegments(path.slice(root.length))) !== null;

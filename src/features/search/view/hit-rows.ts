@@ -4,7 +4,7 @@ import { isEphemeralStat } from '#core/model/stat.ts';
 import { escapeCsvCell } from '#app/shared/view/base/csv.ts';
 import type { SearchHit } from '../contract.ts';
 import { listFilterConditions, type NodeFilter } from '#core/filter/filter.ts';
-import { escapeRegExp } from '#core/filter/text-pattern.ts';
+import { escapeRegExp } from '#core/filter/regex-source.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { ZnodesSelectedFromSearch } from '#app/shared/view/stores/dialogs.ts';

@@ -4,7 +4,7 @@ import { ref } from 'vue';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { usePathListsStore } from '#app/tree/view/stores/path-lists.ts';
 import { useTreeStore, type ZnodeTreeController } from '#app/tree/view/stores/tree.ts';
-import { escapeRegExp } from '#core/filter/text-pattern.ts';
+import { escapeRegExp } from '#core/filter/regex-source.ts';
 import { quoteFilterText } from '#core/filter/tokenizer.ts';
 import { MAX_SEARCH_HITS } from '../contract.ts';
 import { ScanController, type ScanSpeed } from './scan-controller.ts';

@@ -14,7 +14,8 @@ import { SECRET_MASK } from '#core/values/secrets.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
 import { maskAndTruncateValue } from '../kit/fields.ts';
 import { countExpectedNamesFound, type Lens, type LensNodeDescription } from '../kit/lens.ts';
-import { expandPathPattern, matchPathPattern, splitPathSegments, type PathPatternCaptures } from '../kit/patterns.ts';
+import { splitPathSegments, type PathPatternCaptures } from '../kit/path-matcher.ts';
+import { expandPathPattern, matchPathPattern } from '../kit/patterns.ts';
 import { formatInEnglish, renderLensTemplate, formatNameList, formatLocalizedDuration } from '../kit/phrases.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
 import {

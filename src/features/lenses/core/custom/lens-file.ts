@@ -11,7 +11,7 @@ import { parseJsonPath } from '#core/filter/json-path.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { createGlobPattern } from '#core/filter/text-pattern.ts';
 import { TONE_BY_SEVERITY, findSeverityOfTone, SEVERITIES } from '#core/model/severity.ts';
-import { getPatternCaptureName, isLiteralPatternSegment, splitPathSegments } from '../kit/patterns.ts';
+import { getPatternCaptureName, isLiteralPatternSegment, splitPathSegments } from '../kit/path-matcher.ts';
 import type { LensTemplate } from '../kit/templates.ts';
 import { lensFileMessages } from './messages.ts';
 

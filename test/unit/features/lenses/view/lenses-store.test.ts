@@ -66,7 +66,7 @@ function setUpSecrets() {
   const api = createFakeApi();
   provideBackend(api);
   setActivePinia(createPinia());
-  api.stub('lenses.listSecretPatterns', () => ({ kafka: ['config/users/{user}/**'], custom: ['**'] }));
+  api.stub('lenses.listSecretPatterns', () => ({ kafka: ['config/users/{user}/**', '{*Keys,ca}/k[0-9]'], custom: ['**'] }));
   return { api, lenses: useLensesStore() };
 }
 
@@ -82,6 +82,8 @@ test('a secret znode of a detected product is known before its explanation arriv
 
   const paths = ['/prod/config/users/ann', '/prod/config/topics/orders', '/test/config/users/ann'];
   expect(paths.map((path) => lenses.isSecret('c', path))).toEqual([true, false, false]);
+  const globbed = ['/prod/masterKeys/k1', '/prod/ca/k2', '/prod/cache/k2', '/prod/ca/k22'];
+  expect(globbed.map((path) => lenses.isSecret('c', path))).toEqual([true, true, false, false]);
 });
 
 test('a znode that could be the secret of an undetected product is masked until its first explanation', async () => {
