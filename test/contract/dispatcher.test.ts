@@ -239,8 +239,8 @@ describe('events', () => {
     const format = { id: null, profileId: null, name: 'xz', decoder: 'unxz', encoder: null, paths: [] };
     await harness.call('customFormats.save', format);
     await harness.call('profiles.test', { testId: 't', draft: createProfileDraft() });
-    const { labId, name: typedName } = await harness.call('localEnsemble.create', createLocalEnsembleOptions());
-    await harness.call('localEnsemble.remove', { labId, typedName });
+    const { ensembleId, name: typedName } = await harness.call('localEnsemble.create', createLocalEnsembleOptions());
+    await harness.call('localEnsemble.remove', { ensembleId, typedName });
     harness.commandReplies.set('zk1:2181 srvr', 'nothing');
     await harness.call('cluster.status', { connectionId });
     const { token } = await harness.call('node.deletePreview', { connectionId, path: '/a', limit: 10, jobId: 'j' });

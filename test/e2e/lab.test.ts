@@ -268,7 +268,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       const [localEnsemble] = await (await app.api()).call('localEnsemble.list', {});
       const { configFile, config } = await (
         await app.api()
-      ).call('localEnsemble.files', { labId: localEnsemble!.labId, serverId: 2 });
+      ).call('localEnsemble.files', { ensembleId: localEnsemble!.ensembleId, serverId: 2 });
       expect(config).toContain('server.6');
       expect(await app.end(), app.getOutput()).toBe(0);
       for (const { pid } of localEnsemble!.servers) expect(() => process.kill(pid!, 0)).toThrow('ESRCH');

@@ -343,7 +343,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
       .getByText('服务器 1 被信号 SIGKILL 终止')
       .waitFor();
     await captureScreenshot(page, 'lab-zh-failed');
-    await api.call('localEnsemble.remove', { labId: created?.labId ?? '', typedName: '本地服务器 2' });
+    await api.call('localEnsemble.remove', { ensembleId: created?.ensembleId ?? '', typedName: '本地服务器 2' });
     await api.call('settings.set', { theme: 'light', language: 'en' });
   });
 

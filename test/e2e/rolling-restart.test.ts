@@ -18,7 +18,7 @@ describeWithPrerequisites(['chromium'], 'a rolling restart in the window', () =>
     onTestFinished(() => closeAppPages().then(() => app.stop()));
     const api = await app.api();
     const listServers = async () => (await api.call('localEnsemble.list', {}))[0]!;
-    const { labId, servers: before } = await listServers();
+    const { ensembleId, servers: before } = await listServers();
     const { page, complaints } = await openAppPage(app.url, { width: 1440, height: 900 });
     await waitUntilConnected(page);
     const sessionId = await readDisplayedSessionId(page);
@@ -32,7 +32,7 @@ describeWithPrerequisites(['chromium'], 'a rolling restart in the window', () =>
     await heldRequest.continue();
     await getRow(0).getByText('Yes', { exact: true }).waitFor();
     const followerIndex = (await listServers()).servers.findIndex(({ role }) => role === 'follower');
-    await api.call('localEnsemble.killServer', { labId, serverId: followerIndex + 1 });
+    await api.call('localEnsemble.killServer', { ensembleId, serverId: followerIndex + 1 });
     await getRow((followerIndex + 1) % 3)
       .getByText('No', { exact: true })
       .waitFor();
@@ -71,7 +71,7 @@ describeWithPrerequisites(['chromium'], 'a rolling restart in the window', () =>
     const request = await view.getByText(/^Restart .* \(myid \d\) now\.$/).innerText();
     await view.getByRole('button', { name: 'Pause after this step' }).click();
     await captureScreenshotVariants(app, page, 'restart-running');
-    await api.call('localEnsemble.restartServer', { labId, serverId: Number(/myid (\d)/.exec(request)?.[1]) });
+    await api.call('localEnsemble.restartServer', { ensembleId, serverId: Number(/myid (\d)/.exec(request)?.[1]) });
     await view.getByText('Paused before step 2 of 3.').waitFor({ timeout: 60_000 });
     await view.getByRole('button', { name: 'Abort…' }).click();
     await page.getByRole('alertdialog').getByRole('button', { name: 'Abort' }).click();

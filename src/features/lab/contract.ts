@@ -50,28 +50,28 @@ export const LabSessionState = v.object({
 export type LabSessionState = v.InferOutput<typeof LabSessionState>;
 
 const LabEventSchema = v.custom<LabEvent>((event) => typeof event === 'object' && event !== null && 'kind' in event);
-const labId = v.string();
+const ensembleId = v.string();
 
 export const labCommands = {
   /** Opens a lab session by restarting the ensemble's servers behind the fault-injecting proxy. */
-  'lab.open': defineCommand('admin', v.object({ labId }), v.null()),
+  'lab.open': defineCommand('admin', v.object({ ensembleId }), v.null()),
   /** Closes the lab session by restarting the servers with their original configuration, without the proxy. */
-  'lab.close': defineCommand('admin', v.object({ labId }), v.null()),
+  'lab.close': defineCommand('admin', v.object({ ensembleId }), v.null()),
   /**
    * Returns the current state of the lab session, and the events with a number greater than `after`. Returns null if no
    * lab session is open.
    */
   'lab.read': defineCommand(
     'read',
-    v.object({ labId, after: v.number() }),
+    v.object({ ensembleId, after: v.number() }),
     v.nullable(v.object({ state: LabSessionState, events: v.array(LabEventSchema) })),
   ),
   /** Runs a script until it ends or a line fails. Scripts run through this call cannot start external programs. */
-  'lab.run': defineCommand('admin', v.object({ labId, script: v.string() }), v.null()),
+  'lab.run': defineCommand('admin', v.object({ ensembleId, script: v.string() }), v.null()),
   /**
    * Clears all faults and removes what a walkthrough created. Set `walkthrough` if a new walkthrough is about to begin.
    */
-  'lab.reset': defineCommand('admin', v.object({ labId, walkthrough: v.boolean() }), v.null()),
+  'lab.reset': defineCommand('admin', v.object({ ensembleId, walkthrough: v.boolean() }), v.null()),
 };
 
 declare module '../../app/shared/contract/contract.ts' {

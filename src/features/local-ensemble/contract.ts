@@ -1,8 +1,8 @@
 /**
  * Defines the backend calls for local ensembles, which are ensembles that this app creates and runs.
  *
- * In error codes and in the `labId` field, the word "lab" means a local ensemble. The fault injection feature that is
- * named Lab is a separate thing.
+ * In released error codes and in the stored field `labId`, the word "lab" means a local ensemble. The fault injection
+ * feature that is named Lab is a separate thing.
  */
 
 import * as v from 'valibot';
@@ -37,7 +37,7 @@ export const LocalServerStatus = v.object({
 export type LocalServerStatus = v.InferOutput<typeof LocalServerStatus>;
 
 export const LocalEnsembleStatus = v.object({
-  labId: v.string(),
+  ensembleId: v.string(),
   name: v.string(),
   engine: v.picklist(LOCAL_SERVER_ENGINES),
   /** The Apache ZooKeeper installation folder that the user chose. If null, the app searches for one. */
@@ -109,8 +109,8 @@ export const LocalServerConfigAndLog = v.object({
 });
 export type LocalServerConfigAndLog = v.InferOutput<typeof LocalServerConfigAndLog>;
 
-const EnsembleRefSchema = v.object({ labId: v.string() });
-const ServerRefSchema = v.object({ labId: v.string(), serverId: CountSchema });
+const EnsembleRefSchema = v.object({ ensembleId: v.string() });
+const ServerRefSchema = v.object({ ensembleId: v.string(), serverId: CountSchema });
 
 export const localEnsembleCommands = {
   'localEnsemble.list': defineCommand('read', v.object({}), v.array(LocalEnsembleStatus)),
@@ -128,13 +128,13 @@ export const localEnsembleCommands = {
   /** Sets whether the servers keep running after the app exits. It also applies to servers that are already running. */
   'localEnsemble.setKeepRunning': defineCommand(
     'admin',
-    v.object({ labId: v.string(), stays: v.boolean() }),
+    v.object({ ensembleId: v.string(), stays: v.boolean() }),
     LocalEnsembleStatus,
   ),
   /** Switches the server implementation and keeps the data. It fails while any server is running. */
   'localEnsemble.setEngine': defineCommand(
     'admin',
-    v.object({ labId: v.string(), engine: v.picklist(LOCAL_SERVER_ENGINES), zookeeper: v.nullable(FolderSchema) }),
+    v.object({ ensembleId: v.string(), engine: v.picklist(LOCAL_SERVER_ENGINES), zookeeper: v.nullable(FolderSchema) }),
     LocalEnsembleStatus,
   ),
   /** Starts every server that is not running. Resolves when the ensemble has accepted a test write. */
@@ -156,7 +156,7 @@ export const localEnsembleCommands = {
    * Stops the ensemble, closes its connections, and deletes its data and profile. `typedName` must match the ensemble's
    * name.
    */
-  'localEnsemble.remove': defineCommand('admin', v.object({ labId: v.string(), typedName: v.string() }), v.null()),
+  'localEnsemble.remove': defineCommand('admin', v.object({ ensembleId: v.string(), typedName: v.string() }), v.null()),
   /** Starts or stops polling the servers for their roles. The results are emitted as `localEnsemble.changed`. */
   'localEnsemble.watch': defineCommand('read', v.object({ on: v.boolean() }), v.null()),
 };

@@ -38,8 +38,8 @@ afterEach(async () => {
   // Remove all ensembles, so that the next test starts clean.
   if (app === null) await launchApp();
   const api = await app!.api();
-  for (const { labId, name } of await api.call('localEnsemble.list', {}))
-    await api.call('localEnsemble.remove', { labId, typedName: name });
+  for (const { ensembleId, name } of await api.call('localEnsemble.list', {}))
+    await api.call('localEnsemble.remove', { ensembleId, typedName: name });
   await app!.end();
   app = null;
   for (const each of guardReleases.splice(0)) each();
@@ -78,8 +78,8 @@ const listPids = ({ servers }: LocalEnsembleStatus): number[] => servers.flatMap
 const isAlive = async (pid: number): Promise<boolean> => (await queryProcessInfo(pid)) !== null;
 const countAlive = async (pids: readonly number[]): Promise<number> =>
   (await Promise.all(pids.map(isAlive))).filter(Boolean).length;
-const findEnsemble = async (api: BackendApiClient, labId: string): Promise<LocalEnsembleStatus> =>
-  (await api.call('localEnsemble.list', {})).find((ensemble) => ensemble.labId === labId)!;
+const findEnsemble = async (api: BackendApiClient, ensembleId: string): Promise<LocalEnsembleStatus> =>
+  (await api.call('localEnsemble.list', {})).find((ensemble) => ensemble.ensembleId === ensembleId)!;
 const formatRoles = (ensemble: LocalEnsembleStatus): string =>
   ensemble.servers
     .map(({ role }) => role)
@@ -100,13 +100,13 @@ test.each([
     expect(await countAlive(listPids(stays))).toBe(3);
 
     const after = await launchApp();
-    const found = await findEnsemble(after, stays.labId);
+    const found = await findEnsemble(after, stays.ensembleId);
     expect(found).toMatchObject({ state: 'running', stays: true, connectString: stays.connectString });
     expect(listPids(found)).toEqual(listPids(stays));
-    expect(await findEnsemble(after, temporary.labId)).toMatchObject({ state: 'stopped', stays: false });
+    expect(await findEnsemble(after, temporary.ensembleId)).toMatchObject({ state: 'stopped', stays: false });
     await pollUntilValueAvailable(
       'their roles',
-      async () => formatRoles(await findEnsemble(after, stays.labId)) === 'follower,follower,leader',
+      async () => formatRoles(await findEnsemble(after, stays.ensembleId)) === 'follower,follower,leader',
     );
 
     // The restarted app must be able to control the ensemble as if it had started the ensemble itself.
@@ -116,18 +116,18 @@ test.each([
         (each) => each.connectionId === connectionId && each.state === 'connected',
       ),
     );
-    expect(listPids(await findEnsemble(after, stays.labId))).toEqual(listPids(stays));
+    expect(listPids(await findEnsemble(after, stays.ensembleId))).toEqual(listPids(stays));
     const [first, second] = listPids(stays);
-    await after.call('localEnsemble.pauseServer', { labId: stays.labId, serverId: 1 });
+    await after.call('localEnsemble.pauseServer', { ensembleId: stays.ensembleId, serverId: 1 });
     await pollUntilValueAvailable('it is paused', async () => (await queryProcessInfo(first!))?.paused === true);
-    await after.call('localEnsemble.resumeServer', { labId: stays.labId, serverId: 1 });
-    const killed = await after.call('localEnsemble.killServer', { labId: stays.labId, serverId: 1 });
+    await after.call('localEnsemble.resumeServer', { ensembleId: stays.ensembleId, serverId: 1 });
+    const killed = await after.call('localEnsemble.killServer', { ensembleId: stays.ensembleId, serverId: 1 });
     expect(killed.servers[0]).toMatchObject({ state: 'killed', pid: null });
     expect(await isAlive(first!)).toBe(false);
-    const restarted = await after.call('localEnsemble.restartServer', { labId: stays.labId, serverId: 2 });
+    const restarted = await after.call('localEnsemble.restartServer', { ensembleId: stays.ensembleId, serverId: 2 });
     for (const pid of listPids(restarted)) guardReleases.push(killPidOnExit(pid));
     expect(restarted.servers[1]!.pid).not.toBe(second);
-    const stopped = await after.call('localEnsemble.stop', { labId: stays.labId });
+    const stopped = await after.call('localEnsemble.stop', { ensembleId: stays.ensembleId });
     expect(stopped).toMatchObject({ state: 'stopped', failure: null });
     expect(await countAlive([...listPids(stays), ...listPids(restarted)])).toBe(0);
   },
@@ -137,31 +137,33 @@ test.each([
 test('changing the keep-running setting takes effect immediately, also for a rediscovered ensemble', async () => {
   const api = await launchApp();
   const ensemble = await createEnsemble(api, { name: 'later' });
-  expect(await api.call('localEnsemble.setKeepRunning', { labId: ensemble.labId, stays: true })).toMatchObject({
+  expect(
+    await api.call('localEnsemble.setKeepRunning', { ensembleId: ensemble.ensembleId, stays: true }),
+  ).toMatchObject({
     stays: true,
   });
   await killApp();
   const again = await launchApp();
-  expect(listPids(await findEnsemble(again, ensemble.labId))).toEqual(listPids(ensemble));
-  await again.call('localEnsemble.setKeepRunning', { labId: ensemble.labId, stays: false });
+  expect(listPids(await findEnsemble(again, ensemble.ensembleId))).toEqual(listPids(ensemble));
+  await again.call('localEnsemble.setKeepRunning', { ensembleId: ensemble.ensembleId, stays: false });
   await killApp();
   await pollUntilValueAvailable('it has ended', async () => (await countAlive(listPids(ensemble))) === 0);
-  expect(await findEnsemble(await launchApp(), ensemble.labId)).toMatchObject({ state: 'stopped', stays: false });
+  expect(await findEnsemble(await launchApp(), ensemble.ensembleId)).toMatchObject({ state: 'stopped', stays: false });
 }, 60_000);
 
 test('a server that is paused when the app exits is found paused and can be resumed', async () => {
   const api = await launchApp();
   const ensemble = await createEnsemble(api, { stays: true });
-  await api.call('localEnsemble.pauseServer', { labId: ensemble.labId, serverId: 1 });
+  await api.call('localEnsemble.pauseServer', { ensembleId: ensemble.ensembleId, serverId: 1 });
   await endApp();
   const again = await launchApp();
-  expect((await findEnsemble(again, ensemble.labId)).servers).toMatchObject([
+  expect((await findEnsemble(again, ensemble.ensembleId)).servers).toMatchObject([
     { state: 'paused', pid: listPids(ensemble)[0] },
   ]);
-  await again.call('localEnsemble.resumeServer', { labId: ensemble.labId, serverId: 1 });
+  await again.call('localEnsemble.resumeServer', { ensembleId: ensemble.ensembleId, serverId: 1 });
   await pollUntilValueAvailable(
     'it serves',
-    async () => formatRoles(await findEnsemble(again, ensemble.labId)) === 'standalone',
+    async () => formatRoles(await findEnsemble(again, ensemble.ensembleId)) === 'standalone',
   );
 }, 60_000);
 
@@ -182,13 +184,13 @@ test('a server that died while the app was closed shows as stopped, and a proces
   await once(other.stdout, 'data');
   writeFileSync(file, JSON.stringify({ ...record, pid: other.pid }));
   const again = await launchApp();
-  expect(await findEnsemble(again, ensemble.labId)).toMatchObject({
+  expect(await findEnsemble(again, ensemble.ensembleId)).toMatchObject({
     state: 'stopped',
     servers: [{ state: 'stopped', pid: null }],
   });
-  const started = await again.call('localEnsemble.start', { labId: ensemble.labId });
+  const started = await again.call('localEnsemble.start', { ensembleId: ensemble.ensembleId });
   for (const pid of listPids(started)) guardReleases.push(killPidOnExit(pid));
-  await again.call('localEnsemble.stop', { labId: ensemble.labId });
+  await again.call('localEnsemble.stop', { ensembleId: ensemble.ensembleId });
   expect(await isAlive(other.pid ?? 0)).toBe(true);
   other.kill('SIGKILL');
 }, 60_000);
@@ -200,7 +202,7 @@ test('a second app on the same home and a launcher on the same directory are ref
   expect(await second.ended).not.toBe(0);
   expect(second.err()).toContain('already running');
   expect(await countAlive(listPids(ensemble))).toBe(3);
-  expect(await findEnsemble(api, ensemble.labId)).toMatchObject({ state: 'running' });
+  expect(await findEnsemble(api, ensemble.ensembleId)).toMatchObject({ state: 'running' });
   await endApp();
   const launcher = await launchEnsemble(['--dir', ensemble.dataDir, '--client-port', '0', '--json']).ended;
   expect([launcher.code, JSON.parse(launcher.out)]).toMatchObject([2, { error: { code: 'AlreadyRunning' } }]);
@@ -212,26 +214,26 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
   test('runs an existing ensemble with its data, follows the keep-running setting, and can be switched back', async () => {
     const api = await launchApp();
     const ensemble = await createEnsemble(api, { name: 'moved', servers: 3, sampleTree: true });
-    const { labId, profileId } = ensemble;
+    const { ensembleId, profileId } = ensemble;
     expect((await api.call('localEnsemble.findApache', { zookeeper: null })).zookeeper).toMatchObject({
       version: expect.stringMatching(/^3\./),
     });
     await expect(
-      api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: null }),
+      api.call('localEnsemble.setEngine', { ensembleId, engine: 'apache', zookeeper: null }),
     ).rejects.toMatchObject({
       failure: { code: 'LabRuns' },
     });
-    await api.call('localEnsemble.stop', { labId });
+    await api.call('localEnsemble.stop', { ensembleId });
     await expect(
-      api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: home }),
+      api.call('localEnsemble.setEngine', { ensembleId, engine: 'apache', zookeeper: home }),
     ).rejects.toMatchObject({
       failure: { message: expect.stringContaining('contain no ZooKeeper JAR file') },
     });
-    expect(await api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: null })).toMatchObject({
+    expect(await api.call('localEnsemble.setEngine', { ensembleId, engine: 'apache', zookeeper: null })).toMatchObject({
       engine: 'apache',
       state: 'stopped',
     });
-    const java = await api.call('localEnsemble.start', { labId });
+    const java = await api.call('localEnsemble.start', { ensembleId });
     for (const pid of listPids(java)) guardReleases.push(killPidOnExit(pid));
     expect(
       (await Promise.all(listPids(java).map((pid) => queryProcessInfo(pid)))).every((info) =>
@@ -247,22 +249,24 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
     expect(await api.call('tree.children', { connectionId, path: '/samples/wide', wideAbove: 20_000 })).toMatchObject({
       count: 200,
     });
-    expect((await api.call('localEnsemble.files', { labId, serverId: 1 })).log).toContain('QuorumPeer');
-    await api.call('localEnsemble.setKeepRunning', { labId, stays: true });
+    expect((await api.call('localEnsemble.files', { ensembleId, serverId: 1 })).log).toContain('QuorumPeer');
+    await api.call('localEnsemble.setKeepRunning', { ensembleId, stays: true });
     await killApp();
     expect(await countAlive(listPids(java))).toBe(3);
 
     const again = await launchApp();
-    expect(listPids(await findEnsemble(again, labId))).toEqual(listPids(java));
-    await again.call('localEnsemble.setKeepRunning', { labId, stays: false });
+    expect(listPids(await findEnsemble(again, ensembleId))).toEqual(listPids(java));
+    await again.call('localEnsemble.setKeepRunning', { ensembleId, stays: false });
     await killApp();
     await pollUntilValueAvailable('they have ended', async () => (await countAlive(listPids(java))) === 0);
 
     const last = await launchApp();
-    expect(await last.call('localEnsemble.setEngine', { labId, engine: 'embedded', zookeeper: null })).toMatchObject({
+    expect(
+      await last.call('localEnsemble.setEngine', { ensembleId, engine: 'embedded', zookeeper: null }),
+    ).toMatchObject({
       engine: 'embedded',
     });
-    const embedded = await last.call('localEnsemble.start', { labId });
+    const embedded = await last.call('localEnsemble.start', { ensembleId });
     for (const pid of listPids(embedded)) guardReleases.push(killPidOnExit(pid));
     const opened = await last.call('connections.open', { profileId });
     await pollUntilValueAvailable('connected', async () =>

@@ -72,9 +72,9 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
     // The restarted app must find the running server without PowerShell, because a security policy can block
     // PowerShell. Wine has no PowerShell, so this test covers that case.
     const { api } = await serve();
-    const found = (await api.call('localEnsemble.list', {})).find(({ labId }) => labId === kept.labId);
+    const found = (await api.call('localEnsemble.list', {})).find(({ ensembleId }) => ensembleId === kept.ensembleId);
     expect(found).toMatchObject({ state: 'running', servers: [{ pid: kept.servers[0]!.pid }] });
-    expect(await api.call('localEnsemble.stop', { labId: kept.labId })).toMatchObject({
+    expect(await api.call('localEnsemble.stop', { ensembleId: kept.ensembleId })).toMatchObject({
       state: 'stopped',
       failure: null,
     });

@@ -35,7 +35,7 @@ const isAlive = (pid: number): boolean => {
 test('a killed server with the sample tree is reported as failed, and restarts with its data', async () => {
   const { profileId } = await app.call('localEnsemble.create', createLocalEnsembleOptions({ sampleTree: true }));
   const [server] = await app.call('localEnsemble.list', {});
-  const { labId } = server!;
+  const { ensembleId } = server!;
   const { pid } = server!.servers[0]!;
   expect(server).toMatchObject({ state: 'running', profileId });
   expect(isAlive(pid!)).toBe(true);
@@ -74,20 +74,20 @@ test('a killed server with the sample tree is reported as failed, and restarts w
     async () => (await app.call('connections.list', {}))[0]?.state === 'connecting',
   );
 
-  const restarted = await app.call('localEnsemble.start', { labId });
+  const restarted = await app.call('localEnsemble.start', { ensembleId });
   expect(restarted).toMatchObject({ state: 'running', connectString: server!.connectString });
   expect(restarted.servers[0]!.pid).not.toBe(pid);
   expect((await app.call('node.read', { connectionId, path: '/readme' })).data).toEqual(toUtf8Bytes('mine'));
   expect((await app.call('connections.list', {}))[0]?.state).toBe('connected');
 
-  const stopped = await app.call('localEnsemble.stop', { labId });
+  const stopped = await app.call('localEnsemble.stop', { ensembleId });
   expect(stopped).toMatchObject({ state: 'stopped', servers: [{ pid: null }], failure: null });
   expect(isAlive(restarted.servers[0]!.pid!)).toBe(false);
   await app.call('connections.close', { connectionId });
   // Opening a connection does not start a server that the user has stopped.
   const reopened = await app.call('connections.open', { profileId });
   expect(await app.call('localEnsemble.list', {})).toMatchObject([{ state: 'stopped' }]);
-  await app.call('localEnsemble.start', { labId });
+  await app.call('localEnsemble.start', { ensembleId });
   const running = await app.call('localEnsemble.list', {});
   expect(running[0]?.state).toBe('running');
   expect(
@@ -115,7 +115,7 @@ test('a server that an earlier release created without a server-1 subdirectory s
   expect(await laterApp.call('localEnsemble.list', {})).toMatchObject([
     { name: 'of old', state: 'stopped', connectString: `127.0.0.1:${port}` },
   ]);
-  const { profileId } = await laterApp.call('localEnsemble.start', { labId: 'old' });
+  const { profileId } = await laterApp.call('localEnsemble.start', { ensembleId: 'old' });
   const { connectionId } = await laterApp.call('connections.open', { profileId });
   await laterApp.call('node.create', {
     connectionId,
@@ -129,6 +129,6 @@ test('a server that an earlier release created without a server-1 subdirectory s
   expect((await laterApp.call('cluster.status', { connectionId })).servers).toMatchObject([
     { reach: 'up', role: 'standalone' },
   ]);
-  await laterApp.call('localEnsemble.remove', { labId: 'old', typedName: 'of old' });
+  await laterApp.call('localEnsemble.remove', { ensembleId: 'old', typedName: 'of old' });
   expect(existsSync(dir)).toBe(false);
 }, 30_000);

@@ -58,7 +58,7 @@ export class BackupService implements BackupArchiveLocator {
   async getSetup(profileId: string): Promise<CommandResult<'backup.getSetup'>> {
     const profile = await this.#app.profiles.get(profileId);
     const ensembles = profile.labId === null ? [] : await this.#app.registry.get(LOCAL_ENSEMBLE_SERVICE_KEY).list();
-    const ensemble = ensembles.find(({ labId }) => labId === profile.labId);
+    const ensemble = ensembles.find(({ ensembleId }) => ensembleId === profile.labId);
     const dataDir = ensemble === undefined ? null : this.platform.getLocalDataDir(ensemble.dataDir);
     return {
       saved: await this.#find(profileId),

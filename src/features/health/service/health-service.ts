@@ -36,9 +36,9 @@ export interface HealthServiceDeps {
   readonly askAdmin: MonitoringCommandSender;
   readonly connections: ConnectionsService;
   readonly cluster: ClusterService;
-  readonly isInLab: (labId: string) => boolean;
-  readonly isStopped: (labId: string) => boolean;
-  readonly hasDeliberateOutage: (labId: string) => boolean;
+  readonly isInLab: (ensembleId: string) => boolean;
+  readonly isStopped: (ensembleId: string) => boolean;
+  readonly hasDeliberateOutage: (ensembleId: string) => boolean;
   readonly getArchivePath: (profileId: string) => Promise<string | null>;
   readonly profiles: Pick<ProfilesService, 'changed'>;
   readonly events: Event<ServiceEvent>;
@@ -148,12 +148,12 @@ export class HealthService {
     const connection = connections.find(connectionId);
     if (healthPorts === undefined || connection === undefined || this.#monitored.has(connectionId)) return;
     const target = (): HealthMonitorTarget => {
-      const labId = connection.profile.labId ?? '';
+      const ensembleId = connection.profile.labId ?? '';
       return {
         ...this.#createTarget(connection),
-        inLab: this.#deps.isInLab(labId),
-        stopped: this.#deps.isStopped(labId),
-        deliberateOutage: this.#deps.hasDeliberateOutage(labId),
+        inLab: this.#deps.isInLab(ensembleId),
+        stopped: this.#deps.isStopped(ensembleId),
+        deliberateOutage: this.#deps.hasDeliberateOutage(ensembleId),
       };
     };
     const monitored = new MonitoredConnection(

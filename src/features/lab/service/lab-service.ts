@@ -22,11 +22,11 @@ type LabHandlers = CommandHandlersFor<Extract<CommandName, `lab.${string}`>>;
 
 /** The operations that the Lab needs from the service that manages local ensembles. */
 export interface LabEnsembleProvider {
-  getSessionDeps(labId: string): Promise<LabSessionDeps>;
-  start(labId: string): Promise<unknown>;
-  stop(labId: string): Promise<unknown>;
+  getSessionDeps(ensembleId: string): Promise<LabSessionDeps>;
+  start(ensembleId: string): Promise<unknown>;
+  stop(ensembleId: string): Promise<unknown>;
   /** Reports that servers may have been added or removed. */
-  changed(labId: string): Promise<void>;
+  changed(ensembleId: string): Promise<void>;
 }
 
 /**
@@ -50,38 +50,39 @@ export class LabService implements LocalEnsembleController {
   readonly #work = new Map<string, Map<Promise<unknown>, () => void>>();
 
   readonly handlers: LabHandlers = {
-    'lab.open': ({ labId }, { signal }) => this.#runExclusive(labId, signal, () => this.#openSession(labId)),
-    'lab.close': async ({ labId }) => {
-      if (await this.close(labId)) await this.#provider.start(labId);
+    'lab.open': ({ ensembleId }, { signal }) =>
+      this.#runExclusive(ensembleId, signal, () => this.#openSession(ensembleId)),
+    'lab.close': async ({ ensembleId }) => {
+      if (await this.close(ensembleId)) await this.#provider.start(ensembleId);
       return null;
     },
-    'lab.read': ({ labId, after }) => {
-      const lab = this.#open.get(labId);
-      const step = this.#steps.get(labId);
+    'lab.read': ({ ensembleId, after }) => {
+      const lab = this.#open.get(ensembleId);
+      const step = this.#steps.get(ensembleId);
       return lab === undefined
         ? null
         : { state: { ...lab.state, ...(step && { step }) }, events: lab.observer.getEventsAfter(after) };
     },
-    'lab.run': ({ labId, script }, { signal }) =>
-      this.#runExclusive(labId, signal, (workSignal) => this.#run(labId, script, workSignal)),
-    'lab.reset': ({ labId, walkthrough }, { signal }) =>
-      this.#runExclusive(labId, signal, (workSignal) => this.#reset(labId, walkthrough, workSignal)),
+    'lab.run': ({ ensembleId, script }, { signal }) =>
+      this.#runExclusive(ensembleId, signal, (workSignal) => this.#run(ensembleId, script, workSignal)),
+    'lab.reset': ({ ensembleId, walkthrough }, { signal }) =>
+      this.#runExclusive(ensembleId, signal, (workSignal) => this.#reset(ensembleId, walkthrough, workSignal)),
   };
 
   constructor(provider: LabEnsembleProvider) {
     this.#provider = provider;
   }
 
-  has(labId: string): boolean {
-    return this.#open.has(labId);
+  has(ensembleId: string): boolean {
+    return this.#open.has(ensembleId);
   }
 
   /**
    * Returns the start options for the servers of a lab session. The servers must stop when the app exits, because they
    * depend on the app's proxy.
    */
-  getStartOptions(labId: string): Partial<LocalServerStartOptions> {
-    const lab = this.#open.get(labId);
+  getStartOptions(ensembleId: string): Partial<LocalServerStartOptions> {
+    const lab = this.#open.get(ensembleId);
     return lab === undefined ? {} : { stays: false, staged: (id) => lab.openServerPorts(id) };
   }
 
@@ -90,70 +91,72 @@ export class LabService implements LocalEnsembleController {
    *
    * @returns Whether a lab session was open.
    */
-  async close(labId: string): Promise<boolean> {
-    const work = [...(this.#work.get(labId) ?? [])];
+  async close(ensembleId: string): Promise<boolean> {
+    const work = [...(this.#work.get(ensembleId) ?? [])];
     for (const [, cancel] of work) cancel();
     await Promise.allSettled(work.map(([done]) => done));
-    const lab = this.#open.get(labId);
+    const lab = this.#open.get(ensembleId);
     if (lab === undefined) return false;
-    await lab.close().finally(() => this.#open.delete(labId));
-    await this.#provider.changed(labId);
+    await lab.close().finally(() => this.#open.delete(ensembleId));
+    await this.#provider.changed(ensembleId);
     return true;
   }
 
-  async #openSession(labId: string): Promise<void> {
-    if (this.has(labId)) return;
-    const deps = await this.#provider.getSessionDeps(labId);
+  async #openSession(ensembleId: string): Promise<void> {
+    if (this.has(ensembleId)) return;
+    const deps = await this.#provider.getSessionDeps(ensembleId);
     if (deps.run.getStatus().servers.length < 2) throw createLabStepError(labErrors.standalone());
-    await this.#provider.stop(labId);
-    this.#open.set(labId, new LabSession(deps));
-    await this.#provider.start(labId);
+    await this.#provider.stop(ensembleId);
+    this.#open.set(ensembleId, new LabSession(deps));
+    await this.#provider.start(ensembleId);
   }
 
-  async #run(labId: string, script: string, signal: CancelSignal): Promise<void> {
-    const lab = this.#getSession(labId);
+  async #run(ensembleId: string, script: string, signal: CancelSignal): Promise<void> {
+    const lab = this.#getSession(ensembleId);
     try {
       const steps = parseLabScript(script, [...lab.names.keys(), ...lab.actors.keys()]);
       const all = steps.filter(({ form }) => !ENSEMBLE_SETUP_STEP_KINDS.includes(form)).length;
       let n = 1;
       releaseUnusedNames(lab, steps);
-      this.#steps.set(labId, { n, all });
+      this.#steps.set(ensembleId, { n, all });
       for await (const { ok, line, text, note, noteKeyed } of runLabScript(lab, steps, signal)) {
         const cause = noteKeyed ?? note;
         if (!ok)
           throw createLabStepError(
             steps.length > 1 ? labErrors.atLine({ line, text, cause }) : labErrors.atStep({ text, cause }),
           );
-        this.#steps.set(labId, { n: Math.min(all, ++n), all });
+        this.#steps.set(ensembleId, { n: Math.min(all, ++n), all });
       }
     } finally {
-      this.#steps.delete(labId);
+      this.#steps.delete(ensembleId);
       // Report possible membership changes, so that the saved connection is updated. Skip this during a walkthrough,
       // because the observer that a walkthrough adds is only temporary.
-      if (lab.beforeWalkthrough === null) await this.#provider.changed(labId);
+      if (lab.beforeWalkthrough === null) await this.#provider.changed(ensembleId);
     }
   }
 
-  #reset(labId: string, walkthrough: boolean, signal: CancelSignal): Promise<void> {
-    return resetLabSession(this.#getSession(labId), walkthrough, signal).finally(() => this.#provider.changed(labId));
+  #reset(ensembleId: string, walkthrough: boolean, signal: CancelSignal): Promise<void> {
+    return resetLabSession(this.#getSession(ensembleId), walkthrough, signal).finally(() =>
+      this.#provider.changed(ensembleId),
+    );
   }
 
-  #getSession(labId: string): LabSession {
-    const lab = this.#open.get(labId);
+  #getSession(ensembleId: string): LabSession {
+    const lab = this.#open.get(ensembleId);
     if (lab === undefined) throw createLabStepError(labErrors.notOpen());
     return lab;
   }
 
   async #runExclusive(
-    labId: string,
+    ensembleId: string,
     signal: CancelSignal,
     work: (signal: CancelSignal) => Promise<void>,
   ): Promise<null> {
-    const waiting = this.#work.get(labId) ?? new Map<Promise<unknown>, () => void>();
+    const waiting = this.#work.get(ensembleId) ?? new Map<Promise<unknown>, () => void>();
     const source = createCancelSource(signal);
     const done = Promise.allSettled(waiting.keys()).then(() => work(source.signal));
     this.#work.set(
-      labId,
+      ensembleId,
       waiting.set(done, () => source.cancel()),
     );
     try {

@@ -14,14 +14,14 @@ export function createLabFeature(machine: LabOperatingSystemServices | undefined
     activate({ ports, openClient, askServer, registry }) {
       const ensembles = registry.get(LOCAL_ENSEMBLE_SERVICE_KEY);
       const labService = new LabService({
-        async getSessionDeps(labId) {
-          const ensemble = await ensembles.getRuntime(labId);
+        async getSessionDeps(ensembleId) {
+          const ensemble = await ensembles.getRuntime(ensembleId);
           if (machine === undefined) throw new UsageError('LabStepFailed', labErrors.unavailable());
           return { ...ensemble, ports, openClient, askServer, machine };
         },
-        start: (labId) => ensembles.start(labId),
-        stop: (labId) => ensembles.stop(labId),
-        changed: (labId) => ensembles.syncMembers(labId),
+        start: (ensembleId) => ensembles.start(ensembleId),
+        stop: (ensembleId) => ensembles.stop(ensembleId),
+        changed: (ensembleId) => ensembles.syncMembers(ensembleId),
       });
       ensembles.setController(labService);
       return labService.handlers;

@@ -9,10 +9,10 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { pickLocalFile, saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
 
-const { labId } = defineProps<{ labId: string }>();
+const { ensembleId } = defineProps<{ ensembleId: string }>();
 const emit = defineEmits<{ run: []; close: [] }>();
 const { t } = useText();
-const labSession = useLabStore().of(labId);
+const labSession = useLabStore().of(ensembleId);
 const syntaxHelp = Object.values(LAB_SCRIPT_GRAMMAR).join('\n');
 const save = (): void => saveLocalFileOrShowError('faults.lab', new TextEncoder().encode(labSession.viewState.script));
 </script>

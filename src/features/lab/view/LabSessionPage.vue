@@ -35,9 +35,9 @@ import LabRecordingError from './LabRecordingError.vue';
 import LabWalkthroughPane from './LabWalkthroughPane.vue';
 
 const POLL_INTERVAL_MS = 400;
-const { lab } = defineProps<{ lab: LocalEnsembleStatus; session: string }>();
+const { ensemble } = defineProps<{ ensemble: LocalEnsembleStatus; session: string }>();
 const { t } = useText();
-const labSession = useLabStore().of(lab.labId);
+const labSession = useLabStore().of(ensemble.ensembleId);
 const { viewState } = labSession;
 const isScriptDialogOpen = ref(false);
 const isOnScreen = useIsOnScreen();
@@ -89,7 +89,9 @@ const isWalkthroughActive = computed(
     viewState.walk.guesses.length !== WALKTHROUGHS[viewState.walk.index]?.steps.length,
 );
 const intro = computed(() =>
-  lab.servers.length > 1 ? joinText(t('lab.intro'), lab.clients === true ? t('lab.samplesRest') : '') : t('lab.alone'),
+  ensemble.servers.length > 1
+    ? joinText(t('lab.intro'), ensemble.clients === true ? t('lab.samplesRest') : '')
+    : t('lab.alone'),
 );
 const title = computed(() => {
   const { state } = viewState;
@@ -153,9 +155,13 @@ const menuItems = computed<MenuItem[]>(() => {
   <ViewPage v-else-if="viewState.state === null" :label="t('lab.view.lab.name')" :title="t('lab.notRunning')">
     <template #tools><slot /></template>
     <EmptyState compact :icon="Microscope" :title="t('lab.title')" :text="intro">
-      <Button v-if="lab.servers.length > 1" variant="primary" :busy="viewState.busy > 0" @click="labSession.open()">{{
-        t('lab.open')
-      }}</Button>
+      <Button
+        v-if="ensemble.servers.length > 1"
+        variant="primary"
+        :busy="viewState.busy > 0"
+        @click="labSession.open()"
+        >{{ t('lab.open') }}</Button
+      >
       <Button @click="openRecording">{{ t('lab.openSaved') }}</Button>
       <ErrorNote v-if="viewState.failure" :failure="viewState.failure" />
       <LabRecordingError v-if="viewState.unopened" :failure="viewState.unopened" />
@@ -197,18 +203,18 @@ const menuItems = computed<MenuItem[]>(() => {
       :events="viewState.events"
       :names="viewState.state.sessions"
       :live="{ servers, session, sceneAfter: viewState.sceneAfter, tried: viewState.tried }"
-      :outside="lab.engine === 'apache'"
+      :outside="ensemble.engine === 'apache'"
     >
       <Button size="small" variant="ghost" @click="openRecording">{{ t('lab.openSaved') }}</Button>
       <template #note><LabRecordingError v-if="viewState.unopened" :failure="viewState.unopened" /></template>
     </LabTimelineSection>
     <LabScriptDialog
       v-if="isScriptDialogOpen"
-      :lab-id="lab.labId"
+      :ensemble-id="ensemble.ensembleId"
       @run="runScript"
       @close="isScriptDialogOpen = false"
     />
-    <template #detail><LabWalkthroughPane :lab-id="lab.labId" :voters="voters" /></template>
+    <template #detail><LabWalkthroughPane :ensemble-id="ensemble.ensembleId" :voters="voters" /></template>
   </ViewPage>
 </template>
 

@@ -22,7 +22,7 @@ const showsComparison = ref(false);
 const connection = computed(() => useConnectionsStore().byId.get(connectionId));
 const localEnsemble = computed(() => findWritableLocalEnsemble(connection.value));
 const labState = computed(() =>
-  localEnsemble.value === undefined ? undefined : useLabStore().of(localEnsemble.value.labId).viewState,
+  localEnsemble.value === undefined ? undefined : useLabStore().of(localEnsemble.value.ensembleId).viewState,
 );
 
 async function showWalkthroughNodes(): Promise<void> {
@@ -53,8 +53,8 @@ watch(
   </ComparisonsView>
   <LabSessionPage
     v-else-if="localEnsemble && connection"
-    :key="localEnsemble.labId"
-    :lab="localEnsemble"
+    :key="localEnsemble.ensembleId"
+    :ensemble="localEnsemble"
     :session="formatHexId(connection.sessionId)"
   >
     <template v-if="canUsePlayground(connection)" #default>

@@ -18,9 +18,9 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import LabGlossary from './LabGlossary.vue';
 
-const { labId } = defineProps<{ labId: string; voters: number }>();
+const { ensembleId } = defineProps<{ ensembleId: string; voters: number }>();
 const { t, tryTranslate } = useText();
-const labSession = useLabStore().of(labId);
+const labSession = useLabStore().of(ensembleId);
 const { viewState } = labSession;
 const guess = ref<number | null>(null);
 const currentWalkthrough = computed(() => WALKTHROUGHS[viewState.walk?.index ?? -1]);

@@ -68,7 +68,7 @@ async function read(ensembleId: string, viewState: LabViewState): Promise<void> 
   const getLastSeq = (): number => viewState.events.at(-1)?.seq ?? 0;
   // Errors are ignored here, because the window already reports a lost link to the backend.
   const reply = await getBackend()
-    .call('lab.read', { labId: ensembleId, after: getLastSeq() })
+    .call('lab.read', { ensembleId, after: getLastSeq() })
     .catch(() => undefined);
   if (reply === undefined) return;
   const newEvents = reply?.events.filter(({ seq }) => seq > getLastSeq()) ?? [];
@@ -187,14 +187,12 @@ function createLabSessionController(ensembleId: string) {
     }
   }
   const run = (script: string): Promise<boolean> =>
-    runCall(getBackend().call('lab.run', { labId: ensembleId, script }, { signal: abort.signal }));
+    runCall(getBackend().call('lab.run', { ensembleId, script }, { signal: abort.signal }));
   const manual = createManualActions(viewState, run);
   async function reset(walkthrough: boolean): Promise<boolean> {
     await manual.idle();
     manual.recordRepair();
-    const ok = await runCall(
-      getBackend().call('lab.reset', { labId: ensembleId, walkthrough }, { signal: abort.signal }),
-    );
+    const ok = await runCall(getBackend().call('lab.reset', { ensembleId, walkthrough }, { signal: abort.signal }));
     Object.assign(viewState, { sceneAfter: viewState.events.at(-1)?.seq ?? 0, tried: null });
     return ok;
   }
@@ -208,10 +206,10 @@ function createLabSessionController(ensembleId: string) {
     reset,
     cancel,
     read: () => read(ensembleId, viewState),
-    open: () => runCall(getBackend().call('lab.open', { labId: ensembleId })),
+    open: () => runCall(getBackend().call('lab.open', { ensembleId })),
     close(): Promise<boolean> {
       cancel();
-      return runCall(getBackend().call('lab.close', { labId: ensembleId }));
+      return runCall(getBackend().call('lab.close', { ensembleId }));
     },
     play: () => runUserScript(viewState, run),
     openRecording: (file: File | null) =>

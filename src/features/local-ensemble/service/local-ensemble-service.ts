@@ -55,28 +55,28 @@ export interface LocalEnsembleService {
   /** @param seed Writes initial data into the ensemble's directory before its first start. */
   create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleStatus>;
   findApache(zookeeper: string | null): Promise<ApacheInstallationSearchReport>;
-  setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleStatus>;
-  setEngine(labId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleStatus>;
-  files(labId: string, serverId: number): Promise<LocalServerConfigAndLog>;
-  start(labId: string): Promise<LocalEnsembleStatus>;
-  stop(labId: string): Promise<LocalEnsembleStatus>;
-  runServerAction(action: LocalServerAction, labId: string, serverId: number): Promise<LocalEnsembleStatus>;
-  remove(labId: string, typedName: string): Promise<void>;
+  setKeepRunning(ensembleId: string, stays: boolean): Promise<LocalEnsembleStatus>;
+  setEngine(ensembleId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleStatus>;
+  files(ensembleId: string, serverId: number): Promise<LocalServerConfigAndLog>;
+  start(ensembleId: string): Promise<LocalEnsembleStatus>;
+  stop(ensembleId: string): Promise<LocalEnsembleStatus>;
+  runServerAction(action: LocalServerAction, ensembleId: string, serverId: number): Promise<LocalEnsembleStatus>;
+  remove(ensembleId: string, typedName: string): Promise<void>;
   watch(on: boolean, caller: CallingRenderer): void;
   /** Stops all servers except those set to keep running. Called when the app exits. */
   stopAll(): Promise<void>;
   /** Emits an ensemble's profile id when one of its servers starts, exits or changes its role. */
   readonly moved: Event<string>;
   setController(controller: LocalEnsembleController): void;
-  getRuntime(labId: string): Promise<LocalEnsembleRuntime>;
+  getRuntime(ensembleId: string): Promise<LocalEnsembleRuntime>;
   /** Updates the profile and its open connections after a LocalEnsembleController has added or removed servers. */
-  syncMembers(labId: string): Promise<void>;
+  syncMembers(ensembleId: string): Promise<void>;
   /** Returns whether the ensemble has an open lab session. */
-  readonly isInLab: (labId: string) => boolean;
+  readonly isInLab: (ensembleId: string) => boolean;
   /** Returns whether none of the ensemble's servers is running and none has failed. */
-  readonly isStopped: (labId: string) => boolean;
+  readonly isStopped: (ensembleId: string) => boolean;
   /** Returns whether the user has stopped, killed or paused a server, and none has failed. */
-  readonly hasDeliberateOutage: (labId: string) => boolean;
+  readonly hasDeliberateOutage: (ensembleId: string) => boolean;
 }
 
 export const LOCAL_ENSEMBLE_SERVICE_KEY = new ServiceKey<LocalEnsembleService>('local ensembles');
@@ -113,11 +113,13 @@ class EnsembleManager implements LocalEnsembleService {
   readonly #poll: ServerRolePoller;
   readonly moved = new Emitter<string>();
   #controller = NOOP_ENSEMBLE_CONTROLLER;
-  readonly isInLab = (labId: string): boolean => this.#controller.has(labId);
-  readonly isStopped = (labId: string): boolean =>
-    [...this.#loaded].some(({ stored, run }) => stored.labId === labId && run.state === 'stopped');
-  readonly hasDeliberateOutage = (labId: string): boolean =>
-    [...this.#loaded].some(({ stored, run }) => stored.labId === labId && isOutageDeliberate(run.getStatus().servers));
+  readonly isInLab = (ensembleId: string): boolean => this.#controller.has(ensembleId);
+  readonly isStopped = (ensembleId: string): boolean =>
+    [...this.#loaded].some(({ stored, run }) => stored.labId === ensembleId && run.state === 'stopped');
+  readonly hasDeliberateOutage = (ensembleId: string): boolean =>
+    [...this.#loaded].some(
+      ({ stored, run }) => stored.labId === ensembleId && isOutageDeliberate(run.getStatus().servers),
+    );
 
   constructor(deps: LocalEnsembleDeps) {
     this.#deps = deps;
@@ -138,14 +140,14 @@ class EnsembleManager implements LocalEnsembleService {
     const { servers } = await this.#document.get();
     assertBelowLocalEnsembleLimit(servers);
     const zookeeper = await checkEngineInstalled(ports.localServers, engine, options.zookeeper);
-    const labId = createRandomId(ports.random);
-    const { dir } = await ports.localServers.create(labId, { servers: voters, observers, clientPort });
+    const ensembleId = createRandomId(ports.random);
+    const { dir } = await ports.localServers.create(ensembleId, { servers: voters, observers, clientPort });
     await seed?.(dir).catch(async (error: unknown) => {
       await ports.localServers.remove(dir);
       throw error;
     });
     const stored = await saveNewEnsemble(this.#deps, this.#document, {
-      labId,
+      labId: ensembleId,
       name: name ?? findFreeEnsembleName(servers, voters),
       dir,
       profileId: '',
@@ -163,50 +165,50 @@ class EnsembleManager implements LocalEnsembleService {
     return this.#deps.ports.localServers.findApache(zookeeper);
   }
 
-  async setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleStatus> {
-    const entry = await this.#find(labId);
+  async setKeepRunning(ensembleId: string, stays: boolean): Promise<LocalEnsembleStatus> {
+    const entry = await this.#find(ensembleId);
     await this.#store(entry, { stays });
-    entry.run.setKeepRunning(stays && !this.#controller.has(labId));
+    entry.run.setKeepRunning(stays && !this.#controller.has(ensembleId));
     return this.#publish(entry);
   }
 
   async setEngine(
-    labId: string,
+    ensembleId: string,
     engine: LocalServerEngineName,
     zookeeper: string | null,
   ): Promise<LocalEnsembleStatus> {
-    const entry = await this.#find(labId);
+    const entry = await this.#find(ensembleId);
     const folder = await checkEngineInstalled(this.#deps.ports.localServers, engine, zookeeper);
     if (entry.run.isActive) throw new UsageError('LabRuns', localEnsembleErrors.stillRunning());
     await this.#store(entry, { engine, zookeeper: folder });
     return this.#publish(entry);
   }
 
-  async files(labId: string, serverId: number): Promise<LocalServerConfigAndLog> {
-    return this.#deps.ports.localServers.files((await this.#find(labId)).stored.dir, serverId);
+  async files(ensembleId: string, serverId: number): Promise<LocalServerConfigAndLog> {
+    return this.#deps.ports.localServers.files((await this.#find(ensembleId)).stored.dir, serverId);
   }
 
-  async start(labId: string): Promise<LocalEnsembleStatus> {
-    return this.#start(await this.#find(labId), null);
+  async start(ensembleId: string): Promise<LocalEnsembleStatus> {
+    return this.#start(await this.#find(ensembleId), null);
   }
 
-  async stop(labId: string): Promise<LocalEnsembleStatus> {
-    const entry = await this.#find(labId);
+  async stop(ensembleId: string): Promise<LocalEnsembleStatus> {
+    const entry = await this.#find(ensembleId);
     await this.#stop(entry);
     return this.#describe(entry);
   }
 
-  async runServerAction(action: LocalServerAction, labId: string, serverId: number): Promise<LocalEnsembleStatus> {
-    const entry = await this.#find(labId);
+  async runServerAction(action: LocalServerAction, ensembleId: string, serverId: number): Promise<LocalEnsembleStatus> {
+    const entry = await this.#find(ensembleId);
     await entry.run[action](serverId);
     await this.#syncProfile(entry);
     this.#startClients(entry);
     return this.#describe(entry);
   }
 
-  async remove(labId: string, typedName: string): Promise<void> {
+  async remove(ensembleId: string, typedName: string): Promise<void> {
     const { ports, profiles, emit, closeConnections } = this.#deps;
-    const entry = await this.#find(labId);
+    const entry = await this.#find(ensembleId);
     const {
       stored: { name, profileId, dir },
       run,
@@ -215,7 +217,7 @@ class EnsembleManager implements LocalEnsembleService {
     if (typedName !== name) throw new UsageError('NameMismatch', localEnsembleErrors.nameMismatch({ name }));
     await closeConnections(profileId);
     await clients.stop();
-    await this.#controller.close(labId);
+    await this.#controller.close(ensembleId);
     await run.close();
     try {
       await ports.localServers.remove(dir);
@@ -223,10 +225,10 @@ class EnsembleManager implements LocalEnsembleService {
       run.reopen();
       throw error;
     }
-    await this.#document.update(({ servers }) => ({ servers: servers.filter((each) => each.labId !== labId) }));
-    this.#entries.delete(labId);
+    await this.#document.update(({ servers }) => ({ servers: servers.filter((each) => each.labId !== ensembleId) }));
+    this.#entries.delete(ensembleId);
     this.#loaded.delete(entry);
-    emit('localEnsemble.removed', { labId });
+    emit('localEnsemble.removed', { ensembleId });
     await profiles.remove(profileId);
   }
 
@@ -238,13 +240,13 @@ class EnsembleManager implements LocalEnsembleService {
     this.#controller = controller;
   }
 
-  async getRuntime(labId: string): Promise<LocalEnsembleRuntime> {
-    const entry = await this.#find(labId);
+  async getRuntime(ensembleId: string): Promise<LocalEnsembleRuntime> {
+    const entry = await this.#find(ensembleId);
     return { run: entry.run, dir: entry.stored.dir, engine: () => entry.stored.engine };
   }
 
-  async syncMembers(labId: string): Promise<void> {
-    await this.#syncMembers(await this.#find(labId));
+  async syncMembers(ensembleId: string): Promise<void> {
+    await this.#syncMembers(await this.#find(ensembleId));
   }
 
   async stopAll(): Promise<void> {
@@ -282,9 +284,10 @@ class EnsembleManager implements LocalEnsembleService {
     if (stored.clients && state === 'running' && connectString !== null) clients.start(connectString);
   }
 
-  async #find(labId: string): Promise<EnsembleEntry> {
-    const found = (await this.#document.get()).servers.find((server) => server.labId === labId);
-    if (found === undefined) throw new UsageError('UnknownLab', localEnsembleErrors.ensembleNotFound({ id: labId }));
+  async #find(ensembleId: string): Promise<EnsembleEntry> {
+    const found = (await this.#document.get()).servers.find((server) => server.labId === ensembleId);
+    if (found === undefined)
+      throw new UsageError('UnknownLab', localEnsembleErrors.ensembleNotFound({ id: ensembleId }));
     return this.#load(found);
   }
 
@@ -353,9 +356,9 @@ class EnsembleManager implements LocalEnsembleService {
   }
 
   async #store(entry: EnsembleEntry, change: Partial<StoredLocalEnsemble>): Promise<void> {
-    const { labId } = entry.stored;
+    const ensembleId = entry.stored.labId;
     await this.#document.update(({ servers }) => ({
-      servers: servers.map((server) => (server.labId === labId ? { ...server, ...change } : server)),
+      servers: servers.map((server) => (server.labId === ensembleId ? { ...server, ...change } : server)),
     }));
     entry.stored = { ...entry.stored, ...change };
   }
@@ -385,8 +388,8 @@ class EnsembleManager implements LocalEnsembleService {
 }
 
 function toEnsembleInfo({
-  stored: { labId, name, dir, profileId, engine, zookeeper, stays, clients },
+  stored: { labId: ensembleId, name, dir, profileId, engine, zookeeper, stays, clients },
   run,
 }: EnsembleEntry): LocalEnsembleStatus {
-  return { labId, name, engine, zookeeper, stays, clients, dataDir: dir, profileId, ...run.getStatus() };
+  return { ensembleId, name, engine, zookeeper, stays, clients, dataDir: dir, profileId, ...run.getStatus() };
 }

@@ -18,7 +18,7 @@ export interface LocalEnsembleIdentity {
  */
 export async function upsertLocalEnsembleProfile(
   profiles: ProfilesService,
-  { labId, name, profileId }: LocalEnsembleIdentity,
+  { labId: ensembleId, name, profileId }: LocalEnsembleIdentity,
   servers: string,
 ): Promise<string> {
   const existing: ConnectionProfile | undefined = (await profiles.list()).find(({ id }) => id === profileId);
@@ -32,10 +32,10 @@ export async function upsertLocalEnsembleProfile(
       auth: [],
       connectString: servers,
     } as const;
-    return (await profiles.save({ ...draft, auth: [] }, labId)).id;
+    return (await profiles.save({ ...draft, auth: [] }, ensembleId)).id;
   }
   const connectString = `${servers}${parseConnectString(existing.connectString).chroot}`;
   if (existing.connectString === connectString) return existing.id;
   const auth = existing.auth.map(({ id, scheme, user }) => ({ id, scheme, user }));
-  return (await profiles.save({ ...existing, auth, connectString }, labId)).id;
+  return (await profiles.save({ ...existing, auth, connectString }, ensembleId)).id;
 }

@@ -71,11 +71,11 @@ export interface LocalServerManager {
    * Creates the directory of an ensemble. Each server gets a zoo.cfg with free loopback ports, an empty data directory
    * and, unless it is standalone, a `myid` file. Nothing is left behind on failure.
    *
-   * @param labId A unique id that consists of letters and digits.
+   * @param ensembleId A unique id that consists of letters and digits.
    * @returns The absolute path of the directory.
    * @throws UsageError `PortTaken` if a requested port is in use, or `FileFailed` on a disk error.
    */
-  create(labId: string, layout: LocalEnsembleLayout): Promise<{ readonly dir: string }>;
+  create(ensembleId: string, layout: LocalEnsembleLayout): Promise<{ readonly dir: string }>;
   /**
    * Returns the servers of an ensemble directory, ordered by id.
    *

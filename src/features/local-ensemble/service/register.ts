@@ -61,11 +61,12 @@ function createAutoStartHook(ensembles: LocalEnsembleService, profiles: Profiles
   const startedOrStoppedProfileIds = new Set<string>();
   ensembles.moved.on((profileId) => startedOrStoppedProfileIds.add(profileId));
   return async (profile: ConnectionProfile): Promise<ConnectionProfile> => {
-    const { labId, id } = profile;
-    const state = labId === null ? undefined : (await ensembles.list()).find((each) => each.labId === labId)?.state;
-    if (labId === null || state === undefined) return profile;
+    const { labId: ensembleId, id } = profile;
+    const state =
+      ensembleId === null ? undefined : (await ensembles.list()).find((each) => each.ensembleId === ensembleId)?.state;
+    if (ensembleId === null || state === undefined) return profile;
     const isStoppedByUser = state === 'stopped' && startedOrStoppedProfileIds.has(id);
-    if (state !== 'running' && state !== 'noQuorum' && !isStoppedByUser) await ensembles.start(labId);
+    if (state !== 'running' && state !== 'noQuorum' && !isStoppedByUser) await ensembles.start(ensembleId);
     return profiles.get(id);
   };
 }

@@ -17,7 +17,7 @@ import HealthSummaryLine from '#app/ensemble/view/status/HealthSummaryLine.vue';
 import LocalServerFailureNote from './LocalServerFailureNote.vue';
 import LocalServerRow from './LocalServerRow.vue';
 
-const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
+const { ensemble } = defineProps<{ ensemble: LocalEnsembleStatus }>();
 const emit = defineEmits<{
   open: [];
   start: [];
@@ -32,30 +32,34 @@ const { t } = useText();
 const app = useAppStore();
 const ensembleStatus = useEnsembleStatusStore();
 
-const starting = computed(() => lab.state === 'starting');
+const starting = computed(() => ensemble.state === 'starting');
 /**
  * Whether the user can cancel the start. This is possible when the whole ensemble is starting, but not when a single
  * server is.
  */
-const cancellable = computed(() => starting.value && lab.phase !== null);
+const cancellable = computed(() => starting.value && ensemble.phase !== null);
 const hasLiveServer = computed(() =>
-  lab.servers.some(({ state }) => state === 'running' || state === 'paused' || state === 'starting'),
+  ensemble.servers.some(({ state }) => state === 'running' || state === 'paused' || state === 'starting'),
 );
-const hasInactiveServer = computed(() => lab.servers.some(({ state }) => state !== 'running' && state !== 'starting'));
+const hasInactiveServer = computed(() =>
+  ensemble.servers.some(({ state }) => state !== 'running' && state !== 'starting'),
+);
 /** The quorum health. It is null for a standalone server and during startup. */
 const healthSummary = computed(() =>
-  lab.servers.length > 1 && lab.phase === null ? ensembleStatus.ofLocalEnsemble(lab) : null,
+  ensemble.servers.length > 1 && ensemble.phase === null ? ensembleStatus.ofLocalEnsemble(ensemble) : null,
 );
 /**
  * The state to display. `noQuorum` is shown as `running`, because the card's health summary already reports the lost
  * quorum.
  */
-const state = computed(() => (healthSummary.value !== null && lab.state === 'noQuorum' ? 'running' : lab.state));
+const state = computed(() =>
+  healthSummary.value !== null && ensemble.state === 'noQuorum' ? 'running' : ensemble.state,
+);
 const statusText = computed(() =>
-  lab.phase === null ? t(`localEnsemble.state.${state.value}`) : t(`localEnsemble.phase.${lab.phase}`),
+  ensemble.phase === null ? t(`localEnsemble.state.${state.value}`) : t(`localEnsemble.phase.${ensemble.phase}`),
 );
 const menu = computed<MenuItem[]>(() => {
-  const { connectString, dataDir } = lab;
+  const { connectString, dataDir } = ensemble;
   return [
     { id: 'open', label: t('localEnsemble.open'), icon: FolderOpen, disabled: starting.value, run: () => emit('open') },
     { kind: 'separator', id: 's1' },
@@ -80,9 +84,9 @@ const menu = computed<MenuItem[]>(() => {
           {
             id: 'stays',
             label: t('localEnsemble.staysAction'),
-            checked: lab.stays,
+            checked: ensemble.stays,
             icon: Pin,
-            run: () => emit('stays', !lab.stays),
+            run: () => emit('stays', !ensemble.stays),
           },
         ]),
     {
@@ -115,19 +119,19 @@ const menu = computed<MenuItem[]>(() => {
 </script>
 
 <template>
-  <li class="lab" :aria-label="lab.name">
+  <li class="lab" :aria-label="ensemble.name">
     <div class="line hstack">
       <Spinner v-if="starting" class="spinner" :size="10" />
-      <span v-else class="state" :class="lab.state" aria-hidden="true" />
-      <button type="button" class="name truncate" :title="lab.name" :disabled="starting" @click="emit('open')">
-        {{ lab.name }}
+      <span v-else class="state" :class="ensemble.state" aria-hidden="true" />
+      <button type="button" class="name truncate" :title="ensemble.name" :disabled="starting" @click="emit('open')">
+        {{ ensemble.name }}
       </button>
       <span class="what" :class="state" role="status">{{ statusText }}</span>
       <Button
         v-if="!starting && !hasLiveServer"
         size="small"
         :icon="Play"
-        :aria-label="t('localEnsemble.startOne', { name: lab.name })"
+        :aria-label="t('localEnsemble.startOne', { name: ensemble.name })"
         @click="emit('start')"
         >{{ t('localEnsemble.start') }}</Button
       >
@@ -135,25 +139,25 @@ const menu = computed<MenuItem[]>(() => {
         v-if="cancellable"
         size="small"
         :icon="X"
-        :label="t('localEnsemble.cancelStart', { name: lab.name })"
+        :label="t('localEnsemble.cancelStart', { name: ensemble.name })"
         @click="emit('cancel')"
       />
       <DropdownMenu :items="menu" align="end">
-        <IconButton size="small" :icon="Ellipsis" :label="t('localEnsemble.actionsOf', { name: lab.name })" />
+        <IconButton size="small" :icon="Ellipsis" :label="t('localEnsemble.actionsOf', { name: ensemble.name })" />
       </DropdownMenu>
     </div>
     <p class="how">
-      <span>{{ t(`localEnsemble.engines.${lab.engine}`) }}</span><span aria-hidden="true">·</span>
-      <span :class="{ stays: lab.stays }"
-        ><Pin v-if="lab.stays" :size="11" aria-hidden="true" />{{
-          t(lab.stays ? 'localEnsemble.stays' : 'localEnsemble.ends')
+      <span>{{ t(`localEnsemble.engines.${ensemble.engine}`) }}</span><span aria-hidden="true">·</span>
+      <span :class="{ stays: ensemble.stays }"
+        ><Pin v-if="ensemble.stays" :size="11" aria-hidden="true" />{{
+          t(ensemble.stays ? 'localEnsemble.stays' : 'localEnsemble.ends')
         }}</span
       >
     </p>
     <HealthSummaryLine v-if="healthSummary" class="ensemble" :view="healthSummary" />
-    <LocalServerFailureNote v-if="lab.failure" :lab-id="lab.labId" :failure="lab.failure" />
+    <LocalServerFailureNote v-if="ensemble.failure" :ensemble-id="ensemble.ensembleId" :failure="ensemble.failure" />
     <ul>
-      <LocalServerRow v-for="server in lab.servers" :key="server.id" :lab="lab" :server="server" />
+      <LocalServerRow v-for="server in ensemble.servers" :key="server.id" :ensemble="ensemble" :server="server" />
     </ul>
   </li>
 </template>

@@ -51,9 +51,9 @@ async function runOrShowError(failureTitle: string, work: () => Promise<unknown>
 }
 
 /** Starts an ensemble. Failures that the list already shows are not repeated in a toast. */
-async function start({ labId }: LocalEnsembleStatus): Promise<void> {
+async function start({ ensembleId }: LocalEnsembleStatus): Promise<void> {
   await runOrShowError(t('localEnsemble.startFailed'), () =>
-    store.startEnsemble(labId).catch((thrown: unknown) => {
+    store.startEnsemble(ensembleId).catch((thrown: unknown) => {
       if (!isErrorShownInServerList(thrown)) throw thrown;
     }),
   );
@@ -62,7 +62,7 @@ async function start({ labId }: LocalEnsembleStatus): Promise<void> {
 async function stop(): Promise<void> {
   const ensemble = ensembleToStop.value;
   ensembleToStop.value = null;
-  if (ensemble !== null) await runOrShowError(t('localEnsemble.stopFailed'), () => store.stop(ensemble.labId));
+  if (ensemble !== null) await runOrShowError(t('localEnsemble.stopFailed'), () => store.stop(ensemble.ensembleId));
 }
 
 function openCreateDialog(servers: number | null): void {
@@ -114,16 +114,17 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
     <ul v-if="store.ensembles.length > 0 || isCreating">
       <LocalEnsembleCard
         v-for="ensemble in store.ensembles"
-        :key="ensemble.labId"
-        :lab="ensemble"
+        :key="ensemble.ensembleId"
+        :ensemble="ensemble"
         @open="runOrShowError(t('localEnsemble.openFailed'), () => workbench.openProfile(ensemble.profileId, true))"
         @start="start(ensemble)"
         @stop="ensembleToStop = ensemble"
-        @cancel="runOrShowError(t('localEnsemble.stopFailed'), () => store.stop(ensemble.labId))"
+        @cancel="runOrShowError(t('localEnsemble.stopFailed'), () => store.stop(ensemble.ensembleId))"
         @remove="ensembleToRemove = ensemble"
         @engine="ensembleToSwitch = ensemble"
         @stays="
-          (stays) => runOrShowError(t('localEnsemble.staysFailed'), () => store.setKeepRunning(ensemble.labId, stays))
+          (stays) =>
+            runOrShowError(t('localEnsemble.staysFailed'), () => store.setKeepRunning(ensemble.ensembleId, stays))
         "
         @copy="copy"
       />
@@ -159,8 +160,8 @@ runWhileOnScreen(store.subscribe, store.unsubscribe);
       :known-folder="knownFolder"
       @close="openCreateDialog(null)"
     />
-    <ServerEngineDialog v-if="ensembleToSwitch" :lab="ensembleToSwitch" @close="ensembleToSwitch = null" />
-    <RemoveLocalEnsembleDialog v-if="ensembleToRemove" :lab="ensembleToRemove" @close="ensembleToRemove = null" />
+    <ServerEngineDialog v-if="ensembleToSwitch" :ensemble="ensembleToSwitch" @close="ensembleToSwitch = null" />
+    <RemoveLocalEnsembleDialog v-if="ensembleToRemove" :ensemble="ensembleToRemove" @close="ensembleToRemove = null" />
   </section>
 </template>
 

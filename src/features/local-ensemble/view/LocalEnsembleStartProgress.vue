@@ -7,25 +7,25 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 
-const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
+const { ensemble } = defineProps<{ ensemble: LocalEnsembleStatus }>();
 const { t, count } = useText();
 
 const steps = computed(() => {
-  const writes = lab.phase === 'sample' || lab.state === 'running';
+  const writes = ensemble.phase === 'sample' || ensemble.state === 'running';
   return [
-    ...lab.servers.map(({ id, state }) => ({
+    ...ensemble.servers.map(({ id, state }) => ({
       text: t('start.steps.server', { id }),
       begun: true,
       done: state === 'running',
     })),
-    { text: t('start.steps.write'), begun: lab.phase === 'write', done: writes },
-    ...(lab.clients === true ? [{ text: t('start.steps.sample'), begun: writes, done: false }] : []),
+    { text: t('start.steps.write'), begun: ensemble.phase === 'write', done: writes },
+    ...(ensemble.clients === true ? [{ text: t('start.steps.sample'), begun: writes, done: false }] : []),
   ];
 });
 </script>
 
 <template>
-  <EmptyState drawing="whole" role="status" :title="count('start.starting', lab.servers.length)">
+  <EmptyState drawing="whole" role="status" :title="count('start.starting', ensemble.servers.length)">
     <ol>
       <li v-for="{ text, begun, done } in steps" :key="text" :class="{ done }">
         <CircleCheck v-if="done" :size="15" role="img" :aria-label="t('start.steps.done')" />

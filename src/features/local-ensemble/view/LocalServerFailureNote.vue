@@ -8,11 +8,11 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 
 const {
-  labId,
+  ensembleId,
   failure,
   serverId = undefined,
 } = defineProps<{
-  labId: string;
+  ensembleId: string;
   failure: Failure;
   /** The ID of the failed server. It defaults to the ID in the failure's parameters. */
   serverId?: number | undefined;
@@ -29,7 +29,7 @@ const displayedFailure = computed<Failure>(() =>
 
 function openLog(): void {
   if (typeof failedServerId.value === 'number')
-    dialogs.open({ kind: 'serverFiles', labId, serverId: failedServerId.value });
+    dialogs.open({ kind: 'serverFiles', ensembleId, serverId: failedServerId.value });
 }
 </script>
 

@@ -15,7 +15,7 @@ import Tabs from '#app/shared/view/components/base/Tabs.vue';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 
-const { labId, serverId } = defineProps<{ labId: string; serverId: number }>();
+const { ensembleId, serverId } = defineProps<{ ensembleId: string; serverId: number }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const copyText = useCopyToClipboard();
@@ -24,7 +24,7 @@ const store = useLocalEnsemblesStore();
 /** Frequent polling is cheap, because the files are local and are polled only while the dialog is open. */
 const POLL_INTERVAL_MS = 1_500;
 const NEAR_END_PX = 24;
-const name = computed(() => store.byId.get(labId)?.name ?? '');
+const name = computed(() => store.byId.get(ensembleId)?.name ?? '');
 const tab = ref<'log' | 'config'>('log');
 const { result: files, failure, load } = useRequest<LocalServerConfigAndLog>({ keepsResult: true });
 const logArea = useTemplateRef<HTMLElement>('logArea');
@@ -39,7 +39,7 @@ async function read(): Promise<void> {
   // Do not scroll to the end if the user has scrolled up.
   const shouldAutoScroll = area === null || area.scrollHeight - area.scrollTop - area.clientHeight < NEAR_END_PX;
   const previousLog = files.value?.log;
-  await load(() => store.readServerFiles(labId, serverId));
+  await load(() => store.readServerFiles(ensembleId, serverId));
   if (files.value?.log !== previousLog && shouldAutoScroll) await scrollToEnd();
 }
 

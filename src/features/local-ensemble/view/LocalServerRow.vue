@@ -11,15 +11,15 @@ import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import LocalServerFailureNote from './LocalServerFailureNote.vue';
 import { useLocalServerMenu } from './use-local-server-menu.ts';
 
-const { lab, server } = defineProps<{ lab: LocalEnsembleStatus; server: LocalServerStatus }>();
+const { ensemble, server } = defineProps<{ ensemble: LocalEnsembleStatus; server: LocalServerStatus }>();
 const { t } = useText();
 const buildServerMenu = useLocalServerMenu(true);
-const menu = computed(() => buildServerMenu(lab, server));
+const menu = computed(() => buildServerMenu(ensemble, server));
 /** The server's role, or the reason why it has none. */
 const statusText = computed(() => {
   if (server.state !== 'running') return t(`localEnsemble.serverState.${server.state}`);
   return server.role === null
-    ? t(lab.servers.length === 1 ? 'localEnsemble.notServing' : 'localEnsemble.electing')
+    ? t(ensemble.servers.length === 1 ? 'localEnsemble.notServing' : 'localEnsemble.electing')
     : t(`localEnsemble.roles.${server.role}`);
 });
 const tooltip = computed(() =>
@@ -53,13 +53,13 @@ const tooltip = computed(() =>
         <IconButton
           size="small"
           :icon="Ellipsis"
-          :label="t('localEnsemble.actionsOfServer', { id: server.id, name: lab.name })"
+          :label="t('localEnsemble.actionsOfServer', { id: server.id, name: ensemble.name })"
         />
       </DropdownMenu>
     </div>
     <LocalServerFailureNote
-      v-if="server.failure && lab.failure === null"
-      :lab-id="lab.labId"
+      v-if="server.failure && ensemble.failure === null"
+      :ensemble-id="ensemble.ensembleId"
       :server-id="server.id"
       :failure="server.failure"
     />

@@ -8,7 +8,7 @@ import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 
-const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
+const { ensemble } = defineProps<{ ensemble: LocalEnsembleStatus }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const store = useLocalEnsemblesStore();
@@ -18,8 +18,8 @@ const typedName = ref<string>('');
 async function remove(): Promise<void> {
   // Read the id and name before the call. The `localEnsemble.removed` event may arrive before the reply and remove the
   // ensemble from the store.
-  const { labId, name } = lab;
-  await store.remove(labId, typedName.value);
+  const { ensembleId, name } = ensemble;
+  await store.remove(ensembleId, typedName.value);
   toasts.show(t('localEnsemble.deleted', { name }), 'success');
 }
 </script>
@@ -27,17 +27,17 @@ async function remove(): Promise<void> {
 <template>
   <FormDialog
     v-slot="{ busy }"
-    :title="t('localEnsemble.deleteTitle', { name: lab.name })"
-    :description="t('localEnsemble.deleteText', { dir: lab.dataDir })"
+    :title="t('localEnsemble.deleteTitle', { name: ensemble.name })"
+    :description="t('localEnsemble.deleteText', { dir: ensemble.dataDir })"
     :submit="t('localEnsemble.deleteConfirm')"
     :action="remove"
-    :disabled="typedName !== lab.name"
+    :disabled="typedName !== ensemble.name"
     danger
     stays-open-while-busy
     :failure-title="t('localEnsemble.deleteFailed')"
     :persistent="false"
     @close="emit('close')"
   >
-    <TextField v-model="typedName" :label="t('localEnsemble.deleteType', { name: lab.name })" :disabled="busy" />
+    <TextField v-model="typedName" :label="t('localEnsemble.deleteType', { name: ensemble.name })" :disabled="busy" />
   </FormDialog>
 </template>

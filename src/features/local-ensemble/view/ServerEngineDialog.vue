@@ -10,19 +10,19 @@ import { useLocalEnsemblesStore } from './store.ts';
 import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import ServerEnginePicker from './ServerEnginePicker.vue';
 
-const { lab } = defineProps<{ lab: LocalEnsembleStatus }>();
+const { ensemble } = defineProps<{ ensemble: LocalEnsembleStatus }>();
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const store = useLocalEnsemblesStore();
 
-const engine = ref<LocalServerEngineName>(lab.engine);
-const folder = ref<string>(lab.zookeeper ?? '');
+const engine = ref<LocalServerEngineName>(ensemble.engine);
+const folder = ref<string>(ensemble.zookeeper ?? '');
 const ready = ref<boolean>(true);
 
 async function save(): Promise<void> {
   const trimmedFolder = folder.value.trim();
   await store.setEngine(
-    lab.labId,
+    ensemble.ensembleId,
     engine.value,
     engine.value === 'apache' && trimmedFolder !== '' ? trimmedFolder : null,
   );
@@ -33,7 +33,7 @@ async function save(): Promise<void> {
   <FormDialog
     v-slot="{ busy }"
     :width="520"
-    :title="t('localEnsemble.engineTitle', { name: lab.name })"
+    :title="t('localEnsemble.engineTitle', { name: ensemble.name })"
     :description="t('localEnsemble.engineText')"
     :submit="t('localEnsemble.engineSave')"
     :action="save"

@@ -30,6 +30,6 @@ export function findLocalServersForConnection(connection: ConnectionState): AppM
         : null,
     isStarting: ensemble.state === 'starting',
     startLabel: t('localEnsemble.bannerStart'),
-    start: () => void startServers(ensemble.labId),
+    start: () => void startServers(ensemble.ensembleId),
   };
 }

@@ -34,7 +34,7 @@ declare module '#app/shared/view/base/commands.ts' {
 
 declare module '#app/shared/view/stores/dialogs.ts' {
   interface Dialogs {
-    serverFiles: { readonly labId: string; readonly serverId: number };
+    serverFiles: { readonly ensembleId: string; readonly serverId: number };
   }
 }
 

@@ -62,7 +62,7 @@ const ensembleQueries = {
    * @throws ApiError
    */
   readServerFiles: (ensembleId: string, serverId: number): Promise<LocalServerConfigAndLog> =>
-    getBackend().call('localEnsemble.files', { labId: ensembleId, serverId }),
+    getBackend().call('localEnsemble.files', { ensembleId, serverId }),
 };
 
 /** Creates the backend actions for local ensembles. An action that changes an ensemble also stores its new state. */
@@ -78,14 +78,14 @@ function createEnsembleActions(
      * @throws ApiError
      */
     startEnsemble: async (ensembleId: string): Promise<LocalEnsembleStatus> =>
-      storeEnsemble(await getBackend().call('localEnsemble.start', { labId: ensembleId })),
+      storeEnsemble(await getBackend().call('localEnsemble.start', { ensembleId })),
     /**
      * Stops the ensemble.
      *
      * @throws ApiError
      */
     stop: async (ensembleId: string): Promise<LocalEnsembleStatus> =>
-      storeEnsemble(await getBackend().call('localEnsemble.stop', { labId: ensembleId })),
+      storeEnsemble(await getBackend().call('localEnsemble.stop', { ensembleId })),
     /**
      * Starts, stops, kills, restarts, pauses or resumes one server.
      *
@@ -96,14 +96,14 @@ function createEnsembleActions(
       ensembleId: string,
       serverId: number,
     ): Promise<LocalEnsembleStatus> =>
-      storeEnsemble(await getBackend().call(`localEnsemble.${action}`, { labId: ensembleId, serverId })),
+      storeEnsemble(await getBackend().call(`localEnsemble.${action}`, { ensembleId, serverId })),
     /**
      * Sets whether the servers keep running after the app exits.
      *
      * @throws ApiError
      */
     setKeepRunning: async (ensembleId: string, stays: boolean): Promise<LocalEnsembleStatus> =>
-      storeEnsemble(await getBackend().call('localEnsemble.setKeepRunning', { labId: ensembleId, stays })),
+      storeEnsemble(await getBackend().call('localEnsemble.setKeepRunning', { ensembleId, stays })),
     /**
      * Sets the server implementation.
      *
@@ -115,7 +115,7 @@ function createEnsembleActions(
       engine: LocalServerEngineName,
       zookeeper: string | null,
     ): Promise<LocalEnsembleStatus> =>
-      storeEnsemble(await getBackend().call('localEnsemble.setEngine', { labId: ensembleId, engine, zookeeper })),
+      storeEnsemble(await getBackend().call('localEnsemble.setEngine', { ensembleId, engine, zookeeper })),
     /**
      * Deletes the ensemble and its data.
      *
@@ -127,7 +127,7 @@ function createEnsembleActions(
       const storedName = getStoredName(ensembleId);
       const isMatch = typedName === translateDefaultLocalName(storedName);
       await getBackend().call('localEnsemble.remove', {
-        labId: ensembleId,
+        ensembleId,
         typedName: isMatch ? storedName : typedName,
       });
       removeEnsemble(ensembleId);
@@ -192,8 +192,8 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
   const { subscribe, unsubscribe, resubscribeOnReconnect } = useServerRolePolling();
 
   function storeEnsemble(ensemble: LocalEnsembleStatus): LocalEnsembleStatus {
-    if (!byId.value.has(ensemble.labId)) addReadmeTab(ensemble);
-    setInMapRef(storedById, ensemble.labId, ensemble);
+    if (!byId.value.has(ensemble.ensembleId)) addReadmeTab(ensemble);
+    setInMapRef(storedById, ensemble.ensembleId, ensemble);
     return ensemble;
   }
 
@@ -208,7 +208,7 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
    */
   async function start(): Promise<void> {
     getBackend().on('localEnsemble.changed', storeEnsemble);
-    getBackend().on('localEnsemble.removed', ({ labId: ensembleId }) => removeEnsemble(ensembleId));
+    getBackend().on('localEnsemble.removed', ({ ensembleId }) => removeEnsemble(ensembleId));
     resubscribeOnReconnect();
     for (const ensemble of await getBackend().call('localEnsemble.list', {})) storeEnsemble(ensemble);
   }

@@ -81,15 +81,15 @@ function createSignalItems(state: LocalServerStatus['state'], run: HandlerFactor
  */
 export function useLocalServerMenu(
   showsFailuresInline: boolean,
-): (lab: LocalEnsembleStatus, server: LocalServerStatus) => MenuItem[] {
+): (ensemble: LocalEnsembleStatus, server: LocalServerStatus) => MenuItem[] {
   const { t } = useText();
   const store = useLocalEnsemblesStore();
   const app = useAppStore();
   const dialogs = useDialogsStore();
   const toasts = useToastsStore();
-  return ({ labId }, { id, state }) => {
+  return ({ ensembleId }, { id, state }) => {
     const run: HandlerFactory = (action, failureTitle) => () => {
-      store.runServerAction(action, labId, id).catch((thrown: unknown) => {
+      store.runServerAction(action, ensembleId, id).catch((thrown: unknown) => {
         if (!showsFailuresInline || !isErrorShownInServerList(thrown)) toasts.showError(failureTitle, thrown);
       });
     };
@@ -102,7 +102,7 @@ export function useLocalServerMenu(
         id: 'files',
         label: t('localEnsemble.filesAction'),
         icon: FileText,
-        run: () => dialogs.open({ kind: 'serverFiles', labId, serverId: id }),
+        run: () => dialogs.open({ kind: 'serverFiles', ensembleId, serverId: id }),
       },
     ];
   };

@@ -78,6 +78,6 @@ export function useStartPageSectionForLocalEnsembles(): ComputedRef<StartPageSec
       { icon: SlidersHorizontal, label: 'localEnsemble.withOptions', run: () => (opensOptionsDialog.value = true) },
     ],
     noConnectionsText: store.ensembles.length === 0 ? undefined : 'start.emptyTextLocal',
-    progress: starting.value && bindComponentProps(LocalEnsembleStartProgress, { lab: starting.value }),
+    progress: starting.value && bindComponentProps(LocalEnsembleStartProgress, { ensemble: starting.value }),
   }));
 }

@@ -30,7 +30,7 @@ export async function restartLocalServer({ localServers }: MaintenancePorts, ste
 export class LocalRestartListeners {
   readonly #ports: MaintenancePorts;
   readonly #ensembles: LocalEnsembleService;
-  readonly #listeners = new Map<number, { readonly labId: string; readonly close: () => Promise<void> }>();
+  readonly #listeners = new Map<number, { readonly ensembleId: string; readonly close: () => Promise<void> }>();
   #isClosed = false;
 
   constructor(ports: MaintenancePorts, ensembles: LocalEnsembleService) {
@@ -38,16 +38,19 @@ export class LocalRestartListeners {
     this.#ensembles = ensembles;
   }
 
-  update({ labId, state, servers }: Pick<LocalEnsembleStatus, 'labId' | 'state' | 'servers'>): void {
+  update({ ensembleId, state, servers }: Pick<LocalEnsembleStatus, 'ensembleId' | 'state' | 'servers'>): void {
     const wanted = state === 'stopped' || this.#isClosed ? [] : servers;
     for (const [port, listener] of this.#listeners) {
-      if (listener.labId !== labId || wanted.some(({ clientPort }) => clientPort === port)) continue;
+      if (listener.ensembleId !== ensembleId || wanted.some(({ clientPort }) => clientPort === port)) continue;
       this.#listeners.delete(port);
       void listener.close();
     }
     for (const { id, clientPort } of wanted.filter((server) => !this.#listeners.has(server.clientPort))) {
-      const restart = (): Promise<unknown> => this.#ensembles.runServerAction('restartServer', labId, id);
-      this.#listeners.set(clientPort, { labId, close: this.#ports.localServers.acceptRequests(clientPort, restart) });
+      const restart = (): Promise<unknown> => this.#ensembles.runServerAction('restartServer', ensembleId, id);
+      this.#listeners.set(clientPort, {
+        ensembleId,
+        close: this.#ports.localServers.acceptRequests(clientPort, restart),
+      });
     }
   }
 

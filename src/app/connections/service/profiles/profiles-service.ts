@@ -69,10 +69,10 @@ export interface ProfilesService {
   /**
    * Creates or updates a profile.
    *
-   * @param labId The id of the local ensemble, if the profile belongs to one.
+   * @param ensembleId The id of the local ensemble, if the profile belongs to one.
    * @throws UsageError BadConnectString, UnknownProfile or StoreFailed.
    */
-  save(draft: ProfileDraft, labId?: string): Promise<ConnectionProfile>;
+  save(draft: ProfileDraft, ensembleId?: string): Promise<ConnectionProfile>;
   /**
    * Saves several new profiles, either all or none.
    *
@@ -137,10 +137,10 @@ export function createProfilesService(
     list,
     get,
     checkWritable: () => document.checkWritable(),
-    async save(draft, labId) {
+    async save(draft, ensembleId: string | null = null) {
       await document.checkWritable();
       const before = draft.id === null ? null : checkNotConfigured(await get(draft.id));
-      const profile = await storeDraftSecrets(secrets, draftToProfile(draft, before, labId ?? null, random), draft);
+      const profile = await storeDraftSecrets(secrets, draftToProfile(draft, before, ensembleId, random), draft);
       await change((profiles) =>
         before === null ? [...profiles, profile] : profiles.map((entry) => (entry.id === profile.id ? profile : entry)),
       );
@@ -208,7 +208,7 @@ const withStoredSecret = (profile: ConnectionProfile, name: ConnectionPasswordNa
 function draftToProfile(
   draft: ProfileDraft,
   before: ConnectionProfile | null,
-  labId: string | null,
+  ensembleId: string | null,
   random: Random,
 ): ConnectionProfile {
   parseConnectString(draft.connectString);
@@ -232,7 +232,7 @@ function draftToProfile(
     id: before?.id ?? createRandomId(random),
     auth,
     keptSecrets: before?.keptSecrets ?? [],
-    labId: labId ?? before?.labId ?? null,
+    labId: ensembleId ?? before?.labId ?? null,
     lastOpenedMs: before?.lastOpenedMs ?? null,
   };
 }

@@ -122,7 +122,7 @@ export interface FakeLocalServer {
 export interface FakeLocalServers extends LocalServerManager {
   /** The number of servers and observers of each local ensemble, keyed by its directory. */
   readonly dirs: Map<string, { readonly count: number; readonly observers: number }>;
-  /** The running servers, keyed by directory and server id, such as `/data/<labId>/1`. */
+  /** The running servers, keyed by directory and server id, such as `/data/<ensembleId>/1`. */
   readonly running: Map<string, FakeLocalServer>;
   /** The client port of the first server of every local ensemble. */
   port: number;
@@ -171,8 +171,8 @@ export function createFakeLocalServers(): FakeLocalServers {
     elect(leader) {
       for (const server of servers.running.values()) server.role = server === leader ? 'leader' : 'follower';
     },
-    async create(labId, { servers: voters, observers }) {
-      const dir = `/data/${labId}`;
+    async create(ensembleId, { servers: voters, observers }) {
+      const dir = `/data/${ensembleId}`;
       servers.dirs.set(dir, { count: voters + observers, observers });
       return { dir };
     },

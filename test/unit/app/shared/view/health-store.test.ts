@@ -219,7 +219,7 @@ describe('the health of a connection', () => {
   it('is "Stopped", and not a failure, for a local ensemble that the user stopped', async () => {
     await openConnection();
     api.emit('cluster.changed', status(['down', 'down', 'down']));
-    const ensemble = { labId: 'l', name: 'orders', profileId: 'p', state: 'stopped', servers: [] };
+    const ensemble = { ensembleId: 'l', name: 'orders', profileId: 'p', state: 'stopped', servers: [] };
     api.emit('localEnsemble.changed', ensemble as unknown as LocalEnsembleStatus);
     const view = useEnsembleStatusStore().of('c')!;
     const { formatSentence, formatBrief } = useHealthTextFormatter();
@@ -239,7 +239,7 @@ describe('the health of a connection', () => {
       clientPort: id,
     });
     const ensemble = {
-      labId: 'l',
+      ensembleId: 'l',
       name: 'orders',
       profileId: 'p',
       servers: [server(1, 'running', 'leader'), server(2, 'killed', null), server(3, 'paused', null)],

@@ -66,7 +66,10 @@ function setUpSecrets() {
   const api = createFakeApi();
   provideBackend(api);
   setActivePinia(createPinia());
-  api.stub('lenses.listSecretPatterns', () => ({ kafka: ['config/users/{user}/**', '{*Keys,ca}/k[0-9]'], custom: ['**'] }));
+  api.stub('lenses.listSecretPatterns', () => ({
+    kafka: ['config/users/{user}/**', '{*Keys,ca}/k[0-9]'],
+    custom: ['**'],
+  }));
   return { api, lenses: useLensesStore() };
 }
 

@@ -125,8 +125,8 @@ describe('local servers', () => {
     expect(new Set([...ports, ...(members[0]?.join().match(/\d{5}/g) ?? [])].map(String)).size).toBe(9);
   });
 
-  test.each(['', '..', 'a/b', 'a.b'])('are not created with the invalid id %j', async (labId) => {
-    await expect(testServers().create(labId, ensembleOfSize(1))).rejects.toMatchObject({ code: 'BadLabId' });
+  test.each(['', '..', 'a/b', 'a.b'])('are not created with the invalid id %j', async (ensembleId) => {
+    await expect(testServers().create(ensembleId, ensembleOfSize(1))).rejects.toMatchObject({ code: 'BadLabId' });
   });
 
   test('start on their configured port, and can be stopped or killed', async () => {

@@ -19,14 +19,14 @@ test.each(['stop', 'stopServer', 'killServer'] as const)(
   'after %s, the ensemble stays stopped when its connection is opened, until the user starts it',
   async (action) => {
     const h = createServiceHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', OPTIONS);
+    const { ensembleId, profileId } = await h.call('localEnsemble.create', OPTIONS);
     await (action === 'stop'
-      ? h.call('localEnsemble.stop', { labId })
-      : h.call(`localEnsemble.${action}`, { labId, serverId: 1 }));
+      ? h.call('localEnsemble.stop', { ensembleId })
+      : h.call(`localEnsemble.${action}`, { ensembleId, serverId: 1 }));
     const { connectionId } = await h.call('connections.open', { profileId });
     await h.call('connections.reopen', { connectionId });
     expect(await h.call('localEnsemble.list', {})).toMatchObject([{ state: 'stopped' }]);
-    expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
+    expect((await h.call('localEnsemble.start', { ensembleId })).state).toBe('running');
   },
 );
 

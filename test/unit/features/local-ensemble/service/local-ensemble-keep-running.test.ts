@@ -46,7 +46,7 @@ describe('when the app exits', () => {
       state: 'failed',
       failure: { message: expect.stringMatching(/exit status unknown[^]*the last words/) },
     });
-    await restarted.call('localEnsemble.remove', { labId: stays.labId, typedName: 'stays' });
+    await restarted.call('localEnsemble.remove', { ensembleId: stays.ensembleId, typedName: 'stays' });
     expect(runningServers(restarted)).toHaveLength(0);
   });
 
@@ -59,14 +59,14 @@ describe('when the app exits', () => {
 
   test('the keep-running setting applies to running servers and to those started later', async () => {
     const h = createServiceHarness();
-    const { labId, stays } = await h.call('localEnsemble.create', THREE_SERVERS);
+    const { ensembleId, stays } = await h.call('localEnsemble.create', THREE_SERVERS);
     expect([stays, runningServers(h).map((server) => server.stays)]).toEqual([false, [false, false, false]]);
-    await h.call('localEnsemble.killServer', { labId, serverId: 1 });
-    expect(await h.call('localEnsemble.setKeepRunning', { labId, stays: true })).toMatchObject({ stays: true });
+    await h.call('localEnsemble.killServer', { ensembleId, serverId: 1 });
+    expect(await h.call('localEnsemble.setKeepRunning', { ensembleId, stays: true })).toMatchObject({ stays: true });
     expect(h.emitted('localEnsemble.changed').at(-1)?.stays).toBe(true);
-    await h.call('localEnsemble.startServer', { labId, serverId: 1 });
+    await h.call('localEnsemble.startServer', { ensembleId, serverId: 1 });
     expect(runningServers(h).map((server) => server.stays)).toEqual([true, true, true]);
-    await h.call('localEnsemble.setKeepRunning', { labId, stays: false });
+    await h.call('localEnsemble.setKeepRunning', { ensembleId, stays: false });
     await h.services.close();
     expect(runningServers(h)).toHaveLength(0);
   });
@@ -93,28 +93,28 @@ describe('the sample clients', () => {
     const h = createServiceHarness();
     await h.call('localEnsemble.create', createLocalEnsembleOptions());
     expect(sampleClientTargets(h)).toEqual([]);
-    const { labId, connectString, clients } = await h.call(
+    const { ensembleId, connectString, clients } = await h.call(
       'localEnsemble.create',
       createLocalEnsembleOptions({ servers: 3, sampleTree: true, stays: true }),
     );
     expect([clients, sampleClientTargets(h)]).toEqual([true, [connectString]]);
-    await h.call('localEnsemble.killServer', { labId, serverId: 3 });
+    await h.call('localEnsemble.killServer', { ensembleId, serverId: 3 });
     expect(sampleClientTargets(h)).toEqual([connectString]);
-    await h.call('localEnsemble.stop', { labId });
+    await h.call('localEnsemble.stop', { ensembleId });
     expect(sampleClientTargets(h)).toEqual([]);
-    await h.call('localEnsemble.startServer', { labId, serverId: 1 });
+    await h.call('localEnsemble.startServer', { ensembleId, serverId: 1 });
     expect(sampleClientTargets(h)).toEqual([]);
-    await h.call('localEnsemble.startServer', { labId, serverId: 2 });
+    await h.call('localEnsemble.startServer', { ensembleId, serverId: 2 });
     expect(sampleClientTargets(h)).toEqual([connectString]);
-    for (const serverId of [1, 2]) await h.call('localEnsemble.killServer', { labId, serverId });
+    for (const serverId of [1, 2]) await h.call('localEnsemble.killServer', { ensembleId, serverId });
     expect(sampleClientTargets(h)).toEqual([]);
-    await h.call('localEnsemble.start', { labId });
+    await h.call('localEnsemble.start', { ensembleId });
     await h.services.close();
     expect([sampleClientTargets(h), runningServers(h).length]).toEqual([[], 3]);
     const restarted = createServiceHarness({ stores: h.stores, localServers: h.localServers });
     await restarted.call('localEnsemble.list', {});
     expect(sampleClientTargets(restarted)).toEqual([connectString]);
-    await restarted.call('localEnsemble.remove', { labId, typedName: 'Local ensemble' });
+    await restarted.call('localEnsemble.remove', { ensembleId, typedName: 'Local ensemble' });
     expect(sampleClientTargets(restarted)).toEqual([]);
   });
 
@@ -135,8 +135,8 @@ describe('the sample clients', () => {
         lab: createMemoryDocumentStore({ kind: 'document', value: { ...rest, servers: [legacyRecord] } }),
       },
     });
-    const { labId } = (await getFirstEnsemble(restarted))!;
-    await restarted.call('localEnsemble.start', { labId });
+    const { ensembleId } = (await getFirstEnsemble(restarted))!;
+    await restarted.call('localEnsemble.start', { ensembleId });
     expect(sampleClientTargets(restarted)).toEqual([]);
   });
 });
@@ -175,14 +175,14 @@ describe('the server engine', () => {
   test('can be changed only while the ensemble is stopped, and is stored', async () => {
     const h = createServiceHarness();
     h.localServers.apache = installedApache;
-    const { labId } = await h.call('localEnsemble.create', ONE_SERVER);
-    const toApache = { labId, engine: 'apache', zookeeper: null } as const;
+    const { ensembleId } = await h.call('localEnsemble.create', ONE_SERVER);
+    const toApache = { ensembleId, engine: 'apache', zookeeper: null } as const;
     expect(await h.fail('localEnsemble.setEngine', toApache)).toMatchObject({ code: 'LabRuns' });
-    await h.call('localEnsemble.stop', { labId });
+    await h.call('localEnsemble.stop', { ensembleId });
     expect(await h.call('localEnsemble.setEngine', toApache)).toMatchObject({ engine: 'apache', state: 'stopped' });
     const restarted = createServiceHarness({ stores: h.stores });
     expect(await getFirstEnsemble(restarted)).toMatchObject({ engine: 'apache', stays: false });
-    await h.call('localEnsemble.start', { labId });
+    await h.call('localEnsemble.start', { ensembleId });
     expect(runningServers(h)[0]?.engine).toBe('apache');
   });
 });

@@ -80,7 +80,7 @@ describe('the first run', () => {
         { id: 3, state: 'running', clientPort: 20_003, role: 'leader' },
       ],
     });
-    expect(profile?.labId).toBe(ensemble?.labId);
+    expect(profile?.labId).toBe(ensemble?.ensembleId);
     const phases = h.emitted('localEnsemble.changed').map(({ phase }) => phase);
     expect(phases.filter((phase, index) => phase !== phases[index - 1])).toEqual(['servers', 'write', 'sample', null]);
     expect(h.clients.every(({ closed }) => closed)).toBe(true);
@@ -112,8 +112,8 @@ const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleStatus 
 describe('local servers', () => {
   test('can be stopped and started, and the profile follows a changed port', async () => {
     const h = createServiceHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', { ...ONE_SERVER, name: 'mine' });
-    const stopped = await h.call('localEnsemble.stop', { labId });
+    const { ensembleId, profileId } = await h.call('localEnsemble.create', { ...ONE_SERVER, name: 'mine' });
+    const stopped = await h.call('localEnsemble.stop', { ensembleId });
     expect(stopped).toMatchObject({
       state: 'stopped',
       connectString: '127.0.0.1:20001',
@@ -122,7 +122,7 @@ describe('local servers', () => {
     });
     expect(h.localServers.running.size).toBe(0);
     h.localServers.port = 20_777;
-    expect(await h.call('localEnsemble.start', { labId })).toMatchObject({
+    expect(await h.call('localEnsemble.start', { ensembleId })).toMatchObject({
       state: 'running',
       connectString: '127.0.0.1:20777',
       profileId,
@@ -137,7 +137,7 @@ describe('local servers', () => {
 
   test('are marked as failed, with the end of the log, when they exit unexpectedly', async () => {
     const h = createServiceHarness();
-    const { labId } = await h.call('localEnsemble.create', ONE_SERVER);
+    const { ensembleId } = await h.call('localEnsemble.create', ONE_SERVER);
     runningServers(h)[0]?.exit({ code: null, signal: 'SIGKILL', logTail: 'the last words' });
     const ensemble = await getFirstEnsemble(h);
     expect(ensemble).toMatchObject({
@@ -149,7 +149,7 @@ describe('local servers', () => {
     expect(ensemble?.failure?.message).toContain('the last words');
     // A server that gets SIGKILL cannot log why it ended, so the failure names only the signal.
     expect(ensemble?.failure?.reason).toEqual({ key: 'reason.endedSignal', params: { id: 1, signal: 'SIGKILL' } });
-    expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
+    expect((await h.call('localEnsemble.start', { ensembleId })).state).toBe('running');
   });
 
   test('report why they failed to start, and can be started again', async () => {
@@ -161,7 +161,7 @@ describe('local servers', () => {
     const ensemble = await getFirstEnsemble(h);
     expect(ensemble).toMatchObject({ state: 'failed', failure: { message: 'the port is taken' } });
     h.localServers.failing = null;
-    expect((await h.call('localEnsemble.start', { labId: ensemble?.labId ?? '' })).state).toBe('running');
+    expect((await h.call('localEnsemble.start', { ensembleId: ensemble?.ensembleId ?? '' })).state).toBe('running');
   });
 
   test('are stopped again if they never serve requests', async () => {
@@ -201,7 +201,7 @@ describe('local servers', () => {
     while (h.clients.length === 0) await flushAsyncWork();
     const ensemble = await getFirstEnsemble(h);
     expect(ensemble).toMatchObject({ state: 'starting', phase: 'write' });
-    expect(await h.call('localEnsemble.stop', { labId: ensemble?.labId ?? '' })).toMatchObject({
+    expect(await h.call('localEnsemble.stop', { ensembleId: ensemble?.ensembleId ?? '' })).toMatchObject({
       state: 'stopped',
       failure: null,
     });
@@ -215,7 +215,9 @@ describe('local servers', () => {
     const h = createServiceHarness();
     const starting = h.dispatcher.call('s', 'localEnsemble.create', { ...THREE_SERVERS, sampleTree: true });
     while ((await getFirstEnsemble(h))?.phase !== 'sample') await flushAsyncWork();
-    expect(await h.call('localEnsemble.stop', { labId: (await getFirstEnsemble(h))?.labId ?? '' })).toMatchObject({
+    expect(
+      await h.call('localEnsemble.stop', { ensembleId: (await getFirstEnsemble(h))?.ensembleId ?? '' }),
+    ).toMatchObject({
       state: 'stopped',
       failure: null,
     });
@@ -241,14 +243,14 @@ describe('local servers', () => {
 
   test('start when their connection is opened, and only once for concurrent requests', async () => {
     const previous = createServiceHarness();
-    const { labId, profileId } = await previous.call('localEnsemble.create', ONE_SERVER);
+    const { ensembleId, profileId } = await previous.call('localEnsemble.create', ONE_SERVER);
     await previous.services.close();
     const h = createServiceHarness({ stores: previous.stores });
     await h.call('localEnsemble.list', {});
     h.localServers.port = 20_002;
     const [state] = await Promise.all([
       h.call('connections.open', { profileId }),
-      h.call('localEnsemble.start', { labId }),
+      h.call('localEnsemble.start', { ensembleId }),
     ]);
     expect(state.servers).toEqual(['127.0.0.1:20002']);
     expect(h.localServers.running.size).toBe(1);
@@ -256,30 +258,30 @@ describe('local servers', () => {
 
   test('are listed as stopped after an app restart, and recreate a removed profile when started', async () => {
     const h = createServiceHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', { ...ONE_SERVER, name: 'mine' });
+    const { ensembleId, profileId } = await h.call('localEnsemble.create', { ...ONE_SERVER, name: 'mine' });
     await h.services.close();
     await flushAsyncWork();
     expect(h.localServers.running.size).toBe(0);
     await h.call('profiles.remove', { id: profileId });
     const restarted = createServiceHarness({ stores: h.stores });
     expect(await restarted.call('localEnsemble.list', {})).toMatchObject([
-      { labId, state: 'stopped', name: 'mine', connectString: '127.0.0.1:20001' },
+      { ensembleId, state: 'stopped', name: 'mine', connectString: '127.0.0.1:20001' },
     ]);
     expect(restarted.localServers.running.size).toBe(0);
-    const started = await restarted.call('localEnsemble.start', { labId });
+    const started = await restarted.call('localEnsemble.start', { ensembleId });
     expect((await restarted.call('profiles.list', {}))[0]).toMatchObject({
       id: started.profileId,
       name: 'mine',
-      labId,
+      ensembleId,
     });
     expect((await restarted.call('localEnsemble.list', {}))[0]?.profileId).toBe(started.profileId);
-    expect((await restarted.fail('localEnsemble.start', { labId: 'none' })).code).toBe('UnknownLab');
+    expect((await restarted.fail('localEnsemble.start', { ensembleId: 'none' })).code).toBe('UnknownLab');
   });
 
   test('from an earlier release are listed, and marked as failed if their files are missing', async () => {
     const stored = { schema: 1, servers: [{ labId: 'old', name: 'of old', dir: '/data/old', profileId: 'p' }] };
     const h = createServiceHarness({ stores: { lab: createMemoryDocumentStore({ kind: 'document', value: stored }) } });
-    expect(await h.call('localEnsemble.start', { labId: 'old' })).toMatchObject({
+    expect(await h.call('localEnsemble.start', { ensembleId: 'old' })).toMatchObject({
       name: 'of old',
       state: 'running',
       servers: [{ id: 1 }],
@@ -296,7 +298,7 @@ describe('local servers', () => {
       connectString: null,
       failure: { message: 'the directory is gone' },
     });
-    await withoutFiles.call('localEnsemble.remove', { labId: 'old', typedName: 'of old' });
+    await withoutFiles.call('localEnsemble.remove', { ensembleId: 'old', typedName: 'of old' });
     expect(await withoutFiles.call('localEnsemble.list', {})).toEqual([]);
   });
 });
@@ -314,7 +316,7 @@ describe('local ensembles', () => {
     expect(ensemble.servers.map(({ zxid }) => zxid)).toEqual([0x1_0000_0002n, 0x1_0000_0002n, 0x1_0000_0002n]);
     expect((await h.call('profiles.list', {}))[0]).toMatchObject({
       connectString: ensemble.connectString,
-      labId: ensemble.labId,
+      labId: ensemble.ensembleId,
     });
     expect((await h.call('localEnsemble.create', THREE_SERVERS)).name).toBe('Local ensemble 2');
   });
@@ -333,8 +335,8 @@ describe('local ensembles', () => {
 
   test('have no leader after it is killed, and emit an event when a new one is elected', async () => {
     const h = createServiceHarness();
-    const { labId } = await h.call('localEnsemble.create', THREE_SERVERS);
-    const killed = await h.call('localEnsemble.killServer', { labId, serverId: 3 });
+    const { ensembleId } = await h.call('localEnsemble.create', THREE_SERVERS);
+    const killed = await h.call('localEnsemble.killServer', { ensembleId, serverId: 3 });
     expect(killed).toMatchObject({ state: 'running', failure: null });
     expect(statesOf(killed)).toEqual(['running', 'running', 'killed']);
     expect(rolesOf(killed)).toEqual([null, null, null]);
@@ -346,7 +348,7 @@ describe('local ensembles', () => {
     expect(rolesOf(h.emitted('localEnsemble.changed').at(-1))).toEqual(['follower', 'leader', null]);
     // Polling stops once there is a leader.
     expect(h.clock.timers).toBe(0);
-    expect(statesOf(await h.call('localEnsemble.startServer', { labId, serverId: 3 }))).toEqual([
+    expect(statesOf(await h.call('localEnsemble.startServer', { ensembleId, serverId: 3 }))).toEqual([
       'running',
       'running',
       'running',
@@ -355,22 +357,22 @@ describe('local ensembles', () => {
 
   test('report the loss of the quorum, and poll for roles only for a limited time', async () => {
     const h = createServiceHarness();
-    const { labId } = await h.call('localEnsemble.create', THREE_SERVERS);
-    await h.call('localEnsemble.stopServer', { labId, serverId: 1 });
-    const afterKill = await h.call('localEnsemble.killServer', { labId, serverId: 2 });
+    const { ensembleId } = await h.call('localEnsemble.create', THREE_SERVERS);
+    await h.call('localEnsemble.stopServer', { ensembleId, serverId: 1 });
+    const afterKill = await h.call('localEnsemble.killServer', { ensembleId, serverId: 2 });
     expect(afterKill.state).toBe('noQuorum');
     serverById(h, 3).role = null;
     await h.clock.advance(60_000);
     expect(h.clock.timers).toBe(0);
-    expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
-    await h.call('localEnsemble.stop', { labId });
+    expect((await h.call('localEnsemble.start', { ensembleId })).state).toBe('running');
+    await h.call('localEnsemble.stop', { ensembleId });
     expect(h.localServers.running.size).toBe(0);
   });
 
   test('do not restart a deliberately killed server when their connection is opened', async () => {
     const h = createServiceHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', THREE_SERVERS);
-    await h.call('localEnsemble.killServer', { labId, serverId: 1 });
+    const { ensembleId, profileId } = await h.call('localEnsemble.create', THREE_SERVERS);
+    await h.call('localEnsemble.killServer', { ensembleId, serverId: 1 });
     await h.call('connections.open', { profileId });
     expect(statesOf(await getFirstEnsemble(h))).toEqual(['killed', 'running', 'running']);
   });
@@ -384,9 +386,11 @@ describe('local ensembles', () => {
       failure: null,
       servers: [{ state: 'failed', failure: { message: 'server 1 is broken' } }, {}, {}],
     });
-    await h.call('localEnsemble.stop', { labId: ensemble.labId });
+    await h.call('localEnsemble.stop', { ensembleId: ensemble.ensembleId });
     h.localServers.broken.add(2);
-    expect((await h.fail('localEnsemble.start', { labId: ensemble.labId })).message).toBe('server 1 is broken');
+    expect((await h.fail('localEnsemble.start', { ensembleId: ensemble.ensembleId })).message).toBe(
+      'server 1 is broken',
+    );
     expect(await getFirstEnsemble(h)).toMatchObject({ state: 'failed' });
     expect(h.localServers.running.size).toBe(0);
   });
@@ -411,7 +415,7 @@ describe('local ensembles', () => {
 
   test('notify a subscribed cluster panel of a kill before its next poll', async () => {
     const h = createServiceHarness();
-    const { labId, profileId } = await h.call('localEnsemble.create', THREE_SERVERS);
+    const { ensembleId, profileId } = await h.call('localEnsemble.create', THREE_SERVERS);
     const { connectionId } = await h.call('connections.open', { profileId });
     await h.call('settings.set', { clusterPollMs: 60_000 });
     await h.call('cluster.watch', { connectionId, on: true });
@@ -422,7 +426,7 @@ describe('local ensembles', () => {
         .at(-1)
         ?.servers.map(({ role }) => role),
     ).toEqual(['follower', 'follower', 'leader']);
-    await h.call('localEnsemble.killServer', { labId, serverId: 3 });
+    await h.call('localEnsemble.killServer', { ensembleId, serverId: 3 });
     h.localServers.elect(serverById(h, 1));
     await h.clock.advance(500);
     expect(
@@ -435,49 +439,49 @@ describe('local ensembles', () => {
 
   test('keep the other roles when a follower is killed, and clear all roles when the leader is paused', async () => {
     const h = createServiceHarness();
-    const { labId } = await h.call('localEnsemble.create', THREE_SERVERS);
-    expect(rolesOf(await h.call('localEnsemble.killServer', { labId, serverId: 1 }))).toEqual([
+    const { ensembleId } = await h.call('localEnsemble.create', THREE_SERVERS);
+    expect(rolesOf(await h.call('localEnsemble.killServer', { ensembleId, serverId: 1 }))).toEqual([
       null,
       'follower',
       'leader',
     ]);
-    await h.call('localEnsemble.startServer', { labId, serverId: 1 });
+    await h.call('localEnsemble.startServer', { ensembleId, serverId: 1 });
     await h.clock.advance(500);
-    const paused = await h.call('localEnsemble.pauseServer', { labId, serverId: 3 });
+    const paused = await h.call('localEnsemble.pauseServer', { ensembleId, serverId: 3 });
     expect([statesOf(paused), rolesOf(paused), paused.state]).toEqual([
       ['running', 'running', 'paused'],
       [null, null, null],
       'running',
     ]);
     expect(serverById(h, 3).paused).toBe(true);
-    expect((await h.call('localEnsemble.pauseServer', { labId, serverId: 1 })).state).toBe('noQuorum');
+    expect((await h.call('localEnsemble.pauseServer', { ensembleId, serverId: 1 })).state).toBe('noQuorum');
     // Starting the ensemble also resumes its paused servers.
-    const started = await h.call('localEnsemble.start', { labId });
+    const started = await h.call('localEnsemble.start', { ensembleId });
     expect([statesOf(started), runningServers(h).map(({ paused: isPaused }) => isPaused)]).toEqual([
       ['running', 'running', 'running'],
       [false, false, false],
     ]);
-    await h.call('localEnsemble.resumeServer', { labId, serverId: 1 });
+    await h.call('localEnsemble.resumeServer', { ensembleId, serverId: 1 });
     expect(statesOf(await getFirstEnsemble(h))).toEqual(['running', 'running', 'running']);
   });
 
   test('restart a server as a new process, and ignore a pause of a stopped server', async () => {
     const h = createServiceHarness();
-    const { labId } = await h.call('localEnsemble.create', THREE_SERVERS);
+    const { ensembleId } = await h.call('localEnsemble.create', THREE_SERVERS);
     const before = serverById(h, 2);
-    expect(statesOf(await h.call('localEnsemble.restartServer', { labId, serverId: 2 }))).toEqual([
+    expect(statesOf(await h.call('localEnsemble.restartServer', { ensembleId, serverId: 2 }))).toEqual([
       'running',
       'running',
       'running',
     ]);
     expect(serverById(h, 2)).not.toBe(before);
-    await h.call('localEnsemble.stopServer', { labId, serverId: 2 });
-    expect(statesOf(await h.call('localEnsemble.pauseServer', { labId, serverId: 2 }))).toEqual([
+    await h.call('localEnsemble.stopServer', { ensembleId, serverId: 2 });
+    expect(statesOf(await h.call('localEnsemble.pauseServer', { ensembleId, serverId: 2 }))).toEqual([
       'running',
       'stopped',
       'running',
     ]);
-    expect(await h.call('localEnsemble.files', { labId, serverId: 2 })).toMatchObject({
+    expect(await h.call('localEnsemble.files', { ensembleId, serverId: 2 })).toMatchObject({
       configFile: '/server-2/zoo.cfg',
       cut: false,
     });
@@ -488,41 +492,41 @@ describe('local ensembles', () => {
     expect(await h.fail('localEnsemble.create', createLocalEnsembleOptions({ observers: 1 }))).toMatchObject({
       code: 'BadOptions',
     });
-    const { labId, servers } = await h.call(
+    const { ensembleId, servers } = await h.call(
       'localEnsemble.create',
       createLocalEnsembleOptions({ servers: 3, observers: 2 }),
     );
     expect(servers.map(({ observer }) => observer)).toEqual([false, false, false, true, true]);
     expect(rolesOf(await getFirstEnsemble(h)).slice(3)).toEqual(['observer', 'observer']);
-    await h.call('localEnsemble.killServer', { labId, serverId: 1 });
+    await h.call('localEnsemble.killServer', { ensembleId, serverId: 1 });
     expect((await getFirstEnsemble(h))?.state).toBe('running');
-    expect((await h.call('localEnsemble.killServer', { labId, serverId: 2 })).state).toBe('noQuorum');
+    expect((await h.call('localEnsemble.killServer', { ensembleId, serverId: 2 })).state).toBe('noQuorum');
   });
 
   test('are deleted with their connection and profile, but only if the typed name matches', async () => {
     const h = createServiceHarness();
-    const { labId, profileId, name } = await h.call('localEnsemble.create', THREE_SERVERS);
+    const { ensembleId, profileId, name } = await h.call('localEnsemble.create', THREE_SERVERS);
     await h.call('connections.open', { profileId });
-    expect(await h.fail('localEnsemble.remove', { labId, typedName: 'local ensemble' })).toMatchObject({
+    expect(await h.fail('localEnsemble.remove', { ensembleId, typedName: 'local ensemble' })).toMatchObject({
       code: 'NameMismatch',
     });
     expect(runningServers(h)).toHaveLength(3);
     h.localServers.remove = async () => {
       throw new UsageError('LocalServerFailed', 'a file is in use');
     };
-    expect(await h.fail('localEnsemble.remove', { labId, typedName: name })).toMatchObject({
+    expect(await h.fail('localEnsemble.remove', { ensembleId, typedName: name })).toMatchObject({
       message: 'a file is in use',
     });
-    expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
+    expect((await h.call('localEnsemble.start', { ensembleId })).state).toBe('running');
     h.localServers.remove = async (dir) => void h.localServers.dirs.delete(dir);
-    await h.call('localEnsemble.remove', { labId, typedName: name });
-    expect(h.emitted('localEnsemble.removed')).toEqual([{ labId }]);
+    await h.call('localEnsemble.remove', { ensembleId, typedName: name });
+    expect(h.emitted('localEnsemble.removed')).toEqual([{ ensembleId }]);
     expect([h.localServers.running.size, h.localServers.dirs.size]).toEqual([0, 0]);
     expect([
       await h.call('localEnsemble.list', {}),
       await h.call('profiles.list', {}),
       await h.call('connections.list', {}),
     ]).toEqual([[], [], []]);
-    expect((await h.fail('localEnsemble.start', { labId })).code).toBe('UnknownLab');
+    expect((await h.fail('localEnsemble.start', { ensembleId })).code).toBe('UnknownLab');
   });
 });
