@@ -133,7 +133,18 @@ test('a write just before the multi leaves everything unchanged, and nothing to 
   const { job } = await apply(all);
   expect(job).toMatchObject({ failure: { code: 'NothingWritten' }, resumable: false, operationId: null });
   expect(job.failure?.message).toContain('/t/b');
+  expect(job.failure?.denial).toBeUndefined();
   expect(dump()).toEqual(expected);
+});
+
+test('a denied multi names the entries that would allow it', async () => {
+  const { edit, review } = await setUp();
+  await edit.set('/t/a');
+  await edit.delete('/t/same');
+  await edit.setAcl('/t', 'world:anyone:rwa,ip:10.0.0.0/8:c');
+  const { job, isAtomic } = await (await review()).apply(new Set(['a', 'same']));
+  expect([isAtomic, job.failure?.code]).toEqual([true, 'NothingWritten']);
+  expect(job.failure?.denial?.text.text).toContain('The ACL of /t grants CREATE only to ip:10.0.0.0/8.');
 });
 
 test('a list that was cut creates the missing znodes after its end, and overwrites none of them', async () => {

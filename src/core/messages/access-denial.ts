@@ -12,6 +12,6 @@ export const accessDenialMessages = defineMessages('accessDenial', {
   sessionUnknown: 'The server does not report the identities of this session.',
   wrongPassword: 'The password of {ids} does not match the ACL. Servers accept a wrong password without an error.',
   sasl: 'A sasl entry requires a SASL or Kerberos login as that user.',
-  ip: 'An ip entry requires a connection from that address.',
+  ip: 'An ip entry requires a connection from a matching address.',
   x509: 'An x509 entry requires a TLS client certificate with exactly that subject.',
 });

@@ -54,7 +54,7 @@ import { maskZnodeNames } from '#core/values/readable-names.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
-const { t } = useText();
+const { t, translateBackend } = useText();
 const copyText = useCopyToClipboard();
 const { dateTime, number } = useFormat();
 const jobs = useJobsStore();
@@ -117,7 +117,7 @@ function open(item: TransferZnodeResult): void {
 
 /** Builds a text report with one line for each skipped or failed znode. */
 async function buildReport(): Promise<string> {
-  const lines: string[] = [];
+  const lines = [job.failure?.denial?.text ?? [], job.denials ?? []].flat().map((each) => translateBackend(each));
   for (let from = 0; from < MAX_REPORT_ITEMS; from += PAGE_SIZE) {
     const { items, total } = await jobs.items(job.jobId, ['leave', 'fail'], from, PAGE_SIZE);
     for (const item of items)

@@ -81,13 +81,17 @@ export function withJobProgress(record: TransferJob, progress: JobProgress): Tra
 /** Returns a copy of the record with the result of the finished job. */
 export function withJobResult(record: TransferJob, end: JobResult, atMs: number): TransferJob {
   const isDeclined = end.failure instanceof ListDeclinedError;
+  const failure = end.failure === null || isDeclined ? null : toFailure(end.failure);
+  const denials = [...(end.denials ?? [])];
+  // These two failures are the result of a denied write, so their usual advice would mislead.
+  const cause = failure?.code === 'NothingWritten' || failure?.code === 'MoveIncomplete' ? denials.shift() : undefined;
   return {
     ...withJobProgress(record, end.progress),
     state: isDeclined ? 'cancelled' : end.state,
     endedAtMs: atMs,
     nodesPerSecond: 0,
     remainingMs: null,
-    failure: end.failure === null || isDeclined ? null : toFailure(end.failure),
+    failure: failure && cause ? { ...failure, denial: { text: cause, schemes: [] } } : failure,
     resumable: end.resumable,
     changed: end.changed,
     zxidBefore: end.zxidBefore,
@@ -95,7 +99,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     ...(end.consistency !== undefined && { consistency: end.consistency }),
     ...(end.cautions !== undefined && { cautions: [...end.cautions] }),
     ...(end.warnings !== undefined && { warnings: [...end.warnings] }),
-    ...(end.denials !== undefined && { denials: [...end.denials] }),
+    ...(end.denials !== undefined && { denials }),
     ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
     ...(end.undoBytes !== undefined && { undoBytes: end.undoBytes }),
     ...(end.serverHeapBytes !== undefined && { serverHeapBytes: end.serverHeapBytes }),

@@ -73,6 +73,7 @@ export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobC
     strategy: createRemovalStrategy(run),
     acls: run.options.acl,
     from: at,
+    isMoveSource: true,
   });
   run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
 }

@@ -5,7 +5,7 @@ import type { MultiOp } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { jobMessages } from '../../messages/jobs.ts';
-import { KeeperError, UsageError, ZooError } from '../../model/errors.ts';
+import { isKeeperError, KeeperError, UsageError, ZooError } from '../../model/errors.ts';
 import type { ReviewSelection } from '../api.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
@@ -17,6 +17,7 @@ import {
   createOutcomeForNewZnode,
   type JobWriteOutcome,
 } from './perform-write.ts';
+import { DENIED_ACTIONS } from './hooks.ts';
 import type { WritePipelineHooks } from './pipeline.ts';
 import type { WritePlanStep, WriteStep } from './plan.ts';
 
@@ -102,6 +103,8 @@ async function sendMulti(
     } catch (error) {
       if (error instanceof KeeperError && CONFLICT_CODES.includes(error.code))
         throw createChangedError(error.path ?? '/');
+      const denied = isKeeperError(error, 'NoAuth') ? writes.find(({ path }) => path === error.path) : undefined;
+      if (denied !== undefined) run.noteDenial(endpoint, { action: DENIED_ACTIONS[denied.act.kind], path: denied.path });
       if (classifyWriteError(error).kind === 'refused') throw createRefusedError(getErrorText(error));
       if (!(error instanceof ZooError) || !isRetryableError(error)) throw error;
       state.mayBeApplied = !error.retrySafe;

@@ -39,6 +39,8 @@ export interface ExecuteWritePlanOptions {
   readonly selection?: ReviewSelection | undefined;
   /** Set if the pairs lack the znodes that the job's plan has found identical. */
   readonly differences?: PlannedDifferences | undefined;
+  /** Set if the writes delete the source of a move. */
+  readonly isMoveSource?: boolean;
 }
 
 /**

@@ -14,6 +14,8 @@ import type { JobWriteOutcome } from './perform-write.ts';
 import type { TemporaryAclTracker } from './temporary-acls.ts';
 import { estimateUndoBytes } from '../../model/undo-size.ts';
 
+export const DENIED_ACTIONS = { create: 'create', remove: 'delete', change: 'setData' } as const;
+
 export interface WritePipelineHookDeps {
   readonly run: TransferJobRun;
   readonly endpoint: TransferEnsembleConnection;
@@ -25,6 +27,7 @@ export interface WritePipelineHookDeps {
   readonly temporary: TemporaryAclTracker;
   readonly counters?: SequenceCounterCopier | undefined;
   readonly differences?: PlannedDifferences | undefined;
+  readonly isMoveSource?: boolean;
 }
 
 export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipelineHooks {
@@ -38,8 +41,9 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
         run.report.warn('undoLimit', toAbsolutePath(root, step.relative));
       } else run.report.undoBytes += estimateRecordedBytes(report);
       run.report.serverHeap.add(report);
-      if (report.reason === 'NoAuth') noteDenial(deps, step, report);
-      reportZnode(run, root, step, report);
+      if (report.reason === 'NoAuth' || report.warnings?.includes('needsAuth')) noteDenial(deps, step, report);
+      const isLeftBehind = deps.isMoveSource === true && report.action === 'fail';
+      reportZnode(run, root, step, isLeftBehind ? { ...report, message: describeKeptSource(root, step) } : report);
     },
     onFinalOutcome(step, outcome, maybeApplied) {
       trackTemporaryAcl(deps.temporary, step, outcome, maybeApplied);
@@ -60,14 +64,18 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
   };
 }
 
+/** A move's report lists the paths of the target. */
+const describeKeptSource = (root: string, { relative }: { readonly relative: string }): string =>
+  `its source ${toAbsolutePath(root, relative)} could not be deleted, so both exist now`;
+
 function noteDenial(deps: WritePipelineHookDeps, step: NoRequestPlanStep | WriteStep, report: NodeWriteReport): void {
   const { plannedAction, differences } = report;
-  const kind = plannedAction ?? (step.kind === 'write' ? step.act.kind : null);
+  const kind = plannedAction ?? (step.kind === 'write' ? step.act.kind : report.action);
   const setsData = differences.includes('data');
   // A dry run can predict the denial of either write. A real job reports NoAuth only for the data.
-  if (plannedAction === 'change' && setsData && differences.includes('acl')) return;
+  if ((plannedAction ?? report.action) === 'change' && setsData && differences.includes('acl')) return;
   if (kind !== 'create' && kind !== 'remove' && kind !== 'change') return;
-  const action = ({ create: 'create', remove: 'delete', change: setsData ? 'setData' : 'setAcl' } as const)[kind];
+  const action = kind === 'change' && !setsData ? 'setAcl' : DENIED_ACTIONS[kind];
   deps.run.noteDenial(deps.endpoint, { action, path: toAbsolutePath(deps.root, step.relative) });
 }
 

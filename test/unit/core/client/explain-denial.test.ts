@@ -19,7 +19,7 @@ const explain = (acl: string, identities: SessionIdentities = ANN) =>
 
 test('names only the entries with the permission, without hashes or tokens, and the session', () => {
   expect(explain('world:anyone:r sasl:reader:r digest:bob:HASH:w token:SECRET:w ip:10.1.0.0/16:w')).toBe(
-    'The ACL of /a/b grants WRITE only to digest:bob, token:…, ip:10.1.0.0/16. This session is identified as ip:10.0.0.7, digest:ann. An ip entry requires a connection from that address.',
+    'The ACL of /a/b grants WRITE only to digest:bob, token:…, ip:10.1.0.0/16. This session is identified as ip:10.0.0.7, digest:ann. An ip entry requires a connection from a matching address.',
   );
 });
 

@@ -272,7 +272,7 @@ describe('local servers', () => {
     expect((await restarted.call('profiles.list', {}))[0]).toMatchObject({
       id: started.profileId,
       name: 'mine',
-      ensembleId,
+      labId: ensembleId,
     });
     expect((await restarted.call('localEnsemble.list', {}))[0]?.profileId).toBe(started.profileId);
     expect((await restarted.fail('localEnsemble.start', { ensembleId: 'none' })).code).toBe('UnknownLab');

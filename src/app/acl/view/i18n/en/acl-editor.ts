@@ -114,6 +114,7 @@ export const aclEditorMessages = {
   },
   holders: { READ: 'Can read', WRITE: 'Can write', ADMIN: 'Can change the ACL', nobody: 'No client' },
   children: {
+    notInherited: 'An ACL is not inherited, so each descendant needs its own change.',
     keep: 'An ACL is not inherited, so {n|the child of this znode keeps its own ACL|the {n} children of this znode keep their own ACLs}.',
     include: 'Also change the descendants that have this znode’s old ACL',
     included: '{n} {n|descendant|descendants} will change.',

@@ -113,6 +113,7 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   },
   holders: { READ: '可读取', WRITE: '可写入', ADMIN: '可修改 ACL', nobody: '无人' },
   children: {
+    notInherited: 'ACL 不会继承，因此每个后代节点都需要单独修改。',
     keep: 'ACL 不会继承，因此该节点的 {n} 个子节点仍保留各自的 ACL。',
     include: '同时修改与此节点原 ACL 相同的后代节点',
     included: '将修改 {n} 个后代节点。',

@@ -13,7 +13,7 @@ export const accessDenial: BackendTranslations<typeof accessDenialMessages> = {
     sessionUnknown: '服务器未报告当前会话的身份。',
     wrongPassword: '{ids} 的密码与 ACL 不符。密码错误时服务器不会报错。',
     sasl: 'sasl 条目要求以该用户的身份通过 SASL 或 Kerberos 登录。',
-    ip: 'ip 条目要求从该地址连接。',
+    ip: 'ip 条目要求从匹配的地址连接。',
     x509: 'x509 条目要求使用主题与之完全一致的 TLS 客户端证书。',
   },
 };
