@@ -180,7 +180,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
       key: connections.allocateKey(),
       socket,
       owner: this,
-      requestBytesMax: settings.requestBytesMax,
+      juteMaxBuffer: settings.juteMaxBuffer,
       canAcceptRequest: (bytes) => this.#canAcceptRequest(bytes),
       establishedMs: environment.clock.wallMs(),
       onSecurePort,

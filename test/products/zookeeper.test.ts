@@ -59,7 +59,7 @@ test.each([
  * servers' `mntr` replies at successive times.
  */
 function expectElections(release: string, readings: readonly (readonly string[])[], value: number): void {
-  const rules = formatPrometheusRules(DEFAULT_ALERT_RULES, { release, job: 'zk', packetBytesMax: 1e6 });
+  const rules = formatPrometheusRules(DEFAULT_ALERT_RULES, { release, job: 'zk', juteMaxBuffer: 1e6 });
   const expr = /ZooKeeperElections\n +expr: '(.*) > 3'/.exec(rules)?.[1];
   const input_series = (readings[0] ?? []).map((_reply, server) => ({
     series: `election_time_count{job="zk",instance="${server}"}`,
@@ -144,7 +144,7 @@ test(
       return new Set(['up', ...((await response.text()).match(/^\w+/gm) ?? [])]);
     };
     const scraped = await scrape();
-    const rules = formatPrometheusRules(DEFAULT_ALERT_RULES, { release: '3.9', job: 'zk', packetBytesMax: 1e6 });
+    const rules = formatPrometheusRules(DEFAULT_ALERT_RULES, { release: '3.9', job: 'zk', juteMaxBuffer: 1e6 });
     expect(rules.match(/\w+(?=\{job="zk")/g)?.filter((name) => !scraped.has(name))).toEqual([]);
     await (await group.followers())[0]?.kill();
     // The `synced_followers` metric must disappear when there is no leader. The alert rule for a missing leader depends

@@ -94,7 +94,7 @@ class ExportWorld {
       name: 'zk',
       open: () => Promise.resolve((this.exporter = this.#connect(this.#holdReplies(), chroot))),
       close: (client: ZooKeeper) => client.close(),
-      requestBytesMax: 1_048_575,
+      juteMaxBuffer: 1_048_575,
       identities: [],
     };
     const from = { kind: 'live', source, path: chroot === '' ? TREE.root : '/' } as const;

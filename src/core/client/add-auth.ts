@@ -20,7 +20,7 @@ export function addAuth(engine: ClientEngine, info: AuthInfo, options: CallOptio
   return new Promise((resolve, reject) => {
     checkAuthArgument(info);
     // Encode a frame only to validate the request size. SessionCredentialList builds the frame that is actually sent.
-    encodeRequestFrame(authOperation.code, AuthPacket, { type: 0, ...info }, engine.requestBytesMax);
+    encodeRequestFrame(authOperation.code, AuthPacket, { type: 0, ...info }, engine.juteMaxBuffer);
     if (options.signal?.aborted === true) throw new CancelledError();
     let removeAbortListener = (): void => undefined;
     const waiter: RequestPromiseCallbacks = {

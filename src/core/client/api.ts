@@ -51,7 +51,7 @@ export interface ClientOptions {
   /** The maximum number of requests that wait to be sent. Further requests are rejected. Defaults to 100,000. */
   readonly queuedMax?: number;
   /** The server's jute.maxbuffer. The client rejects a larger request without sending it. Defaults to 1,048,575. */
-  readonly requestBytesMax?: number;
+  readonly juteMaxBuffer?: number;
   /** Credentials that are sent on every connection, before any request. */
   readonly auth?: readonly AuthInfo[];
   /** The SASL login that runs first on every connection. A rejected login ends the client. */

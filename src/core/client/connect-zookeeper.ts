@@ -17,14 +17,14 @@ import { createSessionViews } from './create-views.ts';
  */
 export function connectZooKeeper(options: ClientOptions): ZooKeeper {
   const target = parseConnectString(options.connectString);
-  const requestBytesMax = options.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER;
+  const juteMaxBuffer = options.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER;
   checkRange('sessionTimeoutMs', options.sessionTimeoutMs, 1, 0x7fff_ffff);
   checkRange('connectTimeoutMs', options.connectTimeoutMs, 1, 0x7fff_ffff);
   checkRange('maxInFlight', options.maxInFlight, 1, 1_000_000);
   checkRange('queuedMax', options.queuedMax, 1, 10_000_000);
-  checkRange('requestBytesMax', requestBytesMax, 1_024, 0x7fff_ffff);
+  checkRange('juteMaxBuffer', juteMaxBuffer, 1_024, 0x7fff_ffff);
   for (const info of options.auth ?? []) checkAuthArgument(info);
-  const engine = new ClientEngine(options, target, requestBytesMax);
+  const engine = new ClientEngine(options, target, juteMaxBuffer);
   engine.start();
   return createSessionViews(engine, options.isVerbatim === true);
 }

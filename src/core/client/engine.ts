@@ -64,7 +64,7 @@ export class ClientEngine {
   readonly scheduler: SessionScheduler;
   readonly deliveries: EventDispatcher;
   readonly chroot: string;
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
   readonly #clock: Clock;
   readonly #transport: ClientOptions['transport'];
   readonly #writableFinder: WritableServerFinder;
@@ -81,7 +81,7 @@ export class ClientEngine {
   #failure: ZooError | null = null;
   #endReason: MessageText = '';
 
-  constructor(options: ClientOptions, target: ParsedConnectString, requestBytesMax: number) {
+  constructor(options: ClientOptions, target: ParsedConnectString, juteMaxBuffer: number) {
     this.#clock = options.clock;
     const logger = options.logger ?? silentLogger;
     this.#transport = options.transport;
@@ -96,7 +96,7 @@ export class ClientEngine {
             (end) => this.#loginEnded(end),
           );
     this.chroot = target.chroot;
-    this.requestBytesMax = requestBytesMax;
+    this.juteMaxBuffer = juteMaxBuffer;
     this.session = new SessionStateMachine(
       {
         servers: target.servers,
@@ -123,7 +123,7 @@ export class ClientEngine {
       isVerbatim: options.isVerbatim,
       checkWrite: options.checkWrite,
     });
-    this.#renewal = { exchange: this.exchange, requestBytesMax, logger };
+    this.#renewal = { exchange: this.exchange, juteMaxBuffer, logger };
     this.identifier = new ServerCapabilityDetector({
       ...options,
       listServers: () => this.session.servers,

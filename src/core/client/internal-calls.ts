@@ -20,7 +20,7 @@ import type { WatchedPaths } from './zk-watch-manager.ts';
 
 export interface SetWatchesCallDeps {
   readonly exchange: RequestPipeline;
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
   readonly logger: Logger;
 }
 
@@ -29,10 +29,10 @@ export interface SetWatchesCallDeps {
  * servers before 3.6 do not support it.
  */
 export function createSetWatchesCalls(
-  { exchange: pipeline, requestBytesMax, logger }: SetWatchesCallDeps,
+  { exchange: pipeline, juteMaxBuffer, logger }: SetWatchesCallDeps,
   watches: WatchedPaths,
 ): ClientCall[] {
-  const maxBytes = Math.min(MAX_SET_WATCHES_BYTES, requestBytesMax - 64);
+  const maxBytes = Math.min(MAX_SET_WATCHES_BYTES, juteMaxBuffer - 64);
   return buildWatchRenewalBatches(watches, pipeline.lastZxid, maxBytes).map(({ persistent, request }) => {
     const kind: RequestDefinition<unknown, SetWatches2Request> = persistent
       ? SET_WATCHES2_REQUEST_DEFINITION

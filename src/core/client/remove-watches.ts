@@ -79,7 +79,7 @@ export function removeWatches(
         kind.code,
         kind.request,
         { path: serverPath, type: requestType },
-        engine.requestBytesMax,
+        engine.juteMaxBuffer,
       );
       const call = new ClientCall(
         { kind, path, serverPath, chroot: engine.chroot, frame, watch: null },

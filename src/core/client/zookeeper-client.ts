@@ -67,7 +67,7 @@ export class ZooKeeperClient extends SessionView implements ZooKeeper {
       const { chroot } = this;
       const serverPath = toServerPathWithChroot(chroot, path);
       const request = { path: serverPath, data, acl: [...acl], flags: mode, ttl };
-      const frame = encodeRequestFrame(kind.code, kind.request, request, this.engine.requestBytesMax);
+      const frame = encodeRequestFrame(kind.code, kind.request, request, this.engine.juteMaxBuffer);
       const onCreated = (value: unknown): void => {
         const created = value as CreateResult | (Omit<CreateResult, 'stat'> & { readonly stat: null });
         if (created.stat !== null) return resolve(created);
@@ -262,7 +262,7 @@ export class ZooKeeperClient extends SessionView implements ZooKeeper {
         kind.code,
         kind.request,
         { path: serverPath, watch: watcher !== undefined },
-        this.engine.requestBytesMax,
+        this.engine.juteMaxBuffer,
       );
       const watch = watcher === undefined ? null : { kind: watchKind, watcher };
       const waiter = { resolve: resolve as (value: unknown) => void, reject };
@@ -284,7 +284,7 @@ export class ZooKeeperClient extends SessionView implements ZooKeeper {
     return new Promise((resolve, reject) => {
       checkOptionsArgument(options);
       const serverPath = path === null ? '' : toServerPathWithChroot(this.chroot, path);
-      const frame = encodeRequestFrame(kind.code, kind.request, build(serverPath), this.engine.requestBytesMax);
+      const frame = encodeRequestFrame(kind.code, kind.request, build(serverPath), this.engine.juteMaxBuffer);
       const waiter = { resolve: resolve as (value: unknown) => void, reject };
       const call = new ClientCall(
         { kind, path, serverPath, chroot: this.chroot, frame, watch: null, ...describe?.() },

@@ -49,7 +49,7 @@ export interface JobSessionProvider {
   /** How long to wait for the first session, if that should be shorter than the wait after a lost connection. */
   readonly firstConnectTimeoutMs?: number | undefined;
   /** The servers' jute.maxbuffer, in bytes. */
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
   /** Whether to read one znode per request, even if the servers support multiRead. */
   readonly singleReads?: boolean;
   /** The identities that the session certainly has, excluding world:anyone. */
@@ -124,8 +124,8 @@ export class TransferEnsembleConnection {
   }
 
   /** The size limit for one request, in bytes. Every server of the ensemble accepts a request of this size. */
-  get requestBytesMax(): number {
-    return this.source.requestBytesMax;
+  get juteMaxBuffer(): number {
+    return this.source.juteMaxBuffer;
   }
 
   /** The session if it is currently connected, and null otherwise. */

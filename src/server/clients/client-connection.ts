@@ -30,7 +30,7 @@ export interface ClientConnectionOptions {
   readonly key: ClientConnectionId;
   readonly socket: ClientSocket;
   readonly owner: ClientConnectionOwner;
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
   /** Returns whether the server has room for a request of the given size. */
   readonly canAcceptRequest?: (bytes: number) => boolean;
   /** The time at which the connection was established, in milliseconds since the Unix epoch. */
@@ -84,7 +84,7 @@ export class ClientConnection implements SocketHandler {
     this.lastActivityMs = owner.nowMs();
     this.#socket = socket;
     this.#owner = owner;
-    this.#decoder = new ClientInputDecoder(init.requestBytesMax, init.canAcceptRequest ?? null, init.readOnlyServer);
+    this.#decoder = new ClientInputDecoder(init.juteMaxBuffer, init.canAcceptRequest ?? null, init.readOnlyServer);
   }
 
   get reading(): boolean {

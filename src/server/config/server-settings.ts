@@ -9,7 +9,7 @@ import type { JavaProperties } from './zoo-cfg.ts';
 
 export interface ServerSettings {
   /** The maximum size of a request in bytes (jute.maxbuffer). */
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
   readonly globalOutstandingLimit: number;
   /** The maximum total number of connections, or 0 for no limit. */
   readonly connectionsMax: number;
@@ -89,7 +89,7 @@ export function readServerSettings(properties: JavaProperties): ServerSettings {
   const readNumber = (key: string): number => keys.number(key);
   const flag = (key: string): boolean => keys.flag(key);
   return {
-    requestBytesMax: readNumber('jute.maxbuffer'),
+    juteMaxBuffer: readNumber('jute.maxbuffer'),
     globalOutstandingLimit: readNumber('globalOutstandingLimit'),
     connectionsMax: readNumber('maxCnxns'),
     sessionlessTimeoutMs: readNumber('nio.sessionlessCnxnTimeout'),

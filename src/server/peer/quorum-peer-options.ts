@@ -57,7 +57,7 @@ export function resolveEpochIndependentSettings(
     onAllAddresses,
     settings: member,
     connectTimeoutMs: tickMs * (connectLimit === 0 ? initLimit : connectLimit),
-    packetBytesMax: Math.max(DEFAULT_PACKET_BYTES, settings.requestBytesMax * 2),
+    packetBytesMax: Math.max(DEFAULT_PACKET_BYTES, settings.juteMaxBuffer * 2),
     observerMasterPort: member.observerMasterPort,
   };
 }

@@ -88,13 +88,13 @@ export class ClientInputDecoder {
   #protocolError: string | null = null;
 
   /**
-   * @param maxRequestBytes The value of jute.maxbuffer.
+   * @param juteMaxBuffer The value of jute.maxbuffer.
    * @param canAcceptRequest Returns whether the server has room for a request of the given size.
    * @param readOnly Whether the server is in read-only mode.
    */
-  constructor(maxRequestBytes: number, canAcceptRequest: ((bytes: number) => boolean) | null = null, readOnly = false) {
+  constructor(juteMaxBuffer: number, canAcceptRequest: ((bytes: number) => boolean) | null = null, readOnly = false) {
     this.#forbiddenOps = readOnly ? SERVER_ONLY_OPS_READ_ONLY : SERVER_ONLY_OPS;
-    this.#decoder = new FrameDecoder(maxRequestBytes, canAcceptRequest);
+    this.#decoder = new FrameDecoder(juteMaxBuffer, canAcceptRequest);
   }
 
   /** Buffers received bytes for `next`. The decoder keeps the chunk, so the caller must not reuse it. */

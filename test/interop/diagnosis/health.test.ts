@@ -135,7 +135,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
     const files = ['3.4', '3.8', '3.10'].map((release) =>
       writeHomeFile(
         `${release}.yml`,
-        formatPrometheusRules(parseAlertRules(PATH_RULES).rules, { release, job: 'it\'s "zk"', packetBytesMax: 1e6 }),
+        formatPrometheusRules(parseAlertRules(PATH_RULES).rules, { release, job: 'it\'s "zk"', juteMaxBuffer: 1e6 }),
       ),
     );
     expect(
@@ -152,7 +152,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
     const rules = formatPrometheusRules(parseAlertRules('nodes > 1').rules, {
       release: '3.8',
       job: 'zk',
-      packetBytesMax: 1e6,
+      juteMaxBuffer: 1e6,
     });
     expect(
       rules.match(/\w+(?=\{job="zk")/g)?.filter((name) => !scraped.some(([, scrapedName]) => scrapedName === name)),

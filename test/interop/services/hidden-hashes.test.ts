@@ -78,7 +78,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a filter on a hidden digest ha
   test('an alert rule does not pass on an undecided znode', async () => {
     const { client } = app.services.graph.connections.get(connectionId);
     const serverQueries = { servers: [], clock: app.ports.clock };
-    const target = { name: 'zk', client, serverQueries, packetBytesMax: 1_048_575 };
+    const target = { name: 'zk', client, serverQueries, juteMaxBuffer: 1_048_575 };
     const check = (user: string) => {
       const [rule] = parseAlertRules(`in /t never acl ${toDigestId(`${user}:old`)}`).rules.paths;
       return checkPathAlertRule(target as never, rule!, null, new AbortController().signal);

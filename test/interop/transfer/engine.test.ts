@@ -50,12 +50,12 @@ const OPEN: Acl = { perms: 31, id: { scheme: 'world', id: 'anyone' } };
 interface SourceOptions {
   readonly identities?: readonly Id[];
   readonly sessionTimeoutMs?: number;
-  readonly requestBytesMax?: number;
+  readonly juteMaxBuffer?: number;
 }
 
 function createEndpointSource(
   connectString: string,
-  { identities = [], sessionTimeoutMs = 8_000, requestBytesMax = 1_048_575 }: SourceOptions = {},
+  { identities = [], sessionTimeoutMs = 8_000, juteMaxBuffer = 1_048_575 }: SourceOptions = {},
 ): JobSessionProvider {
   return {
     name: connectString,
@@ -71,7 +71,7 @@ function createEndpointSource(
         }),
       ),
     close: (client) => client.close(),
-    requestBytesMax,
+    juteMaxBuffer,
     identities,
   };
 }

@@ -93,7 +93,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'consistent exports of an Apach
       name: group.connectString,
       open: () => Promise.resolve(openTestClient(group.connectString)),
       close: (session: ZooKeeper) => session.close(),
-      requestBytesMax: 1_048_575,
+      juteMaxBuffer: 1_048_575,
       identities: [],
     };
     const file = join(home, `tree-${index}.jsonl.gz`);

@@ -73,7 +73,7 @@ async function review(setup: RouteSetup, job: 'move' | 'copy'): Promise<RouteRes
   const preview = await waitForJob(setup, await app.call('jobs.read', { work, dryRun: true }));
   if (preview.state !== 'done') return ending(false, ...listCodes(preview));
   const { items: rows } = await app.call('jobs.items', { jobId: preview.jobId, actions: null, from: 0, count: 100 });
-  const settings = { work, nodesPerSecondMax: null, requestBytesMax: 1_048_575 };
+  const settings = { work, nodesPerSecondMax: null, juteMaxBuffer: 1_048_575 };
   const plan = planReviewedJob({ rows, unlistedCreates: 0 }, preselectRows(rows), settings);
   const params = { connectionId, ...plan, previewId: preview.jobId, nodesPerSecondMax: null };
   const ended = await waitForJob(setup, await app.call('jobs.write', params));

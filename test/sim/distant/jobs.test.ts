@@ -20,7 +20,7 @@ const createLiveRefFactory = (server: DistantServer) => (path: string) =>
       name: 'zk',
       open: () => Promise.resolve(server.connect()),
       close: (client) => client.close(),
-      requestBytesMax: 1_048_575,
+      juteMaxBuffer: 1_048_575,
       identities: [],
     },
     path,
@@ -76,7 +76,7 @@ test('an export of a few large values saves its progress, so that resuming does 
   await server.populate(listTreePaths('/t', [12]).slice(1), 400_000);
   const client = server.connect();
   const open = () => Promise.resolve(client);
-  const source = { name: 'zk', open, close: () => client.close(), requestBytesMax: 1_048_575, identities: [] };
+  const source = { name: 'zk', open, close: () => client.close(), juteMaxBuffer: 1_048_575, identities: [] };
   const to = new MemoryExportFile();
   const checkpoint = vi.spyOn(to, 'checkpoint');
   const spec = { kind: 'export', from: createLiveEnsembleSubtreeRef(source, '/t'), to, consistency: 'off' } as const;

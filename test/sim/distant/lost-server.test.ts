@@ -112,7 +112,7 @@ function startExport(faults: readonly Fault[], options: Partial<ClientOptions> =
     return Promise.resolve(session);
   };
   const from = createLiveEnsembleSubtreeRef(
-    { name: 'zk', open, close: (session) => session.close(), requestBytesMax: 1_048_575, identities: [] },
+    { name: 'zk', open, close: (session) => session.close(), juteMaxBuffer: 1_048_575, identities: [] },
     path,
   );
   const spec = { kind: 'export', from, to: new MemoryExportFile(), consistency: 'off' } as const;

@@ -19,7 +19,7 @@ const OPTIONS = { ephemerals: true, acl: false, data: false, within: null, kinds
 async function connect(server: DistantServer, signal: JobController['signal'] = new AbortController().signal) {
   const client = server.connect({ scheduler: new RequestScheduler(server.clock) });
   const open = () => Promise.resolve(client);
-  const source = { name: 'zk', requestBytesMax: 1e6, identities: [], open, close: () => client.close() };
+  const source = { name: 'zk', juteMaxBuffer: 1e6, identities: [], open, close: () => client.close() };
   const endpoint = new TransferEnsembleConnection(source, server.clock, signal);
   await endpoint.prepare();
   return endpoint;

@@ -58,7 +58,7 @@ async function startMonitor(texts: readonly string[], faults: readonly Fault[] =
   };
   const connect = () =>
     server.connect({ scheduler, transport, connectString, keepServerOrder: true, sessionTimeoutMs: 40_000 });
-  const target = { name: 'zk', client: connect(), serverQueries: { servers: [], clock }, packetBytesMax: 1_048_575 };
+  const target = { name: 'zk', client: connect(), serverQueries: { servers: [], clock }, juteMaxBuffer: 1_048_575 };
   const checks = new BackgroundHealthChecks(() => target as never, silentLogger);
   const { rules } = parseAlertRules(texts.join('\n'));
   await server.run(target.client.ready());

@@ -240,7 +240,7 @@ describe('a wide parent', () => {
     const stat = withChildren(HUGE_LIST_CHILDREN + 1);
     vi.spyOn(client.bulk, 'getChildrenRaw').mockImplementation((path, options) => list(path, { ...options, stat }));
     const open = () => Promise.resolve(client);
-    const source = { name: 'zk', open, close: () => client.close(), requestBytesMax: 1_048_575, identities: [] };
+    const source = { name: 'zk', open, close: () => client.close(), juteMaxBuffer: 1_048_575, identities: [] };
     const from = createLiveEnsembleSubtreeRef(source, '/p');
     const spec = { kind: 'export', from, to: new MemoryExportFile(), consistency: 'off' } as const;
     const { end } = await server.run(runTransferJob(spec, {}, { clock: server.clock, log: new MemoryAppendLog() }));

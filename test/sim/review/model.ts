@@ -262,7 +262,7 @@ class Scenario {
     const isDisturbed = choices.chance(35);
     if (isDisturbed) await this.#disturb(work.from.kind === 'live' ? work.from.path : this.#target, 8);
     const before = await this.#read(this.#target);
-    const settings = { work, nodesPerSecondMax: null, requestBytesMax: choices.pick([1, 1_048_575]) };
+    const settings = { work, nodesPerSecondMax: null, juteMaxBuffer: choices.pick([1, 1_048_575]) };
     const plan = planReviewedJob({ rows, unlistedCreates: 0 }, selected, settings);
     const params = { connectionId: work.connectionId, ...plan, previewId: preview.jobId, nodesPerSecondMax: null };
     const { job, rows: results } = await this.#finish(world.call('jobs.write', params));

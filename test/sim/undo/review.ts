@@ -10,10 +10,10 @@ export async function previewForReview(simulation: UndoSimulation, spec: Reviewa
   const { jobId } = preview;
   const rows: ReviewRow[] = (await simulation.call('jobs.items', { jobId, actions: null, from: 0, count: 1_000 }))
     .items;
-  /** A small `requestBytesMax` prevents the multi. With `listed`, the list is cut after that many rows. */
-  async function apply(selected: ReadonlySet<string>, requestBytesMax = 1_048_575, listed = rows.length) {
+  /** A small `juteMaxBuffer` prevents the multi. With `listed`, the list is cut after that many rows. */
+  async function apply(selected: ReadonlySet<string>, juteMaxBuffer = 1_048_575, listed = rows.length) {
     const unlistedCreates = rows.slice(listed).filter(({ action }) => action === 'create').length;
-    const settings = { work, nodesPerSecondMax: null, requestBytesMax };
+    const settings = { work, nodesPerSecondMax: null, juteMaxBuffer };
     const plan = planReviewedJob({ rows: rows.slice(0, listed), unlistedCreates }, selected, settings);
     const params = { connectionId: simulation.connectionId, ...plan, previewId: jobId, nodesPerSecondMax: null };
     const job: TransferJob = await simulation.awaitJob(await simulation.call('jobs.write', params));

@@ -34,7 +34,7 @@ export async function runLiveHealthCheck(connectString: string): Promise<Record<
     client,
     serverQueries: queryContext,
     readOnly: true,
-    packetBytesMax: DEFAULT_JUTE_MAX_BUFFER,
+    juteMaxBuffer: DEFAULT_JUTE_MAX_BUFFER,
     openSession: unused,
   };
   const cancel = createCancelSource();

@@ -157,7 +157,7 @@ export function createSimulatedHealthMonitor(
     name: 'orders',
     client: { state: 'connecting', server: null, chroot: '' } as ZooKeeper,
     readOnly: true,
-    packetBytesMax: 1_000_000,
+    juteMaxBuffer: 1_000_000,
     openSession: refuse,
     serverQueries: {
       clock,

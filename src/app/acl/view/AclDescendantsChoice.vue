@@ -65,7 +65,8 @@ watch(matchCount, (value) => emit('change', value));
 <template>
   <div class="descendants stack gap-1">
     <p :class="isChecked ? undefined : 'text-warning'">
-{{ isChecked ? t('aclEditor.children.notInherited') : count('aclEditor.children.keep', childCount) }}</p>
+      {{ isChecked ? t('aclEditor.children.notInherited') : count('aclEditor.children.keep', childCount) }}
+    </p>
     <Checkbox v-model="isChecked" :label="t('aclEditor.children.include')" :hint="status" />
     <ErrorNote v-if="isChecked && scan.failure" :failure="scan.failure" :title="t('aclEditor.scanFailed', { path })" />
     <HistorySpaceWarning v-if="matchCount" :bytes="estimateUndoBytes(matchCount + 1)" />

@@ -69,9 +69,9 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
     'history.undo': (params) => startUndo(deps, params),
     'history.previewUndo': async (request, { signal }) => {
       const { connection } = await resolveUndoRequest(deps, request);
-      const { identities, requestBytesMax } = await createJobSessionProvider(deps, connection);
+      const { identities, juteMaxBuffer } = await createJobSessionProvider(deps, connection);
       const { tools } = deps.ports.transfer;
-      return previewUndo({ journal, client: connection.client, tools, identities, requestBytesMax }, request, signal);
+      return previewUndo({ journal, client: connection.client, tools, identities, juteMaxBuffer }, request, signal);
     },
     'history.forecast': ({ bytes, undoes }) => journal.forecast(bytes, undoes),
     'history.forget': async ({ operationIds }) => {

@@ -42,7 +42,7 @@ export interface CliSessionProviderOptions {
   readonly sessionTimeoutMs: number;
   /** How long the command waits for a session. Omitted if the command has no limit of its own. */
   readonly waitMs?: number | undefined;
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
   /** The route to the servers, opened with `settings`. The caller must close it. */
   readonly route: ConnectionRoute;
   readonly settings: RouteSettings;
@@ -77,7 +77,7 @@ export async function createCliSessionProvider(
   options: CliSessionProviderOptions,
   logger: Logger,
 ): Promise<CliSessionProvider> {
-  const { connect, auth, sessionTimeoutMs, requestBytesMax, route, settings } = options;
+  const { connect, auth, sessionTimeoutMs, juteMaxBuffer, route, settings } = options;
   const { servers } = parseConnectString(connect);
   const { canBeReadOnly = false } = options;
   const diagnostics = createDiagnostics(options);
@@ -113,7 +113,7 @@ export async function createCliSessionProvider(
     name: connect,
     firstConnectTimeoutMs: options.waitMs,
     network: getNetworkKey(settings.access),
-    requestBytesMax,
+    juteMaxBuffer,
     identities: await computeDigestIdentities(auth),
     // After a permanent failure, return null here. That failure is reported by `open`, which throws it.
     describeFailure: () =>
@@ -122,7 +122,7 @@ export async function createCliSessionProvider(
     getPermanentFailure: () => permanentFailure,
     async open() {
       if (permanentFailure !== null) throw new UsageError('Unreachable', permanentFailure);
-      const client = connectZooKeeper({ ...clientOptions, requestBytesMax });
+      const client = connectZooKeeper({ ...clientOptions, juteMaxBuffer });
       readOnlyServers.observe(client);
       // Retrying only helps with transient errors. After a permanent failure, close the client so that the next `open`
       // throws.

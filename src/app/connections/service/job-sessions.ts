@@ -61,7 +61,7 @@ export async function createJobSessionProvider(
   return {
     name: profile.name,
     network: getNetworkKey(settings.access),
-    requestBytesMax: profile.juteMaxBuffer,
+    juteMaxBuffer: profile.juteMaxBuffer,
     identities: await computeDigestIdentities(ports, credentials),
     open: () => Promise.resolve(isShared ? connection.client : open()),
     verify: createSessionVerifier(connection),

@@ -30,7 +30,7 @@ export function toClientOptions(
     connectTimeoutMs: profile.connectTimeoutMs,
     canBeReadOnly: profile.canBeReadOnly,
     prefersWritable: true,
-    requestBytesMax: profile.juteMaxBuffer,
+    juteMaxBuffer: profile.juteMaxBuffer,
     auth: credentials.map(toAuthInfo),
     transport: ports.transport,
     clock: ports.clock,

@@ -61,7 +61,7 @@ export interface CliEnsembleConnection {
   readonly scanRootStat?: Stat | undefined;
   readonly serverQueries: ServerQueryDeps;
   /** The servers' jute.maxbuffer as configured in the saved connection, or the default. */
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
   /** Returns one line that says why the ensemble is unreachable, or null if no reason is known. */
   describeFailure(): string | null;
   /** Opens another session with the same route and, unless it is anonymous, credentials. The caller must close it. */
@@ -134,7 +134,7 @@ export async function connectEnsembleWithoutLoginCheck(
 ): Promise<CliEnsembleConnection> {
   const { logger, stderr, signal } = deps;
   const { connect, profile, options } = await resolveEnsembleTarget(target, deps);
-  const { route, settings, requestBytesMax } = options;
+  const { route, settings, juteMaxBuffer } = options;
   const own = { connect, canBeReadOnly: target.canBeReadOnly, probesEarly: deps.scanRoot !== undefined };
   const source = await createCliSessionProvider({ ...options, ...own }, logger);
   const openSession = createSessionOpener(options, logger);
@@ -181,7 +181,7 @@ export async function connectEnsembleWithoutLoginCheck(
       access: settings.access,
       client,
       isSessionEstablished: hasSession,
-      requestBytesMax,
+      juteMaxBuffer,
       serverQueries: { ...createServerQueryContext(route.transport, connect, hasSession ? client : null), model },
       describeFailure: () =>
         source.getPermanentFailure() ??
@@ -235,7 +235,7 @@ export async function resolveEnsembleTarget(
   const limits = {
     sessionTimeoutMs: SESSION_TIMEOUT_MS,
     waitMs: target.timeoutMs,
-    requestBytesMax: resolvedAccess?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER,
+    juteMaxBuffer: resolvedAccess?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER,
   };
   const options = {
     auth: [...(resolvedAccess?.auth ?? []), ...target.auth],

@@ -8,13 +8,13 @@ import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import type { CliEnsembleConnection } from './ensemble-connection.ts';
 
 export function toTransferEndpoint(
-  { connect, client, requestBytesMax }: CliEnsembleConnection,
+  { connect, client, juteMaxBuffer }: CliEnsembleConnection,
   signal: CancelSignal,
 ): TransferEnsembleConnection {
   return new TransferEnsembleConnection(
     {
       name: connect,
-      requestBytesMax,
+      juteMaxBuffer,
       identities: [],
       open: () => Promise.resolve(client),
       close: () => Promise.resolve(),

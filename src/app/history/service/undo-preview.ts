@@ -19,7 +19,7 @@ const MAX_PREVIEW_ENTRIES = 100;
 export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'identities'> {
   readonly journal: UndoJournal;
   readonly client: ZooKeeper;
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
 }
 
 /**
@@ -28,7 +28,7 @@ export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'iden
  * @throws UsageError UnknownOperation or FileFailed, a transient error, or CancelledError.
  */
 export async function previewUndo(
-  { journal, client, tools, identities, requestBytesMax }: UndoPreviewDeps,
+  { journal, client, tools, identities, juteMaxBuffer }: UndoPreviewDeps,
   { operationId, indexes, conflicts, acceptsAcl }: Omit<UndoRequest, 'connectionId'>,
   signal: CancelSignal,
 ): Promise<UndoPreview> {
@@ -53,7 +53,7 @@ export async function previewUndo(
   const replacedBytes = steps
     .filter((step) => isUndoWrite(step) && step.entry.action !== 'setAcl')
     .reduce((sum, { current }) => sum + (current?.stat.dataLength ?? 0), 0);
-  const isStepwise = indexes === null && isAtomicOperation(operation) && toMultiOps(steps, requestBytesMax) === null;
+  const isStepwise = indexes === null && isAtomicOperation(operation) && toMultiOps(steps, juteMaxBuffer) === null;
   return {
     items: steps.map(({ planned: { index }, entry: { path }, outcome: { action, reason } }) => ({
       index,

@@ -62,7 +62,7 @@ export async function undoInTransaction(
     const applied = sender.resolveLostReply(steps);
     if (applied !== null) return applied;
     if (steps.some(isUndoObstacle)) return giveUp(steps, createUndoSkippedOutcome('allOrNothing'));
-    const operations = toMultiOps(steps, endpoint.requestBytesMax);
+    const operations = toMultiOps(steps, endpoint.juteMaxBuffer);
     if (request.isStrict && (operations === null || parents.length > 0))
       return giveUp(steps, createUndoSkippedOutcome(operations === null ? 'allOrNothing' : 'parentMissing'));
     if (operations === null) return null;
@@ -86,11 +86,11 @@ export async function undoInTransaction(
 }
 
 /** Returns the writes of an undo, or null if one multi cannot hold them. */
-export function toMultiOps(steps: readonly UndoStep[], requestBytesMax: number): MultiOp[] | null {
+export function toMultiOps(steps: readonly UndoStep[], juteMaxBuffer: number): MultiOp[] | null {
   const writes = steps.filter(isUndoWrite);
   const operations = writes.map(toMultiOp);
   const bytes = writes.reduce((sum, step) => sum + estimateRequestBytes(step), 0);
-  return bytes <= requestBytesMax && operations.every((each) => each !== null) ? operations : null;
+  return bytes <= juteMaxBuffer && operations.every((each) => each !== null) ? operations : null;
 }
 
 /** @param operations The result of `toMultiOps`, which has one operation for each write. */
@@ -103,7 +103,7 @@ async function addCounterSteps(
   const recreated = writes.map(({ entry, current }) => (current === null ? entry : null));
   const { counters } = new LowerCounterFinder(recreated.filter((entry) => entry !== null));
   if (counters.length === 0 || !endpoint.capabilities.cversionCountsChildren) return operations;
-  const free = writes.reduce((room, step) => room - estimateRequestBytes(step), endpoint.requestBytesMax);
+  const free = writes.reduce((room, step) => room - estimateRequestBytes(step), endpoint.juteMaxBuffer);
   const planned = planTransactionCounters(counters, await endpoint.readIdentities(), free / 2);
   return operations.flatMap((operation, at) => {
     const path = recreated[at]?.path;

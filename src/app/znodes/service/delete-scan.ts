@@ -134,7 +134,7 @@ const toWalkSession = (bulk: ZooKeeper, signal: CancelSignal, refusals: KeeperEr
   control: null,
   signal,
   multiRead: false,
-  requestBytesMax: Infinity,
+  juteMaxBuffer: Infinity,
 });
 
 /** The znodes with one ACL. getACL also succeeds without READ permission, so only a listing proves that they are readable. */

@@ -49,7 +49,7 @@ export class MatchDeleter {
     const { run, endpoint, root } = this.#deps;
     if (run.options.dryRun) return deletions.forEach((deletion) => this.#reportDeleted(deletion));
     const { chroot } = await endpoint.client();
-    const requestBytes = Math.min(MAX_MULTI_BYTES, endpoint.requestBytesMax / 2);
+    const requestBytes = Math.min(MAX_MULTI_BYTES, endpoint.juteMaxBuffer / 2);
     const levels = new Map<number, Target[]>();
     for (const deletion of deletions) {
       const depth = splitRelativePath(deletion.path).length;

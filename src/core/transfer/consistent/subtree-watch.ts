@@ -181,7 +181,7 @@ export class SubtreeWatch {
   /** Reads the contended znodes atomically. Returns the zxid of that read, and the other znodes outdated at it. */
   async #fixZxid(): Promise<{ readonly zxid: bigint; readonly atMs: number; readonly outdated: Set<string> }> {
     const contended = this.#tracker.listContended(
-      this.#endpoint.requestBytesMax / 2,
+      this.#endpoint.juteMaxBuffer / 2,
       (path) => this.#client.chroot.length + this.#toAbsolute(path).length,
     );
     const paths = contended.length === 0 ? [''] : contended;

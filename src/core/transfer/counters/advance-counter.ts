@@ -49,7 +49,7 @@ export async function advanceSequenceCounter(
 ): Promise<CounterAdvanceResult> {
   const prefix = joinPath(path, HELPER_PREFIX);
   const stepBytes = 2 * encodeUtf8(`${(await endpoint.client()).chroot}${prefix}`).length + STEP_OVERHEAD_BYTES;
-  const fitting = Math.floor(Math.min(MAX_MULTI_BYTES, endpoint.requestBytesMax / 2) / stepBytes);
+  const fitting = Math.floor(Math.min(MAX_MULTI_BYTES, endpoint.juteMaxBuffer / 2) / stepBytes);
   let maxSteps = Math.max(1, Math.min(MAX_STEPS_PER_MULTI, fitting));
   let counter: number | null = null;
   let steps = 0;

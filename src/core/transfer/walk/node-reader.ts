@@ -22,7 +22,7 @@ import { RawChildNameList, sortChildNames, type SortedChildNames } from './name-
 /** What a walk needs of an endpoint. */
 export type WalkSession = Pick<
   TransferEnsembleConnection,
-  'client' | 'read' | 'scheduler' | 'control' | 'signal' | 'capabilities' | 'multiRead' | 'requestBytesMax'
+  'client' | 'read' | 'scheduler' | 'control' | 'signal' | 'capabilities' | 'multiRead' | 'juteMaxBuffer'
 >;
 
 /**
@@ -253,7 +253,7 @@ export class NodeReadBatcher<T extends NodeReadRequest> {
 
   /** @param endpoint Determines the size limits of a batch. */
   constructor(endpoint: WalkSession, send: (items: readonly T[]) => void) {
-    this.#maxRequestBytes = endpoint.requestBytesMax / 2;
+    this.#maxRequestBytes = endpoint.juteMaxBuffer / 2;
     this.#maxOps = endpoint.multiRead ? MAX_BATCH_OPS : 1;
     this.#send = send;
   }

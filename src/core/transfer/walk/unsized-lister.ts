@@ -81,7 +81,7 @@ export class UnsizedLister {
     if (!this.#isUsable || slot.needsStat || slot.silent) return false;
     if (this.survey.knows(relative) || options.needsStat?.(relative) !== false) return false;
     const bytes = path.length * 3 + OP_OVERHEAD_BYTES;
-    if (this.#requestBytes + bytes > Math.min(MAX_BATCH_REQUEST_BYTES, endpoint.requestBytesMax / 2)) this.#send();
+    if (this.#requestBytes + bytes > Math.min(MAX_BATCH_REQUEST_BYTES, endpoint.juteMaxBuffer / 2)) this.#send();
     if (this.#slots.length === 0) this.#remainder = this.survey.bound.remainder;
     this.#requestBytes += bytes;
     if (this.#slots.push(slot) >= this.#maxOps) this.#send();

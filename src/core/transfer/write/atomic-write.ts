@@ -104,7 +104,8 @@ async function sendMulti(
       if (error instanceof KeeperError && CONFLICT_CODES.includes(error.code))
         throw createChangedError(error.path ?? '/');
       const denied = isKeeperError(error, 'NoAuth') ? writes.find(({ path }) => path === error.path) : undefined;
-      if (denied !== undefined) run.noteDenial(endpoint, { action: DENIED_ACTIONS[denied.act.kind], path: denied.path });
+      if (denied !== undefined)
+        run.noteDenial(endpoint, { action: DENIED_ACTIONS[denied.act.kind], path: denied.path });
       if (classifyWriteError(error).kind === 'refused') throw createRefusedError(getErrorText(error));
       if (!(error instanceof ZooError) || !isRetryableError(error)) throw error;
       state.mayBeApplied = !error.retrySafe;

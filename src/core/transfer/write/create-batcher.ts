@@ -61,7 +61,7 @@ export class CreateBatcher implements WriteBatcher {
 
   constructor(endpoint: TransferEnsembleConnection) {
     this.#endpoint = endpoint;
-    this.#maxBytes = Math.min(MAX_BATCH_BYTES, endpoint.requestBytesMax / 4);
+    this.#maxBytes = Math.min(MAX_BATCH_BYTES, endpoint.juteMaxBuffer / 4);
   }
 
   /** The scheduler already bounds the batched creates, but those that are sent again go first. */

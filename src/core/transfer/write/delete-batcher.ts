@@ -47,7 +47,7 @@ export class DeleteBatcher implements WriteBatcher {
       session: endpoint,
       getLimits: () => ({
         nodes: Math.min(MAX_DELETES_PER_MULTI, endpoint.scheduler.window * DELETES_PER_WINDOW_SLOT),
-        requestBytes: Math.min(MAX_BATCH_BYTES, endpoint.requestBytesMax / 4),
+        requestBytes: Math.min(MAX_BATCH_BYTES, endpoint.juteMaxBuffer / 4),
         chroot: endpoint.ready?.chroot ?? '',
       }),
       run: (batch) => this.#runBatch(batch),

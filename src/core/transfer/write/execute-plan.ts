@@ -77,7 +77,7 @@ export async function executeWritePlan(
         target.path,
         listAuthenticatedIdentities(session),
       ),
-      requestBytesMax: endpoint.requestBytesMax,
+      juteMaxBuffer: endpoint.juteMaxBuffer,
       dryRun: run.options.dryRun,
       before: run.deps.before,
       tools: run.deps.tools,

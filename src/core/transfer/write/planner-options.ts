@@ -21,7 +21,7 @@ export interface WritePlannerOptions {
   readonly keepsCounters: boolean;
   readonly session: SessionIdentities;
   readonly ancestors: AncestorAclTracker;
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
   readonly dryRun: boolean;
   readonly before: UndoBeforeImageStore | null;
   readonly tools: TransferPlatformUtils;

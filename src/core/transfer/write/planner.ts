@@ -349,10 +349,10 @@ export class TransferWritePlanner {
   }
 
   #isTooBig(out: Batch, relative: string, note: NodeWriteReport, act: NodeWriteOperation): boolean {
-    const { client, root, requestBytesMax } = this.#options;
+    const { client, root, juteMaxBuffer } = this.#options;
     const bytes = computeWriteRequestBytes(`${client.chroot}${toAbsolutePath(root, relative)}`, act);
-    if (bytes <= requestBytesMax) return false;
-    const message = `the request (${bytes} bytes) exceeds the target's jute.maxbuffer of ${requestBytesMax} bytes`;
+    if (bytes <= juteMaxBuffer) return false;
+    const message = `the request (${bytes} bytes) exceeds the target's jute.maxbuffer of ${juteMaxBuffer} bytes`;
     this.#fail(out, relative, { ...note, action: 'fail', reason: 'tooBig', message });
     return true;
   }

@@ -27,7 +27,7 @@ export interface RemoteSourceSettings {
   /** How long an export waits for an unreachable ensemble. */
   readonly timeoutMs?: number;
   /** The servers' jute.maxbuffer. */
-  readonly requestBytesMax?: number | undefined;
+  readonly juteMaxBuffer?: number | undefined;
   /** The folder of the archive. */
   readonly archive: string;
   /** The app's data directory. */
@@ -49,7 +49,7 @@ export function openRemoteSource(
 ): BackupSource {
   if (address.kind === 'ssh' || address.kind === 'kubectl')
     return createRemoteFileSource(address, settings.logDir, settings);
-  const { route, auth, timeoutMs = SESSION_TIMEOUT_MS, requestBytesMax = DEFAULT_JUTE_MAX_BUFFER } = settings;
+  const { route, auth, timeoutMs = SESSION_TIMEOUT_MS, juteMaxBuffer = DEFAULT_JUTE_MAX_BUFFER } = settings;
   const routeOptions = {
     random: cryptoRandomGenerator,
     openTunnel: createSshTunnelOpener(createLocalSshEnvironment(settings.dataDirectory)),
@@ -57,7 +57,7 @@ export function openRemoteSource(
   if (address.kind === 'admin') return createAdminSource(address, { ...settings, routeOptions });
   const { connect } = address;
   const openRoute = createNodeJsRouteFactory(routeOptions)(route);
-  const limits = { sessionTimeoutMs: SESSION_TIMEOUT_MS, waitMs: timeoutMs, requestBytesMax };
+  const limits = { sessionTimeoutMs: SESSION_TIMEOUT_MS, waitMs: timeoutMs, juteMaxBuffer };
   const sessionOptions = { connect, auth, route: openRoute, settings: route, isFromCommandLine: true, ...limits };
   return createExportSource({
     ...settings,

@@ -18,7 +18,7 @@ export async function openSourceFromArguments(
   if (address?.kind === 'local') return createLocalSource(address.path, sourceOptions.logDir);
   const isRouteOnly = address?.kind === 'ssh' || address?.kind === 'kubectl';
   const { connect, profile, options } = await resolveEnsembleTarget(connection, deps, { isRouteOnly });
-  const { settings, auth, requestBytesMax } = options;
+  const { settings, auth, juteMaxBuffer } = options;
   options.route.close();
   if (address?.kind === 'kubectl' && profile !== undefined && settings.access.kubernetes === undefined)
     throw new UsageError(
@@ -33,7 +33,7 @@ export async function openSourceFromArguments(
     archive,
     route: { ...settings, secrets: { ...settings.secrets, ...(sshSecret === null ? {} : { ssh: sshSecret }) } },
     auth,
-    requestBytesMax,
+    juteMaxBuffer,
     timeoutMs: connection.timeoutMs,
     onWarning,
   });

@@ -77,7 +77,7 @@ async function backUp(request: BackupRunRequest, signal: AbortSignal): Promise<n
           sudoUser: setup.sudoUser || null,
           container: setup.container || null,
           intervalMs: setup.intervalMinutes * MS_PER_MINUTE,
-          requestBytesMax: request.juteMaxBuffer,
+          juteMaxBuffer: request.juteMaxBuffer,
           dataDirectory: request.dataDirectory,
           logger: deps.logger,
           onWarning: (warning) => report({ warning }),

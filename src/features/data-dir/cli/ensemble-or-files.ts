@@ -72,7 +72,7 @@ async function openDataDirAsEnsemble(
     past,
     serverQueries,
     isSessionEstablished: true,
-    requestBytesMax: source.requestBytesMax,
+    juteMaxBuffer: source.juteMaxBuffer,
     openSession: () => source.open(),
     describeFailure: () => null,
     close: () => client.close(),

@@ -22,14 +22,14 @@ import { countTransactionsAfter, listContiguousTxnRanges } from './summary.ts';
  * Checks every snapshot and log, and predicts whether a server would start from these files.
  *
  * @param dir The data directory. Pass the result of `withoutIndexes`, so that every byte is read and checked.
- * @param maxBuffer The server's jute.maxbuffer, if it is known.
+ * @param juteMaxBuffer The server's jute.maxbuffer, if it is known.
  * @throws UsageError FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
 export async function inspectDataDir(
   dir: DataDir,
   readOptions: DataDirReadOptions,
-  maxBuffer: number | null = null,
+  juteMaxBuffer: number | null = null,
 ): Promise<DataDirInspection> {
   const spans = await listContiguousTxnRanges(dir, readOptions);
   const past = await rebuildLatestTree(dir, { signal: readOptions.signal }).catch((error: unknown) => {
@@ -45,7 +45,7 @@ export async function inspectDataDir(
     ...checkSuspectLogs(context),
     ...checkGaps(context, spans),
     ...checkTree(context),
-    ...checkRecordSizes([...snapshots.records, ...logs.records], maxBuffer, past?.hasDigests === true),
+    ...checkRecordSizes([...snapshots.records, ...logs.records], juteMaxBuffer, past?.hasDigests === true),
     ...(await checkMyidAndEpochFiles(context)),
     ...dir.files.misplaced.slice(0, 1).map((file) => createDataDirProblem('misplaced', { fatal: true, file })),
   ].sort((a, b) => Number(b.fatal) - Number(a.fatal));

@@ -50,7 +50,7 @@ export function openReplayedTreeForJobs(
     source: {
       name,
       asOfMs: atMs,
-      requestBytesMax: DEFAULT_JUTE_MAX_BUFFER,
+      juteMaxBuffer: DEFAULT_JUTE_MAX_BUFFER,
       identities: [],
       open: () =>
         Promise.resolve(

@@ -24,7 +24,7 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
   readonly serverQueries: ServerQueryDeps;
   readonly readOnly: boolean;
   readonly lacksLogin: boolean;
-  readonly packetBytesMax: number;
+  readonly juteMaxBuffer: number;
   readonly backup: MonitoredBackup;
   client: ZooKeeper;
   /** The number of requests sent so far, not counting pings. */
@@ -53,7 +53,7 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
     this.name = name ?? profile?.name ?? connect;
     this.readOnly = profile?.readOnly ?? false;
     this.lacksLogin = ensemble.lacksLogin ?? false;
-    this.packetBytesMax = juteMaxbuffer ?? ensemble.requestBytesMax;
+    this.juteMaxBuffer = juteMaxbuffer ?? ensemble.juteMaxBuffer;
     this.backup = { findArchive: () => Promise.resolve(backup ?? null), readDocuments: readComparableArchive };
     this.client = this.#countRequests(ensemble.client);
     this.serverQueries = {

@@ -136,6 +136,6 @@ function formatRulesOutput(
   return (tool === 'grafana' ? buildGrafanaDashboard : formatPrometheusRules)(rules, {
     release,
     job,
-    packetBytesMax: juteMaxbuffer,
+    juteMaxBuffer: juteMaxbuffer,
   });
 }

@@ -40,7 +40,7 @@ export type ServerMetricValues = Partial<Record<HealthMetricName, number>>;
 export interface HealthSamplerInput extends Pick<EnsembleStatus, 'health' | 'states'> {
   readonly status: ClusterStatus;
   /** The servers' jute.maxbuffer, in bytes. */
-  readonly packetBytesMax: number;
+  readonly juteMaxBuffer: number;
   /** The memory, disk and write probe values, keyed by server. */
   readonly beside: ReadonlyMap<string, ServerMetricValues>;
 }
@@ -59,7 +59,7 @@ function computeMean(names: readonly string[], read: (name: string) => number): 
 function computeMetricValues(
   now: ServerStatus,
   before: ServerStatus | undefined,
-  packetBytesMax: number,
+  juteMaxBuffer: number,
 ): ServerMetricValues {
   const getMetric = (name: string): number => getMntrMetric(now, name);
   const getIncrease = (name: string): number => getCounterIncrease(getMetric(name), getMntrMetric(before, name));
@@ -81,7 +81,7 @@ function computeMetricValues(
     nodes: now.nodeCount ?? NaN,
     data: getMetric('approximate_data_size'),
     descriptors: (100 * getMetric('open_file_descriptor_count')) / getMetric('max_file_descriptor_count'),
-    packet: (100 * maxOrNaN(withoutNaN(packets))) / packetBytesMax,
+    packet: (100 * maxOrNaN(withoutNaN(packets))) / juteMaxBuffer,
     expired: getIncrease('stale_sessions_expired'),
     errors: sumOrNaN(withoutNaN(MNTR_ERROR_METRIC_NAMES.map(getMetric))),
     processor: (100 * getIncrease('process_cpu_seconds_total')) / seconds,
@@ -92,13 +92,13 @@ function computeMetricValues(
  * Computes a server's metrics over its whole uptime. Use this when there are too few polls to compute metrics from the
  * difference between them.
  */
-export function computeMetricsSinceServerStart(status: ServerStatus, packetBytesMax: number): ServerMetricValues {
+export function computeMetricsSinceServerStart(status: ServerStatus, juteMaxBuffer: number): ServerMetricValues {
   return {
     latency: status.latencyMs?.avg ?? NaN,
     fsync: computeMean(['fsynctime'], (name) => getMntrMetric(status, name)),
     packet:
       (100 * maxOrNaN(withoutNaN(MNTR_SIZE_METRIC_NAMES.map((name) => getMntrMetric(status, `max_${name}`))))) /
-      packetBytesMax,
+      juteMaxBuffer,
   };
 }
 
@@ -116,17 +116,17 @@ export interface BalancerReading {
  */
 export function listBalancerReadings(
   { balancerReplies = [] }: ClusterStatus,
-  packetBytesMax: number,
+  juteMaxBuffer: number,
   period: 'now' | 'sinceStart',
 ): BalancerReading[] {
   return balancerReplies.filter(isServingInEnsemble).map((reply) => {
-    const values = computeMetricValues(reply, undefined, packetBytesMax);
+    const values = computeMetricValues(reply, undefined, juteMaxBuffer);
     if (period === 'now') return { balancer: reply.server, values: { ...values, errors: NaN } };
     const lastSizes = MNTR_SIZE_METRIC_NAMES.map((name) => getMntrMetric(reply, `last_${name}`));
-    const packet = (100 * maxOrNaN(withoutNaN(lastSizes))) / packetBytesMax;
+    const packet = (100 * maxOrNaN(withoutNaN(lastSizes))) / juteMaxBuffer;
     return {
       balancer: reply.server,
-      values: { ...values, ...computeMetricsSinceServerStart(reply, packetBytesMax), packet },
+      values: { ...values, ...computeMetricsSinceServerStart(reply, juteMaxBuffer), packet },
     };
   });
 }
@@ -171,7 +171,7 @@ export class HealthSampler {
   }
 
   /** Returns the sample for a poll, and the events that have occurred since the previous poll. */
-  takeSample({ status, health, states, packetBytesMax, beside: extraMetrics }: HealthSamplerInput): {
+  takeSample({ status, health, states, juteMaxBuffer, beside: extraMetrics }: HealthSamplerInput): {
     readonly sample: HealthSample;
     readonly events: HealthEvent[];
   } {
@@ -201,7 +201,7 @@ export class HealthSampler {
         now.reach !== 'up'
           ? {}
           : {
-              ...computeMetricValues(now, before, packetBytesMax),
+              ...computeMetricValues(now, before, juteMaxBuffer),
               ...extraMetrics.get(now.server),
               elections: elected ? 1 : 0,
               leaderless: elected ? (election.leaderlessMs ?? NaN) : 0,

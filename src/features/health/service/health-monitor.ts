@@ -93,7 +93,7 @@ export class HealthMonitor {
     const {
       client,
       serverQueries,
-      packetBytesMax,
+      juteMaxBuffer,
       backup,
       inLab = false,
       stopped = false,
@@ -113,7 +113,7 @@ export class HealthMonitor {
       status,
       health,
       states,
-      packetBytesMax,
+      juteMaxBuffer,
       beside: new Map(serving.map((server) => [server, backgroundChecks.getMetrics(server)])),
     });
     const recent = [
@@ -130,7 +130,7 @@ export class HealthMonitor {
       states,
       previous,
       sample,
-      balancerReadings: listBalancerReadings(status, packetBytesMax, 'now'),
+      balancerReadings: listBalancerReadings(status, juteMaxBuffer, 'now'),
       recent,
       probes,
       paths: backgroundChecks.paths,

@@ -201,7 +201,7 @@ export class HealthService {
       name: profile.name,
       client,
       readOnly: connection.needsWritePermit,
-      packetBytesMax: profile.juteMaxBuffer,
+      juteMaxBuffer: profile.juteMaxBuffer,
       serverQueries: createServerQueryDeps(connection, askServer, ports.clock, askAdmin, createReadAccount(purpose)),
       backup: readDocuments && { findArchive: () => getArchivePath(profile.id), readDocuments },
       openSession(server) {

@@ -32,7 +32,7 @@ export interface HealthMonitorTarget {
   /** Whether the user has stopped, killed or paused a local server. The effects then raise no alert. */
   readonly deliberateOutage?: boolean;
   /** The servers' jute.maxbuffer, in bytes. */
-  readonly packetBytesMax: number;
+  readonly juteMaxBuffer: number;
   readonly backup?: MonitoredBackup | undefined;
   /** Opens another session with the same chroot and credentials, connected only to this server. */
   openSession(server: ServerAddress): Promise<ZooKeeper>;

@@ -84,7 +84,7 @@ async function scanForRule(
   result: { found: number; paths: string[]; unchecked: MessageText | null; nodes: number; bytes: number },
   signal: CancelSignal,
 ): Promise<void> {
-  const { client, serverQueries, name, packetBytesMax } = target;
+  const { client, serverQueries, name, juteMaxBuffer } = target;
   const control = new JobController(serverQueries.clock, NODES_PER_SECOND, () => undefined);
   const release = onCancel(signal, () => control.cancel());
   const account = { ...createReadAccount('watch'), maxChildren: HUGE_LIST_CHILDREN };
@@ -92,7 +92,7 @@ async function scanForRule(
   // That would look like a znode whose size is close to jute.maxbuffer.
   const source = {
     name,
-    requestBytesMax: packetBytesMax,
+    juteMaxBuffer,
     identities: [],
     open: () => Promise.resolve(client.forPurpose(account)),
     close: () => Promise.resolve(),

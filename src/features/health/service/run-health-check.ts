@@ -69,14 +69,14 @@ export async function runHealthCheck(
   { target, rules, round: pollServers, requests, skip = [], history }: HealthCheckDeps,
   signal: CancelSignal,
 ): Promise<HealthCheckReport> {
-  const { serverQueries, client, packetBytesMax } = target;
+  const { serverQueries, client, juteMaxBuffer } = target;
   const requestsBefore = requests();
   const read = async (): Promise<HealthSamplerInput> => {
     const status = await pollServers();
     return {
       status,
       ...deriveEnsembleStatus(toEnsemblePollResult(status, undefined)),
-      packetBytesMax,
+      juteMaxBuffer,
       beside: new Map(),
     };
   };
@@ -98,8 +98,8 @@ export async function runHealthCheck(
     isKeeper || client.chroot.length > 1 ? null : reader.read(['quotas'], (own) => readQuotas(client, own)),
     reader.read(['voters', 'hosts', 'listed'], () => serverQueries.config()),
   ]);
-  const { sample: recent } = sampler.takeSample({ status, health, states, packetBytesMax, beside: resourceUsage });
-  const values = fillMissingValues(recent, status, packetBytesMax);
+  const { sample: recent } = sampler.takeSample({ status, health, states, juteMaxBuffer, beside: resourceUsage });
+  const values = fillMissingValues(recent, status, juteMaxBuffer);
   const backup = skip.includes('backup') ? null : await readBackup(target, first.status, scan, signal);
   if (backup?.comparisonFailure) reader.incomplete.backup = [backup.comparisonFailure];
   const points = evaluateHealthChecks(rules, {
@@ -109,9 +109,7 @@ export async function runHealthCheck(
     previous: first.status.servers,
     paths,
     sample: { ...recent, values },
-    balancerReadings: [first.status, status].flatMap((each) =>
-      listBalancerReadings(each, packetBytesMax, 'sinceStart'),
-    ),
+    balancerReadings: [first.status, status].flatMap((each) => listBalancerReadings(each, juteMaxBuffer, 'sinceStart')),
     recent: [],
     probes: new Map(),
     busiest: null,
@@ -185,12 +183,12 @@ class CheckInputReader {
 }
 
 const toScanDeps = (
-  { client, serverQueries, packetBytesMax }: HealthMonitorTarget,
+  { client, serverQueries, juteMaxBuffer }: HealthMonitorTarget,
   history?: GrowthStore,
 ): GrowthScanDeps => ({
   client,
   clock: serverQueries.clock,
-  juteMaxBuffer: packetBytesMax,
+  juteMaxBuffer,
   knownPaths: history?.growth.latest?.measurements.flatMap(({ path }) => path || []) ?? [],
 });
 
@@ -224,14 +222,14 @@ function forecastGrowth(
 function fillMissingValues(
   recent: HealthSample,
   status: ClusterStatus,
-  packetBytesMax: HealthMonitorTarget['packetBytesMax'],
+  juteMaxBuffer: HealthMonitorTarget['juteMaxBuffer'],
 ): number[] {
   // The recent values cover only one second, and a server that was idle in that second has none. In that case, use the
   // server's values since its startup.
   return status.servers.flatMap((each) =>
     HEALTH_METRIC_NAMES.map((metric) => {
       const value = metric === 'packet' ? NaN : getMetricValueFromSample(recent, each.server, metric);
-      return Number.isNaN(value) ? (computeMetricsSinceServerStart(each, packetBytesMax)[metric] ?? NaN) : value;
+      return Number.isNaN(value) ? (computeMetricsSinceServerStart(each, juteMaxBuffer)[metric] ?? NaN) : value;
     }),
   );
 }

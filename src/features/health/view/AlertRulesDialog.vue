@@ -119,7 +119,7 @@ async function requestNotificationPermission(): Promise<void> {
 const fileMenuItems = computed(() => {
   const release =
     cluster.of(connection.connectionId).status?.servers.find(({ version }) => version !== null)?.version ?? '3.9';
-  const target = { release, job: 'zookeeper', packetBytesMax: connection.juteMaxBuffer };
+  const target = { release, job: 'zookeeper', juteMaxBuffer: connection.juteMaxBuffer };
   const createExportItem = (
     id: 'file' | 'prometheus' | 'grafana',
     suffix: string,

@@ -205,7 +205,7 @@ async function scanAndPrint(
       : measureSpaceUsage(context, path, task.depth));
     lines.push(formatSpaceReport(report, task, json));
     await flush();
-    stderr(formatSpaceUsageFootnotes(report, task, source.endpoint?.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER));
+    stderr(formatSpaceUsageFootnotes(report, task, source.endpoint?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER));
   }
   stderr(formatUnreadableNodesNote(counts));
   return counts.unreadable > 0 || counts.hashHidden !== undefined ? EXIT_INCOMPLETE : 0;

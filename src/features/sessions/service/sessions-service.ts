@@ -54,7 +54,7 @@ async function listWithinBudget(
 /** A scan that the view starts by itself is small, and runs in the connection's own session. */
 const toAutomaticSessions = (connection: ActiveEnsembleConnection): JobSessionProvider => ({
   name: connection.profile.name,
-  requestBytesMax: connection.profile.juteMaxBuffer,
+  juteMaxBuffer: connection.profile.juteMaxBuffer,
   identities: [],
   open: () => Promise.resolve(connection.client.forPurpose(createReadAccount('report'))),
   close: () => Promise.resolve(),

@@ -63,7 +63,7 @@ export function listRestoreSteps(
   result?: JobResult,
 ): RestoreStep[] {
   const isPartial = archiveBudget?.isPartial === true;
-  const { accessFrom, accessTo, requestBytesMax } = settings;
+  const { accessFrom, accessTo, juteMaxBuffer } = settings;
   const toStep = (
     { connect, path }: EnsembleSubtreeArgument,
     side: RestoreStep['side'],
@@ -74,7 +74,7 @@ export function listRestoreSteps(
       ...flags.split(' '),
       // After a crash or a failed write, for example to a full disk, the file has no trailer.
       ...(result === undefined || isPartial || result.failure?.code === 'FileFailed' ? ['--allow-edited'] : []),
-      ...(requestBytesMax === null ? [] : ['--jute-maxbuffer', `${requestBytesMax}`]),
+      ...(juteMaxBuffer === null ? [] : ['--jute-maxbuffer', `${juteMaxBuffer}`]),
       ...formatAccessOptions(access),
     ];
     return { side, connect: formatConnectArgument(connect, access), path, options };

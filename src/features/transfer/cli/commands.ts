@@ -361,7 +361,7 @@ function toTransferSettings(
     ...parseAccessSettings(options, isTwoEnsembleCommand),
     sessionTimeoutMs: options.timeout ?? DEFAULT_SESSION_TIMEOUT_MS,
     ...(options.timeout !== undefined && { connectTimeoutMs: options.timeout }),
-    requestBytesMax: options.juteMaxbuffer ?? null,
+    juteMaxBuffer: options.juteMaxbuffer ?? null,
     dataDir: options.dataDir ?? null,
     json: options.json === true,
     quiet: options.quiet === true,

@@ -126,7 +126,7 @@ export interface TransferCommandSettings {
   /** How long to wait for the first connection. It is set only by `--timeout`. */
   readonly connectTimeoutMs?: number;
   /** The servers' jute.maxbuffer, in bytes, or null if the option was not given. */
-  readonly requestBytesMax: number | null;
+  readonly juteMaxBuffer: number | null;
   /**
    * The data directory of a server in the source ensemble, used to detect containers and TTL nodes. Null if none was
    * given.

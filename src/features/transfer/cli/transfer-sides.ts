@@ -123,7 +123,7 @@ export async function openTransferSourceAndTarget(
         sessionTimeoutMs: settings.sessionTimeoutMs,
         // A script may start together with its ensemble, so by default it waits as long as after a lost connection.
         waitMs: settings.connectTimeoutMs ?? (terminal.isTty ? DEFAULT_CONNECT_TIMEOUT_MS : undefined),
-        requestBytesMax: resolveMaxRequestBytes(settings, side),
+        juteMaxBuffer: resolveJuteMaxBuffer(settings, side),
       };
       const target = { connect, auth, route, settings: routeSettings, isFromCommandLine: side?.profile == null };
       const canBeReadOnly = settings.canBeReadOnly && (which === 'FROM' || task.verb === 'diff');
@@ -217,10 +217,10 @@ function toCancellablePrompt(ask: RoutePrompter | undefined, promptAbort: AbortS
 }
 
 /** Returns the request size limit. The option takes priority over the limit of the saved connection. */
-export const resolveMaxRequestBytes = (
-  { requestBytesMax }: TransferCommandSettings,
+export const resolveJuteMaxBuffer = (
+  { juteMaxBuffer }: TransferCommandSettings,
   side: ResolvedEnsembleAccess | null,
-): number => requestBytesMax ?? side?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER;
+): number => juteMaxBuffer ?? side?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER;
 
 function createAccessResolver({
   command: { settings },

@@ -26,7 +26,7 @@ export interface PrepProcessorOptions {
   /**
    * The value of jute.maxbuffer. Other ensemble members are guaranteed to accept a transaction only up to this size.
    */
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
 }
 
 /**

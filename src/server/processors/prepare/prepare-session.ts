@@ -36,7 +36,7 @@ export function prepareCloseSessionTxn(context: PrepRequestContext): TxnBody {
   context.sessions.setClosing(request.sessionId);
   return {
     type: OpCode.closeSession,
-    paths: context.options.closeSessionPaths && fitsInMaxBuffer(paths, context.options.requestBytesMax) ? paths : null,
+    paths: context.options.closeSessionPaths && fitsInMaxBuffer(paths, context.options.juteMaxBuffer) ? paths : null,
   };
 }
 

@@ -153,7 +153,7 @@ describe('connecting', () => {
     expect(() => createClientFixture({ connectString: '' })).toThrow(UsageError);
     expect(() => createClientFixture({ maxInFlight: 0 })).toThrow('maxInFlight must be an integer from 1');
     expect(() => createClientFixture({ sessionTimeoutMs: 1.5 })).toThrow('sessionTimeoutMs');
-    expect(() => createClientFixture({ requestBytesMax: 10 })).toThrow('requestBytesMax');
+    expect(() => createClientFixture({ juteMaxBuffer: 10 })).toThrow('juteMaxBuffer');
   });
 });
 

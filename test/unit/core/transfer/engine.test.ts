@@ -718,7 +718,7 @@ describe('rejected jobs and writes', () => {
     const { items, end } = await runTransferJob({
       kind: 'write',
       from: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
-      to: createLiveEnsembleSubtreeRef(target.source({ requestBytesMax: 1_500 }), '/a'),
+      to: createLiveEnsembleSubtreeRef(target.source({ juteMaxBuffer: 1_500 }), '/a'),
       ...writeOptions,
     });
     expect(listJobOutcomesForPath(items, 'big')).toEqual(['fail tooBig']);

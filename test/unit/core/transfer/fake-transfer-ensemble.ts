@@ -213,7 +213,7 @@ export class FakeTransferEnsemble {
         );
       },
       close: (client) => client.close(),
-      requestBytesMax: 1_048_575,
+      juteMaxBuffer: 1_048_575,
       identities: ids,
       ...rest,
     };

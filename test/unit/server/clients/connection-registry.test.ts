@@ -20,7 +20,7 @@ function addConnection(
     key: connections.allocateKey(),
     socket,
     owner,
-    requestBytesMax: 1000,
+    juteMaxBuffer: 1000,
     establishedMs: 0,
   });
   socket.handler = connection;

@@ -167,7 +167,7 @@ describe('readServerSettings', () => {
   const settings = (entries: Record<string, string>) => readServerSettings(new Map(Object.entries(entries)));
 
   test('accepts hexadecimal numbers, as Java does', () => {
-    expect(settings({ 'jute.maxbuffer': '0x200000' }).requestBytesMax).toBe(0x200000);
+    expect(settings({ 'jute.maxbuffer': '0x200000' }).juteMaxBuffer).toBe(0x200000);
     expect(settings({ 'zookeeper.snapCount': ' #FF ' }).snapCount).toBe(255);
     expect(() => settings({ 'jute.maxbuffer': '0xg' })).toThrow('jute.maxbuffer=0xg: must be an integer');
     expect(() => settings({ 'jute.maxbuffer': '-0x200000' })).toThrow('must be between 1 ');
@@ -175,7 +175,7 @@ describe('readServerSettings', () => {
 
   test("uses the defaults of Apache's server", () => {
     expect(settings({})).toMatchObject({
-      requestBytesMax: 0xfffff,
+      juteMaxBuffer: 0xfffff,
       globalOutstandingLimit: 1000,
       snapCount: 100_000,
       preallocateBytes: 64 * 1024 * 1024,
@@ -197,7 +197,7 @@ describe('readServerSettings', () => {
     expect(
       settings({ 'jute.maxbuffer': '4194304', 'zookeeper.forceSync': 'no', 'zookeeper.snapCount': '0' }),
     ).toMatchObject({
-      requestBytesMax: 4194304,
+      juteMaxBuffer: 4194304,
       forceSync: false,
       snapCount: 2,
     });

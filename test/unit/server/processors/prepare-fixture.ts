@@ -34,7 +34,7 @@ export class PrepProcessorFixture {
       enforceQuota: false,
       reconfigEnabled: false,
       closeSessionPaths: true,
-      requestBytesMax: 0xf_ffff,
+      juteMaxBuffer: 0xf_ffff,
       ...options,
     };
     const { extendedTypes, digestEnabled } = all;

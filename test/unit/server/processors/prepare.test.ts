@@ -151,8 +151,8 @@ describe('outstanding writes', () => {
   test.each([
     ['as many as other members surely take in are named', 3 * (4 + 8), true],
     ['more are not, and no digest stands where their names would be', 3 * (4 + 8) - 1, false],
-  ])('can include a closeSession with many paths: %s', (_what, requestBytesMax, listsPaths) => {
-    const fixture = new PrepProcessorFixture({ requestBytesMax });
+  ])('can include a closeSession with many paths: %s', (_what, juteMaxBuffer, listsPaths) => {
+    const fixture = new PrepProcessorFixture({ juteMaxBuffer });
     const paths = ['/ä-node', '/ö-node', '/ü-node'];
     for (const path of paths) fixture.run(1, requestBodyEncoders.create(path, '', 1));
     const { txn } = fixture.run(-11);

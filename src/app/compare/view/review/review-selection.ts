@@ -116,13 +116,13 @@ export interface ReviewSettings {
   readonly work: ReviewableJobSpec;
   readonly nodesPerSecondMax: number | null;
   /** The target's jute.maxbuffer. */
-  readonly requestBytesMax: number;
+  readonly juteMaxBuffer: number;
 }
 
 /** Returns why the selected rows cannot be written in one multi, or null if they can. */
 export function findAtomicityObstacle(
   { rows, unlistedCreates }: ReviewList,
-  { work, nodesPerSecondMax, requestBytesMax }: ReviewSettings,
+  { work, nodesPerSecondMax, juteMaxBuffer }: ReviewSettings,
 ): AtomicityObstacle | null {
   if (work.kind === 'move') return 'move';
   if (work.keepCounters === true) return 'counters';
@@ -131,7 +131,7 @@ export function findAtomicityObstacle(
   if (unfit !== undefined) return unfit.action === 'create' && unfit.kind !== 'persistent' ? 'mode' : 'acl';
   const bytes = rows.reduce((sum, { review }) => sum + (review?.multiBytes ?? 0), 0);
   // The transaction must fit too, and it is larger than the request if the server expands or inherits ACLs.
-  return unlistedCreates > 0 || bytes > requestBytesMax / 2 ? 'size' : null;
+  return unlistedCreates > 0 || bytes > juteMaxBuffer / 2 ? 'size' : null;
 }
 
 /** Returns the job that applies the selected rows. */

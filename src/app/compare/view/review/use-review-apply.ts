@@ -74,7 +74,7 @@ function useSelectionSummary(getRequest: () => ReviewRequest, { preview, selecte
   const rows = computed(() => preview.value?.rows.filter(({ path }) => selected.value.has(path)) ?? []);
   const settings = computed(() => {
     const { work, nodesPerSecondMax = null } = getRequest();
-    return { work, nodesPerSecondMax, requestBytesMax: connections.byId.get(work.connectionId)?.juteMaxBuffer ?? 0 };
+    return { work, nodesPerSecondMax, juteMaxBuffer: connections.byId.get(work.connectionId)?.juteMaxBuffer ?? 0 };
   });
   const unlistedCreates = computed(() => preview.value?.unlistedCreates ?? 0);
   const obstacle = computed(() =>

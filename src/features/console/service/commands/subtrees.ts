@@ -202,7 +202,7 @@ async function copyValue(
   }
   if (from.kind !== 'file' || to.kind !== 'live' || to.session !== call.session)
     throw createUsageError('oneValueInFile');
-  const data = await machine.readFile(from.file, call.session.source.requestBytesMax);
+  const data = await machine.readFile(from.file, call.session.source.juteMaxBuffer);
   if (overwrite) return setValueOrCreateZnode(call, to.path, data);
   return createSingleNode(
     call,

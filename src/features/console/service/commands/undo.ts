@@ -101,9 +101,9 @@ async function announceUndo(
   const mayWarn = isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind);
   if (!mayWarn && !dryRun && !(asks && operation.kind === 'setData')) return { preview: null, acceptsAcl };
   const { journal, tools } = call.host;
-  const { identities, requestBytesMax } = toLiveSubtreeRef(call, operation.path).source;
+  const { identities, juteMaxBuffer } = toLiveSubtreeRef(call, operation.path).source;
   const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };
-  const deps = { journal, tools, identities, requestBytesMax, client: call.session.client };
+  const deps = { journal, tools, identities, juteMaxBuffer, client: call.session.client };
   let preview = await previewUndo(deps, { ...request, acceptsAcl }, call.signal);
   // The answer must not cover znodes that the preview has not checked.
   const isExposing = asks && hasExposedValues(preview) && preview.items.length === preview.total;

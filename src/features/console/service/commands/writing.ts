@@ -41,7 +41,7 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
   // Allow a larger input file with `-b` (base64), `--encode` or `--format`, because the converted value may be
   // much smaller than the file.
   const isConverted = call.args.isEnabled('-b', '--encode') || call.args.has('--format');
-  const maxInputBytes = call.session.source.requestBytesMax * (isConverted ? 16 : 1);
+  const maxInputBytes = call.session.source.juteMaxBuffer * (isConverted ? 16 : 1);
   const data = isFile
     ? await call.host.machine.readFile(call.fileName('data').slice(1), maxInputBytes)
     : encodeUtf8(word.text);
@@ -292,7 +292,7 @@ async function set(call: CommandInvocation): Promise<void> {
 function fill(call: CommandInvocation): Promise<void> {
   const text = call.args.text('char');
   const count = call.args.integer(0, 'count') ?? 0;
-  const maxBytes = call.session.source.requestBytesMax;
+  const maxBytes = call.session.source.juteMaxBuffer;
   if (text.length * count > maxBytes) throw createUsageError('valueTooLarge', { most: maxBytes });
   return setNodeValue(call, call.targetPath(), encodeUtf8(text.repeat(count)), undefined);
 }

@@ -4,6 +4,7 @@
  * directory.
  */
 
+import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
 import { createDataDirProblem, type DataDirCheckProblem } from './problem.ts';
 
 /** The largest record in one file. A record is an entry of a transaction log, or a znode value in a snapshot. */
@@ -15,23 +16,22 @@ export interface LargestRecordInFile {
   readonly valueBytes: number;
 }
 
-const DEFAULT_MAX_BUFFER = 0xfffff;
 /**
  * ZooKeeper 3.4 accepts records of up to jute.maxbuffer plus this many bytes. By default, later releases accept up to
  * twice jute.maxbuffer.
  */
 const OLD_ALLOWANCE_BYTES = 1_024;
-export const DEFAULT_MAX_RECORD_BYTES = 2 * DEFAULT_MAX_BUFFER;
+export const DEFAULT_MAX_RECORD_BYTES = 2 * DEFAULT_JUTE_MAX_BUFFER;
 
 /**
  * Reports a record that may be too large for a server to read.
  *
- * @param maxBuffer The server's jute.maxbuffer, or null if it is not known.
+ * @param juteMaxBuffer The server's jute.maxbuffer, or null if it is not known.
  * @param hasDigests Whether the files were written by 3.6 or later.
  */
 export function checkRecordSizes(
   records: readonly LargestRecordInFile[],
-  maxBuffer: number | null,
+  juteMaxBuffer: number | null,
   hasDigests: boolean,
 ): DataDirCheckProblem[] {
   const [largest] = records.toSorted((a, b) => b.bytes - a.bytes);
@@ -43,16 +43,16 @@ export function checkRecordSizes(
     exceeds(setting) || (!hasDigests && bytes > setting + OLD_ALLOWANCE_BYTES);
   // A server rejects every request that is larger than jute.maxbuffer. So if a stored value exceeds the default limit,
   // the server's limit must be at least the size of that value.
-  const proven = records.reduce((most, { valueBytes }) => Math.max(most, valueBytes), DEFAULT_MAX_BUFFER);
-  if (exceeds(maxBuffer ?? proven))
+  const proven = records.reduce((most, { valueBytes }) => Math.max(most, valueBytes), DEFAULT_JUTE_MAX_BUFFER);
+  if (exceeds(juteMaxBuffer ?? proven))
     return [
       createDataDirProblem('tooLarge', {
         ...fields,
         fatal: true,
-        confidence: maxBuffer === null ? 'inferred' : 'confirmed',
+        confidence: juteMaxBuffer === null ? 'inferred' : 'confirmed',
       }),
     ];
-  return mayExceed(maxBuffer ?? DEFAULT_MAX_BUFFER)
+  return mayExceed(juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER)
     ? [createDataDirProblem('mayBeTooLarge', { ...fields, confidence: 'inferred', castsDoubt: true })]
     : [];
 }

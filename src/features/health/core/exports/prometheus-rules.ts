@@ -24,7 +24,7 @@ export interface PrometheusRuleExportOptions {
    * suffix `-zooscope`.
    */
   readonly job: string;
-  readonly packetBytesMax: number;
+  readonly juteMaxBuffer: number;
 }
 
 const quote = (text: string): string => JSON.stringify(text);
@@ -84,7 +84,7 @@ export function buildPrometheusQueries(target: PrometheusRuleExportOptions): Par
     fsync: `${rate('fsynctime_sum')} / ${rate('fsynctime_count')}`,
     processor: `100 * ${rate('process_cpu_seconds_total')}`,
     memory: `100 * ${heap('used')} / ${heap('max')}`,
-    packet: `100 * max by (job) (${write} > ${reply} or ${reply} or ${write}) / ${target.packetBytesMax}`,
+    packet: `100 * max by (job) (${write} > ${reply} or ${reply} or ${write}) / ${target.juteMaxBuffer}`,
     expired: `sum by (job) (increase(${counter('stale_sessions_expired')}${window}))`,
     elections: `floor(${elections})`,
     // The embedded server does not report unrecoverable_error_count. In PromQL, adding a missing series gives an empty

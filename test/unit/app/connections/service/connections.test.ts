@@ -40,7 +40,7 @@ describe('opening a connection', () => {
       sessionTimeoutMs: 9_000,
       connectTimeoutMs: 800,
       canBeReadOnly: true,
-      requestBytesMax: 4_000_000,
+      juteMaxBuffer: 4_000_000,
       auth: [{ scheme: 'digest', auth: new TextEncoder().encode('ann:pa55') }],
     });
   });

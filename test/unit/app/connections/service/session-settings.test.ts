@@ -53,13 +53,11 @@ describe('saving settings while a session is open', () => {
     expect(await isOutdated(h)).toBe(false);
     expect(h.clients.length).toBe(2);
     const { options } = h.client;
-    expect([options.connectString, options.requestBytesMax, new TextDecoder().decode(options.auth?.[0]?.auth)]).toEqual(
-      [
-        changes.connectString ?? 'zk1:2181,zk2:2181',
-        changes.juteMaxBuffer ?? 1_048_575,
-        changes.auth === undefined ? 'ann:a' : 'bob:b',
-      ],
-    );
+    expect([options.connectString, options.juteMaxBuffer, new TextDecoder().decode(options.auth?.[0]?.auth)]).toEqual([
+      changes.connectString ?? 'zk1:2181,zk2:2181',
+      changes.juteMaxBuffer ?? 1_048_575,
+      changes.auth === undefined ? 'ann:a' : 'bob:b',
+    ]);
   });
 
   test('requires a new session for a changed password, but not for the same password entered again', async () => {

@@ -65,7 +65,7 @@ function createShell(children: readonly string[] = []): ConsoleShell {
     exists: () => Promise.resolve({ stat: { numChildren: children.length } }),
     bulk: { getChildren: () => Promise.resolve({ children }) },
   };
-  const open = () => Promise.resolve({ client, source: { requestBytesMax: 1_000_000 } });
+  const open = () => Promise.resolve({ client, source: { juteMaxBuffer: 1_000_000 } });
   const host = { clock: nodeJsClock, tools: nodeJsTransferPlatformUtils, open } as unknown as ConsolePlatformDeps;
   return new ConsoleShell(host, { line: () => undefined } as unknown as ConsoleOutput);
 }

@@ -14,7 +14,7 @@ test.each([false, true])('a digest user is sent to SASL unless the session alrea
     getData: () => Promise.reject(new KeeperError(ErrorCode.NoAuth, '/a')),
     getACL: () => Promise.resolve({ acl: [{ perms: 1, id: { scheme: 'sasl', id: 'bob' } }] }),
   };
-  const source = { requestBytesMax: 1_000_000, identities: [{ scheme: 'digest', id: 'ann:x' }] };
+  const source = { juteMaxBuffer: 1_000_000, identities: [{ scheme: 'digest', id: 'ann:x' }] };
   const open = () => Promise.resolve({ client, source, usesSasl });
   const host = { clock: nodeJsClock, tools: nodeJsTransferPlatformUtils, open } as unknown as ConsolePlatformDeps;
   const lines: unknown[] = [];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ResolvedEnsembleAccess } from '#app/connections/cli/access/resolve-access.ts';
-import { resolveMaxRequestBytes } from '#features/transfer/cli/transfer-sides.ts';
+import { resolveJuteMaxBuffer } from '#features/transfer/cli/transfer-sides.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 
 const parse = (argv: readonly string[], env: Record<string, string> = {}) => parseCliArguments(argv, '1.2.3', env);
@@ -14,7 +14,7 @@ const SETTINGS = {
   authFrom: [],
   authTo: [],
   sessionTimeoutMs: 30_000,
-  requestBytesMax: null,
+  juteMaxBuffer: null,
   dataDir: null,
   json: false,
   quiet: false,
@@ -33,7 +33,7 @@ test.each([
 ])('the options %j and a saved limit of %s give a request size limit of %d', (options, juteMaxBuffer, expected) => {
   const command = parse(['export', 'zk1:2181', '/a', '-o', 'a.jsonl', ...options]);
   const side = { juteMaxBuffer } as ResolvedEnsembleAccess;
-  expect(command.kind === 'transfer' ? resolveMaxRequestBytes(command.settings, side) : command).toBe(expected);
+  expect(command.kind === 'transfer' ? resolveJuteMaxBuffer(command.settings, side) : command).toBe(expected);
 });
 const file = (name: string, part = '') => ({ kind: 'file', file: name, part });
 
@@ -121,7 +121,7 @@ test('the optional flags of the transfer commands are parsed', () => {
       rate: 500,
       resume: 'resume',
       sessionTimeoutMs: 2500,
-      requestBytesMax: 4_194_304,
+      juteMaxBuffer: 4_194_304,
       json: true,
       quiet: true,
       auth: [
