@@ -22,7 +22,9 @@ function parseSetting(text: string, kind: TextValueKind) {
   const level = /^(?:\[.+\]|---)$/.test(name) ? -1 : indent + Number(/^(?:-$|[\]}]|<\/)/.test(name)) / 2;
   const rest = text.slice(lead.length);
   const label = PROPERTY_NAME.exec(rest)?.[1]?.trim() ?? '';
-  return { lead, rest, level, id: `${level} ${unescapeProperty(name.replace(/["']/g, ''))} ${label}` };
+  // The lines `hosts[0].name` and `hosts[1].weight` belong to one list.
+  const key = unescapeProperty(name.replace(/["']/g, '')).replace(/(?<=.)\[\d+\].*/, '');
+  return { lead, rest, level, id: `${level} ${key} ${label}` };
 }
 
 /** Cuts the outermost object around its fields. A list counts as two levels, so it is never cut. */

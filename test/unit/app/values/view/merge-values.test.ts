@@ -58,6 +58,7 @@ const BASES = {
   xml: ORDINARY_VALUES['/config/orders/ds.xml'],
   hadoop: `<configuration>\n${toHadoop('a', 'v1')}${toHadoop('b', 'v2')}${toHadoop('c', 'v3')}</configuration>\n`,
   solr: "<schema>\n  <field name='a' type='int'/>\n  <field name='b' type='long'/>\n</schema>\n",
+  indexed: 'up[0].host=web1\nup[0].weight=1\nup[1].host=web2\nup[1].weight=2\nport=80\n',
   ini: '[a]\nport=1\n[b]\nport=1\nmax=2\n',
   tsv: 'eur\t1.0\nusd\t1.1\n',
 };
@@ -111,6 +112,8 @@ test.each<[keyof typeof BASES, string, Replacement, Replacement, boolean]>([
   ['xml', 'adjacent elements', ['x&amp;y', 'z'], ['30', '60'], true],
   ['xml', 'one new element', ['  <prop', '  <ttl>1</ttl>\n  <prop'], ['</data', '  <ttl>2</ttl>\n</data'], false],
   ['hadoop', 'adjacent properties', ['v1', 'x'], ['v2', 'y'], true],
+  ['indexed', 'two fields of a list', ['weight=1', 'weight=0'], ['web1', 'web3'], false],
+  ['indexed', 'a list and a key', ['weight=1', 'weight=0'], ['80', '81'], true],
   ['hadoop', 'a changed and a new property', ['v3', 'x'], ['</conf', `${toHadoop('d', 4)}</conf`], true],
   ['hadoop', 'a removed and a changed property', [toHadoop('a', 'v1'), ''], ['v2', 'y'], true],
   ['hadoop', 'one value', ['v1', 'x'], ['v1', 'y'], false],
