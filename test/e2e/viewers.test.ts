@@ -209,7 +209,9 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
     await colleague.context().close();
   });
 
-  test('after a restart, everyone is still signed in, and the unsaved text can be copied', async () => {
+  test('after a restart, everyone is still signed in, a viewer keeps the znode, and the unsaved text can be copied', async () => {
+    await viewer.goto(bookmark);
+    await ui.waitForEditorText(viewer, CONFIG, 'changed');
     page = owner;
     await serve('--public-url', publicUrl);
     const copy = owner.getByRole('button', { name: 'Copy my text' });
@@ -217,8 +219,10 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
     await captureScreenshot(owner, 'viewer-restart');
     await copy.click();
     await expect.poll(() => readClipboard(owner)).toBe('my unsaved text');
-    await viewer.reload();
+    page = viewer;
     await ui.waitUntilConnected(viewer);
+    await ui.waitForEditorText(viewer, CONFIG, 'changed');
+    expect(viewer.url()).toBe(bookmark);
   });
 
   test("with the proxy's header, an old bookmark opens in a new browser profile, and the owner stays an owner", async () => {

@@ -17,6 +17,7 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { useNodeStore } from '../../znodes/view/stores/node.ts';
 import { isViewer } from '../../shared/view/base/viewer.ts';
+import { useBrowserAddressStore } from './stores/browser-address.ts';
 
 function listEdits(connectionId: string): { readonly path: string; readonly data: Uint8Array | null }[] {
   flushPendingEdits();
@@ -34,6 +35,14 @@ function listEdits(connectionId: string): { readonly path: string; readonly data
     });
 }
 
+/** A viewer has no edits to lose, so the page follows its link again, as after a reload. */
+async function followLinkAgain(): Promise<void> {
+  const { hash } = location;
+  await useProfilesStore().load();
+  history.replaceState(null, '', location.pathname + hash);
+  await useBrowserAddressStore().openCurrent();
+}
+
 export function reportOtherWindows(): void {
   const { t } = useText();
   const connections = useConnectionsStore();
@@ -44,6 +53,10 @@ export function reportOtherWindows(): void {
     toasts.showSticky(text, action, undefined, 'warning');
 
   connections.closed.endedElsewhere.on(({ connectionId, name, profileId }) => {
+    if (isViewer() && useWorkbenchStore().shownId === connectionId) {
+      followLinkAgain().catch((thrown: unknown) => toasts.showError(t('start.openFailed'), thrown));
+      return;
+    }
     const edits = listEdits(connectionId);
     // Stopping or deleting a local ensemble closes its connection, and says so itself.
     if (profiles.byId(profileId)?.labId == null || edits.length > 0) {
