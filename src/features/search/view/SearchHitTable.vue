@@ -55,6 +55,8 @@ const statColumn = (
   width,
   class: 'muted',
   numeric: true,
+  // A narrow pane leaves its room to the matching data.
+  spare: excerpts && key !== 'mtime',
   sorting: 'enabled',
   text: (row) =>
     'stat' in row && row.stat && (row.stat[key] || key === 'version') ? format(Number(row.stat[key])) : '',

@@ -145,7 +145,6 @@ function goBack(): void {
         <Button
           :key="String(!unlock)"
           class="apply"
-          :title="unlock?.note"
           :variant="confirmation || counts.deletions > 0 ? 'danger' : 'primary'"
           :disabled="!applying.canApply.value"
           :busy="busy"
@@ -172,6 +171,7 @@ function goBack(): void {
           @change="change"
           @refresh="state.refresh"
         />
+        <NoticeBar v-if="shown && unlock" :text="unlock.note" />
         <NoticeBar v-if="shown && applying.isPartialMove.value" severity="warning" :text="t('jobReview.partialMove')" />
         <TypedConfirmation
           v-if="confirmation && shown?.job.state === 'done' && (shown.shownRows.length > 0 || applying.hasWork.value)"
