@@ -12,6 +12,8 @@ import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { NodeReader } from './node-reader.ts';
 
 export const COUNT_TRUST_MS = 5_000;
+/** A survey of a larger subtree usually fails, after it has raised the walk's peak memory by up to a half. */
+export const MAX_BOUNDED_ZNODES = 250_000;
 const RENEW_AFTER_MS = 3_500;
 /** The server scans all its paths for a count, except for that of `/`. Fewer known names do not justify that. */
 const MIN_NAMES_FOR_COUNT = 512;
@@ -49,7 +51,7 @@ export class NameBound {
   /** The relative path of the last znode that the walk has finished, or null. */
   position: string | null = null;
   isCounting = false;
-  /** Set for the rest of the walk after a loss, or if a count was refused or has proved wrong. */
+  /** Set for the rest of the walk after a loss, or if a count was refused, is too high or has proved wrong. */
   isAbandoned = false;
   readonly #endpoint: TransferEnsembleConnection;
   readonly #root: string;
@@ -149,7 +151,7 @@ export class NameBound {
     this.isCounting = true;
     const [count, lostNames] = await Promise.all([pending, this.#countedAt === null ? 0 : this.#countLostNames()]);
     this.isCounting = false;
-    if (count === null) return void (this.isAbandoned = true);
+    if (count === null || count > MAX_BOUNDED_ZNODES) return void (this.isAbandoned = true);
     // The known child counts are not read again, so a subtree that has shrunk must not lower the remainder.
     this.#total = Math.max((this.#firstTotal ??= count - 1), count - 1 + lostNames);
     this.#countedAt = time;

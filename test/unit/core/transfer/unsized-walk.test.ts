@@ -1,6 +1,6 @@
 /** Compares a walk that needs few stats with the walk that reads all of them, and checks the bound on its lists. */
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { randomIntBelow } from '#core/base/random.ts';
 import type { CallOptions, MultiReadOp, ZooKeeper } from '#core/client/api.ts';
 import { Perms } from '#core/model/acl.ts';
@@ -11,7 +11,8 @@ import { JobController } from '#core/transfer/control.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { isSkippedEntry } from '#core/transfer/source.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '#core/transfer/walk/live-walk.ts';
-import { COUNT_TRUST_MS } from '#core/transfer/walk/name-bound.ts';
+import { COUNT_TRUST_MS, MAX_BOUNDED_ZNODES } from '#core/transfer/walk/name-bound.ts';
+import { ParentFinder } from '#core/transfer/walk/parent-finder.ts';
 import type { LiveWalkEntry } from '#core/transfer/walk/slot-record.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { listMixedTreePaths } from '#test/support/mixed-tree.ts';
@@ -174,6 +175,16 @@ test.each([
   { otherZnodes: 5_000_000, counts: 0 },
 ])('a subtree of 3,000 znodes beside $otherZnodes others is counted $counts times', async ({ otherZnodes, counts }) => {
   expect(await walk(createEnsemble(listTreePaths('/src', [3_000])), false, { otherZnodes })).toMatchObject({ counts });
+});
+
+test.each([
+  { otherZnodes: MAX_BOUNDED_ZNODES - 5_000, isSurveyed: true },
+  { otherZnodes: MAX_BOUNDED_ZNODES, isSurveyed: false },
+])('a tree of $otherZnodes more znodes is surveyed: $isSurveyed', async ({ otherZnodes, isSurveyed }) => {
+  const recordStat = vi.spyOn(ParentFinder.prototype, 'recordStat');
+  onTestFinished(() => recordStat.mockRestore());
+  await walk(createEnsemble(listTreePaths('/src', [30, 30])), false, { root: '/', otherZnodes });
+  expect(recordStat.mock.calls.length > 100).toBe(isSurveyed);
 });
 
 test.each([{ server: { product: 'zookeeper', version: '3.5.9' } }, { singleReads: true }] as const)(
