@@ -23,7 +23,7 @@ function parseSetting(text: string, kind: TextValueKind) {
   const rest = text.slice(lead.length);
   const label = PROPERTY_NAME.exec(rest)?.[1]?.trim() ?? '';
   // The lines `hosts[0].name` and `hosts[1].weight` belong to one list.
-  const key = unescapeProperty(name.replace(/["']/g, '')).replace(/(?<=.)\[\d+\].*/, '');
+  const key = (unescapeProperty(name.replace(/["']/g, '')) ?? name).replace(/(?<=.)\[\d+\].*/, '');
   return { lead, rest, level, id: `${level} ${key} ${label}` };
 }
 
