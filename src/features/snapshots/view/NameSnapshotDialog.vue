@@ -25,7 +25,7 @@ const isTooLong = computed(() => text.value.length > MAX_SNAPSHOT_NAME_LENGTH);
   >
     <TextField
       v-model="text"
-      :label="t('snapshots.columns.name')"
+      :label="t('snapshots.nameLabel')"
       :problem="isTooLong ? t('snapshots.nameTooLong', { max: MAX_SNAPSHOT_NAME_LENGTH }) : undefined"
     />
   </FormDialog>

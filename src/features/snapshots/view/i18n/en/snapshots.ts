@@ -54,6 +54,7 @@ export const snapshotsMessages = {
   startingEnsemble: 'Starting a local ensemble…',
   nameTitle: 'Name the snapshot',
   nameTooLong: 'Enter a name of at most {max} characters.',
+  nameLabel: 'Name',
   nameSubmit: 'Save name',
   deleteTitle: 'Delete this snapshot?',
   deleteText: '“{label}” of {path} will be deleted from this machine. This cannot be undone.',

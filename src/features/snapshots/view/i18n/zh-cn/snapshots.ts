@@ -57,6 +57,7 @@ export const snapshotsMessages: TranslationOf<typeof en.snapshotsMessages> = {
   startingEnsemble: '正在启动本地集群…',
   nameTitle: '为快照命名',
   nameTooLong: '请输入不超过 {max} 个字符的名称。',
+  nameLabel: '名称',
   nameSubmit: '保存名称',
   deleteTitle: '删除此快照？',
   deleteText: '将从本机删除 {path} 的“{label}”。此操作无法撤销。',
