@@ -209,7 +209,7 @@ zk.create('/dubbo/mapping/com.shop.Cart', b'catalogue', makepath=True)`);
     await waitForEditorText(page, path, /port/);
     await pasteIntoEditor(page, path, '{"port":2,}');
     await getSaveButton(page, path).click();
-    expect(await page.getByRole('dialog').locator('p[role=alert]').textContent()).toContain('Line 1, column 11');
+    expect(await page.getByRole('dialog').locator('.problems').textContent()).toContain('Line 1, column 11');
     await page.getByRole('dialog').getByRole('button', { name: 'Save anyway' }).click();
     await page.getByRole('button', { name: 'Show client' }).click();
     await page.getByRole('complementary').getByText(path).waitFor();
