@@ -36,7 +36,7 @@ export interface MetadataMismatch {
 }
 
 function parseFields(text: string): Map<string, string> {
-  const lines = text.split('\n').map((line) => /^([^:]+):(.*)$/s.exec(line));
+  const lines = text.split('\n').map((line) => /^([\w ]+):(.*)$/s.exec(line));
   return new Map(lines.flatMap((match) => (match ? [[match[1] ?? '', (match[2] ?? '').trim()] as const] : [])));
 }
 
