@@ -57,8 +57,8 @@ export const LIGHT_CLI_ROWS: readonly CommandRow[] = [
 
 /** These write one znode, read only files, or start something. `sh` and `undo` run other rows. */
 export const OTHER_CLI_COMMANDS = `open, serve, server, sh, create, set, completion, version, rules, diagnose, log,
-  inspect, connections list, connections import, connections export, backup list, backup verify, backup restore,
-  formats add, formats list, formats remove, ensemble, demo, lab, undo`.split(/,\s+/);
+  inspect, connections list, connections import, connections export, connections remove, backup list, backup verify,
+  backup restore, formats add, formats list, formats remove, ensemble, demo, lab, undo`.split(/,\s+/);
 
 /** The console, with `--dry-run`. */
 export const HEAVY_CONSOLE_ROWS: readonly CommandRow[] = [
