@@ -1,6 +1,6 @@
 /**
  * Lets a job skip the znodes that its plan has just found identical. The plan is only a list of paths: the job reads
- * both sides of those again, and decides anew. It reports the identical znodes from the plan, each at its place in the
+ * both sides of those again, and compares them. It reports the identical znodes from the plan, each at its place in the
  * traversal, so that a checkpoint has the same counts as after a full pass.
  */
 
