@@ -1,5 +1,6 @@
 /** Tests how the store of bulk edits behaves when ZooKeeper's replies are lost. It uses the real backend services. */
 
+import { createPinia, setActivePinia } from 'pinia';
 import { describe, expect, test } from 'vitest';
 import { effectScope } from 'vue';
 import { READ_ACL } from '#core/model/acl.ts';
@@ -13,6 +14,7 @@ import { provideBackend } from '#app/shared/view/stores/backend.ts';
 import { useBulkEdit } from '#features/bulk-edit/view/store.ts';
 import { flushAsyncWork } from '#test/unit/app/shared/service/fake-clock.ts';
 import { createServiceHarness } from '#test/unit/app/shared/service/service-harness.ts';
+import '#test/unit/app/shared/view/load-features.ts';
 
 const PATHS = ['/app/a', '/app/b'];
 const lost = () => new ConnectionLostError('the connection was lost', true);
@@ -33,6 +35,7 @@ async function setUp() {
     return outcome.value;
   };
   provideBackend({ call } as unknown as BackendApiClient);
+  setActivePinia(createPinia());
   h.ensemble.before = () => {
     if (faults.offline) throw new ConnectionLostError('not connected', false);
   };
