@@ -114,6 +114,11 @@ function isRaw({ path, differences }: TransferZnodeResult, side: ComparisonSide)
   min-width: 0;
 }
 
+.side :deep(.connection-badge) {
+  flex: 0 1 auto;
+  min-width: 0;
+}
+
 .raw {
   flex: none;
   margin-inline-end: 6px;

@@ -96,7 +96,7 @@ const skippedText = computed(() =>
     class="text-note"
   >
     <p v-if="job.consistency">
-      <strong>{{ describeConsistency(job.consistency) }}</strong>
+      <strong :class="{ consistent: job.consistency.consistent }">{{ describeConsistency(job.consistency) }}</strong>
       <template v-if="job.consistency.consistent && 'acl' in job.work && job.work.acl"
         ><br />{{ t('jobs.consistency.acls') }}</template
       >
@@ -120,6 +120,10 @@ const skippedText = computed(() =>
 strong {
   color: var(--warning);
   font-weight: var(--weight-medium);
+}
+
+.consistent {
+  color: var(--text);
 }
 
 .mono {

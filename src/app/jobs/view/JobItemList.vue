@@ -71,6 +71,8 @@ const cutAt = ref<number>();
 const failure = ref<Failure | null>(null);
 const active = ref<number>(0);
 let generation = 0;
+/** Whether the user has moved to a row whose page has not loaded yet. */
+let isSelectionPending = false;
 
 const itemAt = (at: number): TransferZnodeResult | undefined => pages.get(Math.floor(at / PAGE_SIZE))?.[at % PAGE_SIZE];
 const rows = computed(() => ({ length: total.value ?? 0, at: itemAt }));
@@ -100,7 +102,8 @@ async function load(page: number): Promise<void> {
     total.value = totalItems;
     cutAt.value = cut;
     failure.value = null;
-    if (chooseFirst && selectedPath.value === null && page === 0) select(0);
+    if (isSelectionPending) select(active.value);
+    else if (chooseFirst && selectedPath.value === null && page === 0) select(0);
   } catch (thrown) {
     if (requestGeneration === generation) failure.value = toUiFailure(thrown);
   } finally {
@@ -122,6 +125,7 @@ watch(
   () => {
     total.value = null;
     active.value = 0;
+    isSelectionPending = false;
     pages.clear();
     reload();
   },
@@ -136,6 +140,7 @@ function loadVisiblePages(first: number, last: number): void {
 function select(at: number): void {
   active.value = at;
   const item = itemAt(at);
+  isSelectionPending = item === undefined;
   if (item === undefined) return;
   selectedPath.value = item.path;
   emit('select', item);
