@@ -11,8 +11,11 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { createTemporaryDirectory, killChildOnExit, removeTemporaryDirectory } from './process-guard.ts';
 
-/** The user that programs in the namespace see. As root, sshd would try to switch to another user. */
-export const PRIVATE_NETWORK_USER = 'nobody';
+/**
+ * The user that programs in the namespace see. As root, sshd would try to switch to another user. It refuses `nobody`,
+ * which systemd reports as locked to anyone who cannot read /etc/shadow.
+ */
+export const PRIVATE_NETWORK_USER = 'daemon';
 
 export interface PrivateNetwork {
   readonly folder: string;
