@@ -4,12 +4,15 @@ import { expect, test } from 'vitest';
 import type { JournalEntry } from '#app/history/service/journal-entry.ts';
 import { createPlaceholderBeforeImage } from '#app/history/service/read-before-image.ts';
 import {
+  createUndoFailedOutcome,
   decideUndo,
   didUndoRestoreZnode,
   type CurrentZnodeAtUndoPath,
   type UndoDecisionInput,
 } from '#app/history/service/undo-rules.ts';
 import { OPEN_ACL, parseAcl, READ_ACL } from '#core/model/acl.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { KeeperError } from '#core/model/errors.ts';
 import { hashAcl, hashNodeData } from '#core/transfer/hashes.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 
@@ -41,7 +44,8 @@ const DEFAULTS = {
 } as const;
 
 function createImage({ czxid = 1n, version = 0, aversion = 0, numChildren = 0, ...fields }: Fields): JournalEntry {
-  return { ...DEFAULTS, ...fields, stat: { czxid, version, aversion, numChildren } as Stat };
+  const image = { ...DEFAULTS, ...fields };
+  return { ...image, stat: { czxid, version, aversion, numChildren, dataLength: image.data?.length ?? 0 } as Stat };
 }
 
 /** Returns the decisions for both ways of handling conflicts. */
@@ -130,17 +134,51 @@ test.each([
   expect(decide({ action: 'setAcl', acl: original }, { acl, aversion: 1 }, true)).toEqual([expected, expected]);
 });
 
+const OWN_ACCESS = 'ip:10.0.0.1:cdrwa';
+const parseAcls = (text: string) => text.split(',').map((each) => parseAcl(each)!);
+const RULES: UndoDecisionInput = {
+  tools,
+  identities: [{ scheme: 'ip', id: '10.0.0.1' }],
+  conflicts: 'overwrite',
+  contentPending: true,
+};
+
 test.each([
-  ['waits for its ACL', 'ip:10.0.0.1:cdrwa,world:anyone:w', 'defer'],
-  ['does not wait for an ACL that forbids the write', 'digest:app:a:cdrwa', 'write'],
-])('a private value %s', (_title, text, expected) => {
-  const acl = text.split(',').map((each) => parseAcl(each)!);
-  const identities = [{ scheme: 'ip', id: '10.0.0.1' }];
-  const rules = { tools, identities, conflicts: 'overwrite', contentPending: true } as const;
-  const entry = createImage({ action: 'setData', acl });
+  ['waits for its ACL', `${OWN_ACCESS},world:anyone:w`, true, 'defer'],
+  ['does not wait a second time', OWN_ACCESS, false, 'write'],
+  ['does not wait for an ACL that forbids the write', 'ip:10.0.0.1:r', true, 'write'],
+  ['does not wait for an ACL that forbids the read', 'ip:10.0.0.1:w', true, 'write'],
+])('a private value %s', (_title, original, contentPending, expected) => {
+  const rules = { ...RULES, contentPending };
+  const entry = createImage({ action: 'setData', acl: parseAcls(original) });
   const current = { image: createImage({ data: OWN }), identity: 'same' } as const;
   expect(decideUndo({ ...rules, pendingAcls: new Set(['/a']) }, entry, current)).toBe(expected);
   expect(decideUndo(rules, entry, current)).toMatchObject({ reason: 'exposesValue' });
+  expect(decideUndo({ ...rules, acceptsAcl: true }, entry, current)).toBe('write');
+});
+
+test.each<[string, Fields, Partial<UndoDecisionInput>, string]>([
+  ['would expose the value of another client', {}, {}, 'exposesValue'],
+  ['is accepted', {}, { acceptsAcl: true }, 'write'],
+  ['follows the old value', {}, { laterValues: new Set(['/b']) }, 'write'],
+  ['has no value to expose', { data: Buffer.of() }, {}, 'write'],
+  ['adds no reader', { acl: NO_ADMIN_ACL }, {}, 'write'],
+])('undoing an ACL change to a wider ACL that %s', (_title, fields, options, expected) => {
+  const rules = { ...RULES, contentPending: false, laterValues: new Set(['/a']), ...options };
+  const image = createImage({ data: FOREIGN, acl: parseAcls(OWN_ACCESS), aversion: 1, ...fields });
+  const decision = decideUndo(rules, createImage({ action: 'setAcl' }), { image, identity: 'same' });
+  expect(typeof decision === 'string' ? decision : decision.reason).toBe(expected);
+});
+
+test.each([
+  ['create', 'delete'],
+  ['delete', 'create'],
+  ['setData', 'setData'],
+  ['setAcl', 'setAcl'],
+] as const)('a denied undo of %s names the write %s, and another failure names none', (action, denied) => {
+  const fail = (code: ErrorCode) => createUndoFailedOutcome(new KeeperError(code), createImage({ action }));
+  expect(fail(ErrorCode.NoAuth).denied).toEqual({ action: denied, path: '/a' });
+  expect(fail(ErrorCode.BadVersion).denied).toBeUndefined();
 });
 
 test.each([
