@@ -43,7 +43,7 @@ const extendedFiles = [
   'test/unit/features/log-analysis/real-failures.test.ts',
   'test/unit/features/backup/{archive-store,node/archive-damage}.test.ts',
   'test/unit/server/server/mutation.test.ts',
-  'test/tooling/{check-*,global-setup,pass-cache,release-*}.test.ts',
+  'test/tooling/{check-*,global-setup,pass-cache,release-*,reporter}.test.ts',
 ];
 
 /** These depend on the cryptography library, so they run a second time in Electron, which has BoringSSL. */

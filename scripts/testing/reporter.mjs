@@ -16,6 +16,15 @@ function describeError({ message = 'An error without a message', stack = '', dif
 }
 
 /**
+ * Vitest leaves a test pending if it is in a skipped suite inside another skipped suite.
+ *
+ * @param {import('vitest/node').TestCase | import('vitest/node').TestSuite} task
+ * @returns {boolean}
+ */
+const isInSkippedSuite = ({ parent }) =>
+  parent.type === 'suite' && (parent.options.mode === 'skip' || isInSkippedSuite(parent));
+
+/**
  * @param {import('vitest/node').TestModule} module
  * @param {readonly ReportedError[]} unhandled
  * @returns {import('./summary.mjs').FileResult}
@@ -25,7 +34,8 @@ function describeFile(module, unhandled) {
   const hookErrors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
   const tests = [...module.children.allTests()].map((test) => {
     const { state, errors = [] } = test.result();
-    return { name: test.fullName, state, errors: errors.map(describeError) };
+    const isSkipped = state === 'pending' && isInSkippedSuite(test);
+    return { name: test.fullName, state: isSkipped ? 'skipped' : state, errors: errors.map(describeError) };
   });
   const errors = [...hookErrors, ...unhandled].map(describeError);
   const unfinished = ['queued', 'pending'].includes(module.state()) || tests.some(({ state }) => state === 'pending');
