@@ -318,17 +318,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
   });
 
   test('ignores look-alike trees, detects a large product at an unusual path from its znode, and reads it at once on Refresh', async () => {
-    const large = {
-      ...HEALTHY_PRODUCT_TREES.kafka,
-      ...createKafkaTopicTree(
-        'clicks',
-        Array.from({ length: 5_100 }, () => [[1], 1, [1]]),
-      ),
-    };
+    const topics = Array.from({ length: 40 }, (_, at) =>
+      Object.entries(createKafkaTopicTree(`clicks-${at}`, [[[1], 1, [1]]])),
+    ).flat();
+    const large = { ...HEALTHY_PRODUCT_TREES.kafka, ...Object.fromEntries(topics) };
     await createTreeOnServer(
       suite.other,
       prefixPaths('/odd', { ...PRODUCT_LOOKALIKE_TREE, ...prefixPaths('/eu', large) }),
     );
+    // Large values spend the budget at once. A busy machine would read small ones more slowly than the budget refills.
+    for (const [path, { data }] of topics)
+      await suite.other.set(`/odd/eu${path}`, Buffer.from(data).toString().padEnd(50_000));
     const { page, app } = await suite.openShared(`${server()}/odd`, {}, VIEWPORT);
     await waitUntilConnected(page);
     await openApplication(page, 'Scan for applications…');
@@ -343,7 +343,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await view(page, 'Kafka')
       .getByRole('button', { name: /^Refresh/ })
       .click();
-    await getViewSummary(page, 'All 5,104 partitions have a leader').waitFor();
+    await getViewSummary(page, 'All 44 partitions have a leader').waitFor();
     await page.getByRole('searchbox', { name: 'Filter tables' }).fill('RETENTION');
     await retryUntilPasses(async () =>
       expect(await view(page, 'Kafka').getByRole('row').allInnerTexts()).toEqual([
