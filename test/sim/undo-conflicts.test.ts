@@ -124,3 +124,34 @@ test('an undo of selected entries does not fail because another entry is damaged
   (world.transfer.history.files.get(`${id}.log`) as string[])[1] = 'damaged';
   expect([await undo(id, [0]), paths()]).toEqual([[], ['/t']]);
 });
+
+test("the undo of a copy does not expose another client's later value", async () => {
+  const { world, id, undo, runOther } = await change({ '/s': PRIVATE, '/t': OPEN }, 'cp -r -f /s /t');
+  await runOther(world.other.setData('/t', THEIRS, -1));
+  expect(await undo(id, null, 'leave', true)).toEqual(['changed', 'exposesValue']);
+  await expect(world.run(world.other.getData('/t'), 'other')).rejects.toMatchObject({ code: 'NoAuth' });
+});
+
+test.each(['cp -r -f /s /t', 'delete /t'])(
+  'the undo of "%s" restores a private value after an ACL that is partly wider',
+  async (command) => {
+    const readable = `${ALICE_DIGEST_ID}:cdrwa,world:anyone:r`;
+    const { world, id, undo, create } = await change({ '/s': readable, '/t': PRIVATE }, command);
+    if (!world.tree.has('/t')) await create('/t', readable, CreateMode.PERSISTENT, 'recreated');
+    const writes: string[] = [];
+    world.beforeWrite = ({ type }) => {
+      writes.push(type);
+      return 'none';
+    };
+    expect(await undo(id, null, 'overwrite')).toEqual([]);
+    expect([writes.slice(-2), world.tree.get('/t')?.data]).toEqual([['setAcl', 'setData'], 'old /t']);
+  },
+);
+
+test('the undo of a move restores the sequence counter', async () => {
+  const { world, create, newest, undo } = await setUp({ '/t': OPEN, '/t/a': OPEN, '/t/b': OPEN });
+  await world.run(world.other.delete('/t/b', -1), 'other');
+  expect(await world.runConsole('mv /t /t2')).toMatchObject({ failed: false });
+  expect(await undo(await newest())).toEqual([]);
+  expect((await create('/t/n', OPEN, CreateMode.PERSISTENT_SEQUENTIAL)).path).toBe('/t/n0000000002');
+});
