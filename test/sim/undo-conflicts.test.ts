@@ -155,3 +155,13 @@ test('the undo of a move restores the sequence counter', async () => {
   expect(await undo(await newest())).toEqual([]);
   expect((await create('/t/n', OPEN, CreateMode.PERSISTENT_SEQUENTIAL)).path).toBe('/t/n0000000002');
 });
+
+test('a denied write in the undo of a transaction is reported only for its own znode', async () => {
+  const { world, id, undo, runOther, paths } = await change(
+    { '/t': OPEN, '/t/a': OPEN },
+    'txn "create /t/a/x x" "create /t/b x"',
+  );
+  await runOther(world.other.setACL('/t/a', parseAclList('world:anyone:r'), -1));
+  expect((await undo(id)).sort()).toEqual(['a/x NoAuth', 'b allOrNothing']);
+  expect([await undo(id, null, 'leave', true), paths()]).toEqual([['a/x NoAuth'], ['/t', '/t/a', '/t/a/x']]);
+});

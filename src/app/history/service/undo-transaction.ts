@@ -79,7 +79,10 @@ export async function undoInTransaction(
         if (attempt > 1) await cancellableSleep(endpoint.clock, BACKOFF_MS * attempt, endpoint.signal);
       } else if (error instanceof KeeperError && !isTransient) {
         const rejected = steps.find((step) => isUndoWrite(step) && step.entry.path === error.path);
-        return giveUp(steps, createUndoFailedOutcome(error, rejected?.entry));
+        const outcome = createUndoFailedOutcome(error, rejected?.entry);
+        if (rejected === undefined) return giveUp(steps, outcome);
+        const marked = steps.map((step) => (step === rejected ? { ...step, outcome } : step));
+        return giveUp(marked, createUndoSkippedOutcome('allOrNothing'));
       } else throw error;
     }
   }
