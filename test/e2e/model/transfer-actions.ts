@@ -214,6 +214,11 @@ export const TRANSFER_ACTIONS: ModelActions = {
   paste: createTransferAction(false, paste),
   drag: createTransferAction(true, async (driver, isCopy, path, parent) => {
     const { mouse, keyboard } = driver.page;
+    // An earlier paste may have left several rows selected, and all of them would be dragged.
+    if ((await driver.page.getByText(/^\d+ selected$/).count()) > 0) {
+      await selectRow(driver, path);
+      await driver.settle();
+    }
     await revealRow(driver, parent);
     await revealRow(driver, path);
     await pointAt(driver, path, ':hover');
