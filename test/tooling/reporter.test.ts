@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { RunResult } from '../../scripts/testing/summary.mjs';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -20,7 +19,7 @@ test('the reporter tells a nested skipped suite from a crashed file', () => {
     cwd: folder,
     env: { ...process.env, ZOOSCOPE_TEST_REPORT: report },
   });
-  const results = (JSON.parse(readFileSync(report, 'utf8')) as RunResult).files;
+  const results = (JSON.parse(readFileSync(report, 'utf8')) as { files: { path: string; errors: string[] }[] }).files;
   const find = (name: string) => results.find(({ path }) => path.startsWith(name));
   expect(find('skipped')).toMatchObject({ tests: [{ state: 'skipped' }], errors: [] });
   expect(find('crashed')?.errors).toContain('The file did not run to its end. Its process may have crashed.');
