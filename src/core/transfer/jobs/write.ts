@@ -48,12 +48,34 @@ import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-
 const SMALL_FILE_ZNODES = 10_000;
 const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
 
-type PlanFn = (
-  dryRun: TransferJobRun,
-  pass: Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder'>,
-) => Promise<void>;
+type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder'>;
 type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> &
   Pick<WriteSubtreeOptions, 'adaptStrategy'> & { readonly kind: 'write' | 'move' };
+
+interface CopySource {
+  readonly opened: OpenedSubtree;
+  /** The selected znodes, or null for the whole subtree. */
+  readonly only: readonly SelectedTransferZnode[] | null;
+  readonly scope: Pick<SubtreeReadOptions, 'within' | 'mappings'>;
+  /** Set if the job reads everything, and can therefore tell that an exclusion matches nothing. */
+  readonly exclusions: ExclusionCheck | null;
+}
+
+interface PreparedCopy extends CopySource {
+  readonly spec: CopySpec;
+  readonly checkpoint: JobCheckpoint | null;
+  readonly options: Omit<WriteSubtreeOptions, 'counters' | 'mode'>;
+  readonly counters: SequenceCounterCopier;
+  /** The size of the target, if the server had to count it. */
+  readonly targetNodes: number | null;
+}
+
+interface CopyResult {
+  /** For a dry run, the znodes that would not be copied. */
+  readonly missing: UncopiedNodeSummary;
+  /** The number of counters that could not be advanced. */
+  readonly counterFailures: number;
+}
 
 interface CheckedPlan {
   /** Whether the job may write ACLs that nobody has stated. */
@@ -169,97 +191,182 @@ async function listChildNames(run: TransferJobRun, to: LiveSubtreeRef): Promise<
   return names.filter((name) => !isSystemPath(client, toAbsolutePath(to.path, name)) && !run.exclusions.has(name));
 }
 
-/**
- * Copies the znodes and then handles their sequence counters.
- *
- * @returns The number of counters that could not be advanced, and for a dry run the znodes that would not be copied.
- */
+/** Copies the znodes and then handles their sequence counters. */
 export async function copySubtree(
   run: TransferJobRun,
   spec: CopySpec,
   checkpoint: JobCheckpoint | null,
-): Promise<{ readonly missing: UncopiedNodeSummary; readonly counterFailures: number }> {
+): Promise<CopyResult> {
+  const source = await openSource(run, spec, checkpoint);
+  const copy = await prepareCopy(run, spec, source, checkpoint);
+  if (mayRevertLaterChanges(run, copy)) await rejectDifferences(run, copy);
+
+  const plan = isCopyFinished(copy) ? null : await checkPlan(run, copy);
+  if (keepsCreatedCounters(copy)) await copy.counters.keepCreatedCounters();
+
+  if (spec.parents === true) await createMissingParents(run, spec.to);
+  const missing = await writeZnodes(run, copy, plan);
+  await deleteParentsOfUndoneJob(run, copy);
+
+  await finishCounters(run, copy);
+  return { missing, counterFailures: copy.counters.failures };
+}
+
+/** Opens the source, and checks that the job may write it to the target. */
+async function openSource(run: TransferJobRun, spec: CopySpec, checkpoint: JobCheckpoint | null): Promise<CopySource> {
   const { from, to, mappings } = spec;
   const only = mappings === undefined ? spec.only : selectMappedTargets(mappings);
   const scope = { within: createSelectionWalkFilter(only), mappings };
+  const isResumed = checkpoint !== null;
+
   const { acl, ephemerals } = run.options;
-  const keyLayout = checkpoint === null ? undefined : getResumedKeyLayout(run);
-  const parts = { data: true, acl, ephemerals, includesCreated: true, counterpart: to, keyLayout };
-  const opened = await openSubtreeForReading(run, from, { ...parts, ...scope, needsRoot: true });
-  const isWholeJob = only === null && checkpoint === null && typeof spec.review !== 'object';
-  const deletes = spec.removeExtra || spec.trimLists === true;
+  const keyLayout = isResumed ? getResumedKeyLayout(run) : undefined;
+  const contents = { data: true, acl, ephemerals, includesCreated: true, counterpart: to, keyLayout };
+  const opened = await openSubtreeForReading(run, from, { ...contents, ...scope, needsRoot: true });
+
+  const isWholeJob = only === null && !isResumed && !isReviewed(spec);
   const sides = [
     { side: from, opened },
-    { side: to, isListed: deletes },
+    { side: to, isListed: deletesExtraZnodes(spec) },
   ];
   const exclusions = isWholeJob ? await watchExclusions(run, sides) : null;
+
   await validateSource(run, opened, { ...spec, only });
-  if (checkpoint === null) await warnAboutKeys(run, opened, only, to.path, spec);
-  const exportZxid =
-    from.kind === 'file' && spec.policy === 'unchanged' ? await findOwnExportZxid(run, opened, from.below, to) : null;
-  const counters = new SequenceCounterCopier(run, from, to, spec.keepCounters === true);
+  if (!isResumed) await warnAboutKeys(run, opened, only, to.path, spec);
+  return { opened, only, scope, exclusions };
+}
+
+/** Sets up the guards and the counters, which the plan and the writes share. */
+async function prepareCopy(
+  run: TransferJobRun,
+  spec: CopySpec,
+  source: CopySource,
+  checkpoint: JobCheckpoint | null,
+): Promise<PreparedCopy> {
+  const { opened, only } = source;
+  const adaptStrategy = await chooseStrategyAdapter(run, spec, opened);
+  const counters = new SequenceCounterCopier(run, spec.from, spec.to, spec.keepCounters === true);
+
   // A selection and a change archive cover only a part of the target, so the job's counts do not reveal its size.
   const seesPart = only !== null || opened.file?.metadata.changes !== undefined;
-  const targetNodes = spec.removeExtra && seesPart ? await run.countSubtree(to) : null;
-  // Without `acl`, the user has chosen the ACL of new znodes. A review has already checked those that it listed.
-  const checksValues = acl && (typeof spec.review !== 'object' || spec.review.createsAfter !== null);
-  const privateValues = checksValues ? new PrivateValueIndex(run, opened.source, to, deletes && !seesPart) : null;
+  const targetNodes = spec.removeExtra && seesPart ? await run.countSubtree(spec.to) : null;
+
+  const seesExtraZnodes = deletesExtraZnodes(spec) && !seesPart;
+  const privateValues = checksPrivateValues(run, spec)
+    ? new PrivateValueIndex(run, opened.source, spec.to, seesExtraZnodes)
+    : null;
   const isIgnored = spec.isUndo && opened.file?.metadata.deletion ? await findKeptZnodes(opened.file) : undefined;
-  const options = { ...spec, only, from: checkpoint, privateValues, isIgnored };
-  // Only a move has its own `adaptStrategy`, and its source is never a file.
-  if (exportZxid !== null) options.adaptStrategy = (strategy) => keepLaterChanges(strategy, exportZxid);
-  const measureTarget = (pass: TransferJobRun): void => {
-    if (spec.removeExtra && pass.report.counts.remove > 0)
-      pass.targetNodes = (targetNodes ?? countComparedZnodes(pass)) - 1;
+
+  const options = {
+    ...spec,
+    only,
+    from: checkpoint,
+    privateValues,
+    isIgnored,
+    ...(adaptStrategy && { adaptStrategy }),
   };
-  const plan: PlanFn = async (dryRun, pass) => {
-    const predicted = new SequenceCounterCopier(dryRun, from, to, counters.keeps);
-    // A dry run must not make the postponed writes of the interrupted run.
-    const rest = checkpoint && { ...checkpoint, postponed: [] };
-    await writeSubtree(dryRun, opened, { ...options, from: rest, counters: predicted, ...pass });
-    // After a checkpoint, the plan covers only a part of the target, and the first run has confirmed the deletions.
-    if (checkpoint === null) measureTarget(dryRun);
-  };
+  return { ...source, spec, checkpoint, options, counters, targetNodes };
+}
+
+/** An import of the target's own export keeps later changes. Only a move has its own adapter, and it reads no file. */
+async function chooseStrategyAdapter(
+  run: TransferJobRun,
+  { from, to, policy, adaptStrategy }: CopySpec,
+  opened: OpenedSubtree,
+): Promise<CopySpec['adaptStrategy']> {
+  if (from.kind !== 'file' || policy !== 'unchanged') return adaptStrategy;
+
+  const exportZxid = await findOwnExportZxid(run, opened, from.below, to);
+  return exportZxid === null ? adaptStrategy : (strategy) => keepLaterChanges(strategy, exportZxid);
+}
+
+/** Whether the job makes the writes that the user has selected in a review. */
+const isReviewed = ({ review }: CopySpec): boolean => typeof review === 'object';
+
+const deletesExtraZnodes = ({ removeExtra, trimLists }: CopySpec): boolean => removeExtra || trimLists === true;
+
+/** Whether an interrupted run has written all znodes, so that only the counters remain. */
+const isCopyFinished = ({ checkpoint }: PreparedCopy): boolean => checkpoint?.phase === 'counters';
+
+/** Without `acl`, the user has chosen the ACL of new znodes. A review has already checked those that it listed. */
+const checksPrivateValues = ({ options }: TransferJobRun, { review }: CopySpec): boolean =>
+  options.acl && (typeof review !== 'object' || review.createsAfter !== null);
+
+/** The policy `unchanged` needs versions to recognize later changes, and only our own format has them. */
+function mayRevertLaterChanges(run: TransferJobRun, { spec, opened }: PreparedCopy): boolean {
   const lacksVersions = opened.file !== undefined && opened.file.metadata.format !== 'zooscope';
-  if (spec.policy === 'unchanged' && lacksVersions && !run.resumed && typeof spec.review !== 'object')
-    await rejectDifferences(run, spec, plan);
-  const isCopied = checkpoint?.phase === 'counters';
-  const checked = isCopied ? null : await checkPlan(run, opened, to, plan, exclusions);
-  const keepsCreated = keepsCreatedCounters(spec, opened);
-  if (keepsCreated) await counters.keepCreatedCounters();
-  // A job that advances counters must see every znode itself. A resumed job's plan does not know its earlier writes.
-  const reused = keepsCreated || counters.keeps || run.resumed ? undefined : checked?.reusable;
-  if (spec.parents === true) await createMissingParents(run, to);
+  return spec.policy === 'unchanged' && lacksVersions && !run.resumed && !isReviewed(spec);
+}
+
+/** Plans the remaining writes in `dryRun`. */
+async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: PlanPass): Promise<void> {
+  const { spec, opened, options, checkpoint } = copy;
+  const counters = new SequenceCounterCopier(dryRun, spec.from, spec.to, copy.counters.keeps);
+
+  // A dry run must not make the postponed writes of the interrupted run.
+  const from = checkpoint && { ...checkpoint, postponed: [] };
+  await writeSubtree(dryRun, opened, { ...options, from, counters, ...pass });
+
+  // After a checkpoint, the plan covers only a part of the target, and the first run has confirmed the deletions.
+  if (checkpoint === null) recordTargetSize(dryRun, copy);
+}
+
+/** @returns For a dry run, the znodes that would not be copied. */
+async function writeZnodes(
+  run: TransferJobRun,
+  copy: PreparedCopy,
+  plan: CheckedPlan | null,
+): Promise<UncopiedNodeSummary> {
+  const { spec, opened, only, options, counters, checkpoint } = copy;
+  const reused = canReusePlan(run, copy) ? plan?.reusable : undefined;
+  const mode = chooseMode(run, spec, plan?.acceptsAcls === true);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
-  const mode = chooseMode(run, spec, checked?.acceptsAcls === true);
-  const write = () => writeSubtree(run, opened, { ...options, counters, mode, differences: reused?.differences });
-  const missing = isCopied ? NONE_MISSING : await finishAfter(write(), run.options.dryRun ? exclusions : null);
+
+  let missing = NONE_MISSING;
+  if (!isCopyFinished(copy)) {
+    const writing = writeSubtree(run, opened, { ...options, counters, mode, differences: reused?.differences });
+    missing = await finishAfter(writing, run.options.dryRun ? copy.exclusions : null);
+  }
+
   if (reused !== undefined) run.counters = reused.counters;
-  measureTarget(run);
-  // A review does not list the parents, so it keeps them.
-  if (spec.removeExtra && only === null && spec.review === undefined)
-    await deleteCreatedParents(run, to, opened.file?.metadata.createdParents ?? []);
+  recordTargetSize(run, copy);
+  return missing;
+}
+
+/** A job that advances counters must see every znode itself. A resumed job's plan does not know its earlier writes. */
+const canReusePlan = (run: TransferJobRun, copy: PreparedCopy): boolean =>
+  !keepsCreatedCounters(copy) && !copy.counters.keeps && !run.resumed;
+
+/** Records the number of the target's descendants, with which a mass deletion is recognized. */
+function recordTargetSize(run: TransferJobRun, { spec, targetNodes }: PreparedCopy): void {
+  if (spec.removeExtra && run.report.counts.remove > 0) run.targetNodes = (targetNodes ?? countComparedZnodes(run)) - 1;
+}
+
+/** Deletes the parents that an archived job has created. A review does not list them, so it keeps them. */
+async function deleteParentsOfUndoneJob(run: TransferJobRun, { spec, only, opened }: PreparedCopy): Promise<void> {
+  if (!spec.removeExtra || only !== null || spec.review !== undefined) return;
+  await deleteCreatedParents(run, spec.to, opened.file?.metadata.createdParents ?? []);
+}
+
+async function finishCounters(run: TransferJobRun, copy: PreparedCopy): Promise<void> {
+  const { counters, only } = copy;
   if (counters.needsSecondPass)
-    await counters.synchronize(filterSelectedEntries(await readNamesAgain(run, from, opened, scope), only));
+    await counters.synchronize(filterSelectedEntries(await readNamesAgain(run, copy), only));
   await counters.advanceCreatedCounters();
-  return { missing, counterFailures: counters.failures };
 }
 
 /** A file can be streamed again without a second validation, and a live source is opened again without its data. */
-async function readNamesAgain(
-  run: TransferJobRun,
-  from: CopySpec['from'],
-  opened: OpenedSubtree,
-  scope: Pick<SubtreeReadOptions, 'within' | 'mappings'>,
-): Promise<ZnodeEntryStream> {
+async function readNamesAgain(run: TransferJobRun, { spec, opened, scope }: PreparedCopy): Promise<ZnodeEntryStream> {
+  if (spec.from.kind === 'file') return opened.source.read(null);
+
   const names = { data: false, acl: false, ephemerals: false, needsRoot: false };
-  const { source } = from.kind === 'file' ? opened : await openSubtreeForReading(run, from, { ...names, ...scope });
+  const { source } = await openSubtreeForReading(run, spec.from, { ...names, ...scope });
   return source.read(null);
 }
 
 /** The undo of a move is an import of its archive. */
-const keepsCreatedCounters = ({ kind, keepCounters }: CopySpec, { file }: OpenedSubtree): boolean =>
-  keepCounters === undefined && (kind === 'move' || file?.metadata.changes === 'move');
+const keepsCreatedCounters = ({ spec, opened }: PreparedCopy): boolean =>
+  spec.keepCounters === undefined && (spec.kind === 'move' || opened.file?.metadata.changes === 'move');
 
 function chooseMode({ options, deps }: TransferJobRun, { review }: CopySpec, acceptsAcls: boolean): WriteMode {
   if (review !== undefined) return review === 'list' ? { kind: 'review' } : { kind: 'reviewed', selection: review };
@@ -283,6 +390,7 @@ async function validateSource(run: TransferJobRun, opened: OpenedSubtree, spec: 
   await excludeStrayFiles(run, opened, [from, to], review !== undefined);
   if (from.kind !== 'file' || opened.file === undefined) return;
   const { targets } = opened.file.metadata;
+
   // With a selection, the user has chosen each znode to write or delete.
   if (only === null)
     await validateImport(opened.file, {
@@ -294,6 +402,7 @@ async function validateSource(run: TransferJobRun, opened: OpenedSubtree, spec: 
       listTargetChildren: () => listChildNames(run, to),
       hasDeletableChild: () => hasDeletableChild(run, to),
     });
+
   // The other policies never change an existing znode, so they may recreate archived znodes anywhere.
   if (targets !== undefined && policyAllowsRemoval(spec.policy))
     await assertArchiveTarget(run, targets, from.below, to);
@@ -307,8 +416,10 @@ async function isTargetEmpty(run: TransferJobRun, to: LiveSubtreeRef): Promise<b
   return numChildren === 0 || (to.path === '/' && numChildren === 1 && (await listChildNames(run, to)).length === 0);
 }
 
-async function rejectDifferences(run: TransferJobRun, spec: CopySpec, plan: PlanFn): Promise<void> {
+async function rejectDifferences(run: TransferJobRun, copy: PreparedCopy): Promise<void> {
+  const { spec } = copy;
   if (await isTargetEmpty(run, spec.to)) return;
+
   const adaptStrategy = (strategy: NodeWriteStrategy) => rejectPossibleReverts(strategy, spec.to.path);
   // Only the planner knows whether an extra znode stays for its descendants.
   let deletes = false;
@@ -317,28 +428,28 @@ async function rejectDifferences(run: TransferJobRun, spec: CopySpec, plan: Plan
       ({ action, plannedAction = action, reason }) => plannedAction === 'remove' || reason === 'writesFailed',
     );
   }, true);
-  await plan(dryRun, { mode: chooseMode(run, spec, true), adaptStrategy });
+
+  await planWrites(dryRun, copy, { mode: chooseMode(run, spec, true), adaptStrategy });
   dryRun.report.flush();
   if (deletes) throw new UsageError('BadOptions', jobMessages.importWithoutVersions());
 }
 
 /** Plans the whole job for `deps.planCheck`. */
-async function checkPlan(
-  run: TransferJobRun,
-  { file, nodesTotal }: OpenedSubtree,
-  to: LiveSubtreeRef,
-  plan: PlanFn,
-  exclusions: ExclusionCheck | null,
-): Promise<CheckedPlan> {
+async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<CheckedPlan> {
+  const { exclusions } = copy;
+  const { file, nodesTotal } = copy.opened;
+  const { to } = copy.spec;
   const check = run.deps.planCheck;
   const unplanned = { acceptsAcls: check?.acceptsAcls ?? true };
   if (run.options.dryRun) return unplanned;
+
   const isEmpty = check !== undefined && (await isTargetEmpty(run, to));
   const isQuick = file === undefined ? nodesTotal === 1 : file.nodes <= SMALL_FILE_ZNODES;
   if (check === undefined || (isEmpty && !check.asks && !check.isRequired && !isQuick)) {
     await exclusions?.finish(false);
     return unplanned;
   }
+
   run.begin('checking', nodesTotal);
   const readsEnsemble = !isEmpty || file === undefined;
   const recorder = new DifferenceRecorder(to.path);
@@ -346,8 +457,9 @@ async function checkPlan(
     recorder.addResults(items);
     check.onItems(items);
   }, readsEnsemble);
+
   const mode = { kind: 'plan', acceptsAcls: check.acceptsAcls || check.asks } as const;
-  const isComplete = await finishAfter(plan(dryRun, { mode, recorder }), exclusions).then(
+  const isComplete = await finishAfter(planWrites(dryRun, copy, { mode, recorder }), exclusions).then(
     () => true,
     (error: unknown) => {
       // Released scripts rely on the writes before the conflict, at which the real job stops too.
@@ -355,6 +467,7 @@ async function checkPlan(
       return false;
     },
   );
+
   const { report, warnings, targetNodes, counters } = dryRun;
   report.flush();
   const acceptsAcls = (await check.confirm({ counts: report.counts, warnings, targetNodes })) || check.acceptsAcls;
