@@ -6,9 +6,9 @@
 import type { Acl } from '../../model/acl.ts';
 import { getSequenceCounter } from '../../model/sequence-counters.ts';
 import { splitSequenceSuffix } from '../../model/znode-path.ts';
-import type { NodeKind } from '../record.ts';
+import type { NodeKind, NodeRecord } from '../record.ts';
 import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
-import { isSkippedEntry } from '../source.ts';
+import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
 
 /**
@@ -42,6 +42,10 @@ export interface CounterPair {
   hasSequentialChild?: true;
 }
 
+/** A copy leaves out ephemeral znodes, and an undo deletes the znodes that the archived job has created. */
+const isCopied = (entry: ZnodeRecordOrSkippedEntry): entry is NodeRecord =>
+  !isSkippedEntry(entry) && entry.kind !== 'ephemeral' && entry.write?.action !== 'create';
+
 export class CounterPairTracker {
   readonly #predictsCreates: boolean;
   readonly #startZxid: bigint | null;
@@ -74,41 +78,73 @@ export class CounterPairTracker {
     return completed;
   }
 
-  #add({ path, a, b }: ZnodeEntryPair): void {
-    const parent = this.#open.at(-1);
-    const isChild = parent?.path === getRelativeParent(path);
+  #add({ path, a: source, b: target }: ZnodeEntryPair): void {
+    if (source === null) return;
+
+    const parent = this.#findParent(path);
     const sequence = parseSequenceNumber(path);
-    if (isChild && a !== null && sequence !== null) parent.hasSequentialChild = true;
-    if (a === null || isSkippedEntry(a) || a.kind === 'ephemeral' || a.write?.action === 'create') return;
-    if (isChild) {
-      parent.children++;
-      if (b === null && this.#predictsCreates && parent.target !== null) parent.target++;
-      if (sequence !== null && !parent.isSourceExact) parent.source = Math.max(parent.source, sequence + 1);
-    }
-    if ((a.implied === true && a.stat !== null) || (a.write?.action === 'update' && b !== null)) return;
-    if (b === null ? !this.#predictsCreates : b.kind === 'ephemeral') return;
-    const targetStat = b === null ? null : isSkippedEntry(b) ? b.head?.stat : b.stat;
-    this.#open.push({
+    if (parent !== null && sequence !== null) parent.hasSequentialChild = true;
+
+    if (!isCopied(source)) return;
+    if (parent !== null) this.#countChild(parent, sequence, target === null);
+    if (this.#hasCounterToCompare(source, target)) this.#open.push(this.#createPair(path, source, target));
+  }
+
+  #findParent(path: string): CounterPair | null {
+    const last = this.#open.at(-1);
+    return last?.path === getRelativeParent(path) ? last : null;
+  }
+
+  #countChild(parent: CounterPair, sequence: number | null, isMissingInTarget: boolean): void {
+    parent.children++;
+    if (isMissingInTarget && this.#predictsCreates && parent.target !== null) parent.target++;
+    if (sequence !== null && !parent.isSourceExact) parent.source = Math.max(parent.source, sequence + 1);
+  }
+
+  #hasCounterToCompare(source: NodeRecord, target: ZnodeRecordOrSkippedEntry | null): boolean {
+    // An archive has such a znode only as the ancestor of a changed one.
+    if (source.implied === true && source.stat !== null) return false;
+    if (target === null) return this.#predictsCreates;
+
+    const revertsUpdate = source.write?.action === 'update';
+    return !revertsUpdate && target.kind !== 'ephemeral';
+  }
+
+  #createPair(path: string, source: NodeRecord, target: ZnodeRecordOrSkippedEntry | null): CounterPair {
+    return {
       path,
-      kind: a.kind,
-      source: a.stat === null ? 0 : getSequenceCounter(a.stat),
-      isSourceExact: a.stat !== null,
-      target: b === null ? 0 : targetStat == null ? null : getSequenceCounter(targetStat),
-      isCreated: b === null || (this.#startZxid !== null && (targetStat?.czxid ?? 0n) > this.#startZxid),
-      acl: a.acl,
+      kind: source.kind,
+      source: source.stat === null ? 0 : getSequenceCounter(source.stat),
+      isSourceExact: source.stat !== null,
+      acl: source.acl,
       children: 0,
-    });
+      ...this.#describeTarget(target),
+    };
+  }
+
+  #describeTarget(target: ZnodeRecordOrSkippedEntry | null): Pick<CounterPair, 'target' | 'isCreated'> {
+    if (target === null) return { target: 0, isCreated: true };
+
+    const stat = isSkippedEntry(target) ? target.head?.stat : target.stat;
+    if (stat == null) return { target: null, isCreated: false };
+
+    const isCreated = this.#startZxid !== null && stat.czxid > this.#startZxid;
+    return { target: getSequenceCounter(stat), isCreated };
   }
 
   #close(path: string | null, completed: CounterPair[]): void {
     for (let last = this.#open.at(-1); last !== undefined; last = this.#open.at(-1)) {
       if (path !== null && isInRelativeSubtree(path, last.path)) return;
       this.#open.pop();
-      const target = last.target ?? last.children;
-      // A counter that an earlier run has advanced still counts towards the job's limit.
-      const needsSteps = last.isCreated && last.source > last.children;
-      if (needsSteps) completed.push(last);
-      else if (last.isSourceExact ? last.source !== target : last.source > target) completed.push(last);
+      if (mayDiffer(last)) completed.push(last);
     }
   }
+}
+
+function mayDiffer({ source, target, children, isCreated, isSourceExact }: CounterPair): boolean {
+  // A counter that an earlier run has advanced still counts towards the job's limit.
+  if (isCreated && source > children) return true;
+
+  const assumedTarget = target ?? children;
+  return isSourceExact ? source !== assumedTarget : source > assumedTarget;
 }
