@@ -12,6 +12,8 @@ const DETECTION_SAMPLE_LENGTH = 4096;
 const MAX_JSON_VALIDATION_LENGTH = 2_000_000;
 /** Matches an object up to its first colon, also with the punctuation that a Chinese input method types. */
 const JSON_OBJECT_START = /^\s*(?:\[\s*)?\{\s*["“][^"”\n]*["”]\s*[:：]/;
+/** Matches a key with its equals sign, such as `routes[0].filters[1]=`. */
+const PROPERTY_START = /^\s*[\w.\-/$@]+(?:\[[^\]]*\][\w.\-/$@]*)*\s*=/;
 
 /** Guesses the format of a text from its content. */
 export function detectTextKind(text: string): TextValueKind {
@@ -38,7 +40,7 @@ function isProperties(lines: readonly string[]): boolean {
   let pairs = 0;
   let isContinuation = false;
   for (const line of lines) {
-    const isPair = /^\s*[\w.\-/$@]+(\[[^\]]*\])?\s*=/.test(line);
+    const isPair = PROPERTY_START.test(line);
     if (isPair) pairs++;
     else if (!isContinuation && !/^\s*[#!]/.test(line)) return false;
     isContinuation = line.endsWith('\\');

@@ -16,15 +16,12 @@ import {
 } from 'yaml';
 import type { KeyedMessage } from '../../base/keyed-message.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
+import { findYamlError, MAVEN_PLACEHOLDER, parseYamlDocuments } from '../../values/fields/parse-yaml.ts';
 import { createBadExportError } from '../format/layout.ts';
 import { appendKey, assertZnodeCount, type ConfigKey } from './keys.ts';
-import { parseYamlDocuments } from './parse-yaml.ts';
 import { classifyPlainScalar, type PlainScalarKind } from './spring-scalars.ts';
 
 const SUPPORTED_TAG = /^(?:!|tag:yaml\.org,2002:(?:str|int|float|bool|null|map|seq|merge))$/;
-/** SnakeYAML accepts `"text"#comment`. */
-const TOLERATED_ERROR = /^Comments must be separated/;
-const MAVEN_PLACEHOLDER = /^@[\w.-]+@/;
 /** Aliases can multiply a small file. Each node costs its length plus NODE_COST, whenever it is used. */
 const MAX_EXPANDED_COST = 64_000_000;
 const NODE_COST = 50;
@@ -86,10 +83,7 @@ class YamlFlattener {
   }
 
   flatten(document: Document, text: string): ConfigKey[] {
-    const error = document.errors.find(
-      ({ message, code, pos }) =>
-        !TOLERATED_ERROR.test(message) && !(code === 'BAD_SCALAR_START' && MAVEN_PLACEHOLDER.test(text.slice(pos[0]))),
-    );
+    const error = findYamlError(document, text);
     if (error !== undefined) {
       const { line } = this.#lineCounter.linePos(locateError(document, error));
       throw createBadExportError(line, configFileMessages.invalidYaml({ detail: error.message }));

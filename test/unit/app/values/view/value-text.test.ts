@@ -109,6 +109,7 @@ describe('value kind detection', () => {
     ['<config><a/></config>', 'xml'],
     ['< 5', 'text'],
     ['a=1\nb = 2\n# note', 'properties'],
+    ['a[0].b=1\na[0].c[1][2]=2', 'properties'],
     ['server.1=host:2888:3888:participant;0.0.0.0:2181', 'properties'],
     ['a: 1\nb:\n  - x\n  - y', 'yaml'],
     ['---\nname: x', 'yaml'],

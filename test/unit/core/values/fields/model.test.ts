@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import { listAllFields, splitDottedKey, type Field, type FieldSyntax } from '#core/values/fields/model.ts';
+import { detectFieldSyntax, loadFieldParser } from '#core/values/fields/parsers.ts';
+
+const parse = async (syntax: FieldSyntax, text: string): Promise<readonly Field[] | null> =>
+  (await loadFieldParser(syntax))(text);
+
+/** Returns the path, the value and the source text of each scalar. */
+async function listScalars(syntax: FieldSyntax, text: string): Promise<string[][]> {
+  return listAllFields((await parse(syntax, text)) ?? [])
+    .filter((field) => field.kind === 'scalar')
+    .map(({ path, value, range }) => [path.join('/'), value, text.slice(range.start, range.end)]);
+}
+
+describe('the fields of a value', () => {
+  it('keep the order, duplicate keys and long numbers of JSON', async () => {
+    expect(await listScalars('json', '{"b":[9007199254740993,null],"a":"\\u0078","b":true}')).toEqual([
+      ['b/0', '9007199254740993', '9007199254740993'],
+      ['b/1', 'null', 'null'],
+      ['a', 'x', '"\\u0078"'],
+      ['b', 'true', 'true'],
+    ]);
+  });
+
+  it('cover every YAML document and style', async () => {
+    const text = "a: 'it''s' # note\na:\nb: |\n  x\nv: @project.version@\n---\n- [k: 1]\n";
+    expect(await listScalars('yaml', text)).toEqual([
+      ['a', "it's", "'it''s'"],
+      ['a', '', ''],
+      ['b', 'x\n', '|\n  x\n'],
+      ['v', '@project.version@', '@project.version@'],
+      ['0/0/k', '1', '1'],
+    ]);
+  });
+
+  it('have the anchors, tags and types of YAML, and expand no alias', async () => {
+    const fields = listAllFields((await parse('yaml', 'a: &x !!str 1\nb: *x\nc: 0x1F\nd: off\ne: ~\nf: "1"')) ?? []);
+    expect(fields.slice(1)).toMatchObject([
+      { anchor: 'x', tag: 'tag:yaml.org,2002:str', type: 'string', range: { start: 12, end: 13 } },
+      { kind: 'alias', name: 'x' },
+      { type: 'number' },
+      { type: 'boolean' },
+      { type: 'null' },
+      { type: 'string', style: 'double' },
+    ]);
+  });
+
+  it('locate the values of properties across escapes and continued lines', async () => {
+    expect(await listScalars('properties', '# c\r\n  a[0].b = x\\\r\n   y\\\\\r\nk\\ 1:\\\n  \\u0041\ne=\n')).toEqual([
+      ['a[0].b', 'xy\\', 'x\\\r\n   y\\\\'],
+      ['k 1', 'A', '\\u0041'],
+      ['e', '', ''],
+    ]);
+  });
+
+  it('list the attributes and the content of XML elements', async () => {
+    expect(await listScalars('xml', '<a id = \'😀\'>\r\n <!-- c -->\r\n <b n="&lt;">x &amp; y</b>\r\n</a>')).toEqual([
+      ['@id', '😀', "'😀'"],
+      ['#content/0/@n', '<', '"&lt;"'],
+      ['#content/0/#content/0', 'x & y', 'x &amp; y'],
+    ]);
+  });
+
+  it.each<[string, FieldSyntax, string]>([
+    ['broken JSON', 'json', '{"a":}'],
+    ['deep JSON', 'json', '['.repeat(300) + ']'.repeat(300)],
+    ['broken YAML', 'yaml', 'a: [1'],
+    ['an alias of another document', 'yaml', 'a: &x 1\n---\nb: *x'],
+    ['a bad escape in properties', 'properties', 'a=\\u12'],
+    ['broken XML', 'xml', '<a><b></a>'],
+  ])('are null for %s', async (_name, syntax, text) => {
+    expect(await parse(syntax, text)).toBeNull();
+  });
+
+  it.each([
+    ['host: db1\n', 'yaml'],
+    ['a[0].b=1', 'properties'],
+    ['db1:2181', null],
+  ])('of %j have the syntax %s', (text, syntax) => {
+    expect(detectFieldSyntax(text)).toBe(syntax);
+  });
+
+  it('split a dotted key into names and indexes', () => {
+    expect(splitDottedKey('a[0].levels[com.shop].b')).toEqual(['a', 0, 'levels', 'com.shop', 'b']);
+  });
+});
