@@ -11,7 +11,12 @@ import { findCommandForKeyPress } from '../../shared/view/base/key-bindings.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
-import { MAX_CHILDREN_FOR_SORT_BY_STAT, getNamesInRange, useChildrenTable } from './stores/children-table.ts';
+import {
+  MAX_CHILDREN_FOR_SORT_BY_STAT,
+  type StatColumnKey,
+  getNamesInRange,
+  useChildrenTable,
+} from './stores/children-table.ts';
 import { isMac } from '../../shared/view/stores/commands.ts';
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
@@ -87,13 +92,9 @@ const getMtime = (name: string): number => Number(table.summaryOf(name)?.stat?.m
 const columns = computed((): VirtualTableColumn<string>[] => {
   const isSortable = table.count.value <= MAX_CHILDREN_FOR_SORT_BY_STAT;
   const hint = isSortable ? undefined : t('node.children.notSortable', { most: number(MAX_CHILDREN_FOR_SORT_BY_STAT) });
-  const stat = {
-    class: 'muted',
-    numeric: true,
-    spare: true,
-    sorting: isSortable ? 'enabled' : 'disabled',
-    hint,
-  } as const;
+  const statColumn = (key: StatColumnKey) =>
+    ({ key, class: 'muted', numeric: true, spare: true, sorting: isSortable ? 'enabled' : 'disabled', hint }) as const;
+
   return [
     {
       key: 'name',
@@ -104,15 +105,13 @@ const columns = computed((): VirtualTableColumn<string>[] => {
     },
     { key: 'value', label: t('node.children.value'), width: 'minmax(0, 1fr)' },
     {
-      ...stat,
-      key: 'size',
+      ...statColumn('size'),
       label: t('node.children.size'),
       width: '64px',
       text: (name) => (getSize(name) ? bytes(getSize(name)) : ''),
     },
     {
-      ...stat,
-      key: 'changed',
+      ...statColumn('changed'),
       label: t('node.children.changed'),
       width: '92px',
       text: (name) => (getMtime(name) ? shortTime(getMtime(name), app.nowMs) : ''),

@@ -7,6 +7,7 @@ import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref
 import { MAX_ROWS_PER_CALL, type NodeRowSummary } from '#app/znodes/contract/nodes.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
 import { unescapeDisplayText } from '#core/model/display-escape.ts';
+import type { Stat } from '#core/model/stat.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { LatestOnlyTaskRunner, type TimeSlicedTask } from '#app/shared/view/base/time-slicing.ts';
 import { NameMatchCache } from '#app/shared/view/names/name-filter.ts';
@@ -21,6 +22,15 @@ import { trackChangedRows } from '#app/tree/view/stores/changed-rows.ts';
 
 export type { NodeRowSummary } from '#app/znodes/contract/nodes.ts';
 
+/** The number by which each stat column sorts. A column that is missing here cannot be declared as sortable. */
+const STAT_SORT_VALUES = {
+  size: (stat: Stat) => stat.dataLength,
+  changed: (stat: Stat) => Number(stat.mtime),
+};
+export type StatColumnKey = keyof typeof STAT_SORT_VALUES;
+
+const isStatColumnKey = (key: string): key is StatColumnKey => Object.hasOwn(STAT_SORT_VALUES, key);
+
 const ORDER_BY_NAME: TableSortOrder = { key: 'name', reversed: false };
 
 /**
@@ -32,7 +42,7 @@ export const MAX_CHILDREN_FOR_SORT_BY_STAT = MAX_ROWS_PER_CALL;
 export interface ChildrenTable {
   /** The filtered and sorted names, or null until the children have been listed. */
   readonly names: ComputedRef<ChildNames | null>;
-  /** The key is `name`, `size` or `changed`. The last two start with the largest or newest child. */
+  /** The key is `name` or a `StatColumnKey`. A stat column starts with the largest or newest child. */
   readonly order: ShallowRef<TableSortOrder>;
   readonly filter: ShallowRef<string>;
   /** The total number of children. It is set even if there are too many to list automatically. */
@@ -81,14 +91,18 @@ function sortChildren(
   { key, reversed }: TableSortOrder,
   summaryOf: ChildrenTable['summaryOf'],
 ): ChildNames {
+  if (!isStatColumnKey(key)) return reversed ? reverseNames(found) : found;
+
   const getSortValue = (name: string): number => {
     const stat = summaryOf(name)?.stat;
-    if (stat == null) return -1;
-    return key === 'size' ? stat.dataLength : Number(stat.mtime);
+    return stat == null ? -1 : STAT_SORT_VALUES[key](stat);
   };
-  const ascending = key === 'name' ? found : [...found].sort((a, b) => getSortValue(a) - getSortValue(b));
-  const descending = key === 'name' ? reversed : !reversed;
-  return descending ? createChildNamesView(ascending, ascending.length, (at) => ascending.length - 1 - at) : ascending;
+  const ascending = [...found].sort((a, b) => getSortValue(a) - getSortValue(b));
+  return reversed ? ascending : reverseNames(ascending);
+}
+
+function reverseNames(names: ChildNames): ChildNames {
+  return createChildNamesView(names, names.length, (at) => names.length - 1 - at);
 }
 
 /**
