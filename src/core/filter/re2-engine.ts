@@ -1,6 +1,7 @@
 /**
  * Runs the automata of re2js in steps, because its own loops cannot be interrupted. These functions follow `DFA.run`
- * and `Machine.match` of the pinned version, and use its internals. A test compares them with the library's results.
+ * and `Machine.match` of the pinned version, and use its internals. expression.test.ts compares them with the library's
+ * results, and re2-internals.test.ts fails if an upgrade changes the code that they follow.
  */
 
 import type { RE2JS } from 're2js';
