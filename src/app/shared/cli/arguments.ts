@@ -79,6 +79,23 @@ export function parseAuthArguments(texts: readonly string[]): readonly AuthArgum
 }
 
 /**
+ * Creates the parser of an option that takes a decimal integer. The parser throws an `InvalidArgumentError` if the text
+ * is not an integer within the limits, which are inclusive.
+ */
+export function createIntegerParser(min: number, max = Infinity): (text: string) => number {
+  const range = max === Infinity ? `of at least ${min}` : `from ${min} to ${max}`;
+
+  return (text) => {
+    const value = Number(text);
+    if (!/^\d+$/.test(text) || value < min || value > max)
+      throw new InvalidArgumentError(`The value must be an integer ${range}.`);
+
+    // A row of nines is a common way to say "no limit".
+    return Math.min(value, Number.MAX_SAFE_INTEGER);
+  };
+}
+
+/**
  * Parses a rate in znodes per second.
  *
  * @throws InvalidArgumentError if the text is not a positive number.
@@ -123,14 +140,5 @@ export function parseByteLimitArgument(text: string): number {
   return bytes;
 }
 
-/**
- * Parses a TCP port. Port 0 means any free port.
- *
- * @throws InvalidArgumentError if the text is not an integer from 0 to 65535.
- */
-export function parsePort(text: string): number {
-  const port = Number(text);
-  if (!/^\d{1,5}$/.test(text) || port > 65_535)
-    throw new InvalidArgumentError('The port must be a number from 0 to 65535.');
-  return port;
-}
+/** Parses a TCP port. Port 0 means any free port. */
+export const parsePort = createIntegerParser(0, 65_535);

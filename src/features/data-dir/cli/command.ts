@@ -2,7 +2,7 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { TXN_CHANGE_KINDS, type TxnChangeKind, type TxnSearchFilter } from '../contract.ts';
-import { parseByteLimitArgument, parsePathArgument } from '#app/shared/cli/arguments.ts';
+import { createIntegerParser, parseByteLimitArgument, parsePathArgument } from '#app/shared/cli/arguments.ts';
 import { addHelpExamples, type HelpExample } from '#app/shared/cli/help-examples.ts';
 import {
   createIdentityOption,
@@ -103,7 +103,7 @@ function addLogCommand(program: Command, onParsed: (command: DataDirCommand) => 
     )
     .addOption(new Option('--values', 'also print znode data, including any secrets').conflicts('deletions'))
     .addOption(new Option('--reverse', 'show the newest transactions first').conflicts('deletions'))
-    .option('--limit <count>', 'show at most this many results', parseLimitArgument)
+    .option('--limit <count>', 'show at most this many results', createIntegerParser(1))
     .addOption(createIdentityOption())
     .option('--json', 'print JSON, one object per line')
     .allowExcessArguments(false)
@@ -181,9 +181,4 @@ function parseKindsArgument(text: string, previous: readonly TxnChangeKind[] = [
         return kind;
       }),
   ];
-}
-
-function parseLimitArgument(text: string): number {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('The limit must be a positive integer.');
-  return Number(text);
 }

@@ -7,6 +7,7 @@ import { HEALTH_CHECK_NAMES } from '../core/messages/health-checks.ts';
 import { hasConnectionOption } from '#app/connections/cli/access/access-options.ts';
 import { looksLikeDataDirPath } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import {
+  createIntegerParser,
   parseByteLimitArgument,
   parsePathArgument,
   SAVED_CONNECTION_PLACEHOLDER,
@@ -120,9 +121,7 @@ const createCheckOptions = (): Option[] => [
 const createMonitorOptions = (): Option[] => [
   createBackupOption(),
   new Option('--interval <duration>', 'polling interval (default: 5s)').argParser(parseIntervalArgument),
-  new Option('--count <polls>', 'exit after this number of polls').argParser((text) =>
-    /^[1-9]\d*$/.test(text) ? Number(text) : throwInvalidArgument('The count must be a positive integer.'),
-  ),
+  new Option('--count <polls>', 'exit after this number of polls').argParser(createIntegerParser(1)),
   new Option(
     '--probe [path]',
     'test watch event delivery on each server by writing to an ephemeral znode under this path',

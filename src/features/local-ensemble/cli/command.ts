@@ -1,9 +1,9 @@
 /** Defines the command-line syntax of `zooscope ensemble` and the result of parsing it. */
 
-import { InvalidArgumentError, Option, type Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 import { LOCAL_SERVER_ENGINES, type LocalServerEngineName } from '../contract.ts';
-import { parsePort } from '#app/shared/cli/arguments.ts';
+import { createIntegerParser, parsePort } from '#app/shared/cli/arguments.ts';
 
 export interface EnsembleCommand {
   readonly kind: 'ensemble';
@@ -72,11 +72,11 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
       new Option(
         '--servers <n>',
         `number of voting members, from 1 (standalone) to ${MAX_SERVERS} (default: 3)`,
-      ).argParser((text) => parseCountArgument(text, 1, MAX_SERVERS)),
+      ).argParser(createIntegerParser(1, MAX_SERVERS)),
     )
     .addOption(
-      new Option('--observers <n>', `number of observers, up to ${MAX_OBSERVERS} (default: 0)`).argParser((text) =>
-        parseCountArgument(text, 0, MAX_OBSERVERS),
+      new Option('--observers <n>', `number of observers, up to ${MAX_OBSERVERS} (default: 0)`).argParser(
+        createIntegerParser(0, MAX_OBSERVERS),
       ),
     )
     .addOption(
@@ -166,11 +166,4 @@ function validateOptions({
   if (zookeeper !== undefined && engine !== 'apache') return '--zookeeper requires --engine apache';
   if (dir === '' || zookeeper === '') return `${dir === '' ? '--dir' : '--zookeeper'} requires a directory`;
   return null;
-}
-
-function parseCountArgument(text: string, min: number, max: number): number {
-  const count = Number(text);
-  if (!/^\d{1,3}$/.test(text) || count < min || count > max)
-    throw new InvalidArgumentError(`The value must be a number from ${min} to ${max}.`);
-  return count;
 }

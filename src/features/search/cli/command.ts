@@ -1,11 +1,16 @@
 /** Defines the command-line syntax of `zooscope find` and `zooscope du` and the result of parsing it. */
 
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
-import { InvalidArgumentError, type Command } from 'commander';
+import { type Command } from 'commander';
 import { FILTER_KEYWORD_EXAMPLES } from '#core/filter/filter.ts';
 import { CLI_FILTER_OPTION_DEFINITIONS, joinFilterArguments } from '#core/filter/find-options.ts';
 import { hasConnectionOption } from '#app/connections/cli/access/access-options.ts';
-import { parsePathArgument, parseRateArgument, SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
+import {
+  createIntegerParser,
+  parsePathArgument,
+  parseRateArgument,
+  SAVED_CONNECTION_PLACEHOLDER,
+} from '#app/shared/cli/arguments.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import {
   parseEnsembleConnectionArguments,
@@ -45,15 +50,6 @@ export interface SearchCommand {
 const HELP_FOOTER =
   '\nThis command is read-only.\nExit codes: 0 scan completed, 1 connection failed or some znodes could not be read, 2 usage error, 130 interrupted.\nDocumentation: docs/search.md\n';
 const MAX_TOP = 1_000;
-
-const createIntegerParser =
-  (min: number, max = Number.MAX_SAFE_INTEGER) =>
-  (text: string): number => {
-    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
-    throw new InvalidArgumentError(
-      `Expected an integer ${max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `between ${min} and ${max}`}.`,
-    );
-  };
 
 /**
  * Registers the `find` and `du` commands with the commander program.

@@ -3,7 +3,12 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '#app/connections/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
-import { parsePort, SAVED_CONNECTION_PLACEHOLDER, createDurationParser } from '#app/shared/cli/arguments.ts';
+import {
+  createIntegerParser,
+  parsePort,
+  SAVED_CONNECTION_PLACEHOLDER,
+  createDurationParser,
+} from '#app/shared/cli/arguments.ts';
 import { addHelpExamples, type HelpExample } from '#app/shared/cli/help-examples.ts';
 import {
   createEnsembleConnectionOptions,
@@ -87,16 +92,13 @@ unreadable input, 130 interrupted before the end of a file or of --duration.
 Documentation: docs/traffic.md
 `;
 
-function parseLimit(text: string): number {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('The limit must be a positive integer.');
-  return Number(text);
-}
-
 const createTopOptions = (): Option[] => [
   new Option('--duration <duration>', 'measure for this long, such as 5s or 2m, and print the result').argParser(
     createDurationParser(MIN_DURATION_MS, MAX_DURATION_MS),
   ),
-  new Option('--limit <count>', 'list this many clients and paths (default: 20, or 100 in JSON)').argParser(parseLimit),
+  new Option('--limit <count>', 'list this many clients and paths (default: 20, or 100 in JSON)').argParser(
+    createIntegerParser(1),
+  ),
   new Option('--json', 'print one JSON object (without --duration, servers are measured for 5s)'),
   new Option(
     '--admin-port <ports>',

@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { InvalidArgumentError, Option } from 'commander';
+import { createIntegerParser } from '#app/shared/cli/arguments.ts';
 import { CONFIG_FORMATS, isConfigFormat, KEY_LAYOUTS, suggestConfigFormat } from '#core/model/config-formats.ts';
 import type { SubtreeOrExportFileArgument } from './parsed-command.ts';
 import type { RawTransferOptions } from './raw-options.ts';
@@ -28,13 +29,10 @@ export const createConfigFileOptions = (): Option[] => [
   createFormatOption(
     'read a configuration file, with one znode for each key. It is inferred from .yml, .yaml and .properties',
   ),
-  new Option('--document <number>', 'read only this document of a configuration file').argParser(parseDocumentNumber),
+  new Option('--document <number>', 'read only this document of a configuration file').argParser(
+    createIntegerParser(1),
+  ),
 ];
-
-function parseDocumentNumber(text: string): number {
-  if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError('Specify the number of a document, starting at 1.');
-  return Number(text);
-}
 
 function isFolder(path: string): boolean {
   try {

@@ -1,6 +1,7 @@
 /** Defines the command-line syntax of `delete`, which deletes a znode, a whole subtree or the matches of a filter. */
 
 import { InvalidArgumentError, Option } from 'commander';
+import { createIntegerParser } from '#app/shared/cli/arguments.ts';
 import { createArchiveOption, createNoArchiveOption, parseArchiveOption } from './archive-option.ts';
 import { parseEnsembleSubtreeArguments } from './arguments.ts';
 import type { AddTransferCommand } from './command-spec.ts';
@@ -57,10 +58,11 @@ function parseSingleFilter(text: string, previous: string | undefined): string {
   return text;
 }
 
+const MAX_KEEP_NEWEST = 999_999_999;
+
 function parseKeepNewest(text: string, previous: number | undefined): number {
   if (previous !== undefined) throw new InvalidArgumentError('Specify --keep-newest only once.');
-  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('The count must be a whole number, such as 10.');
-  return Number(text);
+  return createIntegerParser(0, MAX_KEEP_NEWEST)(text);
 }
 
 function parseDeletionFilterOptions(options: RawTransferOptions): DeletionFilterArguments | null {
