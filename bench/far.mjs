@@ -1,6 +1,6 @@
 /**
  * Compares bulk jobs across a delayed link with the same jobs on loopback, on a follower of three Apache servers.
- * test/README.md describes the options and the method.
+ * bench/README.md describes the options and the method.
  *
  * npm run bench:far -- [--znodes 20000] [--round-trip 100] [--only NAME,...] [--app PATH] [--limit 120] [--batch 1]
  */

@@ -143,13 +143,19 @@ async function runCoreLevel() {
   await Promise.all([runStaticChecks(), runSystemTests(isInCoreLevel)]);
 }
 
-/** @param {string[]} args Optionally a shard. The first shard also has the static checks. */
-async function runFullLevel([shard = '1/1', ...others]) {
+/**
+ * The first shard also has the static checks. No shard has the quick tests, which have their own jobs on GitHub.
+ * @param {string[]} args Optionally a shard.
+ */
+async function runFullLevel(args) {
+  const [shard = '1/1', ...others] = args;
   const isInShard = (await import('./testing/levels.mjs')).parseShard(shard);
   if (isInShard === null || others.length > 0) {
     console.error('This command takes only a shard, such as 2/4. To run one file, use: npx vitest run FILE');
     process.exit(2);
   }
+
+  if (args.length === 0) await runQuickTests();
   await Promise.all([parseInt(shard, 10) === 1 && runStaticChecks(), runSystemTests(isInShard)]);
 }
 

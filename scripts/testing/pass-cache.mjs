@@ -1,6 +1,6 @@
 /**
  * Remembers which slow test files have passed with which inputs, so that `npm run test:all` can leave them out.
- * test/README.md lists the inputs. A pass is a file whose name is their hash, so all clones can share the folder.
+ * README.md lists the inputs. A pass is a file whose name is their hash, so all clones can share the folder.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';

@@ -1,7 +1,7 @@
 /**
  * A seeded, model-based test of the window. It mixes user actions, another client's writes and faults, and compares the
  * window with the server after each step. A second scenario edits connections to two ensembles, and checks where each
- * write arrives. A third saves without waiting. test/README.md describes the variables.
+ * write arrives. A third saves without waiting. README.md describes the variables.
  */
 
 import { expect, onTestFinished, test } from 'vitest';

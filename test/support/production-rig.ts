@@ -1,5 +1,5 @@
 /**
- * The production rig: three Apache servers with default settings and a large tree, behind a slow link. test/README.md
+ * The production rig: three Apache servers with default settings and a large tree, behind a slow link. README.md
  * describes it. The dev server and the benchmarks load this file too.
  *
  * Member N is known to its peers and to users as 127.0.0.1N. All members have the same client port, as in a data
