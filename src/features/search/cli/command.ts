@@ -1,7 +1,7 @@
 /** Defines the command-line syntax of `zooscope find` and `zooscope du` and the result of parsing it. */
 
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
-import { type Command } from 'commander';
+import type { Command } from 'commander';
 import { FILTER_KEYWORD_EXAMPLES } from '#core/filter/filter.ts';
 import { CLI_FILTER_OPTION_DEFINITIONS, joinFilterArguments } from '#core/filter/find-options.ts';
 import { hasConnectionOption } from '#app/connections/cli/access/access-options.ts';
