@@ -68,6 +68,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command with a best-effort a
     expect((await readValues())['b/n0']).toBe('overwritten');
   });
 
+  test('with --quiet, an archive that reaches its limit prints no warning, and the summary says so', async () => {
+    await createChildren(numbered(18, 'x'.repeat(1_000_000)));
+
+    const result = await run([...COMMANDS.recursive(), '--quiet']);
+
+    expect(result).toMatchObject({ code: 0, err: '', out: expect.stringContaining('to undo a part of this') });
+  });
+
   test('a killed deletion is listed as partial, and still is after a resume', async () => {
     await createChildren({ ...numbered(300, 'old') });
     await create({ 'a/hidden': 'old' }, FOREIGN);

@@ -94,6 +94,7 @@ export class CommandInvocation {
   readonly #session: ConsoleSession | null;
   #progressAtMs: number;
   #hasReportedWait = false;
+  #hasWarned = false;
 
   constructor({ shell, name, args, scope, session }: InvocationDeps) {
     this.shell = shell;
@@ -191,7 +192,12 @@ export class CommandInvocation {
 
   /** Prints a note that must not be overlooked. */
   warn(key: ConsoleTextKey, values?: ConsoleTextParams): void {
+    this.#hasWarned = true;
     this.print('note', [{ text: this.text(key, values), strong: true }]);
+  }
+
+  get hasWarned(): boolean {
+    return this.#hasWarned;
   }
 
   /** Prints a hint at most once per console, and only in interactive use. */

@@ -49,7 +49,9 @@ export async function addArchiveBudget(
   if (command.hasEarlierRun !== true) await rm(gapFile, { force: true }).catch(() => undefined);
   const stored = await readFile(gapFile, 'utf8').catch(() => null);
   const onGap = async (gap: ArchiveGap): Promise<void> => {
-    stderr(`zooscope: warning: ${GAP_CAUSES[gap]}. The ${command.task.verb} continues, but cannot be undone in full\n`);
+    const warning = `${GAP_CAUSES[gap]}. The ${command.task.verb} continues, but cannot be undone in full`;
+    if (!command.settings.quiet) stderr(`zooscope: warning: ${warning}\n`);
+
     const isStored = (await replaceFileAtomically(gapFile, gap).catch(() => false)) !== false;
     const isListed = (await readUndoId(jobFolder)) !== undefined;
     if (isStored && (!isListed || (await saveUndoRecord(dataDirectory, jobFolder, budgeted)) !== undefined)) return;

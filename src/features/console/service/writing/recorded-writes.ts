@@ -11,7 +11,7 @@ import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { findUndoObstacle } from '#app/history/service/read-before-image.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
-import { toConsoleWriteSession, pushUndoEntry } from './undo-stack.ts';
+import { toConsoleWriteSession, printUndoHintAfterWarning, pushUndoEntry } from './undo-stack.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
 import { countSecretMasks } from '#core/values/secrets.ts';
@@ -106,7 +106,7 @@ export async function applyConsoleChange(
     const ignoresLaterWrites = conflicts === MAX_CONFLICTS;
     if (ignoresLaterWrites) call.note('changesTooFast', { path });
     try {
-      return await call.host.writer.apply(toConsoleWriteSession(call.session), change, {
+      const applied = await call.host.writer.apply(toConsoleWriteSession(call.session), change, {
         signal,
         images,
         ignoresLaterWrites,
@@ -114,6 +114,8 @@ export async function applyConsoleChange(
         identities: getConsoleIdentities(call),
         onWritten: ({ operationId }) => pushUndoEntry(call, path, { operationId }),
       });
+      await printUndoHintAfterWarning(call);
+      return applied;
     } catch (error) {
       if (ignoresLaterWrites || !isKeeperError(error, 'BadVersion') || !retriedPaths.includes(error.path ?? ''))
         throw error;

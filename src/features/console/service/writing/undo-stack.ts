@@ -70,3 +70,11 @@ export function printUndoHint(call: CommandInvocation): void {
   if (!call.scope.flags.json && (call.output.canAsk || id !== undefined))
     call.note('undoable', { command: call.output.canAsk ? 'undo' : `undo ${id}` });
 }
+
+/** A script cannot stop at a warning, so whoever reads its log needs the command that brings the old data back. */
+export async function printUndoHintAfterWarning(call: CommandInvocation): Promise<void> {
+  if (!call.hasWarned || call.output.canAsk) return;
+
+  const id = await findLastUndoId(call.state);
+  if (id !== undefined) call.note('undoable', { command: `zooscope undo ${id}` });
+}
