@@ -120,11 +120,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'console quoting compared with 
     const printed = [];
     for (const line of lines) printed.push(await type(line));
     const actual = await readTree(connectionId);
+    let compared = 0;
     for (const [index, { notes, error }] of printed.entries()) {
       // Skip lines that have no effect in zkCli. Also skip lines that the console rejects without writing, because the
       // user sees an error for them.
       if (expected[index] === untouched || (error !== null && actual[index] === untouched)) continue;
       expect.soft(notes.includes('--zkcli'), JSON.stringify(lines[index])).toBe(actual[index] !== expected[index]);
+      compared++;
     }
+    expect(compared).toBeGreaterThan(lines.length / 10);
   });
 });

@@ -42,6 +42,27 @@ const NODES = pickValueForRegularOrSoakRun({ regular: 1_000, soak: 3_000 });
  */
 const RATE = ['--rate', String(NODES / 5)];
 
+/** The outcome of a race is open, but the JSON report must agree with the exit code. */
+function expectReportToExplainExitCode({ code, out, err }: CliExitResult): void {
+  const records = out
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as { type: string; action?: string });
+  const actions = records.map(({ action }) => action);
+  const end = records.at(-1);
+  const label = `${out.slice(-2000)}${err}`;
+
+  if (code === 0) {
+    expect(end, label).toMatchObject({ state: 'done', failure: null, progress: { counts: { fail: 0 } } });
+    expect(actions, label).not.toContain('fail');
+  } else if (code === 1) {
+    expect(end, label).toMatchObject({ state: 'done' });
+    expect(actions.includes('fail') || actions.includes('leave'), label).toBe(true);
+  } else {
+    expect({ code, end }, label).toMatchObject({ code: 3, end: { failure: { message: expect.any(String) } } });
+  }
+}
+
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under faults', () => {
   let servers: ServerGroupHandle;
   let connect: string;
@@ -212,11 +233,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     test('an import stops when it cannot write its checkpoint, and can be resumed', async () => {
       await writeExportFile();
       const full = await runCliCommand({ home, fileKbMax: 1 }, 'import', file, connect, '/full');
-      // The checkpoints may fit within the limit. In that case the run finishes, and there is nothing to resume.
-      if (full.code !== 0) {
-        expect(full).toMatchObject({ code: 3, err: expect.stringMatching(/EFBIG/) });
-        await runCliExpectingSuccess({ home }, 'import', file, connect, '/full', '--resume');
-      }
+      expect(full).toMatchObject({ code: 3, err: expect.stringMatching(/EFBIG/) });
+
+      await runCliExpectingSuccess({ home }, 'import', file, connect, '/full', '--resume');
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/full'))).toStrictEqual([]);
     });
   });
@@ -329,23 +348,18 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     });
 
   describe('concurrent commands on one subtree', () => {
-    test('an import and a delete each report the znodes that they skipped', async () => {
+    test('an import and a delete each finish, name the znodes that they missed, or say why they stopped', async () => {
       await writeExportFile();
       await runCliExpectingSuccess({ home }, 'import', file, connect, '/fought');
       const other = createTemporaryDirectory();
       try {
         const [written, deleted] = await Promise.all([
-          runCliCommand({ home }, 'import', file, connect, '/fought', '--policy', 'overwrite'),
-          runCliCommand({ home: other }, 'delete', connect, '/fought', '--recursive', '--yes'),
+          runCliCommand({ home }, 'import', file, connect, '/fought', '--policy', 'overwrite', '--json'),
+          runCliCommand({ home: other }, 'delete', connect, '/fought', '--recursive', '--yes', '--json'),
         ]);
-        for (const { code, out, err } of [written, deleted])
-          expect([0, 1, 3], `${out.slice(-2000)}${err}`).toContain(code);
-        for (const [line, result] of [
-          ['import', written],
-          ['delete', deleted],
-        ] as const) {
-          if (result.code === 1) expect(result.out, line).toMatch(/^(failed|skipped) /m);
-        }
+        expectReportToExplainExitCode(written);
+        expectReportToExplainExitCode(deleted);
+
         rmSync(join(home, 'transfers'), { recursive: true, force: true });
         await runCliExpectingSuccess({ home }, 'import', file, connect, '/fought', '--policy', 'overwrite');
         expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/fought'))).toStrictEqual([]);

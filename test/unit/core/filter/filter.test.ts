@@ -223,19 +223,23 @@ describe('random filters', () => {
 
   test('give no wrong result on partial data, and never prune the path to a match', () => {
     const random = createSeededRandom(18);
+    let matchCount = 0;
     for (let round = 0; round < 1_000; round++) {
       const [text, matches] = composeRandomFilter(random, randomIntBelow(random, 4));
       const filter = parseOrThrow(text);
       expect(evaluateFilter(filter, NODE, CONTEXT), text).toBe(matches);
       for (const unknown of [{ text: null }, { text: null, acl: null, stat: null, kind: null }])
         expect(evaluateFilter(filter, { ...NODE, ...unknown }, CONTEXT) ?? matches, text).toBe(matches);
-      if (matches)
-        expect(
-          isInSubtree(NODE.path, getFilterRootPath(filter)) &&
-            listPathsFromRoot(NODE.path).every((path) => canMatchInSubtree(filter, path)),
-          text,
-        ).toBe(true);
+      if (!matches) continue;
+
+      matchCount++;
+      expect(
+        isInSubtree(NODE.path, getFilterRootPath(filter)) &&
+          listPathsFromRoot(NODE.path).every((path) => canMatchInSubtree(filter, path)),
+        text,
+      ).toBe(true);
     }
+    expect(matchCount).toBeGreaterThan(100);
   });
 
   test('parse or fail within the text, and any quoted text matches itself', () => {

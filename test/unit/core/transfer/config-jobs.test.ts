@@ -16,6 +16,7 @@ const BATCHES = Array.from({ length: pickValueForRegularOrSoakRun({ regular: 1, 
 
 describe.each(CONFIG_FORMATS)('%s', (format) => {
   test.each(BATCHES)('random trees survive an export and an import (batch %i)', async (batch) => {
+    let diffCount = 0;
     for (let seed = batch * 15; seed < (batch + 1) * 15; seed++) {
       const tree = createRandomConfigTree(seed, 25);
       const app = createApp(tree);
@@ -27,6 +28,7 @@ describe.each(CONFIG_FORMATS)('%s', (format) => {
       const duplicates = items.flatMap(({ reason, path }) => (reason === 'duplicateKey' ? path : []));
       if (duplicates.length === 0) {
         expect([await listDifferences(file, app.at()), await listDifferences(app.at(), file)], label).toEqual([[], []]);
+        diffCount++;
       }
       const before = structuredClone(app.ensemble.nodes);
       const removeExtra = duplicates.length === 0;
@@ -42,6 +44,7 @@ describe.each(CONFIG_FORMATS)('%s', (format) => {
       if (end.warnings?.length === 0 && skipped.length === 0)
         expect(Object.keys(copy).sort(), label).toEqual([...tree.keys()].sort());
     }
+    expect(diffCount).toBeGreaterThan(0);
   });
 
   test('an export names what it cannot hold, and neither a diff nor an import takes that for extra', async () => {

@@ -237,7 +237,11 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
       // The test kills the job at log append number `killAt`. Every job appends at least twice, for the header and a
       // checkpoint. So if `killAt` is 1 or 2, the job must have been killed.
       expect(killed || killAt > 2).toBe(true);
-      if (!killed) return;
+      if (!killed) {
+        expect(captureState(scenario)).toEqual(expected.traces);
+        return;
+      }
+
       const file = new MemoryExportFile(scenario.file.bytes);
       const work = scenario.work.kind === 'export' ? { ...scenario.work, to: file } : scenario.work;
       if (scenario.work.kind !== 'export') scenario.file.dead = false;

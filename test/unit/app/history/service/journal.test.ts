@@ -112,6 +112,7 @@ test('operations are listed newest first with their entries, and an empty operat
 });
 
 test('acknowledged entries survive a crash at any later write, and the operation is marked as unfinished', async () => {
+  const unfinishedStates = new Set<string>();
   for (let failingWrite = 0; failingWrite < 12; failingWrite++) {
     const folder = createInMemoryLogFolder();
     const { journal } = openJournal(folder);
@@ -132,9 +133,10 @@ test('acknowledged entries survive a crash at any later write, and the operation
     const paths =
       found === undefined ? [] : (await readEntries(restarted, operation.operationId)).map(({ path }) => path);
     expect(paths).toEqual(recordedPaths);
-    if (found !== undefined) expect(found.nodes).toBe(recordedPaths.length);
-    if (found !== undefined && failingWrite <= 4) expect(found.state).toBe('kept');
+    expect(found?.nodes ?? 0).toBe(recordedPaths.length);
+    if (found !== undefined && failingWrite <= 4) unfinishedStates.add(found.state);
   }
+  expect([...unfinishedStates]).toEqual(['kept']);
 });
 
 test('the oldest operations are evicted when the journal is full, but never a running one', async () => {

@@ -53,13 +53,18 @@ describe('conversion between bytes and text', () => {
 
   it('either rejects random bytes or round-trips them', () => {
     const random = createRandom(7);
+    let decoded = 0;
     for (let round = 0; round < 3000; round++) {
       const bytes = Uint8Array.from({ length: Math.floor(random() * 12) }, () =>
         random() < 0.6 ? Math.floor(random() * 128) : Math.floor(random() * 256),
       );
       const form = decodeUtf8Text(bytes);
-      if (form !== null) expect(encodeUtf8Text(form.text, form.bom)).toEqual(bytes);
+      if (form === null) continue;
+
+      expect(encodeUtf8Text(form.text, form.bom)).toEqual(bytes);
+      decoded++;
     }
+    expect(decoded).toBeGreaterThan(100);
   });
 
   it('detects the line ending style', () => {
