@@ -235,6 +235,7 @@ export class StandaloneServer {
   async #restore(snapshot: AsyncIterable<Uint8Array>, database: ZkDatabase): Promise<bigint> {
     const { clock, logger } = this.#environment;
     const startedMs = clock.monotonicMs();
+
     await readUploadedSnapshot(snapshot, database);
     if (database.digestMismatches > 0)
       logger.log(
@@ -242,10 +243,12 @@ export class StandaloneServer {
         'the restored snapshot was taken during writes, so the restored state may be inconsistent',
         {},
       );
+
     const previous = this.#instance;
     previous.serving.stop();
     await previous.syncProcessor.close();
     previous.serving.closeAll();
+
     const zxid = previous.database.tree.lastZxid + 1n;
     // Give the restored tree a zxid above the previous tree's, because clients must never see the zxid decrease. The
     // skipped zxid also leaves a gap in the log. Recovery then cannot mistake the old transactions for the history of
@@ -261,6 +264,7 @@ export class StandaloneServer {
     } finally {
       if (!this.#stopping) this.#instance.serving.start();
     }
+
     this.#stats.restores.add(clock.monotonicMs() - startedMs);
     logger.log('info', 'snapshot restored', {
       zxid: formatHexId(database.tree.lastZxid),

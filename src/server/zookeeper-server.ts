@@ -114,16 +114,19 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   /** @throws ConfigError for an invalid JAAS file, unavailable MD5, or an unknown enforced auth scheme. */
   constructor(deps: ZooKeeperServerDeps, role: RoleSpecificServerOptions) {
     const { settings, environment, database } = deps;
+
     this.#deps = deps;
     this.#tap = environment.events === undefined ? null : new ClientEventTap(environment.events);
     this.#watches = new ServerWatchRegistry((type, watchers) => deps.stats.recordWatchTrigger(type, watchers));
     this.#sessions = role.sessions;
     this.#readOnly = role.readOnly ?? false;
     this.#voters = role.voters;
+
     const access = createAccessControl(environment, settings, deps.config);
     this.#eagerAccess = role.checksAclsEarly === true ? access : null;
     this.audit = settings.audit ? createAuditLogger(environment, access, deps.connections) : null;
     this.#guards = new ClientAdmissionChecks(settings.security, settings.throttle, environment.random, this.nowMs());
+
     this.#throttle = this.#makeThrottle();
     this.#finalProcessor = this.#makeFinalProcessor(access);
     this.#role = role.createRole(access);
@@ -131,6 +134,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
     this.#sessionUpgrade = role.upgradesSessions
       ? new LocalSessionUpgrader(role.sessions, deps.config.localSessionsUpgradingEnabled)
       : null;
+
     this.#requests = this.#makeRequests(access, createSaslServer(environment, settings, deps.jaas), role);
     this.#housekeeping = this.#makeHousekeeping(role.expires);
     this.#view = createAdminView({

@@ -175,16 +175,19 @@ function parseOrThrow(input: string): { readonly target: ParsedConnectString; re
   if (input.length > MAX_CONNECT_STRING_LENGTH) throw new InvalidConnectString('tooLong', String(input.length));
   const bare = stripQuotes(input);
   if (bare === '') throw new InvalidConnectString('required');
+
   const text = stripUrlScheme(bare);
   const slash = text.search(/[/／]/);
   const path = slash < 0 ? '' : text.slice(slash);
   const { chroot, more } = parseChroot(path.startsWith('／') ? path.replaceAll('／', '/') : path);
+
   const entries = new Map<string, ServerEntry>();
   for (const entry of [...parseServerList(slash < 0 ? text : text.slice(0, slash)), ...more]) {
     const key = `${entry.host.toLowerCase()} ${entry.port ?? DEFAULT_CLIENT_PORT}`;
     if (!entries.has(key)) entries.set(key, entry);
   }
   if (entries.size === 0) throw new InvalidConnectString('noServer');
+
   const servers = [...entries.values()];
   return {
     target: { servers: servers.map(({ host, port }) => ({ host, port: port ?? DEFAULT_CLIENT_PORT })), chroot },

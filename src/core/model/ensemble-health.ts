@@ -167,6 +167,7 @@ function groupServersByState({ servers, members }: EnsemblePollResult): ServerGr
     servers.filter(({ state, role }) => state === 'up' && roles.includes(role));
   const inState = (...states: readonly MemberState[]): ServerProbeResult[] =>
     servers.filter(({ state }) => states.includes(state));
+
   const quorum = serving('leader', 'follower');
   const observers = serving('observer');
   const standalone = serving('standalone');
@@ -174,13 +175,16 @@ function groupServersByState({ servers, members }: EnsemblePollResult): ServerGr
   const outside = [...inState('noQuorum'), ...readOnly];
   const mayVote = servers.filter(({ isObserver, role }) => !isObserver && role !== 'observer').length;
   const unresponsive = inState('unresponsive', 'closing', 'down', 'unreachable', 'pending');
+
   const counts = quorum.flatMap(({ inSync }) => inSync ?? []);
   const counted = counts.length === 0 ? null : Math.max(...counts);
+
   // Estimate the number of voters, in case the member list is unknown. If all polled servers are followers or
   // observers, add one for the leader.
   const lacksLeader = serving('follower').length + observers.length === servers.length;
   const assumed = Math.max(mayVote - (quorum.length > 0 ? standalone.length : 0) + Number(lacksLeader), counted ?? 0);
   const all = members?.filter(({ votes }) => votes).length || assumed;
+
   return {
     quorum,
     observers,
@@ -244,9 +248,11 @@ function assessLeaderless(
     weighed: poll.grouping !== null,
     notes: [...buildFailureNotes(unresponsive), ...buildOutsideNotes([...standalone, ...readOnly]), ...hidden],
   });
+
   if (up === 0 && hidden.length > 0) return { ...withVerdict('adrift', 'error'), up: 1 };
   if (up === 0) return withVerdict(standalone.length > 0 ? 'stopped' : 'none', 'error');
   if (mute.length > 0) return withVerdict('mute', up < all ? 'warning' : 'unknown');
+
   const verifier = createVerifier(poll, all);
   const ids = up === all ? verifier.voters : findServerIds(poll, leaderless);
   if (ids === null) return withVerdict('uneven', 'error');

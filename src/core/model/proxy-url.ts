@@ -28,15 +28,19 @@ export type ProxyUrlParseResult =
 export function parseProxyUrl(text: string): ProxyUrlParseResult {
   const [, scheme, login, address = ''] = /^(socks5h?|http):\/\/(?:(.*)@)?([^@/]*)\/?$/is.exec(text.trim()) ?? [];
   if (scheme === undefined) return { ok: false, problem: proxyMessages.invalidUrl() };
+
   const protocol = scheme.toLowerCase() === 'http' ? 'http' : 'socks5';
   const { host = '', port: portText = null, bracketed = false } = splitAddress(address) ?? {};
   if (!PROXY_HOST_PATTERN.test(host) || (host.includes(':') && !(bracketed && isIpAddress(host))))
     return { ok: false, problem: proxyMessages.invalidHost() };
+
   const port = portText === null && protocol === 'socks5' ? DEFAULT_SOCKS_PORT : Number(/^\d+$/.exec(portText ?? ''));
   if (port < 1 || port > 65_535) return { ok: false, problem: proxyMessages.invalidPort() };
+
   const [name, ...passwordParts] = login?.split(':') ?? [];
   const user = name === undefined ? null : decodePercent(name);
   if (user !== null && !PROXY_USER_PATTERN.test(user)) return { ok: false, problem: proxyMessages.invalidUser() };
+
   const password = passwordParts.length === 0 ? null : decodePercent(passwordParts.join(':'));
   return { ok: true, proxy: { protocol, host: host.toLowerCase(), port, user }, password };
 }

@@ -73,15 +73,18 @@ const replaceSlashes = (name: string): string =>
  */
 export function adviseOnX509Id(id: string): X509IdAdvice | null {
   if (!id.includes('=')) return null;
+
   const name = id.replace(/^\s*(?:subject\s*[=:]|Owner:)?\s*/i, '');
   const hasSlashes = name.startsWith('/');
   const components = listComponents(hasSlashes ? replaceSlashes(name) : name);
   if (components === null) return { neverMatches: true, candidates: [] };
+
   const asTyped = components.join(',');
   const reversed = components.toReversed().join(',');
   const isCommonName = (component = ''): boolean => component.startsWith('CN=');
   const seemsReversed = !isCommonName(components[0]) && components.some(isCommonName) && !/^\d/.test(asTyped);
   if (asTyped === id) return seemsReversed ? { neverMatches: false, candidates: [reversed] } : null;
+
   const hasCertificateOrder = hasSlashes || /^[\w.]+ = /.test(name) || /^\s*subject\s*[=:].*, /i.test(id);
   const candidates = hasCertificateOrder ? [reversed] : seemsReversed ? [reversed, asTyped] : [asTyped, reversed];
   return { neverMatches: true, candidates: [...new Set(candidates)] };

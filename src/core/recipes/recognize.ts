@@ -135,12 +135,15 @@ function recognizeCuratorSemaphore({ children, beside }: RecipeParentNode): Reco
   // The `locks` child may be missing. It is a container znode, so the server deletes it when no client is waiting.
   const hasLocks = hasOnly(children, 'locks', 'leases');
   if (!hasLocks && !hasOnly(children, 'leases')) return null;
+
   const leases = beside?.['/leases'];
   const locks = beside?.['/locks'];
   const base = { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'semaphore', madeBy: 'Curator InterProcessSemaphoreV2' } as const;
   if (leases === undefined || locks === undefined) return { ...base, wants: ['/leases', '/locks'] };
+
   if (leases.some(({ name }) => parseRecipeNodeName(name)?.row?.role !== 'lease')) return null;
   if (!hasLocks && leases.length === 0) return null;
+
   const held = sortBySequence(leases);
   const waiters = sortBySequence(locks);
   const isFull = waiters.length > 0 && held.length > 1;

@@ -57,6 +57,7 @@ export function parseCommandLineArguments<Parsed extends ParsedCommand>(
   const printed = { out: '', err: '' };
   let command: Parsed | undefined;
   const program = createProgram(syntaxes, argv, version, env, (parsed) => (command = parsed));
+
   for (const each of [program, ...program.commands.flatMap((verb) => [verb, ...verb.commands])]) {
     addDeprecatedOptions(each);
     reportUnknownOptionsFirst(each);
@@ -70,12 +71,15 @@ export function parseCommandLineArguments<Parsed extends ParsedCommand>(
       outputError: (text, write) => write(formatUsageError(each, maskSecretsInUsageError(text, argv))),
     });
   }
+
   const named = syntaxes.find(({ names }) => names.includes(argv[0] ?? ''));
   const hasSubcommands = scanArguments(program, argv.slice(0, 1)).command.commands.length > 0;
   const args = named?.rewriteArguments?.(argv) ?? (named && hasSubcommands ? moveJsonAfterCommand(argv, 1) : argv);
+
   const scanned = scanArguments(program, args);
   if (asksForVersion(args, scanned)) return { kind: 'end', exitCode: 0, out: `${version}\n`, err: '' };
   const json = scanned.flags.includes('--json');
+
   try {
     program.parse(args, { from: 'user' });
   } catch (error) {

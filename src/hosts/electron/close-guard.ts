@@ -48,6 +48,7 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
     // since the earlier request.
     const pendingDecision = bridge.requestClose();
     if (isConfirming) return;
+
     isConfirming = true;
     const decision = await pendingDecision;
     const wouldLoseWork = decision === 'silent' && (bridge.unsaved > 0 || jobs() > 0);
@@ -55,6 +56,7 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
     const shouldClose = wouldLoseWork
       ? await confirmCloseNatively(window, bridge.unsaved, jobs(), options.texts())
       : decision !== 'stay';
+
     isConfirming = false;
     signalled = false;
     if (!shouldClose) return;

@@ -129,6 +129,7 @@ export class WebAccessControl {
     if (refusal !== null) return refusal;
     if (url.pathname === HEALTH_CHECK_URL_PATH || url.pathname === SIGN_IN_SCRIPT_URL_PATH)
       return { kind: 'allowed', isOwner: false };
+
     const tokens = url.searchParams.getAll('token');
     if (url.pathname === '/' && tokens.length > 0) {
       // A base64 token is pasted into the URL unescaped, and URL parsing turns each of its plus signs into a space.
@@ -138,11 +139,13 @@ export class WebAccessControl {
         this.#roles.find((each) => secretsEqual(token, each.token) || (each.isOwner && this.#tickets.redeem(token)));
       return entering ? this.#enter(message, entering) : refused(401, 'The token in this URL is wrong or has expired.');
     }
+
     const role = this.#findRoleByCookie(message);
     const byProxy = url.pathname === '/' && role?.isOwner !== true ? this.#checkProxyToken(message) : null;
     // A viewer who has the cookie enters again, because the browser may have lost the key.
     if (byProxy?.kind === 'enterInPage') return byProxy;
     if (role === undefined) return byProxy ?? refused(401, NOT_AUTHENTICATED_MESSAGE);
+
     const secret = readSecretHeader(message);
     if (url.pathname === KEY_EXCHANGE_URL_PATH)
       return role.codes.redeem(secret) ? { kind: 'key', key: role.key } : refused(401, NOT_AUTHENTICATED_MESSAGE);

@@ -220,6 +220,7 @@ async function route(message: IncomingMessage, response: ServerResponse, site: S
     response.writeHead(308, { Location: basePath + url.search }).end();
     return undefined;
   }
+
   const decision = access.checkRequest(message, url);
   if (decision.kind === 'refused') {
     const title = decision.status === 401 ? 'Authorisation required' : 'Access denied';
@@ -232,6 +233,7 @@ async function route(message: IncomingMessage, response: ServerResponse, site: S
     !VIEWER_PATHS.includes(url.pathname)
   )
     return sendPage(response, site, 403, 'Access denied', 'This is not available with a view-only link.');
+
   if (
     fileTransfers !== null &&
     url.pathname === FILE_TRANSFER_URL_PATH &&
@@ -243,10 +245,12 @@ async function route(message: IncomingMessage, response: ServerResponse, site: S
     response.setHeader('Allow', 'GET, HEAD');
     return sendPage(response, site, 405, 'Method not allowed', 'This URL accepts only GET and HEAD requests.');
   }
+
   if (decision.kind === 'enter')
     return void response.writeHead(303, { 'Set-Cookie': decision.cookie, Location: decision.location }).end();
   if (decision.kind === 'key') return sendText(response, 200, 'text/plain', decision.key);
   if (decision.kind === 'allowed') return sendResource(response, site, url.pathname, decision.isOwner);
+
   const page = await readFile(files.get('/')?.file ?? '', 'utf8');
   const meta = `<meta name="${ENTRY_CODE_META_NAME}" content="${decision.code}">`;
   response.setHeader('Set-Cookie', decision.cookie);

@@ -30,6 +30,7 @@ export function describeMissingKerberosLibrary(message: string, folder: string):
  */
 export function explainGssError(message: string, user: string, server: string): SaslRefusalDetails {
   const detail = message.replace(/^Unspecified GSS failure\.\s+Minor code may provide more information: /, '');
+
   const realm = /(?:find KDC for realm "|Server krbtgt\/)([^"@]+)/.exec(detail)?.[1];
   if (realm !== undefined)
     return {
@@ -39,11 +40,13 @@ export function explainGssError(message: string, user: string, server: string): 
     return { reason: kerberosMessages.kdcUnreachable(), retry: 'later' };
   if (/(Ticket|credentials?( has| have)?) expired/i.test(detail)) return { reason: kerberosMessages.ticketExpired() };
   if (/Clock skew|not yet valid/i.test(detail)) return { reason: kerberosMessages.kdcClockSkew() };
+
   const unknownServer = /Server (?:(\S+) )?not found in Kerberos database/.exec(detail);
   if (unknownServer !== null) {
     const reason = kerberosMessages.unknownServer({ server: unknownServer[1] ?? server });
     return { reason, retry: 'elsewhere' };
   }
+
   if (/Client .*not found in Kerberos database/.test(detail))
     return { reason: kerberosMessages.unknownClient({ user }) };
   if (/Preauthentication failed|Password incorrect|Decrypt integrity check failed|no suitable keys/.test(detail)) {

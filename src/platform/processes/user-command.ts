@@ -147,15 +147,18 @@ export async function runUserCommand(
   const { timeoutMs, signal } = options;
   await waitForLoginEnvironment();
   if (signal?.aborted === true) return { kind: 'stopped' };
+
   const { tree, ended } = startUserCommand(command, options);
   let stop = (): void => undefined;
   const stopped = new Promise<null>((resolve) => (stop = () => resolve(null)));
   const timer = timeoutMs === undefined ? undefined : setTimeout(stop, timeoutMs);
   const stopListening = onCancel(signal, stop);
+
   const outcome = await Promise.race([ended, stopped]);
   clearTimeout(timer);
   stopListening();
   if (outcome !== null) return outcome;
+
   // The shell may exit before its descendants, and this process before the grace time is over.
   const release = killAtExit(tree);
   tree.kill('SIGTERM', 'SIGCONT');

@@ -257,14 +257,17 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
       const key = await this.#keys.getKey(location, forcePrompt);
       stored = key !== null;
       if (key !== null) return { key: location, secrets: { ...document?.secrets, ...encryptAll(key, entries) } };
+
       if (location.by === 'passphrase' && forcePrompt) throw new UsageError('SecretsLocked', secretMessages.locked());
       if (location.by === 'passphrase' || location.by === 'memory') return null;
+
       // The keychain has lost the master key, so the stored secrets cannot be decrypted. Back up the file and start
       // with a new key.
       await this.#backUpUnreadableFile();
       const created = await this.#keys.createInKeychain();
       stored = created !== null;
       if (created === null) return null;
+
       this.#keys.cacheKey(created.location, created.key);
       return { key: created.location, secrets: encryptAll(created.key, entries) };
     };

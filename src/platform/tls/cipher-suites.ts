@@ -40,12 +40,14 @@ function limitVersions(versions: readonly TlsVersion[]): SecureContextOptions {
  */
 export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }: CommonTlsSettings): CipherSuitePlan {
   if (ciphers === null) return { options: limitVersions(versions), warnings: [] };
+
   const key = keyStore.key.replace('keyStore.location', 'ciphersuites');
   const listed = ciphers.split(':');
   const enabled = listed.filter((suite) => versions.includes(getVersion(suite)));
   const usable = enabled.filter(isAvailable);
   const missing = enabled.filter((suite) => !usable.includes(suite));
   const missingNames = missing.map((suite) => javaSuiteNames?.[listed.indexOf(suite)] ?? suite);
+
   const unsupportedMessage = `${CRYPTO_RUNTIME_LABEL} does not support ${missingNames.join(', ')}`;
   if (usable.length === 0) {
     const problem =
@@ -55,6 +57,7 @@ export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }
     const example = versions.includes('TLSv1.2') ? 'an ECDHE suite with GCM' : 'a TLS 1.3 suite';
     throw new UsageError('Tls', `${key}: ${problem}. Add ${example}.`);
   }
+
   // Disable each TLS version for which no cipher suite is listed, as Java does. Otherwise Node would accept TLS 1.3
   // with its default suites.
   const usableVersions = versions.filter((version) => usable.some((suite) => getVersion(suite) === version));
@@ -66,6 +69,7 @@ export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }
       `${key}: ${CRYPTO_RUNTIME_LABEL} cannot restrict TLS 1.3 suites, so the server also accepts ${unlisted.join(', ')}. To enforce the list, enable only TLSv1.2 or run the server on Node.`,
     );
   }
+
   // OpenSSL never selects a DHE suite unless the server has Diffie-Hellman parameters.
   const dhe = usable.some((suite) => suite.startsWith('DHE-')) ? { dhparam: 'auto' } : {};
   return { options: { ...limitVersions(usableVersions), ...dhe, ciphers: usable.join(':') }, warnings };

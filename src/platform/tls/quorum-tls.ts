@@ -124,6 +124,7 @@ export class QuorumTls {
     const context = this.#options;
     const socket = connect({ ...context, host, port, rejectUnauthorized: false, checkServerIdentity: () => undefined });
     socket.setNoDelay(true);
+
     let settled = false;
     let isTcpConnected = false;
     const fail = (reason: string): void => {
@@ -132,6 +133,7 @@ export class QuorumTls {
       socket.destroy();
       onFail(reason);
     };
+
     socket.once('connect', () => {
       isTcpConnected = true;
     });
@@ -156,6 +158,7 @@ export class QuorumTls {
         },
       );
     });
+
     return socket;
   }
 

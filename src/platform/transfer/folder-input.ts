@@ -125,16 +125,19 @@ class FolderReader {
     const entries = await readSortedEntries(folder);
     const names = entries.map(({ name }) => name);
     const isStray = rules === null;
+
     if (names.includes(STAGING_FOLDER_NAME)) reject(exportFileMessages.folderUnfinished({ folder }));
     const metadata = names.includes(METADATA_FILE_NAME) ? await this.#readMetadata(folder, isStray) : {};
     if (path === '' && metadata.excluded !== undefined) {
       this.#excluded = metadata.excluded;
       this.#isExcluded = createExclusionMatcher(metadata.excluded);
     } else this.#isPartial ||= metadata.partial === true && !isStray;
+
     const data = names.includes(DATA_FILE_NAME) ? await this.#readFile(join(folder, DATA_FILE_NAME), isStray) : null;
     const node = this.#add(path, data, isStray);
     const start = this.#nodes.length;
     if (rules !== null) this.#rules.set(path, rules);
+
     const znodeNames = new Map(Object.entries(metadata.names ?? {}));
     for (const entry of entries.filter(({ name }) => isZnodeName(name))) {
       const name = toStoredName(entry.name);
@@ -148,6 +151,7 @@ class FolderReader {
       if (rules === null) await this.#readEntry(child, null);
       else await (isChildStray ? this.#readStrayEntry(child) : this.#readEntry(child, rules));
     }
+
     // An export leaves such a folder behind when it removes the files of a deleted znode.
     const hasOwnFiles = names.some((name) => !isZnodeName(name) && name !== '.DS_Store');
     const descendants = path === '' || hasOwnFiles ? [] : this.#nodes.slice(start);

@@ -146,6 +146,7 @@ class FolderExportOutput implements ExportOutput {
     return this.#withFileErrors(async () => {
       await this.#advance(null);
       if (!this.#options.overwrite) await rejectNonEmptyFolder(this.name);
+
       const plan = await planMerge(this.#exported, this.#folder, this.#isExcluded);
       const lists = Object.entries(plan.lists).filter(([, paths]) => paths.length > 0);
       const changes: LocalFileChanges = {
@@ -156,14 +157,17 @@ class FolderExportOutput implements ExportOutput {
       };
       await this.#validateRemovals(plan, changes);
       if (this.#isDryRun) return;
+
       if (plan.extra.length > 0) await confirm?.(changes);
       // A destination may have been created since the plan.
       const saved = new Set([...plan.removedFiles, ...plan.moves.map(({ to }) => to)]);
       this.#changes = { ...changes, trash: await this.#options.trash.save(this.#folder, saved) };
+
       // If this step is interrupted, the staging folder remains and marks the folder as unfinished.
       this.#hasBegun = false;
       await applyMerge(plan, this.#staging, this.#folder);
       this.#changes = { ...this.#changes, isApplied: true };
+
       await rm(this.#staging, { recursive: true });
       await rmdir(dirname(this.#staging));
     });

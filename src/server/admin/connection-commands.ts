@@ -59,17 +59,20 @@ export function runSrstCommand(view: ServerStateForAdminCommands): string {
 export function runDumpCommand(view: ServerStateForAdminCommands): string {
   const local = view.localSessionBuckets();
   const known = view.knownSessions();
+
   const out = ['SessionTracker dump:'];
   if (local !== null) out.push(...formatExpiryBuckets(view, 'Local ', local));
   const prefix = local === null ? '' : 'Global ';
   out.push(
     ...(known === null ? formatExpiryBuckets(view, prefix, view.sessionBuckets()) : formatGlobalSessions(known)),
   );
+
   out.push('ephemeral nodes dump:');
   const owners = view.tree.sessionsWithEphemerals();
   out.push(`Sessions with Ephemerals (${owners.length}):`);
   for (const id of owners)
     out.push(`0x${toUnsignedHex(id)}:`, ...view.tree.ephemeralsOf(id).map((path) => `\t${path}`));
+
   const connections = view.connectionBuckets();
   out.push('Connections dump:', `Connections ${formatBucketCounts(connections.map((bucket) => bucket.connections))}`);
   for (const { deadlineMs, connections: all } of connections) {
@@ -78,6 +81,7 @@ export function runDumpCommand(view: ServerStateForAdminCommands): string {
       out.push(`\tip: /${remoteAddress}:${remotePort} sessionId: 0x${toUnsignedHex(sessionId)}`);
     }
   }
+
   return joinLinesWithTrailingNewline(out);
 }
 

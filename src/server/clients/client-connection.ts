@@ -74,14 +74,17 @@ export class ClientConnection implements SocketHandler {
 
   constructor(init: ClientConnectionOptions) {
     const { key, socket, owner } = init;
+
     this.key = key;
     this.remoteAddress = socket.remoteAddress;
     this.remotePort = socket.remotePort;
     this.establishedMs = init.establishedMs;
     this.onSecurePort = init.onSecurePort ?? false;
+
     this.certificateOwner = socket.tls?.certificate == null ? null : readCertificateSubject(socket.tls.certificate);
     this.identities = [{ scheme: 'ip', id: socket.remoteAddress }];
     this.lastActivityMs = owner.nowMs();
+
     this.#socket = socket;
     this.#owner = owner;
     this.#decoder = new ClientInputDecoder(init.juteMaxBuffer, init.canAcceptRequest ?? null, init.readOnlyServer);

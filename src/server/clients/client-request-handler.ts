@@ -199,12 +199,14 @@ export class ClientRequestHandler {
 
   #connect(connection: ClientConnection, request: ConnectRequest): void {
     const { sessions, connections, clock, stats, timeouts, logger, guards, readOnly } = this.#deps;
+
     const scope = sessions.local === null ? 'global' : 'local';
     if (!guards.tryAdmitSession(request.sessionId === 0n ? scope : 'renew', clock.monotonicMs())) {
       stats.count('connection_rejected');
       connection.destroy();
       return;
     }
+
     stats.count('connection_request_count');
     const context: HandshakeServerState = {
       lastZxid: this.#deps.lastZxid(),
@@ -218,9 +220,11 @@ export class ClientRequestHandler {
       connection.destroy();
       return;
     }
+
     connection.withReadOnly = request.readOnly !== null;
     connection.timeoutMs = decision.timeoutMs;
     const nowMs = clock.monotonicMs();
+
     if (decision.kind === 'create') {
       connection.sessionId = sessions.newId();
       sessions.local?.open(connection.sessionId, decision.timeoutMs, nowMs);
@@ -232,6 +236,7 @@ export class ClientRequestHandler {
       });
       return;
     }
+
     connections.findBySession(decision.sessionId)?.destroy();
     stats.count('connection_revalidate_count');
     const { sessionId, timeoutMs, passwordFits } = decision;
@@ -240,6 +245,7 @@ export class ClientRequestHandler {
       this.#attach(connection, sessionId, passwordFits && sessions.touch(sessionId, timeoutMs, nowMs));
       return;
     }
+
     connection.connecting = true;
     revalidate(sessionId, timeoutMs, (valid) => {
       connection.connecting = false;

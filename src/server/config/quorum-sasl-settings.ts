@@ -31,9 +31,11 @@ export function readQuorumSaslSettings(properties: JavaProperties): QuorumSaslSe
   const keys = new ConfigKeyReader(properties, { blankIsUnset: true });
   const text = (name: string): string => keys.text(PREFIX + name)?.trim() ?? '';
   const flag = (name: string): boolean => keys.flag(PREFIX + name);
+
   const enabled = flag('enableSasl');
   const callerProves = flag('learnerRequireSasl');
   const demanded = flag('serverRequireSasl');
+
   const throwMissingPrerequisite = (key: string, other: string): never => {
     throw new ConfigError(`${PREFIX}${key}=true requires ${PREFIX}${other}=true`);
   };
@@ -41,11 +43,13 @@ export function readQuorumSaslSettings(properties: JavaProperties): QuorumSaslSe
   if (callerProves && !enabled) throwMissingPrerequisite('learnerRequireSasl', 'enableSasl');
   // Members that require authentication but do not authenticate themselves could never connect to each other.
   if (demanded && !callerProves) throwMissingPrerequisite('serverRequireSasl', 'learnerRequireSasl');
+
   const principal = text('kerberos.servicePrincipal');
   if (principal !== '')
     throw new ConfigError(
       `${PREFIX}kerberos.servicePrincipal=${principal}: not supported. Quorum authentication supports only DIGEST-MD5`,
     );
+
   const settings = {
     callerProves,
     demanded,

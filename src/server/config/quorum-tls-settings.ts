@@ -47,10 +47,12 @@ const UNSUPPORTED_FLAGS = ['crl', 'ocsp'];
 export function readQuorumTlsSettings(properties: JavaProperties): QuorumTlsSettings | null {
   const keys = new ConfigKeyReader(properties, { blankIsUnset: true });
   const flag = (key: string): boolean => keys.flag(key);
+
   const callsOverTls = flag('sslQuorum');
   const unified = flag('portUnification');
   const reload = flag('sslQuorumReloadCertFiles');
   if (!callsOverTls && !unified) return null;
+
   for (const name of UNSUPPORTED_FLAGS) {
     if (flag(PREFIX + name)) throw new ConfigError(`${PREFIX}${name}=true: not supported`);
   }
@@ -59,6 +61,7 @@ export function readQuorumTlsSettings(properties: JavaProperties): QuorumTlsSett
     throw new ConfigError(
       `${PREFIX}context.supplier.class=${supplier}: not supported, because the embedded server cannot load Java classes`,
     );
+
   const port = readCommonTlsSettings(properties, PREFIX);
   if (port.trustStore === null)
     throw new ConfigError(

@@ -86,9 +86,11 @@ export async function recoverFromDataDir<T extends SnapshotLoadTarget>(
   const startedMs = nowMs();
   const logStorage = options.logs ?? storage;
   const logger = options.logger ?? silentLogger;
+
   const names = await awaitStorageRead(null, storage.list());
   const logNames = logStorage === storage ? names : await awaitStorageRead(null, logStorage.list());
   if (logStorage !== storage) checkFileLocations(names, logNames);
+
   const snapshots = selectSnapshotFiles(names).reverse();
   const logs = selectTxnLogFiles(logNames);
   const base = await loadNewestValidSnapshot(storage, snapshots, logs, options, logger);
@@ -104,12 +106,14 @@ export async function recoverFromDataDir<T extends SnapshotLoadTarget>(
       fresh: true,
     };
   }
+
   const replay = new TxnLogReplayer(base.target, base.zxid, base.snapshot !== null);
   for (const { name } of selectLogsWithTxnsAfterZxid(logs, base.zxid)) {
     replay.finishFile(name, await readLogFile(logStorage, name, (entry) => replay.replayEntry(name, entry)));
   }
   const corruption = replay.finish(base.snapshot);
   if (base.newer !== null && base.newer.zxid > replay.zxid) throw logBehindSnapshotError(base.newer, replay.zxid);
+
   if (corruption !== null) await truncateTornWrite(logStorage, corruption, logger);
   if (replay.newestNonEmptyLog !== null) {
     const { name, end, lastBatchOffset } = replay.newestNonEmptyLog;
@@ -119,6 +123,7 @@ export async function recoverFromDataDir<T extends SnapshotLoadTarget>(
     logger.log('warn', 'deleting a transaction log that contains no complete transaction', { file: name });
     await awaitRecoveryWrite(name, logStorage.remove(name));
   }
+
   logger.log('info', 'loaded the snapshot and transaction logs', {
     snapshot: base.snapshot,
     txns: replay.count,

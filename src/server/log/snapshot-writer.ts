@@ -111,6 +111,7 @@ function writeNode(writer: JuteWriter, node: SnapshotNode): void {
   writer.buffer(node.path);
   writer.buffer(node.data);
   writer.long(node.aclKey);
+
   writer.long(node.czxid);
   writer.long(node.mzxid);
   writer.long(node.ctime);

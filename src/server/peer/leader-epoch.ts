@@ -277,14 +277,17 @@ export class LeaderEpochRunner implements LeaderOrLearnerEpoch {
 
   #serve(epoch: number, zxid: bigint): void {
     const { sid, clock, stored, events, limits, configurations } = this.#deps;
+
     stored.beginEpoch(zxid);
     this.#initConfigVersion(epoch);
     configurations.activate(configurations.lastSeen, sid, sid, sid);
+
     const deps = this.#deps.createServerDeps(sid, {
       leading: () => this.#metrics.view(configurations.current.verifier),
       learning: () => null,
     });
     this.#metrics.recordServingStart();
+
     const nowMs = this.#nowMs();
     const tracker = new SessionTracker(
       limits.tickMs,
@@ -296,6 +299,7 @@ export class LeaderEpochRunner implements LeaderOrLearnerEpoch {
     const local = deps.config.localSessionsEnabled ? new LocalSessionTracker(limits.tickMs, nowMs) : null;
     const sessions = new LeaderSessionTracker(tracker, local, sid);
     this.#sessions = sessions;
+
     this.#serving = new ZooKeeperServer(deps, {
       sessions,
       checksAclsEarly: this.#deps.settings.checksAclsEarly,

@@ -258,10 +258,12 @@ export class LearnerRoleForEpoch implements LeaderOrLearnerEpoch {
   #serve(epoch: number): void {
     const { sid, clock, stored, events, limits, stats, configurations } = this.#deps;
     if (this.#activate(this.#newConfig, null)) return;
+
     stats.add(this.#observer ? 'observer_sync_time' : 'follower_sync_time', this.#nowMs() - this.#syncingSinceMs);
     // The tree is no longer fuzzy: all transactions made during the snapshot have now arrived.
     stored.database.setFuzzy(false);
     const deps = this.#deps.createServerDeps(this.#leader, { leading: () => null, learning: () => this.#learning() });
+
     const local = deps.config.localSessionsEnabled ? new LocalSessionTracker(limits.tickMs, clock.monotonicMs()) : null;
     const sessions = new LearnerSessionTracker(
       computeFirstSessionId(Number(sid), clock.wallMs()),
@@ -269,6 +271,7 @@ export class LearnerRoleForEpoch implements LeaderOrLearnerEpoch {
       local,
     );
     this.#sessions = sessions;
+
     this.#serving = new ZooKeeperServer(deps, {
       sessions,
       checksAclsEarly: this.#deps.settings.checksAclsEarly,

@@ -254,6 +254,7 @@ async function recoverState(
   stats: ServerStats,
 ): Promise<RecoveredState> {
   const { snapshots, logs, logger, gzip, clock } = environment;
+
   let committed = new CommittedLog(commitLogCount);
   let done = false;
   const newTarget = (): ZkDatabase => {
@@ -262,6 +263,7 @@ async function recoverState(
       if (!done) committed.add(txn);
     });
   };
+
   const codecs = new SnapshotCodecs(gzip);
   const { trustEmptySnapshot: trustEmpty } = settings;
   const recovered = await recoverFromDataDir(snapshots, {
@@ -273,6 +275,7 @@ async function recoverState(
     nowMs: () => clock.monotonicMs(),
   });
   const { target, snapshot, fresh } = recovered;
+
   done = true;
   stats.recordRecovery(recovered);
   const floor = snapshot === null ? 0n : (selectSnapshotFiles([snapshot])[0]?.zxid ?? 0n);

@@ -93,6 +93,7 @@ export class QuorumPeer {
     this.#stats = stats;
     this.#availability = new AvailabilityMetrics(stats, environment.clock);
     this.#stored = stored;
+
     const { sid } = options;
     const { observerMasterPort, readOnlyMode } = config.member;
     this.#observerMasters =
@@ -105,6 +106,7 @@ export class QuorumPeer {
       logger: environment.logger,
       createServerDeps: () => this.#serverDeps(NO_SID, NO_EPOCH_VIEW),
     });
+
     this.#configurations = this.#makeConfigurations();
     this.#connections = new ClientConnectionRegistry(
       { perAddress: config.maxClientCnxns, all: config.settings.connectionsMax },

@@ -169,14 +169,17 @@ export class NodeRecordStore {
   /** Removes a znode that has no children. */
   remove(id: NodeRecordId): void {
     invariant(this.firstChild(id) === NO_NODE_ID && id !== ROOT_NODE_ID, `cannot remove znode ${id}`);
+
     this.#unchain(id);
     this.#unlink(id);
     this.#lists.invalidate(this.parent(id));
+
     this.#heap.free(this.#nodes.int(id, NAME), this.#nodes.int(id, NAME_BYTES));
     this.#freeData(id);
     const ext = this.#nodes.int(id, EXT_ID);
     if (ext !== 0) this.#ext.free(ext - 1);
     this.#nodes.setInt(id, EXT_ID, 0);
+
     this.#nodes.setInt(id, PARENT, FREED);
     this.#count--;
     this.#nodes.free(id);

@@ -29,6 +29,7 @@ export class SnapshotTreeLoader {
     const { path, store } = this.#state;
     path.setBytes(node.path);
     const id = path.length === 0 ? this.#root() : this.#child();
+
     store.setLong(id, NODE_RECORD_FIELD_OFFSETS.czxid, node.czxid);
     store.setLong(id, NODE_RECORD_FIELD_OFFSETS.ctime, node.ctime);
     store.setLong(id, NODE_RECORD_FIELD_OFFSETS.mzxid, node.mzxid);
@@ -39,9 +40,11 @@ export class SnapshotTreeLoader {
     store.setInt(id, NODE_RECORD_FIELD_OFFSETS.aversion, node.aversion);
     store.setLong(id, NODE_RECORD_FIELD_OFFSETS.owner, node.ephemeralOwner);
     store.setInt(id, NODE_RECORD_FIELD_OFFSETS.aclSlot, this.#state.acls.acquireByKey(node.aclKey));
+
     store.setData(id, node.data);
     this.#state.startDigest(id, node.data);
     if (id !== ROOT_NODE_ID) this.#state.owners.add(id, node.ephemeralOwner);
+
     const bytes = node.data === null ? 0 : node.data.length;
     // After loading, Apache counts the root's data twice, because the root is stored as both "" and "/".
     this.#state.addToSize(id === ROOT_NODE_ID ? 1 : path.utf16Length(), id === ROOT_NODE_ID ? 2 * bytes : bytes);

@@ -82,9 +82,11 @@ export class FuzzySnapshotTreeWalk {
   #fill(node: ScannedNode, id: NodeRecordId): SnapshotNode {
     const { store, acls } = this.#state;
     const key = acls.key(store.int(id, NODE_RECORD_FIELD_OFFSETS.aclSlot));
+
     node.path = this.#path.bytes.subarray(0, this.#path.length);
     node.data = store.dataView(id);
     node.aclKey = key <= this.#lastKey ? key : this.#oldKey(id);
+
     node.czxid = store.long(id, NODE_RECORD_FIELD_OFFSETS.czxid);
     node.mzxid = store.long(id, NODE_RECORD_FIELD_OFFSETS.mzxid);
     node.pzxid = store.long(id, NODE_RECORD_FIELD_OFFSETS.pzxid);

@@ -140,6 +140,7 @@ export class TreeState {
     const slash = path.lastSlash();
     const parent = slash < 0 ? NO_NODE_ID : this.locate(slash);
     if (parent === NO_NODE_ID) return ErrorCode.NoNode;
+
     const store = this.#store;
     const slot = this.acls.acquire(creation.acl);
     const existing = store.find(parent, path.bytes, slash + 1, path.length);
@@ -148,6 +149,7 @@ export class TreeState {
       this.#replaceAcl(existing, slot);
       return ErrorCode.NodeExists;
     }
+
     const id = this.#insertNode(parent, slash, slot, creation, context);
     const bytes = creation.data === null ? 0 : creation.data.length;
     this.addToSize(creation.path.length, bytes);
@@ -168,25 +170,30 @@ export class TreeState {
     const slash = path.lastSlash();
     const parent = slash < 0 ? NO_NODE_ID : this.locate(slash);
     if (parent === NO_NODE_ID) return ErrorCode.NoNode;
+
     const store = this.#store;
     if (context.zxid > store.long(parent, NODE_RECORD_FIELD_OFFSETS.pzxid)) {
       const before = this.#digestOf(parent, slash);
       store.setLong(parent, NODE_RECORD_FIELD_OFFSETS.pzxid, context.zxid);
       this.#updateDigest(before, parent);
     }
+
     const id = store.find(parent, path.bytes, slash + 1, path.length);
     if (id === NO_NODE_ID) return ErrorCode.NoNode;
     const acl = this.acl(id);
     // A znode that is being deleted can have children only during log replay. The fuzzy snapshot may contain a newer
     // znode with the same path, and that znode may have children.
     if (store.firstChild(id) !== NO_NODE_ID) this.#deleteDescendants(id, { ...context, changes: null });
+
     path.set(nodePath);
     const before = this.#digestOf(id, path.length);
     if (before !== UNDIGESTED) this.digest.replace(before, 0);
+
     const bytes = Math.max(store.dataLength(id), 0);
     this.owners.remove(id, store.long(id, NODE_RECORD_FIELD_OFFSETS.owner));
     this.acls.release(store.int(id, NODE_RECORD_FIELD_OFFSETS.aclSlot));
     store.remove(id);
+
     this.addToSize(-nodePath.length, -bytes);
     this.quotas.onDeleted(nodePath, bytes);
     this.#recordChange(context, 'deleted', nodePath, 0, acl, parent);
@@ -197,9 +204,11 @@ export class TreeState {
   setData(nodePath: string, data: Uint8Array | null, version: number, context: TreeTransactionContext): number {
     const id = this.find(nodePath);
     if (id === NO_NODE_ID) return ErrorCode.NoNode;
+
     const store = this.#store;
     const before = this.#digestOf(id, this.path.length);
     const sizeDelta = (data === null ? 0 : data.length) - Math.max(store.dataLength(id), 0);
+
     store.setData(id, data);
     store.setLong(id, NODE_RECORD_FIELD_OFFSETS.mtime, context.timeMs);
     store.setLong(id, NODE_RECORD_FIELD_OFFSETS.mzxid, context.zxid);
@@ -208,6 +217,7 @@ export class TreeState {
       this.digest.replace(before, 0);
       this.startDigest(id, data);
     }
+
     this.addToSize(0, sizeDelta);
     this.quotas.updateUsage(nodePath, sizeDelta, 0);
     this.#recordChange(context, 'data', nodePath, data?.length ?? 0, this.acl(id), ROOT_NODE_ID);

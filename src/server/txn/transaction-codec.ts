@@ -46,12 +46,14 @@ export function encodeTransaction(txn: Transaction): Uint8Array {
 /** Like `encodeTransaction`, but without a copy. The result is valid only until the next transaction is encoded. */
 export function encodeTransactionIntoSharedBuffer(txn: Transaction): Uint8Array {
   if (lastEncoded?.txn === txn) return lastEncoded.bytes;
+
   // A `check` operation (type 13) may be logged only inside a multi. Apache's server fails to start if its log contains
   // a standalone `check` (ZOOKEEPER-2623).
   if (txn.body.type === OpCode.check)
     invariant(false, `a check outside a multi must not be logged: zxid ${txn.header.zxid}`);
   if (txn.body.type !== txn.header.type)
     invariant(false, `the transaction header has type ${txn.header.type}, but the body has type ${txn.body.type}`);
+
   const writer = scratch;
   writer.clear();
   writer.long(txn.header.sessionId);
@@ -59,6 +61,7 @@ export function encodeTransactionIntoSharedBuffer(txn: Transaction): Uint8Array 
   writer.long(txn.header.zxid);
   writer.long(txn.header.timeMs);
   writer.int(txn.header.type);
+
   writeBody(writer, txn.body);
   if (txn.digest !== null) {
     writer.int(TREE_DIGEST_VERSION);

@@ -148,6 +148,7 @@ const CLOSE_TIMEOUT_MS = 12_000;
  */
 export async function composeApp(options: ComposeAppOptions): Promise<ComposedApp> {
   const { dataDirectory, logger, viewerAccess } = options;
+
   let acceptEnsembleRequests: ComposedApp['acceptEnsembleRequests'] = () => undefined;
   const accepting = new Promise<() => unknown>((accept) => (acceptEnsembleRequests = accept));
   const onRequest = createEnsembleRequestHandler(async (request) => {
@@ -155,6 +156,7 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
     services.window.queueOpenRequest({ kind: 'connection', profileId: await findRequestedProfile(services, request) });
     await showWindow();
   });
+
   const lock = await acquireInstanceLock(dataDirectory, undefined, onRequest);
   if (lock === null) {
     throw new UsageError(
@@ -162,10 +164,12 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
       `Zooscope is already running with the data folder ${dataDirectory}. To start another instance, set ZOOSCOPE_HOME to a different folder`,
     );
   }
+
   installNodeUtf8Codec();
   // One API call can have hundreds of requests in flight, and each request adds a listener to the call's abort signal.
   // Raise the limit, because by default Node warns about a leak above 10 listeners.
   setMaxListeners(MAX_SIGNAL_LISTENERS);
+
   const context: FeatureHostContext = { ...options, exportFolder: getExportFolder() };
   const features = Object.entries(options.features).map(([name, { when, load }]) => ({
     name,
@@ -179,11 +183,13 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
     initial.flat(),
     features.filter(({ when }) => when !== 'start'),
   );
+
   const forViewers = await Promise.all(
     features.filter(({ name }) => viewerAccess?.features.includes(name)).map(({ load }) => load()),
   );
   const openViewerRoute = createRouteFactory(dataDirectory, options.serverEnv);
   const viewers = viewerAccess && createViewerServices(services, viewerAccess, forViewers.flat(), openViewerRoute);
+
   let closing: Promise<void> | null = null;
   return {
     createDispatcher: () => createCallDispatcher(services),

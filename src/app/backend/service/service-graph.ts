@@ -59,8 +59,10 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   const hooks = new AppLifecycleHooks();
   const core = createCoreServices(ports, emit, hooks);
   const { openClient, askServer, notices, settings, connections } = core;
+
   const journal = createJournal(ports, emit, notices);
   const writer = new ChangeWriter({ journal, tools: ports.transfer.tools, clock: ports.clock, tasks: core.tasks });
+
   const jobDeps = { ports, openClient, askServer, askAdmin: createAdminCommandSender(ports), connections, writer };
   const transfers = new JobService({
     ...jobDeps,
@@ -72,17 +74,20 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
     pastTree: (...side) => sources.files.pastTree(...side),
   });
   const cluster = createClusterService({ ...jobDeps, settings, emit });
+
   // When a session's state changes, poll the servers immediately instead of waiting for the next interval.
   events.on((event) => {
     if (event.name === 'connections.changed') cluster.onConnectionStateChanged(event.payload);
   });
   events.on((event) => listWrittenRoots(event).forEach((root) => connections.onOwnWrite(root)));
+
   const identityDeps: SessionIdentityLookupDeps = { hash: ports.hash, logger: ports.logger };
   const sources = new NodeSourceRegistry({ ...identityDeps, ports, connections, emit });
   const registry = new ServiceRegistry();
   const extensions = { hooks, registry, timelineSources: new Map() };
   const sharing = createSharedProfiles(ports.openStore('shared-connections'), notices, emit, ports.configuredProfiles);
   const windows = new WindowConnections(ports.clock, connections, ports.app.isViewer === true);
+
   return {
     ...core,
     ...jobDeps,
@@ -111,8 +116,10 @@ function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, h
   const { clock, random, logger, secrets } = ports;
   const openClient = ports.openClient ?? connectZooKeeper;
   const askServer = ports.askServer ?? createFourLetterSender(ports);
+
   const notices = createUserNotificationService(clock, random, logger, emit);
   const settings = createSettingsService(ports.openStore('settings'), notices, emit);
+
   const profiles = createProfilesService(
     ports.openStore('profiles'),
     secrets,
@@ -125,11 +132,14 @@ function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, h
     .listSetAside?.('profiles')
     .then((stores) => offerProfileRecovery(stores, profiles, notices))
     .catch((error: unknown) => logger.log('warn', 'cannot look for connections to recover', { error }));
+
   const needs = createConnectionSecretsProvider(secrets);
   const questions = createRoutePromptService(random, emit);
   const logins = new RecentSshLogins(clock);
+
   const tasks = new TaskManager();
   const window = createWindowBridge(clock, emit, tasks, ports.window);
+
   const connections = createConnectionsService({
     ports,
     openClient,
@@ -141,6 +151,7 @@ function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, h
     afterReopen: restoreUserWatches,
   });
   connections.onClosed((connectionId) => tasks.cancelByConnection(connectionId));
+
   return {
     ports,
     openClient,

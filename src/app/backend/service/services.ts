@@ -158,6 +158,7 @@ async function findOrCreateProfile(
   const candidates = (await profiles.list()).filter((each) => logins.every(({ user }) => findEntry(each, user)));
   const existing = findProfileByServersAndAccess(candidates, connectString, access);
   if (existing !== undefined && environment === 'production') connections.holdReadOnly(existing.id);
+
   const isRemote = isRemoteEnsemble(connectString, usesTunnelOrProxy(access));
   const defaults = getEnvironmentDefaults(environment ?? (isRemote ? 'production' : 'local'));
   const name = [...logins.map(({ user }) => user), connectString].join('@').slice(0, 200);
@@ -165,6 +166,7 @@ async function findOrCreateProfile(
   const profile =
     existing ??
     (await profiles.save({ ...PROFILE_DEFAULTS, ...defaults, auth, id: null, name, connectString, access }));
+
   for (const { user, password } of logins)
     if (password !== undefined)
       await needs.provide(profile, [{ id: findEntry(profile, user)?.id ?? '', secret: password }], true);

@@ -289,6 +289,7 @@ class Connections implements ConnectionsService {
     const { ports, profiles, needs, emit } = this.#deps;
     const profileId = settings.profile.id;
     const saved = await profiles.list();
+
     const connection = new ActiveEnsembleConnection(
       {
         id: createRandomId(ports.random),
@@ -309,13 +310,16 @@ class Connections implements ConnectionsService {
       },
       settings,
     );
+
     this.#applyLatestEdit(connection);
     connection.productionAlias.update(saved, settings.profile);
     connection.isHeldReadOnly =
       this.#heldReadOnly.has(profileId) || (isIndirect && connection.profile.environment === 'production');
+
     this.#open.set(connection.id, connection);
     reportSkippedCredentials(connection, skippedCredentials);
     emit('connections.changed', connection.state());
+
     await profiles.touch(profileId, ports.clock.wallMs()).catch((error: unknown) => {
       ports.logger.log('warn', 'failed to save the time when the connection was last opened', {
         reason: String(error),
@@ -374,15 +378,18 @@ class Connections implements ConnectionsService {
     const { binding, profile } = connection;
     const saved = prepared ?? (binding.isRetargeted ? undefined : await prepareSession(this.#deps, profile.id));
     const usable = saved && binding.matches(saved.settings.profile) ? saved : undefined;
+
     const { access } = usable?.settings.profile ?? profile;
     // The addresses at which the members were found may now lead to other servers.
     const hasOtherMembers = JSON.stringify(access) !== JSON.stringify(profile.access);
     // Only the user's request to reconnect passes `prepared`.
     await connection.reopen(usable?.settings, prepared !== undefined);
     if (hasOtherMembers) connection.ensembleModel = createEnsembleModel(this.#deps, connection);
+
     this.#applyLatestEdit(connection);
     await this.#matchProduction();
     reportSkippedCredentials(connection, usable?.skippedCredentials ?? []);
+
     void this.#deps.afterReopen(connection).catch((error: unknown) => {
       this.#deps.ports.logger.log('error', 'failed to restore the watches', { error });
     });

@@ -105,8 +105,10 @@ export class ActiveEnsembleConnection {
   constructor(deps: OpenConnectionDeps, settings: SessionSettings) {
     const { id, ports, emit } = deps;
     const { clock } = ports;
+
     this.id = id;
     this.#deps = deps;
+
     this.scheduler = ports.getScheduler?.(settings.profile.id) ?? new RequestScheduler(clock);
     this.binding = new TargetBinding(settings, {
       connectionId: id,
@@ -116,10 +118,12 @@ export class ActiveEnsembleConnection {
     });
     this.#route = deps.openRoute(settings.route, this.#onRouteFailure);
     this.#sinceMs = clock.wallMs();
+
     this.feed = new ConnectionEventFeed(id, clock, () => this.#feedSender.scheduleSend());
     this.#sessionFeed = new SessionStateFeedRecorder(this.feed);
     this.watchValues = new WatchEventValues(clock, this);
     this.requests = new RequestLog(id, this.scheduler.readPolicy);
+
     this.watches = new UserWatchRegistry(
       id,
       clock,
@@ -127,12 +131,15 @@ export class ActiveEnsembleConnection {
       (path) => this.subscriptions.onWatchRemoved(path),
     );
     this.subscriptions = new ZnodeSubscriptions(this, clock, emit, ports.watchLimits);
+
     this.#feedSender = new LogEntryBatchSender(clock, this.feed, (entries) => emit('feed.entries', entries));
     this.#requestSender = new LogEntryBatchSender(clock, this.requests, (entries) => emit('requests.entries', entries));
     this.#stateThrottle = createThrottle(clock, STATE_INTERVAL_MS, () => emit('connections.changed', this.state()));
+
     this.writePermit = new TemporaryWritePermit(clock, () => this.#stateThrottle.request());
     const ended = (): void => this.#stateThrottle.request();
     this.#renewal = new SessionRenewer({ ...ports, renew: () => deps.renew(id), ended });
+
     this.ensembleModel = deps.createEnsembleModel(this);
     this.#client = this.#openSession();
     this.#ensemble = this.#createConfigWatcher();
@@ -278,11 +285,14 @@ export class ActiveEnsembleConnection {
   async reopen(settings: SessionSettings | undefined, isRequested: boolean): Promise<void> {
     await this.#endSession();
     if (this.#closed) throw new UsageError('UnknownConnection', serviceMessages.connectionClosed({ id: this.id }));
+
     if (settings && !haveSameIdentity(this.binding.settings, settings)) this.subscriptions.onIdentityChanged();
     if (settings !== undefined) this.binding.renew(settings);
+
     const { credentials, route } = this.binding.settings;
     this.#route.close();
     this.#route = this.#deps.openRoute(route, this.#onRouteFailure);
+
     this.added = this.added.filter((entry) => !credentials.some((other) => isSameAuthUser(other, entry)));
     this.#outdated = false;
     this.#needsUserAction = false;
@@ -290,9 +300,11 @@ export class ActiveEnsembleConnection {
     this.#lostEphemerals = [];
     this.#reason = null;
     this.#sinceMs = this.#deps.ports.clock.wallMs();
+
     this.binding.expectSession(isRequested);
     this.#client = this.#openSession();
     this.#ensemble = this.#createConfigWatcher();
+
     this.#sessionFeed.recordNewSession();
     this.#stateThrottle.request();
   }

@@ -213,10 +213,12 @@ function revertTextFields<Fields extends object>(fields: Fields, from: Fields, t
 function applySettings(form: ProfileForm, settings: AppConnectionSettings): void {
   const { access } = form;
   const { digest } = settings;
+
   // An address that could not be resolved must not leave the previous one beside the new credentials.
   if (namesEnsemble(settings)) form.connectString = settings.connectString ?? '';
   if (settings.tls !== null) access.encryption = settings.tls ? 'tls' : 'none';
   for (const name of ['trustFile', 'certificateFile'] as const) access[name] = settings[name] ?? access[name];
+
   // A login that the user has selected but left empty would keep the form invalid.
   if ((digest ?? settings.sasl ?? settings.kerberos) !== null) {
     form.auth = form.auth.filter(
@@ -235,6 +237,7 @@ function applySettings(form: ProfileForm, settings: AppConnectionSettings): void
       form.auth.push({ ...createCredentialsForm(), user: digest.user, secret: digest.password ?? '' });
     else existing.secret = digest.password ?? existing.secret;
   }
+
   Object.assign(access.passwords, settings.secrets);
   if (settings.sessionTimeoutMs !== null) form.sessionTimeoutMs = String(settings.sessionTimeoutMs);
   if (settings.juteMaxBuffer !== null) form.juteMaxBuffer = String(settings.juteMaxBuffer);

@@ -136,13 +136,16 @@ export async function connectEnsembleWithoutLoginCheck(
   const { connect, profile, options } = await resolveEnsembleTarget(target, deps);
   const { route, settings, juteMaxBuffer } = options;
   const own = { connect, canBeReadOnly: target.canBeReadOnly, probesEarly: deps.scanRoot !== undefined };
+
   const source = await createCliSessionProvider({ ...options, ...own }, logger);
   const openSession = createSessionOpener(options, logger);
   const model = createEnsembleModel(settings.access, openSession);
+
   // `open` waits for the login of a tunnel, which ends when the route is closed.
   const client = await source.open().finally(onCancel(signal, () => route.close()));
   const printStatus = (line: string): void => stderr(`zooscope: ${toSingleLine(line)}\n`);
   const stopReporting = startPrintingWaitStatus(client, () => source.describeFailure(), nodeJsClock, printStatus);
+
   // Close the session when the command is cancelled. That rejects all outstanding requests, so the command ends even if
   // the server never replies.
   const removeCancelListener = onCancel(signal, () => void client.close());
@@ -152,6 +155,7 @@ export async function connectEnsembleWithoutLoginCheck(
     await client.close();
     route.close();
   };
+
   try {
     const hasSession = await withTimeout(
       nodeJsClock,

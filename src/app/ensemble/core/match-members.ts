@@ -185,6 +185,7 @@ export function listMemberCandidates(input: CandidateInput): MemberCandidate[] {
 function findCandidate(member: EnsembleMember, input: CandidateInput): MemberCandidate | null {
   const { otherConfigs, listed, usesTls } = input;
   const { id } = member;
+
   const hosts = [member, ...otherConfigs.flatMap(parseMemberList).filter((each) => each.id === id)]
     .flatMap((each) => each.hosts)
     .filter((host) => !WILDCARD_HOSTS.has(host));
@@ -192,15 +193,18 @@ function findCandidate(member: EnsembleMember, input: CandidateInput): MemberCan
   // Strimzi gives every member the client address 127.0.0.1:12181, which means that member's own machine.
   const isPrivate = configured !== null && isLoopback(configured.host) && !hosts.includes(configured.host);
   const usable = isPrivate && !isOnlyMemberAt(configured, input.config) ? null : configured;
+
   const [commonPort, ...otherPorts] = new Set(listed.map(({ address }) => address.port));
   const host = usable === null || (isPrivate && !hosts.every(isLoopback)) ? hosts[0] : usable.host;
   const port = usable?.port ?? (otherPorts.length === 0 ? commonPort : undefined);
   if (host === undefined || port === undefined) return null;
+
   // A loopback address in the configuration means the machine of the servers, which may not be this one.
   const remote = listed.filter(({ address }) => !isLoopback(address.host));
   const remoteHost =
     remote.find(({ status }) => status.reach === 'up') ?? (remote.length === listed.length ? remote[0] : undefined);
   const address = { host: isLoopback(host) ? (remoteHost?.address.host ?? host) : host, port };
+
   // If the connection string uses none of the members' own addresses, it may be a port that is forwarded from afar.
   const mayBeOtherMachine =
     isLoopback(address.host) && !listed.some((each) => isConfiguredAddress(input.config, each.address));

@@ -81,6 +81,7 @@ export async function pollAllServers(
     pollState.config = '';
     pollState.observers.clear();
   }
+
   const takesWrites = client.state === 'connected';
   const isConnected = takesWrites || client.state === 'connectedReadOnly';
   const current = isConnected && client.server !== null ? formatServer(client.server) : null;
@@ -94,6 +95,7 @@ export async function pollAllServers(
       pollState.servers.some(({ server, reach }) => server === name && reach === 'up'),
     signal,
   });
+
   const { retry } = pollState;
   pollState.retry = false;
   const located = await model.locate({
@@ -104,6 +106,7 @@ export async function pollAllServers(
       identifyByOwnSession(await queryServerStatus(address, getQueryDeps(formatServer(address))), client, pollState),
     sessionConfig: readConfig(queries, pollState),
   });
+
   const distinct = listDistinctServers(located);
   const own = { ...queries, servers: distinct.map(({ address }) => address) };
   const needsCount = !withMetrics && mayHaveUnseenMembers(located);
@@ -120,14 +123,17 @@ export async function pollAllServers(
     const metrics = await readAdminMetrics(own, address, status, pollState, retry);
     return metrics === null ? status : { ...addMetrics(status, metrics), usesAdminServer: true };
   });
+
   for (const { server, role } of servers)
     if (role !== null) pollState.observers[role === 'observer' ? 'add' : 'delete'](server);
   if (servers.some(({ product }) => product !== undefined))
     pollState.isKeeper = servers.some(({ product }) => product === 'keeper');
   else if (isConnected) pollState.isKeeper = client.capabilities.product === 'keeper';
+
   const compared = addLagAndRecentLatency(servers, pollState.servers);
   pollState.servers = servers;
   pollState.addresses = own.servers;
+
   return {
     connectionId: id,
     atMs: clock.wallMs(),

@@ -162,6 +162,7 @@ export class EnsembleModel {
     );
     const remembered = this.#discovered.filter(({ address }) => !addresses.some((each) => isSameServer(each, address)));
     const targets = [...addresses.map((address) => ({ address, isGuess: this.isGuess(address) })), ...remembered];
+
     const { promise: firstStatus, settle: onStatus } = createDeferred<RespondingServer[]>();
     const [replies] = await Promise.all([
       mapServers(targets, request.signal, async (target) => {
@@ -173,19 +174,23 @@ export class EnsembleModel {
       request.sessionConfig,
       targets.length === 1 && this.#probeEarly(request, probes, firstStatus),
     ]);
+
     const { selectConfig = () => request.sessionConfig } = request;
     const text = (await selectConfig(replies.map(({ reply }) => reply))) ?? '';
     const config = parseMemberList(text).length > 0 ? text : '';
     const moved = this.#forgetMovedMembers(config);
+
     const isSelfEvident = areDistinctMemberAddresses(config, addresses);
     const known = await mapServers(replies, request.signal, (each, index) =>
       this.#identify(request, config, each, isSelfEvident && index < addresses.length),
     );
+
     const listed = known.slice(0, addresses.length);
     const isBalancer = ({ status }: QueriedServer): boolean =>
       this.#records.get(status.server)?.isBalancer === true || this.#sampler.isProven(status.server);
     const only = listed.length === 1 ? listed[0] : undefined;
     if (only !== undefined && !isBalancer(only)) await this.#sampler.test(request, only, config);
+
     const direct = listed.filter((server) => !isBalancer(server));
     // A balancer that always picks the same server looks like another name for it. It is usually the only address, so
     // such an address stands in for a member only while that member's own address does not work.
@@ -196,6 +201,7 @@ export class EnsembleModel {
       const isMember = config === '' || (getServerId(server) === remembered[index]?.id && !isForeign);
       return isMember && !isBalancer(server) && own.every((other) => !haveSameId(other, server));
     });
+
     const attempts = await this.#discover(request, probes, config, listed, own, found);
     const matched = matchMembers(config, [...found, ...standIns]) ?? [];
     const needed = standIns.filter(
@@ -204,11 +210,14 @@ export class EnsembleModel {
     );
     const servers = [...own, ...needed, ...found];
     const members = matchMembers(config, servers);
+
     if (members !== null) this.#remember(members, found);
+
     const balancers = listed.filter(isBalancer).map(({ status }) => status.server);
     const hiding = members?.every(({ server }) => server !== null) ? [] : listed.filter(isBalancer);
     const rounds = await mapServers(hiding, request.signal, (each) => this.#sampler.listReplies(request, each, config));
     const located = { servers, members, balancers, balancerReplies: rounds.flat(), attempts };
+
     const distinct = listDistinctServers(located);
     for (const server of listed) this.#redundant[distinct.includes(server) ? 'delete' : 'add'](server.status.server);
     this.#detectRestarts(request, distinct);

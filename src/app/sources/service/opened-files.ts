@@ -87,6 +87,7 @@ export class OpenFileRegistry {
     const file = resolveEnteredPath(files, entered);
     const provider = (await this.#provider?.canOpen(file)) === true ? this.#provider : undefined;
     const bytes = provider === undefined ? await files.bytes(file) : 0;
+
     const existing = provider === undefined ? this.#findOpenExport(file, bytes) : undefined;
     if (existing !== undefined) return existing.state;
     if (this.#open.size + this.#loadingCount >= MAX_OPEN_FILES && this.#provider?.isOpen(file) !== true) {
@@ -95,6 +96,7 @@ export class OpenFileRegistry {
         params: { most: MAX_OPEN_FILES },
       });
     }
+
     let nodes = 0;
     const progress = createThrottle(this.#ports.clock, PROGRESS_INTERVAL_MS, () =>
       this.#emit('connections.openingFile', { file: entered, nodes }),
@@ -103,6 +105,7 @@ export class OpenFileRegistry {
       nodes = count;
       progress.request();
     };
+
     this.#loadingCount++;
     try {
       if (provider !== undefined) return await provider.open(file, { signal, onNodes });

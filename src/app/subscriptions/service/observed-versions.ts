@@ -118,18 +118,22 @@ export class ObservedVersions {
     const znode: ObservedZnode = this.#znodes.get(path) ?? { entries: new Map(), bytes: 0, isAbsent: false };
     this.#znodes.delete(path);
     this.#znodes.set(path, znode);
+
     const bytes = contentBytes + path.length + RECORD_OVERHEAD_BYTES;
     this.#remove(znode, DENIAL_KEY);
     const added = bytes - (znode.entries.get(key)?.bytes ?? 0);
     if (!znode.entries.has(key)) this.#records++;
     znode.entries.set(key, { record, session: this.#getClient().sessionId, bytes });
     znode.isAbsent = record.kind === 'absence';
+
     znode.bytes += added;
     this.#bytes += added;
+
     for (const oldest of znode.entries.keys()) {
       if (znode.entries.size <= MAX_OBSERVED_VERSIONS_PER_ZNODE && znode.bytes <= MAX_OBSERVED_BYTES_PER_ZNODE) break;
       this.#remove(znode, oldest);
     }
+
     if (this.#getUsedFraction() <= 1) return;
     this.#dropOldestZnodes(new Set(this.#opened.keys()));
     this.#dropOldestZnodes(new Set());

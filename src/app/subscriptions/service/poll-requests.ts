@@ -54,19 +54,23 @@ export function planPollRound(znodes: Iterable<TrackedZnode>, options: PollRound
     .sort((a, b) => a.intervalMs - b.intervalMs || a.znode.observedAtMs - b.znode.observedAtMs);
   const fitsBatch = (znode: TrackedZnode): boolean =>
     options.hasMultiRead && !needsOwnRequest(znode) && getDataBytes(znode) <= MAX_BATCHED_DATA_BYTES;
+
   const rows = candidates.filter(({ intervalMs }) => intervalMs === POLL_INTERVALS_MS.visibleRow);
   // Rows that need several rounds must start early, or the last of them would be late.
   const rowsStartEarly = rows.filter(({ znode }) => !fitsBatch(znode)).length > options.maxRequests;
   const isDue = ({ znode, intervalMs }: (typeof candidates)[number]): boolean =>
     (rowsStartEarly && intervalMs === POLL_INTERVALS_MS.visibleRow) ||
     options.nowMs - znode.observedAtMs >= intervalMs - POLL_ROUND_MS;
+
   // One request is reserved, so that many visible rows cannot prevent the polling of everything else.
   const reserved = candidates.some((each) => each.intervalMs === POLL_INTERVALS_MS.background && isDue(each)) ? 1 : 0;
+
   const requests: TrackedZnode[][] = [];
   let batch: { readonly znodes: TrackedZnode[]; pathLength: number } | null = null;
   let spent = 0;
   let bytes = 0;
   let hasBackgroundRequest = false;
+
   for (const candidate of candidates) {
     const { znode } = candidate;
     const isBackground = candidate.intervalMs === POLL_INTERVALS_MS.background;

@@ -154,12 +154,14 @@ export class SubscriptionReads {
   /** Returns the earlier result of a request if it is still current, and otherwise sends the request. */
   read<T>(request: ReadRequest<T>): Promise<T> {
     if (this.#phase !== 'calling') return request.send();
+
     const key = `${request.name} ${request.path}`;
     const earlier = this.#reads.get(key);
     if (earlier?.result && !earlier.isOutdated) {
       earlier.call = this.#call;
       return earlier.result as Promise<T>;
     }
+
     const znode = this.#deps.getZnode(request.path);
     // The read is registered before it is sent, because its watch can fire before its result has been processed.
     const read: KeptRead = {
@@ -175,10 +177,12 @@ export class SubscriptionReads {
       call: this.#call,
       bytes: 0,
     };
+
     if (earlier !== undefined) znode.reads.delete(earlier);
     znode.reads.add(read);
     this.#reads.set(key, read);
     this.#sentReads++;
+
     const outdated = (earlier?.result ?? undefined) as Promise<T> | undefined;
     return (read.result = this.#send(read, {
       ...request,

@@ -60,15 +60,18 @@ export class ValueFeed {
     const bulk = this.#deps.getClient().forPurpose('readAhead');
     const { state, capabilities } = bulk;
     if (state !== 'connected' && state !== 'connectedReadOnly') return;
+
     const getSize = (path: string): number | undefined => this.#deps.znodes.get(path)?.lastStat?.dataLength;
     const readOne = async (path: string): Promise<void> => {
       const size = getSize(path) ?? (isLikely ? (await bulk.exists(path)).stat?.dataLength : undefined);
       if (size === undefined || size > (isLikely ? MAX_READ_AHEAD_BYTES : MAX_BATCHED_DATA_BYTES)) return;
       this.#emit([[path, await bulk.getData(path, { replyBytes: size })]]);
     };
+
     const small = paths.filter((path) => (getSize(path) ?? Infinity) <= MAX_BATCHED_DATA_BYTES);
     const fitsBatch = small.length > 1 && small.join('').length <= MAX_BATCH_PATH_LENGTH;
     const batch = fitsBatch && capabilities.features.multiRead === 'yes' ? small : [];
+
     const reads = paths.filter((path) => !batch.includes(path)).map(readOne);
     const replyBytes = batch.reduce((sum, path) => sum + (getSize(path) ?? 0), 0);
     if (batch.length > 0)

@@ -299,6 +299,7 @@ export class ZnodeSubscription<T> {
     this.#isOutdated = false;
     this.awaitsRefresh.value = false;
     this.isRefreshing.value = isRequested;
+
     const writtenPaths = this.#writtenPaths.splice(0);
     const param = this.#id === null ? undefined : { id: this.#id, readsAll, writtenPaths, isAutomatic };
     const result = await this.#options.read(param, signal, isAutomatic).then(
@@ -307,6 +308,7 @@ export class ZnodeSubscription<T> {
     );
     this.isRefreshing.value = false;
     if (signal.aborted) return;
+
     const hasFailed = 'failure' in result && STATUS_BY_CODE[result.failure.code] === undefined;
     if (hasFailed) this.#endCurrentPeriod();
     else {
@@ -316,11 +318,13 @@ export class ZnodeSubscription<T> {
       this.#followedSinceMs = isFollowed && this.#polling.value === 'timely' ? performance.now() : null;
       this.automaticResultAtMs = isAutomatic ? performance.now() : -Infinity;
     }
+
     if (this.#id !== null) {
       this.#pacer.onReadEnded(hasFailed && result.failure.code !== 'ReadWithheld');
       if (this.#isOutdated || (hasFailed && result.failure.kind !== 'usage'))
         this.#markOutdated(this.#options.minIntervalMs === undefined ? STALE_AFTER_MS : EXPENSIVE_STALE_AFTER_MS);
     }
+
     if ('value' in result) {
       this.value.value = result.value;
       this.failure.value = null;

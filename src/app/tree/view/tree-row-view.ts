@@ -46,6 +46,7 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
   const position = model.at(row);
   const { listing, index } = position;
   const key = tree.keyOf(position);
+
   const base = {
     row,
     key,
@@ -67,11 +68,13 @@ export function buildTreeRowViewModel(tree: ZnodeTreeController, row: number): T
   };
   if (index === STATUS_NOTE_ROW_INDEX)
     return { ...base, path: listing.path, position: 1, setSize: 1, note: listing.note, name: '' };
+
   const path = model.pathOf(position);
   const childListing = model.listingOf(position);
   const name = listing.names.at(index) ?? '';
   const readable = decodeReadableName(name);
   const neighbours = [index - 1, index + 1].flatMap((at) => (at < 0 ? [] : (listing.names.at(at) ?? [])));
+
   const info = tree.getNodeInfo(path);
   const cachedStat = info.count === null ? tree.readAhead.getProvisionalStat(path) : null;
   const expanded = childListing?.expanded ?? false;

@@ -66,9 +66,11 @@ function summarizeFields(before: MaskableText, after: MaskableText): ChangeSumma
   const texts = [before.text, after.text];
   const isJson = texts.every(isJsonContainer);
   if (!isJson && !texts.every((text) => detectTextKind(text) === 'properties')) return null;
+
   const listFields = isJson ? listJsonFields : listPropertyFields;
   const oldFields = listFields(before);
   const newFields = listFields(after);
+
   const raw = ({ text }: MaskableText, field?: Field): string | undefined =>
     field && text.slice(field.start, field.end);
   const changed = [...new Set([...newFields.keys(), ...oldFields.keys()])].filter(
@@ -76,6 +78,7 @@ function summarizeFields(before: MaskableText, after: MaskableText): ChangeSumma
   );
   const [key] = changed;
   if (key === undefined) return null;
+
   const show = (source: MaskableText, field?: Field): string | null =>
     field === undefined ? null : sliceMasked(source, field.start, field.end);
   const sides = shortenPair(show(before, oldFields.get(key)), show(after, newFields.get(key)));
@@ -102,17 +105,20 @@ export function summarizeTextChange(oldText: string, newText: string, mode: Mask
   const after = toMaskableText(newText, mode);
   const byKey = mode === 'all' ? null : summarizeFields(before, after);
   if (byKey !== null) return byKey;
+
   let offset = oldText === newText ? 0 : findFirstDifference(oldText, newText);
   // If one text only appends lines to the other, show the first of those lines.
   const appended =
     offset === Math.min(oldText.length, newText.length) ? oldText.slice(offset) + newText.slice(offset) : '';
   if (appended.startsWith('\n') && appended.trim() !== '') offset++;
+
   const oldLine = getLineAt(before, offset);
   const newLine = getLineAt(after, offset);
   const show = ({ text, isWholeValue }: typeof oldLine, compared: string): string =>
     toSummaryLine(text, compared, isWholeValue) || (isWholeValue ? '' : '…');
   const from = show(oldLine, newLine.text);
   const to = show(newLine, oldLine.text);
+
   const name = findCommonName(from, to);
   const key = name.replace(/[\s=:]+$/, '') || null;
   return { key, ...shortenPair(from.slice(name.length), to.slice(name.length)), otherKeys: 0 };

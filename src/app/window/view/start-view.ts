@@ -46,14 +46,17 @@ export async function startUi(link: BackendConnection, element: Element): Promis
   await applyLanguage('system').catch(() => undefined);
   registerLanguageCommands();
   blockImeKeyEvents(window);
+
   const app = createApp(App).use(createPinia());
   const toasts = useToastsStore();
+
   useWindowCloseStore().start();
   useMenusStore().start();
   const previous = usePreviousConnectionsStore();
   // The pane then loads while the backend starts. A failure is reported when a znode is shown.
   if (previous.isRestoring) loadNodeView().catch(() => undefined);
   app.mount(element);
+
   const started = [
     useAppStore().start(),
     useProfilesStore().start(),
@@ -67,16 +70,19 @@ export async function startUi(link: BackendConnection, element: Element): Promis
       .start()
       .catch((thrown: unknown) => toasts.showError(useText().t('start.loadFailed'), thrown));
   useHistoryStore();
+
   for (const result of await Promise.allSettled(started)) {
     if (result.status === 'rejected') toasts.showError(useText().t('start.loadFailed'), result.reason);
   }
   notifyInterruptedJobs();
+
   // If the backend has open connections, only the page was reloaded.
   const isRestart = useConnectionsStore().list.length === 0;
   previous.start();
   await showInitialPage(toasts);
   if (isRestart) void previous.reopenAll();
   else previous.isRestoring = false;
+
   useAppStore().isStartingUp = false;
   if (useAppStore().info?.host === 'web') (await import('./report-other-windows.ts')).reportOtherWindows();
   if (!isViewer()) await useRequestsToOpenStore().start();

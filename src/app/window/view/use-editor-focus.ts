@@ -64,13 +64,16 @@ class EditorFocus {
   update(): void {
     const { state } = this;
     if (state.value === 'idle' || state.value === 'failed' || !this.isTabRendered) return;
+
     const group = this.#deps.getGroup();
     const hasLeftPanel = state.value === 'onPanel' && document.activeElement?.role !== 'tabpanel';
     if (!group?.isConnected || hasLeftPanel || useDialogsStore().isAnyOpen) return this.cancel();
+
     const target = pendingNavigation.value === null && !this.#isComposing ? findFocusTarget(group) : null;
     if (target === null) return void (state.value = 'waiting');
     // A filter that lacks some of its keys could still be valid, and match other znodes.
     if (target instanceof HTMLInputElement && !this.held.every(canReplayInField)) return void (state.value = 'failed');
+
     state.value = target.role === 'tabpanel' ? 'onPanel' : 'idle';
     this.#restoreCursor?.();
     this.#restoreCursor = null;

@@ -28,14 +28,17 @@ async function onFolderDropped(files: readonly File[], rowPath: string | undefin
   const openRequests = useRequestsToOpenStore();
   const workbench = useWorkbenchStore();
   const dialogs = useDialogsStore();
+
   const [file] = openRequests.pathsOf(files);
   if (file === undefined) return useToastsStore().show(useText().t('jobs.form.noFolderUpload'), 'info');
+
   const { shown } = workbench;
   const info = await useJobsStore()
     .fileInfo(file)
     .catch(() => null);
   if (info?.format !== 'dir' || shown === undefined || shown.source !== undefined || dialogs.current !== null)
     return openRequests.addFiles(files);
+
   const { connectionId } = shown;
   const path = rowPath ?? workbench.activePath(connectionId) ?? '/';
   const to = { connectionId, path: joinPath(path, getBaseName(file)) };

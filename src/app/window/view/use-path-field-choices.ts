@@ -92,8 +92,10 @@ export function usePathFieldChoices(): (text: string) => readonly PathFieldChoic
     if (/^zk:\/\//i.test(text))
       return [{ id: 'link', label: t('workbench.link.follow'), icon: Link, run: () => links.open(text) }];
     if (connectionId === null || /^[>》]/.test(text)) return findCommands(text.replace(/^[>》]/, '')).map(toAction);
+
     const query = unescapeDisplayText(input);
     const paths = usePathCompletionStore().findKnownPaths(connectionId, query, MAX_NAME_MATCHES);
+
     // Text that contains a slash may be a path without its leading slash.
     const rooted = normalizeTypedPath(text);
     const searches = nodeNameSearchProviders.items.slice(0, 1).map(({ label, repeatLabel, run }) => ({
@@ -102,12 +104,14 @@ export function usePathFieldChoices(): (text: string) => readonly PathFieldChoic
       icon: Search,
       run: () => run(connectionId, toSearchFilter(text)),
     }));
+
     // The text may be a znode name, so only an available command with a matching title comes before the search.
     const found = findCommands(text);
     const byTitle = found
       .filter((entry) => entry.unavailableReason === undefined && matchesTitle(entry, text))
       .slice(0, MAX_COMMAND_MATCHES);
     const others = found.filter((entry) => !byTitle.includes(entry)).slice(0, MAX_COMMAND_MATCHES - byTitle.length);
+
     return [
       ...new Set([
         // A long path has the scattered letters of many words, so such a match must not take Enter from a command.

@@ -57,12 +57,14 @@ export async function scanForDeletion(
   const maxNodes = Math.min(limit, MAX_NODES);
   const { bulk } = connection.client;
   const { descend = true, checkAcls = false } = options;
+
   const groups = new Map<string, AclGroup>();
   const levels: ScannedNode[][] = [];
   let found = roots.length;
   let done = 0;
   const unlisted = new Set<string>();
   const refusals: KeeperError[] = [];
+
   const walker = new LiveSubtreeWalker(toWalkSession(bulk, signal, refusals), '/', {
     ...WALK_OPTIONS,
     signal,
@@ -96,10 +98,12 @@ export async function scanForDeletion(
     onProgress((done += batch.length), found);
     if (truncated) break;
   }
+
   const scanned = levels.flat();
   if (checkAcls && !truncated) await completePermissions(bulk, scanned, [...groups.values()], signal);
   const nodes = scanned.filter(({ stat }) => stat !== null);
   found -= scanned.length - nodes.length;
+
   const unreadable = nodes.filter(({ group }) => !group.isReadable);
   const closed = new Set(unreadable.filter(({ stat }) => (stat?.numChildren ?? 0) > 0).map(({ path }) => path));
   const planned = nodes.filter(({ path }) => !closed.has(path)).map(toNodeToDelete);

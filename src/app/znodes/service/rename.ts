@@ -78,16 +78,20 @@ export async function renameNode(
   if (problem !== null || getParentPath(to) !== getParentPath(path) || isInSubtree(to, path))
     throw new UsageError('BadPath', prefixMessage(to, problem ?? serviceMessages.renameTarget()));
   throwIfSystemZnode(connection, path);
+
   const { nodes, images, isReadable } = await readSmallSubtrees(connection, [path], MAX_RENAME_NODES, signal);
   if (images === null) throw new UsageError('TooLargeAtOnce', serviceMessages.renameTooLarge({ path }));
+
   const znodes = [...images.values()];
   if (!isReadable || znodes.some(({ acl, aclMasked }) => acl === null || aclMasked) || znodes[0]?.kind === 'ephemeral')
     throw new UsageError('NotCopied', serviceMessages.renameIncomplete({ path }));
   if (znodes.filter(({ kind }) => kind === 'ephemeral').length > ephemerals)
     throw new UsageError('NotCopied', serviceMessages.renameNewEphemerals({ path }));
+
   const counters = planTransferCounters(connection, znodes, await getSessionIdentities(identityDeps, connection));
   if (counters.lost.length > resetCounters)
     throw new UsageError('NotCopied', serviceMessages.renameResetsCounters({ path }));
+
   const change = toTransferChange('rename', [{ from: path, to }], images, counters);
   await writer.apply(toWriteSession(connection), change, { signal, images });
   return { nodes };

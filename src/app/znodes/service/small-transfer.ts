@@ -152,16 +152,19 @@ async function inspectTransfer(
   if (mappings.some(({ from, to }) => from === '/' || isSystemPath(client, from) || isSystemPath(client, to)))
     return { ...unread, warnings: ['system'] };
   if (mappings.length > MAX_UNREVIEWED_NODES) return { ...unread, warnings: [] };
+
   // A copy beside its original exposes nothing that was not exposed before.
   const reparented = mappings.filter(({ from, to }) => parentOf(from) !== parentOf(to));
   const parents = [...new Set(reparented.map(({ to }) => parentOf(to)))];
   const roots = mappings.map(({ from }) => from);
+
   const [{ nodes, images, isReadable }, identities, targets, parentAcls] = await Promise.all([
     readSmallSubtrees(connection, roots, MAX_UNREVIEWED_NODES, signal),
     identityLookup,
     Promise.all(mappings.map(({ to }) => getStatIfReadable(client, to, { signal }))),
     Promise.all(parents.map((parent) => readAclBeforeImage(client, parent, signal))),
   ]);
+
   const znodes = [...(images?.values() ?? [])];
   const warnings = znodes.flatMap((image) => findZnodeWarning(image, identities) ?? []);
   if (images !== null && !isReadable) warnings.push('unreadable');
@@ -169,6 +172,7 @@ async function inspectTransfer(
     reparented.some(({ from, to }) => isWiderThanParent(images?.get(from), parentAcls[parents.indexOf(parentOf(to))]))
   )
     warnings.push('widerThanParent');
+
   const hasConflict = targets.some((stat) => stat !== null);
   return { nodes, fitsInOneTransaction: images !== null, hasConflict, warnings, images };
 }
@@ -188,11 +192,13 @@ export async function transferIfSmall(
   const isProduction = connection.profile.environment === 'production';
   const circumstances = { kind, isDragged, isProduction, isOtherConnection: sourceConnectionId !== connection.id };
   if (chooseTransferConfirmation(circumstances) === 'review') return { kind: 'review' };
+
   const identities = getSessionIdentities(identityDeps, connection);
   // The error of a cancelled read says that it was sent, which would be mistaken for the write.
   const { images, ...inspection } = await inspectTransfer(connection, mappings, identities, signal).finally(() =>
     throwIfCancelled(signal),
   );
+
   const { nodes } = inspection;
   const warnings = [...inspection.warnings];
   const counters = planTransferCounters(connection, images?.values() ?? [], kind === 'copy' ? null : await identities);
@@ -201,9 +207,11 @@ export async function transferIfSmall(
   // The question before a move and the hint for a rename always say that these modes are lost.
   if (kind === 'copy' && images !== null && (await includesContainerOrTtlZnode(journal, connection, images, signal)))
     warnings.push('losesMode');
+
   const confirmation = chooseTransferConfirmation(circumstances, { ...inspection, warnings });
   if (confirmation === 'review' || images === null) return { kind: 'review' };
   if (confirmation === 'question' && confirmedNodes !== nodes) return { kind: 'question', nodes };
+
   const change = toTransferChange(kind, mappings, images, counters);
   try {
     await writer.apply(toWriteSession(connection), change, { signal, images, identities: await identities });
@@ -213,6 +221,7 @@ export async function transferIfSmall(
     if (isTooLarge || isKeeperError(error, 'NodeExists')) return { kind: 'review' };
     throw error;
   }
+
   const reset = mappings.flatMap(({ from, to }) =>
     counters.lost.flatMap(({ path }) => (isInSubtree(path, from) ? rebasePath(path, from, to) : [])),
   );

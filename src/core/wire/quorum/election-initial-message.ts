@@ -55,14 +55,17 @@ export class ElectionInitialMessageReader {
     this.#bytes = this.#bytes.length === 0 ? chunk : concatBytes([this.#bytes, chunk]);
     const bytes = this.#bytes;
     if (bytes.length < 8) return null;
+
     const reader = new JuteReader(bytes);
     const first = reader.long();
     if (first >> 48n === BigInt(TLS_HANDSHAKE_RECORD_PREFIX)) throw createUnexpectedTlsError('GreetingVersion');
     if (first >= 0n) return { greeting: { version: 0, sid: first, addresses: [] }, rest: bytes.subarray(8) };
+
     const version = VERSIONS.get(first);
     if (version === undefined)
       throw new QuorumWireError('GreetingVersion', `unknown protocol version ${first} in the initial message`);
     if (bytes.length < 20) return null;
+
     const sid = reader.long();
     const length = reader.int();
     if (length <= 0 || length > MAX_ADDRESS_BYTES) {
@@ -72,6 +75,7 @@ export class ElectionInitialMessageReader {
       );
     }
     if (reader.remaining < length) return null;
+
     const addresses = parseAddresses(decodeUtf8(reader.raw(length)));
     return { greeting: { version, sid, addresses }, rest: bytes.subarray(20 + length) };
   }

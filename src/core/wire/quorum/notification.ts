@@ -96,14 +96,18 @@ export function decodeElectionNotification(bytes: Uint8Array): ElectionNotificat
   const { length } = bytes;
   if (length < OLDEST_BYTES)
     throw new QuorumWireError('NotificationTooShort', `election notification is too short (${length} bytes)`);
+
   const reader = new JuteReader(bytes);
   const vote = { state: reader.int(), leader: reader.long(), zxid: reader.long(), round: reader.long() };
   if (length === OLDEST_BYTES) return { ...vote, peerEpoch: BigInt(getZxidEpoch(vote.zxid)), version: 0, config: null };
+
   assertLength(length, VERSIONED_BYTES);
   const peerEpoch = reader.long();
   if (length === UNVERSIONED_BYTES) return { ...vote, peerEpoch, version: 0, config: null };
+
   const version = reader.int();
   if (version < VERSION_WITH_CONFIG) return { ...vote, peerEpoch, version, config: null };
+
   assertLength(length, WITH_CONFIG_BYTES);
   const configBytes = reader.int();
   if (configBytes < 0 || configBytes > length) {

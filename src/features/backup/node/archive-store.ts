@@ -173,6 +173,7 @@ export class DiskArchiveStore implements ArchiveStore {
   async commit(manifest: Manifest): Promise<void> {
     const before = this.#manifest;
     const { source, encryption } = this.#options;
+
     // The source is recorded only with a change, because until then it may still turn out to be the wrong one.
     const recipients = [...(encryption?.recipients ?? [])];
     const oldKeysSerial = this.#getOldKeysSerial();
@@ -183,13 +184,16 @@ export class DiskArchiveStore implements ArchiveStore {
       serial: this.#serial,
       ...(oldKeysSerial > 0 && { oldKeysSerial }),
     };
+
     const wasInDoubt = this.#isInDoubt;
     this.#isInDoubt = true;
     const text = formatManifest(after);
     for (const name of MANIFEST_FILES) await this.writeDocument(name, text);
     this.#isInDoubt = false;
+
     this.#manifest = after;
     this.#options.onCommit(before, after);
+
     if (wasInDoubt) return this.#removeUnlistedFolders();
     const kept = listFolders(after);
     await this.#removeFolders([...listFolders(before)].filter((folder) => !kept.has(folder)));

@@ -90,12 +90,14 @@ async function prepareRestore(archive: string, options: RestoreOptions, target: 
   const { at, keepSessions = false, signal } = options;
   const { replayed, manifest, problems, history } = await readRecoveryPoint(archive, options);
   const { zxid, atMs, horizon, database } = replayed;
+
   const highestEpoch = Math.max(manifest.highestEpoch, getZxidEpoch(zxid), getZxidEpoch(horizon));
   const earlier = await readRestoreRecords(archive);
   const request = { atMs: Date.now(), zxid, keepSessions, target };
   const { epoch, warnings } = chooseRestoreEpoch(highestEpoch, earlier.records, request, options.epoch);
   const { problem: manifestProblem } = await inspectManifest(archive);
   throwIfEpochTooLow(epoch, highestEpoch);
+
   const isExport = manifest.exports.length > 0;
   const exact = replayed.precision === 'exact' && !isExport;
   const found = {
@@ -104,8 +106,10 @@ async function prepareRestore(archive: string, options: RestoreOptions, target: 
     members: readMemberLines(replayed),
     products: await findRestoreWarnings(createLensSourceForDataDir(replayed, signal)),
   };
+
   if (!keepSessions) dropSessions(database, makeZxid(epoch, 0));
   resetConfigZnode(replayed);
+
   const plan: RestorePlan = {
     zxid,
     atMs,

@@ -273,13 +273,16 @@ async function runLocked(
     onStop: stop,
     onCommit: (before, after) => session?.onCommit(before, after),
   });
+
   const intervalMs = follow && 'capture' in source ? source.intervalMs : null;
   const previous = await readRunStatus(archive);
   const reporter = new StatusReporter(run, intervalMs, previous, (text) => store.writeDocument(STATUS_FILE, text));
   session = new BackupSession(run, store, reporter);
+
   const verified = (await readVerificationRecord(archive))?.results.at(-1);
   if (verified?.outcome === 'failed' && verified.finishedMs >= (previous?.lastSuccessMs ?? 0))
     session.requestFullAudit();
+
   const verification = follow
     ? startAutomaticVerification({
         archive,
@@ -292,6 +295,7 @@ async function runLocked(
         signal,
       })
     : null;
+
   let state: 'finished' | 'stopped' | 'failed' = 'failed';
   try {
     onEvent({ event: 'started', source: source.label, archive, follow, keepMs: run.keepMs });

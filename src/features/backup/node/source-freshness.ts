@@ -41,14 +41,17 @@ export class SourceFreshness {
     const { clock, store, signal } = this.#deps;
     const isDue = clock.monotonicMs() >= this.#dueMs;
     if (isDue) this.#reply = this.#source.queryServer === undefined ? '' : await this.#source.queryServer(signal);
+
     const before = getNewestZxid(store.manifest);
     const isSettled = await pass();
     const newest = getNewestZxid(store.manifest);
+
     // The port in a zoo.cfg that the user did not name may be out of reach, so its silence counts only after a reply.
     const wasReachable = this.state === 'serving' || (this.state === 'down' && newest === before);
     const isInconclusive = this.#reply === null && !wasReachable && !isConfigFileName(this.#source.label);
     this.state = isInconclusive ? 'unknown' : judgeReply(this.#reply, newest);
     if (isDue) this.mayLackData = this.state === 'down' && hasPeers(await this.#source.list(signal));
+
     // New transactions show that the server still serves, so a busy server is not asked again.
     if (isDue || (this.state === 'serving' && newest > before))
       this.#dueMs = clock.monotonicMs() + HEARTBEAT_INTERVAL_MS;

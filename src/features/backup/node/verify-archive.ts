@@ -80,14 +80,17 @@ async function checkOpenArchive(reader: ArchiveReader, options: VerifyOptions): 
   const { signal, onProgress, automatic } = options;
   const files = listArchivedFiles(reader.manifest);
   const totalBytes = files.reduce((sum, { bytes }) => sum + bytes, 1);
+
   let progress = 0;
   const advance = (bytes: number, share: number): void =>
     onProgress?.(Math.min(1, (progress += (share * bytes) / totalBytes)));
+
   const problems: ArchiveProblem[] = [];
   for (const file of files) {
     const message = await findChecksumProblem(reader, file, signal, (bytes) => advance(bytes, CHECKSUM_SHARE));
     if (message !== null) problems.push({ file: file.path, message });
   }
+
   const damaged = new Set(problems.map(({ file }) => file));
   const recipient = automatic?.identity == null ? undefined : await getIdentityRecipient(automatic.identity);
   const canDecrypt = (file: StoredFile): boolean =>
@@ -106,9 +109,11 @@ async function checkOpenArchive(reader: ArchiveReader, options: VerifyOptions): 
     codecs: new SnapshotCodecs(nodeGzip),
     verifiedZxid: automatic?.verifiedZxid ?? null,
   });
+
   const listed = findManifestProblems(reader.manifest).map((message) => ({ file: MANIFEST_FILE, message }));
   const { problem, mayBeTransferred = false } = await inspectManifest(reader.path);
   if (problem !== null && !mayBeTransferred) problems.push({ file: MANIFEST_FILE, message: problem });
+
   const report = toReport(files, [...problems, ...replay.problems, ...listed], replay);
   const isIncomplete = report.outcome === 'verified' && (reader.manifest.exports.at(-1)?.unreadable ?? 0) > 0;
   return isIncomplete ? { ...report, outcome: 'incomplete' } : report;

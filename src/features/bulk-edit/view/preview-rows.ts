@@ -147,24 +147,28 @@ function* previewContentEdit(
   // Skip text with control characters too. Binary formats such as Protobuf are often valid UTF-8, but an edit that
   // changes the length of a field corrupts them.
   if (form === null || /[\u0000-\u0008\u000e-\u001f]/.test(form.text)) return { path, stays: 'binary' };
+
   const { text, bom } = form;
   const started = edit?.(text) ?? null;
   const all = typeof started === 'object' && started !== null && 'next' in started ? yield* started : started;
   if (all === null || typeof all === 'string') return { path, stays: all };
   const splices = all.filter(({ start, end, text: replacement }) => text.slice(start, end) !== replacement);
   if (splices.length === 0) return { path, stays: 'same' };
+
   const newLength = splices.reduce(
     (sum, { start, end, text: replacement }) => sum + replacement.length - (end - start),
     text.length,
   );
   if (newLength > (decoded.layers.length === 0 ? bytesMax : MAX_BULK_DECODED_VALUE_BYTES))
     return { path, stays: 'tooLarge' };
+
   const stored = createLazyEncoder(
     decoded,
     encodeUtf8Text(applyTextSplices(text, splices), bom),
     bytesMax - 3 * path.length,
   );
   if (typeof stored === 'string') return { path, stays: stored };
+
   return {
     path,
     stat,

@@ -49,16 +49,19 @@ export function addConnectionsCommand(
   onParsed: (command: ParsedConnectionsCliCommand) => void,
 ): void {
   const run = (task: ParsedConnectionsCliCommand['task']): void => onParsed({ kind: 'connections', task });
+
   const connections = program
     .command('connections')
     .description('list, import, export and remove saved connections')
     .helpCommand(false);
   connections.addHelpText('afterAll', '\nDocumentation: docs/saved-connections.md');
+
   const list = connections
     .command('list')
     .description('list the saved connections')
     .option('--json', 'print one JSON object per line')
     .action(({ json = false }: { json?: boolean }) => run({ verb: 'list', json }));
+
   const importCommand = connections
     .command('import')
     .description('import connections from ZooInspector, PrettyZoo, ZooNavigator or a Zooscope export')
@@ -77,6 +80,7 @@ export function addConnectionsCommand(
     .action((file: string | undefined, { dryRun = false, passwords, replace }: RawImportOptions) => {
       run({ verb: 'import', file: file ?? null, dryRun, passwords, ...(replace && { replace }) });
     });
+
   const exportCommand = connections
     .command('export')
     .description('export connections to share with a team, without passwords or keys')
@@ -88,11 +92,13 @@ export function addConnectionsCommand(
         run({ verb: 'export', names, output: output === '-' ? null : output, overwriteFile });
       },
     );
+
   const remove = connections
     .command('remove')
     .description('remove saved connections and their passwords, which cannot be undone')
     .argument('<names...>', 'the connections to remove, each as NAME or GROUP/NAME')
     .action((names: string[]) => run({ verb: 'remove', names }));
+
   addHelpExamples(remove, [['Remove a saved connection', 'zooscope connections remove orders-prod']]);
   addHelpExamples(connections, [['List the saved connections', 'zooscope connections list']]);
   addHelpExamples(list, [['List the saved connections as JSON', 'zooscope connections list --json']]);

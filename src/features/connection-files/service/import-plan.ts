@@ -212,12 +212,15 @@ export function toImportEntry({ name, settings, notes }: ImportedConnection, ind
     passwords: 0,
     notes: [...reasons],
   });
+
   if (settings === null) return unusable(...notes);
   const read = tryParseConnectString(settings.connectString);
   if (!read.ok) return unusable(getConnectStringProblemText(read.fault));
+
   const { access = PROFILE_DEFAULTS.access } = settings;
   if ((access.sasl && access.kerberos) ?? [access.ssh, access.kubernetes, access.proxy].filter(Boolean).length > 1)
     return unusable(connectionFileMessages.conflictingSettings());
+
   const title = (name.trim() === '' ? read.text : name).slice(0, MAX_NAME_LENGTH);
   const parsed = v.safeParse(ProfileDraft, {
     ...PROFILE_DEFAULTS,
@@ -228,6 +231,7 @@ export function toImportEntry({ name, settings, notes }: ImportedConnection, ind
     connectString: read.text,
   });
   if (!parsed.success) return unusable(describeSettingIssue(parsed.issues[0]));
+
   const draft = parsed.output;
   const secrets = [...draft.auth.map(({ secret }) => secret), ...Object.values(draft.accessSecrets ?? {})];
   return {

@@ -55,6 +55,7 @@ function readServer(entry: unknown): ImportedConnection {
   const name = getStringProperty(entry, 'alias');
   const parsed = v.safeParse(ServerSchema, entry);
   if (!parsed.success) return { name, settings: null, notes: [describeSettingIssue(parsed.issues[0])] };
+
   const {
     host,
     port,
@@ -65,6 +66,7 @@ function readServer(entry: unknown): ImportedConnection {
     enableConnectionAdvanceConfiguration,
     connectionConfig,
   } = parsed.output;
+
   const notes: KeyedMessage[] = [];
   const common = {
     auth: aclList
@@ -74,11 +76,13 @@ function readServer(entry: unknown): ImportedConnection {
       ? clampImportedTimeouts(connectionConfig.sessionTimeout, connectionConfig.connectionTimeout)
       : {}),
   };
+
   if (!sshTunnelEnabled)
     return { name, settings: { ...common, connectString: url === '' ? formatAddress(host, port) : url }, notes };
   if (tunnel.sshHost === '') return { name, settings: null, notes: [connectionFileMessages.noSshHost()] };
   if (tunnel.sshKeyFilePath !== '')
     notes.push(connectionFileMessages.sshKeyNotImported({ file: tunnel.sshKeyFilePath }));
+
   const ssh = {
     destination: tunnel.sshUsername === '' ? tunnel.sshHost : `${tunnel.sshUsername}@${tunnel.sshHost}`,
     port: tunnel.sshPort,

@@ -21,11 +21,13 @@ export function planCredentialReplacement(
   // In a draft, null would delete the saved password.
   const passwords = Object.entries(imported.accessSecrets ?? {}).filter(([, secret]) => typeof secret === 'string');
   if (logins.length + passwords.length === 0) return null;
+
   const toRouteKey = (draft: ProfileDraft): string => toIdentityKey({ ...draft, auth: [] }, home);
   const candidates = saved.filter((each) => each.labId === null && toRouteKey(each) === toRouteKey(imported));
   const sameUsers = candidates.filter((each) => toIdentityKey(each, home) === toIdentityKey(imported, home));
   const target = [...sameUsers, ...candidates].find(({ name }) => name === imported.name) ?? sameUsers.at(-1);
   if (target === undefined) return null;
+
   const draft = v.parse(ProfileDraft, target);
   const auth = [...draft.auth];
   const replaced = new Set<number>();

@@ -52,11 +52,13 @@ export async function scanSubtreeForRecipes(
     kinds: null,
     since: null,
   });
+
   const found: RecipeMatch[] = [];
   const empty: string[] = [];
   const tracker = new CandidateTracker();
   let nodes = 0;
   let widePath: string | undefined;
+
   const candidates: string[] = [];
   let inspectedNodes = 0;
   const inspect = async (): Promise<void> => {
@@ -69,6 +71,7 @@ export async function scanSubtreeForRecipes(
       });
     }
   };
+
   for await (const batch of walk.read(null)) {
     for (let granted = 0; granted < batch.length;) granted += await control.acquire(batch.length - granted);
     for (const entry of batch) {
@@ -87,6 +90,7 @@ export async function scanSubtreeForRecipes(
     if (found.length >= MAX_FOUND_RECIPES) break;
   }
   await inspect();
+
   const limits = [
     ...reportLimit(found.length >= MAX_FOUND_RECIPES, 'results', MAX_FOUND_RECIPES),
     ...reportLimit(widePath !== undefined, 'children', WIDE_PARENT_CHILDREN, widePath),

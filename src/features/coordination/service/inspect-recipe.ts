@@ -137,10 +137,12 @@ async function readParentNode(
     return own && { path, stat: own.stat, value: own.data, children: [] };
   }
   if (names === null || names.length === 0) return { path, stat, children: [] };
+
   const folder: RecipeParentNode = { path, stat, children: names.map((name) => ({ name })) };
   const guess = recognizeRecipe(folder);
   if (guess === null) return classifyByFirstChild(reader, folder);
   if (guess.wants.length === 0) return folder;
+
   const related: Record<string, readonly RecipeChildNode[]> = {};
   const missing: string[] = [];
   const lists = await Promise.all(
@@ -156,6 +158,7 @@ async function readParentNode(
     if (below == null) missing.push(suffix);
     related[suffix] = (below ?? []).map((name) => ({ name }));
   }
+
   // Read the parent's data only for a kazoo semaphore, which stores its maximum number of holders there. Curator stores
   // nothing useful in a parent znode.
   const value = guess.wants.includes('-__lock__') ? (await reader.read(path))?.data : undefined;

@@ -106,7 +106,9 @@ async function findElsewhere(
   const scanner = reader.fork(scanBudget);
   const scan = await scanSmallTreeForRecipes(scanner, new Set(roots), signal);
   const isWholeTree = scan.isSmall && scanner.unreadableTotal === 0;
+
   const ephemerals = isWholeTree || reader.isBudgetSpent ? null : ((await listEphemerals?.()) ?? null);
+
   // Inspect the znodes that are named like locks first. A service registry may have thousands of parent znodes, which
   // could use up the request budget.
   const toCandidates = (paths: readonly string[]): string[] =>
@@ -117,6 +119,7 @@ async function findElsewhere(
   const candidates = [...new Set([...semaphores, ...listed, ...scan.candidates])].filter(
     (candidate) => !roots.some((root) => isInSubtree(candidate, root)),
   );
+
   const inspector = reader.fork(reader.remaining);
   const inspected = await inspector.map(
     candidates.slice(0, inspector.remaining),
@@ -125,6 +128,7 @@ async function findElsewhere(
     REQUESTS_PER_INSPECTION,
   );
   const found = inspected.flatMap((result) => (result?.kind === 'found' ? [result.found] : []));
+
   const widePath = candidates[inspected.findIndex((result) => result?.names === null)];
   const inspectionLimits = [
     ...reportLimit(inspector.isBudgetSpent, 'requests', MAX_RECIPE_SEARCH_REQUESTS),
@@ -132,6 +136,7 @@ async function findElsewhere(
   ];
   const isPartial = inspectionLimits.length > 0 || inspector.unreadableTotal > 0;
   const scope = { kind: 'scope', paths: [...roots, ...found.map(({ coordination }) => coordination.path)] } as const;
+
   return {
     found,
     coverage: isPartial ? 'partial' : isWholeTree ? 'tree' : ephemerals === null ? 'partial' : 'ephemerals',

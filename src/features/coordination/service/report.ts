@@ -62,13 +62,16 @@ export async function buildRecipeReport(
   const { reader, scannedPaths, coverage = null, lenses = BUILT_IN_LENSES, nowMs } = deps;
   const covered = new Set(all.flatMap(({ coveredPaths }) => coveredPaths));
   const outermost = all.filter(({ coordination }) => !covered.has(coordination.path));
+
   const unspent = reader.remaining;
   const lensRequests = unspent === Infinity ? MAX_LENS_REQUESTS_UNBOUNDED : MAX_LENS_REQUESTS;
   const lensReader = createBudgetedLensReader(reader, deps, lensRequests);
+
   // Do not report empty services for an export without ephemeral znodes, because every service would appear empty.
   const services = lensReader.source.hasEphemerals ? findEmptyServices(outermost, empty) : [];
   const idle = new Set(services.map(({ coordination }) => coordination.path));
   const owned = await markRecipesOwnedByProducts([...outermost, ...services], lensReader, lenses);
+
   // Compute the request limit for resolving Dubbo interfaces. It consists of the requests that the recipe search and
   // the product detection did not use.
   const dubboRequests =
@@ -79,10 +82,12 @@ export async function buildRecipeReport(
   reader.skipped.push(
     ...[...lensReader.incomplete, ...dubboReader.incomplete].filter(({ kind }) => kind === 'withheld'),
   );
+
   const { at: locations, setting, gap = null } = await locateSessions(recipes, deps);
   const found = recipes
     .map((match): RecipeMatch => ({ ...match, coordination: withSessionLocations(match.coordination, locations) }))
     .sort((a, b) => (a.coordination.path < b.coordination.path ? -1 : 1));
+
   return {
     found: found.map(({ coordination }) => coordination),
     findings: collectRecipeFindings({

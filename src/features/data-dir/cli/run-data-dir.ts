@@ -212,6 +212,7 @@ async function listDeletions(
   const all = hasFilter
     ? await findLargestDeletionBursts(dir, query, readOptions)
     : (await summarizeTxnLogs(dir, readOptions)).deletions;
+
   const runs = [];
   for (const run of all.slice(0, limit === Infinity && !command.json ? DEFAULT_DELETIONS_SHOWN : limit))
     runs.push({
@@ -220,11 +221,13 @@ async function listDeletions(
       ...describeOrigin(dir, run.firstZxid, run.lastZxid),
     });
   if (runs[0] === undefined) return 0;
+
   await print(
     command.json
       ? runs.map((run, index) => toJsonOutputLine({ ...run, ...(index === 0 && describeFiles(dir)) })).join('')
       : formatDeletionsTable(runs),
   );
+
   if (runs[0].toldBy === null)
     stderr(
       "transaction logs do not record client addresses. To identify the client, specify a folder that also contains the server's audit log (audit.enable=true, ZooKeeper 3.6 and later). Since 3.5, the regular server log does not list every session\n",
@@ -235,6 +238,7 @@ async function listDeletions(
     stderr(
       `${describeIncomplete(reportLimit(true, 'results', MAX_DELETION_BURSTS))?.text} Use --path and --since to narrow the search\n`,
     );
+
   if (command.json) return runs.length;
   const suspect = findSuspectLogInZxidRange(dir.suspectLogs, runs[0].firstZxid, runs[0].lastZxid);
   stderr(

@@ -135,6 +135,7 @@ export async function readNodeAtZxid(
     );
     return found && { header: found.header, body: (found.parts.at(-1) as TxnOperation).body };
   };
+
   const lastLifecycleTxn = await last('delete', 'closeSession');
   let known: KnownNodeState | null;
   if (lastLifecycleTxn === null) known = await readNodeFromSnapshot(dir, path, firstZxid - 1n, zxid, readOptions);
@@ -144,12 +145,15 @@ export async function readNodeAtZxid(
       owner: getStoredEphemeralOwner(lastLifecycleTxn.header, lastLifecycleTxn.body),
     };
   else return null;
+
   const value = (await last('setData', 'reconfig'))?.body;
   const aclChange = (await last('setACL'))?.body;
   const data = value !== undefined && 'data' in value ? value.data : known?.data;
   if (data === undefined) return null;
+
   const acl = aclChange !== undefined && 'acl' in aclChange ? aclChange.acl : known?.acl;
   const kind = getZnodeKindFromEphemeralOwner(known?.owner ?? 0n);
+
   const closing: TxnLogSearchOptions = {
     session: known?.owner,
     introductions: true,

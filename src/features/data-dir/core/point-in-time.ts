@@ -67,6 +67,7 @@ export async function rebuildTreeAtZxid(
 ): Promise<ReplayedTree> {
   if (dir.files.history !== undefined)
     return rebuildRecordedPoint(dir, dir.files.history.findPoint(wanted), readOptions);
+
   const zxid = await findZxidAtOrBefore(dir, wanted, readOptions);
   if (zxid === null && getZxidCounter(wanted) === 0 && dir.logs[0]?.zxid === wanted + 1n)
     return ReplayedTree.createEmptyBefore(wanted + 1n);
@@ -74,6 +75,7 @@ export async function rebuildTreeAtZxid(
   const beginsEpoch =
     getZxidCounter(wanted) === 0 && (await findZxidAtOrBefore(dir, wanted + 1n, readOptions)) === wanted + 1n;
   if (zxid === null || (zxid !== wanted && !beginsEpoch)) throw createZxidNotFoundError(wanted, zxid);
+
   let inexact: ReplayedTree | null = null;
   for (const snapshot of dir.snapshots.filter((each) => each.zxid <= zxid).reverse()) {
     const replayed = await ReplayedTree.fromSnapshot(dir, snapshot, readOptions);
@@ -86,6 +88,7 @@ export async function rebuildTreeAtZxid(
     if (inexact !== null) return inexact;
     inexact = replayed;
   }
+
   const span = (await listContiguousTxnRanges(dir, readOptions, zxid)).find(({ lastZxid }) => lastZxid >= zxid);
   const fromLogsOnly = span === undefined ? null : ReplayedTree.createEmptyBefore(span.firstZxid);
   if (inexact !== null && fromLogsOnly?.precision !== 'exact') return inexact;

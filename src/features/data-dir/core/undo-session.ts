@@ -46,17 +46,21 @@ export async function rebuildStateBeforeSessionChanges(
   };
   const first = await findFirstTransaction(dir, query, readOptions);
   const last = await findFirstTransaction(dir, { ...query, back: true }, readOptions);
+
   const noChangesError = new UsageError(
     'NothingToPutBack',
     dataDirErrors.noSessionChanges({ session: formatHexId(sessionChanges.session), path: sessionChanges.path }),
   );
   if (first === null || last === null) throw noChangesError;
+
   const running = await rebuildTreeAtZxid(dir, first.header.zxid - 1n, readOptions);
   throwIfPartialTree(running);
+
   const past = new ReplayedTree();
   past.atMs = running.atMs;
   past.tree.lastZxid = running.zxid;
   if (running.precision !== 'exact') past.horizon = MAX_ZXID;
+
   const touched = new Set<string>();
   await running.advance(dir, last.header.zxid, readOptions, ({ header, body }) => {
     if (header.sessionId !== sessionChanges.session) return;
@@ -77,6 +81,7 @@ export async function rebuildStateBeforeSessionChanges(
       touched.add(path);
     }
   });
+
   if (running.zxid !== last.header.zxid)
     throw new UsageError('NoSuchMoment', dataDirErrors.gapInSession({ zxid: formatHexId(running.zxid) }));
   if (touched.size === 0) throw noChangesError;

@@ -38,11 +38,13 @@ export async function planRestoreFromDataDir(
       'NothingToPutBack',
       dataDirErrors.noZnode({ path: request.path, zxid: formatHexId(request.zxid) }),
     );
+
   const paths = request.what === 'node' ? new Set([request.path]) : touched;
   const sharedAncestor = [...paths].reduce(getCommonAncestorPath);
   const chroot = target.client.chroot || '/';
   if (!isInSubtree(sharedAncestor, chroot))
     throw new UsageError('BadPath', dataDirErrors.outsideChroot({ path: sharedAncestor, chroot }));
+
   // A job requires that the parent of its root exists on the target ensemble, but ancestors of the restored znodes may
   // have been deleted. So walk down toward `sharedAncestor`, and use the first missing znode as the root. If none is
   // missing, use `sharedAncestor`.
@@ -57,6 +59,7 @@ export async function planRestoreFromDataDir(
     )
       break;
   }
+
   const jobSpec = {
     kind: 'write',
     from: { kind: 'file', file: open.dir.files.path, below: toRelativePath('/', root), at },
@@ -72,6 +75,7 @@ export async function planRestoreFromDataDir(
       removeExtra: false,
       only: toRestoreSelections(root, paths, request.below),
     };
+
   const only = toRestoreSelections(root, paths, false);
   // When only deletions are undone, the rebuilt tree contains just the deleted znodes and their ancestors. Skip znodes
   // that exist again on the ensemble, because they are newer than the deleted ones.
@@ -85,6 +89,7 @@ export async function planRestoreFromDataDir(
         ...only.filter(({ ifMissing }) => ifMissing).slice(0, MAX_ZNODES_PER_RESTORE_JOB - 1),
       ],
     };
+
   if (only.length > MAX_ZNODES_PER_RESTORE_JOB)
     throw new UsageError('TooManyNodes', dataDirErrors.tooManyZnodes({ limit: MAX_ZNODES_PER_RESTORE_JOB }));
   return { ...jobSpec, policy: 'overwrite', removeExtra: true, only };

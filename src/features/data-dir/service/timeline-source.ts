@@ -100,21 +100,25 @@ export class LogTimelineSource {
     const { connection, dir, origin, states, signal, before = MAX_ZXID } = query;
     const all = await listLogCoverage(dir, { signal, onPart: query.onProgress });
     if (all.length === 0) return toNotePage({ kind: 'noLogs', origin });
+
     // A new session has no zxid before its first reply.
     const liveZxid = states.map(({ stat }) => stat.mzxid).reduce(maxZxid, connection.client.lastZxid);
     const problem = await this.#findEvidenceProblem(query, all, liveZxid);
     if (problem !== null) return toNotePage({ kind: problem, origin });
+
     // The logs can end with proposals that the ensemble has not committed.
     const lastZxid = minZxid(before - 1n, liveZxid);
     const path = toServerPath(query, query.path);
     const page = await readLoggedChanges(searchNodeChanges(dir, path, lastZxid, { signal }), path, origin);
     if (page.records.some((txn) => states.some((state) => isContradictedByState(txn, state))))
       return toNotePage({ kind: 'otherEnsemble', origin });
+
     const pageStart = (page.continuesBefore ?? 0n) - 1n;
     const searched = all.filter((range) => range.afterZxid < lastZxid && range.lastZxid > pageStart);
     const bases: ZnodeStateRecord[] = [];
     for (const range of searched.filter(({ afterZxid }) => afterZxid >= pageStart).slice(-MAX_BASE_SNAPSHOTS))
       bases.push(...(await this.#readBaseState(query, range, page.records)));
+
     const coverage = searched.map((range) => ({
       ...range,
       afterZxid: maxZxid(range.afterZxid, pageStart),
@@ -127,9 +131,11 @@ export class LogTimelineSource {
   async #findEvidenceProblem(query: DirQuery, coverage: readonly LogCoverageRecord[], liveZxid: bigint) {
     const { connection, dir, states, signal } = query;
     if (dir.suspectLogs.length > 0 || liveZxid === 0n) return 'unproven';
+
     // A restored ensemble has the old transactions of its original, but not those after the point of the restore.
     const epochJump = Math.abs(getZxidEpoch(liveZxid) - getZxidEpoch(coverage.at(-1)?.lastZxid ?? 0n));
     if (epochJump >= MIN_RESTORE_EPOCH_JUMP) return 'otherEnsemble';
+
     const creations = listLiveCreations(query);
     const stats = [...states, ...connection.subscriptions.observed.listLatestStates()].map(({ stat }) => stat);
     const known = [
@@ -139,6 +145,7 @@ export class LogTimelineSource {
     ];
     const isSame = await haveSameTransactions(dir, coverage, known, { signal });
     if (isSame !== null) return isSame ? null : 'otherEnsemble';
+
     const snapshot = dir.snapshots.at(-1);
     if (snapshot === undefined) return 'unproven';
     // The fingerprint comes first, because its lookup is cached for all znodes.

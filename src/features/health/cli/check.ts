@@ -68,22 +68,26 @@ export async function runCheckCommand(
     { target: ensemble, rules, skip, round: () => ensemble.round(), requests: () => ensemble.requests },
     signal,
   );
+
   const isUnreachable = checkup.points.every(
     ({ point, state, reason, findings }) =>
       point === 'backup' ||
       (state === 'unknown' && reason !== 'partial' && reason !== 'tolerance') ||
       findings[0]?.code === 'unreachable',
   );
+
   const points = checkup.points.filter(({ point }) => !skip.includes(point));
   const count = (wanted: HealthCheckResult['state']): number => points.filter(({ state }) => state === wanted).length;
   const summary = `Errors: ${count('error')}, warnings: ${count('warning')}, info: ${count('info')}, not checked: ${count('unknown')}, passed: ${count('fine')}`;
   const visiblePoints = points.filter(({ state }) => !isUnreachable || state !== 'unknown');
   const caveat = points.some(({ reason }) => reason === 'tolerance') ? 'Fault tolerance is not confirmed.\n' : '';
+
   stdout.write(
     json
       ? points.map((point) => formatCheckResultJson(point, checkup.atMs)).join('')
       : `${formatHealthCheckReport({ ...checkup, points: visiblePoints })}\n${caveat}${summary}. Requests sent: ${checkup.requests}\n`,
   );
+
   if (isUnreachable) return EXIT_CODES.unreachable;
   if (count('error') > 0) return EXIT_CODES.error;
   const failures = (failOn === 'error' ? 0 : count('warning')) + (failOn === 'info' ? count('info') : 0);

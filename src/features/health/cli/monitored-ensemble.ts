@@ -47,13 +47,16 @@ export class MonitoredEnsemble implements HealthMonitorTarget {
         this.requests++;
         return query(...args);
       };
+
     this.#ensemble = ensemble;
     this.#pollState = createClusterPollState(createCancelSource(signal));
     this.#connectedMs = serverQueries.clock.monotonicMs();
+
     this.name = name ?? profile?.name ?? connect;
     this.readOnly = profile?.readOnly ?? false;
     this.lacksLogin = ensemble.lacksLogin ?? false;
     this.juteMaxBuffer = juteMaxbuffer ?? ensemble.juteMaxBuffer;
+
     this.backup = { findArchive: () => Promise.resolve(backup ?? null), readDocuments: readComparableArchive };
     this.client = this.#countRequests(ensemble.client);
     this.serverQueries = {

@@ -186,14 +186,17 @@ export class HealthSampler {
       this.#keeperLeader = null;
       this.#leaderlessSinceMs = null;
     }
+
     const isUnreachable = isEnsembleUnreachable(health);
     if (isUnreachable) this.#leaderlessSinceMs = null;
+
     const newestFirst = servers
       .filter(({ server, zxid }) => zxid !== null && states.get(server) !== 'readOnly')
       .sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0));
     const leader = newestFirst.find(({ role }) => role === 'leader' || role === 'standalone');
     const referenceServer = leader ?? newestFirst[0];
     const election = this.#detectElection(atMs, referenceServer, isQuorumLost(health));
+
     const values = servers.flatMap((now) => {
       const before = this.#previousStatus?.servers.find(({ server, reach }) => server === now.server && reach === 'up');
       const elected = election !== null && now === referenceServer;
@@ -210,6 +213,7 @@ export class HealthSampler {
         Number.isFinite(serverValues[name]) ? roundMetricValue(serverValues[name] ?? NaN) : NaN,
       );
     });
+
     const conditions = new Map(
       [...states].map(([server, state]) => [server, toCondition(state, this.#conditions.get(server), health)]),
     );
@@ -222,12 +226,14 @@ export class HealthSampler {
       ...(isUnreachable ? [] : this.#detectMajorityLoss(atMs, health)),
       ...(election === null ? [] : [election]),
     ];
+
     if (!joined) this.#conditions = new Map();
     if (!isUnreachable) this.#conditions = conditions;
     this.#previousStatus = status;
     this.#lastServingStatus = new Map(
       servers.map((now) => [now.server, now.reach === 'up' ? now : this.#lastServingStatus.get(now.server)]),
     );
+
     const names = servers.map(({ server }) => server);
     return {
       sample: {
@@ -255,6 +261,7 @@ export class HealthSampler {
     if (leaderless) this.#leaderlessSinceMs ??= atMs;
     if (!leaderless && referenceServer?.product === 'keeper') return this.#detectKeeperElection(atMs, referenceServer);
     if (leaderless || referenceServer?.epoch == null || referenceServer.role === 'standalone') return null;
+
     const epoch = this.#epoch;
     const sinceMs = this.#leaderlessSinceMs;
     // A follower reports the previous epoch until the new epoch has its first transaction. So never lower the known
@@ -263,6 +270,7 @@ export class HealthSampler {
       referenceServer.role === 'leader' ? referenceServer.epoch : Math.max(epoch ?? 0, referenceServer.epoch);
     this.#leaderlessSinceMs = null;
     if (epoch === null || referenceServer.epoch <= epoch) return null;
+
     const reportedMs = getCounterIncrease(
       getMntrMetric(referenceServer, 'sum_leader_unavailable_time'),
       getMntrMetric(this.#lastServingStatus.get(referenceServer.server), 'sum_leader_unavailable_time'),
@@ -272,6 +280,7 @@ export class HealthSampler {
     const atLeastMs = sinceMs === null ? 0 : (this.#previousStatus?.atMs ?? atMs) - sinceMs;
     const leaderlessMs =
       reportedMs > atLeastMs ? reportedMs : sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;
+
     return {
       kind: 'election',
       atMs,

@@ -155,17 +155,21 @@ class GrowthScan {
     const { client, juteMaxBuffer } = this.#deps;
     if (this.#seen.has(path) || (client.chroot.length <= 1 && path === client.capabilities.systemPath)) return null;
     this.#seen.add(path);
+
     const read = await this.#readStat(path);
     if (read === null) return null;
+
     const unlisted = { ...read, path, bytesPerChild: null, sampledNames: [] };
     const { numChildren } = read.stat;
     if (numChildren === 0) return unlisted;
+
     const maxChildren = Math.min(MAX_LISTED_CHILDREN, Math.floor(juteMaxBuffer / estimateListBytes(1)));
     if (numChildren > maxChildren || this.#listedNames + numChildren > MAX_LISTED_NAMES) {
       if (numChildren > maxChildren) this.#reachLimit('children', maxChildren, path);
       else this.#reachLimit('znodes', MAX_FORECAST_ZNODES);
       return unlisted;
     }
+
     this.#listedNames += numChildren;
     try {
       const { names: bytes, count } = await client.bulk.getChildrenRaw(path, {

@@ -100,15 +100,19 @@ export class HealthMonitor {
       deliberateOutage = false,
     } = this.#target();
     const backgroundChecks = this.#backgroundChecks;
+
     this.#backupReader.observe(status);
     const archive = await this.#backupReader.read(backup, serverQueries.clock, this.#cancel.signal);
     const backupReading = await this.#backupReader.identify(archive, client, serverQueries.clock, this.#cancel.signal);
     throwIfCancelled(this.#cancel.signal);
+
     const { health, states } = deriveEnsembleStatus(toEnsemblePollResult(status, undefined));
     const serving = status.servers.filter(({ reach }) => reach === 'up').map(({ server }) => server);
+
     const clockOffsetMs = serverQueries.clock.wallMs() - serverQueries.clock.monotonicMs();
     if (clockOffsetMs - this.#clockOffsetMs > MIN_SLEEP_MS) this.#sampler.interrupt();
     this.#clockOffsetMs = clockOffsetMs;
+
     const { sample, events } = this.#sampler.takeSample({
       status,
       health,
@@ -116,6 +120,7 @@ export class HealthMonitor {
       juteMaxBuffer,
       beside: new Map(serving.map((server) => [server, backgroundChecks.getMetrics(server)])),
     });
+
     const recent = [
       ...(this.#last?.recent ?? []).filter(
         ({ atMs }) => !inLab && !deliberateOutage && Math.abs(sample.atMs - atMs) < ALERT_RULE_WINDOW_MS,
@@ -139,6 +144,7 @@ export class HealthMonitor {
     };
     this.#last = ruleInput;
     this.#hasResources = serving.some((server) => 'memory' in backgroundChecks.getMetrics(server));
+
     const { changes, notifications } = this.alarms.evaluate(
       stopped ? keepOnlyBackupRules(this.#rules) : deliberateOutage ? disableOutageRules(this.#rules) : this.#rules,
       ruleInput,
@@ -149,6 +155,7 @@ export class HealthMonitor {
       alarm: { code, severity, confidence, servers, facts, paths },
     } of changes)
       events.push({ kind: state, atMs, finding: { code, severity, confidence, servers, facts, paths } });
+
     backgroundChecks.startDueChecks(this.#rules, status, sample);
     return { evidence: ruleInput, events, notifications };
   }

@@ -30,9 +30,11 @@ export async function saveChartAsPng(name: string, caption: string, chart: SVGSV
     for (const property of INLINED_STYLE_PROPERTIES)
       copies[index]?.setAttribute(property, style.getPropertyValue(property));
   });
+
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(copy))}`;
   await image.decode();
+
   const canvas = new OffscreenCanvas(
     (image.width + 2 * MARGIN) * SCALE,
     (image.height + CAPTION_HEIGHT + 2 * MARGIN) * SCALE,
@@ -42,9 +44,11 @@ export async function saveChartAsPng(name: string, caption: string, chart: SVGSV
   context.scale(SCALE, SCALE);
   context.fillStyle = backgroundColor;
   context.fillRect(0, 0, canvas.width, canvas.height);
+
   context.drawImage(image, MARGIN, MARGIN + CAPTION_HEIGHT);
   context.fillStyle = color;
   context.font = `600 13px ${fontFamily}`;
   context.fillText(caption, MARGIN, MARGIN + 12, image.width);
+
   saveLocalFileOrShowError(name, new Uint8Array(await (await canvas.convertToBlob()).arrayBuffer()));
 }

@@ -152,6 +152,7 @@ async function runAndReport(
     steps.push(result);
     if (command.json !== true) stdout(formatLabStepResult(result));
   }
+
   const events = labSession.observer.getEventsAfter(0);
   const ok = steps.every((step) => step.ok);
   const timeline = buildLabTimeline(events, labSession.state.sessions);
@@ -166,9 +167,11 @@ async function runAndReport(
     notRun: script.length - steps.length,
     story: timeline.map((line) => ({ ms: line.ms, text: line.text })),
   };
+
   const crashed = events.some(({ kind }) => kind === 'crashed');
   const shown = command.timeline === true || crashed ? timeline : ok ? [] : trimTimelineForFailureReport(timeline);
   const heading = shown === timeline ? 'Timeline' : 'Recent events (use --timeline for the full timeline)';
+
   // Escape everything outside printable ASCII. Terminal output passes through a filter for control characters, which
   // would otherwise change values in the JSON.
   const json = JSON.stringify(report).replace(
@@ -180,6 +183,7 @@ async function runAndReport(
       ? `${json}\n`
       : `${shown.length === 0 ? '' : `\n${heading}:\n${formatLabTimeline(shown)}\n`}${formatLabSummary(report)}\n`,
   );
+
   if (command.junit !== undefined) await writeOutputFile(command.junit, formatJunitReport(report));
   if (command.events !== undefined)
     await writeOutputFile(command.events, serializeLabRecording({ events, sessions: labSession.state.sessions }));

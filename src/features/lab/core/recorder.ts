@@ -111,15 +111,18 @@ export class LabScriptRecorder {
       ? after.servers.find(({ id }) => before.servers.every((server) => server.id !== id))
       : undefined;
     if (added !== undefined) return [`${line} as ${this.#assignName(added.id, 'added', after)}`];
+
     const [writer, serverId = ''] = /writer(\d+)/.exec(line) ?? [];
     const assertions = (writer === undefined ? (line.match(SERVER_ID_PATTERN) ?? []) : [serverId]).flatMap((id) =>
       this.#assertRole(Number(id), before),
     );
     const named = line.replace(SERVER_ID_PATTERN, (id) => this.#names.get(Number(id)) ?? id);
     if (writer === undefined) return [...assertions, named];
+
     const server = this.#names.get(Number(serverId)) ?? serverId;
     const client = this.#writers.get(writer) ?? appendLetterSuffix('writer', this.#writers.size);
     const createsClient = line.startsWith('client ');
+
     // The writer client and the parent znode may have been created before the recording started, so the script has to
     // create them.
     const setup = [
@@ -129,6 +132,7 @@ export class LabScriptRecorder {
         : [`${client} ${COMMAND_TO_CREATE_LAB_ROOT}`]),
     ];
     this.#writers.set(writer, client);
+
     return [
       ...assertions,
       ...setup,

@@ -203,8 +203,10 @@ async function findProductsAt(
         ? 'the chroot path does not exist (NoNode). Check the connection string'
         : `znode ${escapeForDisplay(path)} does not exist (NoNode)`,
     );
+
   const marked = path === '/' ? null : await findProductByMarkers(reader, lenses, path);
   if (marked !== null && (await explainZnodeWithLenses(reader, lenses, [marked], path)) !== null) return [marked];
+
   const enclosing =
     path === '/'
       ? null
@@ -225,6 +227,7 @@ async function findProductsAt(
       : (await findEnclosingProducts(new LensReader(source, LENS_READ_BUDGETS.glance), lenses, path))
           .filter(({ root }) => root !== '/')
           .slice(0, 1);
+
   const [deniedPath] = enclosing === null ? reader.denied : [];
   if (enclosing === null && reader.unread > 0)
     stderr(
@@ -234,6 +237,7 @@ async function findProductsAt(
     stderr(
       `no permission to read ${escapeForDisplay(deniedPath)}${reader.denied.size > 1 ? ' and other znodes' : ''} (NoAuth). Use --auth to provide credentials\n`,
     );
+
   if (products.length === 0)
     throw new UsageError(
       'BadPath',

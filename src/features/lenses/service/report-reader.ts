@@ -88,12 +88,15 @@ export class ReportReader {
       const { report } = await this.#run(params, { budget: LENS_READ_BUDGETS[all ? 'all' : 'first'] }, call.signal);
       return { report, withheld: null };
     }
+
     const { readPolicy } = connection.client;
     const { pacer, cost } = this.#getState(connection, lens + root);
+
     const checkPause = () => {
       const pause = readPolicy.backoff.pause ?? readPolicy.backoff.wait;
       return cost.wasPaused && pause !== null ? withhold(cost, PAUSED_RETRY_MS, pause.loss.server) : null;
     };
+
     const run = async (plan: ReadPlan): Promise<LensReadOutcome> => {
       const { report, reader } = await this.#run(params, plan, call.signal);
       const {
@@ -111,8 +114,10 @@ export class ReportReader {
       const isLarge = neededBytes > MAX_AUTOMATIC_RESULT_BYTES;
       return isExceeded && report?.product.certain !== true ? { withheld } : { report, withheld, isLarge };
     };
+
     if (all) return run({ budget: LENS_READ_BUDGETS.all, account: createReadAccount('job') });
     if (checkPause() !== null) return { withheld: checkPause() };
+
     if (subscription !== undefined) {
       // Only Refresh makes a call that is not automatic.
       const hasConsent = subscription.isAutomatic !== true && readPolicy.backoff.pause === null;
@@ -120,6 +125,7 @@ export class ReportReader {
       const budget = limitToPrice(MAX_AUTOMATIC_RESULT_BYTES);
       return this.#deps.sources.readSubscribed(params, call, policy, (source) => run({ budget, source }));
     }
+
     const maxPrice = isPaced ? MAX_AUTOMATIC_REPORT_BYTES : MAX_REFRESH_BYTES;
     if (cost.bytes > maxPrice && !cost.isLowerBound) return { withheld: withhold(cost, null) };
     const waitMs = isPaced ? readPolicy.getWaitMs(cost.account) : 0;

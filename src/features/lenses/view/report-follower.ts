@@ -307,18 +307,22 @@ export class ReportFollower {
   #accept({ report, withheld, isLarge = false }: LensReadOutcome, all: boolean, requests: number): void {
     const { lastRead: before, all: wasAll, withheld: previous, sample } = this.state.value;
     const idle = { withheld, failure: null, running: null, isRequested: false };
+
     this.#isSuspended = false;
     this.#retryAtMs = performance.now() + (withheld?.retryAfterMs ?? Infinity);
+
     if (report === undefined) return this.update(idle);
     // A partial report does not replace a fuller one.
     if (!all && before && report && report.unread > 0 && (wasAll || (withheld !== null && before.unread === 0)))
       return this.update({ ...idle, withheld: withheld ?? (previous?.retryAfterMs === null ? previous : TOO_LARGE) });
+
     // A change can also precede the first read. Its grace period then needs the same follow-ups.
     const hasChanged = before
       ? hasOtherRevision(before, report?.decisive ?? [])
       : findPossibleRestart(report?.findings ?? []) !== undefined;
     this.#schedule.onRead(performance.now(), requests, hasChanged);
     this.#isOld = false;
+
     const hasManyReads = (report?.reads ?? 0) > MAX_SUBSCRIBED_REQUESTS;
     this.update({
       ...idle,
@@ -330,6 +334,7 @@ export class ReportFollower {
       hasChanged: false,
     });
     this.#options.onReport(report);
+
     // A slow read describes the time at which it began.
     if (sample !== null && report !== null && (report.unread > 0 || hasOtherRevision(report, sample.decisive)))
       this.#onSample(sample);

@@ -211,6 +211,7 @@ async function openExistingEnsemble(
   const { directory, servers, observers, clientPort } = options;
   const serverLayouts: LocalServerLayout[] = [];
   for (const id of ids) serverLayouts.push(await readServerLayout(options, id, ids));
+
   const size = {
     servers: serverLayouts.filter(({ observer }) => !observer).length,
     observers: serverLayouts.filter(({ observer }) => observer).length,
@@ -223,6 +224,7 @@ async function openExistingEnsemble(
   }
   if (clientPort === null)
     return { shape: size, layouts: serverLayouts, fresh: false, write: () => syncMemberClientPorts(serverLayouts) };
+
   // The servers are stopped, so their quorum and election ports appear to be free.
   const peerPorts = serverLayouts.flatMap(({ peers }) =>
     peers === null ? [] : [peers.quorumPort, peers.electionPort],
@@ -236,6 +238,7 @@ async function openExistingEnsemble(
       `${configFile}: cannot change the client port, because it is set in the server.${id} line of every member. Omit --client-port`,
     );
   }
+
   const write = async (): Promise<void> => {
     for (const server of changed) await writeClientPort(server);
     await syncMemberClientPorts(moved);

@@ -137,15 +137,18 @@ class EnsembleManager implements LocalEnsembleService {
     const { ports } = this.#deps;
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
     if (voters === 1 && observers > 0) throw new UsageError('BadOptions', localEnsembleErrors.observersNeedEnsemble());
+
     const { servers } = await this.#document.get();
     assertBelowLocalEnsembleLimit(servers);
     const zookeeper = await checkEngineInstalled(ports.localServers, engine, options.zookeeper);
+
     const ensembleId = createRandomId(ports.random);
     const { dir } = await ports.localServers.create(ensembleId, { servers: voters, observers, clientPort });
     await seed?.(dir).catch(async (error: unknown) => {
       await ports.localServers.remove(dir);
       throw error;
     });
+
     const stored = await saveNewEnsemble(this.#deps, this.#document, {
       labId: ensembleId,
       name: name ?? findFreeEnsembleName(servers, voters),
@@ -215,16 +218,19 @@ class EnsembleManager implements LocalEnsembleService {
       clients,
     } = entry;
     if (typedName !== name) throw new UsageError('NameMismatch', localEnsembleErrors.nameMismatch({ name }));
+
     await closeConnections(profileId);
     await clients.stop();
     await this.#controller.close(ensembleId);
     await run.close();
+
     try {
       await ports.localServers.remove(dir);
     } catch (error) {
       run.reopen();
       throw error;
     }
+
     await this.#document.update(({ servers }) => ({ servers: servers.filter((each) => each.labId !== ensembleId) }));
     this.#entries.delete(ensembleId);
     this.#loaded.delete(entry);

@@ -91,10 +91,12 @@ export async function exportBundle(
     terminal.print('No support bundle was saved, because no line was recognised.\n');
     return { file, saved: false, files: [], removed: [], replacedHosts: null, skipped };
   }
+
   const contents = await withProgress('Removing secrets', signal, (options) =>
     planSupportBundle(sources, { inputs, hideHosts }, options),
   );
   terminal.print(formatContents(file, contents, skipped));
+
   if (!yes && !terminal.isTty)
     throw new UsageError(
       'InvalidParams',
@@ -102,9 +104,11 @@ export async function exportBundle(
     );
   const saved = yes || (await askYesOrNo(terminal, 'Save the bundle?', signal));
   throwIfCancelled(signal);
+
   const request = { files: contents.files, hideHosts, file, replace: false };
   if (saved) await withProgress('Saving', signal, (options) => saveSupportBundle(sources, request, options));
   terminal.print(saved ? `Saved ${toSingleLine(file)}\n` : 'The bundle was not saved.\n');
+
   const files = contents.files.map(({ name, lines, bytes, secrets }) => ({ name, lines, bytes, secrets }));
   return { file, saved, ...contents, files, skipped };
 }

@@ -71,6 +71,7 @@ function isOngoing(outage: ReturnType<typeof findOutage>): boolean {
 function findImpact({ episode, cause, evidence }: Diagnosis, outage: ReturnType<typeof findOutage>): IncidentImpact {
   const { triggers } = episode;
   const has = (...kinds: TimelineEvent['kind'][]): boolean => selectKinds(triggers, ...kinds).length > 0;
+
   const quorumLoss = selectKinds(triggers, 'quorum-lost')[0];
   const recovery = outage?.recovery?.at ?? Infinity;
   // An isolated leader loses its quorum while the other servers still have one.
@@ -78,16 +79,19 @@ function findImpact({ episode, cause, evidence }: Diagnosis, outage: ReturnType<
     quorumLoss !== undefined && (findPeriod(quorumLoss.lane, quorumLoss.at)?.end ?? 0) > recovery + 2000;
   if (quorumLoss !== undefined && quorumLoss.at <= recovery && !isIsolated) return 'quorum-lost';
   if (outage !== null && isLeftWithoutQuorum(outage.loss, episode.timeline)) return 'quorum-lost';
+
   if (cause === 'zxid-rollover') return 'leader-changed';
   // A server that loses its leader can log a fatal error of one thread, and then join again.
   const isFinal = ({ lane, at }: TimelineEvent): boolean =>
     findPeriod(lane, at)?.outcome !== 'changed' || !beganServing(lane, at, at + 60_000);
   if (has('started') || selectKinds(triggers, ...FAILURES).some(isFinal)) return 'server-failed';
+
   const { servers } = episode.timeline;
   const isLeaderless = (lane: TimelineLane): boolean =>
     lane.periods.length > 0 && !lane.periods.some(({ state }) => isServing(state));
   if (servers.length > 1 && servers.every(isLeaderless)) return 'quorum-lost';
   if (outage !== null) return 'leader-changed';
+
   if (has(...LINK_LOSSES, 'looking', 'election-waiting', 'join-failed', 'sync-interrupted', 'sync-timeout'))
     return 'server-disconnected';
   if (triggers.some(({ kind }) => kind.startsWith('peer-'))) return 'server-disconnected';

@@ -121,6 +121,7 @@ function listLeaderlessAtEnd({ servers }: Timeline): TimelineLane[] {
 
 function listLimitations(timeline: Timeline, isSampled: boolean): KeyedMessage[] {
   const { lanes, servers, events } = timeline;
+
   const peers = unique(
     selectKinds(events, 'vote', 'peer-refused', 'peer-timeout', 'peer-unresolved', 'peer-closed').map(
       ({ peer }) => peer,
@@ -128,12 +129,15 @@ function listLimitations(timeline: Timeline, isSampled: boolean): KeyedMessage[]
   );
   const isEveryIdKnown = servers.every(({ serverId }) => serverId !== null) || servers.length === 1;
   const missing = peers.filter((peer) => isEveryIdKnown && findServer(timeline, peer) === undefined);
+
   const untimed = lanes.filter(({ start }) => !Number.isFinite(start));
   const timed = lanes.filter((lane) => !untimed.includes(lane));
   const unaligned = timed.length > 1 ? timed.filter(({ clock }) => clock.samples === 0) : [];
+
   const leaderless = listLeaderlessAtEnd(timeline);
   const warningLogs = servers.filter(({ isWarningLog }) => isWarningLog);
   const traceless = warningLogs.filter(({ traceLines }) => traceLines === 0);
+
   const list = (names: readonly (string | null)[]) =>
     joinMessages('list', [
       ...names.slice(0, 10).map((name) => toLaneText(name ?? '')),

@@ -43,6 +43,7 @@ async function scanInput(
   const decoder = new BlockDecoder();
   let original: string | null = null;
   let hasNewContent = false;
+
   for await (const piece of pieces) {
     const repeated = findOriginal(piece);
     original = repeated ?? original;
@@ -52,13 +53,16 @@ async function scanInput(
       else scanner.skip(block);
     }
   }
+
   if (original !== null) report(name, logInputErrors[hasNewContent ? 'overlap' : 'duplicate']({ name, original }));
   if (original !== null && !hasNewContent) return null;
+
   for (const block of decoder.push(null)) scanner.scan(block);
   const { input, hasAssumedDate } = scanner.finish(decoder.format);
   if (decoder.hasUnknownJson) report(name, logInputErrors.unknownJson({ name }));
   if (hasAssumedDate)
     report(name, logInputErrors.assumedDate({ name, date: new Date(referenceTime).toISOString().slice(0, 10) }));
+
   return input;
 }
 

@@ -32,14 +32,17 @@ export function detectLogContent(name: string, bytes: Buffer): LogContentType | 
   const head = bytes.toString('latin1');
   if (head.startsWith('\x1f\x8b')) return 'gzip';
   if (head.startsWith(ZSTD_MAGIC) || isSkippableFrame(bytes)) return 'zstd';
+
   const cause = explainFileConversion(bytes);
   if (cause !== null) return logInputErrors.converted({ name, cause });
   const { kind } = detectFileTypeFromBytes(bytes);
   if (kind === 'tar' || kind === 'zip') return kind;
   if (kind === 'log' || kind === 'snapshot') return logInputErrors.dataFile({ name });
+
   const format = UNSUPPORTED_FORMATS.find(([, magic]) => magic.test(head))?.[0];
   if (format !== undefined) return logInputErrors.unsupportedCompression({ name, format });
   if (head.startsWith('LPKSHHRH')) return logInputErrors.journalFile({ name });
+
   if (/^(?:\xff\xfe|(?:[\t-~]\0){8})/.test(head)) return 'utf-16le';
   if (/^(?:\xfe\xff|(?:\0[\t-~]){8})/.test(head)) return 'utf-16be';
   return isBinary(head) ? logInputErrors.binary({ name }) : 'text';

@@ -63,11 +63,13 @@ async function* readZstdFrame(reader: ChunkReader, name: string): AsyncGenerator
   const dictionary = await takeInteger(reader, (1 << (flags & 3)) >> 1);
   const sizeCode = flags >> 6;
   const size = await takeInteger(reader, isSingleSegment || sizeCode > 0 ? 1 << sizeCode : 0);
+
   const window = isSingleSegment
     ? size + (sizeCode === 1 ? 256 : 0)
     : 2 ** (10 + (descriptor >> 3)) * (1 + (descriptor & 7) / 8);
   if (dictionary !== 0 || window > MAX_ZSTD_WINDOW_MB * 2 ** 20)
     throw new LogInputError(logInputErrors.zstdUnsupported({ name, limit: MAX_ZSTD_WINDOW_MB }));
+
   const frame = createZstdFrameState();
   const out = new GrowableByteWriter(2 * window + MAX_ZSTD_BLOCK_BYTES);
   for (let header = 0; (header & 1) === 0;) {
@@ -85,6 +87,7 @@ async function* readZstdFrame(reader: ChunkReader, name: string): AsyncGenerator
     else decompressZstdBlock(await takeExactly(reader, length), out, frame);
     yield out.written(start).slice();
   }
+
   if ((flags & 4) !== 0) await takeExactly(reader, 4);
 }
 

@@ -32,6 +32,7 @@ export async function runStatus(context: ClusterCommandContext): Promise<number>
   const { ensemble, probe, json, signal, stdout, printMessage } = context;
   releaseMainSession(ensemble, probe);
   const observation = await observeEnsemble(probe, signal);
+
   const members = observation.members ?? [];
   const others = observation.servers.filter((each) =>
     members.every(({ id, server }) => server !== each && id !== each.id),
@@ -39,6 +40,7 @@ export async function runStatus(context: ClusterCommandContext): Promise<number>
   const poll = toPollResult(observation);
   const { unidentified = [] } = poll;
   const ensembleStatus = deriveEnsembleStatus(poll);
+
   const toRow = (member: ObservedMember | null, server: ObservedServer | null) => {
     const tried = member && observation.attempts?.get(member.id)?.server;
     const state = server
@@ -50,6 +52,7 @@ export async function runStatus(context: ClusterCommandContext): Promise<number>
     ...members.map((member) => toRow(member, member.server)),
     ...others.map((server) => toRow(null, server)),
   ]);
+
   if (json) stdout(rows.map(toJsonOutputLine).join(''));
   else {
     stdout(formatTextTable(HEADINGS, rows.map(formatRow)));
@@ -71,6 +74,7 @@ export async function runStatus(context: ClusterCommandContext): Promise<number>
         .join(''),
     );
   }
+
   if (observation.servers.some(({ status }) => status.reach === 'up')) return 0;
   printMessage(`no server of ${ensemble.connect} reported its status`);
   return EXIT_QUERY_FAILED;

@@ -51,17 +51,21 @@ export function resolveCommandScope(
     if (usesPod) throw refuse(restartMessages.needsKubernetes({ placeholder: '{pod}' }));
     return undefined;
   }
+
   const { kubeconfig, context, namespace } = access.kubernetes;
   if (context === null || namespace === null) throw refuse(restartMessages.unknownContext());
+
   const { host } = applyAddressOverrides({ host: server.host, port: server.port ?? 0 }, access.addresses);
   const [target] = guessKubernetesTargets(host);
   if (usesPod && (target?.kind !== 'pod' || target.name !== guessKubernetesTargets(server.host)[0]?.name))
     throw refuse(restartMessages.unknownPod({ host: server.host }));
+
   // A short name from the configuration is relative to the servers' namespace, which may not be the connection's.
   const isElsewhere = (other: HostPort): boolean =>
     (guessKubernetesTargets(applyAddressOverrides(other, access.addresses).host)[0]?.namespace ?? namespace) !==
     namespace;
   if (target?.namespace == null && servers.some(isElsewhere)) throw refuse(restartMessages.unknownNamespace({ host }));
+
   const scope = { kubeconfig, context, namespace: target?.namespace ?? namespace, host };
   checkCommandStaysInScope(template.replaceAll('\\\n', ' '), scope);
   return scope;

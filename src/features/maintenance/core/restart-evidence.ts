@@ -72,11 +72,13 @@ export function judgeRestart(
   if (!isServingInEnsemble(server.status)) return 'starting';
   if (baseline.state === 'down') return 'restarted';
   if (baseline.state === 'listening') return sawDown || watch === 'interrupted' ? 'restarted' : 'unproven';
+
   const hasNewCounters = hasResetCounters(baseline, server);
   if (hasNewCounters === null) return 'starting';
   // Under load, the packet count can pass its old value. It is the only counter if the server granted no session.
   if (!hasNewCounters) return sawDown && baseline.sessionId === null ? 'restarted' : 'unchanged';
   if (sawDown || (baseline.state === 'leader' && watch !== 'failed')) return 'restarted';
+
   // An election resets the counters of every server.
   const [leader] = leaders;
   if (leader === undefined) return 'starting';

@@ -35,9 +35,11 @@ export function decideStopVerdict(
   // If the leader's list is current, stopping a server is unsafe. If it is outdated, the followers' list decides.
   const assumed = allowDifferentMembers ? null : assumeOldLeaderConfig(reported);
   const doubt = assumed === null ? {} : { membersAgree: ['unknown', checkMessages.leaderListInDoubt()] as const };
+
   const observation = assumed ?? reported;
   const { members } = observation;
   const target = members?.find(({ id }) => id === serverId);
+
   const conclude = (results: Partial<Record<MaintenanceCheck['name'], CheckResult>>): StopVerdict => {
     const checks = Object.entries<CheckResult>({ ...results, ...doubt } as Record<string, CheckResult>).map(
       ([name, [state, detail]]) => ({
@@ -50,9 +52,11 @@ export function decideStopVerdict(
     const verdict = has('failed') ? 'unsafe' : has('unknown') ? 'unknown' : 'safe';
     return { serverId, verdict, isLeader: target !== undefined && isLeader(target), checks };
   };
+
   if (members === null) return conclude(checkWithoutMembers(observation));
   if (target === undefined)
     return conclude({ membersAgree: ['unknown', describeNonMember(observation, members, serverId)] });
+
   const others = members.filter((member) => member !== target);
   // The ensemble does not depend on an observer or on a server that is already offline. Other failures must not block
   // its restart, or an ensemble with two failed servers could never be repaired.

@@ -103,6 +103,7 @@ async function compareWithLeader(
     leader?.refreshStatus(),
   ]);
   const reference = leader?.status;
+
   // A follower with an older epoch could also belong to a deposed leader that did not respond. That cannot lead to a
   // wrong verdict while only one server is silent.
   const acceptsOldEpoch = servers.length - serving.length <= 1;
@@ -112,6 +113,7 @@ async function compareWithLeader(
   };
   let hasConfigChanged = await refreshAll();
   const refreshedAtMs = probe.clock.monotonicMs();
+
   const caughtUp = await mapServers(serving, signal, async (server, index) =>
     reference?.role === 'leader' &&
     (await hasCaughtUp(probe, server, syncs[index] ?? 'noReply', reference, acceptsOldEpoch, signal))
@@ -123,6 +125,7 @@ async function compareWithLeader(
   const synced = caughtUp.flatMap((each) =>
     each === null || leader === undefined || isForeignServer(each, leader) ? [] : each.server,
   );
+
   const statuses = addLagAndRecentLatency(
     servers.map(({ status }) => status),
     reference === undefined ? [] : [reference],
@@ -139,6 +142,7 @@ async function compareWithLeader(
   }));
   const observed = leader === undefined ? allowForHiddenLeader(compared, config) : compared;
   const keptLeader = leader?.status.role === 'leader' && leader.status.epoch === atStart?.epoch;
+
   return {
     atMs: probe.clock.wallMs(),
     servers: observed,

@@ -70,6 +70,7 @@ export async function runRestartStep(
   const { verdict, checks } = decideStopVerdict(observation, BigInt(serverId));
   const members = observation.members ?? [];
   const member = members.find(({ id }) => String(id) === serverId);
+
   Object.assign(step, { phase: 'checking', preChecks: checks, postChecks: [], startedAtMs: probe.clock.wallMs() });
   if (verdict !== 'safe' || member === undefined) {
     const reason = describeFailedChecks(checks);
@@ -80,6 +81,7 @@ export async function runRestartStep(
   }
   const risk = settings.method === 'command' ? findCommandRisk(settings.command, members) : null;
   if (risk !== null) throw new RestartError('unsafe', risk);
+
   const attempt: RestartAttempt = {
     token: `${serverId}-${Math.round(probe.clock.wallMs())}`,
     command: settings.method === 'command' ? fillRestartCommand(settings.command, step) : null,
@@ -94,6 +96,7 @@ export async function runRestartStep(
   throwIfCancelled(context.signal);
   Object.assign(step, { phase: 'restarting', attempt });
   await record(step, restartMessages.logPreChecksPassed());
+
   await new AttemptMonitor(context, step, attempt).start();
 }
 

@@ -86,11 +86,13 @@ export class ServerInspector {
   async identify(isAnonymous: boolean): Promise<void> {
     if (!isServingInEnsemble(this.status)) return;
     this.#logAtStart = await this.#readLogProgress(this.#mntrAtStart);
+
     const readConf = (): Promise<string | null> =>
       queryFourLetterCommand(toQueryDeps(this.#probe), this.address, 'conf', this.#signal);
     // A server that leads immediately after its start can have an outdated config znode from its snapshot.
     const leaderConf = this.status.role === 'leader' ? readConf() : null;
     leaderConf?.catch(() => undefined);
+
     const client = (this.#client = await this.#probe.openSession(this.address, isAnonymous));
     this.#session = 'ok';
     this.#session = await this.#request((_client, signal) => client.ready({ signal }));
@@ -100,6 +102,7 @@ export class ServerInspector {
       this.sessionId = client.sessionId;
       this.id = getServerIdFromSession(client.sessionId, this.config);
     }
+
     if (this.id !== null && this.config !== null && leaderConf === null) return;
     const { id, config } = parseConfIdentity((await (leaderConf ?? readConf())) ?? '');
     this.id = id ?? this.id;

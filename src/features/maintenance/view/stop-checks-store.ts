@@ -74,18 +74,22 @@ export const useStopChecksStore = defineStore('stopChecks', () => {
     const { topology: before, checkedLags, hasNewLag } = of(connectionId);
     const topology = summarizeTopology(status);
     const lags = listVoterLags(status);
+
     put(connectionId, {
       hasNewLag: hasNewLag || lags.some((lag) => !checkedLags.includes(lag)),
       // A lag that has ended is forgotten, so that it counts as new when it returns.
       checkedLags: checkedLags.filter((lag) => lags.includes(lag)),
     });
+
     if (topology === before && (!force || requests.has(connectionId))) return;
     // A verdict about an earlier state of the ensemble must not stay on the screen.
     if (topology !== before || isOutdated(connectionId)) put(connectionId, { checks: null });
+
     clearRequest(connectionId);
     const request = new AbortController();
     requests.set(connectionId, request);
     put(connectionId, { topology, checkedLags: lags, hasNewLag: false, failure: null });
+
     try {
       const checks = await getBackend().call('maintenance.stopChecks', { connectionId }, { signal: request.signal });
       if (!request.signal.aborted) put(connectionId, { checks, checkedAtMs: Date.now() });

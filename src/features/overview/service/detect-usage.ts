@@ -145,9 +145,11 @@ async function detectLocks(reader: UsageReader, path: string): Promise<DetectedU
   const listed = await reader.list(path);
   if (listed === null) return null;
   const names = listed.names ?? [];
+
   // First check whether the path itself is a lock. Otherwise treat each of its children as a possible lock.
   const directContenders = listContenders(path, names);
   const inspected = directContenders.length > 0 ? [''] : names.slice(0, MAX_INSPECTED_LOCKS);
+
   const queues: { readonly name: string; readonly at: string; readonly line: readonly string[] }[] = [];
   let isComplete = listed.names !== null && (directContenders.length > 0 || inspected.length === names.length);
   const lists = await Promise.all(
@@ -162,6 +164,7 @@ async function detectLocks(reader: UsageReader, path: string): Promise<DetectedU
     // parent of further locks. So the number of held locks is unknown.
     else if (children?.stat.numChildren !== 0) isComplete = false;
   }
+
   const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, MAX_LOCKS_SHOWN);
   const holders = await Promise.all(shown.map(({ at, line }) => readHolder(reader, at, line)));
   const locks = shown.flatMap(({ name, line }, index) => {

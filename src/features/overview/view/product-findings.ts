@@ -47,12 +47,14 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
     const state = lenses.getReportState(connectionId, product);
     const { report, lastRead, failure, hasChanged, withheld } = state;
     const name = localizeLensText(lenses.getProductTitle(connectionId, product));
+
     const create = (code: string, finding: Omit<OverviewFinding, 'key' | 'actionLabel' | 'run'>): OverviewFinding => ({
       ...finding,
       key: `${toProductTabId(product)} ${code}`,
       actionLabel: t('overview.openApplication', { name: product.name }),
       run: () => lenses.show(connectionId, product),
     });
+
     const problems = report?.findings.filter(({ severity }) => severity !== 'info') ?? [];
     const restart = findPossibleRestart(report?.findings ?? []);
     const findings = [...problems, ...(restart ? [restart] : [])]
@@ -63,12 +65,14 @@ export function listProductFindings(connectionId: string): OverviewFinding[] {
           t(hasChanged ? 'lenses.changedSince' : 'overview.checkedAt', { time: time(report?.atMs ?? 0) });
         return create(code, { severity, confidence, title: localizeLensText(title), text });
       });
+
     // A sample of large values may prove no more than that the number of nodes has changed.
     const [before, now] = [lastRead, report].map((each) => localizeLensText(each?.product.brief ?? ''));
     if (lastRead && before && now && before !== now && findings.length === 0) {
       const text = t('lenses.summaryBefore', { before, time: time(lastRead.atMs) });
       findings.push(create('changed', { severity: 'info', title: t('lenses.summaryNow', { name, now }), text }));
     }
+
     const notice = describeIncomplete(report?.incomplete ?? []);
     if (failure !== null && isConnected) {
       const text = translateBackend(failure.messageKeyed ?? failure.message);

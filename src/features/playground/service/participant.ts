@@ -192,16 +192,19 @@ export class PlaygroundParticipant {
   async #acquire(attempt: Attempt, recipe: AcquirableRecipe, path: string, name: string): Promise<void> {
     const { clock, openSession } = this.#deps;
     const { signal } = attempt.cancel;
+
     const session = await openSession();
     attempt.session = session;
     if (signal.aborted) {
       await session.close();
       return;
     }
+
     const { client } = session;
     client.stateChanges.on(({ state }) => this.#onStateChange(attempt, state));
     await client.ready({ signal });
     this.#update({ session: client.sessionId, sessionTimeoutMs: client.sessionTimeoutMs });
+
     const deps = await this.#prepareRecipe(session, path, signal);
     const acquired = await ACQUIRE_FUNCTIONS_BY_RECIPE[recipe]({
       deps,
@@ -220,6 +223,7 @@ export class PlaygroundParticipant {
       },
       onDeleted: () => this.#onLost(attempt, client.state === 'connected' ? 'deleted' : 'over'),
     });
+
     if (this.#attempt !== attempt) return;
     attempt.acquired = acquired;
     const { node, fence, entry } = acquired;

@@ -120,20 +120,24 @@ async function writeQuota(
   signal: CancelSignal,
 ): Promise<void> {
   if (!mayHaveQuota(path)) throw new UsageError('SystemPath', quotaErrorMessages.systemPath({ path }));
+
   const { client } = connection;
   const node = getQuotaLimitsPath(path);
   const existing = await client.forPurpose('interactive').getData(node, { signal }).catch(ignoreNoNode);
   if ((existing?.stat.mzxid ?? null) !== shown) throw new KeeperError(ErrorCode.BadVersion, node);
+
   const fields = new Map(
     Object.entries(limits).flatMap(([key, limit]) => (limit === null ? [] : [[key, limit] as const])),
   );
   await assertQuotaLimitsSupported(client, fields);
   if (existing === null && fields.size === 0) return;
+
   const data = formatQuota(fields);
   let change: Change;
   if (existing === null) change = await planQuotaCreation(client, path, data, signal);
   else if (fields.size === 0) change = await planQuotaDeletion(client, path, existing.stat.version, signal);
   else change = { operations: [{ action: 'setData', path: node, data, expected: existing.stat }] };
+
   const command = consoleCommandFormatters.quota(path, fields, existing !== null);
   const type = existing === null ? 'create' : fields.size === 0 ? 'delete' : 'setData';
   await writer.apply(toWriteSession(connection), { ...change, feedEntry: { type, path: node, command } }, { signal });
@@ -194,6 +198,7 @@ export async function planQuotaCreation(
   signal: CancelSignal,
 ): Promise<Change> {
   if (client.capabilities.features.quotas === 'no') throw new UnsupportedError('quotas', client.capabilities);
+
   const folders = listPathsFromRoot(path)
     .slice(1)
     .map((each) => QUOTA_ROOT + each);
@@ -203,10 +208,12 @@ export async function planQuotaCreation(
     ),
     listQuotas(client, path, signal),
   ]);
+
   if (!exists) throw new KeeperError(ErrorCode.NoNode, path);
   const [other] = quotas;
   if (other !== undefined) throw new UsageError('Exists', quotaErrorMessages.nested({ path: other.path }));
   if (more) throw new UsageError('TooManyNodes', quotaErrorMessages.nestedUnknown({ path }));
+
   const missing = hasFolder.includes(false) ? folders.slice(hasFolder.indexOf(false)) : [];
   const ops: ChangeOperation[] = missing.map((folder) => toCreateOperation(folder, null));
   if (ops.length === 0 && hasStats) ops.push(toDeleteOperation(getQuotaStatsPath(path), null));

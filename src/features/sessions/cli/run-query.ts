@@ -232,11 +232,13 @@ async function printSession(
     reportError(createSessionError(ensemble));
     return EXIT_QUERY_FAILED;
   }
+
   const session = 'session' in target ? target.session : findSessionAt(target.address, report, reportError);
   if (session === null) {
     stderr(formatSessionTableNotes(report));
     return EXIT_QUERY_FAILED;
   }
+
   const found = report.sessions.find((each) => each.session === session);
   const last = found === undefined ? await registry.findLastSeen(session) : null;
   if (last !== null) {
@@ -259,6 +261,7 @@ async function printSession(
     stderr(formatSessionTableNotes(report));
     return EXIT_QUERY_FAILED;
   }
+
   const { nodes, watched, watchedSubtrees } = registry.getSessionPaths(session);
   stdout(
     command.at.json

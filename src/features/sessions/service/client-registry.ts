@@ -99,6 +99,7 @@ export class EnsembleSessionCollector {
     // On a refresh, look up the missing client names again. The user may have added credentials that make those
     // sessions' znodes readable.
     if (rescan === true) for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
+
     const snapshot = await queryEnsembleClients(
       context,
       forceDump ? 'forced' : account ? 'automatic' : 'requested',
@@ -108,16 +109,19 @@ export class EnsembleSessionCollector {
     this.#applicationPaths = applicationPaths;
     const owned = await this.#findOwners(snapshot, rescan === true || hasNewPaths, signal);
     await this.#readClientNames(owned, signal);
+
     const inputs = this.#buildInputs(snapshot, owned);
     this.#snapshot = snapshot;
     this.#lastInputs = inputs;
     const report = buildSessionsReport(inputs);
+
     void this.#deps.memory.recordConnected(
       report.sessions.flatMap(({ session, address, server, who }) =>
         address === null || server === null ? [] : [{ session, address, server, who }],
       ),
       listServerNames(context),
     );
+
     const availableBytes = account ? this.#deps.client().readPolicy.getAvailableBytes(account.purpose) : Infinity;
     const isScanDue =
       report.nodesBy === 'reading' &&
@@ -230,11 +234,14 @@ export class EnsembleSessionCollector {
   async getOwnerAndWatchers(path: string, watchers: boolean, signal?: CancelSignal): Promise<ZnodeOwnerAndWatchers> {
     const client = this.#deps.client();
     const { stat, data } = await client.forPurpose('interactive').getData(path, { signal });
+
     const context = this.#deps.serverQueries();
     const owner = getOwnerSession(stat) ?? 0n;
     const snapshot = await queryEnsembleClients(context, 'requested', signal);
+
     const asked = watchers ? await queryWatchersOfPath(context, prependChroot(path, client.chroot), signal) : null;
     const ids = asked?.servers.size === 0 ? null : asked;
+
     const known = getOwnersFromDump(snapshot, client.chroot);
     const owned: EphemeralOwnership = known ?? {
       ephemerals: owner === 0n ? new Map() : new Map([[owner, [path]]]),
@@ -244,10 +251,12 @@ export class EnsembleSessionCollector {
     };
     if (owner !== 0n) this.#hints.set(owner, parseClientIdentityHint(data));
     await this.#readClientNames(owned, signal);
+
     const inputs = this.#buildInputs(snapshot, owned);
     this.#snapshot = snapshot;
     const describe = (session: bigint): ClientSession => buildClientSessionSummary(session, inputs);
     const [ownerSession = null] = owner === 0n ? [] : await this.#addLastSeen([describe(owner)]);
+
     return {
       path,
       stat,

@@ -166,6 +166,7 @@ export async function scanWellKnownEphemeralOwners(
     const stat = await readStat(path, false);
     return (stat?.numChildren ?? 0) > MAX_CHILDREN_OF_APP_NAMESPACE ? null : list(path, stat, false);
   };
+
   const top = await list('/', await readStat('/'));
   const names = (top ?? []).filter((name) => !SKIPPED_ROOTS.includes(name));
   const roots = [
@@ -179,6 +180,7 @@ export async function scanWellKnownEphemeralOwners(
   // An application at the root, such as Solr, would include every znode. Its usual paths are among the well-known ones.
   for (const path of applicationPaths.toSorted())
     if (path !== '/' && !roots.some((root) => isInSubtree(path, root) || isInSubtree(root, path))) roots.push(path);
+
   let remaining = MAX_READS;
   let sampledPath: string | undefined;
   for (let level: readonly string[] = roots; level.length > 0 && remaining >= 0;) {
@@ -195,6 +197,7 @@ export async function scanWellKnownEphemeralOwners(
     });
     level = below.flat();
   }
+
   const incomplete: IncompleteReasons = [
     ...(top === null && roots.length === 0 && owners.skipped.length > 0
       ? []

@@ -72,13 +72,16 @@ export class SnapshotService {
     const { connections, ports, transfers } = this.#app;
     const connection = connections.get(connectionId);
     const connectionName = connection.profile.name;
+
     // An unreadable or newer list must fail the call before a file exists that nothing would list.
     await this.#document.update((document) => document);
     await this.#folder.create();
+
     const refreshed = connection.binding.refresh(path);
     const atMs = ports.clock.wallMs();
     const suffix = createRandomId(ports.random).slice(0, FILE_SUFFIX_LENGTH);
     const fileName = `${formatExportFileStem(connectionName, path, atMs)}-${suffix}.jsonl.gz`;
+
     const options = {
       compression: 'gzip',
       overwriteFile: false,
@@ -88,6 +91,7 @@ export class SnapshotService {
     } as const;
     const file = this.#folder.resolve(fileName);
     const { jobId: id } = await transfers.start({ kind: 'export', connectionId, path, file, ...options }, false, null);
+
     await refreshed;
     const snapshot = { id, name: '', atMs, connectionName, target: connection.target, path, content: null, fileName };
     await this.#update((snapshots) => [snapshot, ...snapshots]);

@@ -48,23 +48,28 @@ async function restoreNewest(connectionId: string, path: string): Promise<void> 
 async function take(connectionId: string, path: string): Promise<void> {
   const { t, count } = useText();
   const jobs = useJobsStore();
+
   const jobId = useSnapshotsStore()
     .take(connectionId, path)
     .then(({ id }) => id);
   const starting = { connectionId, path, jobId };
   startingSnapshots.add(starting);
   const id = await jobId.finally(() => startingSnapshots.delete(starting));
+
   const job = await jobs.waitForEnd(id);
   if (job === undefined || job.state === 'cancelled') return;
+
   const unreadable = job.leftOut['unreadable'] ?? 0;
   const mayBeOutdated = job.warnings?.some(({ kind }) => kind === 'readOnlyServer') === true;
   if (job.state !== 'done' || job.counts.fail > 0) return notifyOfJobProblem(job);
+
   const taken = count('snapshots.taken', countWrittenNodes(job), { path });
   const gaps = [
     ...(unreadable > 0 ? [count('snapshots.unreadable', unreadable)] : []),
     ...(mayBeOutdated ? [t('snapshots.mayBeOutdated')] : []),
   ];
   if (gaps.length > 0) return notifyOfJobProblem(job, [taken, ...gaps].join(t('common.sentences')));
+
   const masked = job.warnings?.find(({ kind }) => kind === 'aclNotSaved')?.count ?? 0;
   const notes = [
     ...(masked > 0 ? [count('snapshots.aclsNotSaved', masked)] : []),
@@ -110,12 +115,15 @@ async function openInLocalEnsemble(snapshot: SubtreeSnapshot): Promise<void> {
   const { profileId } = await useLocalEnsemblesStore()
     .create({ ...DEFAULT_LOCAL_ENSEMBLE_OPTIONS, sampleTree: false })
     .finally(() => toasts.dismiss(toastId));
+
   const { connectionId } = await useConnectionsStore().open(profileId, true);
   useWorkbenchStore().show(connectionId);
+
   const { path } = placeSnapshot(snapshot, '');
   const parent = getParentPath(path) ?? '/';
   const empty = { kind: 'persistent', data: new Uint8Array(0), acl: null, ttlMs: null } as const;
   if (parent !== '/') await useZnodeOperationsStore().create({ connectionId, path: parent, ...empty, parents: true });
+
   const work = buildRestoreJob(snapshot, '', { connectionId, path });
   const job = await waitForQuickJob(await useJobsStore().startWriteJob(work, null, null));
   if (job.state === 'done') await useTreeStore().goTo(connectionId, path);

@@ -68,6 +68,7 @@ function formatTables(report: TrafficReport, { rows, isNarrow }: TableLayout): s
   // Some requests have no known client or path. On the other hand, a multi counts for several paths.
   const clientTotal = Math.max(report.totals.requests, sumRequests([...clients, otherClients]));
   const pathTotal = Math.max(report.totals.requests, sumRequests([...paths, otherPaths]));
+
   const format = (row: TrafficFigures, total: number): string[] => formatFigures(row, total, report, isNarrow);
   const formatRest = (rest: readonly (TrafficFigures | null)[], total: number, ...cells: string[]): string[][] => {
     const requests = sumRequests(rest);
@@ -76,6 +77,7 @@ function formatTables(report: TrafficReport, { rows, isNarrow }: TableLayout): s
     const sum = { requests, requestsPerSecond, reads: null, writes: null, bytes: null, latency: null, errors: null };
     return [[...format(sum, total), ...cells]];
   };
+
   const clientRows = clients
     .slice(0, rows)
     .map(({ address, sessionId, ...row }) => [
@@ -87,14 +89,17 @@ function formatTables(report: TrafficReport, { rows, isNarrow }: TableLayout): s
     ]);
   const othersLabel = clients[0]?.address === null ? ['', '(others)'] : ['(others)'];
   clientRows.push(...formatRest([...clients.slice(rows), otherClients], clientTotal, ...othersLabel));
+
   // The hosts add nothing unless one of them has several connections.
   const hostRows = (hosts.some(({ connections }) => connections > 1) ? hosts : [])
     .slice(0, Math.min(MAX_HOST_ROWS, Math.floor(rows / 2)))
     .map((row) => [...format(row, clientTotal), escapeForDisplay(row.host), formatCount(row.connections)]);
+
   const pathRows = paths
     .slice(0, rows)
     .map((row) => [...format(row, pathTotal), formatOperations(row.operations), formatZnodePath(row.path)]);
   pathRows.push(...formatRest([...paths.slice(rows), otherPaths], pathTotal, '', '(others)'));
+
   const attemptRows = report.connectionAttempts
     .slice(0, Math.max(1, Math.floor(rows / 2)))
     .map((row) => [

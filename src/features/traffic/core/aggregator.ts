@@ -84,11 +84,13 @@ export class TrafficAggregator implements TrafficSink {
       this.#startWindowIfDue(endMs);
       series.extendTo(endMs);
     }
+
     const tally = (recent === true ? this.#tallies.at(-2) : undefined) ?? this.#tallies[0] ?? new Tally(0);
     const sinceMs = tally === this.#tallies[0] ? this.#firstMs : tally.startMs;
     const durationMs = isEmpty ? 0 : Math.max(MIN_RATE_PERIOD_MS, Math.round(endMs - sinceMs));
     const isTooShort = !isEmpty && endMs - sinceMs < MIN_RATE_PERIOD_MS;
     const periodNotes = isTooShort ? [reportMessages.shortPeriod({ ms: MIN_RATE_PERIOD_MS })] : [];
+
     const lists = tally.summarise(durationMs, limit, seesReads);
     const findSession = (address: string | null): bigint | null => this.#sessionsByAddress.get(address ?? '') ?? null;
     return {

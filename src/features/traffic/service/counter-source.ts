@@ -82,9 +82,11 @@ export class CounterSource {
     if (listed.model !== undefined && this.#baseline === null) await locateServers(listed, signal);
     const located = withLocatedServers(listed);
     const queries = located.servers.length > 0 ? located : listed;
+
     const { clock } = queries;
     const hasEveryPort = queries.servers.every((server) => findAdminPort(queries, server) !== undefined);
     this.#adminPorts = queries.adminPorts !== undefined ? 'named' : hasEveryPort ? 'default' : 'unknown';
+
     this.#samplers = new Map(
       queries.servers.map((address) => {
         const name = formatServer(address);
@@ -97,10 +99,12 @@ export class CounterSource {
       ),
     );
     this.#latest = samples;
+
     const sampledAtMs = getSampleTime(samples);
     const nowMs = sampledAtMs ?? clock.monotonicMs();
     const windowMs = this.#deps.windowMs ?? DEFAULT_WINDOW_MS;
     this.#recent = this.#recent.filter(({ endedAtMs }) => endedAtMs > nowMs - windowMs);
+
     if (sampledAtMs === null) return;
     if (this.#baseline !== null) {
       const tally = measureInterval(this.#baseline, samples);

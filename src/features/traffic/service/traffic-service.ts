@@ -55,6 +55,7 @@ export class TrafficService {
   async sampleCounters(connectionId: string, signal: CancelSignal): Promise<CommandResult<'traffic.sampleCounters'>> {
     const connection = this.#app.connections.get(connectionId);
     const nowMs = this.#app.ports.clock.monotonicMs();
+
     let state = this.#counters.get(connectionId);
     // After a long pause, the next difference would be an average of the whole pause.
     if (state === undefined || nowMs - state.requestedAtMs > LIVE_WINDOW_MS) {
@@ -68,6 +69,7 @@ export class TrafficService {
       };
       this.#counters.set(connectionId, state);
     }
+
     const { source } = state;
     // Rates need two samples. `cons` grows with the number of clients, so further ones wait for the budget.
     const isDue = state.samples++ < 2 || connection.client.readPolicy.getWaitMs(state.account) === 0;
@@ -75,6 +77,7 @@ export class TrafficService {
     state.requestedAtMs = nowMs;
     state.queue = sampled.catch(() => undefined);
     await sampled;
+
     if (source.failure !== null) throw new UsageError('Unreachable', source.failure);
     const report = source.report({ recent: true });
     return { report, hasRates: report.durationMs > 0 };

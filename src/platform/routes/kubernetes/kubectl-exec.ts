@@ -47,9 +47,11 @@ function spawnKubectl(args: readonly string[], context: string, channels: LoginN
   const { platform, env } = process;
   const plan = prepareSpawnArguments(program, args, { platform, cwd: process.cwd(), env });
   const child = spawn(plan.command, plan.args, { ...plan.options, detached: platform !== 'win32', windowsHide: true });
+
   let stderr = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-MAX_STDERR_LENGTH)));
   child.once('exit', () => setTimeout(() => child.stderr.destroy(), STDERR_GRACE_MS).unref());
+
   const tree = new ProcessTree(child);
   let stopReason: DialError | undefined;
   let hasClosed = false;
@@ -60,6 +62,7 @@ function spawnKubectl(args: readonly string[], context: string, channels: LoginN
     if (isLoggingIn || platform === 'win32') tree.kill('SIGTERM');
     else tree.killDescendants('SIGTERM');
   };
+
   const waiting = { getStderrTail: () => stderr, isRunningPlugin: () => hasPluginProcess(tree, 1), stop };
   const endSupervision = superviseKubectlLogin(waiting, context, channels);
   child.once('error', endSupervision).once('close', endSupervision);
@@ -67,6 +70,7 @@ function spawnKubectl(args: readonly string[], context: string, channels: LoginN
     isLoggingIn = false;
     endSupervision();
   });
+
   return {
     stdin: child.stdin.on('error', () => undefined),
     stdout: child.stdout,

@@ -58,17 +58,20 @@ export function parseKubectlError(stderr: string): DialError {
     .filter((line) => line !== '');
   const line = lines.findLast((each) => /^(error|unable|the connection)/i.test(each)) ?? lines.at(-1) ?? '';
   const detail = line.replace(/^error: /, '').slice(0, MAX_DETAIL_LENGTH);
+
   const program = /getting credentials: exec: (?:executable (.+) not found|fork\/exec (.+): no such file)/.exec(detail);
   if (program !== null)
     return createKubernetesError(
       'KubeDenied',
       kubernetesMessages.pluginNotFound({ program: program[1] ?? program[2] ?? '' }),
     );
+
   const pluginOutput = detail.includes('getting credentials') ? extractPluginOutput(stderr.replace(line, '')) : '';
   if (pluginOutput !== '') {
     const output = pluginOutput.replace(/\s+/g, ' ').slice(-MAX_DETAIL_LENGTH);
     return createKubernetesError('KubeDenied', kubernetesMessages.pluginFailed({ detail: output }));
   }
+
   // kubectl watches pods only if a service has none, and many users have no permission for that.
   if (/cannot watch resource "pods"|^timed out waiting for the condition/.test(detail))
     return createKubernetesError('PodUnreachable', kubernetesMessages.noPods());
@@ -76,6 +79,7 @@ export function parseKubectlError(stderr: string): DialError {
   if (/Unauthorized|must be logged in|provide credentials|getting credentials/.test(detail)) {
     return createKubernetesError('KubeDenied', kubernetesMessages.unauthorized({ detail }));
   }
+
   if (detail.includes('(NotFound)')) return createKubernetesError('KubeNotFound', detail);
   if (/loading config file|no such file|invalid configuration|x509/.test(detail))
     return createKubernetesError('KubeConfig', kubernetesMessages.invalidKubeconfig({ detail }));

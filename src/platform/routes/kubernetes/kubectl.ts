@@ -130,16 +130,19 @@ export async function runKubectlJson(
 ): Promise<unknown> {
   await waitForLoginEnvironment();
   const kubectl = startKubectl(access, [...commandArgs, '--output=json']);
+
   let output = '';
   kubectl.stdout.on('data', (text: string) => {
     if (output.length < MAX_STDOUT_LENGTH) output += text;
     else kubectl.stop(createKubernetesError('KubectlFailed', kubernetesMessages.tooManyObjects()));
   });
+
   const endSupervision = superviseKubectlLogin(kubectl, access.context ?? 'kubectl', channels);
   const removeCancelListener = onCancel(signal, () => kubectl.stop());
   const failure = await kubectl.ended;
   endSupervision();
   removeCancelListener();
+
   if (signal.aborted) throw new CancelledError();
   if (failure !== null) throw failure;
   try {

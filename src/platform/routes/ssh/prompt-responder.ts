@@ -247,13 +247,16 @@ export class SshLoginResponder {
   async answer(rawPrompt: SshPrompt, origin: SshPromptOrigin, signal: AbortSignal): Promise<string | null> {
     const prompt = { ...rawPrompt, ...origin };
     const key = `${origin.pid} ${origin.hop} ${getSecretScope(prompt)}`;
+
     const last = this.#lastAnswers.get(key);
     if (last !== undefined) this.#reject(last);
+
     const known = this.#responder.findKnownAnswer(prompt, [...this.#lastAnswers.values()]);
     if (known !== null) {
       this.#lastAnswers.set(key, { prompt, text: known, saveFor: null });
       return known;
     }
+
     const question = {
       ...rawPrompt,
       through: this.#destination,
@@ -266,6 +269,7 @@ export class SshLoginResponder {
     // longer needs an answer, and the login continues.
     else if (answer === null && !signal.aborted)
       this.#onAbandoned(createCancelledLoginError(prompt, this.#destination));
+
     if (answer === null || answer === 'noConsumer') return null;
     this.hasUserAnswered = true;
     this.#lastAnswers.set(key, { prompt, text: answer.text, saveFor: answer.keep ? answer.user : null });

@@ -45,15 +45,18 @@ export class SshProcessStarter implements RemoteProcessStarter {
     await waitForLoginEnvironment();
     const { ssh, node, folders } = this.#host;
     const to = this.#to;
+
     const problem =
       validateSshDestination(to.destination) ?? validateSshDestination((this.#jumpHost ?? to).destination);
     if (problem !== null)
       throw createSshTunnelError(to.destination, 'BadDestination', sshMessages.invalidDestination({ problem }));
+
     const folder = (this.#folder ??= createSshTemporaryFolder(ASKPASS_FILES, folders));
     // A ProxyCommand that waits for the user would not notice that ssh has exited.
     const stop = (): void => (isLoggedIn ? void child.kill() : new ProcessTree(child).kill('SIGTERM'));
     const hasJumpHost = this.#jumpHost !== null;
     const login = await SshLogin.open({ ssh, node, to, folder, answers: this.#answers, hasJumpHost }, stop);
+
     // ssh gets its own process group, so that Ctrl+C in a terminal reaches only this process, which then stops ssh.
     const child = spawn(ssh.program, [...login.overrides, ...buildSshExecArgs(ssh, to, this.#jumpHost, command)], {
       env: login.env,
@@ -61,6 +64,7 @@ export class SshProcessStarter implements RemoteProcessStarter {
       windowsHide: true,
     });
     folder.setGuardedPid(child.pid ?? null);
+
     const remoteLines: string[] = [];
     let isLoggedIn = false;
     // Each line can change the login state, which decides whether the next line comes from the remote command.
@@ -73,6 +77,7 @@ export class SshProcessStarter implements RemoteProcessStarter {
         isLoggedIn ||= login.isAuthenticated;
       }
     });
+
     const ended = new Promise<DialError | string>((resolve) => {
       child.once('exit', () => {
         login.close();

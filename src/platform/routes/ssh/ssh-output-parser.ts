@@ -180,9 +180,11 @@ export class SshOutputParser {
       this.#lines.push(line.slice(0, MAX_LINE_LENGTH));
       if (this.#lines.length > MAX_LINES) this.#lines.shift();
     }
+
     const message = debug ?? line;
     this.#updatePending(message, debug === undefined);
     if (PROXY_COMMAND_LINE.test(message)) this.usesProxy = true;
+
     const to = /^Authenticating to (\S+) as '(.*)'$/.exec(message);
     if (to !== null) {
       this.host = to[1] ?? null;
@@ -190,8 +192,10 @@ export class SshOutputParser {
       this.method = null;
       this.#triedMethods.clear();
     }
+
     const authenticated = /^Authenticat(?:ed to .* using "|ion succeeded \()([\w-]+)[")]/.exec(message);
     if (authenticated !== null) this.method = authenticated[1] ?? null;
+
     const key = /^(?:Offering public key|Trying private key): (.+?)(?: (?:RSA|DSA|ECDSA|ED25519)\S* .*)?$/.exec(
       message,
     );

@@ -16,13 +16,17 @@ export function parseSshPrompt(text: string, hint: string): SshPrompt {
   const trimmed = text.trim();
   const base = { about: null, text: trimmed, fingerprint: null };
   if (hint === 'none') return { ...base, kind: 'notice' };
+
   const hostKey = parseHostKeyPrompt(trimmed);
   if (hostKey !== null) return { ...hostKey, text: trimmed, kind: 'hostKey' };
   if (hint === 'confirm' || /\(yes\/no[^)]*\)/.test(trimmed)) return { ...base, kind: 'confirm' };
+
   const passphrase = /^Enter passphrase for (?:key )?'?(.+?)'?(?: \([^)]*\))?:$/.exec(trimmed);
   if (passphrase !== null) return { ...base, kind: 'passphrase', about: passphrase[1] ?? null };
+
   const pin = /^Enter PIN for (.+?):$/.exec(trimmed);
   if (pin !== null) return { ...base, kind: 'pin', about: pin[1] ?? null };
+
   // ssh itself prints `user@host's password:`, whereas `(user@host) Password:` comes from the server's login modules.
   const password = /^(.+)'s password:$/.exec(trimmed) ?? /^\((.+?)\) Password(?: for .*)?:$/i.exec(trimmed);
   if (password !== null) return { ...base, kind: 'password', about: password[1] ?? null };

@@ -110,6 +110,7 @@ class Handshake {
       checkServerIdentity: () => undefined,
       ...(isIP(host) === 0 ? { servername: host.replace(/\.$/, '') } : {}),
     });
+
     // Read the server's certificate on the `keylog` event, which fires before the handshake ends. If the server then
     // rejects the client, there is no later chance to read the certificate.
     let earlyVerdict: string | null | undefined;
@@ -122,10 +123,12 @@ class Handshake {
       socket.destroy();
       rawStream.destroy();
     };
+
     socket.on('keylog', onKeylog);
     const handshakeFailure = await this.#waitForCompletion(socket);
     socket.off('keylog', onKeylog);
     if (handshakeFailure === null) this.#capturePeerInfo(socket);
+
     // Node's type declarations say that `authorizationError` is an Error, but it is really a string with OpenSSL's
     // error code.
     const verdict =
@@ -136,6 +139,7 @@ class Handshake {
           : inferChainVerificationError(this.#chain, this.#keys.trusted);
     const report = this.#chain.length === 0 ? null : this.#buildReport(verdict);
     const error = await this.#toError(handshakeFailure, report);
+
     if (error !== null) {
       socket.destroy();
       rawStream.destroy();

@@ -42,11 +42,13 @@ export function createAdminServerHandler(
         : textResponse(405, `${method} is not allowed\n`);
     }
     if (!path.startsWith(`${url}/`)) return textResponse(404, `${path} not found. The commands are at ${url}\n`);
+
     const name = path.slice(url.length + 1);
     const snapshotCommand = findSnapshotOrRestoreCommand(name);
     if (snapshotCommand === undefined ? !READ_METHODS.has(method) : method !== snapshotCommand.method)
       return textResponse(405, `${method} is not allowed\n`);
     if (snapshotCommand !== undefined) return snapshotCommands.handle(snapshotCommand, request);
+
     const command = findAdminCommand(name);
     const result =
       command === undefined
@@ -54,6 +56,7 @@ export function createAdminServerHandler(
         : server.view === null
           ? { fields: {}, error: NOT_SERVING }
           : await command.run(server.view, query);
+
     const commandName = command?.names[0] ?? name;
     // If the command itself failed, Apache prints the `error` field before the `command` field.
     const tail =

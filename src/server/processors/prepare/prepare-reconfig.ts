@@ -24,11 +24,13 @@ const CONFIG_ZNODE_VERSION = -1;
 export function prepareReconfigTxn(context: PrepRequestContext, request: ReconfigRequest): TxnBody {
   if (!context.options.reconfigEnabled) return rejectRequest(ErrorCode.ReconfigDisabled);
   assertSessionValid(context);
+
   const { reconfigure, outstanding, zxid, timeMs } = context;
   if (reconfigure === undefined) return rejectRequest(ErrorCode.Unimplemented);
   const data = reconfigure(request, zxid);
   const node = outstanding.get(CONFIG_NODE_PATH);
   assertAccessAllowed(context, node.acl, getRequiredPerms(RECONFIG_OPERATION));
+
   const after = copyNodeSummary(node);
   after.dataBytes = data.length;
   after.content = outstanding.computeContentChecksum(CONFIG_NODE_PATH, data);
@@ -36,5 +38,6 @@ export function prepareReconfigTxn(context: PrepRequestContext, request: Reconfi
   after.mzxid = zxid;
   after.mtime = timeMs;
   outstanding.update(zxid, node, after);
+
   return { type: OpCode.reconfig, path: CONFIG_NODE_PATH, data, version: CONFIG_ZNODE_VERSION };
 }

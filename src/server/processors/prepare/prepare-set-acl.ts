@@ -26,10 +26,12 @@ export function prepareSetAclTxn(context: PrepRequestContext, request: SetAclReq
   assertSessionValid(context);
   const { path } = request;
   assertPathValid(path);
+
   const acl = resolveRequestedAcl(context, request.acl);
   const node = context.outstanding.get(path);
   assertAccessAllowed(context, node.acl, getRequiredPerms(SET_ACL_OPERATION));
   const version = checkAndIncrementVersion(node.aversion, request.version);
+
   const after = copyNodeSummary(node);
   after.acl = acl;
   after.aversion = version;

@@ -24,11 +24,13 @@ export function prepareSetDataTxn(context: PrepRequestContext, request: SetDataR
   assertSessionValid(context);
   const { path, data } = request;
   assertPathValid(path);
+
   const node = context.outstanding.get(path);
   assertAccessAllowed(context, node.acl, getRequiredPerms(SET_DATA_OPERATION));
   validateQuotaNode(path, data);
   checkQuota(context, path, (data?.length ?? 0) - node.dataBytes, 0);
   const version = checkAndIncrementVersion(node.version, request.version);
+
   const { outstanding, zxid, timeMs } = context;
   const after = copyNodeSummary(node);
   after.dataBytes = data?.length ?? 0;

@@ -210,18 +210,22 @@ export class FastLeaderElection {
   #adoptsConfigOf(sid: bigint, { config }: ElectionNotification, nowMs: number): boolean {
     // Fast path: the text is almost always identical to this server's own configuration.
     if (config === null || config === this.#configText()) return false;
+
     const { logger, reconfigEnabled } = this.#options;
     const received = parseMembershipLeniently(config);
     if (typeof received === 'string') {
       logger.log('warn', `ignoring the configuration in an election notification: ${received}`, { sid });
       return false;
     }
+
     const looking = this.#looking;
     if (looking === null || !reconfigEnabled || received.version <= this.#memberships.current.version) return false;
+
     const changed = adoptNewerConfig(this.#memberships, received);
     this.#memberships = changed.memberships;
     this.#effects.adopted = received;
     if (changed.same) return false;
+
     logger.log('info', 'restarting leader election with a newer configuration', {
       sid,
       version: received.version,

@@ -47,17 +47,21 @@ export function planLearnerSync(input: LearnerSyncPlanInput): LearnerSyncPlan {
   const min = committed[0]?.header.zxid ?? lastProcessed;
   const max = committed.at(-1)?.header.zxid ?? lastProcessed;
   const snap: LearnerSyncPlan = { kind: 'snap', lastQueued: lastProcessed };
+
   if (input.forceSnapshot) return snap;
   if (peerZxid === lastProcessed) return { kind: 'diff', zxid: peerZxid, txns: [], lastQueued: peerZxid };
   if (peerZxid > max && !isEpochStart(peerZxid)) return { kind: 'trunc', zxid: max, txns: [], lastQueued: max };
+
   const builder = new SyncPlanBuilder(peerZxid, max);
   if (min <= peerZxid && peerZxid <= max) {
     builder.scan(committed, null);
     return builder.plan ?? snap;
   }
+
   if (peerZxid > max || !input.diskAllowed) return snap;
   if (input.onDisk === null) return { kind: 'readDisk' };
   if (input.onDisk.length === 0) return snap;
+
   builder.scan(input.onDisk, min);
   // The transactions from disk must continue up to the oldest transaction in memory. If there is a gap, send a
   // snapshot.

@@ -102,7 +102,9 @@ async function readConfigFile(
   });
   const config = parseAppConfigFile(bytes, { env, skipsCandidates });
   if (!('ensembles' in config)) throw new UsageError('BadOptions', `${file} ${describeProblem(config)}`);
+
   const settings = await selectEnsemble(file, config, key, deps);
+
   const warn = (text: string): void => terminal.print(`zooscope: warning: ${file}: ${text}\n`);
   if (settings.defaulted.length > 0) warn(`using the default for ${settings.defaulted.join(', ')}`);
   if (settings.unresolved.length > 0 && (settings.connectString !== null || settings.key === ''))
@@ -111,6 +113,7 @@ async function readConfigFile(
     warn(`using the value of ${settings.verbatim.join(', ')} as it is written, although it looks like a variable`);
   if (settings.unusedSecurity.length > 0) warn(`ignoring the security settings ${settings.unusedSecurity.join(', ')}`);
   if (settings.hasUnusedJaas) warn('the JAAS configuration has no valid Client section');
+
   return settings;
 }
 

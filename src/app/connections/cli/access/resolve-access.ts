@@ -156,6 +156,7 @@ async function resolveSavedConnection(name: string, deps: ResolveEnsembleAccessD
   const { store, secrets, passwords, hasAuth } = deps;
   const saved = getProfileByName(await readProfiles(store), name);
   const profile = deps.isRouteOnly === true ? removeClientCredentials(saved) : saved;
+
   const requiredSecrets = createConnectionSecretsProvider(secrets);
   const answers: { id: string; secret: string | null }[] = [];
   const missing = await requiredSecrets.missing(profile);
@@ -168,11 +169,13 @@ async function resolveSavedConnection(name: string, deps: ResolveEnsembleAccessD
       ...(await findMissingFilePasswords(profile.access, profile.keptSecrets, passwords)),
     ]);
   }
+
   for (const need of missing) {
     const isSkipped = need.kind === 'auth' && hasAuth;
     answers.push({ id: need.id, secret: isSkipped ? null : await obtainSecret(need, profile, deps) });
   }
   await requiredSecrets.provide(profile, answers, false);
+
   const { credentials, accessSecrets } = await requiredSecrets.secrets(profile);
   const auth = credentials
     .map(toAuthInfo)

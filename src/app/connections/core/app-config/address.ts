@@ -46,19 +46,23 @@ export function parseEnsembleAddress(text: string): EnsembleAddress | null {
     // In the URLs that Dubbo logs, the path is the name of a service.
     .replace(/\/(?:org\.apache|com\.alibaba)\.dubbo\.[\w.]+Service(?=\?|$)/, '');
   const [, scheme = '', rest = ''] = /^([\w+]+:\/\/)?(.*)$/s.exec(unquoted) ?? [];
+
   // A password before the host can itself look like a query, as in `user:123?x=y@host:2181`.
   const hostAt = /[?&](username|password)=/.test(rest) ? 0 : Math.max(0, rest.search(/@[\w.-]+:\d+(?:$|[,/?])/));
   const query = /\?[\w.-]+=.*$/s.exec(rest.slice(hostAt))?.[0] ?? '';
   const location = rest.slice(0, rest.length - query.length);
+
   const getParameter = (name: string): string | null => new RegExp(`[?&]${name}=([^&]*)`).exec(query)?.[1] ?? null;
   const backup = getParameter('backup');
   const parse = (servers: string) =>
     tryParseConnectString(backup === null ? scheme + servers : `${scheme || 'zk://'}${servers}?backup=${backup}`);
+
   const whole = parse(location);
   const userInfoEnd = !whole.ok && whole.fault.what === 'login' ? location.lastIndexOf('@') : -1;
   const result = userInfoEnd < 0 ? whole : parse(location.slice(userInfoEnd + 1));
   const userInfo = location.slice(0, Math.max(0, userInfoEnd));
   if (!result.ok || /\s/.test(result.text + userInfo) || /^[^:]*=/.test(userInfo)) return null;
+
   const user = getParameter('username');
   return {
     connectString: result.text,

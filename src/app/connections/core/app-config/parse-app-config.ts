@@ -203,12 +203,15 @@ function readUnnamedConnections({ others, login, env, ...context }: TextContext)
   // A zoo.cfg can be enclosed in braces, as in the template of a Nomad job.
   const local = toLocalNames(context.all);
   const all = readZooCfgClientAddresses(local) === null ? context.all : local;
+
   const index = indexSettings(all);
   const usage = { used: new Set<string>(), referenced: new Set<string>() };
   const reader = createSettingReader(index, env, usage);
   const settings = readClientSettings(listClientSettingNames(all), reader, login);
+
   const cluster = readZooCfgClientAddresses(all);
   const clusterKeys = cluster === null ? 0 : all.filter(({ name }) => ZOO_CFG_ADDRESS_NAMES.test(name)).length;
+
   const lines = others.flatMap(({ name, value, line }) => {
     const address = recognizeEnsembleAddress(SERVER_OPTION.exec(value)?.[1] ?? value);
     return address === null ? [] : [{ ...address, key: name, line, text: value }];
@@ -217,13 +220,16 @@ function readUnnamedConnections({ others, login, env, ...context }: TextContext)
     { ...settings, unusedSecurity: listUnusedSecuritySettings(index, '', usage.used, login) },
     all.length + others.length - clusterKeys - Number(lines.length > 0),
   );
+
   const distinct = [...new Map(lines.map((each) => [each.connectString, each])).values()];
   if (distinct.length > MAX_ADDRESS_KEYS) throw new TreeTooLargeError();
   const found = distinct.map(({ text: _text, ...address }) => ({ ...client, ...address }));
+
   if (cluster !== null) {
     const tls = client.tls ?? (cluster.secure || null);
     return { client, definite: [{ ...client, connectString: cluster.connectString, tls }], uncertain: [] };
   }
+
   // Among unrelated lines, an address can be that of any service. So can the value of another program's `--server`.
   const isAlone = client.ignored < lines.length && lines.every(({ text }) => !/^[^-].*\s-/.test(text));
   if (!isAlone && !lines.some(({ text }) => /zookeeper|zk|solr|:218\d\b/i.test(text)))

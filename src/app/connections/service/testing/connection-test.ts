@@ -96,6 +96,7 @@ async function runTestSteps(
   const target = parseConnectString(draft.connectString);
   const credentials = await resolveDraftCredentials(ports.secrets, draft, needs.getProvided);
   const report = new ConnectionTestReport(ports.clock, emit);
+
   const reached = await findReachableServers(
     { ports, report, access: draft.access, timeoutMs: draft.connectTimeoutMs },
     target.servers,
@@ -105,6 +106,7 @@ async function runTestSteps(
     for (const step of ['session', 'auth', 'root'] as const) report.skip(step, null, 'noServer');
     return report.steps;
   }
+
   // Connect without auth credentials first, to distinguish a rejected password from a failure to get a session.
   const connectString = formatConnectString({ ...target, servers: reached });
   const { transport, refusals } = watchForPermanentFailures(ports.transport, reached.length, (failure, reason) =>
@@ -116,6 +118,7 @@ async function runTestSteps(
   // A server in read-only mode would otherwise close the connection without a reason, as a TLS port does.
   const settings = { ...draft, connectString, canBeReadOnly: true };
   const client = openClient({ ...toClientOptions({ ...ports, transport }, settings, []), sasl });
+
   try {
     const sessionMs = Math.min(
       MAX_SESSION_WAIT_MS,

@@ -145,22 +145,27 @@ export class KnownZnodes {
   onValue(path: string, value: WatchedValue): void {
     this.#deps.subscriptions.observed.addState(path, 'watch', value);
     if (!this.acceptsRead(path)) return;
+
     const { stat } = value;
     const old = this.#get(path);
     // An event can overtake the reply to an earlier read, whose value has then already been listed.
     if (stat.mzxid < (old.mzxid ?? 0n) && !this.gap?.unchecked.has(path)) return;
+
     const isRecreated = old.czxid !== undefined && old.czxid !== stat.czxid;
     const isNew = isRecreated || old.exists === false;
     const report = (type: string, zxid: bigint, fields: Partial<EventFeedEntryInput> = {}): void =>
       this.#report(path, type, this.#isInGap(zxid), { zxid, ...fields });
     if (isRecreated) this.#reportDeleted(path, this.#isInGap(stat.czxid));
+
     const values = buildEntryValueFields(this.#cache.get(path), value);
     // If a new znode has already been changed, its value belongs to that change and not to the creation.
     if (isNew) report('NodeCreated', stat.czxid, stat.version === 0 ? values : { afterMissing: 'replaced' });
     const isUnlisted = old.exists === false || (old.mzxid !== undefined && old.mzxid !== stat.mzxid);
     if (isUnlisted && stat.version !== 0) report('NodeDataChanged', stat.mzxid, values);
+
     const oldCversion = isNew ? 0 : (old.cversion ?? stat.cversion);
     if (this.gap?.unchecked.has(path) && stat.cversion > oldCversion) report('NodeChildrenChanged', stat.pzxid);
+
     const hasAllChildren = isNew || stat.numChildren === 0 || old.hasAllChildren === true;
     const { czxid, mzxid, cversion, dataLength } = stat;
     this.#nodes.set(path, { exists: true, czxid, mzxid, cversion, dataLength, hasAllChildren });

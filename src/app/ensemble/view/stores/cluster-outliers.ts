@@ -28,13 +28,17 @@ export function findServerOutliers(server: ServerStatus, all: readonly ServerSta
   const found = new Set<ServerOutlierKind>();
   const up = all.filter(({ reach }) => reach === 'up');
   const leader = up.find(({ role }) => role === 'leader');
+
   if ((server.lag ?? 0) >= MIN_LAG) found.add('lag');
+
   // Do not compare epochs while the leader's epoch has no transactions yet. Until then, even an up-to-date follower
   // reports a zxid from the previous epoch.
   const isNewEpoch = leader?.counter === 0;
   if (leader?.epoch != null && server.epoch !== null && server.epoch !== leader.epoch && !isNewEpoch)
     found.add('epoch');
+
   if ((server.outstanding ?? 0) >= MIN_OUTSTANDING) found.add('outstanding');
+
   // If a server has no recent traffic, the median uses its average latency since startup. Such a server is never
   // flagged as slow.
   if (
@@ -53,6 +57,7 @@ export function findServerOutliers(server: ServerStatus, all: readonly ServerSta
     )
   )
     found.add('roundTrip');
+
   if (differsInVersion(server, up)) found.add('version');
   if (leader?.nodeCount != null && server.nodeCount !== null) {
     const allowed = Math.max(MIN_NODE_COUNT_DIFFERENCE, leader.nodeCount * NODE_COUNT_TOLERANCE);

@@ -86,21 +86,26 @@ async function checkOutcome(
   const { client, signal } = session;
   const sequential = isSequentialMode(request.mode);
   const parent = getParentPath(`${request.path}0`) ?? '/';
+
   if (!sequential) {
     const found = await inspectCreatedZnode(session, request, request.path, baseline.zxid);
     if (found !== null) return found;
   }
+
   if (!client.capabilities.cversionCountsChildren) return 'unknown';
   const { stat } = await client.exists(parent, { signal });
   if (stat === null || baseline.parent === null || stat.czxid !== baseline.parent.czxid) return 'unknown';
+
   const first = countCreatedChildren(baseline.parent);
   const count = countCreatedChildren(stat) - first;
   // No child was created under the parent, so the request was not applied. A missing znode alone would not prove that,
   // because another client may have deleted it.
   if (count === 0) return 'notApplied';
+
   // Only an ephemeral znode records which session created it. For a persistent znode, give up if several children were
   // created, because a matching one could be another client's.
   if (!sequential || count < 0 || count > (isEphemeralMode(request.mode) ? MAX_CANDIDATES : 1)) return 'unknown';
+
   const paths = Array.from({ length: count }, (_, index) => request.path + formatSequenceSuffix(first + index));
   const inspect = (path: string) =>
     inspectCreatedZnode({ ...session, client: client.bulk }, request, path, baseline.zxid);

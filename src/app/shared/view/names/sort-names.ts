@@ -137,15 +137,18 @@ class NameSorter {
   *#sortDenseNumbers(): TimeSlicedTask<boolean> {
     const starts = this.#starts;
     const keys = this.#keys;
+
     const range = { lowest: Infinity, highest: -Infinity };
     yield* processIndexRangeInChunks(0, starts.length, (from, to) => extendKeyRange(range, keys, from, to));
     const { lowest, highest } = range;
     if (highest - lowest >= MAX_SLOTS_PER_NAME * starts.length) return false;
+
     // No name starts at offset 0, so 0 marks an empty slot.
     const slots = new Int32Array(highest - lowest + 1);
     yield* processIndexRangeInChunks(0, starts.length, (from, to) => {
       for (let i = from; i < to; i++) slots[((keys[i] as number) - lowest) | 0] = starts[i] as number;
     });
+
     let count = 0;
     yield* processIndexRangeInChunks(0, slots.length, (from, to) => {
       let next = count;
@@ -153,6 +156,7 @@ class NameSorter {
       count = next;
     });
     if (count < starts.length) return false;
+
     starts.set(slots.subarray(0, count));
     return true;
   }

@@ -148,12 +148,15 @@ export class PathIndex {
       this.isTruncated = true;
       return ROOT;
     }
+
     const lowered = namesake === undefined ? toSearchText(name) : (this.#texts[namesake] as string);
     const stored = namesake === undefined ? name : (this.#names[namesake] as string);
     const text = lowered === stored ? stored : lowered;
+
     this.#names.push(stored);
     this.#texts.push(text);
     if (name.includes('%')) this.#scatteredTexts.set(node, toScatteredText(name, text));
+
     this.#previousSibling.push(this.#lastChild[parent] as number);
     this.#lastChild.push(ROOT);
     this.#lastChild[parent] = node;

@@ -272,10 +272,12 @@ export class FlatTree {
       else this.rebuild();
       return;
     }
+
     const before = listing.expanded ? listing.rows : 0;
     change();
     listing.rows = countRows(listing);
     const after = listing.expanded ? listing.rows : 0;
+
     const previous = this.#rows;
     this.#rows = new TreeRowList();
     this.#rows.pushRows(previous, 0, row + 1);

@@ -200,19 +200,24 @@ async function runTransfer(
   const ownDialog = confirmedNodes === undefined ? null : dialogs.current;
   const hasEnteredField = trackFocusChange('*');
   const report = prepareToReportTransfer(transfer);
+
   const outcome = await requestTransfer(
     { ...transfer, ...(confirmedNodes !== undefined && { confirmedNodes }) },
     signal,
   );
+
   const taken = outcome.kind === 'review' ? await findTakenName(transfer) : undefined;
   if (taken !== undefined) return taken;
+
   const isTypingElsewhere = hasEnteredField();
   onAccepted?.();
   if (outcome.kind === 'done') return void report(outcome.nodes, outcome.historyPath, outcome.resetCounters);
+
   // Nothing has been written, and the user has cancelled in the meantime.
   if ((ownDialog !== null && dialogs.current !== ownDialog) || signal?.aborted) return undefined;
   const ask = (): void => askAboutTransfer(transfer, outcome.kind === 'question' ? outcome.nodes : null);
   if (ownDialog !== null || !(dialogs.isAnyOpen || isTypingElsewhere)) return void ask();
+
   // A review can overwrite, so it needs a new check for taken names.
   const isReview = outcome.kind === 'review' && transfer.kind !== 'rename';
   postponeTransfer(transfer, isReview ? () => void usePasteStore().start({ ...transfer, isDragged: true }) : ask);
@@ -266,12 +271,14 @@ async function paste(parent: ZnodeCommandTarget): Promise<void> {
   const store = usePasteStore();
   const source = znodeClipboard.value;
   if (source === null) return;
+
   const { kind, connectionId, paths } = source;
   const isDuplicate = kind === 'copy' && connectionId === parent.connectionId && paths.has(parent.path);
   // The name field writes nothing by itself, and must be there for the next key.
   const tree = useTreeStore().of(connectionId);
   const asksName = isDuplicate && paths.size === 1 && tree.shownViews.value > 0 && tree.rowOf(parent.path) >= 0;
   if (asksName) void store.duplicate(connectionId, paths);
+
   const endNavigation = beginNavigation();
   const state = await checkZnodeClipboard();
   if (state === 'replaced') {

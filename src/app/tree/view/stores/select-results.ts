@@ -37,14 +37,17 @@ export function prepareToSelectResults({ kind, connectionId, mappings }: TreeTra
   return async (paths: readonly string[], keepsTab = false): Promise<void> => {
     const [first] = paths;
     if (first === undefined || hasMovedOn()) return;
+
     const onePerParent = new Map(paths.toReversed().map((path) => [getParentPath(path), path]));
     const listing = Promise.all([...onePerParent.values()].map((path) => tree.expandTo(path)));
     if (kind !== 'copy') await Promise.all(tabMoveWaiters.items.map((wait) => wait()));
     if (hasMovedOn()) return;
+
     // A user who renames children in their parent's table keeps that table.
     if (!keepsTab && (kind !== 'rename' || before !== getParentPath(first))) workbench.openNode(connectionId, first);
     requestedSelection.value = { connectionId, paths: [] };
     tree.moveCursor(first);
+
     await Promise.all([listing, nextTick()]);
     if (tree.cursor.value !== first) return;
     tree.selectIfListed(first);

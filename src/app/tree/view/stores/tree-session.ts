@@ -84,6 +84,7 @@ export class ZnodeTreeController {
     this.#restorer = new TreeExpansionRestorer(this.model, (path, after) =>
       this.#open(path, { after, isAutomatic: true }),
     );
+
     const { connectionId } = options;
     const isShown = (): boolean => this.shownViews.value > 0;
     this.#listings = new TreeListings({
@@ -94,6 +95,7 @@ export class ZnodeTreeController {
       onListed: () => void this.#restorer.resume(),
     });
     onScopeDispose(() => this.#listings.stop());
+
     this.#rows = subscribeToVisibleRows(
       'tree.stats',
       connectionId,
@@ -104,9 +106,11 @@ export class ZnodeTreeController {
     this.hasJustChanged = trackChangedRows(this.#rows.value, (path) =>
       this.getChildList(listPathsFromRoot(path).at(-2) ?? ''),
     );
+
     const getChildList = (path: string): ChildList | null => this.getChildList(path);
     this.readAhead = new TreeReadAhead({ connectionId, model: this.model, rows: this.#rows.value, getChildList });
     this.matches = new TreeMatchExpander(this.model, (paths) => this.#openAll(paths));
+
     this.model.setRoots(['/']);
   }
 

@@ -98,6 +98,7 @@ export const useWindowCloseStore = defineStore('leaving', () => {
     await respond('prompting');
     if (losses.value !== null) activateWindow();
     if (isChecking || losses.value !== null) return;
+
     isChecking = true;
     const ownedEphemerals = await collectEphemerals();
     const tasks = await getBackend()
@@ -105,6 +106,7 @@ export const useWindowCloseStore = defineStore('leaving', () => {
       .catch(() => []);
     await drafts.value?.flush();
     isChecking = false;
+
     const edits = listEdits(false);
     const storedEdits = listEdits(true);
     const dialog = dialogs.requests.some(({ kind }) => kind === 'connection' || kind === 'createNode');

@@ -51,14 +51,18 @@ function createWorkspaces(groups: Ref<EditorGroups>) {
   function ensureWorkspace(state: ConnectionState): void {
     const { connectionId, profileId } = state;
     if (workspaces.has(connectionId)) return;
+
     const { tabs, active, rightTabs, rightActive, previewTabs, ...layout } = loadWorkbenchLayout(profileId);
     const hasHome = listConnectionViews(state).some(({ name }) => name === HOME_VIEW);
     const leftTabs = tabs.length === 0 && hasHome && !rightTabs.includes(HOME_VIEW) ? [HOME_VIEW] : tabs;
     const saved = { tabs: leftTabs, active, rightTabs, rightActive, previewTabs };
+
     restoredPaths.set(connectionId, new Set([active, rightActive]));
     groups.value = addConnection(groups.value, connectionId, saved);
+
     const workspace = reactive({ ...layout, connectionId, profileId });
     workspaces.set(connectionId, workspace);
+
     const getLayout = (): WorkbenchLayout => {
       const { connectionId: _connectionId, profileId: _profileId, ...fields } = workspace;
       return { ...getSavedTabs(groups.value, connectionId), ...fields };

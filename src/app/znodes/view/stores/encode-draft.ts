@@ -46,8 +46,10 @@ export async function encodeAndVerify(
   const { t } = useText();
   const formats = useCustomFormatsStore();
   const { id, name } = format;
+
   const text = decodeUtf8Strict(edited);
   if (text === null) throw createNotSentError(t('value.faults.notText', { form: name }));
+
   let result: { stored: Bytes; data: Bytes };
   try {
     result = await trackEncoding({ connectionId, path }, format, formats.encode(id, path, text, signal));
@@ -56,6 +58,7 @@ export async function encodeAndVerify(
     // Whatever happened to the command, no write was sent.
     throw new ApiError({ ...toUiFailure(error), retrySafe: true });
   }
+
   const { stored, data: decoded } = result;
   const { maxDataBytes } = useZnodeEditRestrictions(
     () => connectionId,
@@ -64,9 +67,11 @@ export async function encodeAndVerify(
   if (signal?.aborted) return null;
   if (stored.length > maxDataBytes)
     throw createNotSentError(t('value.custom.tooLarge', { name, over: stored.length - maxDataBytes }));
+
   const isSame = isSameNodeData(decoded, edited);
   const question = { kind: 'formatDifference', connectionId, path, formatName: name, edited, decoded } as const;
   if (!isSame && !(await askInDialog((accept) => ({ ...question, accept }), signal))) return null;
+
   // The connection may have been lost while the commands ran.
   const refusal = findRefusal(connectionId);
   if (refusal !== null) throw refusal;
@@ -101,6 +106,7 @@ export async function encodeDraft(
   signal?: AbortSignal,
 ): Promise<{ data: ZnodeValueBytes } | null> {
   if (draft.data === null) return { data: null };
+
   const { t } = useText();
   const { connectionId, path } = tab;
   const getFormat = () => useCustomFormatsStore().get(connectionId, draft.formatId);
@@ -108,12 +114,15 @@ export async function encodeDraft(
   const name = format?.name ?? nodes.doc(connectionId, path)?.format?.name ?? '';
   if (format === undefined) throw createNotSentError(t('value.custom.removed', { name }));
   if (format.encoder === null) throw createNotSentError(t('value.custom.noEncoder', { name }));
+
   nodes.change(connectionId, path, (doc) => applyFormat(doc, format));
   if (!(await confirmDecodesBase(nodes.doc(connectionId, path), format, signal))) return null;
+
   const result = await encodeAndVerify(tab, format, draft.data, signal);
   if (result === null) return null;
   if (JSON.stringify(getFormat()) !== JSON.stringify(format))
     throw createNotSentError(t('value.custom.changed', { name }));
+
   flushPendingEdits();
   nodes.change(connectionId, path, (doc) => {
     // The user has accepted the decoded text in place of the edit, so the save must end this draft.

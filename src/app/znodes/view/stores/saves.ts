@@ -154,6 +154,7 @@ class SaveRunner {
     const { connectionId } = request;
     const id = context.saveId;
     const getSave = () => this.#of(connectionId).saves.find((save) => save.id === id) as Save;
+
     const stopListening = getBackend().on('node.saveSent', ({ saveId }) => {
       if (saveId === id) this.#dispatch(connectionId, { type: 'sent', id });
     });
@@ -161,13 +162,16 @@ class SaveRunner {
       ? { status: 'withdrawn' }
       : await request.write(context).catch((error: unknown) => toFailedResult(getSave(), toUiFailure(error)));
     stopListening();
+
     // A problem still matters if the user has cancelled the save, but kept some of its edits.
     const isDiscarded =
       getSave().unwanted === 'discarded' && !(isSaveProblem(result) && request.edits.some(request.isEdited));
+
     useToastsStore().dismiss(this.#lateToasts.get(id) ?? 0);
     this.#lateToasts.delete(id);
     this.#running.delete(id);
     this.#dispatch(connectionId, { type: 'ended', id, result });
+
     request.settle();
     if (isDiscarded) this.#reportDiscarded(request, result);
     if (isSaveProblem(result)) this.#followProblem(request, result, !isDiscarded && request.isShown?.() === false);

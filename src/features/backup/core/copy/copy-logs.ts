@@ -75,14 +75,18 @@ class LogCopier {
   async #add(records: RecordRun): Promise<boolean> {
     const run = dropRecordsUpTo(records, this.#afterZxid);
     if (run === null) return true;
+
     const open = this.#open;
     const continues = open?.last.end === run.first.start && open.last.zxid + 1n === run.first.zxid;
     if (!continues || open.last.end - open.first.start >= MAX_LOG_BYTES) await this.#commit();
+
     const log = this.#open ?? (await this.#begin(run.first));
     if (log === null) return (this.#isComplete = false);
+
     await log.file.write(run.bytes);
     log.last = run.last;
     log.commits = trackCommits(log.commits, run, this.#source);
+
     this.#afterZxid = run.last.zxid;
     this.#damage = null;
     this.#context.onCopied(run.first.file, run.bytes.length);
@@ -108,11 +112,13 @@ class LogCopier {
       if (!isLinked && base > (logs.at(-1)?.last.zxid ?? -1n) && base < (previousZxid ?? first.zxid))
         await closeWindow(context, source, mayHavePurgedAfter(source, base) ? 'purged' : 'snapshotSync');
     }
+
     const { logs, committed, commitMarks } = context.store.manifest;
     const last = logs.at(-1)?.last;
     // A leader proposes only after a quorum has accepted its whole history.
     const isAccepted = last?.zxid === previousZxid && getZxidEpoch(last.zxid) < getZxidEpoch(first.zxid);
     const commits = isAccepted ? markCommitted({ committed, commitMarks }, last) : { committed, commitMarks };
+
     const log = { file: await context.store.createFile(), previousZxid, first, last: first, commits };
     this.#open = log;
     await log.file.write(encodeLogHeader());

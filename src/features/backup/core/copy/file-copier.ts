@@ -51,24 +51,29 @@ export class FileCopier {
   async sync(): Promise<boolean> {
     await this.#copyLogs();
     const isSettled = this.#logs.isComplete && (await this.#copySnapshotAhead());
+
     await this.audit.run(this.#catchUp);
     await this.#repair();
     await addEmptySnapshotIfNeeded(this.#context, this.#source);
     await this.#copySnapshots();
     await this.#rewriteLogs();
+
     // A repair can make the newest point rely on files that have not been read yet.
     const { manifest } = this.#context.store;
     await this.audit.run();
     if (manifest !== this.#context.store.manifest) return false;
+
     const { store, source } = this.#context;
     const epoch = this.#source.acceptedEpoch ?? 0;
     if (epoch > store.manifest.highestEpoch) await store.commit({ ...store.manifest, highestEpoch: epoch });
+
     if (!isSettled) return false;
     if (this.#logs.damage !== null)
       throw new UsageError('LogCorrupt', errors.damagedSourceLog({ ...this.#logs.damage, source: source.label }));
     // A new server looks like one whose dataLogDir was forgotten. A follower recovers when the first log appears.
     if (this.#source.logs.length === 0 || lacksLogs(store.manifest))
       throw new UsageError('BadDataDirectory', errors.noLogs({ source: source.label }));
+
     const latest = computeRecoveryOverview(store.manifest).windows.at(-1)?.last.zxid;
     const lostZxid = store.manifest.snapshots.findLast(isDamaged)?.zxid ?? 0n;
     if (latest === undefined || latest < lostZxid || latest < (store.manifest.logs.at(-1)?.last.zxid ?? 0n))
@@ -144,15 +149,18 @@ export class FileCopier {
     const newest = getNewestZxid(context.store.manifest);
     const isAhead = ({ zxid }: ListedFile): boolean => zxid > newest && zxid > (cursor?.zxid ?? -1n);
     const ahead = this.#source.snapshots.filter(isAhead);
+
     const isSettled = cursor === null || ahead.every(({ name }) => this.#snapshotsAhead.includes(name));
     this.#snapshotsAhead = ahead.map(({ name }) => name);
     if (!isSettled) return false;
+
     const endsWithLog = cursor !== null && (snapshots.at(-1)?.zxid ?? -1n) <= cursor.zxid;
     let hasSkipped = false;
     for (const file of ahead)
       hasSkipped ||=
         newest < 0n || (await showsSkippedTransactions(context, file, endsWithLog ? cursor.zxid : newest, false));
     if (!hasSkipped) return true;
+
     await closeWindow(context, this.#source, this.#logs.damage === null ? 'snapshotSync' : 'damaged');
     for (const file of this.#listUsableSnapshots().filter(isAhead).reverse()) if (await this.#copySnapshot(file)) break;
     return true;

@@ -120,16 +120,19 @@ async function resumeAtSnapshot(context: CopyContext, source: SourceState): Prom
   const { store } = context;
   const newest = getNewestZxid(store.manifest);
   if (newest < 0n) return { logZxid: 0n, offset: LOG_HEADER_BYTES, afterZxid: 0n };
+
   const known = store.manifest.snapshots.at(-1);
   const base = source.snapshots.find(({ zxid }) => zxid >= newest);
   const isKnown = known !== undefined && base !== undefined && isSameSnapshot(known, base);
   if (!isKnown) await checkSameEnsemble(context, source);
+
   const continues = source.logs.some(({ zxid }) => zxid === newest + 1n);
   if (!continues && base?.zxid !== newest) {
     throwIfLogsMissing(context, source);
     await closeWindow(context, source, 'purged');
   }
   if (store.manifest.cursor !== null) await store.commit({ ...store.manifest, cursor: null });
+
   const afterZxid = continues ? newest : (base?.zxid ?? newest);
   const logZxid = source.logs.findLast(({ zxid }) => zxid <= afterZxid + 1n)?.zxid ?? 0n;
   return { logZxid, offset: LOG_HEADER_BYTES, afterZxid };

@@ -41,6 +41,7 @@ export async function readSourceSnapshot(
   const { source, signal } = context;
   const isCompressed = getCompressionExtension(file.name) !== null;
   const buffer = takeBuffer(context);
+
   // An error is kept here, because the decompressor would report it as damage.
   const reading: { bytes: number; failure?: { error: unknown }; busy?: Promise<unknown> } = { bytes: 0 };
   const keepFailure = (error: unknown): null => ((reading.failure ??= { error }), null);
@@ -58,6 +59,7 @@ export async function readSourceSnapshot(
       await reading.busy;
     }
   }
+
   const chunks = readChunks();
   let scan: SnapshotScan | null = 'incomplete';
   try {
@@ -70,6 +72,7 @@ export async function readSourceSnapshot(
     await reading.busy;
     context.buffers.push(buffer);
   }
+
   if (reading.failure !== undefined) throw reading.failure.error;
   throwIfCancelled(signal);
   if (scan !== null) context.scans.set(file.name, { stamp: getStamp(file), scan });

@@ -99,6 +99,7 @@ export async function closeWindow(context: CopyContext, source: SourceState, cau
   const { store, clock, emit } = context;
   let { manifest } = store;
   const last = manifest.logs.at(-1)?.last.zxid ?? -1n;
+
   // A new server starts with an empty snapshot and then gets the leader's. That is not a gap in any data.
   if (
     last < 0n &&
@@ -107,11 +108,13 @@ export async function closeWindow(context: CopyContext, source: SourceState, cau
     manifest.snapshots[0].oldestZnode === null
   )
     return store.commit({ ...manifest, snapshots: [] });
+
   manifest = await labelUnproven(context, source);
   const afterZxid = getNewestZxid(manifest);
   const isNew = afterZxid >= 0n && !manifest.gaps.some((gap) => gap.afterZxid === afterZxid);
   if (isNew) manifest = { ...manifest, gaps: [...manifest.gaps, { afterZxid, reason, recordedMs: clock.wallMs() }] };
   if (manifest === store.manifest) return;
+
   const hadWindow = [...manifest.snapshots, ...source.snapshots].some(({ zxid }) => zxid <= afterZxid);
   await store.commit(manifest);
   if (isNew && hadWindow) emit({ event: 'gap', afterZxid, reason });

@@ -104,6 +104,7 @@ export class ArchiveHistory implements RecordedHistory {
   listCaveats(zxid: bigint, requestedMs?: number): KeyedMessage[] {
     const caveats: KeyedMessage[] = [];
     const { source } = this.#manifest;
+
     if (lacksLogs(this.#manifest)) caveats.push(backupRunErrors.noLogs({ source: source.label }));
     // The files of a server that is down look like those of an idle one.
     const newestMs = this.#windows.at(-1)?.last.timeMs ?? Infinity;
@@ -111,6 +112,7 @@ export class ArchiveHistory implements RecordedHistory {
       caveats.push(messages.nothingCopiedAfter({ time: this.#formatTime(newestMs) }));
     if (this.isProvisional(zxid))
       caveats.push(messages.provisional({ zxid: formatHexId(this.#findWindow(zxid)?.provisionalFromZxid ?? 0n) }));
+
     const latest = this.#windows.at(-1);
     if (latest === undefined || zxid < this.#findDefaultZxid(latest)) return caveats;
     const end = { zxid: formatHexId(latest.last.zxid) };

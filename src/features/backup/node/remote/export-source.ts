@@ -79,6 +79,7 @@ async function runExport(
   signal: CancelSignal,
 ): Promise<ExportSummary> {
   const source = Object.assign(await createSessions(scheduler), { verify });
+
   const unreadablePaths: string[] = [];
   let maskedAcls = 0;
   const to = wrapOutputWithDraft(createStreamOutput(write), archive);
@@ -100,6 +101,7 @@ async function runExport(
       },
     },
   );
+
   const { state, failure, progress, consistency } = await job.run().finally(onCancel(signal, () => job.cancel()));
   if (state === 'cancelled') throw new CancelledError();
   if (failure?.category === 'usage') throw failure;
@@ -110,12 +112,14 @@ async function runExport(
       ? new ConnectionLostError(message, false)
       : new UsageError('Unreachable', message);
   }
+
   const unreadable = progress.leftOut['unreadable'] ?? 0;
   const paths = unreadablePaths.map((path, index) => (index < MAX_LISTED_PATHS ? path : '…')).join(', ');
   if (unreadable > 0) onWarning(errors.exportUnreadable({ count: unreadable, paths }));
   if (maskedAcls > 0) onWarning(errors.exportMaskedAcls({ count: maskedAcls }));
   if (consistency?.consistent === false)
     onWarning(errors.exportNotConsistent({ cause: describeInconsistency(consistency.reason) }));
+
   const summary = { znodes: progress.counts.create, unreadable };
   return consistency?.consistent === true ? { ...summary, consistentZxid: consistency.zxid } : summary;
 }

@@ -208,11 +208,13 @@ class ReplyReader {
     const { marker } = this;
     this.#chunks.push(chunk);
     this.bytes += chunk.length;
+
     // A marker can span two chunks, so the search includes the end of the previous one.
     const text = this.#tail + chunk.toString('latin1');
     this.#tail = text.slice(1 - marker.length);
     this.#markerCount += text.split(marker).length - 1;
     if (this.#markerCount < 2) return null;
+
     const reply = this.join();
     const outputEnd = reply.indexOf(marker);
     const trailer = reply.toString('utf8', outputEnd + marker.length, reply.lastIndexOf(marker));

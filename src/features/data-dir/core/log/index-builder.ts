@@ -97,13 +97,16 @@ export class LogIndexBuilder {
     const epoch = view.getInt32(from + TXN_HEADER_OFFSETS.zxid);
     const counter = view.getInt32(from + TXN_HEADER_OFFSETS.zxid + 4);
     const atMs = readTimeMs(view, from);
+
     const open = this.#block;
     if (open !== null) {
       const isFull = open.count === MAX_BLOCK_TXNS || open.end - open.offset >= MAX_BLOCK_BYTES;
       if (isFull || epoch !== this.#nextEpoch || counter !== this.#nextCounter) this.#endBlock();
     }
+
     this.#nextCounter = (counter + 1) | 0;
     this.#nextEpoch = this.#nextCounter === 0 ? epoch + 1 : epoch;
+
     const block = (this.#block ??= {
       firstZxid: view.getBigInt64(from + TXN_HEADER_OFFSETS.zxid),
       firstMs: atMs,
@@ -119,6 +122,7 @@ export class LogIndexBuilder {
     if (atMs > block.lastMs) block.lastMs = atMs;
     block.end = end;
     block.count++;
+
     this.#keys.addEncodedSession(view, from + TXN_HEADER_OFFSETS.session, BloomFilterKeyKind.acted);
     return block;
   }

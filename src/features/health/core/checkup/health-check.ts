@@ -309,6 +309,7 @@ function explainMissingInput(
   const { session, details, status } = input;
   const { command = 'srvr', keeper } = REQUIREMENTS[check];
   const release = findRequiredRelease(check, input);
+
   if (['acl', 'quotas', 'path', 'sequences', 'growth'].includes(check))
     return { reason: session === 'stands' ? 'nodes' : 'noSession' };
   if (status.isKeeper === true && keeper === 'unreported') return { reason: 'keeper' };
@@ -318,11 +319,13 @@ function explainMissingInput(
   )
     return { reason: 'release', needs: release };
   if (['voters', 'hosts', 'listed'].includes(check)) return { reason: session === 'stands' ? 'members' : 'noSession' };
+
   if (details.length === 0) {
     if (input.balancerReadings.length === 0) return { reason: 'noServer' };
     const isRefused = status.balancerReplies?.some(({ refused }) => refused.includes(command));
     return isRefused ? { reason: 'untold', needs: command } : { reason: 'partial' };
   }
+
   const missing = command.split(', ').filter((each) => !isAnsweredByAll(each, input));
   if (missing.length === 0) return { reason: 'unreported', needs: command };
   const refused = missing.filter((each) => [...details, ...status.servers].some((own) => own.refused.includes(each)));

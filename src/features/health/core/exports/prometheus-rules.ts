@@ -46,6 +46,7 @@ const buildServerSelector = (target: PrometheusRuleExportOptions, name: string, 
 export function buildPrometheusQueries(target: PrometheusRuleExportOptions): Partial<Record<HealthMetricName, string>> {
   const selector = (name: string, extraLabels = ''): string => buildServerSelector(target, name, extraLabels);
   const rate = (name: string): string => `rate(${selector(name)}[2m])`;
+
   const commonQueries = {
     latency: `1000 * ${buildZooscopeSelector(target, 'latency_seconds')}`,
     requests: rate('packets_received'),
@@ -60,14 +61,17 @@ export function buildPrometheusQueries(target: PrometheusRuleExportOptions): Par
     disk: buildZooscopeSelector(target, 'disk_bytes'),
   };
   if (!hasPrometheusProvider(target)) return commonQueries;
+
   // ZooKeeper 3.10 uses version 1 of the Prometheus Java client, which renames counters and JVM metrics.
   const renamed = toComparableVersion(target.release) >= toComparableVersion('3.10');
   const counter = (name: string): string => selector(renamed ? `${name}_total` : name);
   const heap = (part: string): string =>
     selector(renamed ? `jvm_memory_${part}_bytes` : `jvm_memory_bytes_${part}`, ',area="heap"');
+
   const window = `[${ALERT_RULE_WINDOW_MS / MS_PER_MINUTE}m]`;
   const ifIncreased = (name: string): string => `(${selector(name)} and delta(${selector(name)}${window}) > 0)`;
   const mismatches = `increase(${counter('digest_mismatches_count')}${window})`;
+
   // ZooKeeper 3.6 lacks the metric leader_unavailable_time, so elections are counted with election_time_count there.
   // Every voter counts each election, and observers report 0. A follower also counts each time it rejoins the quorum.
   // The query therefore takes the lowest count above 0.
@@ -76,8 +80,10 @@ export function buildPrometheusQueries(target: PrometheusRuleExportOptions): Par
     toComparableVersion(target.release) >= toComparableVersion('3.7')
       ? `sum by (job) (increase(${selector('leader_unavailable_time_count')}${window}))`
       : `min by (job) (increase(${electionCount}${window}) and ${electionCount} > 0)`;
+
   const write = ifIncreased('max_proposal_size');
   const reply = ifIncreased('max_client_response_size');
+
   return {
     ...commonQueries,
     latency: `(${rate('readlatency_sum')} + ${rate('updatelatency_sum')}) / (${rate('readlatency_count')} + ${rate('updatelatency_count')})`,

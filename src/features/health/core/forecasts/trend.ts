@@ -88,6 +88,7 @@ export function estimateGrowthTrend(
     const isReliable = periodMs >= MIN_RELIABLE_PERIOD_MS && remainingMs <= periodMs * MAX_RELIABLE_EXTRAPOLATION;
     return { trend: 'growing', ratePerSecond: ratePerMs * MS_PER_SECOND, periodMs, remainingMs, isReliable };
   };
+
   // Shorter periods are tried too, because the growth may have begun long after the znode was created.
   const starts = listPeriodStarts(past, now.atMs);
   const growing = starts.flatMap((start) => {
@@ -97,9 +98,11 @@ export function estimateGrowthTrend(
   const [earliest] = growing.filter(({ isReliable }) => isReliable).sort((a, b) => a.remainingMs - b.remainingMs);
   const steady = earliest ?? growing[0];
   if (steady !== undefined) return steady;
+
   const flatSince = past.find(({ value, isEstimate }) => value >= now.value && isEstimate !== true);
   if (flatSince !== undefined && now.atMs - flatSince.atMs >= MIN_PERIOD_MS)
     return { trend: 'flat', periodMs: now.atMs - flatSince.atMs };
+
   // A short sample misses slow growth. The average is good enough if it puts the limit out of reach.
   const [first] = starts;
   const average = first !== undefined && now.value > first.value ? toGrowth(first, getRatePerMs(first, now)) : null;

@@ -132,6 +132,7 @@ export class HealthTimeline {
     const samples = this.#downsampled
       .filter((each) => each.atMs < rawFromMs && isInRange(each))
       .concat(this.#raw.filter(isInRange));
+
     const servers = collectServers(samples);
     const stepMs =
       samples.length <= maxPoints ? 1 : Math.ceil((toMs - (samples[0]?.atMs ?? fromMs)) / maxPoints / 1000) * 1000;
@@ -140,6 +141,7 @@ export class HealthTimeline {
       const step = Math.floor(sample.atMs / stepMs);
       if (groups.get(step)?.push(sample) === undefined) groups.set(step, [sample]);
     }
+
     const merged = [...groups.values()].map((group) => mergeSamples(group, servers));
     const lines: HealthTimeSeries['lines'] = {};
     HEALTH_METRIC_NAMES.forEach((name, metric) => {
@@ -148,6 +150,7 @@ export class HealthTimeline {
       );
       if (own.some((line) => line.some((value) => value !== null))) lines[name] = own;
     });
+
     const points = merged.map(({ atMs, joined, leader, epoch }) => ({ atMs, joined, leader, epoch }));
     return { fromMs, toMs, servers, points, lines, events: this.#events.filter(isInRange) };
   }

@@ -114,15 +114,18 @@ const createLinkFaultStep =
     const named = await resolveEndpoints(step.others, context, sources);
     const rest = lab.observer.servers.map(({ id }) => String(id)).filter((id) => !sources.includes(id));
     const targets = named.length > 0 ? named : rest;
+
     if (targets.length === 0 || targets.some((each) => sources.includes(each)))
       throw createLabStepError(labErrors.sameEndpoints());
     if ([...sources, ...targets].every((each) => lab.actors.has(each)))
       throw createLabStepError(labErrors.linkBetweenClients());
+
     const fault = toFault(step);
     const endpoints = step.form === 'partition' ? [sources.join(', '), targets.join(', ')] : [...sources, ...named];
     recordAction(lab, step, step.form, endpoints, fault.delayMs ?? fault.lossPercent);
     if (step.form === 'heal' && named.length === 0) lab.links.heal(sources[0]);
     else lab.links.applyFault(sources, targets, fault);
+
     const note = describeTargets(lab, step, sources, named);
     return named.length === 0 && sources.length === 1 && lab.actors.has(sources[0] ?? '')
       ? `the links between ${note} and all servers`

@@ -159,22 +159,26 @@ export class DubboRegistryReader {
       ...this.#parseEntries(name, 'configurators', configurators),
       ...this.#parseEntries(name, 'routers', routers),
     ];
+
     const providedBy = consumers.flatMap((consumer) => splitCommaList(getDubboUrlParam(consumer, 'provided-by')));
     const applications = [...new Set([...(mapping ?? []), ...providedBy])];
     const lists = await this.#tree.reader.map(applications, (each) =>
       this.#applications.listInstances(each, consumers),
     );
     const running = lists.flatMap((list) => list ?? []);
+
     const addresses = new Set(running.map(({ address }) => address));
     const providers = this.#parseEntries(name, 'providers', listing.providers).map((entry): DubboProvider => {
       const hasInstance = addresses.has(entry.address);
       return { ...entry, hasInstance, state: determineState(entry, rules, hasInstance) };
     });
     const { instances, offers, providerCount } = await this.#collectOffers(name, providers, running, consumers);
+
     const isComplete = [this.#tree.live, listing.providers, mapping, ...lists].every((each) => each !== undefined);
     const pending = consumers.filter((consumer) => !hasMatchingDubboProvider(consumer, offers));
     const toMatch = isComplete ? pending : [];
     const mayMissInstances = toMatch.length > 0 && (await this.#applications.mayHaveUnmappedInstances());
+
     return {
       ...matchDubboConsumers(toMatch, offers, mayMissInstances),
       name,
@@ -209,11 +213,13 @@ export class DubboRegistryReader {
       providers.filter(({ state }) => state === 'enabled').map(toDubboServiceVariant),
     );
     const byInstance = providers.filter(({ state }) => state === 'partlyDisabled').map(toDubboServiceVariant);
+
     // An instance may also be registered with provider URLs (Dubbo's dual registration). Those URLs already show what
     // it exports, so only the other instances are inspected.
     const withUrl = new Set(providers.map(({ address }) => address));
     const instances = running.filter(({ address }) => withUrl.has(address));
     let count = providers.length;
+
     const unpublished = new Map<string, Set<string | undefined>>();
     const inspected = await this.#tree.mapConcurrently(
       running.filter(({ address }) => !withUrl.has(address)),
@@ -235,6 +241,7 @@ export class DubboRegistryReader {
           new Set([...(unpublished.get(instance.application) ?? []), ...protocols]),
         );
     }
+
     const known = { byInterface, byInstance: deduplicateOffers(byInstance) };
     const pending = consumers.filter((consumer) => !hasMatchingDubboProvider(consumer, known));
     const possible: DubboServiceVariant[] = [];
@@ -246,6 +253,7 @@ export class DubboRegistryReader {
           ...(defined ?? [{ version: undefined, group: undefined }]).map((each) => ({ ...each, protocol })),
         );
     }
+
     const providerCount = count === 0 && unpublished.size > 0 ? null : count;
     return { instances, providerCount, offers: { ...known, possible: deduplicateOffers(possible) } };
   }

@@ -111,6 +111,7 @@ function findProblems(
   partitions: readonly HelixPartition[],
 ): LensFinding[] {
   const { leader, pause, maintenance, instances, resources } = cluster;
+
   // Helix's command-line tools expect a connect string whose chroot is the parent of the cluster's znode.
   const common = { cluster: cluster.name, zk: `HOST:2181${getParentPath(tree.root) ?? ''}`.replace(/\/$/, '') };
   const createFindings = <S extends LensFindingSubject>(
@@ -118,6 +119,7 @@ function findProblems(
     subjects: readonly S[],
     facts?: (first: S) => LensTemplateParams,
   ) => createBaseFindings(code, subjects, (first) => ({ ...common, ...facts?.(first) }));
+
   const describeSignal = ({ ageMs, simple }: HelixRecord): LensTemplateParams => ({
     age: formatLocalizedDuration(ageMs),
     reason: maskAndTruncateValue('reason', simple.get('REASON') ?? '') || LOCALIZED_NONE,
@@ -136,6 +138,7 @@ function findProblems(
       partitions.filter((partition) => partition.health === health),
       describePartition,
     );
+
   const offline = instances.filter(({ live, isDisabled }) => live === null && !isDisabled);
   const isLongOffline = ({ offlineMs }: HelixInstance): boolean => (offlineMs ?? 0) >= HELIX_RESTART_GRACE_MS;
   const otherOffline = offline.filter((instance) => !isLongOffline(instance));
@@ -145,6 +148,7 @@ function findProblems(
   const stuck = instances.flatMap(({ name, transitions }) =>
     transitions.filter(({ ageMs }) => (ageMs ?? 0) >= HELIX_RESTART_GRACE_MS).map((message) => ({ ...message, name })),
   );
+
   return [
     ...createFindings('noController', leader === null ? [{ name: cluster.name, path: tree.path('CONTROLLER') }] : []),
     ...checkPartitions('noTopState'),

@@ -68,6 +68,7 @@ export function toKafkaPartition(
 ): KafkaPartition {
   const { topic, index, state } = znodes;
   const listBrokers = (field: string): string[] => asStringArray(asObjectOrEmpty(topic.json[field])[index]);
+
   const name = `${topic.name}-${index}`;
   const replicas = listBrokers('partitions');
   const adding = listBrokers('adding_replicas');
@@ -76,14 +77,17 @@ export function toKafkaPartition(
     adding.length + removing.length > 0
       ? replicas.filter((broker) => !removing.includes(broker))
       : (context.plan.get(name) ?? []);
+
   const leader = readLeader(znodes, context);
   const lastIsr = asStringArray(state?.json['isr']);
   const isr = lastIsr.filter((broker) => !context.isGone(broker));
   const missingReplicas = replicas.length - adding.length - isr.length;
+
   // Kafka removes the partition leaders when it deletes a topic, so a missing leader is then not a problem.
   const isDeleted = context.deletedTopics.has(topic.name);
   const hasLeader = !isDeleted && leader != null;
   const minIsr = hasLeader ? context.findMinIsr(topic.name, leader) : undefined;
+
   return {
     name,
     path: state?.path ?? topic.path,

@@ -62,9 +62,11 @@ export function toPatroniMember(node: LensZnodeWithJson, context: MemberContext)
   const { json, unchangedMs } = node;
   const state = asStringOrEmpty(json['state']);
   const tags = asObjectOrEmpty(json['tags']);
+
   const replication = asStringOrEmpty(json['replication_state']);
   const isReplicating =
     replication !== '' || (REPORTS_REPLICATION_STATE.test(asStringOrEmpty(json['version'])) ? false : undefined);
+
   const position = asInteger(json['xlog_location']);
   // Use the position of a replica's slot on the leader only if the replica streams directly from the leader. For a
   // cascading replica, the slot position is only a copy of what that replica reported, so it adds no information.
@@ -74,6 +76,7 @@ export function toPatroniMember(node: LensZnodeWithJson, context: MemberContext)
     status.position === undefined || position === undefined
       ? undefined
       : Math.max(0, status.position - Math.max(position, slot ?? 0));
+
   // The leader and the member report their WAL positions at different times. So a difference may only mean that the
   // member's report is old. The difference counts as lag only if the member's report was still up to date when the
   // leader wrote its own report.
@@ -81,6 +84,7 @@ export function toPatroniMember(node: LensZnodeWithJson, context: MemberContext)
     slot !== undefined ||
     (unchangedMs !== null && unchangedMs <= (status.unchangedMs ?? 0)) ||
     (hasLastedAtLeast(unchangedMs, ttlMs) && (isReplicating === false || hasLastedAtLeast(status.unchangedMs, ttlMs)));
+
   return {
     ...node,
     state,

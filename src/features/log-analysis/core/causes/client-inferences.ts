@@ -91,6 +91,7 @@ export const inferClientPause: Inference = (episode) => {
   const stalls = selectKinds(events, 'client-stalled', 'pause').filter(
     (stall) => stall.lane.kind === 'client' && (stall.value ?? 0) >= (findSessionTimeout(stall, episode) ?? 6000) / 3,
   );
+
   const late = findLateTimeout(episode, hasExpired);
   const lateVerdicts = expiries.filter(({ session }) => late?.evidence.some((event) => event.session === session));
   if (late !== null && late.confidence !== 'low')
@@ -100,10 +101,12 @@ export const inferClientPause: Inference = (episode) => {
       evidence: [...late.evidence, ...stalls, ...lateVerdicts],
       servers: unique(late.evidence.map(({ lane }) => lane.name)),
     };
+
   if (hasServerTrouble(episode)) return null;
   if (stalls.length > 0) return { confidence: 'medium', evidence: stalls };
   const found = findUnnoticedExpiry(episode) ?? late;
   if (found !== null) return found;
+
   const rejections = selectKinds(triggers, 'session-rejected');
   // A client whose timer fired on time was running, whatever the server's log suggests.
   if (rejections.length < triggers.length || expiries.length >= MASS_EXPIRY) return null;

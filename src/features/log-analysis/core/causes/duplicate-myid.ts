@@ -31,6 +31,7 @@ export const inferDuplicateMyid: Inference = ({ triggers, timeline: { servers } 
   const findTwin = (lane: TimelineLane): TimelineLane | undefined =>
     servers.find((other) => other !== lane && getUsedId(other) !== null && getUsedId(other) === getUsedId(lane));
   const twins = servers.filter(findTwin);
+
   const own = triggers.filter(({ lane }) => twins.includes(lane));
   const stated = selectKinds(own, 'duplicate-myid', 'election-port-in-use', 'address-not-local');
   // A server with a borrowed myid may have had elections for other reasons while its myid was right.
@@ -41,12 +42,14 @@ export const inferDuplicateMyid: Inference = ({ triggers, timeline: { servers } 
     const detail = detailMessages.sharedMyid();
     return conflicts.length === 0 ? null : { confidence: 'medium', evidence: conflicts, servers: [], detail };
   }
+
   const culprit = findCulprit(twins, servers);
   const owner = culprit && findTwin(culprit);
   const isProven = stated.some(
     ({ lane, at }) => lane.borrowedId !== null || wasRunning(findTwin(lane) ?? lane, at, 500),
   );
   const finding = { confidence: isProven ? 'high' : 'medium', evidence } as const;
+
   if (culprit === undefined || owner === undefined)
     return { ...finding, servers: twins.map(({ name }) => name), detail: detailMessages.sharedMyid() };
   const names = { server: toLaneText(culprit.name), owner: toLaneText(owner.name), id: getUsedId(culprit) ?? '' };

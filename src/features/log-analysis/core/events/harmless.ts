@@ -86,11 +86,13 @@ export function isHarmless(record: LogRecord, kinds: readonly EventKind[]): bool
   const text = context.startsWith('zooscope: ') ? `${context} ${message}` : message;
   if (level === 'DEBUG' || level === 'TRACE' || REMARK.test(text)) return true;
   if (kinds.some((kind) => JUDGED_KINDS.has(kind))) return true;
+
   const cause = findInnermostCause(record);
   const isError = level === 'ERROR' || level === 'FATAL';
   const isApplicationWarning = level === 'WARN' && !ZOOKEEPER_LOGGER.test(context);
   if (cause === null)
     return level === 'INFO' || ENDING.test(message) || (isApplicationWarning && !FAILURE_WORD.test(message));
+
   // An application that expects an error reply, or retries after a restart of its server, does not log an error.
   if (!isError && level !== null && /KeeperErrorCode = (?:ConnectionLoss|NoNode|NodeExists|BadVersion)/.test(cause))
     return true;

@@ -87,13 +87,17 @@ export function readExportedEntry(object: object, depth = 1): ExportedEntry | nu
       .map((name) => fields.get(name))
       .find((value) => typeof value === 'string' || typeof value === 'number')
       ?.toString();
+
   const time = FIELDS.time.map((name) => toTime(fields.get(name))).find((found) => found !== null) ?? null;
   const source = readText('source') ?? null;
+
   const message = readText('message') ?? Object.values(object).find(isLogText);
   if (message === undefined) return depth < MAX_DEPTH ? readWrappedEntry(object, { time, source }, depth) : null;
+
   const trace = readText('trace') ?? formatThrown(fields.get('thrown'));
   const lines = `${message.trimEnd()}\n${trace}`.trimEnd().split(/\r\n?|\n/);
   const [first = ''] = lines;
+
   const level = normaliseLevel(readText('level'));
   const logger = readText('logger');
   // A collector puts the original line into the message, and may add a level of its own to each line of a stack trace.
@@ -106,5 +110,6 @@ export function readExportedEntry(object: object, depth = 1): ExportedEntry | nu
     const field = myid === undefined ? '' : `[myid:${myid}] - `;
     lines[0] = `${field}${level} [${readText('thread') ?? ''}:${logger ?? ''}] - ${first}`;
   }
+
   return { time, source, lines };
 }

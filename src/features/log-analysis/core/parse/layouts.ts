@@ -77,12 +77,14 @@ export function parseLayout(body: string): ParsedLine {
   const leading = LEADING_TIMESTAMP.exec(body);
   const untimed = leading === null ? matchLayout(body, null, '') : null;
   if (untimed !== null) return untimed;
+
   const inner = leading === null ? INNER_TIMESTAMP.exec(body) : null;
   const stamp = leading?.[1] ?? inner?.[2];
   const timestamp = stamp === undefined ? null : parseTimestamp(stamp);
   const rest = body.slice((leading ?? inner)?.[0].length ?? 0);
   const known = stamp === undefined ? null : matchLayout(rest, timestamp, inner?.[1] ?? '');
   if (known !== null) return known;
+
   const header = body.slice(0, MAX_HEADER_LENGTH);
   const level = normaliseLevel(ANY_LEVEL.exec(header)?.[0]);
   const hasHeader = level !== null || leading !== null;

@@ -88,10 +88,12 @@ export class LearnedPrefix {
     const words: string[] = [];
     WORD.lastIndex = 0;
     for (let word; words.length < this.#wordCount && (word = WORD.exec(head));) words.push(word[0]);
+
     const end = WORD.lastIndex;
     const body = line.slice(end + 1);
     const key = words.filter((word) => !VARYING_WORD.test(word)).join(' ');
     const known = this.#sources.get(key);
+
     if (words.length < this.#wordCount || (known === undefined && !beginsOutput(line, body)))
       return { source: this.#source, time: null, body: line };
     this.#source = known ?? nameSource(key);

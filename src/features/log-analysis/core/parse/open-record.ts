@@ -97,13 +97,16 @@ export class OpenRecord {
     this.hasFrames = false;
     this.isProblem = false;
     this.isWarning = line.isWarning;
+
     this.#fingerprint = 0;
     this.#unhashedBytes = line.bytes;
+
     this.#number = line.number;
     this.#block = line.block;
     this.#start = line.start;
     this.#bodyStart = line.bodyStart;
     this.#end = line.end;
+
     this.#decoded = null;
     this.#copiedTrace = NO_LINES;
     this.#count(line);

@@ -28,8 +28,10 @@ export class ProblemFinder {
       text.charCodeAt(at + 2) === 0x46 &&
       text.charCodeAt(at + 3) === 0x4f;
     if (isInfo) return false;
+
     this.isWarning = at + 5 < end && text.startsWith('WARN ', at);
     if (this.isWarning || (at + 6 < end && text.startsWith('ERROR ', at))) return true;
+
     FIRST_LEVEL.lastIndex = bodyStart;
     const match = FIRST_LEVEL.exec(text);
     if (match === null) return false;

@@ -62,6 +62,7 @@ export class RecordStream {
     const open = this.#open;
     const canContinue = open.lines > 0 && this.#gapLines <= MAX_GAP_LINES;
     const { kind } = line;
+
     if (kind === 'blank') {
       if (open.lines > 0) open.lines++;
       return;
@@ -72,6 +73,7 @@ export class RecordStream {
       else this.#gapLines++;
       return;
     }
+
     const gapLines = this.#gapLines;
     this.#gapLines = 0;
     if (canContinue && (kind === 'frame' || kind === 'cause' || (kind === 'exception' && !open.hasFrames))) {
@@ -80,6 +82,7 @@ export class RecordStream {
       open.append(line);
       return;
     }
+
     this.#close();
     this.#open.begin(line);
     if (kind === 'header') this.#silences.observe(line);

@@ -17,10 +17,12 @@ export class ShapeReader {
     const isRepeated =
       this.#prefixLength > 0 && bodyStart < end && text.startsWith(this.#marker, start + this.#markerOffset);
     if (isRepeated && readPlainShape(text, bodyStart, shape)) return shape;
+
     readLineShape(text, start, shape);
     const prefix = shape.prefix?.[0] ?? '';
     this.#prefixLength = prefix.length;
     if (prefix === '') return shape;
+
     const originStart = prefix.indexOf(shape.origin ?? '');
     this.#markerOffset = Math.max(0, originStart - 1);
     this.#marker = prefix.slice(this.#markerOffset, originStart + (shape.origin?.length ?? 0) + 1);

@@ -57,17 +57,20 @@ function parseUsualIsoTime(text: string, at: number): number | null {
 export function parseIsoTimeAt(text: string, at: number): number | null {
   USUAL_ISO_AT.lastIndex = at;
   if (USUAL_ISO_AT.test(text)) return parseUsualIsoTime(text, at);
+
   ISO_AT.lastIndex = at;
   if (!ISO_AT.test(text)) return null;
   const end = ISO_AT.lastIndex;
   const day = toDayStart(readNumber(text, at, 4), readNumber(text, at + 5, 2), readNumber(text, at + 8, 2));
   const clock = toTimeOfDay(readNumber(text, at + 11, 2), readNumber(text, at + 14, 2), readNumber(text, at + 17, 2));
   if (day === null || clock === null) return null;
+
   let time = day + clock;
   let next = at + 19;
   if (next < end && '.,:'.includes(text.charAt(next)))
     for (let unit = 100; ++next < end && isDigit(text.charCodeAt(next)); unit = Math.floor(unit / 10))
       time += unit * readNumber(text, next, 1);
+
   if (next === end || !isDigit(text.charCodeAt(end - 1))) return time;
   if (text[next] === ' ') next++;
   const minutes = readNumber(text, next + 1, 2) * 60 + (end - next > 3 ? readNumber(text, end - 2, 2) : 0);

@@ -77,9 +77,11 @@ export function createStepExecutor(
       throwIfCancelled(signal);
       throw new StepCommandError(restartMessages.cannotStart({ name, reason: getErrorMessage(error) }).text);
     };
+
     const scope = resolveCommandScope(template, { host: step.host, port }, probe);
     if (count === 0) await runner.clear();
     const token = toToken(count++);
+
     // The file remains if this process is interrupted, because the command keeps running and may still read it.
     const directory = await mkdtemp(join(tmpdir(), 'zooscope-members-')).catch(failToStart);
     const file = join(directory, 'members.cfg');
@@ -87,6 +89,7 @@ export function createStepExecutor(
     await runner
       .start(token, fillStepCommand(template, step, port, file), scope, { ...probe.login, signal })
       .catch(failToStart);
+
     const deadlineMs = probe.clock.monotonicMs() + timeoutMs;
     const reportProgress = createProgressTimer(probe.clock);
     let status = await runner.readStatus(token);
@@ -96,6 +99,7 @@ export function createStepExecutor(
       await reportProgress((seconds) => printMessage(`still waiting for the command for ${name} (${seconds} s)`));
       await cancellableSleep(probe.clock, POLL_MS, signal);
     }
+
     await rm(directory, { recursive: true, force: true }).catch(() => undefined);
     // If the exit code was not recorded, the verification of the step decides.
     if (status.state !== 'exited' || status.exitCode === 0) return;

@@ -64,6 +64,7 @@ function projectSteps(progress: ChangeInProgress): MemberStep[] {
 function applyStep(state: MembershipState, step: MemberStep, { method, stages }: ChangeInProgress): MembershipState {
   const parsed = 'configuration' in step ? parseMemberConfiguration(step.configuration) : null;
   if (parsed === null) return { ...state, leaderZxid: state.leaderZxid + 1n };
+
   const leaderZxid = state.leaderZxid + 1n;
   const own =
     method === 'restarts' ? parsed : isServerStep(step) ? state.configuration : { ...parsed, version: leaderZxid };
@@ -72,11 +73,13 @@ function applyStep(state: MembershipState, step: MemberStep, { method, stages }:
     const role = findMember(own, id)?.votes === false ? 'observer' : 'follower';
     servers.set(id, { role, isSynced: true, configuration: own });
   }
+
   const stepsDown = isServerStep(step) ? step.id === state.leaderId : findMember(own, state.leaderId) === undefined;
   // Among equally up-to-date voters, the one with the highest ID wins an election.
   const successor = listVoterIds(getFinalStage(stages)).findLast((id) => id !== state.leaderId && servers.has(id));
   const leaderId = stepsDown ? (successor ?? state.leaderId) : state.leaderId;
   const configuration = servers.get(leaderId)?.configuration ?? own;
+
   servers.set(leaderId, { role: 'leader', isSynced: true, configuration });
   return { ...state, servers, leaderId, leaderZxid, configuration };
 }

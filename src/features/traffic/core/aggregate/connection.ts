@@ -71,13 +71,16 @@ export class AggregatedConnection implements ConnectionSink {
     const operation = normaliseOperation(code);
     const client = this.#client;
     const pattern = path === null ? null : this.#notePath(timeMs, operation, path);
+
     const tallies = this.#state.advance(timeMs);
     let rows = (tallies[0] as Tally).addRequest(client, operation, pattern, bytes);
     for (let index = 1; index < tallies.length; index++)
       rows = [...rows, ...(tallies[index] as Tally).addRequest(client, operation, pattern, bytes)];
+
     this.#seriesCount = this.#state.series.addRequest(timeMs, client.id, this.#seriesCount);
     const history = path === null ? null : this.#state.reads.track(this.#reader, operation, path, watch);
     history?.addRead(timeMs, watch);
+
     if (path === null && operation === OpCode.closeSession) this.close(timeMs);
     const request: CountedRequest = { operation: code, timeMs, rows, partRows: null, history };
     return request;

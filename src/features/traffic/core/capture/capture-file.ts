@@ -219,6 +219,7 @@ export class CaptureFileParser {
     const type = this.#uint32(bytes, at);
     const bodyEnd = end - 4;
     if (this.#uint32(bytes, bodyEnd) !== end - at) return false;
+
     if (type === Block.section) {
       this.#format = 'pcapng';
       this.#interfaces = [];
@@ -227,9 +228,11 @@ export class CaptureFileParser {
     if (type === Block.interface)
       return this.#interfaces.push(this.#readInterface(bytes, at, bodyEnd)) <= MAX_INTERFACES;
     if (type === Block.simplePacket) return this.#readSimplePacket(bytes, at, bodyEnd);
+
     const source = this.#interfaces[type === Block.packet ? this.#uint32(bytes, at + 8) : this.#uint16(bytes, at + 8)];
     const packetEnd = at + 28 + this.#uint32(bytes, at + 20);
     if (source === undefined || packetEnd > bodyEnd) return false;
+
     const ticks = this.#uint32(bytes, at + 12) * 2 ** 32 + this.#uint32(bytes, at + 16);
     const timeMs = ticks * source.msPerTick + source.offsetMs;
     const hasTime = timeMs >= 0 && timeMs <= MAX_TIME_MS;

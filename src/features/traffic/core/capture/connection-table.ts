@@ -68,6 +68,7 @@ export class ConnectionTable {
     const sourcePort = endpoints[ENDPOINT_WORDS - 1] as number;
     const destinationPort = endpoints[2 * ENDPOINT_WORDS - 1] as number;
     if (ports !== null && !ports.has(sourcePort) && !ports.has(destinationPort)) return;
+
     if (segment.end - segment.start < segment.length) statistics.truncatedSegments++;
     let flow = this.#lastFlow;
     let side = flow === undefined ? -1 : findSide(flow, endpoints);
@@ -76,6 +77,7 @@ export class ConnectionTable {
       while (flow !== undefined && (side = findSide(flow, endpoints)) < 0) flow = flow.next;
       this.#lastFlow = flow;
     }
+
     const canOpen = (segment.length > 0 || (segment.flags & TcpFlag.syn) !== 0) && (segment.flags & TcpFlag.rst) === 0;
     if (flow !== undefined && canOpen && !flow.connection.accepts(side, segment)) {
       flow.connection.finish();
@@ -87,6 +89,7 @@ export class ConnectionTable {
       flow = this.#open(segment);
       side = findSide(flow, endpoints);
     }
+
     if (canOpen && segment.timestamp !== 0) this.#remember(segment, flow.connection, side);
     flow.connection.add(side, segment);
     this.#maintain(flow, segment);
@@ -108,14 +111,17 @@ export class ConnectionTable {
     const hash = hashEndpoints(segment.endpoints);
     const original = segment.timestamp === 0 ? undefined : this.#recent.find((each) => isSameSegment(each, segment));
     const shared = original?.connection?.isFinished === false ? original.connection : null;
+
     const endpoints = segment.endpoints.slice();
     if (shared !== null && original?.side === 1) {
       endpoints.copyWithin(0, ENDPOINT_WORDS);
       endpoints.set(segment.endpoints.subarray(0, ENDPOINT_WORDS), ENDPOINT_WORDS);
     }
+
     const connection = shared ?? new Connection(this.#context, endpoints);
     const next = this.#flowsByHash.get(hash);
     const flow = { hash, endpoints, connection, isAlias: shared !== null, next, heldBytes: 0, unmeasuredBytes: 0 };
+
     this.#flows.add(flow);
     this.#flowsByHash.set(hash, flow);
     this.#measure(flow);

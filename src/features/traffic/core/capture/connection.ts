@@ -162,13 +162,16 @@ export class Connection {
   finish(): void {
     if (this.isFinished) return;
     this.isFinished = true;
+
     for (const { stream } of this.#directions) stream.flush();
     const lengths = this.#directions.map(({ finder }) => finder.position);
     for (const { finder } of this.#directions) finder.end();
+
     this.matcher.expire(Infinity);
     if (this.closedAtMs !== null) this.matcher.sink?.close(this.closedAtMs);
     this.#countUnansweredAttempt();
     if (this.#client?.stream.isMostlyRepeats === true) this.#context.statistics.repeatingConnections++;
+
     if (this.#client !== null || this.#isUnreadable) return;
     const server = this.findServer();
     if (server !== undefined && (lengths[1 - server.side] as number) > MAX_COMMAND_BYTES)

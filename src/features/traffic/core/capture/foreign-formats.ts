@@ -21,11 +21,14 @@ export function explainForeignFormat(name: string, head: Uint8Array): KeyedMessa
   const hex = toHex(head);
   const format = Object.entries(COMPRESSION_BY_MAGIC).find(([magic]) => hex.startsWith(magic))?.[1];
   if (format !== undefined) return captureMessages.compressed({ name, format });
+
   const hasByteOrderMark = /^(fffe|feff|efbbbf)/.test(hex);
   const text = String.fromCharCode(...head);
   const content = hasByteOrderMark ? text.replace(/^[\x80-\xff]+/, '').replaceAll('\0', '') : text;
+
   if (/^(tcpdump:|listening on|dropped privs)/.test(content)) return captureMessages.mixedWithMessages({ name });
   if (BASE64_MAGIC_PATTERN.test(content)) return prefixMessage(name, fileMessages.base64());
+
   // The magic number of pcapng consists of line breaks, so any conversion of line endings changes it.
   if (/^(0d|0a){5,}.{8,24}(4d3c2b1a|1a2b3c4d)/.test(hex))
     return hex.startsWith('0d0a0d0a')

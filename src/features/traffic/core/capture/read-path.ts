@@ -32,6 +32,7 @@ export function readPath(bytes: Uint8Array, start: number, end: number): string 
   if (bytes[start] !== SLASH) return null;
   const length = end - start;
   if (length < 4 || length > MAX_CACHED_BYTES) return decodePath(bytes, start, end);
+
   // The bytes are read four at a time. The last word may overlap the one before it.
   const view = getView(bytes);
   let hash = length;
@@ -40,6 +41,7 @@ export function readPath(bytes: Uint8Array, start: number, end: number): string 
     hash ^= hash >>> 15;
   }
   const slot = Math.imul(hash, 0x9e3779b1) >>> (32 - SLOT_BITS);
+
   const base = slot * SLOT_WORDS;
   let isCached = slots[base] === length;
   for (let at = start, index = base + SLOT_HEADER_WORDS; at < end; at += 4, index++) {
@@ -48,6 +50,7 @@ export function readPath(bytes: Uint8Array, start: number, end: number): string 
     slots[index] = word;
     isCached = false;
   }
+
   if (!isCached) {
     slots[base] = length;
     slots[base + 1] = 0;

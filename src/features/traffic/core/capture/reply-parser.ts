@@ -43,12 +43,14 @@ export class ReplyParser extends FrameParser {
   protected readCommonFrame(bytes: Uint8Array, at: number, end: number): Frame | null {
     const bodyStart = at + REPLY_HEADER_BYTES;
     if (this.#expectsHandshake || bodyStart + 4 > end) return null;
+
     const view = getView(bytes);
     const frameEnd = at + 4 + view.getInt32(at);
     const xid = view.getInt32(at + 4);
     const firstField = view.getInt32(bodyStart);
     const isSuccess = view.getInt32(at + 16) === 0 && firstField >= 0;
     if (frameEnd > end || frameEnd < bodyStart + 4 || xid < 0 || !isSuccess) return null;
+
     const frame = new Frame('reply', xid, frameEnd - at);
     if (firstField * 4 <= frameEnd - bodyStart - 4) frame.childCount = firstField;
     if (frameEnd - bodyStart >= STAT_BYTES) frame.version = view.getInt32(frameEnd - VERSION_TO_END_BYTES);

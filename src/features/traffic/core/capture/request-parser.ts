@@ -56,16 +56,19 @@ export class RequestParser extends FrameParser {
   protected readCommonFrame(bytes: Uint8Array, at: number, end: number): Frame | null {
     const pathStart = at + REQUEST_HEADER_BYTES + 4;
     if (this.#expectsHandshake || pathStart > end) return null;
+
     const view = getView(bytes);
     const frameEnd = at + 4 + view.getInt32(at);
     const operation = view.getInt32(at + 8);
     const pathLength = view.getInt32(pathStart - 4);
     const pathEnd = pathStart + pathLength;
     if (frameEnd > end || pathLength < 1 || pathLength > MAX_PATH_BYTES || pathEnd >= frameEnd) return null;
+
     const isRead = pathEnd + 1 === frameEnd && REQUEST_LAYOUTS.get(operation)?.[0] === 'pathAndWatch';
     if (!isRead && operation !== OpCode.setData && operation !== OpCode.delete) return null;
     const path = readPath(bytes, pathStart, pathEnd);
     if (path === null) return null;
+
     const frame = new Frame('request', view.getInt32(at + 4), frameEnd - at);
     frame.operation = operation;
     frame.path = path;
@@ -75,12 +78,14 @@ export class RequestParser extends FrameParser {
 
   protected readHeader(bytes: Uint8Array, at: number): boolean {
     if (this.#expectsHandshake) return this.#readHandshake(bytes, at);
+
     const length = readInt32(bytes, at);
     const operation = readInt32(bytes, at + 8);
     const fields = REQUEST_LAYOUTS.get(operation);
     if (length < 8 || length > MAX_FRAME_BYTES) return false;
     if (!this.isConfirmed && !isPlausibleRequestHeader(bytes, at)) return false;
     if (fields === undefined && (operation < 1 || operation > MAX_OPCODE)) return false;
+
     const frame = this.beginFrame(new Frame('request', readInt32(bytes, at + 4), length + 4), REQUEST_HEADER_BYTES);
     frame.operation = operation;
     this.#isMulti = false;

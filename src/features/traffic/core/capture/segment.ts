@@ -107,19 +107,23 @@ const findIpEnd = (packet: Packet, from: number, length: number): number =>
 function decodeTcp(packet: Packet, at: number, ipEnd: number, segment: Segment): boolean {
   const { bytes, end } = packet;
   if (at + TCP_HEADER_BYTES > end) return false;
+
   const view = getView(bytes);
   const payloadAt = at + ((bytes[at + 12] as number) >> 4) * 4;
   if (payloadAt < at + TCP_HEADER_BYTES || payloadAt > ipEnd) return false;
+
   segment.endpoints[ENDPOINT_WORDS - 1] = view.getUint16(at);
   segment.endpoints[2 * ENDPOINT_WORDS - 1] = view.getUint16(at + 2);
   segment.sequence = view.getInt32(at + 4);
   segment.acknowledgement = view.getInt32(at + 8);
   segment.flags = bytes[at + 13] as number;
+
   if (segment.bytes !== bytes) segment.bytes = bytes;
   segment.start = Math.min(payloadAt, end);
   segment.end = Math.min(ipEnd, end);
   segment.length = ipEnd - payloadAt;
   segment.timeMs = packet.timeMs;
+
   const hasTimestamp = at + 28 <= segment.start && view.getInt32(at + 20) === TIMESTAMP_OPTION;
   segment.timestamp = hasTimestamp ? view.getInt32(at + 24) : 0;
   return true;

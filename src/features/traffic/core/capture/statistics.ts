@@ -40,19 +40,23 @@ export function describeLosses(counts: Readonly<CaptureStatistics>): KeyedMessag
   const addNote = (count: number, create: (params: { count: number }) => KeyedMessage, minimum = 0): void => {
     if (count > minimum) notes.push(create({ count }));
   };
+
   const notable = counts.requests * NOTABLE_SHARE;
   addNote(counts.tlsConnections, captureMessages.tls);
   addNote(counts.undecodedConnections, captureMessages.undecoded);
   addNote(counts.unrecognizedConnections, captureMessages.unrecognized);
   addNote(counts.truncatedSegments, captureMessages.truncated);
+
   if (counts.gaps > 0) notes.push(captureMessages.lost({ bytes: counts.lostBytes, gaps: counts.gaps }));
   addNote(counts.repeatingConnections, captureMessages.repeats);
   addNote(counts.missedRequests, captureMessages.missedRequests);
   addNote(counts.invalidFrames, captureMessages.invalidFrames);
+
   if (counts.matchedReplies === 0) addNote(counts.unansweredRequests, captureMessages.noReplies);
   else addNote(counts.unansweredRequests, captureMessages.unanswered, notable);
   addNote(counts.requestsFromReplies, captureMessages.onlyReplies);
   addNote(counts.unmatchedReplies, captureMessages.unmatched, notable);
+
   addNote(counts.unsupportedPackets, ({ count }) =>
     captureMessages.skippedLink({ count, linkType: counts.unsupportedLinkType }),
   );

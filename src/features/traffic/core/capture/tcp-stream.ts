@@ -76,15 +76,18 @@ export class TcpStream {
     const isSyn = (segment.flags & TcpFlag.syn) !== 0;
     const sequence = isSyn ? (segment.sequence + 1) | 0 : segment.sequence;
     if ((segment.flags & TcpFlag.fin) !== 0) this.#hasFin = true;
+
     if (!this.#isStarted) {
       if (!isSyn && segment.length === 0) return;
       this.#isStarted = true;
       this.#first = this.#next = this.#sent = sequence;
     }
     if (this.#contradictsLastSegment(sequence, segment)) this.#next = this.#sent = sequence;
+
     const advance = (sequence + segment.length - this.#sent) | 0;
     if (advance > 0 && advance < MAX_SEQUENCE_DISTANCE) this.#sent = (this.#sent + advance) | 0;
     if (segment.length === 0) return;
+
     if (((sequence - this.#next) | 0) > 0) return this.#enqueue(sequence, segment);
     if (sequence === this.#next && segment.end - segment.start >= XID_END) {
       this.#lastSequence = sequence;

@@ -23,6 +23,7 @@ export function describeCounterSource(ensemble: EnsembleSample, tally: CounterTa
   const { servers } = ensemble;
   const withPaths = servers.filter(({ namespaces }) => namespaces !== null);
   const withClients = servers.filter(({ connections }) => connections !== null);
+
   const notVisible = [
     ...listCoverageGaps(ensemble, tally),
     ...listMissingCounters(
@@ -31,13 +32,16 @@ export function describeCounterSource(ensemble: EnsembleSample, tally: CounterTa
     ),
     ...(withClients.length > 0 ? describeUnattributed(tally) : []),
   ];
+
   const first = joinDistinct(withPaths.map(({ metricsCommand }) => metricsCommand));
   const second = joinDistinct(withClients.map(({ connectionsCommand }) => connectionsCommand));
   const n = new Set([...withPaths, ...withClients]).size;
   if (n === 0) return { kind: 'none', description: counterMessages.noSource(), notVisible };
+
   notVisible.push(counterMessages.notLinked());
   if (withPaths.length > 0) notVisible.push(counterMessages.pathLimits());
   if (withClients.length > 0) notVisible.push(counterMessages.clientLimits());
+
   const description =
     withPaths.length > 0 && withClients.length > 0
       ? counterMessages.sourceBoth({ first, second, n })
