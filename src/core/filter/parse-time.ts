@@ -27,7 +27,8 @@ export function parseTimeInput(input: string, nowMs: number, zoneMinutesAt: (atM
     localMs - zoneMinutesAt(localMs - zoneMinutesAt(localMs) * MS_PER_MINUTE) * MS_PER_MINUTE;
   const [relative, day, clock = '0:00'] = /^(today|yesterday)? ?(\d\d?:[\d:.]+)?$/.exec(text) ?? [];
   if (relative !== undefined) {
-    const days = Math.floor((nowMs + zoneMinutesAt(nowMs) * MS_PER_MINUTE) / MS_PER_DAY) - Number(day === 'yesterday');
+    const today = Math.floor((nowMs + zoneMinutesAt(nowMs) * MS_PER_MINUTE) / MS_PER_DAY);
+    const days = day === 'yesterday' ? today - 1 : today;
     const time = parseDateTime(`1970-01-01 ${clock}`);
     return time !== null && 'atMs' in time ? localToUtc(days * MS_PER_DAY + time.atMs) : null;
   }

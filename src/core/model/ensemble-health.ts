@@ -182,7 +182,9 @@ function groupServersByState({ servers, members }: EnsemblePollResult): ServerGr
   // Estimate the number of voters, in case the member list is unknown. If all polled servers are followers or
   // observers, add one for the leader.
   const lacksLeader = serving('follower').length + observers.length === servers.length;
-  const assumed = Math.max(mayVote - (quorum.length > 0 ? standalone.length : 0) + Number(lacksLeader), counted ?? 0);
+  const unseenLeaders = lacksLeader ? 1 : 0;
+  const nonMembers = quorum.length > 0 ? standalone.length : 0;
+  const assumed = Math.max(mayVote - nonMembers + unseenLeaders, counted ?? 0);
   const all = members?.filter(({ votes }) => votes).length || assumed;
 
   return {

@@ -226,12 +226,8 @@ async function route(message: IncomingMessage, response: ServerResponse, site: S
     const title = decision.status === 401 ? 'Authorisation required' : 'Access denied';
     return sendPage(response, site, decision.status, title, decision.reason);
   }
-  if (
-    decision.kind === 'allowed' &&
-    !decision.isOwner &&
-    !files.has(url.pathname) &&
-    !VIEWER_PATHS.includes(url.pathname)
-  )
+  const isOpenToViewers = files.has(url.pathname) || VIEWER_PATHS.includes(url.pathname);
+  if (decision.kind === 'allowed' && !decision.isOwner && !isOpenToViewers)
     return sendPage(response, site, 403, 'Access denied', 'This is not available with a view-only link.');
 
   if (

@@ -124,8 +124,10 @@ export async function pollAllServers(
     return metrics === null ? status : { ...addMetrics(status, metrics), usesAdminServer: true };
   });
 
-  for (const { server, role } of servers)
-    if (role !== null) pollState.observers[role === 'observer' ? 'add' : 'delete'](server);
+  for (const { server, role } of servers) {
+    if (role === 'observer') pollState.observers.add(server);
+    else if (role !== null) pollState.observers.delete(server);
+  }
   if (servers.some(({ product }) => product !== undefined))
     pollState.isKeeper = servers.some(({ product }) => product === 'keeper');
   else if (isConnected) pollState.isKeeper = client.capabilities.product === 'keeper';

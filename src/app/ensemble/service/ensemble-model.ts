@@ -219,7 +219,10 @@ export class EnsembleModel {
     const located = { servers, members, balancers, balancerReplies: rounds.flat(), attempts };
 
     const distinct = listDistinctServers(located);
-    for (const server of listed) this.#redundant[distinct.includes(server) ? 'delete' : 'add'](server.status.server);
+    for (const server of listed) {
+      if (distinct.includes(server)) this.#redundant.delete(server.status.server);
+      else this.#redundant.add(server.status.server);
+    }
     this.#detectRestarts(request, distinct);
     return located;
   }

@@ -51,6 +51,7 @@ export async function sendUnlessRefused(
   if (command !== 'srvr' && getRefusedCommands(deps, server).has(command)) return null;
   const text = await deps.ask(server, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal });
   const isRefused = isWhitelistRefusal(text);
-  getRefusedCommands(deps, server)[isRefused ? 'add' : 'delete'](command);
+  if (isRefused) getRefusedCommands(deps, server).add(command);
+  else getRefusedCommands(deps, server).delete(command);
   return isRefused ? null : text;
 }

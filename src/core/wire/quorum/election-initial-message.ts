@@ -10,6 +10,11 @@ import { JuteReader } from '../jute/jute-reader.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
 import { QuorumWireError, TLS_HANDSHAKE_RECORD_PREFIX, createUnexpectedTlsError } from './quorum-wire-error.ts';
 
+/** The first field is the protocol version, or the server ID in the oldest format. */
+const FIRST_FIELD_BYTES = 8;
+/** The protocol version, the server ID and the length of the addresses. */
+const HEADER_BYTES = 20;
+
 export interface ElectionInitialMessage {
   /**
    * The format of the message. Version 0 (before ZooKeeper 3.5) has only the server id. Version 1 adds one address, and
@@ -54,17 +59,18 @@ export class ElectionInitialMessageReader {
   push(chunk: Uint8Array): { readonly greeting: ElectionInitialMessage; readonly rest: Uint8Array } | null {
     this.#bytes = this.#bytes.length === 0 ? chunk : concatBytes([this.#bytes, chunk]);
     const bytes = this.#bytes;
-    if (bytes.length < 8) return null;
+    if (bytes.length < FIRST_FIELD_BYTES) return null;
 
     const reader = new JuteReader(bytes);
     const first = reader.long();
     if (first >> 48n === BigInt(TLS_HANDSHAKE_RECORD_PREFIX)) throw createUnexpectedTlsError('GreetingVersion');
-    if (first >= 0n) return { greeting: { version: 0, sid: first, addresses: [] }, rest: bytes.subarray(8) };
+    if (first >= 0n)
+      return { greeting: { version: 0, sid: first, addresses: [] }, rest: bytes.subarray(FIRST_FIELD_BYTES) };
 
     const version = VERSIONS.get(first);
     if (version === undefined)
       throw new QuorumWireError('GreetingVersion', `unknown protocol version ${first} in the initial message`);
-    if (bytes.length < 20) return null;
+    if (bytes.length < HEADER_BYTES) return null;
 
     const sid = reader.long();
     const length = reader.int();
@@ -77,7 +83,7 @@ export class ElectionInitialMessageReader {
     if (reader.remaining < length) return null;
 
     const addresses = parseAddresses(decodeUtf8(reader.raw(length)));
-    return { greeting: { version, sid, addresses }, rest: bytes.subarray(20 + length) };
+    return { greeting: { version, sid, addresses }, rest: bytes.subarray(HEADER_BYTES + length) };
   }
 
   /**

@@ -218,8 +218,9 @@ export function toImportEntry({ name, settings, notes }: ImportedConnection, ind
   if (!read.ok) return unusable(getConnectStringProblemText(read.fault));
 
   const { access = PROFILE_DEFAULTS.access } = settings;
-  if ((access.sasl && access.kerberos) ?? [access.ssh, access.kubernetes, access.proxy].filter(Boolean).length > 1)
-    return unusable(connectionFileMessages.conflictingSettings());
+  const hasTwoLogins = Boolean(access.sasl && access.kerberos);
+  const hasTwoRoutes = [access.ssh, access.kubernetes, access.proxy].filter(Boolean).length > 1;
+  if (hasTwoLogins || hasTwoRoutes) return unusable(connectionFileMessages.conflictingSettings());
 
   const title = (name.trim() === '' ? read.text : name).slice(0, MAX_NAME_LENGTH);
   const parsed = v.safeParse(ProfileDraft, {

@@ -137,9 +137,11 @@ async function findElsewhere(
   const isPartial = inspectionLimits.length > 0 || inspector.unreadableTotal > 0;
   const scope = { kind: 'scope', paths: [...roots, ...found.map(({ coordination }) => coordination.path)] } as const;
 
+  const basis = isWholeTree ? 'tree' : 'ephemerals';
+  const hasBasis = isWholeTree || ephemerals !== null;
   return {
     found,
-    coverage: isPartial ? 'partial' : isWholeTree ? 'tree' : ephemerals === null ? 'partial' : 'ephemerals',
+    coverage: hasBasis && !isPartial ? basis : 'partial',
     limits: [...(scan.isSmall ? [] : [scope]), ...inspectionLimits],
     unreadable: [...scanner.unreadable, ...inspector.unreadable],
   };

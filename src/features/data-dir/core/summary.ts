@@ -69,7 +69,7 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
     ({ nodes, path }) => nodes > 1 || parseRecipeNodeName(getZnodeName(path))?.row == null,
   );
   const hasCorruptEnd = (await countTransactionsAfter(dir, spans.at(-1)?.lastZxid ?? 0n, readOptions)) > 0;
-  const count = Math.max(0, spans.length - 1) + Number(hasCorruptEnd);
+  const count = Math.max(0, spans.length - 1) + (hasCorruptEnd ? 1 : 0);
   return { spans, deletions, electionsMs, incomplete: count === 0 ? [] : [{ kind: 'logGaps', count }] };
 }
 

@@ -90,6 +90,7 @@ export async function runCheckCommand(
 
   if (isUnreachable) return EXIT_CODES.unreachable;
   if (count('error') > 0) return EXIT_CODES.error;
-  const failures = (failOn === 'error' ? 0 : count('warning')) + (failOn === 'info' ? count('info') : 0);
-  return failures > 0 ? EXIT_CODES.warning : EXIT_CODES.fine;
+  const failsOnWarning = failOn !== 'error' && count('warning') > 0;
+  const failsOnInfo = failOn === 'info' && count('info') > 0;
+  return failsOnWarning || failsOnInfo ? EXIT_CODES.warning : EXIT_CODES.fine;
 }

@@ -278,8 +278,8 @@ export class HealthSampler {
     // The time without a leader that the server reports can be too low, because a server that has just started saw only
     // the end of that period. So compute a lower bound from the sampler's own polls.
     const atLeastMs = sinceMs === null ? 0 : (this.#previousStatus?.atMs ?? atMs) - sinceMs;
-    const leaderlessMs =
-      reportedMs > atLeastMs ? reportedMs : sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;
+    const observedMs = sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;
+    const leaderlessMs = reportedMs > atLeastMs ? reportedMs : observedMs;
 
     return {
       kind: 'election',

@@ -145,10 +145,10 @@ export class HealthMonitor {
     this.#last = ruleInput;
     this.#hasResources = serving.some((server) => 'memory' in backgroundChecks.getMetrics(server));
 
-    const { changes, notifications } = this.alarms.evaluate(
-      stopped ? keepOnlyBackupRules(this.#rules) : deliberateOutage ? disableOutageRules(this.#rules) : this.#rules,
-      ruleInput,
-    );
+    let rules = this.#rules;
+    if (stopped) rules = keepOnlyBackupRules(rules);
+    else if (deliberateOutage) rules = disableOutageRules(rules);
+    const { changes, notifications } = this.alarms.evaluate(rules, ruleInput);
     for (const {
       state,
       atMs,

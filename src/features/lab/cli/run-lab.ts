@@ -169,7 +169,8 @@ async function runAndReport(
   };
 
   const crashed = events.some(({ kind }) => kind === 'crashed');
-  const shown = command.timeline === true || crashed ? timeline : ok ? [] : trimTimelineForFailureReport(timeline);
+  const excerpt = ok ? [] : trimTimelineForFailureReport(timeline);
+  const shown = command.timeline === true || crashed ? timeline : excerpt;
   const heading = shown === timeline ? 'Timeline' : 'Recent events (use --timeline for the full timeline)';
 
   // Escape everything outside printable ASCII. Terminal output passes through a filter for control characters, which

@@ -313,7 +313,9 @@ export class ReportFollower {
 
     if (report === undefined) return this.update(idle);
     // A partial report does not replace a fuller one.
-    if (!all && before && report && report.unread > 0 && (wasAll || (withheld !== null && before.unread === 0)))
+    const isPartial = !all && report !== null && report.unread > 0;
+    const hasFullerReport = before && (wasAll || (withheld !== null && before.unread === 0));
+    if (isPartial && hasFullerReport)
       return this.update({ ...idle, withheld: withheld ?? (previous?.retryAfterMs === null ? previous : TOO_LARGE) });
 
     // A change can also precede the first read. Its grace period then needs the same follow-ups.

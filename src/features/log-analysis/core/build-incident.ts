@@ -20,6 +20,11 @@ import {
   type TimelineLane,
 } from './timeline/timeline.ts';
 
+/** A leader that goes on for this long after the others have recovered was isolated from them. */
+const MIN_ISOLATION_MS = 2_000;
+/** A server that serves again within this time has survived its fatal error. */
+const MAX_REJOIN_MS = 60_000;
+
 const MAX_CAUSE_LINES = 6;
 const MAX_EFFECT_LINES = 8;
 const MAX_TITLE_SERVERS = 5;
@@ -76,14 +81,14 @@ function findImpact({ episode, cause, evidence }: Diagnosis, outage: ReturnType<
   const recovery = outage?.recovery?.at ?? Infinity;
   // An isolated leader loses its quorum while the other servers still have one.
   const isIsolated =
-    quorumLoss !== undefined && (findPeriod(quorumLoss.lane, quorumLoss.at)?.end ?? 0) > recovery + 2000;
+    quorumLoss !== undefined && (findPeriod(quorumLoss.lane, quorumLoss.at)?.end ?? 0) > recovery + MIN_ISOLATION_MS;
   if (quorumLoss !== undefined && quorumLoss.at <= recovery && !isIsolated) return 'quorum-lost';
   if (outage !== null && isLeftWithoutQuorum(outage.loss, episode.timeline)) return 'quorum-lost';
 
   if (cause === 'zxid-rollover') return 'leader-changed';
   // A server that loses its leader can log a fatal error of one thread, and then join again.
   const isFinal = ({ lane, at }: TimelineEvent): boolean =>
-    findPeriod(lane, at)?.outcome !== 'changed' || !beganServing(lane, at, at + 60_000);
+    findPeriod(lane, at)?.outcome !== 'changed' || !beganServing(lane, at, at + MAX_REJOIN_MS);
   if (has('started') || selectKinds(triggers, ...FAILURES).some(isFinal)) return 'server-failed';
 
   const { servers } = episode.timeline;

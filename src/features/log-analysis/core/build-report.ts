@@ -22,6 +22,8 @@ import {
 } from './timeline/timeline.ts';
 import { buildErrorIncident, isQuotedBy, listUnexplainedErrors } from './unexplained-errors.ts';
 
+const MAX_LISTED_NAMES = 10;
+
 const MAX_INCIDENTS = 50;
 const MAX_EVENTS = 2000;
 const MAX_ERRORS = 100;
@@ -140,8 +142,8 @@ function listLimitations(timeline: Timeline, isSampled: boolean): KeyedMessage[]
 
   const list = (names: readonly (string | null)[]) =>
     joinMessages('list', [
-      ...names.slice(0, 10).map((name) => toLaneText(name ?? '')),
-      ...(names.length > 10 ? ['…'] : []),
+      ...names.slice(0, MAX_LISTED_NAMES).map((name) => toLaneText(name ?? '')),
+      ...(names.length > MAX_LISTED_NAMES ? ['…'] : []),
     ]);
   return [
     leaderless.length > 0 && limitationMessages.endsWithoutLeader({ lanes: list(leaderless.map(({ name }) => name)) }),

@@ -7,6 +7,10 @@ import { detectFileTypeFromBytes } from '#platform/files/file-content.ts';
 import { logInputErrors } from '../contract/input-errors.ts';
 import { ZSTD_MAGIC } from './decompress.ts';
 
+/** A byte order mark, or eight ASCII characters of two bytes each. */
+const UTF_16_LE_START = /^(?:\xff\xfe|(?:[\t-~]\0){8})/;
+const UTF_16_BE_START = /^(?:\xfe\xff|(?:\0[\t-~]){8})/;
+
 export type LogContentType = 'gzip' | 'zstd' | 'tar' | 'zip' | 'utf-16le' | 'utf-16be' | 'text';
 
 const UNSUPPORTED_FORMATS = [
@@ -43,7 +47,7 @@ export function detectLogContent(name: string, bytes: Buffer): LogContentType | 
   if (format !== undefined) return logInputErrors.unsupportedCompression({ name, format });
   if (head.startsWith('LPKSHHRH')) return logInputErrors.journalFile({ name });
 
-  if (/^(?:\xff\xfe|(?:[\t-~]\0){8})/.test(head)) return 'utf-16le';
-  if (/^(?:\xfe\xff|(?:\0[\t-~]){8})/.test(head)) return 'utf-16be';
+  if (UTF_16_LE_START.test(head)) return 'utf-16le';
+  if (UTF_16_BE_START.test(head)) return 'utf-16be';
   return isBinary(head) ? logInputErrors.binary({ name }) : 'text';
 }

@@ -8,6 +8,11 @@ import { assertWellFormed } from '#core/values/value-error.ts';
 import { logInputErrors } from '../contract/input-errors.ts';
 import { LogInputError, type ChunkReader } from './chunk-reader.ts';
 
+/** Bits of a frame header's descriptor (RFC 8878, 3.1.1.1.1). */
+const SINGLE_SEGMENT_FLAG = 32;
+const CHECKSUM_FLAG = 4;
+const CHECKSUM_BYTES = 4;
+
 /** Deflate expands at most about 1,000 times, so this also bounds the output of one step. */
 const GZIP_STEP_BYTES = 16 * 1024;
 export const ZSTD_MAGIC = '\x28\xb5\x2f\xfd';
@@ -58,7 +63,7 @@ async function takeInteger(reader: ChunkReader, count: number): Promise<number> 
 /** Reads one frame after its magic number (RFC 8878, 3.1.1). The checksum is skipped. */
 async function* readZstdFrame(reader: ChunkReader, name: string): AsyncGenerator<Uint8Array> {
   const flags = await takeInteger(reader, 1);
-  const isSingleSegment = (flags & 32) !== 0;
+  const isSingleSegment = (flags & SINGLE_SEGMENT_FLAG) !== 0;
   const descriptor = isSingleSegment ? 0 : await takeInteger(reader, 1);
   const dictionary = await takeInteger(reader, (1 << (flags & 3)) >> 1);
   const sizeCode = flags >> 6;
@@ -88,7 +93,7 @@ async function* readZstdFrame(reader: ChunkReader, name: string): AsyncGenerator
     yield out.written(start).slice();
   }
 
-  if ((flags & 4) !== 0) await takeExactly(reader, 4);
+  if ((flags & CHECKSUM_FLAG) !== 0) await takeExactly(reader, CHECKSUM_BYTES);
 }
 
 /** Node 20 has no zstd, so this uses the block decoder for znode data, and keeps only the window in memory. */

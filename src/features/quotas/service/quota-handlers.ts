@@ -139,7 +139,8 @@ async function writeQuota(
   else change = { operations: [{ action: 'setData', path: node, data, expected: existing.stat }] };
 
   const command = consoleCommandFormatters.quota(path, fields, existing !== null);
-  const type = existing === null ? 'create' : fields.size === 0 ? 'delete' : 'setData';
+  const typeIfExisting = fields.size === 0 ? 'delete' : 'setData';
+  const type = existing === null ? 'create' : typeIfExisting;
   await writer.apply(toWriteSession(connection), { ...change, feedEntry: { type, path: node, command } }, { signal });
 }
 

@@ -100,11 +100,8 @@ export class EnsembleSessionCollector {
     // sessions' znodes readable.
     if (rescan === true) for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
 
-    const snapshot = await queryEnsembleClients(
-      context,
-      forceDump ? 'forced' : account ? 'automatic' : 'requested',
-      signal,
-    );
+    const trigger = account ? 'automatic' : 'requested';
+    const snapshot = await queryEnsembleClients(context, forceDump ? 'forced' : trigger, signal);
     const hasNewPaths = applicationPaths.some((path) => !this.#applicationPaths.includes(path));
     this.#applicationPaths = applicationPaths;
     const owned = await this.#findOwners(snapshot, rescan === true || hasNewPaths, signal);

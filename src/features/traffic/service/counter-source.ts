@@ -85,7 +85,8 @@ export class CounterSource {
 
     const { clock } = queries;
     const hasEveryPort = queries.servers.every((server) => findAdminPort(queries, server) !== undefined);
-    this.#adminPorts = queries.adminPorts !== undefined ? 'named' : hasEveryPort ? 'default' : 'unknown';
+    if (queries.adminPorts !== undefined) this.#adminPorts = 'named';
+    else this.#adminPorts = hasEveryPort ? 'default' : 'unknown';
 
     this.#samplers = new Map(
       queries.servers.map((address) => {

@@ -131,12 +131,11 @@ class Handshake {
 
     // Node's type declarations say that `authorizationError` is an Error, but it is really a string with OpenSSL's
     // error code.
-    const verdict =
-      earlyVerdict !== undefined
-        ? earlyVerdict
-        : handshakeFailure === null
-          ? ((socket.authorizationError as unknown as string | null | undefined) ?? null)
-          : inferChainVerificationError(this.#chain, this.#keys.trusted);
+    const findFinalVerdict = (): string | null =>
+      handshakeFailure === null
+        ? ((socket.authorizationError as unknown as string | null | undefined) ?? null)
+        : inferChainVerificationError(this.#chain, this.#keys.trusted);
+    const verdict = earlyVerdict === undefined ? findFinalVerdict() : earlyVerdict;
     const report = this.#chain.length === 0 ? null : this.#buildReport(verdict);
     const error = await this.#toError(handshakeFailure, report);
 

@@ -37,7 +37,10 @@ export function createReadOnlyServerNotices(
   async function probeRepeatedly(server: ServerAddress, signal: CancelSignal): Promise<void> {
     while (!signal.aborted) {
       const reply = await sendFourLetterCommand(transport, clock, server, 'srvr', { signal }).catch(() => '');
-      if (!signal.aborted) refusing[isReadOnlyReply(reply) ? 'add' : 'delete'](formatServer(server));
+      if (signal.aborted) return;
+
+      if (isReadOnlyReply(reply)) refusing.add(formatServer(server));
+      else refusing.delete(formatServer(server));
       await cancellableSleep(clock, PROBE_INTERVAL_MS, signal).catch(() => undefined);
     }
   }

@@ -216,9 +216,10 @@ function readUnnamedConnections({ others, login, env, ...context }: TextContext)
     const address = recognizeEnsembleAddress(SERVER_OPTION.exec(value)?.[1] ?? value);
     return address === null ? [] : [{ ...address, key: name, line, text: value }];
   });
+  const addressKeys = clusterKeys + (lines.length > 0 ? 1 : 0);
   const client = reader.complete(
     { ...settings, unusedSecurity: listUnusedSecuritySettings(index, '', usage.used, login) },
-    all.length + others.length - clusterKeys - Number(lines.length > 0),
+    all.length + others.length - addressKeys,
   );
 
   const distinct = [...new Map(lines.map((each) => [each.connectString, each])).values()];

@@ -81,7 +81,10 @@ class LogCopier {
     if (!continues || open.last.end - open.first.start >= MAX_LOG_BYTES) await this.#commit();
 
     const log = this.#open ?? (await this.#begin(run.first));
-    if (log === null) return (this.#isComplete = false);
+    if (log === null) {
+      this.#isComplete = false;
+      return false;
+    }
 
     await log.file.write(run.bytes);
     log.last = run.last;

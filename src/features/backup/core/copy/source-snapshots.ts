@@ -44,7 +44,10 @@ export async function readSourceSnapshot(
 
   // An error is kept here, because the decompressor would report it as damage.
   const reading: { bytes: number; failure?: { error: unknown }; busy?: Promise<unknown> } = { bytes: 0 };
-  const keepFailure = (error: unknown): null => ((reading.failure ??= { error }), null);
+  const keepFailure = (error: unknown): null => {
+    reading.failure ??= { error };
+    return null;
+  };
   async function* readChunks(): AsyncGenerator<Uint8Array> {
     while (reading.failure === undefined && !signal.aborted) {
       const read = source.read(file.name, reading.bytes, buffer, signal).catch(keepFailure);

@@ -28,6 +28,9 @@ import { markPastPacketPeak } from './packet-peak.ts';
 import { toComparableVersion } from './security-advisories.ts';
 import { ENSEMBLE_CONFIG_HEALTH_CHECKS } from './setup-checks.ts';
 
+const CHECKS_THAT_READ_ZNODES = ['acl', 'quotas', 'path', 'sequences', 'growth'];
+const CHECKS_THAT_READ_MEMBERS = ['voters', 'hosts', 'listed'];
+
 interface CheckRequirements {
   /** The four-letter commands that provide the input of the check. */
   readonly command?: string;
@@ -310,15 +313,14 @@ function explainMissingInput(
   const { command = 'srvr', keeper } = REQUIREMENTS[check];
   const release = findRequiredRelease(check, input);
 
-  if (['acl', 'quotas', 'path', 'sequences', 'growth'].includes(check))
-    return { reason: session === 'stands' ? 'nodes' : 'noSession' };
+  if (CHECKS_THAT_READ_ZNODES.includes(check)) return { reason: session === 'stands' ? 'nodes' : 'noSession' };
   if (status.isKeeper === true && keeper === 'unreported') return { reason: 'keeper' };
   if (
     release !== undefined &&
     details.some((detail) => toComparableVersion(detail.status.version ?? '') < toComparableVersion(release))
   )
     return { reason: 'release', needs: release };
-  if (['voters', 'hosts', 'listed'].includes(check)) return { reason: session === 'stands' ? 'members' : 'noSession' };
+  if (CHECKS_THAT_READ_MEMBERS.includes(check)) return { reason: session === 'stands' ? 'members' : 'noSession' };
 
   if (details.length === 0) {
     if (input.balancerReadings.length === 0) return { reason: 'noServer' };

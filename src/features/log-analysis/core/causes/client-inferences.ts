@@ -7,6 +7,11 @@ import { findEvents, findPeriod, type TimelineEvent } from '../timeline/timeline
 import { selectKinds, unique, type Episode, type Finding, type Inference } from './episode.ts';
 import { isDroppedAgain } from './triggers.ts';
 
+/** The session timeout of a client whose log does not give it. */
+const ASSUMED_SESSION_TIMEOUT_MS = 6_000;
+/** A rejection this close to a session's expiry counts as immediate. */
+const IMMEDIATE_REJECTION_MS = 500;
+
 /** This many sessions expiring together point to the ensemble or the network, rather than to one client. */
 const MASS_EXPIRY = 5;
 /** A client logs its expiry within this time of the server's rejection, if their clocks agree. */
@@ -89,7 +94,9 @@ export const inferClientPause: Inference = (episode) => {
   const expiries = selectKinds(events, 'session-expired');
   const hasExpired = expiries.length > 0 || selectKinds(triggers, 'client-expired').length > 0;
   const stalls = selectKinds(events, 'client-stalled', 'pause').filter(
-    (stall) => stall.lane.kind === 'client' && (stall.value ?? 0) >= (findSessionTimeout(stall, episode) ?? 6000) / 3,
+    (stall) =>
+      stall.lane.kind === 'client' &&
+      (stall.value ?? 0) >= (findSessionTimeout(stall, episode) ?? ASSUMED_SESSION_TIMEOUT_MS) / 3,
   );
 
   const late = findLateTimeout(episode, hasExpired);
@@ -114,7 +121,8 @@ export const inferClientPause: Inference = (episode) => {
   // A client that is turned away right after the expiry was already waiting for the server.
   if (
     verdicts.some(
-      (verdict) => toTime(verdict.at) !== null && rejections.some(({ at }) => Math.abs(at - verdict.at) < 500),
+      (verdict) =>
+        toTime(verdict.at) !== null && rejections.some(({ at }) => Math.abs(at - verdict.at) < IMMEDIATE_REJECTION_MS),
     )
   )
     return null;

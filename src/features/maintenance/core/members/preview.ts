@@ -66,8 +66,8 @@ function applyStep(state: MembershipState, step: MemberStep, { method, stages }:
   if (parsed === null) return { ...state, leaderZxid: state.leaderZxid + 1n };
 
   const leaderZxid = state.leaderZxid + 1n;
-  const own =
-    method === 'restarts' ? parsed : isServerStep(step) ? state.configuration : { ...parsed, version: leaderZxid };
+  const afterReconfig = isServerStep(step) ? state.configuration : { ...parsed, version: leaderZxid };
+  const own = method === 'restarts' ? parsed : afterReconfig;
   const servers = new Map(state.servers);
   for (const id of isServerStep(step) ? [step.id] : state.servers.keys()) {
     const role = findMember(own, id)?.votes === false ? 'observer' : 'follower';

@@ -7,6 +7,9 @@ import { explainForeignFormat } from './foreign-formats.ts';
 import { getView, readInt32 } from './integers.ts';
 import { MAX_INTERFACES, MAX_RECORD_BYTES } from './limits.ts';
 
+/** The offsets of the fields in a packet block of pcapng. */
+const PACKET_BLOCK = { interface: 8, timeHigh: 12, timeLow: 16, capturedLength: 20, originalLength: 24, data: 28 };
+
 /** The parser reuses this object and its bytes for the next packet. */
 export class Packet {
   bytes = EMPTY_BYTES;
@@ -229,15 +232,26 @@ export class CaptureFileParser {
       return this.#interfaces.push(this.#readInterface(bytes, at, bodyEnd)) <= MAX_INTERFACES;
     if (type === Block.simplePacket) return this.#readSimplePacket(bytes, at, bodyEnd);
 
-    const source = this.#interfaces[type === Block.packet ? this.#uint32(bytes, at + 8) : this.#uint16(bytes, at + 8)];
-    const packetEnd = at + 28 + this.#uint32(bytes, at + 20);
+    const interfaceAt = at + PACKET_BLOCK.interface;
+    const source =
+      this.#interfaces[type === Block.packet ? this.#uint32(bytes, interfaceAt) : this.#uint16(bytes, interfaceAt)];
+    const packetStart = at + PACKET_BLOCK.data;
+    const packetEnd = packetStart + this.#uint32(bytes, at + PACKET_BLOCK.capturedLength);
     if (source === undefined || packetEnd > bodyEnd) return false;
 
-    const ticks = this.#uint32(bytes, at + 12) * 2 ** 32 + this.#uint32(bytes, at + 16);
+    const ticks =
+      this.#uint32(bytes, at + PACKET_BLOCK.timeHigh) * 2 ** 32 + this.#uint32(bytes, at + PACKET_BLOCK.timeLow);
     const timeMs = ticks * source.msPerTick + source.offsetMs;
     const hasTime = timeMs >= 0 && timeMs <= MAX_TIME_MS;
     if (hasTime) this.#packet.timeMs = timeMs;
-    this.#emit(bytes, at + 28, packetEnd, this.#uint32(bytes, at + 24), source.linkType, hasTime);
+    this.#emit(
+      bytes,
+      packetStart,
+      packetEnd,
+      this.#uint32(bytes, at + PACKET_BLOCK.originalLength),
+      source.linkType,
+      hasTime,
+    );
     return true;
   }
 

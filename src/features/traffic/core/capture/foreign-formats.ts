@@ -5,6 +5,10 @@ import { prefixMessage, type KeyedMessage } from '#core/base/keyed-message.ts';
 import { fileMessages } from '#core/messages/files.ts';
 import { captureMessages } from '../../contract/capture-messages.ts';
 
+/** A section header whose line breaks were converted, followed by the byte order mark of pcapng. */
+const CONVERTED_PCAPNG_START = /^(0d|0a){5,}.{8,24}(4d3c2b1a|1a2b3c4d)/;
+const PRINTABLE_TEXT = /^\s*[ -~]{4}[\s -~]*$/;
+
 const COMPRESSION_BY_MAGIC = {
   '28b52ffd': 'zstd',
   fd377a58: 'xz',
@@ -30,11 +34,11 @@ export function explainForeignFormat(name: string, head: Uint8Array): KeyedMessa
   if (BASE64_MAGIC_PATTERN.test(content)) return prefixMessage(name, fileMessages.base64());
 
   // The magic number of pcapng consists of line breaks, so any conversion of line endings changes it.
-  if (/^(0d|0a){5,}.{8,24}(4d3c2b1a|1a2b3c4d)/.test(hex))
+  if (CONVERTED_PCAPNG_START.test(hex))
     return hex.startsWith('0d0a0d0a')
       ? captureMessages.reencoded({ name })
       : captureMessages.damagedStart({ name, offset: 0 });
-  if (/^\s*[ -~]{4}[\s -~]*$/.test(content)) return captureMessages.text({ name });
+  if (PRINTABLE_TEXT.test(content)) return captureMessages.text({ name });
   // Without a byte order mark, pcap's magic number has become replacement characters or question marks.
   if (hasByteOrderMark || /^(4d3c)?(efbfbd|3f3f)/.test(hex)) return captureMessages.reencoded({ name });
   return captureMessages.unknownFormat({ name });
