@@ -69,6 +69,8 @@ const RETRY_DELAY_MS = 200;
  * is probably the cause.
  */
 const MAX_ATTEMPTS = 8;
+/** The errors from opening or verifying a session that another attempt would get too. */
+const PERMANENT_CONNECT_CODES = ['OtherEnsemble', 'TargetUnconfirmed', 'FileFailed'];
 
 export interface TransferEnsembleConnectionOptions {
   readonly patienceMs?: number | undefined;
@@ -303,30 +305,30 @@ export class TransferEnsembleConnection {
     const timeoutMs = Math.min(firstTimeoutMs ?? Infinity, this.#reconnectTimeoutMs);
     const deadlineMs = this.clock.monotonicMs() + timeoutMs;
     let lastFailure: MessageText = jobMessages.noResponse();
+
     if (this.#waiters++ === 0) this.#onWaiting(true);
     try {
       for (;;) {
         throwIfCancelled(this.signal);
         const stop = this.#findStop();
         if (stop !== null) throw new UsageError('Unreachable', stop);
+
         const remainingMs = deadlineMs - this.clock.monotonicMs();
         if (remainingMs <= 0) break;
+
         try {
           const client = await this.#getOrOpenSession();
           const wait = (signal: CancelSignal): Promise<boolean> => client.ready({ signal }).then(() => true);
-          if (!(await withTimeout(this.clock, remainingMs, this.signal, wait, false))) continue;
+          const isConnected = await withTimeout(this.clock, remainingMs, this.signal, wait, false);
+          if (!isConnected) continue;
+
           if (this.#verified === null && this.#preparation !== null)
             void client.identifyServer(this.#preparation.expected);
           if (this.#verified !== client) await this.source.verify?.(client);
-          return (this.#verified = client).bulk;
+          this.#verified = client;
+          return client.bulk;
         } catch (error) {
-          if (error instanceof CancelledError && this.signal.aborted) throw error;
-          if (error instanceof AuthFailedError || this.#client?.state === 'authFailed') throw error;
-          if (!(error instanceof ZooError) || ['OtherEnsemble', 'TargetUnconfirmed', 'FileFailed'].includes(error.code))
-            throw error;
-          // If the session provider refused to open a session, throw its error. If an existing session has ended, wait
-          // and then open a new one.
-          if (error.category === 'usage' && this.#client === null) throw error;
+          if (!this.#canRetryConnecting(error)) throw error;
           lastFailure = getErrorText(error);
           await cancellableSleep(this.clock, RETRY_DELAY_MS, this.signal);
         }
@@ -334,6 +336,7 @@ export class TransferEnsembleConnection {
     } finally {
       if (--this.#waiters === 0) this.#onWaiting(false);
     }
+
     throw new UsageError(
       'Unreachable',
       jobMessages.unreachable({
@@ -342,6 +345,16 @@ export class TransferEnsembleConnection {
         cause: this.source.describeRefusal?.() ?? lastFailure,
       }),
     );
+  }
+
+  #canRetryConnecting(error: unknown): error is ZooError {
+    if (error instanceof CancelledError && this.signal.aborted) return false;
+    if (error instanceof AuthFailedError || this.#client?.state === 'authFailed') return false;
+    if (!(error instanceof ZooError) || PERMANENT_CONNECT_CODES.includes(error.code)) return false;
+
+    // A session that has ended is replaced, but a provider that refuses to open one would refuse again.
+    const isRefusedByProvider = error.category === 'usage' && this.#client === null;
+    return !isRefusedByProvider;
   }
 
   #findStop(): MessageText | null {

@@ -8,7 +8,7 @@ import { UsageError } from '../../model/errors.ts';
 import type { JobWarningKind } from '../../model/job-warnings.ts';
 import type { TransferZnodeAction, TransferZnodeActionReason, PreviewedWrite } from '../api.ts';
 import type { WriteOptions } from '../options.ts';
-import type { NodeDifference, NodeRecord } from '../record.ts';
+import type { NodeComparison, NodeDifference, NodeRecord } from '../record.ts';
 import { compareNodeRecords, isEphemeralKind } from '../record.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { aclExposesData, DATA_EXPOSURE_REFUSAL } from './acl-rules.ts';
@@ -82,36 +82,68 @@ function decideForExisting(
   // is nothing to compare.
   if (desired.implied === true) return createDecision('same');
   if (isEphemeralKind(current)) return createSkipDecision('kindDiffers', 'the target znode is ephemeral', true);
-  const { policy } = rules;
-  const overwrites =
-    policy === 'overwrite' ||
-    (policy === 'unchanged' && isUnchangedSinceExport(desired, current)) ||
-    rules.isOwnChange(path, current, desired);
-  const { differences, hasHiddenAcl, warnings } = compareNodeRecords(desired, current, {
+
+  const overwrites = mayOverwrite(path, desired, current, rules);
+  const comparison = compareNodeRecords(desired, current, {
     kinds: rules.kinds,
     acl: rules.acl,
     ignoresEmptyParents: !overwrites,
   });
-  const kindDiffers = differences.includes('kind');
-  const reason = kindDiffers ? 'kindDiffers' : hasHiddenAcl ? 'aclMasked' : null;
-  const message = kindDiffers ? `the create mode cannot be changed from ${current.kind} to ${desired.kind}` : null;
-  const decision = { differences, reason, message, warnings, blocks: false, stops: false };
-  if (differences.length === 0) return { ...decision, action: 'same' };
-  if (differences.every((each) => each === 'kind')) return { ...decision, action: 'leave' };
+  const { differences, hasHiddenAcl } = comparison;
+  const details = describeComparison(comparison, desired, current);
+
+  if (differences.length === 0) return { ...details, action: 'same' };
+  if (differences.every((each) => each === 'kind')) return { ...details, action: 'leave' };
+
   // A hidden ACL cannot be copied or replaced. No policy could resolve such a conflict, so it does not stop the job.
-  if (hasHiddenAcl && !differences.includes('data') && policy !== 'skip')
-    return { ...decision, action: 'leave', reason: 'aclMasked', message: HIDDEN_ACL_DIFFERS };
-  if (overwrites) {
-    if (!hasHiddenAcl || !differences.includes('acl')) return { ...decision, action: 'change' };
-    if (aclExposesData(maskDigestHashes(current.acl ?? []), maskDigestHashes(desired.acl ?? [])))
-      return { ...decision, action: 'fail', ...DATA_EXPOSURE_REFUSAL };
-    const written = differences.filter((each) => each !== 'acl');
-    return { ...decision, action: 'change', differences: written, warnings: ['aclNotCopied'] };
+  if (hasHiddenAcl && !differences.includes('data') && rules.policy !== 'skip')
+    return { ...details, action: 'leave', reason: 'aclMasked', message: HIDDEN_ACL_DIFFERS };
+
+  if (!overwrites) return decideForConflict(details, rules.policy);
+  if (hasHiddenAcl && differences.includes('acl')) return decideToWriteDataOnly(details, desired, current);
+  return { ...details, action: 'change' };
+}
+
+type DecisionDetails = Omit<NodeWriteDecision, 'action'>;
+
+function mayOverwrite(path: string, desired: NodeRecord, current: NodeRecord, rules: WriteDecisionRules): boolean {
+  if (rules.policy === 'overwrite') return true;
+  if (rules.policy === 'unchanged' && isUnchangedSinceExport(desired, current)) return true;
+  return rules.isOwnChange(path, current, desired);
+}
+
+/** Lists the differences, with the reason if one of them cannot be written. */
+function describeComparison(
+  { differences, hasHiddenAcl, warnings }: NodeComparison,
+  desired: NodeRecord,
+  current: NodeRecord,
+): DecisionDetails {
+  const details = { differences, reason: null, message: null, warnings, blocks: false, stops: false };
+
+  if (differences.includes('kind')) {
+    const message = `the create mode cannot be changed from ${current.kind} to ${desired.kind}`;
+    return { ...details, reason: 'kindDiffers', message };
   }
+  return hasHiddenAcl ? { ...details, reason: 'aclMasked' } : details;
+}
+
+/** Decides for a znode that differs and must not be overwritten. */
+function decideForConflict(details: DecisionDetails, policy: WriteDecisionRules['policy']): NodeWriteDecision {
   if (policy === 'unchanged')
-    return { ...decision, action: 'leave', reason: 'changed', message: 'the znode has changed since the export' };
-  const conflict = { reason: 'exists', message: `the znode already exists with ${describeDifferences(differences)}` };
-  return { ...decision, ...conflict, action: policy === 'stop' ? 'fail' : 'leave', stops: policy === 'stop' };
+    return { ...details, action: 'leave', reason: 'changed', message: 'the znode has changed since the export' };
+
+  const stops = policy === 'stop';
+  const message = `the znode already exists with ${describeDifferences(details.differences)}`;
+  return { ...details, reason: 'exists', message, action: stops ? 'fail' : 'leave', stops };
+}
+
+/** The ACLs differ, but one is hidden, so the target keeps its own. That must not expose the data to more clients. */
+function decideToWriteDataOnly(details: DecisionDetails, desired: NodeRecord, current: NodeRecord): NodeWriteDecision {
+  if (aclExposesData(maskDigestHashes(current.acl ?? []), maskDigestHashes(desired.acl ?? [])))
+    return { ...details, action: 'fail', ...DATA_EXPOSURE_REFUSAL };
+
+  const written = details.differences.filter((each) => each !== 'acl');
+  return { ...details, action: 'change', differences: written, warnings: ['aclNotCopied'] };
 }
 
 const HIDDEN_ACL_DIFFERS =

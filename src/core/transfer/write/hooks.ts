@@ -1,6 +1,7 @@
 /** Records the outcome of each write in the job's report, in the job's log and in the undo history. */
 
 import { toAbsolutePath } from '../../model/relative-path.ts';
+import type { JobNodeResult } from '../api.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferJobRun } from '../run.ts';
@@ -146,20 +147,54 @@ function reportZnode(
   step: NoRequestPlanStep | WriteStep,
   report: NodeWriteReport,
 ): void {
-  const { action, differences, reason, message, kind, dataLength, review, plannedAction } = report;
-  const path = step.relative;
-  const isWritten = action === 'create' || action === 'change' || action === 'remove';
-  const warnings = isWritten || (action === 'same' && step.kind === 'note') ? report.warnings : undefined;
-  for (const warning of warnings ?? []) run.report.warn(warning, toAbsolutePath(root, path));
-  const isLossy = action === 'remove' && (kind === 'ephemeral' || warnings?.includes('notUndoable') === true);
-  if (isLossy && run.deps.before?.isArchive === true) run.report.warn('notRestorable', toAbsolutePath(root, path));
-  if (step.kind === 'note' && reason === 'hasChildren')
-    run.deps.before?.discard?.(toAbsolutePath(root, path), 'delete');
+  const absolutePath = toAbsolutePath(root, step.relative);
+  const warnings = selectWarnings(step, report);
+  for (const warning of warnings ?? []) run.report.warn(warning, absolutePath);
+  if (isLossyDeletion(report) && run.deps.before?.isArchive === true) run.report.warn('notRestorable', absolutePath);
+
+  // The before-image was saved when the deletion was planned, but the znode stays because it still has children.
+  if (step.kind === 'note' && report.reason === 'hasChildren') run.deps.before?.discard?.(absolutePath, 'delete');
+
   const leftOut = step.kind === 'note' && step.leftOut;
-  const listsIdentical = run.options.dryRun && review === undefined;
-  const isSilent = (step.kind === 'note' && step.silent) || (action === 'same' && !listsIdentical);
-  const item = { path, action, differences, reason, message, kind, dataLength, ...(warnings && { warnings }) };
-  if (isSilent) run.report.count(action, leftOut ? reason : null);
-  else run.report.add({ ...item, ...(review && { review }), ...(plannedAction && { plannedAction }) }, leftOut);
-  run.count(path, dataLength);
+  if (isListed(step, report, run.options.dryRun))
+    run.report.add(toReportItem(step.relative, report, warnings), leftOut);
+  else run.report.count(report.action, leftOut ? report.reason : null);
+
+  run.count(step.relative, report.dataLength);
+}
+
+/** Warnings apply to a znode that is written, or that the plan found identical. A skipped or failed znode has none. */
+function selectWarnings(step: NoRequestPlanStep | WriteStep, report: NodeWriteReport): NodeWriteReport['warnings'] {
+  const { action } = report;
+  const isWritten = action === 'create' || action === 'change' || action === 'remove';
+  const isPlannedAsIdentical = action === 'same' && step.kind === 'note';
+  return isWritten || isPlannedAsIdentical ? report.warnings : undefined;
+}
+
+/** Whether the znode is deleted, and its before-image is not enough to restore it. */
+function isLossyDeletion({ action, kind, warnings }: NodeWriteReport): boolean {
+  return action === 'remove' && (kind === 'ephemeral' || warnings?.includes('notUndoable') === true);
+}
+
+/** Whether the report has an item for the znode. Otherwise the znode is only counted. */
+function isListed(step: NoRequestPlanStep | WriteStep, { action, review }: NodeWriteReport, dryRun: boolean): boolean {
+  if (step.kind === 'note' && step.silent) return false;
+  if (action === 'same') return dryRun && review === undefined;
+  return true;
+}
+
+function toReportItem(path: string, report: NodeWriteReport, warnings: NodeWriteReport['warnings']): JobNodeResult {
+  const { action, differences, reason, message, kind, dataLength, review, plannedAction } = report;
+  return {
+    path,
+    action,
+    differences,
+    reason,
+    message,
+    kind,
+    dataLength,
+    ...(warnings && { warnings }),
+    ...(review && { review }),
+    ...(plannedAction && { plannedAction }),
+  };
 }

@@ -13,7 +13,13 @@ import { toAbsolutePath, isInRelativeSubtree } from '../../model/relative-path.t
 import { isEphemeralKind, type NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
-import { chooseInitialAcl, findCounterBlockedByAcl, hasTemporaryAcl } from './acl-rules.ts';
+import {
+  chooseInitialAcl,
+  findCounterBlockedByAcl,
+  hasTemporaryAcl,
+  type InitialAclPlan,
+  type NodeWriteRefusal,
+} from './acl-rules.ts';
 import { findAclWarnings } from './acl-warnings.ts';
 import {
   createBeforeImages,
@@ -49,6 +55,8 @@ export interface UncopiedNodeSummary {
   nodes: number;
   first: string | null;
 }
+
+type NodeCreateOperation = Extract<NodeWriteOperation, { kind: 'create' }>;
 
 interface Batch {
   readonly steps: WritePlanStep[];
@@ -256,45 +264,88 @@ export class TransferWritePlanner {
   }
 
   #create(out: Batch, relative: string, planned: NodeWriteReport, source: NodeRecord, hasChildren: boolean): void {
-    const { acls, openAcl, ancestors, session, dryRun, root, before, tools, strategy } = this.#options;
-    const inherits = this.#inheritsAcl(source);
-    const limit = acls && source.defaultAcl !== true ? source.acl : null;
-    const wanted = openAcl ? { acl: OPEN_ACL } : inherits ? ancestors.inherit(relative, limit) : source;
-    const counter = findCounterBlockedByAcl(this.#options, source, 'acl' in wanted ? wanted.acl : null, hasChildren);
-    const grant =
-      'reason' in wanted
-        ? wanted
-        : chooseInitialAcl({ aclMasked: false, ...wanted }, hasChildren, session, counter !== undefined);
+    const { ancestors, session, dryRun, strategy } = this.#options;
+
+    const wanted = this.#chooseFinalAcl(relative, source);
+    if ('reason' in wanted) return this.#fail(out, relative, { ...planned, action: 'fail', ...wanted });
+
+    const counter = findCounterBlockedByAcl(this.#options, source, wanted.acl, hasChildren);
+    const grant = chooseInitialAcl(wanted, hasChildren, session, counter !== undefined);
     if ('reason' in grant) return this.#fail(out, relative, { ...planned, action: 'fail', ...grant });
+
     const acl = grant.final ?? grant.acl;
     // Mark an inherited or substitute ACL as a default. If another client creates the znode first, its ACL then stays.
-    const want: NodeRecord = inherits || grant.masked ? { ...source, acl, defaultAcl: true } : source;
-    const act: NodeWriteOperation = { kind: 'create', want, acl: grant.acl };
-    const warnings = findAclWarnings(null, acl, session);
-    // A substitute ACL has its own warning, so it counts only if the ACL of the source is wider too.
-    const compared = grant.masked && source.acl !== null ? [acl, source.acl] : [acl];
-    if (
-      !openAcl &&
-      compared.every((each) => ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(each, session)))
-    )
-      warnings.push('widerThanParent');
-    const report = addReportWarnings(grant.masked ? { ...planned, ...SUBSTITUTE_ACL_REPORT } : planned, warnings);
+    const want: NodeRecord = this.#inheritsAcl(source) || grant.masked ? { ...source, acl, defaultAcl: true } : source;
+    const act: NodeCreateOperation = { kind: 'create', want, acl: grant.acl };
+
+    const report = this.#addAclWarnings(relative, planned, source, grant);
     const note = strategy.reviewCreate?.(relative, report, want, acl, source) ?? report;
     if (note.action !== 'create') return this.#fail(out, relative, note);
     if (this.#isTooBig(out, relative, note, act)) return;
+
     ancestors.set(relative, acl);
-    if (dryRun) {
+    if (dryRun)
       out.steps.push(createReportOnlyStep(relative, grant.final ? excludeFromMulti(note) : note, false, false));
-      return;
-    }
+    else this.#addCreateSteps(out, relative, note, act, grant.final, counter);
+  }
+
+  /** Returns the ACL that a new znode should end up with: the open ACL, an inherited one, or that of the source. */
+  #chooseFinalAcl(relative: string, source: NodeRecord): Pick<NodeRecord, 'acl' | 'aclMasked'> | NodeWriteRefusal {
+    const { acls, openAcl, ancestors } = this.#options;
+    if (openAcl) return { acl: OPEN_ACL, aclMasked: false };
+    if (!this.#inheritsAcl(source)) return source;
+
+    const limit = acls && source.defaultAcl !== true ? source.acl : null;
+    const inherited = ancestors.inherit(relative, limit);
+    return 'reason' in inherited ? inherited : { aclMasked: false, ...inherited };
+  }
+
+  /** Adds the warnings about the ACL of a new znode to its report. */
+  #addAclWarnings(
+    relative: string,
+    planned: NodeWriteReport,
+    source: NodeRecord,
+    grant: InitialAclPlan,
+  ): NodeWriteReport {
+    const { openAcl, ancestors, session } = this.#options;
+    const acl = grant.final ?? grant.acl;
+    const warnings = findAclWarnings(null, acl, session);
+
+    // A substitute ACL has its own warning, so it counts only if the ACL of the source is wider too.
+    const compared = grant.masked && source.acl !== null ? [acl, source.acl] : [acl];
+    const isWiderThanParent =
+      !openAcl &&
+      compared.every((each) => ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(each, session)));
+    if (isWiderThanParent) warnings.push('widerThanParent');
+
+    return addReportWarnings(grant.masked ? { ...planned, ...SUBSTITUTE_ACL_REPORT } : planned, warnings);
+  }
+
+  /**
+   * Plans the request that creates a znode.
+   *
+   * @param finalAcl Null if the znode is created with its final ACL. Otherwise it is set once the subtree is done.
+   * @param counter The sequence counter that must be reached before `finalAcl` is set.
+   */
+  #addCreateSteps(
+    out: Batch,
+    relative: string,
+    note: NodeWriteReport,
+    act: NodeCreateOperation,
+    finalAcl: InitialAclPlan['final'],
+    counter: number | undefined,
+  ): void {
+    const { root, before, tools } = this.#options;
     if (before?.isArchive === true)
-      out.images.push(createNewZnodeJournalEntry(tools, toAbsolutePath(root, relative), want, null));
-    if (grant.final !== null) {
+      out.images.push(createNewZnodeJournalEntry(tools, toAbsolutePath(root, relative), act.want, null));
+
+    if (finalAcl !== null) {
       out.touches.push(createWriteIntent(relative, null));
-      const final = { relative, act: 'setAcl', version: 0, acl, counter } as const;
-      this.#stack.push({ ...final, before: null, note, second: true, blocked: false });
+      const setFinalAcl = { relative, act: 'setAcl', version: 0, acl: finalAcl, counter } as const;
+      this.#stack.push({ ...setFinalAcl, before: null, note, second: true, blocked: false });
     }
-    const role = grant.final === null ? {} : { leads: true, finalAcl: { value: acl, aversion: 0 } };
+
+    const role = finalAcl === null ? {} : { leads: true, finalAcl: { value: finalAcl, aversion: 0 } };
     out.steps.push(createWriteStep(this.#options, relative, act, note, null, { ...role, free: this.#stack.isEmpty }));
   }
 

@@ -6,7 +6,7 @@
 
 import type { Stat } from '../../model/stat.ts';
 import { isSameNodeData, type NodeRecord } from '../record.ts';
-import { isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { asNodeRecord, isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { planAclRollback } from './acl-rollback.ts';
 import { matchesWrittenAcl } from './acl-rules.ts';
 import type { NodeWriteDecision } from './decide.ts';
@@ -15,6 +15,7 @@ import {
   ANY_VERSION,
   createOutcomeForNewZnode,
   WRITE_SUCCEEDED,
+  type JobWriteOutcome,
   type NodeChange,
   type NodeWriteOperation,
 } from './perform-write.ts';
@@ -43,63 +44,82 @@ export interface PlannedWrite {
  * @param seen The znode's current state.
  */
 export function decideWriteRetry(
-  { act: operation, note, former: plannedRecord, redecide }: PlannedWrite,
+  planned: PlannedWrite,
   lost: boolean,
   seen: ZnodeRecordOrSkippedEntry | null,
 ): ZnodeRereadResult {
-  const current =
-    lost && seen !== null && isSkippedEntry(seen) ? (assumeOwnWrite(operation, plannedRecord, seen) ?? seen) : seen;
+  const { act: operation, note, former: plannedRecord } = planned;
+  const mayBeHiddenByOwnWrite = lost && seen !== null && isSkippedEntry(seen);
+  const current = mayBeHiddenByOwnWrite ? (assumeOwnWrite(operation, plannedRecord, seen) ?? seen) : seen;
+
   const half = findHalfWrite(operation, plannedRecord, current);
   const emptyResult = { outcome: null, act: null, note, now: null, stops: null, ...(half !== null && { half }) };
+
   if (lost && wasApplied(operation, plannedRecord, current))
     return { ...emptyResult, outcome: toDoneOutcome(operation, current) };
-  if (operation.kind === 'remove' && current !== null && (!isSkippedEntry(current) || current.left === 'unreadable')) {
-    if (
-      isSkippedEntry(current)
-        ? isSameNodeVersion(operation.version, plannedRecord, current.head?.stat ?? null)
-        : isSameNodeVersion(operation.version, plannedRecord, current.stat)
-    ) {
-      return { ...emptyResult, act: operation, now: isSkippedEntry(current) ? null : current };
-    }
+
+  if (operation.kind === 'remove' && isReadOrUnreadable(current))
+    return { ...emptyResult, ...decideDeletionRetry(operation, plannedRecord, current) };
+
+  return { ...emptyResult, ...replanWrite(planned, lost, current) };
+}
+
+/** Whether the znode exists, and was not skipped for any other reason than a missing READ permission. */
+function isReadOrUnreadable(current: ZnodeRecordOrSkippedEntry | null): current is ZnodeRecordOrSkippedEntry {
+  return current !== null && (!isSkippedEntry(current) || current.left === 'unreadable');
+}
+
+/** Repeats a deletion, unless another client has modified or recreated the znode. */
+function decideDeletionRetry(
+  deletion: Extract<NodeWriteOperation, { kind: 'remove' }>,
+  plannedRecord: NodeRecord | null,
+  current: ZnodeRecordOrSkippedEntry,
+): Partial<ZnodeRereadResult> {
+  const stat = isSkippedEntry(current) ? (current.head?.stat ?? null) : current.stat;
+  if (!isSameNodeVersion(deletion.version, plannedRecord, stat))
+    return { outcome: skipAsChanged('the znode was modified during the job') };
+
+  return { act: deletion, now: asNodeRecord(current) };
+}
+
+/** Applies the job's rules to the znode's current state. The result is either a final outcome or another write. */
+function replanWrite(
+  { act: operation, note, former: plannedRecord, redecide }: PlannedWrite,
+  lost: boolean,
+  current: ZnodeRecordOrSkippedEntry | null,
+): Partial<ZnodeRereadResult> {
+  const now = asNodeRecord(current);
+  const mayBeOwnChange = lost && now !== null && mayResultFromOwnWrite(operation, plannedRecord, now);
+  const { decision, act } = redecide(current, mayBeOwnChange);
+
+  if (decision === null || decision.action === 'same')
+    return { outcome: WRITE_SUCCEEDED, note: reportAsMatching(note, decision, lost) };
+
+  const { action, reason, message, differences, stops, blocks } = decision;
+  if (act === null) {
     return {
-      ...emptyResult,
-      outcome: {
-        kind: 'refused',
-        action: 'leave',
-        reason: 'changed',
-        message: 'the znode was modified during the job',
-        blocks: false,
-      },
-    };
-  }
-  const ours =
-    lost &&
-    current !== null &&
-    !isSkippedEntry(current) &&
-    (plannedRecord === null
-      ? hasInitialAcl(operation, current)
-      : isExplainedByOwnWrite(operation, plannedRecord, current));
-  const revised = redecide(current, ours);
-  if (revised.decision === null || revised.decision.action === 'same')
-    return { ...emptyResult, outcome: WRITE_SUCCEEDED, note: reportAsMatching(note, revised.decision, lost) };
-  const { action, reason, message, differences, stops, blocks } = revised.decision;
-  if (revised.act === null) {
-    return {
-      ...emptyResult,
       outcome: { kind: 'refused', action, reason: reason ?? 'changed', message, blocks },
       stops: stops ? differences : null,
     };
   }
-  if (lost && mayBeOverwritten(operation, plannedRecord, current)) {
-    const outcome = { action: 'leave', reason: 'changed', message: OVERWRITTEN, blocks: false } as const;
-    return { ...emptyResult, outcome: { kind: 'refused', ...outcome } };
-  }
-  return {
-    ...emptyResult,
-    act: revised.act,
-    note: { ...note, action, reason, message, differences },
-    now: current === null || isSkippedEntry(current) ? null : current,
-  };
+
+  if (lost && mayBeOverwritten(operation, plannedRecord, current)) return { outcome: skipAsChanged(OVERWRITTEN) };
+
+  return { act, note: { ...note, action, reason, message, differences }, now };
+}
+
+function skipAsChanged(message: string): JobWriteOutcome {
+  return { kind: 'refused', action: 'leave', reason: 'changed', message, blocks: false };
+}
+
+/** @param plannedRecord Null if the znode did not exist before the job. */
+function mayResultFromOwnWrite(
+  operation: NodeWriteOperation,
+  plannedRecord: NodeRecord | null,
+  current: NodeRecord,
+): boolean {
+  if (plannedRecord === null) return hasInitialAcl(operation, current);
+  return isExplainedByOwnWrite(operation, plannedRecord, current);
 }
 
 const OVERWRITTEN =

@@ -74,38 +74,50 @@ export interface TransferExitCodeInput {
 }
 
 /** Returns the exit code of a job that was not interrupted by a signal. */
-export function getTransferExitCode({
-  end,
-  isDiff,
-  isStrict = false,
-  isFilteredDeletion,
-  dryRun,
-  readsFile,
-  skipped,
-  withoutAcl,
-}: TransferExitCodeInput): number {
-  const { state, failure, resumable, progress } = end;
-  const { counts, leftOut } = progress;
+export function getTransferExitCode(input: TransferExitCodeInput): number {
+  const { end, dryRun } = input;
+
   if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;
   // A dry run finds a misspelled exclusion only at its end.
-  if (dryRun && failure?.code === 'BadOptions') return EXIT_USAGE;
-  if (state === 'stopped' || state === 'cancelled') {
-    // Return the exit code for a usage error only if the job wrote nothing. The same errors can also occur after some
-    // writes, for example if the file changes during an import.
-    const hasWritten = counts.create + counts.change + counts.remove > 0;
-    const isUsageError =
-      failure !== null &&
-      (USAGE_CODES.includes(failure.code) || (readsFile && failure.code === 'FileFailed') || isNotRegularFile(failure));
-    if (isUsageError && !hasWritten) return EXIT_USAGE;
-    return resumable ? EXIT_STOPPED : EXIT_TRANSFER_FAILED;
-  }
+  if (dryRun && end.failure?.code === 'BadOptions') return EXIT_USAGE;
+
+  if (end.state === 'stopped' || end.state === 'cancelled') return getEarlyStopExitCode(input);
+  return hasFoundDifferences(input) || isIncomplete(input) ? EXIT_TRANSFER_INCOMPLETE : EXIT_DONE;
+}
+
+function getEarlyStopExitCode({ end, readsFile }: TransferExitCodeInput): number {
+  const { failure, resumable, progress } = end;
+  const { create, change, remove } = progress.counts;
+
+  // Return the exit code for a usage error only if the job wrote nothing. The same errors can also occur after some
+  // writes, for example if the file changes during an import.
+  const hasWritten = create + change + remove > 0;
+  if (failure !== null && isUsageFailure(failure, readsFile) && !hasWritten) return EXIT_USAGE;
+
+  return resumable ? EXIT_STOPPED : EXIT_TRANSFER_FAILED;
+}
+
+function isUsageFailure(failure: ZooError, readsFile: boolean): boolean {
+  const isUnreadableInput = readsFile && failure.code === 'FileFailed';
+  return USAGE_CODES.includes(failure.code) || isUnreadableInput || isNotRegularFile(failure);
+}
+
+/** Whether the job is a diff, and its sides differ or may differ. */
+function hasFoundDifferences({ end, isDiff, isStrict = false }: TransferExitCodeInput): boolean {
+  if (!isDiff) return false;
+
+  const { create, change, remove } = end.progress.counts;
+  const unknown = (end.counters?.unknown ?? 0) + (isStrict ? countUncompared(end.warnings) : 0);
+  return create + change + remove + unknown > 0;
+}
+
+/** Whether a znode failed, was written without its ACL, or was skipped unexpectedly. */
+function isIncomplete({ end, isFilteredDeletion, skipped, withoutAcl }: TransferExitCodeInput): boolean {
+  const { counts, leftOut } = end.progress;
   const expectedReasons = isFilteredDeletion ? EXPECTED_MATCH_SKIP_REASONS : EXPECTED_SKIP_REASONS;
   const expectedSkips = expectedReasons.reduce((sum, reason) => sum + (leftOut[reason] ?? 0), 0);
-  const unknown = (end.counters?.unknown ?? 0) + (isStrict ? countUncompared(end.warnings) : 0);
-  const differs = isDiff && counts.create + counts.change + counts.remove + unknown > 0;
-  return differs || counts.fail > 0 || withoutAcl > 0 || counts.leave > expectedSkips + skipped
-    ? EXIT_TRANSFER_INCOMPLETE
-    : EXIT_DONE;
+
+  return counts.fail > 0 || withoutAcl > 0 || counts.leave > expectedSkips + skipped;
 }
 
 /** Returns whether the znode was transferred but its ACL could not be read or set. */

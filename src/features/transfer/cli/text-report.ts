@@ -226,44 +226,81 @@ function formatOutcome(end: JobResult, options: TextTransferReportOptions): stri
 }
 
 function formatSummary(end: JobResult, options: TextTransferReportOptions, isResumable: boolean): string[] {
-  const { task, dryRun, undoes } = options;
-  const { progress, changed, zxidBefore, zxidAfter } = end;
-  const { leftOut, sessionsLost } = progress;
-  let lines = formatOutcome(end, options);
-  if (dryRun && end.filterPreview !== undefined) {
-    const { notes, warnings } = describeFilterPreview(end.filterPreview, 'deletion', formatLocalDateTimeWithOffset);
-    lines.push(...notes.map(({ text }) => `  ${toSingleLine(text)}`));
-    lines.push(...warnings.map(({ text }) => `  warning: ${toSingleLine(text)}`));
-  }
-  for (const path of end.createdParents ?? [])
-    lines.push(`  ${dryRun ? 'would create' : 'created'} the parent ${escapeForDisplay(path)}`);
-  for (const path of end.deletedParents ?? [])
-    lines.push(`  ${dryRun ? 'would delete' : 'deleted'} the parent ${escapeForDisplay(path)}`);
-  lines.push(...(end.denials ?? []).map(({ text }) => `  ${text}`));
-  const reasons = Object.entries(leftOut).filter(([, count]) => count > 0);
-  if (reasons.length > 0)
-    lines.push(
-      `  skipped: ${reasons.map(([reason, count]) => `${formatCount(count)} ${SKIP_REASON_LABELS[reason] ?? reason}`).join(', ')}`,
-    );
-  for (const warning of end.warnings ?? []) {
+  const { task, dryRun } = options;
+  return [
+    ...formatOutcome(end, options),
+    ...(dryRun ? formatFilterPreview(end) : []),
+    ...formatParents(end, dryRun),
+    ...(end.denials ?? []).map(({ text }) => `  ${text}`),
+    ...formatSkipReasons(end),
+    ...formatUncompared(end, task),
+    ...(task.verb === 'export' ? formatLocalFileChanges(end.localFiles, task.file) : []),
+    ...formatCounterSummary(task, end.counters, dryRun).map((line) => `  ${line}`),
+    ...formatZxids(end, options),
+    ...formatChangesDuringRun(end, task),
+    ...formatExpiredSessions(end),
+    ...(isResumable ? formatResumeHint(end, options) : []),
+  ];
+}
+
+function formatFilterPreview({ filterPreview }: JobResult): string[] {
+  if (filterPreview === undefined) return [];
+
+  const { notes, warnings } = describeFilterPreview(filterPreview, 'deletion', formatLocalDateTimeWithOffset);
+  return [
+    ...notes.map(({ text }) => `  ${toSingleLine(text)}`),
+    ...warnings.map(({ text }) => `  warning: ${toSingleLine(text)}`),
+  ];
+}
+
+function formatParents({ createdParents, deletedParents }: JobResult, dryRun: boolean): string[] {
+  const created = dryRun ? 'would create' : 'created';
+  const deleted = dryRun ? 'would delete' : 'deleted';
+  return [
+    ...(createdParents ?? []).map((path) => `  ${created} the parent ${escapeForDisplay(path)}`),
+    ...(deletedParents ?? []).map((path) => `  ${deleted} the parent ${escapeForDisplay(path)}`),
+  ];
+}
+
+function formatSkipReasons({ progress }: JobResult): string[] {
+  const reasons = Object.entries(progress.leftOut)
+    .filter(([, count]) => count > 0)
+    .map(([reason, count]) => `${formatCount(count)} ${SKIP_REASON_LABELS[reason] ?? reason}`);
+  return reasons.length === 0 ? [] : [`  skipped: ${reasons.join(', ')}`];
+}
+
+function formatUncompared({ warnings }: JobResult, task: TransferOperationAndOperands): string[] {
+  return (warnings ?? []).flatMap((warning) => {
     const reason = UNCOMPARED_REASONS[warning.kind];
-    const outcome =
-      task.verb === 'import' && warning.kind === 'dataNotCompared' ? 'the data is kept' : 'could not be compared';
-    if (reason !== undefined) lines.push(`  ${outcome}, because ${reason}: ${formatWarningPaths(warning)}`);
-  }
-  if (task.verb === 'export') lines = lines.concat(formatLocalFileChanges(end.localFiles, task.file));
-  lines.push(...formatCounterSummary(task, end.counters, dryRun).map((line) => `  ${line}`));
-  if (end.consistency?.consistent === true) lines.push(`  consistent at zxid ${formatHexId(end.consistency.zxid)}`);
-  else if (zxidBefore !== null && zxidAfter !== null && !isWrite(options))
-    lines.push(`  read from zxid ${formatHexId(zxidBefore)} to ${formatHexId(zxidAfter)}`);
-  if (changed > 0)
-    lines.push(
-      `  ${formatNodeCount(changed)} changed during the run, so the result is not a consistent snapshot${task.verb === 'export' && (task.format ?? 'dir') === 'dir' ? '. Use --consistent to get one' : ''}`,
-    );
-  if (sessionsLost > 0) lines.push(`  sessions expired during the run: ${formatCount(sessionsLost)}`);
-  if (isResumable && !hasStoppedOnConflict(end))
-    lines.push(`  to continue, run the same command ${undoes === undefined ? 'with --resume' : 'again'}`);
-  return lines;
+    if (reason === undefined) return [];
+
+    const keepsData = task.verb === 'import' && warning.kind === 'dataNotCompared';
+    const outcome = keepsData ? 'the data is kept' : 'could not be compared';
+    return [`  ${outcome}, because ${reason}: ${formatWarningPaths(warning)}`];
+  });
+}
+
+function formatZxids({ consistency, zxidBefore, zxidAfter }: JobResult, options: TextTransferReportOptions): string[] {
+  if (consistency?.consistent === true) return [`  consistent at zxid ${formatHexId(consistency.zxid)}`];
+  if (zxidBefore === null || zxidAfter === null || isWrite(options)) return [];
+  return [`  read from zxid ${formatHexId(zxidBefore)} to ${formatHexId(zxidAfter)}`];
+}
+
+function formatChangesDuringRun({ changed }: JobResult, task: TransferOperationAndOperands): string[] {
+  if (changed === 0) return [];
+
+  const suggestsConsistent = task.verb === 'export' && (task.format ?? 'dir') === 'dir';
+  const hint = suggestsConsistent ? '. Use --consistent to get one' : '';
+  return [`  ${formatNodeCount(changed)} changed during the run, so the result is not a consistent snapshot${hint}`];
+}
+
+function formatExpiredSessions({ progress: { sessionsLost } }: JobResult): string[] {
+  return sessionsLost > 0 ? [`  sessions expired during the run: ${formatCount(sessionsLost)}`] : [];
+}
+
+function formatResumeHint(end: JobResult, { undoes }: TextTransferReportOptions): string[] {
+  if (hasStoppedOnConflict(end)) return [];
+  return [`  to continue, run the same command ${undoes === undefined ? 'with --resume' : 'again'}`];
 }
 
 /**
