@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { normalizeConnectString, tryParseConnectString } from '#core/model/connect-string.ts';
-import { isLoopback } from '#core/model/server-address.ts';
+import { isLoopback, type HostPort } from '#core/model/server-address.ts';
 import { areHostsInEnsemble, createProviderForExistingSession } from '../service/session-source.ts';
 import type { ConsolePlatformDeps } from '../service/ports.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
@@ -59,6 +59,14 @@ function describeConnectError(ensemble: CliEnsembleConnection): string | null {
   return omitRepeatedAddresses(name, ensemble.describeFailure() ?? 'no server responded');
 }
 
+interface ResolvedHosts {
+  /** Whether the hosts belong to the ensemble that the console was started with. Only that gets the credentials. */
+  readonly isInitialEnsemble: boolean;
+  readonly connection: EnsembleConnectionArguments;
+  /** The servers that are already known to belong to the same ensemble. */
+  readonly knownServers: readonly HostPort[];
+}
+
 export function createConsoleSessionOpener(
   command: ParsedConsoleCommand,
   deps: Omit<OpenEnsembleDeps, 'signal'>,
@@ -78,29 +86,44 @@ export function createConsoleSessionOpener(
     return connectEnsembleOrDataDir(text, { ...deps, signal: opening.signal }).finally(opening.release);
   }
 
+  /** @param hosts The argument of `connect`, or null for the ensemble that the console was started with. */
+  function resolveHosts(hosts: string | null): ResolvedHosts {
+    const parsed = tryParseConnectString(first?.connect ?? at.connect);
+    const initialServers = parsed.ok ? parsed.target.servers : [];
+    const isInitialEnsemble = hosts === null || (parsed.ok && areHostsInEnsemble(hosts, initialServers));
+
+    // The undo history stores this text, and a registry URL may have a password among its parameters.
+    const connect = hosts === null ? at.connect : normalizeConnectString(hosts);
+    if (isInitialEnsemble) return { isInitialEnsemble, connection: { ...at, connect }, knownServers: initialServers };
+
+    const proxy = first?.access?.proxy ?? (at.access?.connection === null ? at.access.proxy : undefined);
+    return { isInitialEnsemble, connection: { ...at, connect, ...keepOnlyProxy(proxy) }, knownServers: [] };
+  }
+
   return async (hosts, signal) => {
     // The console was started with a saved connection. Open it briefly, because only then are its servers and its
     // read-only setting known.
-    if (hosts !== null && first === undefined && at.connect === SAVED_CONNECTION_PLACEHOLDER)
-      await (first = await open(at, signal)).close();
-    const parsed = tryParseConnectString(first?.connect ?? at.connect);
-    const isInitialEnsemble = hosts === null || (parsed.ok && areHostsInEnsemble(hosts, parsed.target.servers));
-    const proxy = first?.access?.proxy ?? (at.access?.connection === null ? at.access.proxy : undefined);
-    // The undo history stores this text, and a registry URL may have a password among its parameters.
-    const address = hosts === null ? at.connect : normalizeConnectString(hosts);
-    const opened = { ...at, connect: address, ...(!isInitialEnsemble && keepOnlyProxy(proxy)) };
-    const ensemble = await open(opened, signal);
+    if (hosts !== null && first === undefined && at.connect === SAVED_CONNECTION_PLACEHOLDER) {
+      first = await open(at, signal);
+      await first.close();
+    }
+
+    const { isInitialEnsemble, connection, knownServers } = resolveHosts(hosts);
+    const ensemble = await open(connection, signal);
     if (hosts === null) first ??= ensemble;
+
     const { client, serverQueries, profile, connect } = ensemble;
     const source = createProviderForExistingSession(client, {
       ...toTransferEndpoint(ensemble, signal).source,
       identities: isInitialEnsemble ? await computeDigestIdentities(at.auth) : [],
     });
     const check = await checkIfEnsembleIsProduction(deps.dataDirectory, ensemble, deps.stderr);
-    const servers = [...serverQueries.servers, ...(isInitialEnsemble && parsed.ok ? parsed.target.servers : [])];
+
+    const servers = [...serverQueries.servers, ...knownServers];
     let target = createTarget({ servers, chroot: client.chroot }, ensemble.access ?? createPlainTcpAccessSettings());
     const original = isInitialEnsemble && first?.client.chroot === client.chroot ? first : null;
     const restoreSuspend = disconnectOnSuspend(client);
+
     return {
       client,
       get target() {
@@ -112,7 +135,7 @@ export function createConsoleSessionOpener(
       name: profile?.name ?? connect,
       usesSasl: (ensemble.access?.sasl ?? ensemble.access?.kerberos) !== undefined,
       profileId: profile?.id ?? computeEnsembleId(original ?? ensemble),
-      connectArguments: formatConnection(original === null ? opened : at),
+      connectArguments: formatConnection(original === null ? connection : at),
       readOnly: readOnly || ensemble.past !== undefined || first?.profile?.readOnly === true,
       production: isTreatedAsProduction(ensemble) || (isInteractive && check.isProduction),
       async beforeWrite() {

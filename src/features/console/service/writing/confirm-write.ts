@@ -16,6 +16,8 @@ import { toBackendMessageSegment } from '../texts/texts.ts';
  */
 export type WriteRiskLevel = 'harmless' | 'one' | 'risky' | 'many';
 
+const YES_ANSWER = /^(?:y|yes|是)$/i;
+
 interface WriteProposal {
   readonly riskLevel: WriteRiskLevel;
   /** One sentence that describes the write to the user. */
@@ -50,40 +52,70 @@ export async function confirmWrite(
   call: CommandInvocation,
   { riskLevel, what, preview, name, record, session = call.session }: WriteProposal,
 ): Promise<boolean> {
-  const {
-    output,
-    signal,
-    flags: { yes, dryRun },
-  } = call.scope;
-  const needsConfirmation =
-    !yes &&
-    (riskLevel === 'many' || (output.canAsk && (riskLevel === 'risky' || (riskLevel === 'one' && session.production))));
+  const { output, flags } = call.scope;
+  const { yes, dryRun } = flags;
+  const needsConfirmation = !yes && isConfirmationRequired(riskLevel, output.canAsk, session);
+
   if (record !== undefined && (needsConfirmation || dryRun || riskLevel === 'many')) {
     for (const warning of await call.host.journal.forecast(record.bytes, record.undoes))
       call.print('note', [{ ...toBackendMessageSegment(call.state.translation, warning), strong: true }]);
   }
+
   throwIfSessionReadOnly(session);
   await session.beforeWrite?.();
   if (!needsConfirmation && !dryRun) {
     call.state.writeStarted = true;
     return false;
   }
+
   output.progress(null);
   preview?.();
   call.print('note', what);
   if (dryRun) throw new ConsoleError('done', 'dryRun');
   if (!output.canAsk) throw createUsageError('notConfirmed');
-  const requiresTypedName = session.production && name !== undefined;
-  const question = call.text(requiresTypedName ? 'askName' : session.production ? 'askProduction' : 'ask', {
-    ensemble: session.name,
-    path: name ?? '',
-  });
-  const answer = (await output.ask(question, signal))?.trim() ?? '';
-  throwIfCancelled(signal);
-  if (requiresTypedName ? !matchesTypedConfirmation(answer, name) : !/^(?:y|yes|是)$/i.test(answer))
-    throw createCommandError('declined');
+
+  await askForConfirmation(call, session, name);
+
   // The connection may have been made read-only while the prompt was open.
   throwIfSessionReadOnly(session);
   call.state.writeStarted = true;
   return true;
+}
+
+function isConfirmationRequired(riskLevel: WriteRiskLevel, isInteractive: boolean, session: ConsoleSession): boolean {
+  switch (riskLevel) {
+    case 'harmless':
+      return false;
+    case 'one':
+      return isInteractive && session.production;
+    case 'risky':
+      return isInteractive;
+    case 'many':
+      return true;
+  }
+}
+
+/**
+ * Prompts for "yes", or on a production connection for `name` if there is one.
+ *
+ * @throws ConsoleError if the user declines.
+ */
+async function askForConfirmation(
+  call: CommandInvocation,
+  session: ConsoleSession,
+  name: string | undefined,
+): Promise<void> {
+  const { output, signal } = call.scope;
+  const requiresTypedName = session.production && name !== undefined;
+  const yesNoQuestion = session.production ? 'askProduction' : 'ask';
+  const question = call.text(requiresTypedName ? 'askName' : yesNoQuestion, {
+    ensemble: session.name,
+    path: name ?? '',
+  });
+
+  const answer = (await output.ask(question, signal))?.trim() ?? '';
+  throwIfCancelled(signal);
+
+  const isConfirmed = requiresTypedName ? matchesTypedConfirmation(answer, name) : YES_ANSWER.test(answer);
+  if (!isConfirmed) throw createCommandError('declined');
 }

@@ -7,6 +7,7 @@ import { truncateText } from '#core/base/slice-text.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '#core/model/errors.ts';
 import { findChangedLines } from '#core/model/line-diff.ts';
+import type { Stat } from '#core/model/stat.ts';
 import { maskSecretsInLines } from '#core/values/secrets.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { isPlaceholderBeforeImage } from '#app/history/service/read-before-image.ts';
@@ -30,6 +31,12 @@ import { getWrittenState, type AppliedTransaction } from '#app/writes/service/ch
 
 const MAX_DIFF_LINES = 20;
 const MAX_DIFF_LINE_LENGTH = 300;
+
+interface SingleNodeWrite {
+  readonly path: string;
+  readonly action: 'setData' | 'delete';
+  readonly data: Uint8Array | null;
+}
 
 /** A value in a custom format, as its readers see it. The warnings and the preview describe that, not the stored bytes. */
 export interface DecodedWrite {
@@ -71,49 +78,98 @@ export function printLineDiff(
  */
 async function confirmAndOverwrite(
   call: CommandInvocation,
-  write: { readonly path: string; readonly action: 'setData' | 'delete'; readonly data: Uint8Array | null },
+  write: SingleNodeWrite,
   version: number | undefined,
   weight: WriteRiskLevel,
   decoded?: DecodedWrite,
 ): Promise<{ readonly applied: AppliedTransaction; readonly image: ZnodeBeforeImage }> {
-  const { path, action, data } = write;
+  const { path, action } = write;
   const image = await readBeforeImageOrThrow(call, { ...write, expected: { version: null } });
-  const before = decoded && image.data ? await decoded.decodeStored(image.data) : image.data;
-  const after = decoded?.data ?? data;
-  const losesFormat = decoded
-    ? before === null && image.data !== null
-    : action === 'setData' && warnIfFormatIsLost(call, image, data);
-  const isUnencoded = decoded === undefined && (await warnIfUnencoded(call, write));
-  const addsMask = warnIfMaskIsAdded(call, { path, data: after }, before);
   const currentStat = isPlaceholderBeforeImage(image) ? undefined : image.stat;
-  if (currentStat !== undefined && version !== undefined && version !== -1 && version !== currentStat.version)
-    throw new KeeperError(ErrorCode.BadVersion, path);
-  const seen = version === undefined ? call.state.seen.get(path) : undefined;
-  const changed = seen !== undefined && currentStat !== undefined && seen.mzxid !== currentStat.mzxid;
-  if (changed) {
-    const values = { path, seen: String(seen.version), now: String(currentStat.version) };
-    if (!call.output.canAsk || call.scope.flags.yes) throw createCommandError('changedSinceRead', values);
-    call.note('changedMeanwhile', values);
-  }
+
+  const { before, after, hasWarned } = await reviewNewValue(call, write, image, decoded);
+
+  throwIfVersionDiffers(path, version, currentStat);
+  const printed = version === undefined ? call.state.seen.get(path) : undefined;
+  const hasChanged = warnIfChangedSincePrinted(call, path, printed, currentStat);
+
   const wasConfirmed = await confirmWrite(call, {
-    riskLevel: warnIfNotUndoable(call, [image], changed || losesFormat || isUnencoded || addsMask ? 'risky' : weight),
+    riskLevel: warnIfNotUndoable(call, [image], hasChanged || hasWarned ? 'risky' : weight),
     record: { bytes: estimateUndoBytes(1, image.stat.dataLength) },
     what: call.text(action === 'setData' ? 'willSet' : 'willDelete', {
       path,
       version: String(currentStat?.version ?? '?'),
     }),
-    preview: () =>
-      printLineDiff(
-        call,
-        splitValueIntoLinesForDiff(before ?? image.data),
-        splitValueIntoLinesForDiff(after),
-        (lines) => maskSecretsInLines(path, lines),
-      ),
+    preview: () => printValueDiff(call, path, before ?? image.data, after),
   });
-  const typed = expectTypedVersion(version ?? (wasConfirmed || seen !== undefined ? currentStat?.version : undefined));
+
+  // The write must fail if the znode is no longer the one that the user has seen.
+  const versionSeenByUser = wasConfirmed || printed !== undefined ? currentStat?.version : undefined;
+  const typed = expectTypedVersion(version ?? versionSeenByUser);
   const expected = { ...typed, ...(typed.version !== null && currentStat && { czxid: currentStat.czxid }) };
+
   const applied = await applyConsoleChange(call, { operations: [{ ...write, expected }] }, [image], wasConfirmed);
   return { applied, image };
+}
+
+/**
+ * Warns if the new value loses the format of the old one, is not encoded, or contains the mask of a secret.
+ *
+ * @returns The old and the new value as their readers see them, and whether there was a warning.
+ */
+async function reviewNewValue(
+  call: CommandInvocation,
+  write: SingleNodeWrite,
+  image: ZnodeBeforeImage,
+  decoded: DecodedWrite | undefined,
+): Promise<{ readonly before: Uint8Array | null; readonly after: Uint8Array | null; readonly hasWarned: boolean }> {
+  const { path, action, data } = write;
+  const before = decoded && image.data ? await decoded.decodeStored(image.data) : image.data;
+  const after = decoded?.data ?? data;
+
+  const losesFormat = decoded
+    ? before === null && image.data !== null
+    : action === 'setData' && warnIfFormatIsLost(call, image, data);
+  const isUnencoded = decoded === undefined && (await warnIfUnencoded(call, write));
+  const addsMask = warnIfMaskIsAdded(call, { path, data: after }, before);
+
+  return { before, after, hasWarned: losesFormat || isUnencoded || addsMask };
+}
+
+/** Fails as the server would, so that the user is not asked to confirm a write that cannot succeed. */
+function throwIfVersionDiffers(path: string, version: number | undefined, currentStat: Stat | undefined): void {
+  const acceptsAnyVersion = version === undefined || version === -1;
+  if (acceptsAnyVersion || currentStat === undefined) return;
+  if (version !== currentStat.version) throw new KeeperError(ErrorCode.BadVersion, path);
+}
+
+/**
+ * Returns whether the znode has changed since the console printed it, and warns if so.
+ *
+ * @throws ConsoleError if it has changed and the user will not be asked to confirm the write.
+ */
+function warnIfChangedSincePrinted(
+  call: CommandInvocation,
+  path: string,
+  printed: Pick<Stat, 'version' | 'mzxid'> | undefined,
+  currentStat: Stat | undefined,
+): boolean {
+  if (printed === undefined || currentStat === undefined || printed.mzxid === currentStat.mzxid) return false;
+
+  const values = { path, seen: String(printed.version), now: String(currentStat.version) };
+  if (!call.output.canAsk || call.scope.flags.yes) throw createCommandError('changedSinceRead', values);
+  call.note('changedMeanwhile', values);
+  return true;
+}
+
+function printValueDiff(
+  call: CommandInvocation,
+  path: string,
+  before: Uint8Array | null,
+  after: Uint8Array | null,
+): void {
+  const mask = (lines: readonly string[]) => maskSecretsInLines(path, lines);
+  printLineDiff(call, splitValueIntoLinesForDiff(before), splitValueIntoLinesForDiff(after), mask);
 }
 
 /**
