@@ -38,6 +38,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The comparison builds the last release, so it needs the whole history.
+          fetch-depth: ${{ matrix.part == 'compare' && '0' || '1' }}
       - uses: actions/setup-node@v5
         with:
           node-version: '20.19'

@@ -40,6 +40,7 @@ export function listReleaseParts() {
     ),
     { name: 'node/newest', args: ['scripts/testing/newest-node.mjs', 'quick'] },
     { name: 'node/newest-cli', args: ['scripts/testing/newest-node.mjs', 'suite', 'interop', ...NEWEST_NODE_FILES] },
+    { name: 'compare', args: ['scripts/compare.mjs'] },
     definePart('sheet', 'suite', 'sheet'),
     ...[...new Set(soakFiles.map(toSoakPartName))]
       .sort()

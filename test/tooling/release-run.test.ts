@@ -50,6 +50,12 @@ test('every suite outside npm test has a part', () => {
   expect(suites.filter((suite) => !args.includes(suite))).toEqual(['unit', 'unit-isolated', 'component', 'smoke']);
 });
 
+test('the comparison is a part, and its job has the whole history', () => {
+  const workflow = readFileSync(join(import.meta.dirname, '../../.github/workflows/release-check.yml'), 'utf8');
+  expect(listReleaseParts()).toContainEqual({ name: 'compare', args: ['scripts/compare.mjs'] });
+  expect(workflow).toMatch(/fetch-depth: .*matrix\.part == 'compare' && '0'/);
+});
+
 test.each([
   ['ZOOSCOPE_ALL_LAYERS', 'test/e2e/values.test.ts'],
   ['ZOOSCOPE_DAMAGES', 'test/interop/data-dir/data-dir.test.ts'],

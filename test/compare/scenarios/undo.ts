@@ -1,0 +1,83 @@
+/** Histories of several jobs, of which one is undone. */
+
+import type { Scenario, Step, Tree } from '../scenario.ts';
+import { configuration, createQueue, plainApp, PRIVATE } from '../trees.ts';
+
+const MOVE = 'move $ZK $ROOT/app $ZK $ROOT/moved';
+const DELETE = 'delete $ZK $ROOT/app --recursive --yes';
+/** Only the text gives the order in which to run several IDs. */
+const UNDO_AS_TEXT: Step = { run: 'undo $ID1', output: 'none' };
+
+const smallApp = (): Tree => ({ 'app/db/port': '5432', 'app/url': 'v1' });
+
+/** A move of this tree stops at its last znode. */
+const lateConflict = (): Tree => ({
+  ...smallApp(),
+  ...createQueue('app/jobs', 5, 8),
+  'app/zone': 'eu',
+  'moved/zone': 'us',
+});
+
+export const UNDO_SCENARIOS: readonly Scenario[] = [
+  {
+    name: 'undo/set',
+    tree: configuration,
+    steps: [
+      'set $ZK $ROOT/config/dev/db.port 5433',
+      'set $ZK $ROOT/config/dev/log.level DEBUG',
+      { otherClient: [['set', 'config/dev/log.level', 'WARN']] },
+      'undo $ID1',
+      'undo $ID2',
+      { run: 'undo', ignoredFields: ['id'] },
+      { run: 'undo --yes', output: 'none' },
+    ],
+  },
+  { name: 'undo/plain-copy', tree: plainApp, steps: ['copy $ZK $ROOT/app $ZK $ROOT/copied', 'undo $ID1'] },
+  { name: 'undo/plain-delete', tree: plainApp, steps: [DELETE, 'undo $ID1'] },
+  { name: 'undo/plain-move', tree: plainApp, steps: [MOVE, 'undo $ID1'] },
+  {
+    name: 'undo/redo-move-with-each-id',
+    tree: smallApp,
+    steps: [MOVE, UNDO_AS_TEXT, { run: 'undo $EACH_ID2', output: 'none' }],
+  },
+  { name: 'undo/redo-move-with-one-id', tree: smallApp, steps: [MOVE, 'undo $ID1', 'undo $ID2'] },
+  { name: 'undo/stopped-move', tree: lateConflict, steps: [MOVE, 'undo $ID1'] },
+  { name: 'move/completed-by-second-run', tree: lateConflict, steps: [MOVE, `${MOVE} --policy overwrite`] },
+  {
+    name: 'undo/first-run-of-completed-move',
+    tree: lateConflict,
+    steps: [MOVE, `${MOVE} --policy overwrite`, 'undo $ID1'],
+  },
+  {
+    name: 'undo/stopped-move-without-source',
+    tree: lateConflict,
+    steps: [MOVE, { otherClient: [['delete', 'app/url']] }, 'undo $ID1'],
+  },
+  {
+    name: 'move/interrupted-and-resumed',
+    tree: smallApp,
+    steps: [
+      { run: MOVE, output: 'none', during: [{ at: { write: 1 }, action: 'pressCtrlC' }] },
+      { run: `${MOVE} --resume`, output: 'none' },
+    ],
+  },
+  {
+    name: 'undo/deleted-queue',
+    tree: () => createQueue('app/jobs', 5, 8),
+    steps: [
+      DELETE,
+      'undo $ID1',
+      { otherClient: Array.from({ length: 3 }, () => ['createSequential', 'app/jobs/item-']) },
+    ],
+  },
+  {
+    name: 'undo/import-that-made-private',
+    tree: () => ({ 'template/token': { acl: PRIVATE }, 'app/token': '' }),
+    steps: [
+      'export $ZK $ROOT/template -o template.jsonl',
+      'import template.jsonl $ZK $ROOT/app --policy overwrite',
+      { otherClient: [['set', 'app/token', 's3cr3t']] },
+      'undo $ID2',
+    ],
+  },
+];
