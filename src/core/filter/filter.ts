@@ -7,6 +7,7 @@ import type { TextPattern } from './text-pattern.ts';
 export const FILTER_KEYWORD_EXAMPLES = {
   name: 'name *.json',
   value: 'value db-7',
+  field: 'field $.db.host = db-7',
   below: 'below /config',
   path: 'path /brokers/*/state',
   kind: 'kind ephemeral',
@@ -20,6 +21,11 @@ export const FILTER_KEYWORD_EXAMPLES = {
   version: 'version > 1000',
 } as const;
 export type FilterKeyword = keyof typeof FILTER_KEYWORD_EXAMPLES;
+
+/** `field` is a keyword only before a path such as `$.host`, so that it keeps its meaning as a name in older filters. */
+export const RESERVED_FILTER_KEYWORDS = (Object.keys(FILTER_KEYWORD_EXAMPLES) as FilterKeyword[]).filter(
+  (keyword) => keyword !== 'field',
+);
 
 export const FILTER_NODE_KINDS = ['persistent', 'ephemeral', 'sequential', 'container', 'ttl'] as const;
 export const FILTER_PERMISSION_NAMES = ['read', 'write', 'create', 'delete', 'admin'] as const;
@@ -39,11 +45,20 @@ export interface NumericComparison {
 export type RelativeOrAbsoluteFilterTime =
   { readonly agoMs: number } | { readonly atMs: number; readonly local: boolean };
 
+/** A condition on a field in the znode data. */
+export interface FieldCondition {
+  readonly on: 'field';
+  /** `value $…` reads only JSON. `field $…` also reads YAML and properties. */
+  readonly keyword: 'value' | 'field';
+  readonly path: JsonPath;
+  /** Null if the field only has to exist. */
+  readonly test: TextPattern | NumericComparison | null;
+}
+
 export type FilterCondition =
   | { readonly on: 'name' | 'path' | 'value'; readonly pattern: TextPattern }
   | { readonly on: 'below'; readonly path: string }
-  /** A condition on a JSON field in the znode data. If `test` is null, the field only has to exist. */
-  | { readonly on: 'field'; readonly path: JsonPath; readonly test: TextPattern | NumericComparison | null }
+  | FieldCondition
   | { readonly on: 'kind'; readonly kind: (typeof FILTER_NODE_KINDS)[number] }
   | { readonly on: 'dataLength' | 'numChildren' | 'version'; readonly bound: NumericComparison }
   | { readonly on: 'ctime' | 'mtime'; readonly before: boolean; readonly moment: RelativeOrAbsoluteFilterTime }
@@ -73,6 +88,11 @@ export function isNameOnlyFilter(filter: NodeFilter): boolean {
   const conditions = listFilterConditions(filter).filter(({ on }) => on !== 'below');
   return conditions.length > 0 && conditions.every(({ on }) => on === 'name');
 }
+
+export const listFieldConditions = (filter: NodeFilter, keyword: FieldCondition['keyword']): FieldCondition[] =>
+  listFilterConditions(filter).filter(
+    (each): each is FieldCondition => each.on === 'field' && each.keyword === keyword,
+  );
 
 /** Whether evaluating the filter may require reading znode data. */
 export const filterNeedsZnodeData = (filter: NodeFilter): boolean =>

@@ -1,7 +1,7 @@
 /**
  * Evaluates a filter against a znode whose data may be only partly known. A result of true or false never changes when
- * more data is read, so the caller can stop reading as soon as it has one. A pattern that could block for long is also
- * unknown, until `resolveCostlyPatterns` has matched it in steps.
+ * more data is read, so the caller can stop reading as soon as it has one. A `field` term, and a pattern that could block
+ * for long, are also unknown until `resolveCostlyPatterns` has matched them in steps.
  */
 
 import { hasMaskedDigest, type Acl } from '../model/acl.ts';
@@ -15,8 +15,11 @@ import {
 } from '../model/znode-path.ts';
 import type { TimeSlicedTask } from '../tasks/time-slicer.ts';
 import type { Expression } from './expression.ts';
+import type { FieldMatcher } from './field-matcher.ts';
 import {
+  listFieldConditions,
   listFilterConditions,
+  type FieldCondition,
   type NumericComparison,
   type FilterCondition,
   type NodeFilter,
@@ -57,6 +60,15 @@ export interface FilterEvaluationContext {
    * session that is not in this set then has an unknown client IP address.
    */
   readonly listedSessions?: ReadonlySet<bigint> | undefined;
+  /** The result of `loadFieldMatcher`. Without it, every `field` term is unknown. */
+  readonly fieldMatcher?: FieldMatcher | undefined;
+}
+
+/** Loads the parsers that `field` terms need. Returns undefined if the filter has no such term. */
+export async function loadFieldMatcher(filter: NodeFilter): Promise<FieldMatcher | undefined> {
+  if (listFieldConditions(filter, 'field').length === 0) return undefined;
+  const { FieldMatcher } = await import('./field-matcher.ts');
+  return new FieldMatcher();
 }
 
 export type FilterClock = Pick<FilterEvaluationContext, 'nowMs' | 'zoneMinutes'>;
@@ -91,12 +103,22 @@ export const evaluateFilter = (
 ): FilterMatchResult => evaluateTree(filter, (condition) => evaluateCondition(condition, node, context));
 
 /** Returns the filter with the results of its costly patterns for one znode in place of those conditions. */
-export function* resolveCostlyPatterns(filter: NodeFilter, node: FilterCandidateNode): TimeSlicedTask<NodeFilter> {
+export function* resolveCostlyPatterns(
+  filter: NodeFilter,
+  node: FilterCandidateNode,
+  context: FilterEvaluationContext,
+): TimeSlicedTask<NodeFilter> {
   if ('of' in filter) {
     const of: NodeFilter[] = [];
-    for (const each of filter.of) of.push(yield* resolveCostlyPatterns(each, node));
+    for (const each of filter.of) of.push(yield* resolveCostlyPatterns(each, node, context));
     return of.every((each, at) => each === filter.of[at]) ? filter : ({ ...filter, of } as NodeFilter);
   }
+
+  if (filter.on === 'field' && filter.keyword === 'field') {
+    const match = node.text === null ? 'unknown' : yield* matchFieldTerm(filter, node.text, context.fieldMatcher);
+    return match === 'unknown' ? filter : toConstantFilter(match !== null);
+  }
+
   const expression = getExpression(filter);
   if (expression === undefined) return filter;
   const texts = listPatternTexts(filter, node) ?? [];
@@ -105,9 +127,37 @@ export function* resolveCostlyPatterns(filter: NodeFilter, node: FilterCandidate
     filter.on === 'field'
       ? texts.flatMap((text) => selectFields(filter, text).map((field) => getJsonFieldText(text, field)))
       : texts;
-  // An empty `all` is true, and an empty `any` is false.
-  for (const text of subjects) if (yield* expression.testInSteps(text)) return { on: 'all', of: [] };
-  return { on: 'any', of: [] };
+  for (const text of subjects) if (yield* expression.testInSteps(text)) return toConstantFilter(true);
+  return toConstantFilter(false);
+}
+
+/** An empty `all` is true, and an empty `any` is false. */
+const toConstantFilter = (value: boolean): NodeFilter => ({ on: value ? 'all' : 'any', of: [] });
+
+/** Returns the range of the first field that satisfies a `field` term, or null if there is none. */
+function* matchFieldTerm(
+  condition: FieldCondition,
+  text: string,
+  matcher: FieldMatcher | undefined,
+): TimeSlicedTask<TextRange | null | 'unknown'> {
+  const fields = matcher === undefined ? null : yield* matcher.find(condition.path, text);
+  if (fields === null) return 'unknown';
+
+  for (const field of fields) if (yield* matchesFieldInSteps(condition, field.value)) return field;
+  return null;
+}
+
+/** Whether the text may have a field that the filter names, but cannot be parsed or is too large. */
+export function* hasUnparsedFields(
+  filter: NodeFilter,
+  text: string,
+  { fieldMatcher }: FilterEvaluationContext,
+): TimeSlicedTask<boolean> {
+  if (fieldMatcher === undefined) return false;
+  for (const { path } of listFieldConditions(filter, 'field')) {
+    if ((yield* fieldMatcher.find(path, text)) === null) return true;
+  }
+  return false;
 }
 
 /** Like `evaluateFilter`, but also matches the costly patterns. */
@@ -118,11 +168,11 @@ export function* evaluateFilterInSteps(
 ): TimeSlicedTask<FilterMatchResult> {
   const verdict = evaluateFilter(filter, node, context);
   if (verdict !== null) return verdict;
-  const resolved = yield* resolveCostlyPatterns(filter, node);
+  const resolved = yield* resolveCostlyPatterns(filter, node, context);
   return resolved === filter ? null : evaluateFilter(resolved, node, context);
 }
 
-/** Whether a filter has a glob or a regular expression. No other condition can take long. */
+/** Whether a filter has a glob or a regular expression. Only these and `field` terms can take long. */
 export const hasExpressions = (filter: NodeFilter): boolean =>
   listFilterConditions(filter).some((condition) => getExpression(condition) !== undefined);
 
@@ -148,9 +198,13 @@ export function getFilterRootPath(filter: NodeFilter): string {
 }
 
 /** Returns the range of the znode data that matches the filter, or null if there is none. */
-export function* findValueMatchRange(filter: NodeFilter, text: string): TimeSlicedTask<TextRange | null> {
+export function* findValueMatchRange(
+  filter: NodeFilter,
+  text: string,
+  fieldMatcher?: FieldMatcher,
+): TimeSlicedTask<TextRange | null> {
   for (const condition of listFilterConditions(filter, true)) {
-    const range = yield* findInValue(condition, text);
+    const range = yield* findInValue(condition, text, fieldMatcher);
     if (range !== null) return range;
   }
   return null;
@@ -179,6 +233,24 @@ function listPatternTexts(condition: FilterCondition, node: FilterCandidateNode)
 const matchesText = (pattern: TextPattern, text: string): boolean =>
   pattern.expression?.test(text) ?? pattern.find(text) !== null;
 
+function evaluateTextCondition(
+  condition: Extract<FilterCondition, { on: 'name' | 'path' | 'value' | 'field' }>,
+  node: FilterCandidateNode,
+): FilterMatchResult {
+  const texts = listPatternTexts(condition, node);
+  const expression = getExpression(condition);
+  if (texts === null || (expression !== undefined && texts.some((text) => expression.isCostly(text)))) return null;
+
+  if (condition.on !== 'field') {
+    const matches = (text: string): boolean => matchesText(condition.pattern, text);
+    return condition.pattern.how === 'differs' ? texts.every(matches) : texts.some(matches);
+  }
+
+  const [text = ''] = texts;
+  if (condition.keyword === 'field') return text === '' ? false : null;
+  return selectFields(condition, text).some((field) => matchesField(condition, getJsonFieldText(text, field)));
+}
+
 function evaluateCondition(
   condition: FilterCondition,
   node: FilterCandidateNode,
@@ -189,17 +261,8 @@ function evaluateCondition(
     case 'name':
     case 'path':
     case 'value':
-    case 'field': {
-      const texts = listPatternTexts(condition, node);
-      const expression = getExpression(condition);
-      if (texts === null || (expression !== undefined && texts.some((text) => expression.isCostly(text)))) return null;
-      if (condition.on === 'field')
-        return texts.some((text) =>
-          selectFields(condition, text).some((field) => matchesField(condition, getJsonFieldText(text, field))),
-        );
-      const matches = (text: string): boolean => matchesText(condition.pattern, text);
-      return condition.pattern.how === 'differs' ? texts.every(matches) : texts.some(matches);
-    }
+    case 'field':
+      return evaluateTextCondition(condition, node);
     case 'below':
       return isInSubtree(path, condition.path);
     case 'kind':
@@ -260,8 +323,6 @@ export function satisfiesComparison(amount: number, { is, than }: NumericCompari
   return amount === than ? is.endsWith('=') : is.startsWith(amount < than ? '<' : '>');
 }
 
-type FieldCondition = Extract<FilterCondition, { on: 'field' }>;
-
 function selectFields({ path }: FieldCondition, text: string): JsonNode[] {
   const root = parseJsonTree(text);
   return root === null ? [] : selectJsonFields(root, path);
@@ -273,13 +334,26 @@ function matchesField({ test }: FieldCondition, value: string): boolean {
   return value.trim() !== '' && !Number.isNaN(Number(value)) && satisfiesComparison(Number(value), test);
 }
 
-function* findInValue(condition: FilterCondition, text: string): TimeSlicedTask<TextRange | null> {
+function* matchesFieldInSteps(condition: FieldCondition, value: string): TimeSlicedTask<boolean> {
+  const expression = getExpression(condition);
+  return expression === undefined ? matchesField(condition, value) : yield* expression.testInSteps(value);
+}
+
+function* findInValue(
+  condition: FilterCondition,
+  text: string,
+  fieldMatcher: FieldMatcher | undefined,
+): TimeSlicedTask<TextRange | null> {
   if (condition.on === 'value') return yield* findFirstInSteps(condition.pattern, text);
   if (condition.on !== 'field') return null;
-  const expression = getExpression(condition);
+
+  if (condition.keyword === 'field') {
+    const match = yield* matchFieldTerm(condition, text, fieldMatcher);
+    return match === 'unknown' ? null : match;
+  }
+
   for (const field of selectFields(condition, text)) {
-    const value = getJsonFieldText(text, field);
-    if (expression === undefined ? matchesField(condition, value) : yield* expression.testInSteps(value))
+    if (yield* matchesFieldInSteps(condition, getJsonFieldText(text, field)))
       return { start: field.offset, end: field.offset + field.length };
   }
   return null;

@@ -17,7 +17,8 @@ import {
   FILTER_NODE_KINDS,
   FILTER_PERMISSION_NAMES,
   FILTER_TIME_OPERATORS,
-  FILTER_KEYWORD_EXAMPLES,
+  RESERVED_FILTER_KEYWORDS,
+  type FieldCondition,
   type NumericComparison,
   type FilterCondition,
   type NodeFilter,
@@ -39,7 +40,6 @@ import {
 import { tokenizeFilter, type FilterToken } from './tokenizer.ts';
 
 export const MAX_FILTER_LENGTH = 2_000;
-const KEYWORDS = Object.keys(FILTER_KEYWORD_EXAMPLES) as FilterKeyword[];
 /**
  * Matches keywords of other search tools. The parser rejects them, because it would otherwise treat them as znode names
  * and silently find nothing.
@@ -71,6 +71,8 @@ export function parseFilter(text: string): FilterParseResult {
   }
 }
 
+const isFieldPath = (token: FilterToken | undefined): boolean => token?.kind === 'plain' && /^\$[.[]/.test(token.text);
+
 class Parser {
   readonly words: TextRange[] = [];
   readonly ranges = new Map<NodeFilter, TextRange>();
@@ -94,7 +96,12 @@ class Parser {
   }
 
   get #atConditionEnd(): boolean {
-    return this.#next === undefined || this.#peek([...KEYWORDS, 'and', 'or', 'not', '(', ')']) !== undefined;
+    return this.#next === undefined || this.#peek([...this.#keywords, 'and', 'or', 'not', '(', ')']) !== undefined;
+  }
+
+  /** The keywords that can start a condition at the next token. */
+  get #keywords(): readonly FilterKeyword[] {
+    return isFieldPath(this.#tokens[this.#at + 1]) ? [...RESERVED_FILTER_KEYWORDS, 'field'] : RESERVED_FILTER_KEYWORDS;
   }
 
   #fail(expected: ExpectedFilterToken, at: TextRange = this.#next ?? this.#end): never {
@@ -158,7 +165,7 @@ class Parser {
       const inner = this.#parseOr();
       return this.#take([')']) ? inner : this.#fail('bracket');
     }
-    const keyword = this.#takeKeyword(KEYWORDS);
+    const keyword = this.#takeKeyword(this.#keywords);
     return this.#locate(first, keyword === undefined ? this.#parseBareText() : this.#parseCondition(keyword));
   }
 
@@ -169,7 +176,7 @@ class Parser {
     // Reject the `name:x` syntax of other tools, which would otherwise silently match nothing.
     const keywordWithColon =
       token.kind === 'plain'
-        ? KEYWORDS.find((keyword) => token.text.toLowerCase().startsWith(`${keyword}:`))
+        ? RESERVED_FILTER_KEYWORDS.find((keyword) => token.text.toLowerCase().startsWith(`${keyword}:`))
         : undefined;
     if (keywordWithColon !== undefined) this.#fail('condition');
     if (token.kind === 'plain' && UNSUPPORTED_OPERATOR.test(token.text)) this.#fail('joining');
@@ -188,9 +195,11 @@ class Parser {
       case 'path':
         return { on: keyword, pattern: this.#parsePattern(keyword) };
       case 'value':
-        return this.#next?.kind === 'plain' && /^\$[.[]/.test(this.#next.text)
-          ? this.#parseField()
+        return isFieldPath(this.#next)
+          ? this.#parseField(keyword)
           : { on: keyword, pattern: this.#parsePattern(keyword) };
+      case 'field':
+        return this.#parseField(keyword);
       case 'below':
         return { on: keyword, path: this.#read('path', parsePathArgument) };
       case 'kind':
@@ -256,11 +265,11 @@ class Parser {
     });
   }
 
-  #parseField(): FilterCondition {
+  #parseField(keyword: FieldCondition['keyword']): FieldCondition {
     const path = this.#read('jsonPath', parseJsonPath);
     if (this.#peek(['>', '>=', '<', '<=']))
-      return { on: 'field', path, test: this.#parseComparison('number', COUNT_UNITS) };
-    return { on: 'field', path, test: this.#atConditionEnd ? null : this.#parsePattern('value') };
+      return { on: 'field', keyword, path, test: this.#parseComparison('number', COUNT_UNITS) };
+    return { on: 'field', keyword, path, test: this.#atConditionEnd ? null : this.#parsePattern('value') };
   }
 
   #parseComparison(expected: ExpectedFilterToken, units: MultipliersByUnitName): NumericComparison {

@@ -3,7 +3,7 @@
 /** Describes what the parser expected, for CLI messages. The UI has translations under the same keys. */
 export const EXPECTED_FILTER_TOKEN_DESCRIPTIONS = {
   condition: 'a condition, such as name *.json',
-  word: 'a filter keyword: name, value, below, path, kind, size, children, changed, created, age, owner, acl or version',
+  word: 'a filter keyword: name, value, field, below, path, kind, size, children, changed, created, age, owner, acl or version',
   joining: '"and", "or" or "not"',
   text: 'the text to search for (use quotes if it contains spaces or special characters)',
   quote: 'a closing quote',

@@ -218,7 +218,7 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
  * - hasChildren: the znode gained children.
  * - tooBig: the znode exceeds the target's jute.maxbuffer.
  * - counterNotKept: the znode's sequence counter could not be advanced.
- * - newest, inUse, undecodable, hashHidden, age: a filtered deletion skipped the znode (see deletion-planner.ts).
+ * - newest, inUse, undecodable, unparsed, hashHidden, age: a filtered deletion skipped the znode (deletion-planner.ts).
  */
 export type TransferZnodeActionReason = string;
 

@@ -135,6 +135,13 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   // The plug-in adds 28 bytes to the 12 of the text.
   "printf 'owner=": { check: 'zooscope stat zk1 /shop/accounts/main', says: /dataLength = 40$/m },
   'zooscope get zk1 /shop/accounts': { says: /^owner=张三$/ },
+  // The guide to fields shows the output of these.
+  "printf 'db:": {},
+  'zooscope create 127.0.0.1:2181 /settings': {},
+  'zooscope find 127.0.0.1:2181 /settings': {},
+  'zooscope get 127.0.0.1:2181 /settings': {},
+  'zooscope set 127.0.0.1:2181 /settings': {},
+  'zooscope set 127.0.0.1:2181 /settings/shop --field db 5': { exitCode: 1 },
   'zooscope connections list': { says: /orders-prod/ },
 
   'zooscope zk1:2181': { stays: true, says: /^Zooscope: http:/m },

@@ -22,6 +22,8 @@ export const SubtreeScanCounters = v.object({
   ownerUnknown: v.optional(v.object({ count: CountSchema, path: v.string() })),
   /** The znodes that were skipped because the server hides a digest hash that the filter names. */
   hashHidden: v.optional(v.object({ count: CountSchema, path: v.string() })),
+  /** The znodes that were skipped because their data may have a field that the filter names, but was not parsed. */
+  unparsed: v.optional(v.object({ count: CountSchema, path: v.string() })),
   /** The number of znodes that match only if the unescaped text of JSON and properties is searched too. */
   addedByUnescape: v.optional(CountSchema),
   /** The number of znodes that a negated condition excludes only in that case. */

@@ -2,13 +2,14 @@
 
 import { filterMessages } from '../../messages/filter.ts';
 import { isInSubtree } from '../../model/znode-path.ts';
-import { FILTER_KEYWORD_EXAMPLES, FILTER_NODE_KINDS, FILTER_PERMISSION_NAMES, type NodeFilter } from '../filter.ts';
+import { FILTER_NODE_KINDS, FILTER_PERMISSION_NAMES, RESERVED_FILTER_KEYWORDS, type NodeFilter } from '../filter.ts';
 import { parseFilter, UNSUPPORTED_KEYWORD } from '../parse-filter.ts';
 import { isWrittenCondition, type WrittenCondition, type WrittenFilter } from '../written-filter.ts';
 import type { NearMiss } from './near-miss.ts';
 
-const isKeyword = (word: string): boolean => Object.hasOwn(FILTER_KEYWORD_EXAMPLES, word.toLowerCase());
-const isBare = ({ tokens: [first] }: WrittenCondition): boolean => first?.kind !== 'plain' || !isKeyword(first.text);
+const isKeyword = (word: string): boolean => RESERVED_FILTER_KEYWORDS.some((keyword) => keyword === word.toLowerCase());
+const isBare = ({ node, tokens: [first] }: WrittenCondition): boolean =>
+  node.on !== 'field' && (first?.kind !== 'plain' || !isKeyword(first.text));
 
 /** Returns the condition that a word such as `changed>30d` or `ephemeral` probably stands for. */
 function guessCondition(word: string): string | undefined {

@@ -14,7 +14,7 @@ const GLOB_ALTERNATIVES = /\{[^{},]*,[^{}]*\}/g;
 
 interface TextCondition {
   readonly part: WrittenCondition;
-  /** `name`, `path`, `value`, or `value` with a JSON path. */
+  /** `name`, `path`, `value`, or `value` or `field` with a JSON path. */
   readonly subject: string;
   readonly how: TextPattern['how'] | 'below';
   readonly text: string;
@@ -26,9 +26,11 @@ function toTextCondition(part: WrittenCondition): TextCondition | null {
   if (node.on === 'below') return { part, subject: 'path', how: 'below', text: node.path, pattern: null };
   const pattern = 'pattern' in node ? node.pattern : node.on === 'field' ? node.test : null;
   if (pattern === null || !('how' in pattern)) return null;
-  const subject = node.on === 'field' ? `value ${tokens[1]?.text}` : node.on;
+  const subject = node.on === 'field' ? `${node.keyword} ${tokens[1]?.text}` : node.on;
   return { part, subject, how: pattern.how, text: pattern.text, pattern };
 }
+
+const examinesData = ({ part: { node } }: TextCondition): boolean => node.on === 'value' || node.on === 'field';
 
 /** Rewrites a condition with another operator. `!=` on a JSON field also requires that the field exists. */
 function respell({ part, subject, how }: TextCondition, operator: 'like' | '~', text: string): string {
@@ -65,7 +67,7 @@ const getUnescapedText = ({ how, text }: TextCondition): string =>
 /** Finds syntax that the condition's operator does not interpret. Values often contain punctuation, so less applies. */
 function checkUninterpretedSyntax(condition: TextCondition): NearMiss | null {
   const { how, text, subject } = condition;
-  const isValue = subject.startsWith('value');
+  const isValue = examinesData(condition);
   const plain = getUnescapedText(condition);
   const toGlob = (glob: string): string =>
     spellGlob(condition, isValue && how === 'contains' ? `*${glob}*`.replace(/\*+/g, '*') : glob);
@@ -163,7 +165,7 @@ export function checkText(part: WrittenCondition, root: string): NearMiss | null
   const { subject, how, text } = condition;
   const everything = `${subject} like *`;
   if (text === '') {
-    const isMiss = /contains|expression/.test(how) ? !isExclusion : isExclusion && !subject.startsWith('value');
+    const isMiss = /contains|expression/.test(how) ? !isExclusion : isExclusion && !examinesData(condition);
     return isMiss ? { problem: filterMessages.emptyText(), literal: isExclusion ? undefined : everything } : null;
   }
   if (tokens.at(-1)?.kind === 'plain' && /^(?:and|or|not)$/i.test(text))

@@ -1,11 +1,13 @@
 /** Decides which znodes a filtered deletion matches. Whatever cannot be decided is not a match. */
 
 import { extractFilterTexts, toFilterCandidate } from '../../filter/candidate.ts';
+import type { FieldMatcher } from '../../filter/field-matcher.ts';
 import { filterNeedsZnodeData, listFilterConditions, type NodeFilter } from '../../filter/filter.ts';
 import {
   canMatchInSubtree,
   evaluateFilter,
   evaluateFilterInSteps,
+  hasUnparsedFields,
   needsHiddenHash,
   resolveCostlyPatterns,
   type FilterClock,
@@ -75,11 +77,12 @@ export class DeletionMatcher {
     root: string,
     { atMs, zxid }: DeletionBaseline,
     zoneMinutes: number,
+    fieldMatcher?: FieldMatcher,
   ) {
     this.#exclusions = exclusions;
     this.#filter = filter;
     this.#root = root;
-    this.#context = { nowMs: atMs, zoneMinutes, sessionsOf: new Map() };
+    this.#context = { nowMs: atMs, zoneMinutes, sessionsOf: new Map(), fieldMatcher };
     this.#zxid = zxid;
   }
 
@@ -101,7 +104,7 @@ export class DeletionMatcher {
   }
 
   /** Returns whether a znode matches, or why that cannot be decided. */
-  *matches(record: LiveNodeRecord): TimeSlicedTask<boolean | 'undecodable' | 'hashHidden'> {
+  *matches(record: LiveNodeRecord): TimeSlicedTask<boolean | 'undecodable' | 'unparsed' | 'hashHidden'> {
     const candidate = toFilterCandidate(toAbsolutePath(this.#root, record.path), record);
     const verdict = yield* evaluateFilterInSteps(this.#filter, candidate, this.#context);
     if (verdict !== null) return verdict;
@@ -109,7 +112,11 @@ export class DeletionMatcher {
     const withData = unopened
       ? null
       : yield* evaluateFilterInSteps(this.#filter, { ...candidate, ...texts }, this.#context);
-    return withData ?? (needsHiddenHash(this.#filter, record.acl) ? 'hashHidden' : 'undecodable');
+    if (withData !== null) return withData;
+
+    if (needsHiddenHash(this.#filter, record.acl)) return 'hashHidden';
+    const isUnparsed = !unopened && (yield* hasUnparsedFields(this.#filter, texts.text ?? '', this.#context));
+    return isUnparsed ? 'unparsed' : 'undecodable';
   }
 
   /** Whether the znode at an absolute path, or an ancestor, may match. Call it for a parent before its children. */
@@ -159,7 +166,7 @@ export class DeletionMatcher {
       ...toFilterCandidate(toAbsolutePath(this.#root, match.path), match),
       ...(texts?.unopened === false && texts),
     };
-    const filter = yield* resolveCostlyPatterns(this.#filter, candidate);
+    const filter = yield* resolveCostlyPatterns(this.#filter, candidate, this.#context);
     return ({ ctime, mtime }) =>
       evaluateFilter(filter, { ...candidate, stat: { ...match.stat, ctime, mtime } }, this.#context) === true;
   }

@@ -79,11 +79,14 @@ export function catchDeepNesting<Result>(parse: () => Result): Result | null {
   try {
     return parse();
   } catch (error) {
-    // Firefox reports a stack overflow as an InternalError.
-    if (error instanceof RangeError || (error instanceof Error && error.name === 'InternalError')) return null;
+    if (isDeepNestingError(error)) return null;
     throw error;
   }
 }
+
+/** Firefox reports a stack overflow as an InternalError. */
+export const isDeepNestingError = (error: unknown): boolean =>
+  error instanceof RangeError || (error instanceof Error && error.name === 'InternalError');
 
 export function listChildFields(field: Field): readonly Field[] {
   if (field.kind === 'map') return field.entries.map(({ value }) => value);

@@ -1,7 +1,8 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, type Scalar } from 'yaml';
+import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import {
-  catchDeepNesting,
   extendPath,
+  isDeepNestingError,
   type Field,
   type FieldEntry,
   type FieldParser,
@@ -9,7 +10,7 @@ import {
   type ScalarStyle,
   type ScalarType,
 } from './model.ts';
-import { findYamlError, parseYamlDocuments } from './parse-yaml.ts';
+import { composeValidYaml, parseYamlTokens } from './parse-yaml.ts';
 import { detectPlainScalarType } from './plain-scalars.ts';
 
 const STYLES: Readonly<Record<Scalar.Type, ScalarStyle>> = {
@@ -27,20 +28,31 @@ const TYPES_BY_TAG: Readonly<Record<string, ScalarType>> = {
 };
 
 /** A merge key is an ordinary entry with the key `<<`. An empty document is a null scalar. */
-export const parseYamlFields: FieldParser = (text) =>
-  catchDeepNesting(() => {
-    const roots: Field[] = [];
+export const parseYamlFields: FieldParser = (text) => runSlicedTaskWithoutPausing(parseYamlFieldsInSteps(text));
 
-    for (const document of parseYamlDocuments(text)) {
-      if (findYamlError(document, text) !== undefined) return null;
+export function* parseYamlFieldsInSteps(text: string): TimeSlicedTask<readonly Field[] | null> {
+  try {
+    return yield* readDocuments(text);
+  } catch (error) {
+    if (isDeepNestingError(error)) return null;
+    throw error;
+  }
+}
 
-      const reader = new DocumentReader(text);
-      roots.push(reader.read(document.contents, [], document.range?.[0] ?? 0));
-      if (reader.hasUnresolvedAlias) return null;
-    }
+function* readDocuments(text: string): TimeSlicedTask<Field[] | null> {
+  const documents = yield* composeValidYaml(yield* parseYamlTokens(text), text);
+  if (documents === null) return null;
 
-    return roots;
-  });
+  const roots: Field[] = [];
+  for (const document of documents) {
+    yield;
+    const reader = new DocumentReader(text);
+    roots.push(reader.read(document.contents, [], document.range?.[0] ?? 0));
+    if (reader.hasUnresolvedAlias) return null;
+  }
+
+  return roots;
+}
 
 function detectScalarType({ tag, type, source = '' }: Scalar): ScalarType {
   if (tag !== undefined) return TYPES_BY_TAG[tag] ?? 'string';

@@ -40,7 +40,10 @@ const COMMANDS: Readonly<Record<BasicCommandName, BasicCommand>> = {
   get: {
     description: 'print the data of a znode',
     access: 'read',
-    examples: [['Print the data of a znode', 'zooscope get zk-1:2181 /app/config']],
+    examples: [
+      ['Print the data of a znode', 'zooscope get zk-1:2181 /app/config'],
+      ['Print one setting', 'zooscope get zk-1:2181 /app/config --field db.host'],
+    ],
   },
   stat: {
     description: 'print the stat of a znode',
@@ -66,6 +69,7 @@ const COMMANDS: Readonly<Record<BasicCommandName, BasicCommand>> = {
     examples: [
       ["Set a znode's data from a file", 'zooscope set zk-1:2181 /app/config @config.bin'],
       ["Set a znode's data from a pipe", 'printf on | zooscope set zk-1:2181 /app/flag @-'],
+      ['Change one setting', 'zooscope set zk-1:2181 /app/config --field db.host db-8'],
       ['Set data that starts with - or @', 'zooscope set zk-1:2181 /app/options -- -Xmx1g'],
     ],
   },

@@ -94,12 +94,22 @@ export function openValueForEditing(data: Uint8Array | null, path: string): Edit
  * Returns the label of the value's legacy encoding, such as GBK, which can only be guessed from the bytes. Returns null
  * for Unicode.
  */
-export function guessLegacyCharacterEncoding(data: Uint8Array | null): string | null {
+function guessLegacyCharacterEncoding(data: Uint8Array | null): string | null {
   const guessed = findEncodingLayers(data).find(
     ({ name }) => VALUE_LAYER_CODECS[name].kind === 'encoding' && !name.startsWith('utf-'),
   );
   return guessed === undefined ? null : VALUE_LAYER_CODECS[guessed.name].label;
 }
+
+/**
+ * Removes all ASCII characters from the text. ASCII has the same bytes in every encoding that can be guessed, so a
+ * wrong guess affects only the remaining characters.
+ */
+const stripAscii = (text: string): string => text.replace(/\p{ASCII}/gu, '');
+
+/** Returns the guessed encoding of a value if the bytes of an edit depend on that guess, and otherwise null. */
+export const findGuessedEncodingOfEdit = (data: Uint8Array | null, before: string, after: string): string | null =>
+  stripAscii(before) === stripAscii(after) ? null : guessLegacyCharacterEncoding(data);
 
 function findEncodingLayers(data: Uint8Array | null): DetectedValueLayer[] {
   return decodeValueLayers(data ?? EMPTY_BYTES).layers.filter(

@@ -136,6 +136,7 @@ async function scanForRule(
     });
     if (counts.ownerUnknown) result.unchecked = healthErrors.ownerUnknown({ path: counts.ownerUnknown.path });
     if (counts.hashHidden) result.unchecked = healthErrors.hashHidden({ path: counts.hashHidden.path });
+    if (counts.unparsed) result.unchecked = healthErrors.unparsed({ path: counts.unparsed.path });
     if (counts.unreadable > 0)
       result.unchecked = healthErrors.unreadable({ path: counts.unreadablePaths[0] ?? rule.path });
   } finally {

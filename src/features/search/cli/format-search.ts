@@ -4,8 +4,9 @@ import { formatIncompleteLines } from '#core/model/completeness.ts';
 import { formatByteSize, formatCount } from '#core/base/units.ts';
 import type { ZnodeDataOrChildListSize, SearchHit, SpaceUsageReport, SubtreeSize } from '../contract.ts';
 import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
-import type { NodeFilter } from '#core/filter/filter.ts';
+import { listFieldConditions, type NodeFilter } from '#core/filter/filter.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
+import { suggestBroaderFilter } from '#core/filter/suggestions.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
@@ -115,7 +116,7 @@ export function formatSpaceUsageFootnotes(
     .join('');
 }
 
-export function formatSkippedNodeNotes({ unopened, ownerUnknown, hashHidden }: SubtreeScanCounters): string {
+export function formatSkippedNodeNotes({ unopened, unparsed, ownerUnknown, hashHidden }: SubtreeScanCounters): string {
   const notes: string[] = [];
   if (ownerUnknown !== undefined)
     notes.push(
@@ -125,11 +126,25 @@ export function formatSkippedNodeNotes({ unopened, ownerUnknown, hashHidden }: S
     notes.push(
       `skipped ${formatNodeCount(hashHidden.count)} because the server hides digest hashes without ADMIN permission (first: ${escapeForDisplay(hashHidden.path)}). Use --auth to provide credentials, or omit the hash from the filter\n`,
     );
+  if (unparsed !== undefined)
+    notes.push(
+      `skipped ${formatNodeCount(unparsed.count)} whose data may have the field, but is not valid JSON, YAML or properties, or is too large (first: ${escapeForDisplay(unparsed.path)}). Use "value" to search it as text\n`,
+    );
   if (unopened !== undefined)
     notes.push(
       `did not search the compressed data of ${formatNodeCount(unopened.count)} because the data is corrupt or too large (first: ${escapeForDisplay(unopened.path)})\n`,
     );
   return notes.join('');
+}
+
+/** Says that nothing matched, and which other filter might. */
+export function formatNoMatchesNote(filter: NodeFilter, { nodes }: SubtreeScanCounters): string {
+  const note = `no matches in ${formatNodeCount(nodes)}`;
+
+  const broader = suggestBroaderFilter(filter);
+  if (broader !== null) return `${note}. To search znode data instead of names, use the filter: ${broader}\n`;
+  if (listFieldConditions(filter, 'value').length === 0) return `${note}\n`;
+  return `${note}. To search YAML and properties as well as JSON, use "field" instead of "value"\n`;
 }
 
 /** Says how `--unescape` would change the results. */

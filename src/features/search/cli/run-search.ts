@@ -9,7 +9,6 @@ import { znodeExists } from '#core/client/znode-existence.ts';
 import { createEmptyScanCounts, type SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import type { NodeFilter } from '#core/filter/filter.ts';
 import { getFilterRootPath } from '#core/filter/matcher.ts';
-import { suggestBroaderFilter } from '#core/filter/suggestions.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
@@ -43,6 +42,7 @@ import type { SearchHit } from '../contract.ts';
 import type { SearchCommand } from './command.ts';
 import {
   parseSearchFilters,
+  formatNoMatchesNote,
   formatSearchHit,
   formatSkippedNodeNotes,
   formatSpaceReport,
@@ -193,11 +193,7 @@ async function scanAndPrint(
     };
     await findMatchingNodes(context, filter, filterContext, onHit, { unescape: task.unescape ? 'match' : 'count' });
     stderr(formatSkippedNodeNotes(counts));
-    const wider = suggestBroaderFilter(filter);
-    if (counts.found === 0 && counts.hashHidden === undefined && !quiet)
-      stderr(
-        `no matches in ${formatNodeCount(counts.nodes)}${wider === null ? '' : `. To search znode data instead of names, use the filter: ${wider}`}\n`,
-      );
+    if (counts.found === 0 && !hasUndecidedNodes(counts) && !quiet) stderr(formatNoMatchesNote(filter, counts));
     if (!task.unescape && !quiet) stderr(formatUnescapeNotes(counts));
   } else {
     const report = await (task.sample
@@ -208,8 +204,11 @@ async function scanAndPrint(
     stderr(formatSpaceUsageFootnotes(report, task, source.endpoint?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER));
   }
   stderr(formatUnreadableNodesNote(counts));
-  return counts.unreadable > 0 || counts.hashHidden !== undefined ? EXIT_INCOMPLETE : 0;
+  return counts.unreadable > 0 || hasUndecidedNodes(counts) ? EXIT_INCOMPLETE : 0;
 }
+
+const hasUndecidedNodes = ({ hashHidden, unparsed }: SubtreeScanCounters): boolean =>
+  (hashHidden ?? unparsed) !== undefined;
 
 /** Returns a function that prints the progress, at most once every `PROGRESS_INTERVAL_MS`. */
 function createProgressReporter(counts: SubtreeScanCounters, stderr: (text: string) => void): () => void {

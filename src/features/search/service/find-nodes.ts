@@ -16,6 +16,8 @@ import {
   evaluateFilter,
   evaluateFilterInSteps,
   hasExpressions,
+  hasUnparsedFields,
+  loadFieldMatcher,
   needsHiddenHash,
   type FilterCandidateNode,
   type FilterEvaluationContext,
@@ -78,9 +80,10 @@ export async function findMatchingNodes(
   if (acl && !source.acls) throw new UsageError('NotInFile', searchErrors.noAcls());
   const root = getFilterRootPath(filter);
   const values = filterNeedsZnodeData(filter);
+  const fieldMatcher = await loadFieldMatcher(filter);
   const search: RunningSearch = {
     filter,
-    filterContext,
+    filterContext: { ...filterContext, fieldMatcher },
     counts,
     needsData: values,
     onHit,
@@ -88,7 +91,7 @@ export async function findMatchingNodes(
     paths,
     unescape: conditions.some(({ on }) => on === 'value') ? unescape : undefined,
   };
-  const isSliced = hasExpressions(filter);
+  const isSliced = hasExpressions(filter) || fieldMatcher !== undefined;
   await scanSubtree(
     context,
     root,
@@ -149,7 +152,7 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
   search.paths?.add(path);
   search.preview?.add(path, verdict === true ? 'selected' : 'kept');
   if (verdict !== true) return;
-  const excerpt = yield* findExcerpt(filter, node, unescape === 'match' ? unescaped : null);
+  const excerpt = yield* findExcerpt(search, node, unescape === 'match' ? unescaped : null);
   counts.found++;
   search.onHit({ path, stat: node.stat, excerpt });
 }
@@ -158,19 +161,20 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
 function* findUndecidedCause(
   { filter, filterContext }: RunningSearch,
   node: FilterCandidateNode,
-): TimeSlicedTask<'ownerUnknown' | 'hashHidden' | null> {
+): TimeSlicedTask<'ownerUnknown' | 'hashHidden' | 'unparsed' | null> {
   if ((yield* evaluateFilterInSteps(filter, node, { ...filterContext, listedSessions: undefined })) !== null)
     return 'ownerUnknown';
+  if (node.text !== null && (yield* hasUnparsedFields(filter, node.text, filterContext))) return 'unparsed';
   return needsHiddenHash(filter, node.acl) ? 'hashHidden' : null;
 }
 
 function* findExcerpt(
-  filter: NodeFilter,
+  { filter, filterContext }: RunningSearch,
   node: FilterCandidateNode,
   unescaped: UnescapedValue | null,
 ): TimeSlicedTask<SearchHit['excerpt']> {
   for (const text of [node.text, node.storedText].filter((each) => typeof each === 'string')) {
-    const range = yield* findValueMatchRange(filter, text);
+    const range = yield* findValueMatchRange(filter, text, filterContext.fieldMatcher);
     if (range !== null) return buildExcerpt(text, range);
   }
   if (unescaped === null) return null;

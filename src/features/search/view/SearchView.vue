@@ -7,7 +7,7 @@ import { Download, Replace, Trash2 } from '@lucide/vue';
 import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
 import type { SearchHit } from '../contract.ts';
-import { isNameOnlyFilter, filterNeedsZnodeData } from '#core/filter/filter.ts';
+import { isNameOnlyFilter, filterNeedsZnodeData, listFieldConditions } from '#core/filter/filter.ts';
 import { getFilterRootPath } from '#core/filter/matcher.ts';
 import { suggestBroaderFilter } from '#core/filter/suggestions.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
@@ -111,14 +111,17 @@ const summary = computed(() =>
     : count(byName.value ? 'search.foundByName' : 'search.found', state.counts.found),
 );
 const noneTitle = computed(() => {
-  const { unreadable, unopened, ownerUnknown, hashHidden, unlistedPath } = state.counts;
-  if (unreadable > 0 || (unopened ?? ownerUnknown ?? hashHidden ?? unlistedPath) !== undefined)
+  const { unreadable, unopened, unparsed, ownerUnknown, hashHidden, unlistedPath } = state.counts;
+  if (unreadable > 0 || (unopened ?? unparsed ?? ownerUnknown ?? hashHidden ?? unlistedPath) !== undefined)
     return t('search.noneRead');
   return t(byName.value ? 'search.noName' : 'search.none');
 });
-const noneText = computed(() =>
-  byName.value ? t('search.noNameText') : t(byValue.value ? 'search.noValueText' : 'search.noneText'),
-);
+const noneText = computed(() => {
+  if (byName.value) return t('search.noNameText');
+  if (executedFilter.value && listFieldConditions(executedFilter.value, 'value').length > 0)
+    return t('search.noJsonText');
+  return t(byValue.value ? 'search.noValueText' : 'search.noneText');
+});
 const valueSearchFilter = computed(() => executedFilter.value && suggestBroaderFilter(executedFilter.value));
 /** How unescaping has changed the results. A deletion job does not unescape, so it would select other znodes. */
 const unescapeEffects = computed(() =>

@@ -13,7 +13,7 @@ const { counts } = defineProps<{ connectionId: string; counts: SubtreeScanCounte
 const { t, count } = useText();
 const tree = useTreeStore();
 const skipped = computed(() =>
-  (['ownerUnknown', 'hashHidden', 'unopened'] as const).flatMap((cause) => {
+  (['ownerUnknown', 'hashHidden', 'unparsed', 'unopened'] as const).flatMap((cause) => {
     const znodes = counts[cause];
     return znodes === undefined ? [] : { cause, ...znodes };
   }),

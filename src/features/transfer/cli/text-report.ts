@@ -52,6 +52,7 @@ const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
   hasChildren: 'with remaining descendants',
   newest: 'kept as newest',
   inUse: 'in use',
+  unparsed: 'with data that could not be parsed',
   hashHidden: 'with a hidden digest hash',
   age: 'with a descendant that fails the age condition',
   aclNotStated: 'without a safe ACL',

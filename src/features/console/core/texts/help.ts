@@ -19,7 +19,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
     'Lists the children of a znode.\n  -s  also print the stat\n  -w  set a watch\n  -R  list recursively\n  -l  print a table\n  -1  print one name per line',
   'help.ls2': 'Lists the children of a znode and prints its stat, like "ls -s".',
   'help.get':
-    'Prints the data of a znode. When the output goes to a pipe or a file, the bytes are written unchanged.\n  -s        also print the stat\n  -w        set a watch\n  -o        write the data to a file\n  -b        print as Base64\n  -x        print as hexadecimal\n  --decode  decompress and decode the data as text\n  --format  decode the data with this custom format',
+    'Prints the data of a znode. When the output goes to a pipe or a file, the bytes are written unchanged.\n  -s        also print the stat\n  -w        set a watch\n  -o        write the data to a file\n  -b        print as Base64\n  -x        print as hexadecimal\n  --decode  decompress and decode the data as text\n  --field   print only this field of JSON, YAML or properties, such as db.host\n  --format  decode the data with this custom format',
   'help.stat': 'Prints the stat of a znode.\n  -w  set a watch, even if the znode does not exist yet',
   'help.cd':
     'Changes the current path, which is the base for relative paths. Use ".." for the parent and "-" for the previous path.',
@@ -30,7 +30,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.create':
     'Creates a znode. Use @FILE to read the data from a file, or @- for standard input.\n  -s  create a sequential znode\n  -e  create an ephemeral znode\n  -c  create a container znode\n  -t  set a TTL, in milliseconds or with a unit (30s, 1h)\n  -p  create missing parents (their ACL grants no more access than the ACL of the nearest existing ancestor)\n  -b  decode the data from Base64\n  --acl  set this ACL, such as world:anyone:r,auth::cdrwa',
   'help.set':
-    'Sets the data of a znode. Use @FILE to read the data from a file, or @- for standard input.\n  -v        write only if the znode has this version\n  -s        print the stat\n  -b        decode the data from Base64\n  -p        create the znode and its parents if they are missing\n  --encode  compress and encode the data in the same way as the stored data\n  --format  encode the data with this custom format\n  --strict  with --format, write nothing if the current data cannot be decoded',
+    'Sets the data of a znode. Use @FILE to read the data from a file, or @- for standard input.\n  -v        write only if the znode has this version\n  -s        print the stat\n  -b        decode the data from Base64\n  -p        create the znode and its parents if they are missing\n  --encode  compress and encode the data in the same way as the stored data\n  --field   replace only this field of JSON, YAML or properties, such as db.host\n  --format  encode the data with this custom format\n  --strict  with --format, write nothing if the current data cannot be decoded',
   'help.zero': 'Sets the data of a znode to null.',
   'help.fill': 'Sets the data of a znode to one character, repeated the given number of times.',
   'help.edit': 'Opens the decoded data of a znode in $VISUAL or $EDITOR, and saves your changes.',

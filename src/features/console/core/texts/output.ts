@@ -79,7 +79,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   badFilter: 'Invalid filter: {problem}\n  {text}\n  {mark}',
   badConfigVersion: 'Invalid configuration version "{word}". Use the hexadecimal version that "config" prints.',
   notInTxn:
-    '"txn" accepts only create (without -c, -t or -p), set, zero, delete, rm and check. Put each operation in quotes.',
+    '"txn" accepts only create (without -c, -t or -p), set (without --field), zero, delete, rm and check. Put each operation in quotes.',
   noSuchLine: 'No command has that number. Type "history" to list the numbers.',
 
   notConnected: 'Not connected. Run "connect" to open a session.',
@@ -190,6 +190,8 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   found: 'Matched {found} of {nodes} {nodes|znode|znodes}',
   hashHidden:
     'Skipped {count} {count|znode|znodes}, starting with {path}, because the server hides digest hashes without ADMIN permission. Use "addauth", or omit the hash from the filter.',
+  unparsed:
+    'Skipped {count} {count|znode|znodes}, starting with {path}, whose data may have the field, but is not valid JSON, YAML or properties, or is too large. Use "value" to search it as text.',
   unreadable: 'Insufficient permission for {nodes} {nodes|znode|znodes}: {paths}',
   shownThrough: 'Decoded from {layers} ({bytes} {bytes|byte|bytes} stored)',
   notText: 'The data of {path} cannot be edited as text. Use "get -x" to view the bytes and "set -b" to write bytes.',
@@ -198,6 +200,21 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   noEditor: '"edit" is available only in a terminal. In the app, click the path to edit the znode.',
   notJson: 'The data of {path} is not valid JSON.',
   noField: 'The JSON in {path} has no field {keys}.',
+  badFieldPath: '"{field}" is not the path of one field. Use a path without wildcards, such as db.host or hosts[0].',
+  fieldAndCreate: '--field changes only an existing field, so it cannot be combined with -p.',
+  fieldDataInvalid: 'The data of {path} is not valid JSON, YAML or properties. Use "get" without --field to view it.',
+  fieldDataTooLarge: 'The data of {path} is too large for --field. Use "get" and "set -v" on the whole value.',
+  fieldMissing: 'The data of {path} has no field {field}. Use "get" without --field to view it.',
+  fieldNotScalar: '{field} in {path} is a map or a list. Specify one of its fields.',
+  fieldDuplicate: '{field} is ambiguous, because {path} has the key "{name}" more than once. Remove the duplicate key.',
+  fieldInSeveralDocuments:
+    '{field} is ambiguous, because it occurs in several YAML documents of {path}. Use "get" or "edit" on the whole value.',
+  fieldAmbiguous: '{field} is ambiguous, because {path} has it both nested and as a dotted key. Remove one of them.',
+  fieldShared:
+    'Cannot change {field} alone, because {path} shares it through the YAML anchor &{name}. Edit the whole value instead.',
+  fieldUnwritable:
+    'Cannot store this value in {field} without changing its YAML tag or other parts of {path}. Edit the whole value instead.',
+  fieldTypeChanges: 'Warning: the type of {field} changes from {oldType} to {newType}.',
   noList: 'The JSON in {path} has no array at {keys}.',
   badJsonType: '"{word}" is not a valid {type}. The supported types are str, int, float, bool and json.',
   different: 'The subtrees differ in {nodes} {nodes|znode|znodes}.',

@@ -5,10 +5,10 @@
 
 export const BASIC_COMMAND_USAGES = {
   ls: '[-s] [-w] [-R] [-l] [-1] [path]',
-  get: '[-s] [-w] [-b] [-x] [--decode] [--format name] [-o file] path',
+  get: '[-s] [-w] [-b] [-x] [--decode] [--field key] [--format name] [-o file] path',
   stat: '[-w] [path]',
   tree: '[path] [max_depth]',
   create: '[-s] [-e] [-c] [-t ttl] [-p] [-b] [--acl acl] path [data] [acl]',
-  set: '[-s] [-v version] [-b] [-p] [--encode] [--format name] [--strict] path data',
+  set: '[-s] [-v version] [-b] [-p] [--encode] [--field key] [--format name] [--strict] path data',
   tail: '[-n events] [path]',
 } as const;

@@ -27,7 +27,7 @@ import {
   appendJsonMember,
   removeJsonItems,
 } from '../json-edits.ts';
-import { openValueForEditing, guessLegacyCharacterEncoding } from '../stored-values.ts';
+import { findGuessedEncodingOfEdit, openValueForEditing } from '../stored-values.ts';
 import { forEachZnodeWithDataOrAcl } from '../traversal.ts';
 import { setNodeValue } from '../writing/single-node.ts';
 
@@ -139,12 +139,6 @@ function toJsonLiteral(word: string, type: string): string {
 
 type JsonEdit = (value: ParsedJson) => string;
 
-/**
- * Removes all ASCII characters from the text. ASCII has the same bytes in every encoding that can be guessed, so a
- * wrong guess affects only the remaining characters.
- */
-const stripAscii = (text: string): string => text.replace(/\p{ASCII}/gu, '');
-
 /** Reads a value, applies the edits, and writes the result only if the znode still has the version that was read. */
 async function applyEdits(call: CommandInvocation, edits: readonly JsonEdit[]): Promise<void> {
   const path = call.targetPath();
@@ -156,7 +150,7 @@ async function applyEdits(call: CommandInvocation, edits: readonly JsonEdit[]): 
     return edit(value).slice(1, -1);
   }, text);
   if (edited === text) return call.note('nothingToDo');
-  const encoding = stripAscii(edited) === stripAscii(text) ? null : guessLegacyCharacterEncoding(data);
+  const encoding = findGuessedEncodingOfEdit(data, text, edited);
   if (encoding !== null) call.warn('encodingGuessed', { path, encoding });
   await setNodeValue(call, path, encode(edited), stat.version, call.args.isEnabled('confirm') ? 'many' : 'one');
 }

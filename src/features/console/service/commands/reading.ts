@@ -55,7 +55,7 @@ async function get(call: CommandInvocation): Promise<void> {
   const { data: stored, stat } = await call.client.getData(path, call.readOptions);
   call.state.seen.set(path, stat);
   const plain = args.has('--format') ? await decodeWithNamedFormat(call, path, stored) : stored;
-  const data = plain !== null && args.isEnabled('--decode') ? decodeStoredValue(plain, path) : plain;
+  const data = await selectData(call, path, plain);
   if (args.has('-o')) await saveValueToFile(call, call.fileName('-o'), data ?? EMPTY_BYTES);
   else if (call.scope.flags.json)
     call.printResult(null, {
@@ -65,6 +65,12 @@ async function get(call: CommandInvocation): Promise<void> {
     });
   else printValue(call, data);
   call.printStat(stat);
+}
+
+/** Applies the options `--field` and `--decode`. */
+async function selectData(call: CommandInvocation, path: string, data: Uint8Array | null): Promise<Uint8Array | null> {
+  if (call.args.has('--field')) return (await import('./fields.ts')).getField(call, path, data);
+  return data !== null && call.args.isEnabled('--decode') ? decodeStoredValue(data, path) : data;
 }
 
 function printValue(call: CommandInvocation, data: Uint8Array | null): void {

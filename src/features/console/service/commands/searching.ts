@@ -3,7 +3,7 @@
  * zk_shell does.
  */
 
-import { FILTER_KEYWORD_EXAMPLES, type NodeFilter } from '#core/filter/filter.ts';
+import { RESERVED_FILTER_KEYWORDS, type NodeFilter } from '#core/filter/filter.ts';
 import { CLI_FILTER_OPTION_DEFINITIONS, joinFilterArguments } from '#core/filter/find-options.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { createContainsPattern, createRegexPattern, type TextPattern } from '#core/filter/text-pattern.ts';
@@ -73,23 +73,27 @@ async function search(
       { unescape },
     ),
   );
-  const { found, nodes, unopened, ownerUnknown, hashHidden } = counts;
+  const { found, nodes, unopened, unparsed, ownerUnknown, hashHidden } = counts;
   for (const key of ['addedByUnescape', 'removedByUnescape'] as const)
     if (unescape === 'count' && counts[key] !== undefined) call.note(key, { count: counts[key] });
   if (unopened !== undefined) call.note('unopened', unopened);
   if (ownerUnknown !== undefined) call.note('ownerUnknown', ownerUnknown);
   if (hashHidden !== undefined) throw createCommandError('hashHidden', hashHidden);
+  if (unparsed !== undefined) throw createCommandError('unparsed', unparsed);
   if (call.output.canAsk) call.note('found', { found: Math.min(found, limit), nodes });
   else if (found === 0 && call.name.endsWith('grep')) throw createCommandError('noMatch');
 }
 
+/** Whether the arguments of `find` omit the path. */
+function beginsWithFilter(text: string): boolean {
+  const [firstTerm = '', secondTerm] = text.split(' ');
+  if (secondTerm === undefined) return false;
+  return RESERVED_FILTER_KEYWORDS.some((keyword) => keyword === firstTerm) || /^(?:not |[($]|field \$[.[])/.test(text);
+}
+
 function find(call: CommandInvocation): Promise<void> {
   const words = call.args.texts('filter');
-  const [firstTerm = ''] = (words[0] ?? '').split(' ');
-  const beginsFilter =
-    words.join(' ').includes(' ') &&
-    (Object.hasOwn(FILTER_KEYWORD_EXAMPLES, firstTerm) || /^(?:not$|[($])/.test(firstTerm));
-  const root = call.path(beginsFilter ? '' : words.shift());
+  const root = call.path(beginsWithFilter(words.join(' ')) ? '' : words.shift());
   const [only = ' '] = words.length === 1 ? words : [];
   // As in zk_shell, a single argument is treated as a regular expression for the path. If it is not a valid regular
   // expression, such as `*.json`, it is parsed as a filter.

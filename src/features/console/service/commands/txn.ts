@@ -16,7 +16,7 @@ async function parseOperation(subcommand: CommandInvocation): Promise<ChangeOper
   if (
     !['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) ||
     args.isEnabled('-p', 'recursive', '--encode', '--strict') ||
-    args.has('--format')
+    args.has('--format', '--field')
   )
     throw createUsageError('notInTxn');
   if (name === 'create') {

@@ -281,9 +281,11 @@ async function set(call: CommandInvocation): Promise<void> {
   const path = call.targetPath();
   const version = readVersionArgument(call);
   let data = await readValueArgument(call);
+  if (call.args.isEnabled('--strict') && !call.args.has('--format')) throw createUsageError('strictNeedsFormat');
+  if (call.args.has('--field')) return (await import('./fields.ts')).setField(call, path, data ?? EMPTY_BYTES, version);
+
   let decoded: DecodedWrite | undefined;
   if (call.args.has('--format')) ({ data, decoded } = await encodeWithNamedFormat(call, path, data ?? EMPTY_BYTES));
-  else if (call.args.isEnabled('--strict')) throw createUsageError('strictNeedsFormat');
   else if (call.args.isEnabled('--encode')) data = await encodeLikeStored(call, path, data ?? EMPTY_BYTES);
   if (call.args.isEnabled('-p')) return setValueOrCreateZnode(call, path, data, decoded);
   return setNodeValue(call, path, data, version, 'one', decoded);

@@ -6,7 +6,7 @@ import type { LensQuestionAndAnswer, LensColumn, LensFinding, LensTable } from '
 import { fillTemplate } from '#core/base/keyed-message.ts';
 import type { LensTemplate } from '../kit/templates.ts';
 import { selectJsonFields, getJsonFieldText, parseJsonTree, parseJsonPath } from '#core/filter/json-path.ts';
-import { evaluateFilterInSteps } from '#core/filter/matcher.ts';
+import { evaluateFilterInSteps, loadFieldMatcher } from '#core/filter/matcher.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { MAX_BULK_DECODED_VALUE_BYTES } from '#core/values/decode-value.ts';
@@ -138,7 +138,8 @@ class CustomLensEvaluator {
   async select({ path, where, lacks, ephemeral }: CustomLensSelector, maxPerLevel?: number): Promise<SelectedNode[]> {
     const tree = ephemeral === true ? this.#tree.live : this.#tree;
     if (tree === undefined) return [];
-    const filterContext = { nowMs: tree.reader.source.atMs, zoneMinutes: 0, sessionsOf: new Map() };
+    const fieldMatcher = where && (await loadFieldMatcher(where));
+    const filterContext = { nowMs: tree.reader.source.atMs, zoneMinutes: 0, sessionsOf: new Map(), fieldMatcher };
     return tree.mapConcurrently(await expandPathPattern(tree, path, maxPerLevel), async (match) => {
       const node = await this.#readNode(match.path);
       if (node == null) return null;
@@ -146,7 +147,10 @@ class CustomLensEvaluator {
         const kind = node.session === null ? 'persistent' : 'ephemeral';
         const steps = evaluateFilterInSteps(where, { ...node, kind, acl: null }, filterContext);
         const { slicer } = tree.reader.source;
-        if ((slicer === undefined ? runSlicedTaskWithoutPausing(steps) : await slicer.run(steps)) !== true) return null;
+        const verdict = slicer === undefined ? runSlicedTaskWithoutPausing(steps) : await slicer.run(steps);
+        // Only a `field` term stays undecided here, if the data cannot be parsed.
+        if (verdict === null) tree.reader.malformed.add(node.path);
+        if (verdict !== true) return null;
       }
       return lacks === undefined || (await tree.stat(joinPath(node.path, lacks))) === null
         ? { ...node, captures: match.captures }

@@ -9,12 +9,17 @@ import { CancelledError } from '#core/model/errors.ts';
 import { JobController } from '#core/transfer/control.ts';
 import type { SearchHit } from '#features/search/contract.ts';
 import { findMatchingNodes } from '#features/search/service/find-nodes.ts';
+import { VIEWER_MATCHING_LIMIT } from '#features/search/service/viewer-scan.ts';
 
 const LONG = 'x'.repeat(4_000);
 const SLOW_FILTER = String.raw`value ~ "\S{100,}$"`;
 const VALUES = { long: LONG, spaced: `${LONG} y`, json: `{"a": "${LONG}", "b": "y" }`, [LONG]: 'y' };
 
-function startSearch(filter: string, onPause?: (control: JobController) => void) {
+function startSearch(
+  filter: string,
+  onPause?: (control: JobController) => void,
+  values: Record<string, string> = VALUES,
+) {
   const hits: SearchHit[] = [];
   const state = { nowMs: 0, pauses: 0 };
   const clock: Clock = {
@@ -28,7 +33,7 @@ function startSearch(filter: string, onPause?: (control: JobController) => void)
     },
   };
   const control = new JobController(clock, null, () => undefined);
-  const entries = Object.entries(VALUES).map(([path, text]) => ({ path, stat: null, data: Buffer.from(text) }));
+  const entries = Object.entries(values).map(([path, text]) => ({ path, stat: null, data: Buffer.from(text) }));
   const source = { endpoint: null, entries: () => [entries] };
   const context = { source, control, counts: createEmptyScanCounts(), onStep: () => undefined };
   const ended = findMatchingNodes(
@@ -72,4 +77,23 @@ test('a search for plain text never pauses', async () => {
   const { ended, hits, state } = startSearch('value y');
   await ended;
   expect([hits.length, state.pauses]).toEqual([3, 0]);
+});
+
+/** The error at its end means that only the parser takes time. */
+const LONG_YAML = { yaml: `${'host: a\n'.repeat(2_000)}port: [` };
+
+test('a search can be cancelled while it parses one YAML value', async () => {
+  const { ended, counts } = startSearch('field $.host', (control) => control.cancel(), LONG_YAML);
+  await expect(ended).rejects.toThrow(CancelledError);
+  expect(counts.unparsed).toBeUndefined();
+});
+
+test("parsing counts towards a viewer's time, and needs none for a value without the name", async () => {
+  const searchAsViewer = (filter: string): Promise<void> => {
+    const { ended, control } = startSearch(filter, undefined, LONG_YAML);
+    control.slicer.limit = { ...VIEWER_MATCHING_LIMIT, ms: 100 };
+    return ended;
+  };
+  await expect(searchAsViewer('field $.host')).rejects.toMatchObject({ code: 'ViewOnly' });
+  await expect(searchAsViewer('field $.user')).resolves.toBeUndefined();
 });

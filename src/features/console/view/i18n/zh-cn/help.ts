@@ -24,7 +24,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
       '列出子节点。\n  -s  同时输出 Stat\n  -w  设置监听\n  -R  递归列出\n  -l  以表格输出\n  -1  每行输出一个名称',
     'help.ls2': '列出子节点并输出 Stat，等同于“ls -s”。',
     'help.get':
-      '输出节点数据。输出到管道或文件时保留原始字节。\n  -s        同时输出 Stat\n  -w        设置监听\n  -o        写入文件\n  -b        以 Base64 输出\n  -x        以十六进制输出\n  --decode  解压并解码为文本\n  --format  用此自定义格式解码数据',
+      '输出节点数据。输出到管道或文件时保留原始字节。\n  -s        同时输出 Stat\n  -w        设置监听\n  -o        写入文件\n  -b        以 Base64 输出\n  -x        以十六进制输出\n  --decode  解压并解码为文本\n  --field   仅输出 JSON、YAML 或 properties 中的此字段，例如 db.host\n  --format  用此自定义格式解码数据',
     'help.stat': '输出节点的 Stat。\n  -w  设置监听（节点尚不存在时也可设置）',
     'help.cd': '切换当前路径，之后可使用相对路径。“..”表示父节点，“-”表示上一个路径。',
     'help.pwd': '输出当前路径。',
@@ -34,7 +34,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.create':
       '创建节点。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -s  创建顺序节点\n  -e  创建临时节点\n  -c  创建容器节点\n  -t  设置 TTL（毫秒数，或带单位，如 30s、1h）\n  -p  自动创建父节点（其 ACL 不会比最近一级现有祖先节点的 ACL 更宽松）\n  -b  数据为 Base64 编码\n  --acl  设置此 ACL，例如 world:anyone:r,auth::cdrwa',
     'help.set':
-      '设置节点数据。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -v        仅当版本匹配时写入\n  -s        输出 Stat\n  -b        数据为 Base64 编码\n  -p        节点或父节点不存在时自动创建\n  --encode  沿用现有数据的压缩和编码方式\n  --format  用此自定义格式编码数据\n  --strict  与 --format 一起使用，无法解码现有数据时不写入',
+      '设置节点数据。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -v        仅当版本匹配时写入\n  -s        输出 Stat\n  -b        数据为 Base64 编码\n  -p        节点或父节点不存在时自动创建\n  --encode  沿用现有数据的压缩和编码方式\n  --field   仅替换 JSON、YAML 或 properties 中的此字段，例如 db.host\n  --format  用此自定义格式编码数据\n  --strict  与 --format 一起使用，无法解码现有数据时不写入',
     'help.zero': '将节点数据设为 null。',
     'help.fill': '将指定字符重复若干次后写入节点。',
     'help.edit': '使用 $VISUAL 或 $EDITOR 编辑解码后的节点数据，如有修改则写回。',

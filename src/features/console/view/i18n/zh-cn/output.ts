@@ -68,7 +68,8 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     keptNone: '该模式匹配所有子节点。',
     badFilter: '筛选条件有误：{problem}\n  {text}\n  {mark}',
     badConfigVersion: '配置版本“{word}”无效。请使用“config”输出的十六进制版本号。',
-    notInTxn: '“txn”仅支持 create（不带 -c、-t、-p）、set、zero、delete、rm 和 check，每个操作须加引号。',
+    notInTxn:
+      '“txn”仅支持 create（不带 -c、-t、-p）、set（不带 --field）、zero、delete、rm 和 check，每个操作须加引号。',
     noSuchLine: '没有该编号的命令。输入“history”可查看编号。',
 
     notConnected: '未连接。请执行“connect”建立会话。',
@@ -166,6 +167,8 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     found: '已扫描 {nodes} 个节点，匹配 {found} 个',
     hashHidden:
       '已跳过 {count} 个节点（例如 {path}），因为没有 ADMIN 权限时服务器会隐藏 digest 哈希。请使用“addauth”，或从筛选条件中去掉哈希。',
+    unparsed:
+      '已跳过 {count} 个节点（例如 {path}）：其数据可能包含该字段，但不是有效的 JSON、YAML 或 properties，或者过大。可使用“value”按文本搜索。',
     unreadable: '无权读取 {nodes} 个节点：{paths}',
     shownThrough: '已按 {layers} 解码（原始大小 {bytes} 字节）',
     notText: '{path} 的数据无法作为文本编辑。可使用“get -x”查看字节，使用“set -b”写入字节。',
@@ -173,6 +176,18 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     noEditor: '“edit”只能在终端中使用。在应用中，点击路径即可编辑节点。',
     notJson: '{path} 的数据不是有效的 JSON。',
     noField: '{path} 的 JSON 中没有字段 {keys}。',
+    badFieldPath: '“{field}”不是单个字段的路径。请使用不含通配符的路径，例如 db.host 或 hosts[0]。',
+    fieldAndCreate: '--field 只能修改已有字段，因此不能与 -p 一起使用。',
+    fieldDataInvalid: '{path} 的数据不是有效的 JSON、YAML 或 properties。可使用不带 --field 的“get”查看。',
+    fieldDataTooLarge: '{path} 的数据过大，无法使用 --field。请使用“get”和“set -v”处理整个值。',
+    fieldMissing: '{path} 的数据中没有字段 {field}。可使用不带 --field 的“get”查看。',
+    fieldNotScalar: '{path} 中的 {field} 是映射或列表。请指定其中的一个字段。',
+    fieldDuplicate: '{field} 有歧义，因为 {path} 中的键“{name}”出现了多次。请删除重复的键。',
+    fieldInSeveralDocuments: '{field} 有歧义，因为它出现在 {path} 的多个 YAML 文档中。请使用“get”或“edit”处理整个值。',
+    fieldAmbiguous: '{field} 有歧义，因为它在 {path} 中既有嵌套写法，又有带点的键。请删除其中之一。',
+    fieldShared: '无法单独修改 {field}，因为 {path} 通过 YAML 锚点 &{name} 共用该字段。请改为编辑整个值。',
+    fieldUnwritable: '将此值写入 {field} 需要改动其 YAML 标签或 {path} 的其他部分。请改为编辑整个值。',
+    fieldTypeChanges: '警告：{field} 的类型将从 {oldType} 变为 {newType}。',
     noList: '{path} 的 JSON 中，{keys} 不是数组。',
     badJsonType: '“{word}”不是有效的 {type} 类型的值。支持的类型有 str、int、float、bool 和 json。',
     different: '有 {nodes} 个节点存在差异。',

@@ -22,6 +22,8 @@ export const treeScanMessages = {
     '{n} {n|znode was|znodes were} skipped because {n|its owner session was|their owner sessions were} not found on any server',
   hashHidden:
     '{n} {n|znode was|znodes were} skipped because the digest hashes in {n|its ACL|their ACLs} are hidden without ADMIN permission',
+  unparsed:
+    '{n} {n|znode was|znodes were} skipped because {n|its|their} data may have the field, but is not valid JSON, YAML or properties, or is too large',
   unlisted: 'A view-only link does not search below very wide parents, such as this one',
   unopened: 'The compressed data of {n} {n|znode|znodes} was not searched because it is corrupt or too large',
   unreadable:
@@ -52,6 +54,7 @@ export const searchMessages = {
   words: {
     name: 'Name: substring, glob or exact match (=)',
     value: 'Data: text, regular expression (~) or JSON path',
+    field: 'A setting in JSON, YAML or properties',
     below: 'Scan only this subtree',
     path: 'Full path: substring, glob or exact match (=)',
     kind: 'Znode type: persistent, ephemeral or sequential',
@@ -99,6 +102,7 @@ export const searchMessages = {
   noneRead: 'No matches in the znodes that could be searched',
   noneText:
     'Text without a filter keyword is searched only in names, unless you select Data. The = operator requires an exact match. Quoted text is case-sensitive.',
+  noJsonText: '“value $…” searches only JSON. Use “field $…” to search YAML and properties too.',
   noValueText:
     'With the = operator, your text must equal the znode’s entire data. Quoted text is case-sensitive. Compressed data is searched only if its uncompressed size is at most 4 MiB.',
   noName: 'No znodes with a matching name',

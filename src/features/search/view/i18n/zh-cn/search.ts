@@ -22,6 +22,7 @@ const treeScanMessages: TranslationOf<typeof en.treeScanMessages> = {
   done: '已扫描 {n} 个节点（扫描时间：{time}）',
   ownerUnknown: '已跳过 {n} 个节点，因为服务器未列出这些节点的所属会话',
   hashHidden: '已跳过 {n} 个节点，因为没有 ADMIN 权限时，其 ACL 中的 digest 哈希会被隐藏',
+  unparsed: '已跳过 {n} 个节点：其数据可能包含该字段，但不是有效的 JSON、YAML 或 properties，或者过大',
   unlisted: '只读链接不会搜索子节点过多的节点，例如',
   unopened: '未能搜索 {n} 个节点的压缩数据，因为数据已损坏或过大',
   unreadable: '有 {n} 个节点无法读取，结果中可能缺少这些节点的子树',
@@ -51,6 +52,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   words: {
     name: '名称：子串、通配符或完全匹配（=）',
     value: '数据：文本、正则表达式（~）或 JSON 路径',
+    field: 'JSON、YAML 或 properties 中的配置项',
     below: '只扫描此子树',
     path: '完整路径：子串、通配符或完全匹配（=）',
     kind: '节点类型：持久、临时或顺序',
@@ -97,6 +99,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   none: '没有符合条件的节点',
   noneRead: '可搜索的节点中没有匹配项',
   noneText: '不含筛选关键字的文本只在名称中搜索，除非选择了“数据”。运算符 = 表示完全匹配。加引号的文本区分大小写。',
+  noJsonText: '“value $…”只搜索 JSON。要同时搜索 YAML 和 properties，请使用“field $…”。',
   noValueText:
     '使用 = 时，输入的文本必须与节点数据完全一致。加引号的文本区分大小写。对于压缩数据，只搜索解压后不超过 4 MiB 的节点。',
   noName: '未找到名称匹配的节点',

@@ -1,0 +1,171 @@
+/**
+ * Finds the fields at a path as an application sees them. A dotted key such as `db.host` counts as nested, and aliases
+ * and merge keys are followed. Each field is visited once per step of the path, so aliases cannot multiply the work.
+ */
+
+import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+import {
+  listAllFields,
+  splitDottedKey,
+  type Field,
+  type FieldEntry,
+  type FieldPath,
+  type MapField,
+  type SourceRange,
+} from './model.ts';
+
+export interface FieldPathStep {
+  /** The key or list index to select, or null to select all of them. */
+  readonly key: string | number | null;
+  /** Whether the step matches at any depth. */
+  readonly deep: boolean;
+}
+
+export interface SelectedField {
+  /** An alias is replaced by the field that it refers to. */
+  readonly field: Field;
+  /** Set if the path ends inside a dotted key, as `db` does in `db.host=a`. The range then includes the key. */
+  readonly isKeyPrefix: boolean;
+  readonly range: SourceRange;
+}
+
+/** A field, or a place inside the dotted key that leads to it. */
+interface Position {
+  readonly field: Field;
+  readonly keyStart: number;
+  /** The steps of the dotted key that still lie between this place and the field. */
+  readonly remaining: FieldPath;
+}
+
+type Child = readonly [name: string | number, position: Position];
+
+/** Matches a key of several steps, such as `routes[0].uri`, but not `.hidden` or `a..b`. */
+const DOTTED_KEY = /^(?:[^.[\]]+|\[[^[\]]+\])(?:\.[^.[\]]+|\.?\[[^[\]]+\]){0,64}$/;
+const MERGE_KEY = '<<';
+
+/** Returns the field that each alias of a document refers to. */
+export function resolveAliases(root: Field): Map<Field, Field> {
+  const anchored = new Map<string, Field>();
+  const targets = new Map<Field, Field>();
+
+  for (const field of listAllFields([root])) {
+    if (field.anchor !== undefined) anchored.set(field.anchor, field);
+    const target = field.kind === 'alias' ? anchored.get(field.name) : undefined;
+    if (target !== undefined) targets.set(field, target);
+  }
+
+  return targets;
+}
+
+/** Returns the fields of one document that match a path, in the order of the text. */
+export function* selectFields(root: Field, path: readonly FieldPathStep[]): TimeSlicedTask<SelectedField[]> {
+  const navigator = new Navigator(resolveAliases(root));
+
+  let positions: readonly Position[] = [toPosition(root)];
+  for (const step of path) positions = yield* navigator.follow(positions, step);
+
+  return dropPrefixesWithValue(positions)
+    .map(({ field, keyStart, remaining }) => {
+      const isKeyPrefix = remaining.length > 0;
+      const range = isKeyPrefix ? { start: keyStart, end: field.range.end } : field.range;
+      return { field: navigator.resolve(field), isKeyPrefix, range };
+    })
+    .sort((a, b) => a.range.start - b.range.start);
+}
+
+const toPosition = (field: Field): Position => ({ field, keyStart: field.range.start, remaining: [] });
+
+/** With `log=INFO` and `log.file=a`, the path `log` means the first of them only. */
+function dropPrefixesWithValue(positions: readonly Position[]): readonly Position[] {
+  if (positions.every(({ remaining }) => remaining.length === 0)) return positions;
+
+  const getName = ({ field, remaining }: Position): string => {
+    const steps = field.path.flatMap((step) => splitDottedKey(String(step)));
+    return steps.slice(0, steps.length - remaining.length).join('.');
+  };
+  const namesWithValue = new Set(positions.filter(({ remaining }) => remaining.length === 0).map(getName));
+  return positions.filter((each) => each.remaining.length === 0 || !namesWithValue.has(getName(each)));
+}
+
+class PositionSet {
+  readonly positions: Position[] = [];
+  readonly #remainingCounts = new Map<Field, number[]>();
+
+  add(position: Position): void {
+    const counts = this.#remainingCounts.get(position.field) ?? [];
+    if (counts.includes(position.remaining.length)) return;
+
+    this.#remainingCounts.set(position.field, [...counts, position.remaining.length]);
+    this.positions.push(position);
+  }
+}
+
+class Navigator {
+  readonly #aliasTargets: ReadonlyMap<Field, Field>;
+
+  constructor(aliasTargets: ReadonlyMap<Field, Field>) {
+    this.#aliasTargets = aliasTargets;
+  }
+
+  resolve(field: Field): Field {
+    return this.#aliasTargets.get(field) ?? field;
+  }
+
+  *follow(from: readonly Position[], { key, deep }: FieldPathStep): TimeSlicedTask<Position[]> {
+    const parents = new PositionSet();
+    const found = new PositionSet();
+    for (const position of from) parents.add(position);
+
+    // A deep step appends to the parents while it iterates over them.
+    for (const parent of parents.positions) {
+      for (const [name, child] of this.#listChildren(parent)) {
+        if (key === null || String(key) === String(name)) found.add(child);
+        if (deep) parents.add(child);
+        yield;
+      }
+    }
+
+    return found.positions;
+  }
+
+  *#listChildren(position: Position): Generator<Child> {
+    const [next, ...remaining] = position.remaining;
+    if (next !== undefined) return yield [next, { ...position, remaining }];
+
+    const field = this.resolve(position.field);
+    if (field.kind === 'list') for (const [index, item] of field.items.entries()) yield [index, toPosition(item)];
+    if (field.kind !== 'map') return;
+
+    for (const { key, keyRange, value } of this.#listEntries(field)) {
+      yield [key, toPosition(value)];
+      const [first = key, ...rest] = DOTTED_KEY.test(key) ? splitDottedKey(key) : [];
+      if (first !== key) yield [first, { field: value, keyStart: keyRange.start, remaining: rest }];
+    }
+  }
+
+  /** Applies the merge keys. A map's own key wins over a merged one, and an earlier merged map over a later one. */
+  *#listEntries(map: MapField): Generator<FieldEntry> {
+    const visited = new Set<MapField>();
+    const overridden = new Set<string>();
+    const pending = [map];
+
+    for (let current = pending.pop(); current !== undefined; current = pending.pop()) {
+      if (visited.has(current)) continue;
+      visited.add(current);
+
+      const merged = current.entries.flatMap((entry) => this.#listMergedMaps(entry));
+      yield* current.entries.filter((entry) => !overridden.has(entry.key) && this.#listMergedMaps(entry).length === 0);
+      for (const { key } of current.entries) overridden.add(key);
+      for (const each of merged.reverse()) pending.push(each);
+    }
+  }
+
+  #listMergedMaps({ key, keyRange, value }: FieldEntry): MapField[] {
+    const isUnquoted = keyRange.end - keyRange.start === key.length;
+    if (key !== MERGE_KEY || !isUnquoted) return [];
+
+    const source = this.resolve(value);
+    const items = source.kind === 'list' ? source.items : [source];
+    return items.map((item) => this.resolve(item)).filter((item) => item.kind === 'map');
+  }
+}

@@ -1,0 +1,106 @@
+/** Implements the option `--field` of `get` and `set`. It includes the YAML parser, so they load it on first use. */
+
+import { EMPTY_BYTES } from '#core/base/bytes.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { isSingleFieldJsonPath, parseJsonPath, type JsonPath } from '#core/filter/json-path.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { KeeperError } from '#core/model/errors.ts';
+import { TimeSlicer, type TimeSlicedTask } from '#core/tasks/time-slicer.ts';
+import {
+  locateScalar,
+  replaceScalar,
+  type FieldRefusal,
+  type FieldRefusalReason,
+} from '#core/values/fields/single-field.ts';
+import { decodeValueAsText } from '#core/values/value-text.ts';
+import { createCommandError, createUsageError } from '../console-error.ts';
+import { decodeWithNamedFormat, encodeWithNamedFormat } from '../custom-formats.ts';
+import { toStatJson } from '../formats.ts';
+import type { CommandInvocation } from '../invocation.ts';
+import { findGuessedEncodingOfEdit, openValueForEditing } from '../stored-values.ts';
+import type { ConsoleTextKey } from '../texts/texts.ts';
+import { throwIfSessionReadOnly } from '../writing/confirm-write.ts';
+import { setNodeValue } from '../writing/single-node.ts';
+
+const REFUSAL_TEXTS: Readonly<Record<FieldRefusalReason, ConsoleTextKey>> = {
+  tooLarge: 'fieldDataTooLarge',
+  unparsable: 'fieldDataInvalid',
+  missing: 'fieldMissing',
+  notScalar: 'fieldNotScalar',
+  duplicateKey: 'fieldDuplicate',
+  severalDocuments: 'fieldInSeveralDocuments',
+  nestedAndDotted: 'fieldAmbiguous',
+  shared: 'fieldShared',
+  unwritable: 'fieldUnwritable',
+};
+
+function readFieldPath(call: CommandInvocation): JsonPath {
+  const field = call.args.text('--field');
+  const steps = parseJsonPath(field);
+  if (steps === null || steps.length === 0 || !isSingleFieldJsonPath(steps)) {
+    throw createUsageError('badFieldPath', { field });
+  }
+  return steps;
+}
+
+/** Runs the task without blocking the backend, and throws its refusal. */
+async function runFieldTask<Result extends object>(
+  call: CommandInvocation,
+  path: string,
+  task: TimeSlicedTask<Result | FieldRefusal>,
+): Promise<Result> {
+  const result = await new TimeSlicer(call.host.clock, call.signal).run(task);
+  if (!('reason' in result)) return result;
+
+  const { reason, name = '' } = result;
+  throw createCommandError(REFUSAL_TEXTS[reason], { path, field: call.args.text('--field'), name });
+}
+
+/** Returns the value of the field as UTF-8. */
+export async function getField(call: CommandInvocation, path: string, data: Uint8Array | null): Promise<Uint8Array> {
+  const steps = readFieldPath(call);
+  const { text, opened } = decodeValueAsText(data ?? EMPTY_BYTES);
+  if (opened.stopped !== null) throw opened.stopped;
+
+  const { scalar } = await runFieldTask(call, path, locateScalar((text ?? '').replace(/^\ufeff/, ''), steps));
+  return encodeUtf8(scalar.value);
+}
+
+/** Replaces the field, and writes only if the znode still has the version that was read. */
+export async function setField(
+  call: CommandInvocation,
+  path: string,
+  input: Uint8Array,
+  typedVersion = -1,
+): Promise<void> {
+  const steps = readFieldPath(call);
+  if (call.args.isEnabled('-p')) throw createUsageError('fieldAndCreate');
+  throwIfSessionReadOnly(call.session);
+
+  const { data: stored, stat } = await call.client.getData(path, call.readOptions);
+  if (typedVersion !== -1 && typedVersion !== stat.version) throw new KeeperError(ErrorCode.BadVersion, path);
+
+  const hasFormat = call.args.has('--format');
+  const data = hasFormat ? await decodeWithNamedFormat(call, path, stored) : stored;
+  const { text, encode, decodeInput } = openValueForEditing(data, path);
+  const value = decodeInput(input);
+  if (value === null) throw createCommandError('unknownEncoding', { path });
+  if (value.assumedEncoding !== null) call.note('assumedEncoding', { encoding: value.assumedEncoding });
+
+  const { text: edited, oldType, newType } = await runFieldTask(call, path, replaceScalar(text, steps, value.text));
+  if (edited === text) {
+    call.printResult(null, { path, stat: toStatJson(stat), unchanged: true });
+    call.printStat(stat);
+    return call.note('nothingToDo');
+  }
+
+  if (oldType !== newType && oldType !== 'null') {
+    call.warn('fieldTypeChanges', { field: call.args.text('--field'), oldType, newType });
+  }
+  const encoding = findGuessedEncodingOfEdit(data, text, edited);
+  if (encoding !== null) call.warn('encodingGuessed', { path, encoding });
+
+  if (!hasFormat) return setNodeValue(call, path, encode(edited), stat.version);
+  const formatted = await encodeWithNamedFormat(call, path, encode(edited));
+  return setNodeValue(call, path, formatted.data, stat.version, 'one', formatted.decoded);
+}

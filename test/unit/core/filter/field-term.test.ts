@@ -1,0 +1,110 @@
+import { describe, expect, it } from 'vitest';
+import { listFilterConditions } from '#core/filter/filter.ts';
+import { evaluateFilterInSteps, loadFieldMatcher } from '#core/filter/matcher.ts';
+import { findNearMiss } from '#core/filter/near-misses/find-near-miss.ts';
+import { parseFilter } from '#core/filter/parse-filter.ts';
+import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
+import { MAX_SETTINGS_LENGTHS } from '#core/values/fields/read-settings.ts';
+
+const CLOCK = { nowMs: 0, zoneMinutes: 0 };
+
+async function evaluate(filterText: string, text: string): Promise<boolean | null> {
+  const filter = parseFilter(filterText).filter!;
+  const context = { ...CLOCK, sessionsOf: new Map(), fieldMatcher: await loadFieldMatcher(filter) };
+  const node = { path: '/a', kind: null, stat: null, acl: null, text };
+  return runSlicedTaskWithoutPausing(evaluateFilterInSteps(filter, node, context));
+}
+
+describe('the term "field"', () => {
+  it.each([
+    '{"shop":{"cache":{"host":"a"}}}',
+    '{"shop.cache":{"\\u0068ost":"a"}}',
+    'shop:\n  cache:\n    host: a # note',
+    'shop.cache.host: a',
+    'other: 1\n---\nshop:\n  cache.host: "a"',
+    'shop:\n  cache:\n    "h\\x6fst": a',
+    'base: &base {host: a}\nshop:\n  cache:\n    <<: *base',
+    'name: &name a\nshop.cache.host: *name',
+    '名称: 订单\nshop.cache.host: a',
+    'shop.cache.host = a',
+    'x=1\nshop.cache.ho\\\n  st=a',
+    'x=1\nshop.cache.host: a',
+  ])('finds the setting in %j', async (text) => {
+    expect(await evaluate('field $.shop.cache.host = a', text)).toBe(true);
+    expect(await evaluate('field $.shop.cache.host = b', text)).toBe(false);
+  });
+
+  it.each([
+    ['$.db', true],
+    ['$.db = db-7', false],
+    ['$.db db-7', true],
+    ['$.db.port > 1024', true],
+    ['$.db.port<1024', false],
+    ['$..port != 5432', false],
+    ['$.db.hosts[*] ~ "^db-\\d$"', true],
+    ['$.db.hosts.1 like db-8', true],
+    ['$.*.port', true],
+    ['$.port', false],
+    ['$.db.user != a', false],
+  ])('compares %s in every syntax as "value" does in JSON', async (rest, expected) => {
+    const json = '{"db":{"port":5432,"hosts":["db-7","db-8"]}}';
+    const yaml = 'db:\n  port: 5432\n  hosts:\n  - db-7\n  - db-8';
+    const properties = 'db.port=5432\ndb.hosts[0]=db-7\ndb.hosts[1]=db-8';
+
+    expect(await evaluate(`value ${rest}`, json)).toBe(expected);
+    for (const text of [json, yaml, properties]) expect(await evaluate(`field ${rest}`, text), text).toBe(expected);
+    expect(await evaluate(`value ${rest}`, yaml)).toBe(false);
+  });
+
+  it.each([
+    ['$.log != INFO', 'log=INFO\nlog.file=a'],
+    ['$.b.host = a', 'a: &a {host: a}\nb: {<<: *a, host: b}'],
+    ['$.a.b', '{"a..b":1}'],
+  ])('%s does not match %j', async (rest, text) => {
+    expect(await evaluate(`field ${rest}`, text)).toBe(false);
+  });
+
+  it.each([
+    ['broken YAML', 'host: a\nport: [1'],
+    ['broken JSON', '{"host":"a",'],
+    ['XML', '<db><host>a</host></db>'],
+    ['plain text', 'the host is down'],
+    ["Java's toString", '{host=a, port=1}'],
+    ['too much YAML', 'host: a\nb: '.padEnd(MAX_SETTINGS_LENGTHS.yaml + 1, 'x')],
+  ])('is undecided for %s only if that contains the name', async (_name, text) => {
+    expect(await evaluate('field $.host', text)).toBeNull();
+    expect(await evaluate('not field $.host', text)).toBeNull();
+    expect(await evaluate('field $.host or name a', text)).toBe(true);
+    expect(await evaluate('not field $.host', text.replaceAll('host', 'localhost'))).toBe(true);
+  });
+
+  it('ends on aliases that are recursive or would multiply', async () => {
+    const levels = Array.from({ length: 40 }, (_, at) => `l${at + 1}: &l${at + 1} [*l${at}, *l${at}]`);
+    const text = ['l0: &l0 {host: a, self: *l0, <<: *l0}', ...levels].join('\n');
+    expect(await evaluate('field $.l40..host = a', text)).toBe(true);
+  });
+
+  it.each([
+    ['field', ['name']],
+    ['field host', ['name', 'name']],
+    ['field "$.host"', ['name', 'name']],
+    ['field $host', ['name', 'name']],
+    ['field:a field=1', ['name', 'name']],
+    ['name field $.host', ['name', 'name']],
+    ['value $.type field', ['field']],
+    ['value $.type field $[0]', ['field', 'field']],
+    ['FIELD $.host = a', ['field']],
+  ])('leaves %s with the conditions %j', (text, subjects) => {
+    expect(listFilterConditions(parseFilter(text).filter!).map(({ on }) => on)).toEqual(subjects);
+  });
+
+  it('has the near misses of "value", and the plain word keeps those of a name', () => {
+    expect(findNearMiss('not field $.host = db-*', '/', CLOCK)?.likely).toBe('not field $.host like "db-*"');
+    expect(findNearMiss('not field $.host = a,b not field $.port', '/', CLOCK)).toBeNull();
+    expect(findNearMiss('not name a field', '/', CLOCK)?.literal).toBe('name field');
+  });
+
+  it('is the only term that loads the parsers', async () => {
+    expect(await loadFieldMatcher(parseFilter('field value $.host = a').filter!)).toBeUndefined();
+  });
+});

@@ -1,0 +1,108 @@
+import { describe, expect, it } from 'vitest';
+import { parseJsonPath } from '#core/filter/json-path.ts';
+import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
+import { MAX_SETTINGS_LENGTHS } from '#core/values/fields/read-settings.ts';
+import { locateScalar, replaceScalar } from '#core/values/fields/single-field.ts';
+
+const replace = (text: string, path: string, value: string) =>
+  runSlicedTaskWithoutPausing(replaceScalar(text, parseJsonPath(path)!, value));
+
+function read(text: string, path: string): string {
+  const located = runSlicedTaskWithoutPausing(locateScalar(text, parseJsonPath(path)!));
+  return 'reason' in located ? located.reason : located.scalar.value;
+}
+
+describe('replacing a scalar', () => {
+  it.each([
+    ['{ "a" : "x", "n": 9007199254740993 }', '5', '{ "a" : "5", "n": 9007199254740993 }'],
+    ['{"a":1}', '1.50', '{"a":1.50}'],
+    ['{"a":1}', '007', '{"a":"007"}'],
+    ['{"a":null}', 'true', '{"a":true}'],
+    ['{"a":"x"}', 'say "订单"\n', '{"a":"say \\"订单\\"\\n"}'],
+    ['# top\r\na:   x   # note\r\nb: [ 1 ]\r\n', 'db-8', '# top\r\na:   db-8   # note\r\nb: [ 1 ]\r\n'],
+    ["a: 'x'", "it's", "a: 'it''s'"],
+    ["a: 'x'", 'x\ny', 'a: "x\\ny"'],
+    ['a: "x"', 'y', 'a: "y"'],
+    ['a: x', '8080', 'a: "8080"'],
+    ['a: x', 'no', 'a: "no"'],
+    ['a: x', '2026-01-31', 'a: "2026-01-31"'],
+    ['a: 2025-01-31', '2026-01-31', 'a: 2026-01-31'],
+    ['a: x', '@home@', 'a: "@home@"'],
+    ['a: x', 'y # z', 'a: "y # z"'],
+    ['a: x', 'y\nb: 2', 'a: "y\\nb: 2"'],
+    ['a: x', '\u2028', 'a: "\\u2028"'],
+    ['a: x', '', 'a: ""'],
+    ['a: 1', '2', 'a: 2'],
+    ['a: true', 'false', 'a: false'],
+    ['a: !!int 1', '2', 'a: !!int 2'],
+    ['a: !!str 1', '2', 'a: !!str 2'],
+    ['a:\nb: 1', 'x', 'a: x\nb: 1'],
+    ['a: # none\nb: 1', 'x', 'a: x # none\nb: 1'],
+    ['a: | # note\n    x\n    y\n\nb: 1', 'p\n\nq\n', 'a: | # note\n    p\n\n    q\n\nb: 1'],
+    ['a: >\r\n  x\r\nb: 1', 'p', 'a: >-\r\n  p\r\nb: 1'],
+    ['a: >-\n  x\nb: 1', 'p\nq', 'a: |-\n  p\n  q\nb: 1'],
+    ['a: | # note\n  x\nb: 1', ' p', 'a: " p" # note\nb: 1'],
+    ['b: 1\n---\na: 1\n', '2', 'b: 1\n---\na: 2\n'],
+    ['! c\na = x\\\n   y\nb=1', ' C:\\d\n', '! c\na = \\ C:\\\\d\\n\nb=1'],
+    ['a=x\nb=\\u4e2d', '订', 'a=\\u8ba2\nb=\\u4e2d'],
+    ['a=x\nb=中', '订', 'a=订\nb=中'],
+    ['a=INFO\na.file=x', 'WARN', 'a=WARN\na.file=x'],
+    ['名称=x\na: 1', '2', '名称=x\na: 2'],
+  ])('changes only the scalar in %j to %j', (text, value, expected) => {
+    expect(replace(text, 'a', value)).toMatchObject({ text: expected });
+    expect(read(expected, 'a')).toBe(value);
+  });
+
+  it('quotes a value that would add an item to a list', () => {
+    expect(replace('a: [x, y]', 'a[0]', 'p, q')).toMatchObject({ text: 'a: ["p, q", y]' });
+  });
+
+  it('reports a changed type', () => {
+    expect(replace('a: 5', 'a', 'many')).toEqual({ text: 'a: many', oldType: 'number', newType: 'string' });
+  });
+
+  it('keeps the spelling of an equal value', () => {
+    expect(replace('{"a":"\\u0078"}', 'a', 'x')).toMatchObject({ text: '{"a":"\\u0078"}' });
+  });
+
+  it('changes a field of a map whose anchor is not used, and a field that overrides a merged one', () => {
+    expect(replace('a: &x\n  b: 1', 'a.b', '2')).toMatchObject({ text: 'a: &x\n  b: 2' });
+    expect(replace('d: &x {b: 1}\na: {<<: *x, b: 1}', 'a.b', '2')).toMatchObject({
+      text: 'd: &x {b: 1}\na: {<<: *x, b: 2}',
+    });
+  });
+
+  it.each([
+    ['a: &x 1\nb: *x', 'b', { reason: 'shared', name: 'x' }],
+    ['a: &x 1', 'a', { reason: 'shared', name: 'x' }],
+    ['a: &x {b: 1}\nc: *x', 'a.b', { reason: 'shared', name: 'x' }],
+    ['a: &x {b: 1}\nc: {<<: *x}', 'c.b', { reason: 'shared', name: 'x' }],
+    ['a=1\na=2', 'a', { reason: 'duplicateKey', name: 'a' }],
+    ['a: {b: 1}\na: {c: 1}', 'a.b', { reason: 'duplicateKey', name: 'a' }],
+    ['a: 1\n---\na: 2', 'a', { reason: 'severalDocuments' }],
+    ['{"a":{"b":1},"a.b":2}', 'a.b', { reason: 'nestedAndDotted' }],
+    ['a: [1]', 'a', { reason: 'notScalar' }],
+    ['a.b=1', 'a', { reason: 'notScalar' }],
+    ['a: 1', 'b', { reason: 'missing' }],
+    ['a: !!int 1', 'a', { reason: 'unwritable' }],
+    ['a: [1', 'a', { reason: 'unparsable' }],
+    ['<a>1</a>', 'a', { reason: 'unparsable' }],
+  ])('is refused in %j at %s', (text, path, refusal) => {
+    expect(replace(text, path, 'new')).toEqual(refusal);
+  });
+
+  it('is refused in YAML above the size limit', () => {
+    expect(replace('a: 1\nb: '.padEnd(MAX_SETTINGS_LENGTHS.yaml + 1, 'x'), 'a', '2')).toEqual({ reason: 'tooLarge' });
+  });
+});
+
+it.each([
+  ['a: &x 1\nb: *x', 'b', '1'],
+  ['a: &x {b: 1}\nc: {<<: *x}', 'c.b', '1'],
+  ['{"a":{"b":1},"a.b":2}', '["a.b"]', '2'],
+  ['routes[0].uri=lb://a', 'routes[0].uri', 'lb://a'],
+  ['a: 1\na: 2\nb: 3', 'b', '3'],
+  ['a: 1\na: 2', 'a', 'duplicateKey'],
+])('reading %j at %s gives %s', (text, path, expected) => {
+  expect(read(text, path)).toBe(expected);
+});
