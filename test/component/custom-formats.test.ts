@@ -32,6 +32,7 @@ interface EditorProps {
   readonly document?: EditorDocument | null;
 }
 
+vi.mock('#app/values/view/merge-in-worker.ts', () => import('../support/merge-without-worker.ts'));
 vi.mock('#app/values/view/editor/MonacoEditor.vue', () => ({
   __esModule: true,
   default: {

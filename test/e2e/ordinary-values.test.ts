@@ -206,13 +206,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'ordinary 
     await captureScreenshotVariants(app, page, 'merge-bar');
     await click(pane, 'Compare');
     await dialog.locator('.char-insert').first().waitFor();
+    await retryUntilPasses(async () => expect(await dialog.locator('.editor.modified .by-theirs').count()).toBe(1));
     await doubleClickEditorText(dialog.locator('.editor.modified'), '60');
     await page.keyboard.type('[1, 2]');
     await click(dialog, /^Overwrite/);
     await expectStored(ONE_LINE_JSON.replace('3600', '[1,2]'));
   });
 
-  test('a double-click replaces one password in a hidden object, and a list that both changed is no merge', async () => {
+  test('a double-click replaces one password in a hidden object, and a renamed item that moved is no merge', async () => {
     const hosts = ['web1', 'web2', 'web3'].map((host) => ({ host, w: 1 }));
     const render = (upstreams: object[], password: string, timeout = 5) =>
       JSON.stringify({ timeout, upstreams, credentials: { user: 'app', password } });
@@ -234,6 +235,33 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'ordinary 
     await offer.waitFor();
     await suite.other.set('/upstreams', render(merged.toReversed(), 'new2', 7));
     await offer.waitFor({ state: 'detached' });
+  });
+
+  test('a conflict says why it cannot be merged and who changed each line, and merges once that is resolved', async () => {
+    const toRoute = (id: string, port: number) => `  - id: ${id}\n    uri: http://${id}:${port}\n`;
+    const render = (cart: number, shop: number, max: number) =>
+      `routes:\n${toRoute('cart', cart)}${toRoute('shop', shop)}max: ${max}\n`;
+    const { page, app, pane, dialog, expectStored } = await open('/routes', render(8001, 8002, 20));
+    const countLabels = () =>
+      Promise.all(['.by-mine', '.by-theirs'].map((label) => dialog.locator(`.editor.modified ${label}`).count()));
+    await doubleClickEditorText(pane, '8001');
+    await page.keyboard.type('9001');
+    await doubleClickEditorText(pane, '20');
+    await page.keyboard.type('30');
+    await suite.other.set('/routes', render(8001, 9002, 40));
+
+    await click(pane, 'Compare');
+    await dialog.getByText('both sides changed the same setting. See max, at line 6 of the original.').waitFor();
+    await retryUntilPasses(async () => expect(await countLabels()).toEqual([2, 1]));
+    await captureScreenshotVariants(app, page, 'conflict-authors');
+
+    await doubleClickEditorText(dialog.locator('.editor.modified'), '30');
+    await page.keyboard.type('40');
+    await retryUntilPasses(async () => expect(await countLabels()).toEqual([1, 1]));
+    await click(dialog, 'Merge changes');
+    await waitForEditorText(page, '/routes', 'shop:9002');
+    await click(pane, 'Save');
+    await expectStored(render(9001, 9002, 40));
   });
 
   test('YAML is merged after its syntax check, and the feed shows the changed part of a URL', async () => {

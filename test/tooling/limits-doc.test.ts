@@ -34,7 +34,8 @@ import { MAX_DEFAULT_COUNTER_STEPS } from '../../src/core/transfer/counters/crea
 import { MAX_STEPS_PER_TRANSACTION } from '../../src/core/transfer/counters/transaction-counters.ts';
 import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
 import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/find-below.ts';
-import { MAX_MERGE_SIBLINGS } from '../../src/app/values/core/merge-text.ts';
+import { MERGE_TIMEOUT_MS } from '../../src/app/values/view/merge-in-worker.ts';
+import { MAX_MERGE_BYTES } from '../../src/app/values/view/merge-values.ts';
 import { MAX_BULK_EDIT_NODES } from '../../src/app/znodes/contract/value-writes.ts';
 import { MAX_BULK_EDIT_BYTES } from '../../src/features/bulk-edit/contract.ts';
 import { MAX_PACKED_CHARACTERS, MAX_PACKED_PATHS } from '../../src/core/model/packed-paths.ts';
@@ -161,7 +162,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Full read of an application': formatLensLimits(LENS_READ_BUDGETS.all),
   'Custom lenses': `${MAX_LENS_FILES} files of ${MAX_LENS_FILE_BYTES / 1_000} kB`,
   'Locks per scan': formatNumber(MAX_FOUND_RECIPES),
-  'Settings at one level of a merge': formatNumber(MAX_MERGE_SIBLINGS),
+  'Merge of a conflict': `${MAX_MERGE_BYTES / 2 ** 20} MiB per version, ${MERGE_TIMEOUT_MS / 1_000} seconds`,
   'Key/value table': `${formatNumber(DEFAULT_CONFIG_ZNODE_READ_LIMIT)} znodes, ${MAX_AUTOMATIC_RESULT_BYTES / 1e6} MB of values`,
   'Value in a key/value table': `${MAX_SETTING_VALUE_BYTES / 1024} KiB`,
   'Znodes per `deleteall`': formatNumber(MAX_ZNODES_PER_DELETION),

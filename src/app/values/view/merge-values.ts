@@ -1,11 +1,13 @@
 /** Merges two edits of a value within its layers, such as gzip. */
 
 import type { ValueLayerName } from '#core/values/layers.ts';
-import { mergeText } from '../core/merge-text.ts';
+import { isEverySide, mapSides, type MergeConflict, type Sides } from '../core/merge/conflict.ts';
 import { buildValueDiffSides, reencodeEditedValue, type LayeredValueEdit } from './layered-value.ts';
+import { mergeInWorker } from './merge-in-worker.ts';
 import { encodeUtf8Text } from './utf8-text.ts';
 import { detectValueKind } from './value-kind.ts';
 import { findValueSyntaxProblem } from './value-syntax.ts';
+import { MAX_BYTES_TO_OPEN_AS_TEXT } from './view-mode.ts';
 import { checkYamlInWorker } from './yaml-checker.ts';
 
 export interface MergedValue {
@@ -13,21 +15,54 @@ export interface MergedValue {
   readonly within: LayeredValueEdit;
 }
 
-export type MergeSides = readonly [base: Uint8Array | null, mine: Uint8Array | null, theirs: Uint8Array | null];
+export type MergeSides = Sides<Uint8Array | null>;
 
-/** Returns null unless all sides are text in the same encoding, the changes do not overlap, and the result parses. */
-export async function mergeValues(values: MergeSides, layers?: readonly ValueLayerName[]): Promise<MergedValue | null> {
+/** The user could not review a larger result, because it is not compared as text. */
+export const MAX_MERGE_BYTES = MAX_BYTES_TO_OPEN_AS_TEXT;
+
+function decodeText(bytes: Uint8Array | undefined) {
+  const detected = detectValueKind(bytes ?? null);
+  return detected.kind === 'binary' ? null : (detected.form ?? null);
+}
+
+/** Never rejects. */
+export async function mergeValues(
+  values: MergeSides,
+  layers?: readonly ValueLayerName[],
+  signal?: AbortSignal,
+): Promise<MergedValue | MergeConflict> {
+  if (values.includes(null)) return { reason: 'notText' };
+
   const sides = buildValueDiffSides(values, layers);
   const { chain, opened } = sides[1];
-  const [base, mine, theirs] = sides
-    .map((side) => (side.chain === chain && side.opened?.stopped === null ? detectValueKind(side.opened.bytes) : null))
-    .map((detected) => (detected?.kind === 'binary' ? null : detected?.form));
-  if (!opened || !base || !mine || !theirs) return null;
-  const text = mergeText([base.text, mine.text, theirs.text]);
-  if (text === null) return null;
-  const problem = await findValueSyntaxProblem({ text, previous: base.text, path: '' }, checkYamlInWorker);
-  if (problem?.isNew || problem?.key === 'unchecked') return null;
+  const hasOneEncoding = sides.every((side) => side.chain === chain && side.opened?.stopped === null);
+  if (!opened || !hasOneEncoding) return { reason: 'encoding' };
+
+  const contents = mapSides(sides, (side) => side.opened?.bytes);
+  if (contents.some((bytes) => bytes && bytes.length > MAX_MERGE_BYTES)) return { reason: 'tooLarge' };
+
+  const decoded = mapSides(contents, decodeText);
+  if (!isEverySide(decoded, (side) => side !== null)) return { reason: 'notText' };
+
+  const texts = mapSides(decoded, ({ text }) => text);
+  const text = await mergeAndCheckSyntax(texts, signal);
+  if (typeof text !== 'string') return text;
+
+  const [base, mine, theirs] = decoded;
   const hasBom = mine.bom === base.bom ? theirs.bom : mine.bom;
   const { data, edit } = reencodeEditedValue(opened, encodeUtf8Text(text, hasBom));
-  return edit.unwritable === null ? { data, within: edit } : null;
+  return edit.unwritable === null ? { data, within: edit } : { reason: 'encoding' };
+}
+
+async function mergeAndCheckSyntax(texts: Sides<string>, signal?: AbortSignal): Promise<string | MergeConflict> {
+  const merged = await mergeInWorker(texts, signal);
+  if (merged === 'unfinished') return { reason: 'unfinished' };
+  if ('reason' in merged) return merged;
+
+  const { text, isParsed } = merged;
+  if (isParsed) return text;
+
+  const problem = await findValueSyntaxProblem({ text, previous: texts[0], path: '' }, checkYamlInWorker);
+  if (problem?.key === 'unchecked') return { reason: 'unfinished' };
+  return problem?.isNew ? { reason: 'syntax' } : text;
 }

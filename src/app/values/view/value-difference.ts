@@ -64,6 +64,13 @@ function compareTexts([from, to]: Pair<DecodedText>, kind: ValueKind, isEditable
   return { texts: [a, b], mode, notes, restoreLayout };
 }
 
+/** Lays out a further text as the two compared ones are. Returns undefined if they are hex dumps. */
+export function formatLikeCompared(text: string, { mode, restoreLayout }: ComparedTexts): string | undefined {
+  if (mode === 'hex') return undefined;
+  const isFormatted = restoreLayout !== undefined;
+  return isFormatted ? (formatOneLine(text, mode) ?? undefined) : text;
+}
+
 /** Returns -1 for equal bytes. */
 function findFirstDifference([before, after]: Pair<Uint8Array>): number {
   let at = 0;

@@ -12,6 +12,7 @@ import { toTextForSyntaxCheck, useSyntaxCheck } from '#app/values/view/use-synta
 import { toMonacoLanguage } from '#app/values/view/view-mode.ts';
 import DiffNotes from '#app/values/view/DiffNotes.vue';
 import { useValueDiff, type ValueDiffModel } from '#app/values/view/use-value-diff.ts';
+import { formatLikeCompared } from '#app/values/view/value-difference.ts';
 import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
@@ -96,6 +97,11 @@ const diff = useValueDiff(
 const diffKey = computed(() => `${pair.value} ${theirsVersion.value} ${doc.isDecoding}`);
 watch(diffKey, () => (typed.value = undefined));
 const shown = computed(() => typed.value ?? diff.difference.value);
+const baseText = computed(() => toTextForSyntaxCheck(base.value));
+/** The original as the diff would show it. It tells who made each change between theirs and mine. */
+const shownBase = computed(() =>
+  pair.value === 'theirsMine' ? formatLikeCompared(baseText.value, diff.difference.value) : undefined,
+);
 const editable = computed(
   () =>
     pair.value === 'theirsMine' &&
@@ -105,7 +111,7 @@ const editable = computed(
     isEditableLineEnding(mineText.value.lineEnding),
 );
 const { problem } = useSyntaxCheck(
-  () => mineText.value && { text: mineText.value.text, previous: toTextForSyntaxCheck(base.value), path: doc.path },
+  () => mineText.value && { text: mineText.value.text, previous: baseText.value, path: doc.path },
 );
 const isSameData = computed(() => isSameNodeData(getCurrentNodeData(doc), doc.conflict?.data ?? null));
 
@@ -211,6 +217,7 @@ const problems = computed(() => {
         v-if="doc.base && doc.conflict && !doc.isDecoding && !doc.decodeFailure && !saves.isSaving(editRef)"
         :sides="[doc.base.data, getCurrentNodeData(doc), doc.conflict.data]"
         :within="draftLayers"
+        :is-secret="isSecretZnode(doc.connectionId, doc.path)"
         @merge="nodes.rebase(doc.connectionId, doc.path, $event)"
       />
     </template>
@@ -232,6 +239,7 @@ const problems = computed(() => {
         class="diff"
         :hidden-secrets="diff.secrets.forEditor.value"
         :original="shown.texts[0]"
+        :base="shownBase"
         :language="toMonacoLanguage(shown.mode)"
         :read-only="!editable"
         :original-label="originalLabel"

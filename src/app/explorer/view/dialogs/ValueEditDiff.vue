@@ -129,6 +129,7 @@ const name = computed(() =>
           class="choices"
           :sides="stored"
           :within="within"
+          :is-secret="isSecretZnode(edit.connectionId, edit.path)"
           @merge="emit('rebase', $event)"
         />
         <p class="choices hstack">

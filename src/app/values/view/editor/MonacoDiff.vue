@@ -11,6 +11,7 @@ import type { editor } from 'monaco-editor/editor';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { getAllowedEditorFeatures } from '../view-mode.ts';
 import { findFirstChangePosition } from './first-change.ts';
+import { useChangeAuthors } from './use-change-authors.ts';
 import { useDiffChanges } from './use-diff-changes.ts';
 import { useEditorFont } from './editor-font.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
@@ -22,11 +23,14 @@ import { SecretMasks } from './secret-masks.ts';
 
 const {
   original,
+  base = undefined,
   language = 'plaintext',
   readOnly = false,
   hiddenSecrets = null,
 } = defineProps<{
   original: string;
+  /** In a conflict, the text that both sides have edited. Each changed line then names its author. */
+  base?: string | undefined;
   language?: string | undefined;
   readOnly?: boolean | undefined;
   /** What to draw as masks. Both texts are always the real ones. */
@@ -38,6 +42,9 @@ const modified = defineModel<string>('modified', { required: true });
 
 const DIFF_TIMEOUT_MS = 2_000;
 const MAX_INLINE_WIDTH_PX = 560;
+/** Leaves room for the plus or minus sign, which would otherwise read as part of the line number or the value. */
+const SIGN_WIDTH_PX = 20;
+const SIGN_AND_AUTHOR_WIDTH_PX = 68;
 
 const host = useTemplateRef<HTMLDivElement>('host');
 const { monaco, failed } = useMonaco();
@@ -45,6 +52,11 @@ const { font, fontStyle } = useEditorFont();
 const instance = shallowRef<editor.IStandaloneDiffEditor | null>(null);
 const timeout = useDiffChanges(instance);
 const { t } = useText();
+useChangeAuthors(instance, () => base);
+const authorLabels = computed(() => ({
+  '--by-mine': JSON.stringify(t('value.diff.byMe')),
+  '--by-theirs': JSON.stringify(t('value.diff.byThem')),
+}));
 let models: { original: editor.ITextModel; modified: editor.ITextModel } | null = null;
 let comparison: editor.IDiffEditorViewModel | null = null;
 let lastEmitted = '';
@@ -102,8 +114,7 @@ function create(): void {
   const diffEditor = api.createDiffEditor(host.value, {
     ...getSharedEditorOptions(),
     ...getOptions(),
-    // Leaves room for the plus or minus sign, which would otherwise read as part of the line number or the value.
-    lineDecorationsWidth: 20,
+    lineDecorationsWidth: base === undefined ? SIGN_WIDTH_PX : SIGN_AND_AUTHOR_WIDTH_PX,
     automaticLayout: true,
     originalEditable: false,
     renderSideBySideInlineBreakpoint: MAX_INLINE_WIDTH_PX,
@@ -188,7 +199,7 @@ onBeforeUnmount(() => {
         spellcheck="false"
       />
     </div>
-    <div v-else ref="host" class="surface" />
+    <div v-else ref="host" class="surface" :style="authorLabels" />
   </div>
 </template>
 
@@ -214,6 +225,23 @@ onBeforeUnmount(() => {
 
 .surface :deep(.current-change) {
   border-inline-start: 3px solid var(--accent);
+}
+
+.surface :deep(.change-author) {
+  padding-inline-start: var(--s-4);
+  color: var(--text);
+  font-family: var(--font-ui);
+  font-size: var(--text-xs);
+  white-space: nowrap;
+}
+
+.surface :deep(.by-mine)::after {
+  content: var(--by-mine);
+}
+
+.surface :deep(.by-theirs)::after {
+  font-weight: var(--weight-medium);
+  content: var(--by-theirs);
 }
 
 .timeout {

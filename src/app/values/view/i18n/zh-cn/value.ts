@@ -131,6 +131,8 @@ export const valueMessages: TranslationOf<typeof en> = {
   },
   diff: {
     label: '差异',
+    byMe: '我改的',
+    byThem: '对方改的',
     more: '其余行未显示。',
     unmarked: '比较耗时过长，因此未标出改动。',
     coarse: '比较耗时过长，因此部分行只按整行标出。',

@@ -1,0 +1,83 @@
+/** Says what a field means to an application: its layout, its comments and the order of its keys do not count. */
+
+import type { Field, FieldEntry, MapField } from '#core/values/fields/model.ts';
+
+/** Captures `hosts`, `0` and `name` in the key `hosts[0].name`. */
+const INDEXED_KEY = /^(.+?)\[(\d+)\]\.?(.*)$/s;
+
+const fingerprints = new WeakMap<Field, string>();
+
+export function groupBy<T>(items: readonly T[], toKey: (item: T) => string): Map<string, [T, ...T[]]> {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const item of items) {
+    const key = toKey(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}
+
+/** Returns a text that two fields share exactly if they mean the same. */
+export function getFingerprint(field: Field | undefined): string {
+  if (field === undefined) return '';
+
+  let fingerprint = fingerprints.get(field);
+  if (fingerprint === undefined) {
+    fingerprint = JSON.stringify([field.tag, field.anchor]) + describeContent(field);
+    fingerprints.set(field, fingerprint);
+  }
+  return fingerprint;
+}
+
+function describeContent(field: Field): string {
+  switch (field.kind) {
+    case 'scalar':
+      return field.type + JSON.stringify(field.value);
+    case 'alias':
+      return `*${JSON.stringify(field.name)}`;
+    case 'list':
+      return `[${field.items.map(getFingerprint).join()}]`;
+    case 'map': {
+      const settings = Array.from(readSettings(field), ([key, value]) => JSON.stringify(key) + getFingerprint(value));
+      return `{${settings.sort().join()}}`;
+    }
+  }
+}
+
+/** Returns a map's values by key. The keys `hosts[0]` and `hosts[1]` give one list, whose key is `hosts[]`. */
+export function readSettings({ entries }: MapField): Map<string, Field> {
+  const groups = groupBy(entries, ({ key }) => key.replace(INDEXED_KEY, '$1[]'));
+  return new Map(Array.from(groups, ([key, group]) => [key, toSetting(group)]));
+}
+
+function toSetting(group: readonly [FieldEntry, ...FieldEntry[]]): Field {
+  const [{ key, value }] = group;
+  const { path, range } = value;
+
+  const items = readIndexedItems(group);
+  if (items !== null) return { kind: 'list', path, range, items };
+  if (group.length === 1 && !INDEXED_KEY.test(key)) return value;
+
+  // Applications disagree about a duplicate key and a list with a missing index, so each is one indivisible value.
+  const text = group.map((entry) => JSON.stringify(entry.key) + getFingerprint(entry.value)).join();
+  return { kind: 'scalar', path, range, type: 'string', style: 'plain', value: text };
+}
+
+/** Returns null unless the keys have all indexes from 0 up to the highest. */
+function readIndexedItems(group: readonly FieldEntry[]): Field[] | null {
+  const byIndex = groupBy(group, ({ key }) => INDEXED_KEY.exec(key)?.[2] ?? '');
+  const items: Field[] = [];
+
+  while (items.length < byIndex.size) {
+    const members = byIndex.get(String(items.length));
+    if (members === undefined) return null;
+
+    const [{ value }] = members;
+    const entries = members.map((entry) => ({ ...entry, key: entry.key.replace(INDEXED_KEY, '$3') }));
+    const isWholeItem = entries.length === 1 && entries[0]?.key === '';
+    items.push(isWholeItem ? value : { kind: 'map', path: value.path, range: value.range, entries });
+  }
+
+  return items;
+}
