@@ -148,10 +148,10 @@ test.each(['cp -r -f /s /t', 'delete /t'])(
   },
 );
 
-test('the undo of a move restores the sequence counter', async () => {
-  const { world, create, newest, undo } = await setUp({ '/t': OPEN, '/t/a': OPEN, '/t/b': OPEN });
+test.each(['mv /t /t2', 'deleteall /t'])('the undo of %s restores the sequence counter', async (command) => {
+  const { world, create, newest, undo } = await setUp({ '/t': OPEN, '/t/a0000000000': OPEN, '/t/b': OPEN });
   await world.run(world.other.delete('/t/b', -1), 'other');
-  expect(await world.runConsole('mv /t /t2')).toMatchObject({ failed: false });
+  expect(await world.runConsole(command)).toMatchObject({ failed: false });
   expect(await undo(await newest())).toEqual([]);
   expect((await create('/t/n', OPEN, CreateMode.PERSISTENT_SEQUENTIAL)).path).toBe('/t/n0000000002');
 });

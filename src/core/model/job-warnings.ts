@@ -31,6 +31,7 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - privateField: such a znode is more private than its list item, which stays. Trimming the lists keeps it.
  * - flatKeys: new keys get flat names, because the target at this path looks flat.
  * - pathNotKept: a configuration file has the znode's key, but does not say which of its dots are slashes.
+ * - tableVersionReset: a ClickHouse replica's `metadata_version` is above the version of its table's `metadata`.
  */
 export const ADDED_WARNING_KINDS = [
   'widerThanParent',
@@ -48,6 +49,7 @@ export const ADDED_WARNING_KINDS = [
   'privateField',
   'flatKeys',
   'pathNotKept',
+  'tableVersionReset',
   ...UNCOMPARED_KINDS,
 ] as const;
 

@@ -27,6 +27,16 @@ export interface CounterDifferenceGroup {
 export interface CounterSummary {
   /** The znodes whose counter is lower in the target. */
   readonly behind: CounterDifferenceGroup;
+  /**
+   * How many of the lower counters the job has skipped on purpose, because their znodes have only ordinary children.
+   * Their examples come last.
+   */
+  readonly skipped?: number | undefined;
+  /**
+   * The lower counters of a move or an undo that are not above the sequence number of a child. A sequential create
+   * fails with NodeExists when it reaches that child's name.
+   */
+  readonly colliding?: CounterDifferenceGroup | undefined;
   /** What the lower counters appear to be used for. Without it, they may still be in use, as by an empty queue. */
   readonly usage?: 'sequential' | 'clickhouse' | undefined;
   /** The znodes whose counter is higher in the target. No client can lower a counter. */
@@ -37,4 +47,16 @@ export interface CounterSummary {
   readonly advanced: number;
   /** The sum of those advances. Each step costs one create and one delete operation. */
   readonly steps: number;
+}
+
+/** Divides the lower counters into those that deserve a warning, and those that the job has skipped on purpose. */
+export function splitLowerCounters({
+  behind: { count, examples },
+  skipped = 0,
+}: Pick<CounterSummary, 'behind' | 'skipped'>): Record<'lost' | 'skipped', CounterDifferenceGroup> {
+  const lost = count - skipped;
+  return {
+    lost: { count: lost, examples: examples.slice(0, lost) },
+    skipped: { count: skipped, examples: examples.slice(lost) },
+  };
 }

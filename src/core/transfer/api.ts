@@ -344,10 +344,11 @@ export interface TransferJobDeps {
    * resumed job first reports the results that it had logged, such as skipped and failed znodes.
    */
   readonly onItems: (items: readonly JobNodeResult[]) => void;
-  /** Receives the warnings of a batch before it is written. Only deletions and jobs with `planCheck` call it. */
+  /** Receives the warnings of a batch before it is written. Only deletions, moves and jobs with `planCheck` call it. */
   readonly onWarnings?: ((warnings: readonly JobWarning[]) => void) | undefined;
   /** Called before a move deletes its source, which is the last chance to warn about the counters that it loses. */
   readonly onMoveCopied?: ((counters: CounterSummary | undefined) => void) | undefined;
+  readonly moveStart?: MoveStartStore | undefined;
   readonly planCheck?: WritePlanCheck | undefined;
   readonly confirmLocalDeletion?: LocalDeletionConfirmer | undefined;
   /** Asks whether to create znodes from stray files. It receives their absolute paths, and may throw to end the job. */
@@ -356,6 +357,13 @@ export interface TransferJobDeps {
   readonly patienceMs?: number | undefined;
   /** Called on every change of state, and otherwise at most four times per second. */
   readonly onProgress: (progress: JobProgress) => void;
+}
+
+/** Lets a move that completes a stopped one, with any options, keep the counters of the znodes that it has created. */
+export interface MoveStartStore {
+  /** The target's zxid before the first write of the stopped move, or null if there is none. */
+  readonly zxid: bigint | null;
+  save(zxid: bigint): Promise<void>;
 }
 
 export interface JobHandle {

@@ -32,7 +32,7 @@ export interface RemovalOptions {
 export interface CopyOptions {
   readonly policy: ConflictPolicy;
   /**
-   * Whether to advance all sequence counters of the target to those of the source. If it is undefined, a move and its
+   * Whether to advance all sequence counters of the target to those of the source. If it is undefined, a move and an
    * undo keep those of the znodes that they create, within a limit.
    */
   readonly keepCounters?: boolean | undefined;

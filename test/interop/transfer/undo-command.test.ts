@@ -107,14 +107,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect(await runJson([...undo, ...flags])).toMatchObject({ code: 1, items });
   });
 
-  test('advises only steps that an undo has, for a missing parent and for a sequence counter', async () => {
+  test('advises only steps that an undo has, for a missing parent', async () => {
     await create({ p: '', 'p/a': 'old' });
     const child = await run(['delete', ...at('/p/a')]);
     const parent = await run(['delete', ...at('/p')]);
     const refusal = await run(child.undo);
     expect(refusal).toMatchObject({ code: 2, err: expect.stringContaining('Undo its deletion first') });
     const restored = await run(parent.undo);
-    expect(restored.err).toContain('sequence counter');
+    expect(restored.out).toContain('advanced the sequence counter');
     expect(refusal.err + restored.err).not.toContain('--');
     expect([(await run(child.undo)).code, await readValues()]).toEqual([0, { p: '', 'p/a': 'old' }]);
   });

@@ -1,56 +1,70 @@
-/** Gives the znodes that the undo of a move recreates their former sequence counters. Other undos only report them. */
+/** Gives the znodes that an undo recreates their former sequence counters, and reports those that stay lower. */
 
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
-import { ZooError } from '#core/model/errors.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
-import { CreatedCounterKeeper } from '#core/transfer/counters/created-counters.ts';
-import { appearsInUse, LowerCounterFinder } from '#core/transfer/counters/transaction-counters.ts';
+import { CreatedCounterKeeper, type CreatedCounter } from '#core/transfer/counters/created-counters.ts';
+import { appearsInUse, isWorthKeeping, LowerCounterFinder } from '#core/transfer/counters/transaction-counters.ts';
 import type { TransferJobRun } from '#core/transfer/run.ts';
-import type { HistoryOperation } from '../contract/history.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import type { UndoJournal } from './journal.ts';
 import type { UndoContext } from './undo-node.ts';
 
-/** Returns the operation that began a chain of undos, or the oldest one that the journal still has. */
-export async function findOriginalOperation(journal: UndoJournal, last: HistoryOperation): Promise<HistoryOperation> {
-  if (last.undoes === undefined) return last;
-  try {
-    return await findOriginalOperation(journal, (await journal.get(last.undoes)).operation);
-  } catch (error) {
-    if (error instanceof ZooError) return last;
-    throw error;
-  }
-}
+/**
+ * How a deleted znode came back.
+ * - created: this run has created it.
+ * - earlier: an earlier run has reported it as restored, but need not have created it.
+ * - existing: it was there already, for example because the application has created it again.
+ */
+export type RestoredZnodeOrigin = 'created' | 'earlier' | 'existing';
 
 export class UndoCounterRestorer {
   readonly #finder = new LowerCounterFinder();
-  /** The original czxid of each parent that an earlier run has reported as restored, but need not have created. */
+  /** The original czxid of each parent from an earlier run. */
   readonly #earlier = new Map<string, bigint>();
+  readonly #existing = new Set<string>();
 
-  add(entry: JournalEntry, isFromEarlierRun: boolean): void {
+  add(entry: JournalEntry, origin: RestoredZnodeOrigin): void {
+    const hasCounter = getSequenceCounter(entry.stat) > 0;
+    if (origin === 'existing' && !hasCounter) return;
+
     this.#finder.add(entry);
-    if (isFromEarlierRun && getSequenceCounter(entry.stat) > 0) this.#earlier.set(entry.path, entry.stat.czxid);
+    if (origin === 'earlier' && hasCounter) this.#earlier.set(entry.path, entry.stat.czxid);
+    if (origin === 'existing') this.#existing.add(entry.path);
   }
 
-  async restore(run: TransferJobRun, context: UndoContext, isMove: boolean): Promise<void> {
+  async restore(run: TransferJobRun, context: UndoContext): Promise<void> {
     const { endpoint } = context;
     const keeper = new CreatedCounterKeeper(run, endpoint);
-    await endpoint.scheduler.map(this.#finder.counters, endpoint.signal, async ({ kind, acl: _acl, ...counter }) => {
-      if (!(await this.#isCreatedByUndo(context, counter.path))) return;
+
+    await endpoint.scheduler.map(this.#finder.counters, endpoint.signal, async (counter) => {
+      if (!(await this.#isCreatedByUndo(context, counter.path))) return reportExistingParent(run, context, counter);
+
       if (!endpoint.capabilities.cversionCountsChildren) {
         if (appearsInUse(counter)) run.counters.addUnknown();
-      } else if (!isMove || (kind === 'container' && counter.target === 0)) {
-        // The server deletes an empty container once its counter is above 0.
-        run.counters.compare({ path: counter.path, source: counter.source, target: counter.target }, counter.usage);
-      } else keeper.add(counter);
+      } else if (isWorthKeeping(counter)) keeper.add(counter);
+      else run.counters.addNotKept(counter);
     });
     await keeper.advance();
   }
 
   async #isCreatedByUndo({ endpoint, wasRestored }: UndoContext, path: string): Promise<boolean> {
+    if (this.#existing.has(path)) return false;
     const original = this.#earlier.get(path);
     if (original === undefined) return true;
+
     const stat = await endpoint.read((client) => getStatIfReadable(client, path));
     return stat != null && wasRestored(path, stat.czxid, original);
   }
+}
+
+/** An existing parent is never advanced, but its counter may now be too low for the restored children. */
+async function reportExistingParent(
+  run: TransferJobRun,
+  { endpoint }: UndoContext,
+  counter: CreatedCounter,
+): Promise<void> {
+  if (counter.childNames.highest === null || !endpoint.capabilities.cversionCountsChildren) return;
+
+  const stat = await endpoint.read((client) => getStatIfReadable(client, counter.path));
+  const target = stat == null ? null : getSequenceCounter(stat);
+  if (target !== null && target < counter.source) run.counters.addNotKept({ ...counter, target });
 }

@@ -18,7 +18,7 @@ import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
 import { MissingParentFinder } from './missing-parents.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
-import { findOriginalOperation, UndoCounterRestorer } from './undo-counters.ts';
+import { UndoCounterRestorer } from './undo-counters.ts';
 import { createMissingParent, undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
 import {
@@ -115,7 +115,6 @@ class UndoJob extends ControllableJob {
   readonly #laterValues = new Set<string>();
   /** Null once the counters have been restored. */
   #counters: UndoCounterRestorer | null = new UndoCounterRestorer();
-  #keepsCounters = false;
 
   constructor(request: UndoJobRequest, { observer, ...deps }: UndoJobDeps) {
     super(new TransferJobRun('', JOB_OPTIONS, { ...deps, log: null, before: null }, false));
@@ -188,7 +187,6 @@ class UndoJob extends ControllableJob {
       protectsCopies: indexes === null && isMove(operation),
       startZxid: await this.#endpoint.getSyncedZxid(path),
     };
-    this.#keepsCounters = isMove(await findOriginalOperation(journal, operation));
     const isAtomic = indexes === null && plan.damaged === 0 && isAtomicOperation(operation);
     if (isAtomic && (await this.#undoAtomically(context, plan))) return this.#restoreCounters(context);
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
@@ -210,7 +208,7 @@ class UndoJob extends ControllableJob {
   async #restoreCounters(context: UndoContext): Promise<void> {
     const counters = this.#counters;
     this.#counters = null;
-    await counters?.restore(this.jobRun, context, this.#keepsCounters);
+    await counters?.restore(this.jobRun, context);
   }
 
   /** Returns false if the entries must be undone separately. */
@@ -220,7 +218,6 @@ class UndoJob extends ControllableJob {
       entries: entries.filter(({ index }) => !this.#undoneEarlier.has(index)),
       allowsPartial: this.#request.allowsPartial,
       isStrict: this.#request.isStrict === true,
-      keepsCounters: this.#keepsCounters,
       createParents: (parents) => this.#createParents(context, parents),
     });
     if (steps === null) return false;
@@ -335,13 +332,19 @@ class UndoJob extends ControllableJob {
     if (denied !== undefined) this.jobRun.noteDenial(this.#endpoint, denied);
     const { path, action, kind, data } = entry;
     const isEarlier = this.#undoneEarlier.has(index);
-    if (action === 'delete' && (isEarlier || outcome.action === 'create')) this.#counters?.add(entry, isEarlier);
+    if (action === 'delete') this.#noteCounter(entry, outcome, isEarlier);
     const relative = this.#toReportedPath(path);
     const dataLength = data?.length ?? 0;
     this.jobRun.report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
     if (action === 'create') this.#observer?.onCreatedZnode(outcome);
     if (didUndoRestoreZnode(outcome) && !isEarlier) this.#undone.push(index);
     this.jobRun.count(relative, dataLength);
+  }
+
+  #noteCounter(entry: JournalEntry, outcome: UndoOutcome, isEarlier: boolean): void {
+    if (isEarlier) this.#counters?.add(entry, 'earlier');
+    else if (outcome.action === 'create') this.#counters?.add(entry, 'created');
+    else if (didUndoRestoreZnode(outcome) || outcome.reason === 'exists') this.#counters?.add(entry, 'existing');
   }
 
   #toReportedPath(path: string): string {

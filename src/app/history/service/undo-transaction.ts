@@ -9,6 +9,7 @@ import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import {
   buildCounterSteps,
+  isWorthKeeping,
   LowerCounterFinder,
   planTransactionCounters,
 } from '#core/transfer/counters/transaction-counters.ts';
@@ -34,8 +35,6 @@ export interface UndoTransactionRequest {
   readonly entries: readonly PlannedUndoEntry[];
   readonly allowsPartial: boolean;
   readonly isStrict: boolean;
-  /** Whether the recreated znodes get their sequence counters in the same multi, as far as those fit. */
-  readonly keepsCounters: boolean;
   createParents(parents: readonly ParentAcl[]): Promise<void>;
 }
 
@@ -55,6 +54,7 @@ export async function undoInTransaction(
     sender.discardImages();
     return steps.map((step) => (isUndoWrite(step) ? { ...step, outcome } : step));
   };
+  let keepsCounters = true;
   for (let attempt = 1; ; attempt++) {
     const { steps, parents } = await endpoint.read((client) =>
       predictUndo(context, client, request.entries, endpoint.signal),
@@ -67,12 +67,17 @@ export async function undoInTransaction(
       return giveUp(steps, createUndoSkippedOutcome(operations === null ? 'allOrNothing' : 'parentMissing'));
     if (operations === null) return null;
     await request.createParents(parents);
-    const multi = request.keepsCounters ? await addCounterSteps(context, steps, operations) : operations;
+    const multi: MultiOp[] = keepsCounters ? await addCounterSteps(context, steps, operations) : operations;
     try {
       if (operations.length > 0) await sender.send(steps, multi);
       return steps;
     } catch (error) {
       if (error instanceof UsageError && error.code === 'RequestTooLarge') return null;
+      // A hard quota can admit the znodes, but not the temporary child of a step.
+      if (multi.length > operations.length && isKeeperError(error, 'QuotaExceeded')) {
+        keepsCounters = false;
+        continue;
+      }
       const isTransient = isRetryableError(error);
       const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
       if (attempt < MAX_ATTEMPTS && (isTransient || isConflict)) {
@@ -96,7 +101,11 @@ export function toMultiOps(steps: readonly UndoStep[], juteMaxBuffer: number): M
   return bytes <= juteMaxBuffer && operations.every((each) => each !== null) ? operations : null;
 }
 
-/** @param operations The result of `toMultiOps`, which has one operation for each write. */
+/**
+ * Gives the recreated znodes their sequence counters in the same multi, as far as those fit.
+ *
+ * @param operations The result of `toMultiOps`, which has one operation for each write.
+ */
 async function addCounterSteps(
   { endpoint }: UndoContext,
   steps: readonly UndoStep[],
@@ -105,7 +114,7 @@ async function addCounterSteps(
   const writes = steps.filter(isUndoWrite);
   const recreated = writes.map(({ entry, current }) => (current === null ? entry : null));
   const { counters } = new LowerCounterFinder(recreated.filter((entry) => entry !== null));
-  if (counters.length === 0 || !endpoint.capabilities.cversionCountsChildren) return operations;
+  if (!counters.some(isWorthKeeping) || !endpoint.capabilities.cversionCountsChildren) return operations;
   const free = writes.reduce((room, step) => room - estimateRequestBytes(step), endpoint.juteMaxBuffer);
   const planned = planTransactionCounters(counters, await endpoint.readIdentities(), free / 2);
   return operations.flatMap((operation, at) => {

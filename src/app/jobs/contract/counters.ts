@@ -10,6 +10,8 @@ const CounterGroupSchema = v.object({
 
 export const CounterSummarySchema = v.object({
   behind: CounterGroupSchema,
+  skipped: v.optional(CountSchema),
+  colliding: v.optional(CounterGroupSchema),
   usage: v.optional(v.picklist(['sequential', 'clickhouse'])),
   ahead: CounterGroupSchema,
   unknown: CountSchema,

@@ -2,7 +2,7 @@
 /** Shows which sequence counters a job leaves different, and what it costs to advance the others. */
 import { Info, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import type { CounterDifferenceGroup } from '#core/model/sequence-counters.ts';
+import { splitLowerCounters, type CounterDifferenceGroup } from '#core/model/sequence-counters.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -13,11 +13,13 @@ const { t, count } = useText();
 const { number } = useFormat();
 
 function describe(
-  key: 'behind' | 'notAdvanced' | 'notKept' | 'notRestored' | 'ahead' | 'differ',
+  key: 'behind' | 'notAdvanced' | 'notKept' | 'notRestored' | 'skipped' | 'colliding' | 'ahead' | 'differ',
   group: CounterDifferenceGroup,
 ): string | false {
   const examples = group.examples.map(({ path, source, target }) =>
-    key === 'differ' ? formatZnodePath(path) : t('jobs.counters.example', { path, source, target }),
+    key === 'differ' || key === 'colliding'
+      ? formatZnodePath(path)
+      : t('jobs.counters.example', { path, source, target }),
   );
   const paths = [...examples, ...(group.count > examples.length ? ['…'] : [])].join(', ');
   return group.count > 0 && count(`jobs.counters.${key}`, group.count, { paths });
@@ -32,9 +34,10 @@ function getLowerCounterKey(work: TransferJob['work']): 'behind' | 'notAdvanced'
 const notes = computed(() => {
   const { counters, work, dryRun } = job;
   if (counters === undefined) return [];
-  const { behind, ahead, unknown, advanced, steps, usage } = counters;
+  const { behind, ahead, unknown, advanced, steps, usage, colliding } = counters;
   const unknownText = unknown > 0 && count('jobs.counters.unknown', unknown);
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
+  const { lost, skipped } = splitLowerCounters(counters);
   const lower = getLowerCounterKey(work);
   const cost = { operations: number(2 * steps) };
   const candidates =
@@ -44,9 +47,14 @@ const notes = computed(() => {
           { isWarning: true, text: unknownText },
         ]
       : [
-          { isWarning: lower !== 'behind' || usage !== undefined, text: describe(lower, behind) },
+          { isWarning: lower !== 'behind' || usage !== undefined, text: describe(lower, lost) },
+          {
+            isWarning: true,
+            text: work.kind === 'undo' && colliding !== undefined && describe('colliding', colliding),
+          },
           { isWarning: true, text: usage === 'clickhouse' && t('jobs.counters.clickhouse') },
           { isWarning: true, text: unknownText },
+          { isWarning: false, text: describe('skipped', skipped) },
           { isWarning: false, text: describe('ahead', ahead) },
           {
             isWarning: false,

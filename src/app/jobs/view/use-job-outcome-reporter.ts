@@ -3,6 +3,7 @@
  * so the user stays in the current view. Any other job opens its tab, unless that would interrupt the user’s typing.
  */
 
+import { splitLowerCounters } from '#core/model/sequence-counters.ts';
 import { formatWarningPaths } from '#core/model/job-warnings.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -26,10 +27,13 @@ export async function waitForQuickJob(job: TransferJob): Promise<TransferJob> {
   return (await Promise.race([useJobsStore().waitForEnd(job.jobId), timeout])) ?? job;
 }
 
-/** No preview can foresee that a quota stops a counter of a move. */
+/** No preview can foresee that a quota stops a counter of a move. After an undo, creates may be about to fail. */
 function losesCounters({ work, counters }: TransferJob): boolean {
+  if (counters === undefined) return false;
+  if (work.kind === 'undo') return counters.colliding !== undefined;
+
   const keepsThem = work.kind === 'move' && work.keepCounters !== false;
-  return keepsThem && counters !== undefined && counters.behind.count + counters.unknown > 0;
+  return keepsThem && splitLowerCounters(counters).lost.count + counters.unknown > 0;
 }
 
 function listCountersNotRestored({ work, counters }: TransferJob): string[] {

@@ -107,11 +107,11 @@ export const NODE_CREATE_MODES = [
 export const PathMapping = v.object({ from: NodePathSchema, to: NodePathSchema });
 export type PathMapping = v.InferOutput<typeof PathMapping>;
 
-/** Describes the subtree that a rename would move. */
 /** The znodes whose sequence counters a transfer in one transaction does not keep. Only the first paths are listed. */
 const ResetCounters = v.object({ count: CountSchema, paths: v.array(NodePathSchema) });
 export type ResetCounters = v.InferOutput<typeof ResetCounters>;
 
+/** Describes the subtree that a rename would move. */
 export const RenamePreview = v.object({
   /** The number of znodes, including the renamed znode itself. */
   nodes: CountSchema,
@@ -125,6 +125,8 @@ export const RenamePreview = v.object({
   aclMasked: CountSchema,
   /** Whether the rename fits in one transaction. Otherwise it needs a transfer job. */
   isAtomic: v.boolean(),
+  /** The `metadata_version` of a replica, if the subtree has a ClickHouse table that has been altered. */
+  alteredTableVersion: v.optional(NodePathSchema),
   resetCounters: v.optional(ResetCounters),
 });
 export type RenamePreview = v.InferOutput<typeof RenamePreview>;
@@ -318,7 +320,7 @@ export const nodeCommands = {
       ephemerals: v.optional(CountSchema),
       resetCounters: v.optional(CountSchema),
     }),
-    v.object({ nodes: CountSchema }),
+    v.object({ nodes: CountSchema, resetCounters: v.optional(ResetCounters) }),
   ),
   /**
    * Copies or moves subtrees in one transaction, if `chooseTransferConfirmation` allows that. Otherwise it writes

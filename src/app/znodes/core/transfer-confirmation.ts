@@ -9,6 +9,7 @@ export const MAX_UNREVIEWED_NODES = 100;
  * - aclRestricts: the ACL of a copy may keep this session from creating, editing or deleting it.
  * - widerThanParent: a copy may grant access that its new parent does not.
  * - counterBehind: a copy would repeat sequence numbers that its original has issued.
+ * - tableVersionReset: the copy of an altered ClickHouse table would reject further ALTERs.
  * - losesMode: the copy of a container or TTL znode would be persistent.
  * - system: the source or the target belongs to the server.
  */
@@ -19,6 +20,7 @@ export type TransferWarning =
   | 'aclRestricts'
   | 'widerThanParent'
   | 'counterBehind'
+  | 'tableVersionReset'
   | 'losesMode'
   | 'system';
 

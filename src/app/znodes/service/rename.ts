@@ -10,12 +10,13 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../shared/contract/contract.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { isInSubtree, getParentPath, getInvalidPathText } from '#core/model/znode-path.ts';
+import { isInSubtree, getParentPath, getInvalidPathText, rebasePath } from '#core/model/znode-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import { getSessionIdentities } from '../../connections/service/identities.ts';
 import { scanForDeletion } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
 import { fitsInOneTransaction, readSmallSubtrees, toTransferChange, type SmallTransferDeps } from './small-transfer.ts';
+import { isAlteredReplicaVersion } from '#core/transfer/write/table-versions.ts';
 import { planTransferCounters, summarizeResetCounters } from './transfer-counters.ts';
 import { MAX_TRANSACTION_NODES } from '../../writes/core/transactions.ts';
 import { toWriteSession } from '../../writes/service/session.ts';
@@ -49,6 +50,7 @@ export async function previewRename(
   // The review of a job has its own warning.
   const lost = isAtomic ? planTransferCounters(connection, znodes, identities).lost : [];
   const ephemeral = scan.planned.filter((node) => node.ephemeral);
+  const altered = scan.planned.find((node) => isAlteredReplicaVersion(node.path, node.version));
   return {
     nodes: scan.found,
     ephemerals: ephemeral.length,
@@ -56,6 +58,7 @@ export async function previewRename(
     unreadable: scan.unreadable.length,
     aclMasked: scan.planned.filter((node) => node.aclMasked).length,
     isAtomic,
+    ...(altered !== undefined && { alteredTableVersion: altered.path }),
     ...summarizeResetCounters(lost.map((counter) => counter.path)),
   };
 }
@@ -94,7 +97,7 @@ export async function renameNode(
 
   const change = toTransferChange('rename', [{ from: path, to }], images, counters);
   await writer.apply(toWriteSession(connection), change, { signal, images });
-  return { nodes };
+  return { nodes, ...summarizeResetCounters(counters.skipped.map((counter) => rebasePath(counter.path, path, to))) };
 }
 
 function throwIfSystemZnode({ client }: ActiveEnsembleConnection, path: string): void {

@@ -12,6 +12,7 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
 import { findCommonAncestor, getParentPath, isInSubtree, rebasePath } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
+import { isAlteredReplicaVersion } from '#core/transfer/write/table-versions.ts';
 import { appearsInUse } from '#core/transfer/counters/transaction-counters.ts';
 import { isSystemPath } from '#core/transfer/path-guards.ts';
 import { getSessionPermissions } from '#core/transfer/write/acl-rules.ts';
@@ -168,6 +169,7 @@ async function inspectTransfer(
   const znodes = [...(images?.values() ?? [])];
   const warnings = znodes.flatMap((image) => findZnodeWarning(image, identities) ?? []);
   if (images !== null && !isReadable) warnings.push('unreadable');
+  if (znodes.some(({ path, stat }) => isAlteredReplicaVersion(path, stat.version))) warnings.push('tableVersionReset');
   if (
     reparented.some(({ from, to }) => isWiderThanParent(images?.get(from), parentAcls[parents.indexOf(parentOf(to))]))
   )
@@ -223,7 +225,9 @@ export async function transferIfSmall(
   }
 
   const reset = mappings.flatMap(({ from, to }) =>
-    counters.lost.flatMap(({ path }) => (isInSubtree(path, from) ? rebasePath(path, from, to) : [])),
+    [...counters.lost, ...counters.skipped].flatMap(({ path }) =>
+      isInSubtree(path, from) ? rebasePath(path, from, to) : [],
+    ),
   );
   return { kind: 'done', nodes, historyPath: toChangeLabel(change).path, ...summarizeResetCounters(reset) };
 }

@@ -1,6 +1,7 @@
 /** Decides which sequence counters a copy, move or rename in one transaction keeps. */
 
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
+import { isCounterUnused } from '#core/transfer/counters/counter-usage.ts';
 import type { CreatedCounter } from '#core/transfer/counters/created-counters.ts';
 import {
   appearsInUse,
@@ -17,6 +18,8 @@ export interface TransferCounterPlan {
   /** The number of steps by which the copy of each source path is advanced. */
   readonly steps: ReadonlyMap<string, number>;
   readonly lost: readonly CreatedCounter[];
+  /** The counters that are reset without a question, because nothing suggests that they are used. */
+  readonly skipped: readonly CreatedCounter[];
 }
 
 /**
@@ -30,10 +33,13 @@ export function planTransferCounters(
 ): TransferCounterPlan {
   const { counters } = new LowerCounterFinder(znodes);
   // On ClickHouse Keeper, a write to any child looks like a step of the counter.
-  if (!client.capabilities.cversionCountsChildren) return { steps: new Map(), lost: counters.filter(appearsInUse) };
+  if (!client.capabilities.cversionCountsChildren)
+    return { steps: new Map(), lost: counters.filter(appearsInUse), skipped: [] };
+
   // The znodes themselves take at most half of the request.
   const steps = session === null ? new Map() : planTransactionCounters(counters, session, profile.juteMaxBuffer / 4);
-  return { steps, lost: counters.filter(({ path }) => !steps.has(path)) };
+  const lost = counters.filter((counter) => !steps.has(counter.path) && !isCounterUnused(counter));
+  return { steps, lost, skipped: counters.filter(isCounterUnused) };
 }
 
 export const summarizeResetCounters = (paths: readonly string[]): { resetCounters?: ResetCounters } =>

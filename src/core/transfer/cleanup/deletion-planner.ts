@@ -10,7 +10,7 @@ import { getZnodeName } from '../../model/znode-path.ts';
 import { formatHexId } from '../../model/zxid.ts';
 import { parseRecipeNodeName, SINGLE_ZNODE_ELECTION_PATTERNS } from '../../recipes/recipe-node-names.ts';
 import type { MatchDeletionSpec } from '../api.ts';
-import { parseSequenceNumber } from '../counters/counter-pairs.ts';
+import { parseSequenceNumber } from '../counters/counter-usage.ts';
 import type { NodeKind, NodeRecord } from '../record.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { isSkippedEntry } from '../source.ts';

@@ -17,7 +17,9 @@ import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { advanceSequenceCounter, type CounterAdvanceResult } from './advance-counter.ts';
 import { CounterPairTracker, type CounterPair } from './counter-pairs.ts';
 import { CounterTally } from './counter-tally.ts';
-import { CreatedCounterKeeper, findCounterUsage, mayAdvanceCounter } from './created-counters.ts';
+import { findCounterUsage, isClickHousePath, isCounterUnused, type CounterParent } from './counter-usage.ts';
+import { CreatedCounterKeeper, mayAdvanceCounter } from './created-counters.ts';
+import type { FreshCopies } from './fresh-copies.ts';
 
 const MAX_REMEMBERED_PATHS = 100_000;
 
@@ -30,6 +32,7 @@ const isEmptyContainer = ({ kind, children }: CounterPair): boolean => kind === 
 
 export class SequenceCounterCopier {
   readonly #run: TransferJobRun;
+  readonly #from: SubtreeRef;
   readonly #to: LiveSubtreeRef;
   readonly #isKnown: boolean;
   /** The paths whose counters were advanced before their final ACL was set. That ACL may hide their stat. */
@@ -41,29 +44,41 @@ export class SequenceCounterCopier {
   readonly keeps: boolean;
   /** The number of counters that the job failed to advance. */
   failures = 0;
+  /** Set for a move, which updates its copies after it has advanced counters. */
+  readonly copies: FreshCopies | undefined;
 
   /**
    * Call `run.prepare` for the live subtrees first.
    *
    * @throws UsageError BadOptions if counters must be kept, but a server does not reveal them.
    */
-  constructor(run: TransferJobRun, from: SubtreeRef, to: LiveSubtreeRef, keeps: boolean) {
+  constructor(run: TransferJobRun, from: SubtreeRef, to: LiveSubtreeRef, keeps: boolean, copies?: FreshCopies) {
     this.#run = run;
+    this.#from = from;
     this.#to = to;
     this.#isKnown = revealsCounters(run, from) && revealsCounters(run, to);
     this.keeps = keeps;
+    this.copies = copies;
     if (keeps && !this.#isKnown) throw new UsageError('BadOptions', jobMessages.countersHidden());
   }
 
   /** Keeps the counters of the znodes that the job creates, as far as possible. Call it before the first write. */
   async keepCreatedCounters(): Promise<void> {
     const run = this.#run;
-    const endpoint = run.endpoint(this.#to);
     // A job that an older release has started continues as it would have there.
     if (!this.#isKnown || run.log.startZxid === undefined) return;
-    if (run.log.isEnabled && run.log.startZxid === null)
-      await run.log.recordStartZxid(await endpoint.getSyncedZxid(this.#to.path));
+
+    const endpoint = run.endpoint(this.#to);
     this.#created = { keeper: new CreatedCounterKeeper(run, endpoint), session: await endpoint.readIdentities() };
+  }
+
+  /** Lets a later run recognize the znodes that this one creates. Call it after `keepCreatedCounters`. */
+  async recordStart(): Promise<void> {
+    const { log, deps } = this.#run;
+    if (this.#created === null || !log.isEnabled || log.startZxid !== null) return;
+
+    const zxid = deps.moveStart?.zxid ?? (await this.#run.endpoint(this.#to).getSyncedZxid(this.#to.path));
+    await Promise.all([log.recordStartZxid(zxid), deps.moveStart?.save(zxid)]);
   }
 
   /** Notes that a planned create has failed, or has found that another client was faster. */
@@ -86,7 +101,7 @@ export class SequenceCounterCopier {
     batches: AsyncIterable<readonly ZnodeEntryPair[]>,
     isIgnored?: (pair: ZnodeEntryPair) => boolean,
   ): AsyncGenerator<readonly ZnodeEntryPair[]> {
-    const tracker = new CounterPairTracker(true);
+    const tracker = new CounterPairTracker(true, this.#created && (this.#run.deps.moveStart?.zxid ?? null));
     for await (const pairs of batches) {
       const counted = isIgnored === undefined ? pairs : pairs.filter((pair) => !isIgnored(pair));
       for (const pair of tracker.push(counted)) this.#predict(pair);
@@ -140,21 +155,35 @@ export class SequenceCounterCopier {
 
   /** Returns whether the job will try to keep the counter because it has created the znode. */
   #scheduleAdvance(pair: CounterPair): boolean {
-    const { source, children, acl, isCreated, hasSequentialChild } = pair;
+    const { source, children, acl, isCreated } = pair;
     if (this.#created === null || !isCreated || isEmptyContainer(pair) || source <= children) return false;
+
     const { keeper, session } = this.#created;
     const { options } = this.#run;
     // A real run asks the server, which may ignore ACLs.
     if (options.dryRun && options.acl && acl !== null && mayAdvanceCounter(acl, session) === false) return false;
-    const path = toAbsolutePath(this.#to.path, pair.path);
-    keeper.add({ path, source, target: children, usage: findCounterUsage(path, hasSequentialChild === true) });
+
+    const parent = this.#describeParent(pair);
+    if (isCounterUnused(parent)) return false;
+    keeper.add({ ...parent, source, target: children });
     return true;
   }
 
-  #record({ path: relative, source, hasSequentialChild }: CounterPair, target: number | null): void {
-    if (target === null || !this.#isKnown) return this.#run.counters.addUnknown();
+  #describeParent({ path: relative, childNames }: CounterPair): CounterParent {
     const path = toAbsolutePath(this.#to.path, relative);
-    this.#run.counters.compare({ path, source, target }, findCounterUsage(path, hasSequentialChild === true));
+    // A table that leaves ClickHouse's path is treated as it would be there.
+    const isFromClickHouse = this.#from.kind === 'live' && isClickHousePath(this.#from.path);
+    return { path, childNames, isFromClickHouse };
+  }
+
+  #record(pair: CounterPair, target: number | null): void {
+    const { counters } = this.#run;
+    if (target === null || !this.#isKnown) return counters.addUnknown();
+
+    const parent = this.#describeParent(pair);
+    const difference = { path: parent.path, source: pair.source, target };
+    if (this.#created === null) counters.compare(difference, findCounterUsage(parent));
+    else counters.addNotKept({ ...parent, ...difference });
   }
 
   /** Advances a counter, and counts each step as a processed znode at the relative path `shownPath`. */

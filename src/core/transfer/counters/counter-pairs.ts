@@ -5,20 +5,11 @@
 
 import type { Acl } from '../../model/acl.ts';
 import { getSequenceCounter } from '../../model/sequence-counters.ts';
-import { splitSequenceSuffix } from '../../model/znode-path.ts';
 import type { NodeKind, NodeRecord } from '../record.ts';
 import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
-
-/**
- * Matches a `%010d` suffix (PrepRequestProcessor). The leading zero is required so that Unix timestamps do not match.
- */
-const SEQUENCE_NUMBER = /(?<!\d)0\d{9}$/;
-
-/** Returns the sequence number at the end of a path, or null if the znode does not look sequential. */
-export const parseSequenceNumber = (path: string): number | null =>
-  SEQUENCE_NUMBER.test(path.slice(-11)) ? (splitSequenceSuffix(path)?.sequence ?? null) : null;
+import { addChildName, NO_CHILDREN, parseSequenceNumber, type ChildNames } from './counter-usage.ts';
 
 export interface CounterPair {
   /** The path relative to the job's root. */
@@ -38,8 +29,7 @@ export interface CounterPair {
   readonly acl: readonly Acl[] | null;
   /** The number of source children that a copy includes. */
   children: number;
-  /** Whether a source child has a sequence number. Ephemeral children count too. */
-  hasSequentialChild?: true;
+  childNames: ChildNames;
 }
 
 /** A copy leaves out ephemeral znodes, and an undo deletes the znodes that the archived job has created. */
@@ -82,11 +72,10 @@ export class CounterPairTracker {
     if (source === null) return;
 
     const parent = this.#findParent(path);
-    const sequence = parseSequenceNumber(path);
-    if (parent !== null && sequence !== null) parent.hasSequentialChild = true;
+    if (parent !== null) parent.childNames = addChildName(parent.childNames, path);
 
     if (!isCopied(source)) return;
-    if (parent !== null) this.#countChild(parent, sequence, target === null);
+    if (parent !== null) this.#countChild(parent, parseSequenceNumber(path), target === null);
     if (this.#hasCounterToCompare(source, target)) this.#open.push(this.#createPair(path, source, target));
   }
 
@@ -118,6 +107,7 @@ export class CounterPairTracker {
       isSourceExact: source.stat !== null,
       acl: source.acl,
       children: 0,
+      childNames: NO_CHILDREN,
       ...this.#describeTarget(target),
     };
   }

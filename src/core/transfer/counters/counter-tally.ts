@@ -1,8 +1,15 @@
 /** Collects the differences between sequence counters in constant memory. */
 
-import type { CounterDifference, CounterDifferenceGroup, CounterSummary } from '../../model/sequence-counters.ts';
+import {
+  splitLowerCounters,
+  type CounterDifference,
+  type CounterDifferenceGroup,
+  type CounterSummary,
+} from '../../model/sequence-counters.ts';
+import { collidesWithChild, findCounterUsage, isCounterUnused, type CounterParent } from './counter-usage.ts';
 
 const MAX_EXAMPLES = 3;
+const NONE: CounterDifferenceGroup = { count: 0, examples: [] };
 
 const getGap = ({ source, target }: CounterDifference): number => Math.abs(source - target);
 
@@ -16,8 +23,7 @@ export class CounterTally {
 
   /** @param saved The summary from a checkpoint. */
   constructor(saved?: CounterSummary) {
-    const none = { count: 0, examples: [] };
-    this.#summary = saved ?? { behind: none, ahead: none, unknown: 0, advanced: 0, steps: 0 };
+    this.#summary = saved ?? { behind: NONE, ahead: NONE, unknown: 0, advanced: 0, steps: 0 };
   }
 
   /** The summary, or undefined if there is nothing to report. */
@@ -29,10 +35,35 @@ export class CounterTally {
   /** Records a pair of counters, unless they are equal. */
   compare(difference: CounterDifference, usage?: CounterSummary['usage']): void {
     if (difference.source === difference.target) return;
-    const group = difference.target < difference.source ? 'behind' : 'ahead';
-    this.#summary = { ...this.#summary, [group]: addToGroup(this.#summary[group], difference) };
-    if (group === 'behind' && usage !== undefined && this.#summary.usage !== 'clickhouse')
-      this.#summary = { ...this.#summary, usage };
+    if (difference.target > difference.source) {
+      this.#summary = { ...this.#summary, ahead: addToGroup(this.#summary.ahead, difference) };
+      return;
+    }
+
+    this.#addLower('lost', difference);
+    if (usage !== undefined && this.#summary.usage !== 'clickhouse') this.#summary = { ...this.#summary, usage };
+  }
+
+  /** Records a counter that a move or an undo has not advanced. */
+  addNotKept(counter: CounterDifference & CounterParent): void {
+    const { path, source, target, childNames } = counter;
+    const difference = { path, source, target };
+    const isLower = target < source;
+    if (isLower && isCounterUnused(counter)) return this.#addLower('skipped', difference);
+
+    this.compare(difference, findCounterUsage(counter));
+    if (isLower && collidesWithChild(target, childNames))
+      this.#summary = { ...this.#summary, colliding: addToGroup(this.#summary.colliding ?? NONE, difference) };
+  }
+
+  #addLower(group: 'lost' | 'skipped', difference: CounterDifference): void {
+    const groups = splitLowerCounters(this.#summary);
+    groups[group] = addToGroup(groups[group], difference);
+
+    const { lost, skipped } = groups;
+    const examples = [...lost.examples, ...skipped.examples].slice(0, MAX_EXAMPLES);
+    const behind = { count: lost.count + skipped.count, examples };
+    this.#summary = { ...this.#summary, behind, ...(skipped.count > 0 && { skipped: skipped.count }) };
   }
 
   addUnknown(): void {

@@ -1,29 +1,22 @@
 /**
- * Keeps the sequence counters of the znodes that a move or its undo has created. This happens by default, so it has a
+ * Keeps the sequence counters of the znodes that a move or an undo has created. This happens by default, so it has a
  * limit, and a counter that cannot be kept is only reported. No existing znode is touched, because advancing its counter
  * would trigger its watches, and would let the server delete it if it is an empty container.
  */
 
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
-import type { CounterDifference, CounterSummary } from '../../model/sequence-counters.ts';
+import type { CounterDifference } from '../../model/sequence-counters.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferJobRun } from '../run.ts';
 import { getSessionPermissions } from '../write/acl-rules.ts';
 import { advanceSequenceCounter } from './advance-counter.ts';
+import { findCounterUsage, type CounterParent } from './counter-usage.ts';
 
 export const MAX_DEFAULT_COUNTER_STEPS = 10_000;
 
-/** ClickHouse numbers its inserts below `block_numbers`. Those parents are usually empty, so only the path shows it. */
-const CLICKHOUSE_PATH = /\/(clickhouse|block_numbers)(\/|$)/;
-
-export const findCounterUsage = (path: string, hasSequentialChild: boolean): CounterSummary['usage'] =>
-  CLICKHOUSE_PATH.test(path) ? 'clickhouse' : hasSequentialChild ? 'sequential' : undefined;
-
 /** The counter of a new znode. `target` is the value that the creation of its children leaves. */
-export interface CreatedCounter extends CounterDifference {
-  readonly usage: CounterSummary['usage'];
-}
+export type CreatedCounter = CounterDifference & CounterParent;
 
 export const countSteps = ({ source, target }: CounterDifference): number => source - target;
 
@@ -39,11 +32,14 @@ export function selectAffordableCounters(
   counters: readonly CreatedCounter[],
   maxSteps: number,
 ): { readonly kept: CreatedCounter[]; readonly dropped: CreatedCounter[] } {
-  const rank = ({ usage }: CreatedCounter): number => (usage === undefined ? 1 : 0);
+  const ranked = counters
+    .map((counter) => ({ counter, rank: findCounterUsage(counter) === undefined ? 1 : 0 }))
+    .sort((a, b) => a.rank - b.rank || countSteps(a.counter) - countSteps(b.counter));
+
   const kept: CreatedCounter[] = [];
   const dropped: CreatedCounter[] = [];
   let room = maxSteps;
-  for (const counter of [...counters].sort((a, b) => rank(a) - rank(b) || countSteps(a) - countSteps(b))) {
+  for (const { counter } of ranked) {
     const fits = countSteps(counter) <= room;
     if (fits) room -= countSteps(counter);
     (fits ? kept : dropped).push(counter);
@@ -76,22 +72,26 @@ export class CreatedCounterKeeper {
     for (const { path } of this.#pending) if (notCreated.has(path)) run.counters.addUnknown();
     this.#pending = this.#pending.filter(({ path }) => !notCreated.has(path));
     this.#dropUnaffordable();
+
     const counters = this.#pending.splice(0);
     if (run.options.dryRun) for (const counter of counters) run.counters.addAdvance(countSteps(counter));
     if (run.options.dryRun || counters.length === 0) return;
+
     const { phase } = run;
     const { nodes, nodesTotal, at } = run.meter;
     const total = counters.reduce((sum, counter) => sum + countSteps(counter), 0);
     run.begin('counters', total);
+
     const countAsZnodes = (steps: number): void => {
       for (let step = 0; step < steps; step++) run.count(at ?? '', 0);
     };
-    const advanceOne = async ({ path, source, usage }: CreatedCounter): Promise<void> => {
+    const advanceOne = async (counter: CreatedCounter): Promise<void> => {
+      const { path, source } = counter;
       const result = await advanceSequenceCounter(run, this.#endpoint, { path, wanted: source }, countAsZnodes);
       run.counters.addAdvance(result.steps);
       if (result.counter === null) run.counters.addUnknown();
       // A counter is higher only if an application already uses the new znode.
-      else if (result.counter < source) run.counters.compare({ path, source, target: result.counter }, usage);
+      else if (result.counter < source) run.counters.addNotKept({ ...counter, target: result.counter });
     };
     await this.#endpoint.scheduler
       .map(counters, run.control.signal, advanceOne)
@@ -101,6 +101,6 @@ export class CreatedCounterKeeper {
   #dropUnaffordable(): void {
     const { kept, dropped } = selectAffordableCounters(this.#pending, MAX_DEFAULT_COUNTER_STEPS);
     this.#pending = kept;
-    for (const { usage, ...difference } of dropped) this.#run.counters.compare(difference, usage);
+    for (const counter of dropped) this.#run.counters.addNotKept(counter);
   }
 }

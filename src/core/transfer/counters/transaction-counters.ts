@@ -8,14 +8,8 @@ import { getSequenceCounter } from '../../model/sequence-counters.ts';
 import { getParentPath, joinPath } from '../../model/znode-path.ts';
 import type { ZnodeBeforeImage } from '../api.ts';
 import { HELPER_PREFIX, STEP_OVERHEAD_BYTES } from './advance-counter.ts';
-import { parseSequenceNumber } from './counter-pairs.ts';
-import {
-  countSteps,
-  findCounterUsage,
-  mayAdvanceCounter,
-  selectAffordableCounters,
-  type CreatedCounter,
-} from './created-counters.ts';
+import { addChildName, findCounterUsage, isCounterUnused, NO_CHILDREN } from './counter-usage.ts';
+import { countSteps, mayAdvanceCounter, selectAffordableCounters, type CreatedCounter } from './created-counters.ts';
 
 export const MAX_STEPS_PER_TRANSACTION = 1_000;
 
@@ -25,7 +19,14 @@ export type CounterSource = Pick<ZnodeBeforeImage, 'path' | 'kind' | 'acl'> & {
 type CounterWithOrigin = CreatedCounter & Pick<CounterSource, 'kind' | 'acl'>;
 
 /** Any parent that has lost a child has a higher counter than its copy. An empty one may be a drained queue. */
-export const appearsInUse = ({ usage, target }: CreatedCounter): boolean => usage !== undefined || target === 0;
+export const appearsInUse = (counter: CreatedCounter): boolean =>
+  findCounterUsage(counter) !== undefined || counter.childNames.kind === 'none';
+
+/** The server deletes an empty container once its counter is above 0 (ContainerManager), so it must stay at 0. */
+const isEmptyContainer = ({ kind, target }: CounterWithOrigin): boolean => kind === 'container' && target === 0;
+
+export const isWorthKeeping = (counter: CounterWithOrigin): boolean =>
+  !isCounterUnused(counter) && !isEmptyContainer(counter);
 
 /** Finds the counters that would be lower if the given znodes were created again. Add parents before their children. */
 export class LowerCounterFinder {
@@ -38,12 +39,12 @@ export class LowerCounterFinder {
   add({ path, kind, acl, stat }: CounterSource): void {
     const parent = this.#parents.get(getParentPath(path) ?? '');
     if (parent !== undefined) {
-      const usage = parent.usage ?? findCounterUsage(parent.path, parseSequenceNumber(path) !== null);
-      this.#parents.set(parent.path, { ...parent, usage, target: parent.target + (kind === 'ephemeral' ? 0 : 1) });
+      const target = kind === 'ephemeral' ? parent.target : parent.target + 1;
+      this.#parents.set(parent.path, { ...parent, target, childNames: addChildName(parent.childNames, path) });
     }
+
     const source = getSequenceCounter(stat);
-    if (source > 0)
-      this.#parents.set(path, { path, kind, acl, source, target: 0, usage: findCounterUsage(path, false) });
+    if (source > 0) this.#parents.set(path, { path, kind, acl, source, target: 0, childNames: NO_CHILDREN });
   }
 
   get counters(): CounterWithOrigin[] {
@@ -63,7 +64,9 @@ export function planTransactionCounters(
   session: SessionIdentities,
   roomBytes: number,
 ): Map<string, number> {
-  const allowed = counters.filter(({ acl }) => acl !== null && mayAdvanceCounter(acl, session) === true);
+  const allowed = counters
+    .filter(isWorthKeeping)
+    .filter(({ acl }) => acl !== null && mayAdvanceCounter(acl, session) === true);
   const pathBytes = Math.max(0, ...allowed.map(({ path }) => encodeUtf8(joinPath(path, HELPER_PREFIX)).length));
   const maxSteps = Math.min(MAX_STEPS_PER_TRANSACTION, roomBytes / (2 * pathBytes + STEP_OVERHEAD_BYTES));
   return new Map(

@@ -6,9 +6,12 @@
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { JobSpec, SelectedTransferZnode } from '../api.ts';
+import { FreshCopies } from '../counters/fresh-copies.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { concatenateSubtrees, toSourcePath } from '../mapped-subtrees.ts';
-import { toAbsolutePath } from '../../model/relative-path.ts';
+import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
+import { rebasePath } from '../../model/znode-path.ts';
+import { compareNodeRecords } from '../record.ts';
 import { createSelectionWalkFilter, filterSelectedEntries, openSubtreeForReading } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
@@ -32,50 +35,91 @@ const toSelection = ({ children }: MoveSpec): SelectedTransferZnode[] | null =>
 const locateSource = ({ from, mappings }: MoveSpec, relative: string): string =>
   toAbsolutePath(from.path, toSourcePath(mappings, relative));
 
+/** Returns the absolute path of the copy of the source znode at a relative path. */
+function locateTarget({ to, mappings }: MoveSpec, relative: string): string {
+  const mapping = mappings?.find(({ from }) => isInRelativeSubtree(relative, from));
+  if (mapping === undefined) return toAbsolutePath(to.path, relative);
+
+  const [sourceRoot, targetRoot] = [toAbsolutePath('/', mapping.from), toAbsolutePath(to.path, mapping.to)];
+  return rebasePath(toAbsolutePath('/', relative), sourceRoot, targetRoot);
+}
+
 export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobCheckpoint | null): Promise<void> {
-  const only = toSelection(spec);
-  const { mappings } = spec;
-  const roots = (mappings?.map((each) => each.from) ?? spec.children ?? ['']).map((name) =>
-    toAbsolutePath(spec.from.path, name),
-  );
-  for (const root of roots) throwIfRootPath(root, 'moved');
-  await validateWriteTarget(run, spec.from, spec.to, true, { only, mappings });
-  const client = await run.prepare(spec.from);
-  for (const root of roots) throwIfSystemPath(client, root);
+  await validateMove(run, spec);
+
   const phase = from?.phase ?? 'running';
-  if (phase !== 'verifying' && phase !== 'removing') {
-    const adaptStrategy = (strategy: NodeWriteStrategy) => refuseMaskedAcls(strategy, spec);
-    const copy = { ...spec, removeExtra: false, only, ...(run.options.acl && { adaptStrategy }) };
-    const { missing, counterFailures } = await copySubtree(run, copy, from);
-    if (run.options.dryRun && missing.nodes > 0) throw createMoveIncompleteError(missing, spec, true);
-    if (counterFailures > 0)
-      throw new UsageError('CountersNotKept', jobMessages.countersNotKept({ n: counterFailures }));
-  }
+  const copies = new FreshCopies(run, run.endpoint(spec.to));
+  if (phase !== 'verifying' && phase !== 'removing') await copySource(run, spec, copies, from);
+
   if (run.options.dryRun) {
     // The real job also records each source znode that it deletes.
     run.report.undoBytes += estimateUndoBytes(run.meter.nodes, run.meter.bytes);
     return;
   }
+
   if (phase !== 'removing') {
-    run.begin('verifying', run.meter.nodes);
-    run.checkpoint(null, [], null);
-    await verifyCopy(run, spec);
+    await verifyCopy(run, spec, copies);
     // A server that was cut off from its ensemble can pass the first check, and a znode always equals itself.
-    await validateWriteTarget(run, spec.from, spec.to, true, { only, mappings });
+    await validateTarget(run, spec);
   }
-  run.deps.onMoveCopied?.(run.counters.summary);
-  const at = phase === 'removing' ? from : null;
-  run.begin('removing', run.meter.nodes, at?.nodes ?? 0);
-  if (at === null) run.checkpoint(null, [], null);
-  const pairs = pairWithTarget(run, spec, at?.at ?? null);
-  await executeWritePlan(run, swapSides(pairs), {
+
+  announceLosses(run);
+  await deleteSource(run, spec, phase === 'removing' ? from : null);
+  run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
+}
+
+async function validateMove(run: TransferJobRun, spec: MoveSpec): Promise<void> {
+  const names = spec.mappings?.map((each) => each.from) ?? spec.children ?? [''];
+  const roots = names.map((name) => toAbsolutePath(spec.from.path, name));
+  for (const root of roots) throwIfRootPath(root, 'moved');
+
+  await validateTarget(run, spec);
+
+  const client = await run.prepare(spec.from);
+  for (const root of roots) throwIfSystemPath(client, root);
+}
+
+const validateTarget = (run: TransferJobRun, spec: MoveSpec): Promise<void> =>
+  validateWriteTarget(run, spec.from, spec.to, true, { only: toSelection(spec), mappings: spec.mappings });
+
+async function copySource(
+  run: TransferJobRun,
+  spec: MoveSpec,
+  copies: FreshCopies,
+  from: JobCheckpoint | null,
+): Promise<void> {
+  const adaptStrategy = (strategy: NodeWriteStrategy) => refuseMaskedAcls(strategy, spec);
+  const copy = {
+    ...spec,
+    removeExtra: false,
+    only: toSelection(spec),
+    copies,
+    ...(run.options.acl && { adaptStrategy }),
+  };
+  const { missing, counterFailures } = await copySubtree(run, copy, from);
+
+  if (run.options.dryRun && missing.nodes > 0) throw createMoveIncompleteError(missing, spec, true);
+  if (counterFailures > 0) throw new UsageError('CountersNotKept', jobMessages.countersNotKept({ n: counterFailures }));
+}
+
+/** Names what only the source has, while it still exists. */
+function announceLosses({ deps, report, counters }: TransferJobRun): void {
+  const versions = report.warnings.filter(({ kind }) => kind === 'tableVersionReset');
+  if (versions.length > 0) deps.onWarnings?.(versions);
+  deps.onMoveCopied?.(counters.summary);
+}
+
+async function deleteSource(run: TransferJobRun, spec: MoveSpec, from: JobCheckpoint | null): Promise<void> {
+  run.begin('removing', run.meter.nodes, from?.nodes ?? 0);
+  if (from === null) run.checkpoint(null, [], null);
+
+  await executeWritePlan(run, swapSides(pairWithTarget(run, spec, from?.at ?? null)), {
     target: spec.from,
     strategy: createRemovalStrategy(run),
     acls: run.options.acl,
-    from: at,
+    from,
     isMoveSource: true,
   });
-  run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
 }
 
 /** A move could never delete a znode whose ACL is masked, so it stops before it leaves a copy with another ACL. */
@@ -124,26 +168,75 @@ async function* pairWithTarget(
 }
 
 /**
- * Compares the copy with the source.
+ * Compares the copy with the source. If the job has spent time on counters, the first pass also updates the copies whose
+ * source has changed since, and a second pass then verifies them all.
  *
  * @throws UsageError MoveIncomplete if a znode that should have been copied is missing or different at the target.
  */
-async function verifyCopy(run: TransferJobRun, spec: MoveSpec): Promise<void> {
+async function verifyCopy(run: TransferJobRun, spec: MoveSpec, copies: FreshCopies): Promise<void> {
+  const nodesTotal = run.meter.nodes;
+  run.begin('verifying', nodesTotal);
+  run.checkpoint(null, [], null);
+
+  const hasSentSteps = (run.counters.summary?.steps ?? 0) > 0;
+  let result = await compareWithSource(run, spec, hasSentSteps ? copies : null);
+  if (result.updated > 0 && result.missing.nodes === 0) {
+    run.begin('verifying', nodesTotal);
+    result = await compareWithSource(run, spec, null);
+  }
+  if (result.missing.nodes === 0) return;
+
+  resetCheckpointToCopy(run);
+  throw createMoveIncompleteError(result.missing, { ...spec, mappings: undefined }, false);
+}
+
+/** @param copies The copies that may be updated. Those that are do not count as missing. */
+async function compareWithSource(
+  run: TransferJobRun,
+  spec: MoveSpec,
+  copies: FreshCopies | null,
+): Promise<{ readonly missing: UncopiedNodeSummary; readonly updated: number }> {
   const { acl } = run.options;
   const comparer = new ZnodePairComparator({ kinds: false, acl, ignoresEmptyParents: true });
   const missing: UncopiedNodeSummary = { nodes: 0, first: null };
+  let updated = 0;
+
   for await (const pairs of pairWithTarget(run, spec, null)) {
+    const different: ZnodeEntryPair[] = [];
     for (const pair of pairs) {
       await run.step();
       run.count(pair.path, 0);
-      if (wasCopied(comparer, pair, acl)) continue;
-      missing.nodes++;
-      missing.first ??= pair.path;
+      if (!wasCopied(comparer, pair, acl)) different.push(pair);
     }
+
+    const stale = copies === null ? different : await updateCopies(run, spec, copies, different);
+    updated += different.length - stale.length;
+    missing.nodes += stale.length;
+    missing.first ??= stale[0]?.path ?? null;
   }
-  if (missing.nodes === 0) return;
-  resetCheckpointToCopy(run);
-  throw createMoveIncompleteError(missing, { ...spec, mappings: undefined }, false);
+  return { missing, updated };
+}
+
+/** @returns The pairs whose copy could not be updated. */
+async function updateCopies(
+  run: TransferJobRun,
+  spec: MoveSpec,
+  copies: FreshCopies,
+  pairs: readonly ZnodeEntryPair[],
+): Promise<ZnodeEntryPair[]> {
+  const update = async ({ path, a, b }: ZnodeEntryPair): Promise<boolean> => {
+    const [source, copy] = [asNodeRecord(a), asNodeRecord(b)];
+    if (source === null || copy?.stat == null) return false;
+
+    // The new data may be a secret that only the source's new ACL protects.
+    const { differences, hasHiddenAcl } = compareNodeRecords(source, copy, { kinds: false, acl: run.options.acl });
+    if (hasHiddenAcl || differences.includes('acl')) return false;
+
+    return copies.update(locateTarget(spec, path), copy.stat, source.data);
+  };
+
+  const isUpdated = await run.endpoint(spec.to).scheduler.map(pairs, run.control.signal, update);
+  return pairs.filter((_pair, index) => !isUpdated[index]);
 }
 
 function createMoveIncompleteError(

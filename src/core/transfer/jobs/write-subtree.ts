@@ -29,6 +29,7 @@ import type { UncopiedNodeSummary } from '../write/planner.ts';
 import type { PrivateValueIndex } from '../write/private-values.ts';
 import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
+import { warnAboutTableVersions } from '../write/table-versions.ts';
 import { guardUnstatedAcls } from '../write/unstated-acls.ts';
 
 /**
@@ -149,7 +150,7 @@ async function createStrategy(
   if (keys && mode.kind === 'review') strategy = markLeftoverItems(strategy, keys.leftovers);
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
   if (options.isIgnored !== undefined) strategy = ignoreZnodes(strategy, options.isIgnored);
-  strategy = options.adaptStrategy?.(strategy) ?? strategy;
+  strategy = warnAboutTableVersions(options.adaptStrategy?.(strategy) ?? strategy);
   const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
   if (mode.kind === 'review')
     strategy = describeWritesForReview(strategy, tokenRules, (await run.prepare(to)).chroot + to.path);

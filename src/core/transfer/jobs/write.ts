@@ -16,6 +16,7 @@ import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts
 import { validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { CounterTally } from '../counters/counter-tally.ts';
+import type { FreshCopies } from '../counters/fresh-copies.ts';
 import { watchExclusions, type ExclusionCheck } from '../exclusion-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { selectMappedTargets } from '../mapped-subtrees.ts';
@@ -50,7 +51,7 @@ const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
 
 type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder'>;
 type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> &
-  Pick<WriteSubtreeOptions, 'adaptStrategy'> & { readonly kind: 'write' | 'move' };
+  Pick<WriteSubtreeOptions, 'adaptStrategy'> & { readonly kind: 'write' | 'move'; readonly copies?: FreshCopies };
 
 interface CopySource {
   readonly opened: OpenedSubtree;
@@ -80,6 +81,8 @@ interface CopyResult {
 interface CheckedPlan {
   /** Whether the job may write ACLs that nobody has stated. */
   readonly acceptsAcls: boolean;
+  /** The number of steps by which the job would advance counters. It is absent unless the plan is complete. */
+  readonly counterSteps?: number;
   /** Set if the plan is complete and current. */
   readonly reusable?: { readonly differences: PlannedDifferences; readonly counters: CounterTally };
 }
@@ -202,7 +205,7 @@ export async function copySubtree(
   if (mayRevertLaterChanges(run, copy)) await rejectDifferences(run, copy);
 
   const plan = isCopyFinished(copy) ? null : await checkPlan(run, copy);
-  if (keepsCreatedCounters(copy)) await copy.counters.keepCreatedCounters();
+  await prepareCounters(copy, plan);
 
   if (spec.parents === true) await createMissingParents(run, spec.to);
   const missing = await writeZnodes(run, copy, plan);
@@ -245,7 +248,7 @@ async function prepareCopy(
 ): Promise<PreparedCopy> {
   const { opened, only } = source;
   const adaptStrategy = await chooseStrategyAdapter(run, spec, opened);
-  const counters = new SequenceCounterCopier(run, spec.from, spec.to, spec.keepCounters === true);
+  const counters = new SequenceCounterCopier(run, spec.from, spec.to, spec.keepCounters === true, spec.copies);
 
   // A selection and a change archive cover only a part of the target, so the job's counts do not reveal its size.
   const seesPart = only !== null || opened.file?.metadata.changes !== undefined;
@@ -302,6 +305,7 @@ function mayRevertLaterChanges(run: TransferJobRun, { spec, opened }: PreparedCo
 async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: PlanPass): Promise<void> {
   const { spec, opened, options, checkpoint } = copy;
   const counters = new SequenceCounterCopier(dryRun, spec.from, spec.to, copy.counters.keeps);
+  if (keepsCreatedCounters(copy)) await counters.keepCreatedCounters();
 
   // A dry run must not make the postponed writes of the interrupted run.
   const from = checkpoint && { ...checkpoint, postponed: [] };
@@ -311,6 +315,19 @@ async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: Plan
   if (checkpoint === null) recordTargetSize(dryRun, copy);
 }
 
+async function prepareCounters(copy: PreparedCopy, plan: CheckedPlan | null): Promise<void> {
+  if (!keepsCreatedCounters(copy)) return;
+
+  await copy.counters.keepCreatedCounters();
+  if (mayAdvanceCounters(copy, plan)) await copy.counters.recordStart();
+}
+
+/** Only a complete plan can show that there is no counter to keep. */
+function mayAdvanceCounters(copy: PreparedCopy, plan: CheckedPlan | null): boolean {
+  if (copy.counters.keeps) return true;
+  return keepsCreatedCounters(copy) && plan?.counterSteps !== 0;
+}
+
 /** @returns For a dry run, the znodes that would not be copied. */
 async function writeZnodes(
   run: TransferJobRun,
@@ -318,7 +335,7 @@ async function writeZnodes(
   plan: CheckedPlan | null,
 ): Promise<UncopiedNodeSummary> {
   const { spec, opened, only, options, counters, checkpoint } = copy;
-  const reused = canReusePlan(run, copy) ? plan?.reusable : undefined;
+  const reused = canReusePlan(run, copy, plan) ? plan?.reusable : undefined;
   const mode = chooseMode(run, spec, plan?.acceptsAcls === true);
   run.begin('running', only === null ? opened.nodesTotal : null, checkpoint?.nodes ?? 0);
 
@@ -334,8 +351,8 @@ async function writeZnodes(
 }
 
 /** A job that advances counters must see every znode itself. A resumed job's plan does not know its earlier writes. */
-const canReusePlan = (run: TransferJobRun, copy: PreparedCopy): boolean =>
-  !keepsCreatedCounters(copy) && !copy.counters.keeps && !run.resumed;
+const canReusePlan = (run: TransferJobRun, copy: PreparedCopy, plan: CheckedPlan | null): boolean =>
+  !mayAdvanceCounters(copy, plan) && !run.resumed;
 
 /** Records the number of the target's descendants, with which a mass deletion is recognized. */
 function recordTargetSize(run: TransferJobRun, { spec, targetNodes }: PreparedCopy): void {
@@ -364,9 +381,11 @@ async function readNamesAgain(run: TransferJobRun, { spec, opened, scope }: Prep
   return source.read(null);
 }
 
-/** The undo of a move is an import of its archive. */
-const keepsCreatedCounters = ({ spec, opened }: PreparedCopy): boolean =>
-  spec.keepCounters === undefined && (spec.kind === 'move' || opened.file?.metadata.changes === 'move');
+function keepsCreatedCounters({ spec, opened }: PreparedCopy): boolean {
+  // An import of a move's archive is its undo, also if the user runs it without `zooscope undo`.
+  const isUndo = spec.isUndo === true || opened.file?.metadata.changes === 'move';
+  return spec.keepCounters === undefined && (spec.kind === 'move' || isUndo);
+}
 
 function chooseMode({ options, deps }: TransferJobRun, { review }: CopySpec, acceptsAcls: boolean): WriteMode {
   if (review !== undefined) return review === 'list' ? { kind: 'review' } : { kind: 'reviewed', selection: review };
@@ -471,8 +490,11 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
   const { report, warnings, targetNodes, counters } = dryRun;
   report.flush();
   const acceptsAcls = (await check.confirm({ counts: report.counts, warnings, targetNodes })) || check.acceptsAcls;
-  const differences = isComplete && check.hasWaitedForUser !== true ? recorder.finish() : null;
-  return differences === null ? { acceptsAcls } : { acceptsAcls, reusable: { differences, counters } };
+  if (!isComplete) return { acceptsAcls };
+
+  const checked = { acceptsAcls, counterSteps: counters.summary?.steps ?? 0 };
+  const differences = check.hasWaitedForUser === true ? null : recorder.finish();
+  return differences === null ? checked : { ...checked, reusable: { differences, counters } };
 }
 
 /** Counts the target's znodes, without those that no job deletes, such as ephemeral and excluded ones. */

@@ -51,6 +51,8 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
       updateJournal(deps, step, outcome, maybeApplied);
       const isCreated = outcome.kind === 'done' && (outcome.created !== undefined || maybeApplied);
       if (step.imaged === null && !step.second && !isCreated) deps.counters?.markNotCreated(step.path);
+      if (step.act.kind === 'create' && outcome.kind === 'done' && outcome.created !== undefined)
+        deps.counters?.copies?.add(step.path, step.act.want, outcome.created);
     },
     onSuppressed(step) {
       if (step.second) return;

@@ -100,18 +100,34 @@ export async function summarizeArchive(command: TransferCommand, result: JobResu
   if (name === null || settings.dryRun) return null;
   const file = result.state === 'done' ? name : getPartialExportPath(name);
   if (result.state !== 'done' && (await readStats(file)) === null) return null;
-  const restore = listRestoreSteps(command, result).map(({ connect, path, options }) =>
-    [
-      'zooscope import',
-      quoteFileArgument(file),
-      ...connect.map(quoteValue),
-      quoteZnodePath(path),
-      ...options.map(quoteValue),
-    ].join(' '),
-  );
+  const restore = listRestoreSteps(command, result).map((step) => formatImportCommand(file, step));
   const { auth, authFrom, authTo } = settings;
   const needsAuth = auth.length + authTo.length + (task.verb === 'move' ? authFrom.length : 0) > 0;
   return { file, restore, needsAuth, ...(command.archiveBudget?.isPartial && { isPartial: true }) };
 }
+
+/** Returns the import that gives the restored znodes all their counters, or null unless the command is an import. */
+export function formatCounterRepairCommand({ task, settings }: TransferCommand): string | null {
+  if (task.verb !== 'import') return null;
+
+  const { file, part, edited } = task.from;
+  const options = [
+    ...(part === '' ? [] : ['--subpath', `/${part}`]),
+    ...['--policy', 'skip', '--keep-counters'],
+    ...(edited === true ? ['--allow-edited'] : []),
+    ...formatAccessOptions(settings.accessTo),
+  ];
+  const connect = formatConnectArgument(task.to.connect, settings.accessTo);
+  return formatImportCommand(file, { connect, path: task.to.path, options });
+}
+
+const formatImportCommand = (file: string, { connect, path, options }: Omit<RestoreStep, 'side'>): string =>
+  [
+    'zooscope import',
+    quoteFileArgument(file),
+    ...connect.map(quoteValue),
+    quoteZnodePath(path),
+    ...options.map(quoteValue),
+  ].join(' ');
 
 const quoteValue = (text: string): string => (/^[\w.:/-]+$/.test(text) ? text : quoteFileArgument(text));

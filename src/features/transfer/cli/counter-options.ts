@@ -11,5 +11,5 @@ export const createKeepCountersOption = (): Option =>
 export const createNoKeepCountersOption = (): Option =>
   new Option(
     '--no-keep-counters',
-    'reset the sequence counters. By default, new znodes keep theirs, for at most 10,000 steps in all',
+    'reset the sequence counters. By default, new znodes keep those that may be in use, for at most 10,000 steps in all',
   );

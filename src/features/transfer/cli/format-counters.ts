@@ -3,8 +3,10 @@
 import { formatCount } from '#core/base/units.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import type { CounterDifferenceGroup, CounterSummary } from '#core/model/sequence-counters.ts';
+import { formatWarningPaths } from '#core/model/job-warnings.ts';
+import { splitLowerCounters, type CounterDifferenceGroup, type CounterSummary } from '#core/model/sequence-counters.ts';
 import { MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/created-counters.ts';
+import { formatCounterRepairCommand } from './archive.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 
 function formatExamples({ count, examples }: CounterDifferenceGroup, [first, second]: readonly string[]): string {
@@ -12,6 +14,16 @@ function formatExamples({ count, examples }: CounterDifferenceGroup, [first, sec
     ({ path, source, target }) => `${escapeForDisplay(path)} (${first} ${source}, ${second} ${target})`,
   );
   return [...listed, ...(count > examples.length ? ['…'] : [])].join(', ');
+}
+
+function listSkippedCounters(counters: CounterSummary | undefined): string[] {
+  const skipped = counters && splitLowerCounters(counters).skipped;
+  if (!skipped?.count) return [];
+
+  const examples = skipped.examples.length === 0 ? '' : `: ${formatExamples(skipped, ['source', 'target'])}`;
+  return [
+    `the sequence counter of ${formatNodeCount(skipped.count)} is not advanced, because no child is sequential${examples}`,
+  ];
 }
 
 /** Returns the lines about counters in the summary: the differences of a diff, or the cost of `--keep-counters`. */
@@ -25,7 +37,10 @@ export function formatCounterSummary(
   if (task.verb !== 'diff') {
     const cost = `${formatCount(2 * steps)} create and delete operations`;
     const verb = dryRun ? 'would advance' : 'advanced';
-    return advanced === 0 ? [] : [`${verb} the sequence counter of ${formatNodeCount(advanced)} with ${cost}`];
+    const advances =
+      advanced === 0 ? [] : [`${verb} the sequence counter of ${formatNodeCount(advanced)} with ${cost}`];
+    // A move names them before it deletes its source.
+    return task.verb === 'move' ? advances : [...advances, ...listSkippedCounters(counters)];
   }
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
   const hint = task.counters === true ? '' : '. Use --counters to count this as a difference';
@@ -42,35 +57,50 @@ export function formatCounterSummary(
 /** Returns the one line about what a move does not keep, or null if it keeps everything. */
 export function formatMoveCaveats(command: TransferCommand, counters: CounterSummary | undefined): string | null {
   const warnings = listCounterWarnings(command, counters);
-  const modes = 'container and TTL znodes become persistent, unless you use --data-dir';
   const losesModes = command.settings.dataDir === null;
-  if (warnings.length === 0) return losesModes ? modes : null;
+  const notes = [
+    ...listSkippedCounters(counters),
+    ...(losesModes ? ['container and TTL znodes become persistent, unless you use --data-dir'] : []),
+  ].join('. Also, ');
+  if (warnings.length === 0) return notes === '' ? null : notes;
+
   const sentences = warnings.map((text, at) => (at === 0 ? text : `T${text.slice(1)}`));
-  return `warning: ${[...sentences, ...(losesModes ? [`Also, ${modes}.`] : [])].join(' ')}`;
+  return `warning: ${[...sentences, ...(notes === '' ? [] : [`Also, ${notes}.`])].join(' ')}`;
 }
 
 function adviseOnLowerCounters({ task, undoes }: TransferCommand): string {
   const keepCounters = 'policy' in task ? task.keepCounters : undefined;
   const limit = `only on the znodes that it creates, within ${formatCount(MAX_DEFAULT_COUNTER_STEPS)} steps, and where ACLs and quotas allow it`;
-  if (undoes !== undefined)
-    return undoes.name.startsWith('move ') ? `An undo keeps counters ${limit}.` : 'An undo does not restore counters.';
+  if (undoes !== undefined) return `An undo keeps counters ${limit}.`;
   if (keepCounters === true) return 'The counters of empty containers and of failed znodes are not advanced.';
   return task.verb === 'move' && keepCounters === undefined
     ? `Without --keep-counters, a move keeps counters ${limit}.`
     : 'Use --keep-counters to copy the counters.';
 }
 
+function describeCollisions(command: TransferCommand, { count, examples }: CounterDifferenceGroup): string {
+  const paths = formatWarningPaths({ count, paths: examples.map(({ path }) => path) });
+  const problem = `the next numbers below ${paths} belong to existing children, so sequential creates will fail with NodeExists.`;
+
+  const repair = formatCounterRepairCommand(command);
+  return repair === null
+    ? problem
+    : `${problem} To advance the counters, run this before those children are consumed: ${repair}`;
+}
+
 /** Returns the warnings about the counters that a copy, a move or an import leaves different. */
 export function listCounterWarnings(command: TransferCommand, counters: CounterSummary | undefined): string[] {
   if (counters === undefined || !('policy' in command.task)) return [];
-  const { behind, ahead, unknown } = counters;
+  const { ahead, unknown, colliding } = counters;
+  const { lost } = splitLowerCounters(counters);
   const describe = (group: CounterDifferenceGroup, relation: string): string =>
     `the sequence counter of ${formatNodeCount(group.count)} is ${relation} in the target than in the source: ${formatExamples(group, ['source', 'target'])}.`;
   const risk = counters.usage === 'clickhouse' ? ', which can make ClickHouse lose data' : '';
   const advice = adviseOnLowerCounters(command);
   return [
-    behind.count > 0 &&
-      `${describe(behind, 'lower')} This matters only if an application creates sequential znodes there. Their numbers would repeat${risk}. ${advice}`,
+    lost.count > 0 &&
+      `${describe(lost, 'lower')} This matters only if an application creates sequential znodes there. Their numbers would repeat${risk}. ${advice}`,
+    colliding !== undefined && describeCollisions(command, colliding),
     ahead.count > 0 &&
       `${describe(ahead, 'higher')} A counter cannot be lowered, so new sequential znodes will skip numbers.`,
     unknown > 0 &&

@@ -205,7 +205,7 @@ async function computeJobKey({ task, settings, networks = [] }: TransferCommand)
   return `${task.verb}-${hashIdentity(identity)}`;
 }
 
-function hashIdentity(identity: readonly unknown[]): string {
+export function hashIdentity(identity: readonly unknown[]): string {
   const text = JSON.stringify(identity, (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value));
   return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }

@@ -30,6 +30,7 @@ import { listenForTerminationSignals } from './interruption.ts';
 import { openJobFolderOrWarn, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
 import { createFolderPrompts, listGitWarnings } from './local-files.ts';
+import { openMoveStartFile } from './move-start.ts';
 import { createTransferProgressLine } from './progress.ts';
 import { createTextTransferReport, type TransferReport } from './text-report.ts';
 import { openTransferSourceAndTarget, type TransferSourceAndTarget } from './transfer-sides.ts';
@@ -301,12 +302,14 @@ async function executeJob(
   const idleTimer = createJobIdleTimer(nowMs);
   const unencoded = await createUnencodedValueCheck(options, sides.targetProfileId);
   if (folder !== null) await saveUndoRecord(folder.home, folder.folder, command);
+  const moveStart = await openMoveStartFile(folder?.home ?? options.dataDirectory, command);
   const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
     clock: nodeJsClock,
     tools: nodeJsTransferPlatformUtils,
     log: folder?.log ?? null,
     before: null,
     archiveBudget: command.archiveBudget,
+    moveStart,
     ...createFolderPrompts(command, options.terminal, progressDisplay.hideDuring),
     planCheck: createPlanCheck(options, warnings, progressDisplay.hideDuring, isResumedRun(command, folder), unencoded),
     onItems(items: readonly JobNodeResult[]) {
@@ -338,6 +341,7 @@ async function executeJob(
       return { exitCode: interrupted ?? EXIT_USAGE, keep, result: null };
     }
     progressDisplay.clear();
+    await moveStart?.settle(ended);
     // A dry run has no separate plan, and neither has a script's large import into an empty target.
     unencoded?.warn();
     return await reportJobEnd(sides, options, folder, { ended, interrupted, count, deleted, report, warnings });

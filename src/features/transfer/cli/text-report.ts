@@ -78,6 +78,7 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
   permissionUnknown: 'permission not checked',
   strayFile: 'stray file',
   lineEndings: 'only line endings',
+  tableVersionReset: 'altered ClickHouse table',
   counterReset: 'resets a sequence counter',
   inUse: 'in use',
   heldLock: 'lock or election',

@@ -1,6 +1,7 @@
 /** Tests which sequence counters a move keeps by default, on an in-memory ensemble. */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
 import type { Acl } from '#core/model/acl.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import type { JobSpec } from '#core/transfer/api.ts';
@@ -147,4 +148,135 @@ test('a move that 1.0.0-rc.6 has started resumes without advancing counters', as
   await log.append([JSON.stringify({ job: 1, work })]);
   const { end } = await runTransferJob(move, {}, { log });
   expect([end.state, read(), end.counters?.behind.count]).toEqual(['done', [0], 1]);
+});
+
+describe('a parent with children', () => {
+  test.each([
+    ['settings', 'port', 1],
+    ['settings', 'v123456789', 1],
+    ['queue', 'item-0000000007', 301],
+    ['queue', 'node10000000007', 301],
+    ['block_numbers', 'all', 301],
+  ])('%s with the child %s gets the counter %i', async (parent, child, expected) => {
+    const { ensemble, move, read } = setUp({ [parent]: 300 });
+    ensemble.put(`/src/${parent}/${child}`);
+    const behind = { count: 1, examples: [{ path: `/dst/${parent}`, source: 301, target: 1 }] };
+    const counters = expected === 1 ? { behind, skipped: 1, steps: 0 } : { behind: { count: 0 }, steps: 300 };
+
+    for (const dryRun of [true, false])
+      expect((await runTransferJob(move, { dryRun })).end).toMatchObject({ state: 'done', counters });
+    expect(read()).toEqual([expected]);
+  });
+
+  test('keeps its counter with keepCounters, whatever their names', async () => {
+    const { ensemble, move, read } = setUp({ settings: 300 });
+    ensemble.put('/src/settings/port');
+
+    await runTransferJob({ ...move, keepCounters: true });
+    expect(read()).toEqual([301]);
+  });
+
+  test("keeps its counter if it leaves ClickHouse's path", async () => {
+    const { ensemble, move } = setUp({});
+    for (const path of ['/clickhouse', '/clickhouse/temp', '/clickhouse/gone']) ensemble.put(path);
+    ensemble.remove('/clickhouse/gone');
+
+    const { end } = await runTransferJob({ ...move, from: { ...move.from, path: '/clickhouse' } });
+    expect(end.counters).toMatchObject({ behind: { count: 0 }, steps: 1 });
+  });
+
+  test('does not hide a lost counter among the examples', async () => {
+    const { ensemble, move } = setUp({ a: 20_000, b: 30_000, c: 40_000, queue: 10_001 });
+    for (const parent of ['a', 'b', 'c']) ensemble.put(`/src/${parent}/port`);
+
+    const { counters } = (await runTransferJob(move)).end;
+    expect(counters).toMatchObject({ behind: { count: 4 }, skipped: 3 });
+    expect(counters?.behind.examples.map(({ path }) => path)).toEqual(['/dst/queue', '/dst/c', '/dst/b']);
+  });
+});
+
+describe('a write to the source while counters advance', () => {
+  /** Runs `interfere` at the first step of a counter. */
+  function setUpWriter(interfere: (ensemble: FakeTransferEnsemble) => void = () => undefined) {
+    const setup = setUp({ queue: 40 });
+    const { ensemble } = setup;
+    ensemble.put('/src/status', 'old');
+    ensemble.after = (_operation, path) => {
+      if (!path.includes('zooscope-counter-')) return;
+      ensemble.after = () => undefined;
+      ensemble.set('/src/status', encodeUtf8('new'));
+      interfere(ensemble);
+    };
+    const readValue = (path = '/dst/status') => decodeUtf8(ensemble.node(path).data ?? new Uint8Array());
+    return { ...setup, readValue };
+  }
+
+  test.each([undefined, true])(
+    'reaches the copy with keepCounters %s, and the move completes',
+    async (keepCounters) => {
+      const { ensemble, move, read, readValue } = setUpWriter();
+
+      const { end } = await runTransferJob({ ...move, keepCounters });
+      expect([end.state, readValue(), read(), ensemble.nodes.has('/src')]).toEqual(['done', 'new', [40], false]);
+      expect(end.progress.counts).toMatchObject({ create: 3, change: 0, remove: 3 });
+    },
+  );
+
+  test('reaches a copy with another name', async () => {
+    const { ensemble, move, readValue } = setUpWriter();
+    ensemble.put('/dst');
+    const mappings = [
+      { from: 'queue', to: 'queue' },
+      { from: 'status', to: 'state' },
+    ];
+
+    const { end } = await runTransferJob({ ...move, mappings });
+    expect([end.state, readValue('/dst/state')]).toEqual(['done', 'new']);
+  });
+
+  test('reaches the copy although the reply to the update is lost', async () => {
+    const { ensemble, move, readValue } = setUpWriter();
+    let updates = 0;
+    ensemble.fault = (operation) => (operation === 'setData' && ++updates === 1 ? 'cut' : null);
+
+    const { end } = await runTransferJob(move);
+    expect([end.state, readValue(), ensemble.tryReadStat('/dst/status').version]).toEqual(['done', 'new', 1]);
+  });
+
+  test.each<[string, (ensemble: FakeTransferEnsemble) => void, string]>([
+    ['another client has written to it', (ensemble) => ensemble.set('/dst/status', encodeUtf8('theirs')), 'theirs'],
+    [
+      'another client has replaced it',
+      (ensemble) => {
+        ensemble.remove('/dst/status');
+        ensemble.put('/dst/status', 'theirs');
+      },
+      'theirs',
+    ],
+    ["the source's ACL has changed too", (ensemble) => ensemble.setAcl('/src/status', READ_ONLY), 'old'],
+  ])('does not reach the copy if %s', async (_title, interfere, expected) => {
+    const { ensemble, move, readValue } = setUpWriter(interfere);
+
+    const { end } = await runTransferJob(move);
+    expect([end.failure?.code, readValue(), ensemble.dump('/src').size]).toEqual(['MoveIncomplete', expected, 3]);
+  });
+
+  test('does not reach a znode that the target had before', async () => {
+    const { ensemble, move, readValue } = setUpWriter();
+    ensemble.put('/dst');
+    ensemble.put('/dst/status', 'old');
+
+    expect([(await runTransferJob(move)).end.failure?.code, readValue()]).toEqual(['MoveIncomplete', 'old']);
+  });
+
+  test('is copied only once', async () => {
+    const { ensemble, move, readValue } = setUpWriter();
+    ensemble.fault = (operation) => {
+      if (operation === 'setData') ensemble.set('/src/status', encodeUtf8('newest'));
+      return null;
+    };
+
+    const { end } = await runTransferJob(move);
+    expect([end.failure?.code, readValue(), readValue('/src/status')]).toEqual(['MoveIncomplete', 'new', 'newest']);
+  });
 });

@@ -98,8 +98,8 @@ async function submit(signal: AbortSignal): Promise<boolean> {
   }
   const report = prepareToReportTransfer(transfer);
   try {
-    await jobs.rename(connectionId, path, target.value.path, preview.value);
-    report(nodes, path);
+    const { resetCounters } = await jobs.rename(connectionId, path, target.value.path, preview.value);
+    report(nodes, path, resetCounters);
     return true;
   } catch (thrown) {
     // The subtree may have changed, and the next attempt must rest on what the dialog shows.
@@ -150,6 +150,9 @@ loadPreview();
             paths: formatWarningPaths(preview.resetCounters),
           })
         }}
+      </p>
+      <p v-if="preview.alteredTableVersion" class="text-warning">
+        {{ t('jobs.warnings.tableVersionReset', { paths: escapeForDisplay(preview.alteredTableVersion) }) }}
       </p>
       <HistorySpaceWarning v-if="preview.isAtomic" :bytes="estimateUndoBytes(2 * preview.nodes)" />
       <p v-if="preview.nodes > 1" class="text-note">{{ t('rename.resets') }}</p>

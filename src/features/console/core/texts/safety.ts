@@ -73,6 +73,8 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   'warning.privateField': 'The file lacks the private list fields {paths} ({nodes} in total), which are kept.',
   'warning.flatKeys': 'New keys are flat, like the existing keys of {paths}.',
   'warning.pathNotKept': 'The file does not tell dots from slashes for {paths} ({nodes} in total).',
+  'warning.tableVersionReset':
+    "ALTER will fail on a copied ClickHouse table, because znode versions restart at 0, and its metadata znode must have the version that is stored in {paths}. Before you start ClickHouse, set the table's metadata znode to its own value until it has that version.",
   'warning.lineEndings': 'Only the line endings of {paths} ({nodes} in total) change.',
   'warning.aclNotCopied':
     'The source ACLs of {paths} ({nodes} in total) cannot be written, because digest hashes are hidden without ADMIN permission.',
@@ -95,7 +97,11 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'Warning: undo cannot restore {nodes} {nodes|znode|znodes}, starting with {path}, because this session cannot read the full ACL.',
   deleteUnconfirmed: "The server's reply was lost, so {path} may or may not have been deleted.",
   countersNotKept:
-    'The sequence counters of {paths} are not kept, so new sequential znodes there can repeat earlier numbers. Only a move and its undo keep counters: on the znodes that they create, within 10,000 steps, and where ACLs and quotas allow it.',
+    'The sequence counters of {paths} are not kept, so new sequential znodes there can repeat earlier numbers. A move or an undo keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it.',
+  countersAdvice: 'To keep them, use "zooscope move --keep-counters" instead.',
+  countersSkipped: 'The sequence counters of {paths} are not advanced, because no child is sequential.',
+  countersCollide:
+    'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers. To repair this, run "zooscope export --format dir" on the parent, and then "zooscope import --keep-counters".',
   countersUnknown:
     'The sequence {nodes|counter of {nodes} znode|counters of {nodes} znodes} may be reset. Counters cannot be read on ClickHouse Keeper, or without permission to read the znode.',
   moveLosesMode: 'Container and TTL znodes become persistent, because the server does not reveal their create mode.',

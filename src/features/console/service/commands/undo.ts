@@ -25,7 +25,12 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
 import { isConsoleTextKey, type ConsoleTextKey, type ConsoleTextParams } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
-import { deleteAndReportNodes, printCountersNotKept, printDenials, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
+import {
+  deleteAndReportNodes,
+  printCountersNotRestored,
+  printDenials,
+  toLiveSubtreeRef,
+} from '../writing/subtree-jobs.ts';
 import { toConsoleWriteSession, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { isSameTarget } from '#app/connections/contract/target.ts';
@@ -163,7 +168,7 @@ async function restoreOperation(
   const restored = counts.create + counts.change;
   if (restored > 0 || counts.remove === 0) call.note('putBack', { nodes: restored });
   if (counts.remove > 0) call.note('deletedMany', { nodes: counts.remove });
-  printCountersNotKept(call, counters);
+  printCountersNotRestored(call, counters);
   const id = operationId.slice(0, UNDO_ID_LENGTH);
   if (state !== 'done') call.note('undoInterrupted', { id });
   throwIfCancelled(call.signal);

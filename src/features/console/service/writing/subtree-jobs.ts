@@ -19,6 +19,7 @@ import type {
   JobSpec,
   ReviewSelection,
 } from '#core/transfer/api.ts';
+import { splitLowerCounters, type CounterDifferenceGroup } from '#core/model/sequence-counters.ts';
 import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
@@ -115,7 +116,7 @@ export async function runConsoleJob(
     warn(isMove = false) {
       for (const { key, paths } of cautions.map(getJobWarningMessageParams)) call.note(`caution.${key}`, { paths });
       const [behind] = counters?.behind.examples ?? [];
-      if (isMove) printCountersNotKept(call, counters);
+      if (isMove) printMoveCounters(call, counters);
       else if (behind !== undefined) call.note('caution.sequence', { paths: escapeForDisplay(behind.path) });
       const problem = describeWriteHeap(serverHeapBytes);
       if (problem !== null) call.note('jobWarning', { problem });
@@ -130,17 +131,34 @@ export async function runConsoleJob(
 }
 
 /** Warns about the counters that a move or an undo does not keep, unless the preview has `shown` as many. */
-export function printCountersNotKept(
+function printCountersNotKept(
   call: CommandInvocation,
   counters: JobResult['counters'],
   shown?: JobResult['counters'],
 ): void {
   if (counters === undefined) return;
-  const { behind, unknown } = counters;
-  const paths = formatWarningPaths({ count: behind.count, paths: behind.examples.map(({ path }) => path) });
-  if (behind.count > (shown?.behind.count ?? 0)) call.warn('countersNotKept', { paths });
-  if (unknown > (shown?.unknown ?? 0)) call.warn('countersUnknown', { nodes: unknown });
+  const { lost, skipped } = splitLowerCounters(counters);
+  const known = shown && splitLowerCounters(shown);
+
+  if (lost.count > (known?.lost.count ?? 0)) call.warn('countersNotKept', { paths: formatCounterPaths(lost) });
+  if (counters.unknown > (shown?.unknown ?? 0)) call.warn('countersUnknown', { nodes: counters.unknown });
+  if (skipped.count > (known?.skipped.count ?? 0)) call.note('countersSkipped', { paths: formatCounterPaths(skipped) });
 }
+
+/** The preview of a move is the last chance to choose a command that keeps more. */
+function printMoveCounters(call: CommandInvocation, counters: JobResult['counters']): void {
+  printCountersNotKept(call, counters);
+  if (counters !== undefined && splitLowerCounters(counters).lost.count > 0) call.note('countersAdvice');
+}
+
+export function printCountersNotRestored(call: CommandInvocation, counters: JobResult['counters']): void {
+  printCountersNotKept(call, counters);
+  if (counters?.colliding !== undefined)
+    call.warn('countersCollide', { paths: formatCounterPaths(counters.colliding) });
+}
+
+const formatCounterPaths = ({ count, examples }: CounterDifferenceGroup): string =>
+  formatWarningPaths({ count, paths: examples.map(({ path }) => path) });
 
 export function printWarnings(call: CommandInvocation, warnings: readonly JobWarning[]): void {
   for (const warning of warnings) {

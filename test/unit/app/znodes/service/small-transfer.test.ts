@@ -123,6 +123,43 @@ test('a parent that has lost an ordinary child, or a queue that has lost none, n
   expect(await transfer()).toMatchObject({ kind: 'done', resetCounters: { count: 1, paths: ['/t/to/a/settings'] } });
 });
 
+test.each([300, 1_001])(
+  'a rename skips the counter %i of a parent with ordinary children, and asks nothing',
+  async (counter) => {
+    const { h, connectionId } = await setUp();
+    h.ensemble.put('/t/a/settings/port');
+    raiseCounter(h, '/t/a/settings', counter);
+    expect((await h.call('node.renamePreview', { connectionId, path: '/t/a' })).resetCounters).toBeUndefined();
+
+    const { resetCounters } = await h.call('node.rename', { connectionId, path: '/t/a', to: '/t/renamed' });
+    expect(resetCounters).toEqual({ count: 1, paths: ['/t/renamed/settings'] });
+    expect(h.ensemble.node('/t/renamed/settings').stat.cversion).toBe(1);
+  },
+);
+
+test('a small move skips the counter of a parent with ordinary children, and needs no review', async () => {
+  const { h, transfer } = await setUp();
+  consumeChild(h, '/t/a/settings', 'port');
+
+  const result = await transfer({ kind: 'move', confirmedNodes: 4 });
+  expect(result).toMatchObject({ kind: 'done', resetCounters: { count: 1, paths: ['/t/to/a/settings'] } });
+  expect(h.ensemble.node('/t/to/a/settings').stat.cversion).toBe(1);
+});
+
+test.each([true, false])(
+  'a move and a rename warn about a ClickHouse table if it was altered (%s)',
+  async (isAltered) => {
+    const { h, connectionId, transfer } = await setUp();
+    const path = '/t/a/replicas/ch1/metadata_version';
+    h.ensemble.put(path);
+    if (isAltered) await h.client.setData(path, Uint8Array.of(0x31), -1);
+
+    const { alteredTableVersion } = await h.call('node.renamePreview', { connectionId, path: '/t/a' });
+    expect(alteredTableVersion).toBe(isAltered ? path : undefined);
+    expect((await transfer({ kind: 'move' })).kind).toBe(isAltered ? 'review' : 'question');
+  },
+);
+
 test.each<[string, string | undefined]>([
   ['/t/a/queue', 'item-0000000001'],
   ['/t/a/drained', undefined],

@@ -79,7 +79,11 @@ export const jobsMessages = {
       'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not kept: {paths}. New sequential znodes there would repeat earlier numbers. A move keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. To keep more, select “Require all counters, without a limit” in Options.',
     lower: 'New sequential znodes below {paths} would repeat earlier numbers',
     notRestored:
-      'The sequence {n|counter of {n} znode was|counters of {n} znodes were} not restored: {paths}. New sequential znodes there would repeat earlier numbers. Only the undo of a move restores counters, within 10,000 steps, and where ACLs and quotas allow it.',
+      'The sequence {n|counter of {n} znode was|counters of {n} znodes were} not restored: {paths}. New sequential znodes there would repeat earlier numbers. An undo restores counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it.',
+    skipped:
+      'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not advanced, because no child is sequential: {paths}.',
+    colliding:
+      'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers. To repair this, export the parent as a folder, and import that folder with “Keep sequence counters”.',
     notAdvanced:
       'The sequence {n|counter of {n} znode stays|counters of {n} znodes stay} lower in the target: {paths}. The counters of empty containers and of failed znodes are not advanced.',
     ahead:
@@ -162,6 +166,8 @@ export const jobsMessages = {
       '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',
     pathNotKept:
       'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
+    tableVersionReset:
+      'ALTER will fail on a copied ClickHouse table, because znode versions restart at 0, and its metadata znode must have the version that is stored in {paths}. Before you start ClickHouse, set the table’s metadata znode to its own value until it has that version.',
     lineEndings: 'Only the line endings of {n} {n|znode|znodes} change: {paths}. Git may have converted them.',
     temporaryAcl:
       '{n} {n|znode|znodes} may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final {n|ACL|ACLs}.',
@@ -170,7 +176,7 @@ export const jobsMessages = {
     undoLimit:
       'The job is too large to record completely. Undo cannot delete the last {n|znode|{n} znodes} that the job creates: {paths}.',
     counterReset:
-      'The deletion resets the sequence {n|counter of {n} znode|counters of {n} znodes}: {paths}. Undo does not restore the {n|counter|counters}.',
+      'The deletion resets the sequence {n|counter of {n} znode|counters of {n} znodes}: {paths}. Undo restores counters within 10,000 steps in all.',
     inUse: 'The deletion includes {n} {n|entry|entries} that a ClickHouse replica still needs: {paths}.',
     inUseSkipped:
       '{n} {n|entry is|entries are} skipped, because a ClickHouse replica still needs {n|it|them}: {paths}.',
@@ -205,6 +211,7 @@ export const jobsMessages = {
     flatKeys: 'flat keys',
     keptAsTyped: 'kept as typed',
     pathNotKept: 'path not kept',
+    tableVersionReset: 'altered ClickHouse table',
     lineEndings: 'only line endings',
     temporaryAcl: 'temporary ACL',
     notUndoable: 'cannot be undone',

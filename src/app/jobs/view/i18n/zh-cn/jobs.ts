@@ -67,7 +67,10 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
       '{n} 个节点的顺序计数器不会保留：{paths}。在其下新建的顺序节点会重复使用之前的序号。移动只保留新建节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。如需全部保留，请在“选项”中勾选“必须保留全部计数器，不限步数”。',
     lower: '在 {paths} 下新建的顺序节点会重复使用之前的序号',
     notRestored:
-      '{n} 个节点的顺序计数器未能恢复：{paths}。在其下新建的顺序节点会重复使用之前的序号。只有撤销移动才会恢复计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。',
+      '{n} 个节点的顺序计数器未能恢复：{paths}。在其下新建的顺序节点会重复使用之前的序号。撤销只恢复其重新创建的节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。',
+    skipped: '{n} 个节点没有顺序子节点，因此不推进其顺序计数器：{paths}。',
+    colliding:
+      '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。如需修复，请将父节点导出为文件夹，再勾选“保留顺序计数器”导入该文件夹。',
     notAdvanced: '目标中 {n} 个节点的顺序计数器仍低于源节点：{paths}。空容器节点和失败节点的计数器不会被推进。',
     ahead: '目标中 {n} 个节点的顺序计数器高于源节点，且无法调低：{paths}。',
     differ: '{n} 个节点的顺序计数器不同：{paths}。如需将其列为差异，请勾选“顺序计数器”。',
@@ -131,12 +134,14 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     keptAsTyped: '{n} 个节点保留了文件中的原始文本，而 Spring 直接读取该文件时会转换这些文本（如 010、no）：{paths}。',
     pathNotKept:
       '文件无法区分 {n} 个节点路径中的点和斜杠：{paths}。如果导入时这些节点不存在，对应的键会创建在其他路径。',
+    tableVersionReset:
+      '复制后的 ClickHouse 表将无法执行 ALTER：节点版本会从 0 重新开始，而表的 metadata 节点的版本必须等于 {paths} 中保存的值。启动 ClickHouse 前，请将该 metadata 节点反复写入原值，直到达到该版本。',
     lineEndings: '{n} 个节点仅换行符发生变化：{paths}。可能是 git 转换了换行符。',
     temporaryAcl:
       '任务为创建子节点设置了临时 ACL，{n} 个节点可能仍在使用临时 ACL：{paths}。继续执行任务即可设置最终的 ACL。',
     notUndoable: '当前会话无权读取 {n} 个节点的数据或完整 ACL，因此撤销时无法恢复这些节点：{paths}。',
     undoLimit: '任务过大，无法完整记录。撤销时无法删除最后创建的 {n} 个节点：{paths}。',
-    counterReset: '删除会重置 {n} 个节点的顺序计数器：{paths}。撤销不会恢复计数器。',
+    counterReset: '删除会重置 {n} 个节点的顺序计数器：{paths}。撤销最多恢复合计 10,000 步的计数器。',
     inUse: '删除范围包含 ClickHouse 副本仍需要的 {n} 个条目：{paths}。',
     inUseSkipped: 'ClickHouse 副本仍需要 {n} 个条目，因此跳过这些条目：{paths}。',
     heldLock: '{n} 个节点正被锁或选举使用：{paths}。持有者不会收到通知，因此可能同时出现两个持有者。',
@@ -167,6 +172,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     flatKeys: '扁平键',
     keptAsTyped: '保留原始文本',
     pathNotKept: '未保留路径',
+    tableVersionReset: '执行过 ALTER 的 ClickHouse 表',
     lineEndings: '仅换行符不同',
     temporaryAcl: '临时 ACL',
     notUndoable: '无法撤销',

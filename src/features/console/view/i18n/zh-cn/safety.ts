@@ -61,6 +61,8 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.privateField': '文件中缺少私有的列表字段 {paths}（共 {nodes} 个节点），这些字段将保留。',
     'warning.flatKeys': '新键采用扁平结构，与 {paths} 的现有键一致。',
     'warning.pathNotKept': '文件无法区分 {paths} 中的点和斜杠（共 {nodes} 个节点）。',
+    'warning.tableVersionReset':
+      '复制后的 ClickHouse 表将无法执行 ALTER：节点版本会从 0 重新开始，而表的 metadata 节点的版本必须等于 {paths} 中保存的值。启动 ClickHouse 前，请将该 metadata 节点反复写入原值，直到达到该版本。',
     'warning.lineEndings': '{paths} 仅换行符发生变化（共 {nodes} 个节点）。',
     'warning.aclNotCopied': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法写入 {paths} 的源 ACL（共 {nodes} 个节点）。',
     'warning.readOnlyServer': '{paths} 的数据读取自未加入 Quorum 的服务器，可能不是最新的。',
@@ -75,7 +77,11 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     deleteNotUndoable: '警告：当前会话无法读取 {nodes} 个节点（例如 {path}）的完整 ACL，撤销时无法恢复这些节点。',
     deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
     countersNotKept:
-      '{paths} 的顺序计数器不会保留，在其下新建的顺序节点可能重复使用之前的序号。只有移动及其撤销会保留计数器：仅限新建的节点，总共最多推进 10,000 步，且需要 ACL 和配额允许。',
+      '{paths} 的顺序计数器不会保留，在其下新建的顺序节点可能重复使用之前的序号。移动和撤销只保留新建节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。',
+    countersAdvice: '如需保留，请改用“zooscope move --keep-counters”。',
+    countersSkipped: '{paths} 没有顺序子节点，因此不推进其顺序计数器。',
+    countersCollide:
+      '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。如需修复，请对父节点运行“zooscope export --format dir”，再运行“zooscope import --keep-counters”。',
     countersUnknown:
       '{nodes} 个节点的顺序计数器可能被重置。在 ClickHouse Keeper 上，或没有节点的读取权限时，无法读取计数器。',
     moveLosesMode: '服务器不提供节点类型，因此容器节点和 TTL 节点会变为持久节点。',

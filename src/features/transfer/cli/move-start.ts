@@ -1,0 +1,52 @@
+/**
+ * Remembers where an unfinished move began. We advise completing it with `--policy overwrite` or `--restart`, which is
+ * another job with a new log. That job would otherwise take the first run's znodes for existing ones, and leave their
+ * sequence counters behind.
+ */
+
+import { mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { formatHexId, parseHexId } from '#core/model/zxid.ts';
+import type { JobResult, MoveStartStore } from '#core/transfer/api.ts';
+import { nodeJsClock } from '#platform/runtime/node-clock.ts';
+import { hashIdentity } from './job-folder.ts';
+import type { TransferCommand } from './parsed-command.ts';
+
+/** The longer ago the move stopped, the more likely it is that a newer znode in the target belongs to an application. */
+const MAX_AGE_MS = 24 * 60 * 60 * 1000;
+const HEX_ZXID = /^0x[\da-f]+$/;
+
+export interface MoveStartFile extends MoveStartStore {
+  /** Deletes the file, unless the job has left znodes that a later run may complete. */
+  settle(result: JobResult): Promise<void>;
+}
+
+/** A file that cannot be read or written only costs counters, about which the move then warns. */
+export async function openMoveStartFile(
+  home: string,
+  { task, settings, networks }: TransferCommand,
+): Promise<MoveStartFile | undefined> {
+  if (task.verb !== 'move') return undefined;
+
+  const file = join(home, 'unfinished-moves', hashIdentity([task.from, task.to, networks]));
+  const zxid = await readRecentZxid(file).catch(() => null);
+
+  async function save(start: bigint): Promise<void> {
+    await mkdir(dirname(file), { recursive: true, mode: 0o700 });
+    await writeFile(file, formatHexId(start), { mode: 0o600 });
+  }
+
+  async function settle({ state, progress }: JobResult): Promise<void> {
+    const hasCreatedZnodes = zxid !== null || progress.counts.create > 0;
+    if (settings.dryRun || (state !== 'done' && hasCreatedZnodes)) return;
+    await rm(file, { force: true }).catch(() => undefined);
+  }
+
+  return { zxid, save: (start) => save(start).catch(() => undefined), settle };
+}
+
+async function readRecentZxid(file: string): Promise<bigint | null> {
+  const [text, { mtimeMs }] = await Promise.all([readFile(file, 'utf8'), stat(file)]);
+  const isRecent = nodeJsClock.wallMs() - mtimeMs < MAX_AGE_MS;
+  return isRecent && HEX_ZXID.test(text) ? parseHexId(text) : null;
+}
