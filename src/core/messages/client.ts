@@ -43,9 +43,9 @@ export const clientMessages = defineMessages('client', {
     'the viewers of this connection have used their shared read budget. It refills within four minutes. A large search must be limited to a smaller subtree',
   viewerWideParent: '{path} has {count} children, which is too many to list with a view-only link',
   viewerWaiting:
-    'the connection to {server} was lost during a large read, so the largest reads wait until the ensemble can spare a server again. If that server stays away, ask the person who runs Zooscope to restart Zooscope',
+    'the connection to {server} was lost during a large read, so the largest reads wait until the ensemble can spare a server again. If that server stays away, ask the person who runs Zooscope to resume large reads',
   viewerHeldList:
-    '{path} is not listed again until it has half as many children, because {server} was lost while it listed that znode. To list it sooner, ask the person who runs Zooscope to restart Zooscope',
+    '{path} is not listed again until it has half as many children, because {server} was lost while it listed that znode. To list it sooner, ask the person who runs Zooscope to resume large reads',
   viewerHeldValue:
     '{path} is not read again for {minutes} minutes, because the connection was lost repeatedly while it was read',
   viewerLostAgain: 'the connection to {server} was lost repeatedly during large reads. The pause ends by itself',

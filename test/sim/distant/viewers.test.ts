@@ -326,3 +326,27 @@ test('after a lost server, no message sends a viewer to a control or a command t
   );
   expect([...messages.values()].join()).not.toMatch(/Resume|export|job|Check/);
 });
+
+test('the owner sees a list that is held for viewers, and resumes it for them', async () => {
+  const { owner, viewer, services, profile, connectionId } = await start();
+  const { backoff } = services.graph.connections.get(connectionId).scheduler.readPolicy;
+  const window = openWindow(owner, owner.services);
+  const list = { path: '/a', size: { isLarge: true, isHeavy: true, childCount: 3_001 } };
+  const probe = () => Promise.resolve('voting' as const);
+  expect(await window.call('sharing.listReadPauses', {})).toEqual([]);
+
+  for (let cut = 0; cut < 2; cut++) {
+    const atMs = services.graph.ports.clock.wallMs();
+    const times = { atMs, lastReplyAtMs: atMs };
+    backoff.record({ server: 'zk:2181', others: [], ...times, heavyReads: [list], mayBeCached: false, probe });
+    await owner.sleep(70_000);
+  }
+  expect(window.events).toContain('sharing.readPausesChanged');
+  expect(await window.call('sharing.listReadPauses', {})).toMatchObject([
+    { profileId: profile.id, reason: { key: 'client.heldList' } },
+  ]);
+
+  await window.call('sharing.resumeLargeReads', { profileId: profile.id });
+  expect([backoff.findRefusal(list), await window.call('sharing.listReadPauses', {})]).toEqual([null, []]);
+  expect((await viewer.call('connections.list', {}))[0]?.largeReadLoss).toBeUndefined();
+});

@@ -89,6 +89,11 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     ...createConnectionHandlers(connections, deps.windows),
     'sharing.list': () => deps.sharing.list(),
     'sharing.set': ({ profileId, isShared }) => deps.sharing.set(profileId, isShared).then(() => null),
+    'sharing.listReadPauses': () => deps.sharing.readPauses.list(),
+    'sharing.resumeLargeReads': ({ profileId }) => {
+      deps.sharing.readPauses.resume(profileId);
+      return null;
+    },
     ...createRoutePromptHandlers(questions),
     ...createBookmarkHandlers(deps),
     ...createDraftHandlers(deps),

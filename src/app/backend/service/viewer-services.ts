@@ -42,7 +42,10 @@ function deny(): never {
   throw createDenial();
 }
 
-function createViewerPorts(ports: PlatformAdapters, openRoute: PlatformAdapters['openRoute']): PlatformAdapters {
+function createViewerPorts(
+  { ports, sharing }: SharedBackendServices,
+  openRoute: PlatformAdapters['openRoute'],
+): PlatformAdapters {
   const { app, secrets, transport, resolver, hash, digests, clock, random, logger, kerberos, kubernetes, askServer } =
     ports;
   const schedulers = new Map<string, RequestScheduler>();
@@ -83,9 +86,13 @@ function createViewerPorts(ports: PlatformAdapters, openRoute: PlatformAdapters[
     ...(openRoute && { openRoute: ({ name, access, secrets }) => openRoute({ name, access, secrets }) }),
     // Opening a connection again must neither refill its budget nor forget a lost server.
     getScheduler(profileId) {
-      const scheduler = schedulers.get(profileId) ?? new RequestScheduler(clock);
+      const known = schedulers.get(profileId);
+      if (known !== undefined) return known;
+
+      const scheduler = new RequestScheduler(clock);
       schedulers.set(profileId, scheduler);
       scheduler.readPolicy.limitRequestedReads();
+      sharing.readPauses.observe(profileId, scheduler.readPolicy.backoff);
       return scheduler;
     },
     openClient(options) {
@@ -151,7 +158,7 @@ export function createViewerServices(
   features: readonly BackendFeature[],
   openRoute?: PlatformAdapters['openRoute'],
 ): AppServices {
-  const services = createServices(createViewerPorts(owner.graph.ports, openRoute), features);
+  const services = createServices(createViewerPorts(owner.graph, openRoute), features);
   const waitForUpdate = followOwner(owner.graph, services.graph);
   const handlers = Object.entries(access.calls).map(([name, rule]): [string, CommandHandler<CommandName>] => {
     const handler = services.handlers[name as CommandName] as CommandHandler<CommandName>;

@@ -18,6 +18,7 @@ import BackendLostBanner from './BackendLostBanner.vue';
 import HugeListBanners from './HugeListBanners.vue';
 import { usePreviousConnectionsStore } from './stores/previous-connections.ts';
 import TopBar from './TopBar.vue';
+import ViewerReadPauseBanners from './ViewerReadPauseBanners.vue';
 import { useOpenFileAndLinkHandler } from './use-open-file-and-link-handler.ts';
 import { useTruncationTooltips } from './use-truncation-tooltips.ts';
 import { useUnsavedChangesGuard } from './use-unsaved-changes-guard.ts';
@@ -140,6 +141,7 @@ for (const { tag } of languages) useCommandHandler(`language.${tag}`, () => chan
       <TopBar />
       <BackendLostBanner />
       <HugeListBanners />
+      <ViewerReadPauseBanners />
       <main class="page">
         <h1 class="sr-only">{{ t('common.appName') }}</h1>
         <KeepAlive>

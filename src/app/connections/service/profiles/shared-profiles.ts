@@ -6,8 +6,10 @@ import type { ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { DocumentStore } from '#app/shared/service/ports.ts';
 import { openStoredDocument } from '#app/shared/service/shell/documents.ts';
 import type { UserNotificationService } from '#app/shared/service/shell/notices.ts';
+import { ViewerReadPauses } from '../viewer-read-pauses.ts';
 
 export interface SharedProfiles {
+  readonly readPauses: ViewerReadPauses;
   list(): Promise<string[]>;
   set(profileId: string, isShared: boolean): Promise<void>;
   /** Does not store the choice, so that a start without `--share` ends it. */
@@ -37,6 +39,7 @@ export function createSharedProfiles(
     return [...new Set([...stored, ...forThisRun])];
   }
   return {
+    readPauses: new ViewerReadPauses(emit),
     list,
     async set(profileId, isShared) {
       if (!isConfigured(profileId))

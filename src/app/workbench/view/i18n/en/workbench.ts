@@ -7,6 +7,7 @@ export const workbenchMessages = {
   productionBand: 'Production: {name}',
   largeReads: {
     paused: 'Some large reads are paused',
+    pausedForViewers: 'Some large reads are paused for the viewers of “{name}”',
     reason: 'Since {time}: {cause}.',
     resume: 'Resume large reads',
     resumeFailed: 'Cannot resume large reads',

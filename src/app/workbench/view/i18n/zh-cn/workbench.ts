@@ -10,6 +10,7 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   productionBand: '生产环境：{name}',
   largeReads: {
     paused: '部分大数据量读取已暂停',
+    pausedForViewers: '“{name}”的查看者的部分大数据量读取已暂停',
     reason: '自 {time} 起：{cause}。',
     resume: '恢复读取',
     resumeFailed: '无法恢复读取',

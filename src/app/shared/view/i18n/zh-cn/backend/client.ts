@@ -43,9 +43,9 @@ export const client: BackendTranslations<typeof clientMessages> = {
     viewerBudgetSpent: '此连接的查看者已用完共用的读取额度。额度将在四分钟内恢复。范围较大的搜索请限定到更小的子树',
     viewerWideParent: '{path} 有 {count} 个子节点，数量过多，无法通过只读链接列出',
     viewerWaiting:
-      '读取大量数据时与 {server} 的连接中断，因此数据量最大的读取将等到集群能够承受再失去一台服务器时才继续。如果该服务器一直没有恢复，请联系运行 Zooscope 的人重启 Zooscope',
+      '读取大量数据时与 {server} 的连接中断，因此数据量最大的读取将等到集群能够承受再失去一台服务器时才继续。如果该服务器一直没有恢复，请联系运行 Zooscope 的人恢复读取',
     viewerHeldList:
-      '列出 {path} 时与 {server} 的连接中断，因此在其子节点数减半之前不再列出。如需提前列出，请联系运行 Zooscope 的人重启 Zooscope',
+      '列出 {path} 时与 {server} 的连接中断，因此在其子节点数减半之前不再列出。如需提前列出，请联系运行 Zooscope 的人恢复读取',
     viewerHeldValue: '读取 {path} 时连接多次中断，{minutes} 分钟内不再读取该节点',
     viewerLostAgain: '读取大量数据时与 {server} 的连接多次中断。暂停会自动结束',
     overBudget: '读取最多 {size} 会超出自动读取的流量预算',
