@@ -38,7 +38,7 @@ export interface OpenedSubtree {
   readonly incompleteParents?: IncompleteParents;
 }
 
-export interface SubtreeReadOptions extends Pick<LiveWalkOptions, 'data' | 'dataOptionalFor' | 'acl' | 'ephemerals'> {
+export interface SubtreeReadOptions extends Pick<LiveWalkOptions, 'data' | 'largeValues' | 'acl' | 'ephemerals'> {
   /** See `ValidatedExportFile.records`. */
   readonly includesCreated?: boolean;
   /** If true, the subtree's root must exist and be readable. If 'unread', the root must exist but may be unreadable. */
@@ -90,10 +90,10 @@ async function openLive(
   );
   run.zxidBefore ??= last;
   const since = options.since ?? last;
-  const { acl, data, dataOptionalFor, ephemerals } = options;
+  const { acl, data, largeValues, ephemerals } = options;
   const kinds = subtree.kinds ?? null;
   const selected = options.mappings === undefined ? (options.within ?? null) : null;
-  const walkOptions = { acl, data, dataOptionalFor, ephemerals, isExcluded: run.exclusions.has, kinds, since };
+  const walkOptions = { acl, data, largeValues, ephemerals, isExcluded: run.exclusions.has, kinds, since };
   const read = createSubtreeReader(options, (relative, after, within) => {
     const root = toAbsolutePath(subtree.path, relative);
     const entries = new LiveSubtreeWalker(endpoint, root, { ...walkOptions, within: within ?? selected }).read(after);

@@ -5,6 +5,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { CreateMode } from '#hosts/library/client.ts';
+import { parseAclList } from '../../sim/undo/choices.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import {
   at,
@@ -76,6 +77,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command with a best-effort a
     expect(result).toMatchObject({ code: 0, err: '', out: expect.stringContaining('to undo a part of this') });
   });
 
+  test("the console's deleteall warns that it reads more than 16 MB of large values", async () => {
+    const preview = () => run(['sh', world.address, '--dry-run', '-c', `deleteall ${world.root}/a`]);
+    await createChildren(numbered(16, 'x'.repeat(1_000_000)));
+    expect((await preview()).err).not.toContain('heap');
+
+    await create({ 'a/last': 'x'.repeat(1_000_000) });
+    expect((await preview()).err).toContain('heap is almost full');
+  });
+
   test('a killed deletion is listed as partial, and still is after a resume', async () => {
     await createChildren({ ...numbered(300, 'old') });
     await create({ 'a/hidden': 'old' }, FOREIGN);
@@ -113,6 +123,20 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command with a best-effort a
     expect([code, out]).toEqual([0, expect.stringMatching(/skipped .*n2\/live is ephemeral\n.*2 deleted, 1 skipped/)]);
     expect([(await run(undo)).code, await read()]).toEqual([0, before]);
     expect((await run([...COMMANDS.recursive(), '--subtrees'])).code).toBe(2);
+  });
+
+  test('--subtrees spares a match with a descendant that denies DELETE, except for a superuser', async () => {
+    await createChildren({ n1: 'old', 'n1/x': 'old', n2: 'old', 'n2/x': 'old', 'n2/locked': '', 'n2/locked/y': 'old' });
+    await world.superuser.setACL(`${world.root}/a/n2/locked`, parseAclList(`${FOREIGN},world:anyone:r`), -1);
+    const command = [...COMMANDS.where(), '--subtrees'];
+    const expected = { code: 1, items: ['leave n2 denied', 'remove n1', 'remove n1/x'] };
+
+    expect(await runJson([...command, '--dry-run'])).toMatchObject(expected);
+    expect(await run(command)).toMatchObject({ code: 1, out: expect.stringContaining('n2/locked has an ACL that') });
+    expect(Object.keys(await readValues()).sort()).toEqual(['a', 'a/n2', 'a/n2/locked', 'a/n2/locked/y', 'a/n2/x']);
+
+    const { code } = await run(command, { ZOOSCOPE_AUTH: 'digest:super:secret' });
+    expect([code, await countChildren('/a')]).toEqual([0, 0]);
   });
 
   test('a deletion without matches, or with a missing path, leaves nothing to undo', async () => {

@@ -69,6 +69,8 @@ export const DeletePreview = v.object({
    * that ACL. Absent if there are none.
    */
   maskedAcls: v.optional(CountSchema),
+  /** Set if saving the values for an undo could exhaust a heap that is almost full. */
+  hasManyLargeValues: v.optional(v.boolean()),
   /** The znodes whose children could not be listed. */
   unreadable: v.array(v.string()),
   /** Whether the subtree has more znodes than `limit`. A truncated preview cannot be executed. */

@@ -1,5 +1,6 @@
 /** Describes a delete plan for the confirmation dialog. */
 
+import { hasManyLargeValues } from '#core/transfer/cleanup/large-value-gate.ts';
 import type { DeletePreview } from '../contract/deletion.ts';
 import type { DeletePlan } from './delete-plan.ts';
 import type { DeleteScanResult } from './delete-scan.ts';
@@ -19,6 +20,7 @@ export function summarizeDeletePlan(plan: DeletePlan, scan: DeleteScanResult): O
     ephemerals: nodes.filter((node) => node.ephemeral).length,
     ...(unrecorded > 0 && { unrecorded }),
     ...(maskedAcls > 0 && { maskedAcls }),
+    ...(hasManyLargeValues(nodes) && { hasManyLargeValues: true }),
     unreadable: scan.unreadable.slice(0, MAX_LISTED_UNREADABLE),
     truncated: scan.truncated,
     sample: nodes

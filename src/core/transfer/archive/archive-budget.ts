@@ -3,6 +3,7 @@
  * does not fit, so every saved znode has its ancestors, and a restore never has to invent their data or ACLs.
  */
 
+import { isLargeValue } from '../cleanup/large-value-gate.ts';
 import type { NodeRecord } from '../record.ts';
 
 export const MAX_BEST_EFFORT_ARCHIVE = { nodes: 10_000, bytes: 16_000_000 };
@@ -34,6 +35,9 @@ export class ArchiveBudget {
   /** The lines of a move's copy come first, and must not take the room of its source. */
   readonly #copied: Usage = { nodes: 0, bytes: 0 };
   readonly #gaps: Set<ArchiveGap>;
+  /** The znodes that `expect` has counted, and the size that the archive would need with them. */
+  readonly #expectedPaths = new Set<string>();
+  #expectedBytes = 0;
   #hasLostValue = false;
   #recording: Promise<void> = Promise.resolve();
 
@@ -67,9 +71,26 @@ export class ArchiveBudget {
     usage.bytes += record.stat?.dataLength ?? 0;
   }
 
+  /**
+   * Counts a value that the job will delete, as soon as its stat is known. Once these exceed the limit, the archive ends
+   * at its next large value, which is not worth the risk to a full server if the undo is partial anyway.
+   */
+  expect(path: string, dataLength: number): void {
+    if (this.hasEnded || this.#willOverflow || this.#expectedPaths.has(path)) return;
+
+    if (this.#expectedPaths.size === 0) this.#expectedBytes = this.#deleted.bytes;
+    this.#expectedPaths.add(path);
+    this.#expectedBytes += dataLength;
+  }
+
+  get #willOverflow(): boolean {
+    return this.#expectedBytes > MAX_BEST_EFFORT_ARCHIVE.bytes;
+  }
+
   /** Whether a value of this size is worth reading. If it is not, `admit` never accepts its deletion either. */
   hasRoomFor(dataLength: number): boolean {
-    return !this.hasEnded && fits(this.#deleted, dataLength);
+    if (this.hasEnded || (this.#willOverflow && isLargeValue(dataLength))) return false;
+    return fits(this.#deleted, dataLength);
   }
 
   /** Returns the first records, as far as they fit. Their data may still be unread, because their stats have its size. */

@@ -28,9 +28,9 @@ export interface PlannedDeletion {
 /** Why a match is not deleted, although all its descendants might be. */
 export type MatchSkipReason = 'newest' | 'changed' | 'ephemeral' | 'inUse';
 
-/** The first descendant that keeps a match from being deleted whole. `path` is relative to the job's root. */
+/** The first znode that keeps a match from being deleted whole. `path` is relative to the job's root. */
 export interface SubtreeObstacle {
-  readonly reason: 'ephemeral' | 'unreadable' | 'inUse' | 'changed' | 'excluded' | 'age';
+  readonly reason: 'ephemeral' | 'unreadable' | 'inUse' | 'changed' | 'excluded' | 'age' | 'denied';
   readonly path: string;
 }
 

@@ -41,6 +41,7 @@ const OBSTACLE_PROBLEMS: Readonly<Record<SubtreeObstacle['reason'], string>> = {
   changed: 'changed after the preview or the start of the job',
   excluded: 'is excluded by the filter',
   age: 'does not have the age that the filter requires',
+  denied: 'has an ACL that does not let this session delete its children',
 };
 const LOCK_ROLES: ReadonlySet<string | undefined> = new Set(['exclusive', 'candidate', 'read', 'write', 'lease']);
 
@@ -53,6 +54,8 @@ export interface DeletionBatch {
   /** The records to append to the archive: the same znodes and their ancestors, with parents first. */
   readonly archived: NodeRecord[];
   bytes: number;
+  /** Whether the scan has left the value of a deleted znode unread. */
+  hasUnreadValue: boolean;
 }
 
 interface OpenZnode {
@@ -62,7 +65,13 @@ interface OpenZnode {
   childUsage?: ChildUsage | undefined;
 }
 
-const createBatch = (): DeletionBatch => ({ deletions: [], deleted: [], archived: [], bytes: 0 });
+const createBatch = (): DeletionBatch => ({
+  deletions: [],
+  deleted: [],
+  archived: [],
+  bytes: 0,
+  hasUnreadValue: false,
+});
 
 /** Whether a znode is still the one that matched, with the same data and ACL. */
 export const isSameZnodeVersion = (deletion: PlannedDeletion, { czxid, version, aversion }: Stat): boolean =>
@@ -246,7 +255,8 @@ export class DeletionPlanner {
     this.#archiveOpenZnodes();
     this.#batch.deletions.push(deletion);
     if (this.#spec.subtrees === deletion.isSubtree) this.#addToPreview(deletion.path, 'selected');
-    this.#batch.bytes += deletion.dataLength + deletion.path.length;
+    this.#batch.bytes += (record?.data?.length ?? 0) + deletion.path.length;
+    this.#batch.hasUnreadValue ||= record?.data === null && deletion.dataLength > 0;
     if (record !== null && run.deps.before !== null) this.#batch.deleted.push(record);
     const parent = this.#open.at(-2);
     if (parent !== undefined) parent.state.deletedChildren++;

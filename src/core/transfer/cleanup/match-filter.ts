@@ -90,14 +90,18 @@ export class DeletionMatcher {
     return listFilterConditions(this.#filter).some(({ on }) => on === 'acl');
   }
 
+  get needsData(): boolean {
+    return filterNeedsZnodeData(this.#filter);
+  }
+
   /** Whether the znode at a relative path, or any of its descendants, can match. */
   canMatchBelow(relative: string): boolean {
     return canMatchInSubtree(this.#filter, toAbsolutePath(this.#root, relative));
   }
 
   /**
-   * Whether a znode may match, judging by its stat and ACL. The data of such a znode is always read, because only that
-   * proves that the session has the READ permission.
+   * Whether a znode may match, judging by its stat and ACL. The data or the children of such a znode are always read,
+   * because only that proves that the session has the READ permission.
    */
   mayMatch(path: string, head: NodeMetadataResult): boolean {
     return evaluateFilter(this.#filter, toFilterCandidate(path, head), this.#context) !== false;

@@ -8,6 +8,7 @@ import { isSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import type { ChildPosition, OldestKeptChild } from './checkpoint.ts';
 import type { DeletionMatcher, LiveNodeRecord } from './match-filter.ts';
+import { createPermissionProbe } from './optional-values.ts';
 
 /** Ranking is shown as a phase of its own if the parent has this many children, or if the job is rate-limited. */
 const MIN_CHILDREN_FOR_PROGRESS = 5_000;
@@ -100,6 +101,7 @@ async function* rankDescendants(
   const walker = new LiveSubtreeWalker(endpoint, toAbsolutePath(root, parent.path), {
     acl: matcher.needsAcl,
     data: (path, head) => matcher.mayMatch(path, head),
+    largeValues: matcher.needsData ? undefined : createPermissionProbe(endpoint),
     ephemerals: run.options.ephemerals,
     within: null,
     descends: (relative) => isDeep || relative === '',

@@ -3,6 +3,8 @@
  * held back for that, so only a very large match is read twice.
  */
 
+import { getEffectivePermissions } from '../../model/acl-rights.ts';
+import { letsEveryoneDelete } from '../../model/inherited-acl.ts';
 import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import type { Stat } from '../../model/stat.ts';
 import { getZnodeName } from '../../model/znode-path.ts';
@@ -12,6 +14,7 @@ import type { SubtreeObstacle } from './checkpoint.ts';
 import type { ChildUsage, ZnodeUsageInspector } from './deletion-spec.ts';
 import type { LiveNodeRecord } from './match-filter.ts';
 import type { ChildRankingDeps } from './newest-children.ts';
+import { createPermissionProbe } from './optional-values.ts';
 
 const MAX_HELD_NODES = 2_048;
 const MAX_HELD_BYTES = 8 * 1024 * 1024;
@@ -31,6 +34,8 @@ interface HeldMatch {
 export class SubtreeChecker {
   readonly #deps: ChildRankingDeps;
   readonly #inspectUsage: ZnodeUsageInspector | undefined;
+  /** The znodes outside all matches on the path to the current one. A resumed scan lacks those of the earlier run. */
+  #parents: LiveNodeRecord[] = [];
 
   /** @param inspectUsage Undefined if the job may delete znodes that are in use. */
   constructor(deps: ChildRankingDeps, inspectUsage: ZnodeUsageInspector | undefined) {
@@ -55,12 +60,12 @@ export class SubtreeChecker {
         if (current === null || !isInRelativeSubtree(entry.path, current)) {
           if (held !== null) out.push(held.match, ...held.descendants);
           const match = await this.#asMatch(entry);
-          const excluded = match && this.#deps.matcher.findExcludedSubtree(match.path);
+          const obstacle = match && (await this.#checkMatch(match));
+          if (match === null) this.#enterParent(entry);
           current = match?.path ?? null;
           held =
-            match && excluded === null ? { match, check: this.#createCheck(match), descendants: [], bytes: 0 } : null;
-          if (held === null)
-            out.push(excluded === null ? entry : { ...entry, obstacle: { reason: 'excluded', path: excluded } });
+            match && obstacle === null ? { match, check: this.#createCheck(match), descendants: [], bytes: 0 } : null;
+          if (held === null) out.push(obstacle === null ? entry : { ...entry, obstacle });
         } else if (held === null) out.push(entry);
         else {
           const obstacle = await this.#add(held, entry);
@@ -86,6 +91,41 @@ export class SubtreeChecker {
     return (await run.control.slicer.run(matcher.matches(record))) === true ? record : null;
   }
 
+  #enterParent(entry: ZnodeRecordOrSkippedEntry): void {
+    if (isSkippedEntry(entry) || entry.stat?.numChildren === 0) return;
+
+    this.#parents = this.#parents.filter(({ path }) => isInRelativeSubtree(entry.path, path));
+    this.#parents.push(entry as LiveNodeRecord);
+  }
+
+  /** Finds an obstacle that is known before the descendants of a match are read. */
+  async #checkMatch(match: LiveNodeRecord): Promise<SubtreeObstacle | null> {
+    const excluded = this.#deps.matcher.findExcludedSubtree(match.path);
+    if (excluded !== null) return { reason: 'excluded', path: excluded };
+    if (match.stat.numChildren === 0) return null;
+
+    // If the parent refused, the match would stay without its descendants.
+    const parent = this.#parents.findLast(({ path }) => path === getRelativeParent(match.path));
+    for (const record of parent === undefined ? [match] : [parent, match])
+      if (await this.#deniesDelete(record)) return { reason: 'denied', path: record.path };
+    return null;
+  }
+
+  /** Whether a znode has children that this session certainly cannot delete. */
+  async #deniesDelete({ acl, aclMasked, stat }: LiveNodeRecord): Promise<boolean> {
+    if (acl === null || stat.numChildren === 0 || letsEveryoneDelete(acl)) return false;
+
+    // Without the server's list of identities, the session could be a superuser.
+    const identities = await this.#deps.endpoint.readIdentities();
+    if (identities.reported === null) return false;
+
+    // A server with skipACL has shown the znode or its digest hashes, although the ACL forbids that.
+    const permissions = getEffectivePermissions(acl, identities);
+    const showsHashes = !aclMasked && acl.some(({ id }) => id.scheme === 'digest');
+    const ignoresAcls = permissions.read === false || (showsHashes && permissions.admin === false);
+    return permissions.delete === false && !ignoresAcls;
+  }
+
   /** Returns the verdict on the match, or undefined if that needs further descendants. */
   async #add(held: HeldMatch, entry: ZnodeRecordOrSkippedEntry): Promise<SubtreeObstacle | null | undefined> {
     const { match } = held;
@@ -104,8 +144,9 @@ export class SubtreeChecker {
     const { run, endpoint, root } = this.#deps;
     const obstacles = new Map<string, SubtreeObstacle>();
     const matches = new Set(subtrees);
-    // Only reading the data proves that the session has the READ permission.
-    const parts = { data: true, acl: false, ephemerals: true, kinds: null, since: null };
+    // Only a read proves that the session has the READ permission, but no value is needed.
+    const largeValues = createPermissionProbe(endpoint);
+    const parts = { data: true, largeValues, acl: 'ifPermitted', ephemerals: true, kinds: null, since: null } as const;
     let match = '';
     let check = createCheck();
     for await (const batch of new LiveSubtreeWalker(endpoint, root, { ...parts, within: null, subtrees }).read(null)) {
@@ -142,6 +183,7 @@ export class SubtreeChecker {
       const record = entry as LiveNodeRecord;
       if (record.kind === 'ephemeral' && !run.options.ephemerals) return { reason: 'ephemeral', path };
       if (match === null ? matcher.wasWritten(record) : matcher.hasChanged(record)) return { reason: 'changed', path };
+      if (await this.#deniesDelete(record)) return { reason: 'denied', path };
       if (path === match?.path) return null;
       if (match !== null && (await slicer.run(matcher.isExcluded(path)))) return { reason: 'excluded', path };
       if (hasAge === undefined) hasAge = match && (await slicer.run(matcher.createAgeCheck(match)));

@@ -13,6 +13,7 @@ import type { DeletionCheckpoint, PlannedDeletion } from '../cleanup/checkpoint.
 import { MatchDeleter } from '../cleanup/match-deleter.ts';
 import { DeletionArchive } from '../cleanup/deletion-archive.ts';
 import { DeletionPlanner, isSameZnodeVersion } from '../cleanup/deletion-planner.ts';
+import { isLargeValue } from '../cleanup/large-value-gate.ts';
 import {
   DeletionMatcher,
   parseDeletionFilter,
@@ -20,6 +21,7 @@ import {
   type LiveNodeRecord,
 } from '../cleanup/match-filter.ts';
 import type { ChildRankingDeps } from '../cleanup/newest-children.ts';
+import { createPermissionProbe, OptionalValueReader } from '../cleanup/optional-values.ts';
 import { SubtreeChecker } from '../cleanup/subtree-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { throwIfSystemPath } from '../path-guards.ts';
@@ -91,6 +93,8 @@ class MatchDeletion {
   readonly #deleter: MatchDeleter;
   readonly #checker: SubtreeChecker | null;
   readonly #readsAcl: AclReadMode;
+  /** Whether the scan leaves large values unread. A best-effort archive reads those that it has room for. */
+  readonly #defersLargeValues: boolean;
   #committedAtMs: number;
   /** The deletion of the previous batch, until it has succeeded. */
   #deleting: Promise<void> | null = null;
@@ -106,7 +110,10 @@ class MatchDeletion {
     this.#planner = new DeletionPlanner(deps, spec, inspectUsage);
     this.#checker = spec.subtrees ? new SubtreeChecker(deps, spec.includeInUse ? undefined : inspectUsage) : null;
     this.#deleter = new MatchDeleter(deps);
-    this.#readsAcl = run.options.acl || matcher.needsAcl || (spec.isUndoable && 'ifPermitted');
+    this.#readsAcl =
+      run.options.acl || matcher.needsAcl || ((spec.isUndoable || spec.subtrees === true) && 'ifPermitted');
+    const savesEverything = run.deps.before !== null || (archive !== null && run.deps.archiveBudget === undefined);
+    this.#defersLargeValues = !savesEverything && !matcher.needsData;
     this.#committedAtMs = run.deps.clock.monotonicMs();
   }
 
@@ -173,6 +180,7 @@ class MatchDeletion {
     const walker = new LiveSubtreeWalker(endpoint, root, {
       acl: this.#readsAcl,
       data: (path, head) => (this.#checker === null ? matcher.mayMatch(path, head) : matcher.mayBeInMatch(path, head)),
+      largeValues: this.#defersLargeValues ? createPermissionProbe(endpoint) : undefined,
       ephemerals: true,
       within: (relative) => {
         if (this.#planner.isInSkippedSubtree(relative)) return false;
@@ -196,12 +204,14 @@ class MatchDeletion {
   }
 
   #isBatchDue(): boolean {
-    const { deletions, bytes } = this.#planner.batch;
+    const { deletions, bytes, hasUnreadValue } = this.#planner.batch;
     if (deletions.length >= MAX_BATCH_NODES || bytes >= MAX_BATCH_BYTES || this.#hasFailed) return true;
     if (this.#deleting !== null) return false;
     if (deletions.length >= PREFERRED_BATCH_NODES) return true;
     const ageMs = this.#deps.run.deps.clock.monotonicMs() - this.#committedAtMs;
-    return ageMs >= (deletions.length > 0 ? MAX_BATCH_AGE_MS : IDLE_CHECKPOINT_INTERVAL_MS);
+    // The more matches the archive knows before it reads a large value, the sooner it sees that they do not fit.
+    const isUrgent = deletions.length > 0 && !hasUnreadValue;
+    return ageMs >= (isUrgent ? MAX_BATCH_AGE_MS : IDLE_CHECKPOINT_INTERVAL_MS);
   }
 
   /** @param at The last visited path, or null after the end of the traversal. */
@@ -230,21 +240,41 @@ class MatchDeletion {
     await run.log.flush();
   }
 
-  /** The scan reads only the data of possible matches, so that of their ancestors is read here. */
   async #saveToArchive(records: readonly NodeRecord[]): Promise<void> {
     if (this.#archive === null) return;
+
+    const budget = this.#deps.run.deps.archiveBudget;
+    if (this.#defersLargeValues) for (const { path, stat } of records) budget?.expect(path, stat?.dataLength ?? 0);
+    const admitted = (await budget?.admit(records)) ?? records;
+
+    const complete = await this.#readMissingValues(admitted);
+    if (budget?.hasLostValue !== true) await this.#archive.append(complete);
+  }
+
+  /** The scan reads no data of the ancestors of matches, and may have deferred the large values. */
+  async #readMissingValues(records: readonly NodeRecord[]): Promise<NodeRecord[]> {
     const { run, endpoint, root } = this.#deps;
     const budget = run.deps.archiveBudget;
-    const admitted = (await budget?.admit(records)) ?? records;
-    const unread = admitted.filter(({ isAncestor, data }) => isAncestor === true && data === null);
-    const reader = new NodeReader(endpoint, false, {}, budget);
-    const values = await endpoint.scheduler.map(unread, undefined, async ({ path, stat }) => {
-      const value = await reader.readValue(toAbsolutePath(root, path), stat as Stat);
-      return [path, value.absent === null ? value.data : null] as const;
+    const largeValues = budget && new OptionalValueReader(endpoint, { budget, isAdmitted: true });
+    const reader = new NodeReader(endpoint, false, {}, largeValues);
+
+    const unread = records.filter(
+      ({ isAncestor, data, stat }) => data === null && (isAncestor === true || isLargeValue(stat?.dataLength ?? 0)),
+    );
+    const values = new Map(
+      await endpoint.scheduler.map(unread, undefined, async ({ path, stat }) => {
+        return [path, await reader.readValue(toAbsolutePath(root, path), stat as Stat)] as const;
+      }),
+    );
+
+    return records.flatMap((record) => {
+      const value = values.get(record.path);
+      if (value?.absent === null) return { ...record, data: value.data };
+
+      // The job will skip such a match, and an undo must not recreate it without its data.
+      const isGone = value !== undefined && record.isAncestor !== true && record.stat?.numChildren === 0;
+      return isGone ? [] : record;
     });
-    if (budget?.hasLostValue === true) return;
-    const dataByPath = new Map(values);
-    await this.#archive.append(admitted.map((each) => ({ ...each, data: dataByPath.get(each.path) ?? each.data })));
   }
 
   async #saveForUndo(records: readonly LiveNodeRecord[]): Promise<void> {

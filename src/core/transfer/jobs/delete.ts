@@ -7,6 +7,7 @@ import { UsageError } from '../../model/errors.ts';
 import { isEphemeralStat } from '../../model/stat.ts';
 import { findExcludedAncestors } from '../../model/path-exclusions.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
+import { OptionalValueReader } from '../cleanup/optional-values.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { openSubtreeForReading, type SubtreeReadOptions } from '../read-subtree.ts';
@@ -31,13 +32,7 @@ export async function runDeleteJob(
   if (budget !== undefined) {
     const bestEffort = {
       ...strategy,
-      // The walk has chosen its reads long before it sends them, and needs none once the archive has ended.
-      dataOptionalFor: {
-        get hasLostValue() {
-          return budget.hasEnded;
-        },
-        recordLostValue: () => budget.recordLostValue(),
-      },
+      largeValues: new OptionalValueReader(run.endpoint(at), { budget }),
       get data() {
         return !budget.hasEnded;
       },
@@ -45,7 +40,10 @@ export async function runDeleteJob(
     return applyToSubtree(run, at, bestEffort, checkpoint, {
       needsRoot: 'unread',
       acl: 'ifPermitted',
-      data: (_path, { stat }) => budget.hasRoomFor(stat.dataLength),
+      data(path, { stat }) {
+        if (run.options.ephemerals || !isEphemeralStat(stat)) budget.expect(path, stat.dataLength);
+        return budget.hasRoomFor(stat.dataLength);
+      },
     });
   }
   await applyToSubtree(
@@ -100,11 +98,11 @@ async function applyToSubtree(
   scope: Pick<SubtreeReadOptions, 'needsRoot'> & Partial<SubtreeReadOptions>,
 ): Promise<void> {
   throwIfSystemPath(await run.prepare(at), at.path);
-  const { data, dataOptionalFor, acl } = strategy;
+  const { data, largeValues, acl } = strategy;
   // A resumed job does not require the root to exist, because the interrupted run may already have deleted it.
   const { source, nodesTotal } = await openSubtreeForReading(run, at, {
     data,
-    dataOptionalFor,
+    largeValues,
     acl,
     ephemerals: true,
     ...scope,

@@ -2,7 +2,7 @@ import type { CancelSignal } from '../../base/signal.ts';
 import type { Watcher } from '../../client/api.ts';
 import type { Stat } from '../../model/stat.ts';
 import type { KnownWalkRoot } from './name-bound.ts';
-import type { AclReadMode, NodeMetadataResult, OptionalValueConsumer } from './node-reader.ts';
+import type { AclReadMode, NodeMetadataResult, LargeValueReader } from './node-reader.ts';
 import type { NodeRecordOptions } from './slot-record.ts';
 
 /** Selects the znodes that a `LiveSubtreeWalker` reads, and the parts of each. */
@@ -14,8 +14,8 @@ export interface LiveWalkOptions extends NodeRecordOptions {
    * null.
    */
   readonly data: boolean | ((path: string, head: NodeMetadataResult) => boolean);
-  /** Set if the data is read only for this consumer. */
-  readonly dataOptionalFor?: OptionalValueConsumer | undefined;
+  /** Set if the walk can do without large values. */
+  readonly largeValues?: LargeValueReader | undefined;
   /**
    * Returns whether a znode or any descendant is needed. If not, it is not read. Null means that all znodes are read.
    */

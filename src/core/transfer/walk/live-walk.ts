@@ -79,7 +79,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.kinds = options.kinds !== null;
     this.acls = options.acl !== false;
     const callOptions = { signal: options.signal, isWithdrawn: () => this.#finished };
-    this.#reader = new NodeReader(endpoint, options.acl, callOptions, options.dataOptionalFor);
+    this.#reader = new NodeReader(endpoint, options.acl, callOptions, options.largeValues);
     this.#batch = new NodeReadBatcher(endpoint, (pending) => this.#sendBatch(pending));
   }
 

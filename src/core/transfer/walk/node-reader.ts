@@ -7,8 +7,7 @@
  */
 
 import { getStatWithAclFallback, isNoAuthError } from '../../client/znode-existence.ts';
-import type { CallOptions, MultiReadOp, MultiResult, Watcher, ZooKeeper } from '../../client/api.ts';
-import { ServerAtRiskError } from '../../client/read-policy.ts';
+import type { CallOptions, MultiReadOp, MultiResult, Watcher } from '../../client/api.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, getServerErrorText } from '../../model/error-code.ts';
 import { CancelledError, KeeperError } from '../../model/errors.ts';
@@ -31,10 +30,9 @@ export type WalkSession = Pick<
  */
 export type AclReadMode = boolean | 'ifPermitted';
 
-/** Needs values only as a best effort, so no large read for it may be repeated or make the job wait. */
-export interface OptionalValueConsumer {
-  readonly hasLostValue: boolean;
-  recordLostValue(): Promise<void>;
+/** Reads the large values of a walk that can do without them. The data is null if it was not read. */
+export interface LargeValueReader {
+  read(path: string, stat: Stat, options: CallOptions): Promise<ZnodeDataReadResult>;
 }
 
 /** A znode that was deleted or cannot be read. */
@@ -100,16 +98,11 @@ export class NodeReader {
   readonly #endpoint: WalkSession;
   readonly #acls: AclReadMode;
   readonly #options: CallOptions;
-  readonly #optionalFor: OptionalValueConsumer | undefined;
+  readonly #largeValues: LargeValueReader | undefined;
   #multiReadFailed = false;
 
-  constructor(
-    endpoint: WalkSession,
-    acls: AclReadMode,
-    options: CallOptions = {},
-    optionalFor?: OptionalValueConsumer,
-  ) {
-    this.#optionalFor = optionalFor;
+  constructor(endpoint: WalkSession, acls: AclReadMode, options: CallOptions = {}, largeValues?: LargeValueReader) {
+    this.#largeValues = largeValues;
     this.#options = options;
     this.#endpoint = endpoint;
     this.#acls = acls;
@@ -166,24 +159,11 @@ export class NodeReader {
     }
   }
 
-  /** Like `readData`, but an optional large value is null once such a read has been lost or withheld. */
-  async readValue(path: string, stat: Stat): Promise<ZnodeDataReadResult | UnavailableNode> {
-    const consumer = this.#optionalFor;
-    const replyBytes = stat.dataLength;
-    if (consumer === undefined || replyBytes <= MAX_BATCH_REPLY_BYTES) return this.readData(path, replyBytes);
-    const isWithdrawn = (): boolean => consumer.hasLostValue || this.#options.isWithdrawn?.() === true;
-    const read = async (client: ZooKeeper): Promise<ZnodeDataReadResult> => {
-      try {
-        if (consumer.hasLostValue) return { absent: null, data: null, stat };
-        const reply = await client.getData(path, { ...this.#options, replyBytes, isWithdrawn });
-        return { absent: null, data: reply.data, stat: reply.stat };
-      } catch (error) {
-        if (!consumer.hasLostValue && !isConnectionFailure(error) && !(error instanceof ServerAtRiskError)) throw error;
-        await consumer.recordLostValue();
-        return { absent: null, data: null, stat };
-      }
-    };
-    return this.#endpoint.read(read).catch(toUnavailableNode);
+  /** Like `readData`, but leaves a large value to the `LargeValueReader`, if there is one. */
+  readValue(path: string, stat: Stat): Promise<ZnodeDataReadResult | UnavailableNode> {
+    if (this.#largeValues === undefined || stat.dataLength <= MAX_BATCH_REPLY_BYTES)
+      return this.readData(path, stat.dataLength);
+    return this.#largeValues.read(path, stat, this.#options).catch(toUnavailableNode);
   }
 
   /** Reads the data or child names of several znodes. The results are in request order. */

@@ -166,9 +166,9 @@ async function pushAll(
 export function createNodeRereader(
   run: TransferJobRun,
   target: LiveSubtreeRef,
-  strategy: Pick<NodeWriteStrategy, 'acl' | 'data' | 'dataOptionalFor'>,
+  strategy: Pick<NodeWriteStrategy, 'acl' | 'data' | 'largeValues'>,
 ): ReadTargetZnodeFn {
-  const reader = new NodeReader(run.endpoint(target), strategy.acl, {}, strategy.dataOptionalFor);
+  const reader = new NodeReader(run.endpoint(target), strategy.acl, {}, strategy.largeValues);
   return async (path, relative, withData) => {
     const head = await reader.readMetadata(path);
     const toUnreadableEntry = (

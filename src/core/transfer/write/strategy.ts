@@ -5,7 +5,7 @@ import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry, type SkippedNodeEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
-import type { OptionalValueConsumer } from '../walk/node-reader.ts';
+import type { LargeValueReader } from '../walk/node-reader.ts';
 import {
   decideZnodeWriteAction,
   createDecision,
@@ -45,7 +45,7 @@ export interface NodeWriteStrategy {
   /** Whether the job reads the data of the target znodes. */
   readonly data: boolean;
   /** Set if the data is read only for this consumer. */
-  readonly dataOptionalFor?: OptionalValueConsumer;
+  readonly largeValues?: LargeValueReader;
   readonly acl: boolean;
 }
 

@@ -29,7 +29,7 @@ export const BEST_EFFORT_LIMIT_TEXT = `${formatCount(MAX_BEST_EFFORT_ARCHIVE.nod
 const GAP_CAUSES: Readonly<Record<ArchiveGap, string>> = {
   unreadable: 'the archive cannot hold unreadable znodes',
   copyLimit: `the archive records only the first ${BEST_EFFORT_LIMIT_TEXT} of the copy`,
-  limit: `the archive has reached its limit of ${BEST_EFFORT_LIMIT_TEXT} (--archive FILE has no limit)`,
+  limit: `the data exceeds the archive's limit of ${BEST_EFFORT_LIMIT_TEXT} (--archive FILE has no limit)`,
   failed: 'the archive in the trash is lost or cannot be written (check the free space)',
   lost: 'the archive ends here, because a server was lost during a large read',
 };

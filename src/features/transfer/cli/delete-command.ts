@@ -24,7 +24,7 @@ export function addDeleteCommand(add: AddTransferCommand): void {
         ).argParser(parseSingleFilter),
         new Option(
           '--subtrees',
-          'with --where, delete each match with all its descendants. A match stays whole if any of them is ephemeral, unreadable, in use, changed, excluded, or lacks the required age',
+          'with --where, delete each match with all its descendants. A match stays whole if any of them is ephemeral, unreadable, in use, changed or excluded, lacks the required age, or denies DELETE',
         ),
         new Option(
           '--keep-newest <count>',

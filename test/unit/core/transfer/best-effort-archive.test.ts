@@ -21,6 +21,8 @@ import {
 const KINDS = ['delete', 'deleteMatches', 'move'] as const;
 type Kind = (typeof KINDS)[number];
 
+const LARGE_VALUE = new Uint8Array(900_000);
+
 const withPerms = (perms: number): Acl[] => [{ perms, id: { scheme: 'world', id: 'anyone' } }];
 
 function createTree(paths: readonly string[], data: string | Uint8Array = 'old'): FakeTransferEnsemble {
@@ -69,15 +71,15 @@ class FailingFile extends MemoryExportFile {
 
 describe.each(KINDS)('the best-effort archive of %s', (kind) => {
   test.each([
-    [16, []],
-    [17, ['limit']],
-  ])('holds the first 16 MB of %i MB, and the job deletes everything', async (count, expected) => {
+    [16, 16, []],
+    [kind === 'move' ? 16 : 0, 17, ['limit']],
+  ])('holds %i MB of %i MB, and the job deletes everything', async (savedCount, count, expected) => {
     const ensemble = createTree(numbered(count), new Uint8Array(1_000_000).fill(97));
     const { gaps, deps } = createBudget();
     const file = new MemoryExportFile();
     const { end } = await runTransferJob(createSpec(kind, ensemble, file), {}, deps);
     expect([end.state, gaps, ensemble.dump('/t').size]).toEqual(['done', expected, kind === 'deleteMatches' ? 1 : 0]);
-    expect([file.finished, Math.floor(file.bytes.length / 1_000_000)]).toEqual([true, 16]);
+    expect([file.finished, Math.floor(file.bytes.length / 1_000_000)]).toEqual([true, savedCount]);
   });
 
   test.each([0, 1])('lets the job finish if the archive fails after %i writes', async (writesLeft) => {
@@ -197,12 +199,100 @@ describe.each(['delete', 'deleteMatches'] as const)('a value that %s reads only 
   });
 });
 
-test('a deletion reads little more than the 16 MB that its archive can hold', async () => {
-  const ensemble = createTree(numbered(100), new Uint8Array(1_000_000).fill(97));
+/** Runs a deletion of `/t`, and returns the number of large values that it reads, in all and at once. */
+async function deleteAndCountReads(ensemble: FakeTransferEnsemble, spec: JobSpec, options = {}) {
+  const reads = { count: 0, inFlight: 0, mostInFlight: 0 };
+  const source = ensemble.source();
+  const open = async () => {
+    const client = await source.open();
+    const getData = client.getData.bind(client);
+    client.getData = (path, readOptions) => {
+      if ((readOptions?.replyBytes ?? 0) <= 65_536) return getData(path, readOptions);
+      reads.count++;
+      reads.mostInFlight = Math.max(reads.mostInFlight, ++reads.inFlight);
+      return getData(path, readOptions).finally(() => reads.inFlight--);
+    };
+    return client;
+  };
+
   const { gaps, deps } = createBudget();
-  const { end } = await runTransferJob(createSpec('delete', ensemble, new MemoryExportFile()), {}, deps);
-  expect([end.progress.counts.remove, gaps]).toEqual([101, ['limit']]);
-  expect(ensemble.requests.get('getData')).toBeLessThanOrEqual(16 + 2 * 8);
+  const at = createLiveEnsembleSubtreeRef({ ...source, open }, '/t');
+  const { end } = await runTransferJob({ ...spec, at } as JobSpec, options, deps);
+  return { ...reads, gaps, deleted: end.progress.counts.remove };
+}
+
+describe.each([
+  ['delete', {}],
+  ['deleteMatches', {}],
+  ['deleteMatches', { subtrees: true }],
+  ['deleteMatches', { keepNewest: 1 }],
+] as const)('the large values of %s with %j', (kind, options) => {
+  const keptCount = 'keepNewest' in options ? 1 : 0;
+
+  test('are not read if they exceed the limit, and the archive holds the znodes before them', async () => {
+    const ensemble = createTree(['n0'], 'small');
+    for (const name of numbered(110)) ensemble.put(`/t/${name}`, LARGE_VALUE);
+    const file = new MemoryExportFile();
+
+    const reads = await deleteAndCountReads(ensemble, { ...createSpec(kind, ensemble, file), ...options });
+
+    expect(reads).toMatchObject({ count: 0, gaps: ['limit'], deleted: (kind === 'delete' ? 112 : 111) - keptCount });
+    await undo(kind, ensemble, file);
+    expect([...ensemble.dump('/t').keys()].slice(0, 2)).toEqual(['', 'n0']);
+  });
+
+  test('are read 1 MiB at a time if they fit, and are restored', async () => {
+    const ensemble = createTree(numbered(12), new Uint8Array(300_000).fill(97));
+    const before = ensemble.dump('/t');
+    const file = new MemoryExportFile();
+
+    const reads = await deleteAndCountReads(ensemble, { ...createSpec(kind, ensemble, file), ...options });
+
+    expect(reads).toMatchObject({ count: 12 - keptCount, mostInFlight: 3, gaps: [] });
+    await undo(kind, ensemble, file);
+    expect(ensemble.dump('/t')).toEqual(before);
+  });
+});
+
+describe('a filtered deletion of large values', () => {
+  test('counts only the matches that it deletes against the limit', async () => {
+    const ensemble = createTree(numbered(20), LARGE_VALUE);
+    const spec = { ...createSpec('deleteMatches', ensemble, new MemoryExportFile()), keepNewest: 18 };
+
+    expect(await deleteAndCountReads(ensemble, spec)).toMatchObject({ count: 2, gaps: [], deleted: 2 });
+  });
+
+  test('reads none in a dry run, and still skips an unreadable match', async () => {
+    const ensemble = createTree(numbered(20), LARGE_VALUE);
+    ensemble.put('/t/n0', LARGE_VALUE, withPerms(16));
+    const spec = createSpec('deleteMatches', ensemble, new MemoryExportFile());
+
+    const reads = await deleteAndCountReads(ensemble, spec, { dryRun: true });
+
+    expect(reads).toMatchObject({ count: 0, gaps: [], deleted: 20 });
+  });
+
+  test('reads them if its filter tests values', async () => {
+    const ensemble = createTree(numbered(2), 'needle'.padEnd(100_000));
+    const spec = { ...createSpec('deleteMatches', ensemble, new MemoryExportFile()), filter: 'value contains needle' };
+
+    expect(await deleteAndCountReads(ensemble, spec)).toMatchObject({ count: 2, gaps: [], deleted: 2 });
+  });
+
+  test('does not archive a match that another client deletes before its value is read', async () => {
+    const ensemble = createTree(['n1', 'n2'], LARGE_VALUE);
+    const other = await ensemble.source().open();
+    ensemble.after = (operation, path) => {
+      if (operation === 'getData' && path === '/t/n1') void other.delete('/t/n2', -1);
+    };
+    const file = new MemoryExportFile();
+
+    await deleteAndCountReads(ensemble, createSpec('deleteMatches', ensemble, file));
+    ensemble.after = () => undefined;
+    await undo('deleteMatches', ensemble, file);
+
+    expect([...ensemble.dump('/t').keys()]).toEqual(['', 'n1']);
+  });
 });
 
 test('a deletion reads no values once its archive has ended, nor one that could not fit', async () => {

@@ -1,7 +1,7 @@
 /** Tests the filtered deletion that deletes each match whole, or none of it. */
 
 import { expect, test } from 'vitest';
-import { OPEN_ACL } from '#core/model/acl.ts';
+import { OPEN_ACL, Perms, type Acl } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import type { JobOptions, MatchDeletionSpec } from '#core/transfer/api.ts';
 import { createZnodeUsageInspector } from '#features/lenses/service/znode-usage.ts';
@@ -193,4 +193,38 @@ test('the values below a znode that fails the age condition are not read', async
   await runTransferJob(createSpec(ensemble, { at, filter: 'name job-* and age > 1 h' }));
   expect(listRemaining(ensemble)).toEqual(['job-2', 'job-2/a', 'job-2/a/b', 'other']);
   expect([read.includes('/t/job-1/a'), read.filter((path) => path.startsWith('/t/job-2'))]).toEqual([true, []]);
+});
+
+const grant = (perms: number, scheme = 'world', id = 'anyone'): Acl => ({ perms, id: { scheme, id } });
+const NO_DELETE = grant(Perms.ALL & ~Perms.DELETE);
+
+test.each([
+  ['a descendant', '/t/job-2/a', { denied: 1 }, 4],
+  ['the match', '/t/job-2', { denied: 1 }, 4],
+  ['the parent', '/t', { denied: 2 }, 0],
+  ['a leaf', '/t/job-2/a/b', {}, 7],
+])('if %s denies DELETE, the run deletes what the dry run has promised', async (_, path, leftOut, remove) => {
+  const ensemble = createJobs();
+  ensemble.node(path).acl = [NO_DELETE];
+
+  for (const dryRun of [true, false]) {
+    const { end } = await runTransferJob(createSpec(ensemble), { dryRun, acl: false });
+    expect([end.progress.leftOut, end.progress.counts]).toEqual([
+      leftOut,
+      expect.objectContaining({ remove, fail: 0 }),
+    ]);
+  }
+});
+
+test.each([
+  ['is granted DELETE', 'ann:hash'],
+  ['may be granted DELETE with another hash', 'ann:other'],
+])('a session that %s spares no match', async (_, id) => {
+  const ensemble = createJobs();
+  ensemble.node('/t/job-2/a').acl = [NO_DELETE, grant(Perms.DELETE, 'digest', id)];
+  const at = createLiveEnsembleSubtreeRef(ensemble.source({ ids: [{ scheme: 'digest', id: 'ann:hash' }] }), '/t');
+
+  const { end } = await runTransferJob(createSpec(ensemble, { at }), { dryRun: true });
+
+  expect(end.progress.counts.remove).toBe(7);
 });

@@ -54,6 +54,7 @@ const undoNote = computed(() => {
 <template>
   <p class="what">{{ summary }}</p>
   <p v-for="text in warnings" :key="text" class="warn selectable">{{ text }}</p>
+  <p v-if="preview.hasManyLargeValues" class="warn selectable">{{ t('node.delete.readsLargeValues') }}</p>
   <HistorySpaceWarning :bytes="estimateUndoBytes(preview.nodes, preview.bytes)" />
   <template v-if="preview.nodes > 0">
     <DeletePlanSample v-if="preview.nodes > 1 || preview.sample[0]?.path !== preview.path" :preview="preview" />

@@ -106,6 +106,8 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The sequence {nodes|counter of {nodes} znode|counters of {nodes} znodes} may be reset. Counters cannot be read on ClickHouse Keeper, or without permission to read the znode.',
   moveLosesMode: 'Container and TTL znodes become persistent, because the server does not reveal their create mode.',
   jobWarning: 'Warning: {problem}',
+  deleteReadsLargeValues:
+    'Warning: each value is read first, so that you can undo this. A server whose heap is almost full may not survive that. "zooscope delete --recursive --no-archive" reads no values, but cannot be undone.',
   deleteEphemerals: 'Warning: undo cannot restore {ephemerals} {ephemerals|ephemeral znode|ephemeral znodes}.',
   createsNotRecorded:
     'Only the first {count} create commands of a script are recorded for undo. Later create commands cannot be undone after the script ends.',

@@ -45,6 +45,7 @@ import {
 } from '../writing/subtree-jobs.ts';
 import { printUndoHint } from '../writing/undo-stack.ts';
 import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
+import { hasManyLargeValues } from '#core/transfer/cleanup/large-value-gate.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
 /**
@@ -108,6 +109,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   const masked = planned.filter(({ aclMasked }) => aclMasked === true);
   if (masked[0] !== undefined) call.warn('deleteNotUndoable', { nodes: masked.length, path: masked[0].path });
   if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
+  if (hasManyLargeValues(planned)) call.warn('deleteReadsLargeValues');
   await confirmWrite(call, {
     riskLevel: 'many',
     record: { bytes: estimateUndoBytes(planned.length, bytes) },

@@ -370,6 +370,8 @@ export const nodeMessages = {
     forGood: 'This cannot be undone, because only the owning client can recreate an ephemeral znode.',
     undoable: 'You can undo this deletion.',
     noUndo: 'You can undo this deletion, but ephemeral znodes and unreadable znodes will not be restored.',
+    readsLargeValues:
+      'Each value is read first, so that you can undo this. A server whose heap is almost full may not survive that. “zooscope delete --recursive --no-archive” reads no values, but cannot be undone.',
     notKept: 'This cannot be undone, because the znode is unreadable.',
     confirm: 'Delete {n} {n|znode|znodes}',
     deleting: 'Deleting…',

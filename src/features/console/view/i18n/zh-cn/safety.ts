@@ -86,6 +86,8 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '{nodes} 个节点的顺序计数器可能被重置。在 ClickHouse Keeper 上，或没有节点的读取权限时，无法读取计数器。',
     moveLosesMode: '服务器不提供节点类型，因此容器节点和 TTL 节点会变为持久节点。',
     jobWarning: '警告：{problem}',
+    deleteReadsLargeValues:
+      '警告：为了能够撤销，删除前会读取每个节点的数据。堆内存几乎耗尽的服务器可能因此崩溃。"zooscope delete --recursive --no-archive" 不读取数据，但无法撤销。',
     deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',
     createsNotRecorded: '脚本中只有前 {count} 次创建操作会被记录，其余创建操作在脚本结束后无法撤销。',
   },
