@@ -103,35 +103,58 @@ async function selectRun(
 ): Promise<RestartRun> {
   const last = options.restart ? null : await loadRestartRun(folder, observation);
   const unfinished = last === null || isRunFinished(last) ? null : last;
-  const inherited = options.resume ? unfinished?.settings : undefined;
-  const defaultMethod = inherited?.method === 'command' ? 'command' : isLocal ? 'local' : 'manual';
-  const keepsManual = options.manual === true || inherited?.method === 'manual';
-  const settings: RestartSettings = {
-    method: options.exec !== undefined ? 'command' : keepsManual ? 'manual' : defaultMethod,
+  const settings = resolveSettings(options, options.resume ? unfinished?.settings : undefined, isLocal);
+
+  if (unfinished === null) {
+    if (options.resume) throw new UsageError('MaintenanceRefused', restartMessages.nothingToResume());
+    return createRestartRun(observation, settings);
+  }
+
+  if (options.resume || resumesAutomatically(unfinished, settings, observation.atMs)) {
+    applySettings(unfinished, settings);
+    return unfinished;
+  }
+
+  // Nothing is lost by replacing a run that has finished no step and is not in the middle of one.
+  const hasProgress = unfinished.steps.some(({ phase, attempt }) => phase === 'done' || attempt?.hasFailed === false);
+  if (!hasProgress) return createRestartRun(observation, settings);
+  throw new UsageError(
+    'MaintenanceRefused',
+    `the rolling restart that began at ${new Date(unfinished.startedAtMs).toISOString()} is unfinished. Add --resume to continue it, or --restart to start over`,
+  );
+}
+
+/** @param inherited The settings of the run that `--resume` continues. The options override them. */
+function resolveSettings(
+  options: RestartOptions,
+  inherited: RestartSettings | undefined,
+  isLocal: boolean,
+): RestartSettings {
+  return {
+    method: chooseMethod(options, inherited?.method, isLocal),
     command: options.exec ?? inherited?.command ?? '',
     stepTimeoutMs: options.stepTimeout ?? inherited?.stepTimeoutMs ?? DEFAULT_STEP_TIMEOUT_MS,
     settleMs: options.settle ?? inherited?.settleMs ?? DEFAULT_SETTLE_MS,
     confirmLeader: false,
     ...((options.skipOfflineObservers ?? inherited?.skipOfflineObservers) === true && { skipOfflineObservers: true }),
   };
-  if (unfinished === null) {
-    if (options.resume) throw new UsageError('MaintenanceRefused', restartMessages.nothingToResume());
-    return createRestartRun(observation, settings);
-  }
-  const isRecent = observation.atMs - unfinished.updatedAtMs < AUTO_RESUME_WITHIN_MS;
-  const isSameCommand =
-    unfinished.settings.method === settings.method && unfinished.settings.command === settings.command;
-  if (!options.resume && !(isRecent && isSameCommand)) {
-    // Nothing is lost by replacing a run that has finished no step and is not in the middle of one.
-    if (unfinished.steps.every(({ phase, attempt }) => phase !== 'done' && attempt?.hasFailed !== false))
-      return createRestartRun(observation, settings);
-    throw new UsageError(
-      'MaintenanceRefused',
-      `the rolling restart that began at ${new Date(unfinished.startedAtMs).toISOString()} is unfinished. Add --resume to continue it, or --restart to start over`,
-    );
-  }
-  applySettings(unfinished, settings);
-  return unfinished;
+}
+
+function chooseMethod(
+  options: RestartOptions,
+  inherited: RestartSettings['method'] | undefined,
+  isLocal: boolean,
+): RestartSettings['method'] {
+  if (options.exec !== undefined) return 'command';
+  if (options.manual === true) return 'manual';
+  if (inherited === 'command' || inherited === 'manual') return inherited;
+  return isLocal ? 'local' : 'manual';
+}
+
+/** Repeating the command of a recent run continues that run, even without `--resume`. */
+function resumesAutomatically(unfinished: RestartRun, { method, command }: RestartSettings, nowMs: number): boolean {
+  const isRecent = nowMs - unfinished.updatedAtMs < AUTO_RESUME_WITHIN_MS;
+  return isRecent && unfinished.settings.method === method && unfinished.settings.command === command;
 }
 
 const toJsonId = ({ serverId }: RestartStep): number | string => toJsonServerId(BigInt(serverId));

@@ -44,52 +44,92 @@ export async function runMemberCommand(
   context: ClusterCommandContext,
 ): Promise<number> {
   const { ensemble, probe, signal } = context;
-  const change = Object.fromEntries(
-    Object.entries(rawChange).filter(([, value]) => value !== undefined),
-  ) as MemberChange;
-  const problem = validateMemberChange(change);
-  if (problem !== null) throw new UsageError('InvalidParams', problem);
-  if (options.exec !== undefined) fillStepCommand(options.exec, { id: 1n, host: 'host-0' }, 1, 'file');
+  const change = validateArguments(rawChange, options);
+  const request = { change, useRestarts: !options.reconfig };
+
   const connectionFailure = ensemble.isSessionEstablished ? null : createSessionError(ensemble).message;
   releaseMainSession(ensemble, probe);
-  const finish = (state: ResultState, ...details: [message: string, clients?: Parameters<typeof printResult>[3]]) => {
-    printResult(context, state, ...details);
-    return EXIT_CODES[state];
-  };
 
-  const request = { change, useRestarts: !options.reconfig };
   const first = await waitForMembers(context, request, options.stepTimeout ?? ELECTION_TIMEOUT_MS);
-  if (connectionFailure !== null && isUnreachable(first)) return finish('failed', connectionFailure);
+  if (connectionFailure !== null && isUnreachable(first)) return finish(context, 'failed', connectionFailure);
+
   const plan = await describePlan(probe, change, first, signal);
   const { next, preview } = plan;
-  if (next.kind === 'done') return finish('done', describeNoChange(change, first).text, plan.clients);
+  if (next.kind === 'done') return finish(context, 'done', describeNoChange(change, first).text, plan.clients);
   printPreview(context, plan);
-  if (options.dryRun && preview !== null && next.message.key === memberMessages.unverifiable().key)
-    return finish('dryRun', next.message.text);
-  if (next.kind === 'refused') return finish('refused', next.message.text);
-  if (preview === null || (options.dryRun && next.kind === 'wait')) return finish('pending', next.message.text);
-  if (options.exec !== undefined)
-    for (const { address } of first.observed.values()) resolveCommandScope(options.exec, address, probe);
-  const risk = preview.method === 'restarts' ? checkRestartCommand(options.exec, first) : null;
-  if (risk !== null) return finish('refused', risk);
-  if (options.dryRun) return finish('dryRun', 'Dry run: nothing was changed');
-  if (!(await confirmChange(context, options))) return finish('failed', 'nothing was changed');
 
+  // A change on ZooKeeper 3.4 is refused because it cannot be verified, but its plan can still be shown.
+  const isPlanOnly = preview !== null && next.message.key === memberMessages.unverifiable().key;
+  if (options.dryRun && isPlanOnly) return finish(context, 'dryRun', next.message.text);
+  if (next.kind === 'refused') return finish(context, 'refused', next.message.text);
+  if (preview === null || (options.dryRun && next.kind === 'wait'))
+    return finish(context, 'pending', next.message.text);
+
+  const risk = checkStepCommand(context, options.exec, first, preview);
+  if (risk !== null) return finish(context, 'refused', risk);
+
+  if (options.dryRun) return finish(context, 'dryRun', 'Dry run: nothing was changed');
+  if (!(await confirmChange(context, options))) return finish(context, 'failed', 'nothing was changed');
+  return lockAndApplyChange(context, options, request, first, preview);
+}
+
+/**
+ * Returns the change without the options that were not given.
+ *
+ * @throws UsageError if the change or the `--exec` command is invalid for every ensemble.
+ */
+function validateArguments(rawChange: MemberChange, { exec }: MemberChangeOptions): MemberChange {
+  const given = Object.entries(rawChange).filter(([, value]) => value !== undefined);
+  const change = Object.fromEntries(given) as MemberChange;
+  const problem = validateMemberChange(change);
+  if (problem !== null) throw new UsageError('InvalidParams', problem);
+
+  // Filling in sample values reveals an invalid placeholder.
+  if (exec !== undefined) fillStepCommand(exec, { id: 1n, host: 'host-0' }, 1, 'file');
+  return change;
+}
+
+/** Prints the result, and returns its exit code. */
+function finish(
+  context: ClusterCommandContext,
+  state: ResultState,
+  message: string,
+  clients?: Parameters<typeof printResult>[3],
+): number {
+  printResult(context, state, message, clients);
+  return EXIT_CODES[state];
+}
+
+/** @returns The exit code. */
+async function lockAndApplyChange(
+  context: ClusterCommandContext,
+  options: MemberChangeOptions,
+  request: MemberChangeRequest,
+  first: PlannedStep,
+  preview: MemberChangePreview,
+): Promise<number> {
+  const { ensemble, probe, signal } = context;
   let lock: MemberChangeLock | undefined;
   try {
     const ports = createMaintenancePorts(context.dataDirectory);
     lock = await lockMemberChange(ports, first.observation, preview.configuration, ensemble.access);
+
     // A server that was found in the configuration must still be found after it has been removed from there.
     const servers = [...[...first.observed.values()].map(({ address }) => address), ...probe.servers];
     const last = await applyChange({ ...context, probe: { ...probe, servers } }, options, lock, request, preview);
+
     const { kind, message } = last.next;
-    if (kind === 'done') return finish('done', message.text, (await describePlan(probe, change, last, signal)).clients);
-    if (kind === 'refused') return finish('refused', message.text);
-    return finish('pending', `timed out: ${message.text}. To continue the change, run the command again`);
+    if (kind === 'done') {
+      const { clients } = await describePlan(probe, request.change, last, signal);
+      return finish(context, 'done', message.text, clients);
+    }
+    if (kind === 'refused') return finish(context, 'refused', message.text);
+    return finish(context, 'pending', `timed out: ${message.text}. To continue the change, run the command again`);
   } catch (error) {
     const isBusy = error instanceof UsageError && error.code === 'MaintenanceBusy';
     if (!isBusy && !(error instanceof StepCommandError)) throw error;
-    const exitCode = finish('failed', error.message);
+
+    const exitCode = finish(context, 'failed', error.message);
     return isBusy ? EXIT_BUSY : exitCode;
   } finally {
     await lock?.release();
@@ -97,12 +137,20 @@ export async function runMemberCommand(
 }
 
 /**
- * Returns why the command must not restart servers now, or null.
+ * Returns why the `--exec` command must not restart servers now, or null.
  *
- * @throws UsageError if it does not use the new configuration.
+ * @throws UsageError if it cannot be run for one of the servers, or restarts them without the new configuration.
  */
-function checkRestartCommand(exec: string | undefined, { observation }: PlannedStep): string | null {
+function checkStepCommand(
+  { probe }: ClusterCommandContext,
+  exec: string | undefined,
+  { observation, observed }: PlannedStep,
+  { method }: MemberChangePreview,
+): string | null {
   if (exec === undefined) return null;
+  for (const { address } of observed.values()) resolveCommandScope(exec, address, probe);
+
+  if (method !== 'restarts') return null;
   if (exec.includes('{config}')) return findCommandRisk(exec, observation.members ?? [])?.text ?? null;
   throw new UsageError('InvalidParams', 'each server needs a new configuration, so --exec must use the file {config}');
 }

@@ -32,6 +32,10 @@ export const getLeaverId = (change: MemberChange): bigint | null =>
 export const parseJoiner = (change: MemberChange): ConfiguredMember | null =>
   'line' in change ? parseMemberLine(change.line.trim()) : null;
 
+/** Returns the ID of the server that a change adds or promotes, or null if there is none. */
+export const getNewMemberId = (change: MemberChange): bigint | null =>
+  change.kind === 'promote' ? change.id : (parseJoiner(change)?.id ?? null);
+
 /** Returns the problem that makes a change invalid for every ensemble, or null. */
 export function validateMemberChange(change: MemberChange): KeyedMessage | null {
   if (!('line' in change)) return null;
@@ -78,24 +82,55 @@ function resolveNewMember(
   leaver: ConfiguredMember | undefined,
 ): ConfiguredMember | KeyedMessage | null {
   const joiner = parseJoiner(change);
-  const existing = findMember(present, change.kind === 'promote' ? change.id : (joiner?.id ?? null));
+  const existing = findMember(present, getNewMemberId(change));
   const wanted = joiner ?? (existing && { ...existing, votes: true });
-  if (wanted === undefined || (change.kind === 'replace' && existing === undefined && leaver === undefined)) {
+
+  const replacesUnknownMember = change.kind === 'replace' && existing === undefined && leaver === undefined;
+  if (wanted === undefined || replacesUnknownMember) {
     const members = present.members.map(({ id }) => id).join(', ');
     return memberMessages.notMember({ id: String('id' in change ? change.id : ''), members });
   }
-  const id = String(wanted.id);
-  if (!hasGroups(present) && (change.group ?? change.weight) !== undefined) return memberMessages.noGroups();
+
   // The weight of an observer counts towards its group's total, so an observer does not inherit a group.
-  const model = existing ?? (wanted.votes ? leaver : undefined);
-  const group = change.group ?? model?.group ?? null;
-  const member = { ...wanted, group, weight: group === null ? 1n : (change.weight ?? model?.weight ?? 1n) };
-  if (hasGroups(present) && member.votes && group === null) return memberMessages.groupRequired({ id });
+  const predecessor = existing ?? (wanted.votes ? leaver : undefined);
+  const member = assignGroup(present, wanted, change, predecessor);
+  if ('key' in member) return member;
+
   if (existing === undefined) return findAddressConflict(present, member) ?? member;
+  return reconcileWithExisting(existing, member);
+}
+
+/** Gives a member the requested group and weight, or else those of its predecessor. */
+function assignGroup(
+  present: MemberConfiguration,
+  member: ConfiguredMember,
+  requested: Exclude<MemberChange, { kind: 'remove' }>,
+  predecessor: ConfiguredMember | undefined,
+): ConfiguredMember | KeyedMessage {
+  const requestsGroups = requested.group !== undefined || requested.weight !== undefined;
+  if (requestsGroups && !hasGroups(present)) return memberMessages.noGroups();
+
+  const group = requested.group ?? predecessor?.group ?? null;
+  if (group !== null) return { ...member, group, weight: requested.weight ?? predecessor?.weight ?? 1n };
+
+  if (hasGroups(present) && member.votes) return memberMessages.groupRequired({ id: String(member.id) });
+  return { ...member, group, weight: 1n };
+}
+
+/** A member with the same ID may only be the same server, either unchanged (null) or as an observer to promote. */
+function reconcileWithExisting(
+  existing: ConfiguredMember,
+  member: ConfiguredMember,
+): ConfiguredMember | KeyedMessage | null {
   const isSameServer = hasSamePeerAddresses(existing, member);
-  if (isSameServer && member.votes && !existing.votes) return member;
-  const isUnchanged = existing.votes === member.votes && existing.group === group && existing.weight === member.weight;
-  return isSameServer && isUnchanged ? null : memberMessages.idInUse({ id, line: formatMemberLine(existing) });
+  const isPromotion = member.votes && !existing.votes;
+  if (isSameServer && isPromotion) return member;
+
+  const isUnchanged =
+    existing.votes === member.votes && existing.group === member.group && existing.weight === member.weight;
+  if (isSameServer && isUnchanged) return null;
+
+  return memberMessages.idInUse({ id: String(member.id), line: formatMemberLine(existing) });
 }
 
 function findAddressConflict({ members }: MemberConfiguration, joiner: ConfiguredMember): KeyedMessage | null {

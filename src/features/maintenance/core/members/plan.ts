@@ -5,7 +5,7 @@ import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { formatAddress, isSameServer, WILDCARD_HOSTS, type HostPort } from '#core/model/server-address.ts';
 import type { MemberChange, MemberChangePreview, MemberStep } from '../../contract/members.ts';
 import { listObservedMembers } from '../observed-members.ts';
-import type { EnsembleObservation, ObservedServer } from '../observation.ts';
+import type { EnsembleObservation, ObservedMember, ObservedServer } from '../observation.ts';
 import { decideStopVerdict, describeFailedChecks } from '../stop-verdict.ts';
 import { getLeaverId, listStages, parseJoiner, type ConfigurationStages } from './change.ts';
 import {
@@ -14,6 +14,8 @@ import {
   formatMemberLine,
   parseMemberConfiguration,
   resolveWildcardHosts,
+  type ConfiguredMember,
+  type MemberConfiguration,
 } from './configuration.ts';
 import { memberMessages } from './messages.ts';
 import { planReconfigStep } from './reconfig-planner.ts';
@@ -59,45 +61,79 @@ export function planFromObservation(
   joinerAddress: HostPort | undefined,
 ): PlannedStep {
   const joiner = parseJoiner(change);
-  const isJoinerListed = observation.members?.some(({ id }) => id === joiner?.id) === true;
-  const lines = `${observation.config ?? ''}\n${joiner === null || isJoinerListed ? '' : formatMemberLine(joiner)}`;
-  const members = listObservedMembers(lines, observation.servers) ?? [];
-  const observed = new Map(members.flatMap(({ id, server }) => (server === null ? [] : [[id, server] as const])));
-  const leaver = observation.servers.find(({ id }) => id !== null && id === getLeaverId(change));
-  if (leaver?.id != null) observed.set(leaver.id, leaver);
+  const members = listMembersWithJoiner(observation, joiner);
+  const observed = mapInvolvedServers(observation, members, getLeaverId(change));
   const stop = (next: MemberStep): PlannedStep => ({ observation, next, progress: null, observed });
 
   const state = findObstacle(observation) ?? toMembershipState(observation, observed, getLeaverId(change));
   if ('kind' in state) return stop(state);
+
   const method = useRestarts || state.configuration.version === 0n ? 'restarts' : 'reconfig';
-  // Follow the style of the existing lines. A client port in the line can conflict with the one in zoo.cfg.
-  const omitsClientPort = method === 'restarts' && state.configuration.members.every((each) => each.clientPart === '');
-  const styled = omitsClientPort && 'line' in change ? { ...change, line: change.line.replace(/;.*/s, '') } : change;
+  const styled = method === 'restarts' ? followLineStyle(change, state.configuration) : change;
   const stages = listStages(state.configuration, styled);
   if ('key' in stages) return stop(refusedStep(stages));
-  const progress = { method, change: styled, state, stages } as const;
 
+  const conflict = joiner === null ? null : findJoinerConflict(observation, joiner, joinerAddress);
+  if (conflict !== null) return stop(refusedStep(conflict));
+
+  const progress = { method, change: styled, state, stages } as const;
+  return { observation, next: chooseNextStep(observation, members, progress), progress, observed };
+}
+
+function listMembersWithJoiner(observation: EnsembleObservation, joiner: ConfiguredMember | null): ObservedMember[] {
+  const isJoinerListed = observation.members?.some(({ id }) => id === joiner?.id) === true;
+  const joinerLine = joiner === null || isJoinerListed ? '' : formatMemberLine(joiner);
+  return listObservedMembers(`${observation.config ?? ''}\n${joinerLine}`, observation.servers) ?? [];
+}
+
+/** Maps IDs to the servers of the members, and to the leaver, which the configuration may no longer list. */
+function mapInvolvedServers(
+  observation: EnsembleObservation,
+  members: readonly ObservedMember[],
+  leaverId: bigint | null,
+): Map<bigint, ObservedServer> {
+  const observed = new Map(members.flatMap(({ id, server }) => (server === null ? [] : [[id, server] as const])));
+
+  const leaver = observation.servers.find(({ id }) => id !== null && id === leaverId);
+  if (leaver?.id != null) observed.set(leaver.id, leaver);
+  return observed;
+}
+
+/** Omits the joiner's client port if the existing lines do. A port in the line can conflict with the one in zoo.cfg. */
+function followLineStyle(change: MemberChange, { members }: MemberConfiguration): MemberChange {
+  const omitsClientPort = members.every((each) => each.clientPart === '');
+  return omitsClientPort && 'line' in change ? { ...change, line: change.line.replace(/;.*/s, '') } : change;
+}
+
+/** Describes the problem if another server replies at the joiner's address. */
+function findJoinerConflict(
+  observation: EnsembleObservation,
+  joiner: ConfiguredMember,
+  joinerAddress: HostPort | undefined,
+): KeyedMessage | null {
   const occupant = observation.servers.find(({ address }) => joinerAddress && isSameServer(address, joinerAddress));
-  if (joiner !== null && occupant !== undefined && isOtherServer(occupant, joiner.id)) {
-    const address = formatAddress(occupant.address);
-    const owner = observation.members?.find(
-      ({ id, server }) => id === occupant.id && server?.config === occupant.config,
-    );
-    const describe = owner === undefined ? memberMessages.foreignJoiner : memberMessages.memberAddress;
-    return stop(refusedStep(describe({ id: String((owner ?? joiner).id), address })));
-  }
-  if (isZooKeeper34(observation))
-    return { observation, next: refusedStep(memberMessages.unverifiable()), progress, observed };
+  if (occupant === undefined || !isOtherServer(occupant, joiner.id)) return null;
+
+  const address = formatAddress(occupant.address);
+  const owner = observation.members?.find(({ id, server }) => id === occupant.id && server?.config === occupant.config);
+  if (owner === undefined) return memberMessages.foreignJoiner({ id: String(joiner.id), address });
+  return memberMessages.memberAddress({ id: String(owner.id), address });
+}
+
+function chooseNextStep(
+  observation: EnsembleObservation,
+  members: readonly ObservedMember[],
+  progress: ChangeInProgress,
+): MemberStep {
+  const { method, state } = progress;
+  if (isZooKeeper34(observation)) return refusedStep(memberMessages.unverifiable());
+
   // A member in an unknown state may be running, so it must not be restarted as if it were down.
   const unknown = members.find(({ id, state: sync }) => sync === 'unknown' && findMember(state.configuration, id));
   if (method === 'restarts' && unknown !== undefined)
-    return { observation, next: waitStep(memberMessages.stateUnknown({ id: String(unknown.id) })), progress, observed };
-  return {
-    observation,
-    next: keepOwnWildcard(planStep(progress, createStopGate(observation)), state),
-    progress,
-    observed,
-  };
+    return waitStep(memberMessages.stateUnknown({ id: String(unknown.id) }));
+
+  return keepOwnWildcard(planStep(progress, createStopGate(observation)), state);
 }
 
 /** Describes a change that was already done when it was first planned. The ID to remove may then be mistyped. */

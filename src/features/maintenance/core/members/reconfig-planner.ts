@@ -1,13 +1,14 @@
 /** Derives the next step of a membership change on an ensemble that has dynamic reconfiguration enabled. */
 
 import type { MemberChange, MemberStep } from '../../contract/members.ts';
-import { getFinalStage, getLeaverId, parseJoiner, removeMember, type ConfigurationStages } from './change.ts';
+import { getFinalStage, getLeaverId, getNewMemberId, removeMember, type ConfigurationStages } from './change.ts';
 import {
   findMember,
   formatMemberConfiguration,
   formsQuorum,
   hasSameMembers,
   listVoterIds,
+  type ConfiguredMember,
   type MemberConfiguration,
 } from './configuration.ts';
 import { memberMessages } from './messages.ts';
@@ -28,48 +29,102 @@ export function planReconfigStep(
 ): MemberStep {
   const [present, withNewMember] = stages;
   const target = getFinalStage(stages);
-  const newId = change.kind === 'promote' ? change.id : (parseJoiner(change)?.id ?? null);
+
+  const mismatch = checkServerConfigurations(state, present, target);
+  if (mismatch !== null) return mismatch;
+
+  const newMember = findMember(target, getNewMemberId(change));
+  // With only one stage, the leader's configuration is already the final one.
+  if (withNewMember === undefined) return planCompletion(state, change, present, newMember);
+
+  if (newMember !== undefined) {
+    const newServer = state.servers.get(newMember.id);
+    // The joiner lists the present members and itself, and so cannot form a quorum that the others do not know about.
+    if (newServer === undefined && findMember(present, newMember.id) === undefined)
+      return createServerStep('startJoiner', newMember, withNewMember);
+    if (newServer?.isSynced !== true) return waitStep(memberMessages.notSynced({ id: String(newMember.id) }));
+  }
+
+  return checkLossOfVoter(state, change, present, target) ?? planReconfigRequest(state, change, present, target);
+}
+
+/** Refuses or waits unless every serving member of `target` has the leader's configuration. */
+function checkServerConfigurations(
+  state: MembershipState,
+  present: MemberConfiguration,
+  target: MemberConfiguration,
+): MemberStep | null {
   for (const { id, host } of target.members) {
-    const server = state.servers.get(id);
-    if (server?.configuration.version === 0n)
-      return refusedStep(memberMessages.reconfigOffOnServer({ id: String(id) }));
-    if (server === undefined) continue;
+    const configuration = state.servers.get(id)?.configuration;
+    if (configuration === undefined) continue;
+    if (configuration.version === 0n) return refusedStep(memberMessages.reconfigOffOnServer({ id: String(id) }));
+
     // Two ensembles often have the same version, because it is the zxid of their first election.
-    const hasPresentMembers = hasSameMembers(server.configuration, present);
+    const hasPresentMembers = hasSameMembers(configuration, present);
     if (!hasPresentMembers && findMember(present, id) === undefined)
       return refusedStep(memberMessages.foreignJoiner({ id: String(id), address: host }));
-    if (!hasPresentMembers || server.configuration.version !== present.version)
+    if (!hasPresentMembers || configuration.version !== present.version)
       return waitStep(memberMessages.notApplied({ id: String(id) }));
   }
-  const newMember = findMember(target, newId);
-  const newServer = newMember && state.servers.get(newMember.id);
-  if (withNewMember === undefined) {
-    if (newMember !== undefined && (newServer === undefined || newMember.votes === (newServer.role === 'observer')))
-      return waitStep(memberMessages.notApplied({ id: String(newId) }));
-    // Until a later transaction is committed, a new leader may still need a quorum of the old configuration.
-    const needsCommit = getLeaverId(change) !== null && state.leaderZxid <= present.version;
-    return needsCommit ? { kind: 'commit', message: memberMessages.commit() } : createDoneStep(state, change);
-  }
-  // The joiner lists the present members and itself, and so cannot form a quorum that the others do not know about.
-  if (newMember !== undefined && newServer === undefined && findMember(present, newId) === undefined)
-    return createServerStep('startJoiner', newMember, withNewMember);
-  if (newMember !== undefined && newServer?.isSynced !== true)
-    return waitStep(memberMessages.notSynced({ id: String(newId) }));
+  return null;
+}
 
-  const synced = listSyncedParticipants(state);
+/** Plans what remains after the `reconfig`: the new member must take its role, and a removal must become final. */
+function planCompletion(
+  state: MembershipState,
+  change: MemberChange,
+  present: MemberConfiguration,
+  newMember: ConfiguredMember | undefined,
+): MemberStep {
+  if (newMember !== undefined) {
+    const role = state.servers.get(newMember.id)?.role;
+    const hasConfiguredRole = newMember.votes ? role === 'leader' || role === 'follower' : role === 'observer';
+    if (!hasConfiguredRole) return waitStep(memberMessages.notApplied({ id: String(newMember.id) }));
+  }
+
+  // Until a later transaction is committed, a new leader may still need a quorum of the old configuration.
+  const needsCommit = getLeaverId(change) !== null && state.leaderZxid <= present.version;
+  return needsCommit ? { kind: 'commit', message: memberMessages.commit() } : createDoneStep(state, change);
+}
+
+/** Waits if the change gives up a working voter without a replacement, while another voter is not synced. */
+function checkLossOfVoter(
+  state: MembershipState,
+  change: MemberChange,
+  present: MemberConfiguration,
+  target: MemberConfiguration,
+): MemberStep | null {
   const leaver = findMember(present, getLeaverId(change));
+  const removesWorkingVoter = leaver?.votes === true && listSyncedParticipants(state).includes(leaver.id);
+  const addsVoter = findMember(target, getNewMemberId(change))?.votes === true;
+  if (!removesWorkingVoter || addsVoter) return null;
+
   const unsynced = listVoterIds(target).find((id) => state.servers.get(id)?.isSynced !== true);
-  const losesWorkingVoter = leaver?.votes === true && synced.includes(leaver.id) && newMember?.votes !== true;
-  if (losesWorkingVoter && unsynced !== undefined)
-    return waitStep(memberMessages.otherVoterDown({ other: String(unsynced), id: String(leaver.id) }));
+  if (unsynced === undefined) return null;
+  return waitStep(memberMessages.otherVoterDown({ other: String(unsynced), id: String(leaver.id) }));
+}
+
+/** Sends the `reconfig` if the synced participants form a quorum of `target`. */
+function planReconfigRequest(
+  state: MembershipState,
+  change: MemberChange,
+  present: MemberConfiguration,
+  target: MemberConfiguration,
+): MemberStep {
   const send = (configuration: MemberConfiguration, message = memberMessages.reconfig()): MemberStep => ({
     kind: 'reconfig',
     message,
     configuration: formatMemberConfiguration(configuration),
     fromVersion: present.version,
   });
+
+  const synced = listSyncedParticipants(state);
   if (formsQuorum(target, synced)) return send(target);
-  if (newId !== null && findMember(present, newId)?.votes === false && formsQuorum(target, [...synced, newId]))
-    return send(removeMember(present, newId), memberMessages.removeObserver({ id: String(newId) }));
+
+  // An observer cannot vote for its own promotion. If the quorum needs it, it is removed first and added as a voter.
+  const existing = findMember(present, getNewMemberId(change));
+  if (existing?.votes === false && formsQuorum(target, [...synced, existing.id]))
+    return send(removeMember(present, existing.id), memberMessages.removeObserver({ id: String(existing.id) }));
+
   return waitStep(memberMessages.noNewQuorum());
 }

@@ -9,7 +9,11 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { MemberStep, ServerStep } from '../../contract/members.ts';
 import { getFinalStage, getLeaverId, toResumableChange } from '../../core/members/change.ts';
-import { hasSameMembers, parseMemberConfiguration } from '../../core/members/configuration.ts';
+import {
+  hasSameMembers,
+  parseMemberConfiguration,
+  type MemberConfiguration,
+} from '../../core/members/configuration.ts';
 import { memberMessages } from '../../core/members/messages.ts';
 import type { ChangeInProgress, MemberChangeRequest, PlannedStep } from '../../core/members/plan.ts';
 import { isServerStep, refusedStep, waitStep } from '../../core/members/state.ts';
@@ -48,52 +52,134 @@ type StepVerifier = (progress: ChangeInProgress) => KeyedMessage | null;
  * @throws The errors of `execute`, and CancelledError.
  */
 export async function runMemberChange(probe: EnsembleProbe, run: MemberChangeRun): Promise<PlannedStep> {
-  const { clock } = probe;
-  const { signal, execute } = run;
-  const confirmed = parseMemberConfiguration(run.configuration);
-  const request = { ...run, change: confirmed === null ? run.change : toResumableChange(run.change, confirmed) };
-  let verify: StepVerifier | null = null;
-  let lastAction = '';
-  let sinceMs = clock.monotonicMs();
-  let ledAtMs = sinceMs;
-  for (let delayMs = FIRST_DELAY_MS; ; delayMs = Math.min(2 * delayMs, MAX_DELAY_MS)) {
-    const planned = await readNextStep(probe, request, signal);
-    const { progress, observed } = planned;
-    let { next } = planned;
-    if (next.message.key !== memberMessages.noLeader().key) ledAtMs = clock.monotonicMs();
-    else if (lastAction !== '' && clock.monotonicMs() - ledAtMs < ELECTION_GRACE_MS)
-      next = waitStep(memberMessages.electing());
-    if (progress !== null && next.kind !== 'refused') {
-      const missing: KeyedMessage | null = verify?.(progress) ?? null;
-      if (missing === null) verify = null;
-      else next = waitStep(missing);
-      if (confirmed === null || !hasSameMembers(getFinalStage(progress.stages), confirmed))
-        next = refusedStep(memberMessages.changedMeanwhile());
-    }
-    if (next.kind === 'start' && lastAction === '' && clock.monotonicMs() - sinceMs < (run.startGraceMs ?? 0))
-      next = waitStep(memberMessages.notServing({ id: String(next.id) }));
-    if (next.kind === 'done' || next.kind === 'refused') return { ...planned, next };
-    run.report(next);
-    const action = next.kind === 'wait' ? lastAction : describeAction(next);
-    const isNewAction = action !== lastAction;
-    lastAction = action;
-    const leader = progress && observed.get(progress.state.leaderId)?.address;
-    if (isServerStep(next) && execute !== undefined) {
-      // A server that fails again after it was verified is not restarted in a loop.
-      if (isNewAction) await execute(next, observed.get(next.id)?.address.port ?? null);
-      verify = addSettleTime(createServerVerifier(next), clock, run.settleMs ?? 0);
-      ledAtMs = clock.monotonicMs();
-    } else if ((next.kind === 'reconfig' || next.kind === 'commit') && progress !== null && leader) {
-      const failure = await sendStep(probe, leader, next, signal);
+  return new MemberChangeRunner(probe, run).runSteps();
+}
+
+class MemberChangeRunner {
+  readonly #probe: EnsembleProbe;
+  readonly #run: MemberChangeRun;
+  readonly #clock: Clock;
+  readonly #confirmed: MemberConfiguration | null;
+  /** Checks the step that this run took last. Null if there is none, or once it is verified. */
+  #verify: StepVerifier | null = null;
+  /** Identifies the last step other than waiting. Empty before the first one. */
+  #lastAction = '';
+  /** When that step was first taken, or else when the run began. The timeout counts from here. */
+  #actionSinceMs: number;
+  /** When the ensemble last had a leader, or this run last started a server. */
+  #ledAtMs: number;
+
+  constructor(probe: EnsembleProbe, run: MemberChangeRun) {
+    this.#probe = probe;
+    this.#run = run;
+    this.#clock = probe.clock;
+    this.#confirmed = parseMemberConfiguration(run.configuration);
+    this.#actionSinceMs = this.#ledAtMs = this.#clock.monotonicMs();
+  }
+
+  async runSteps(): Promise<PlannedStep> {
+    const run = this.#run;
+    const change = this.#confirmed === null ? run.change : toResumableChange(run.change, this.#confirmed);
+    const request = { ...run, change };
+
+    for (let delayMs = FIRST_DELAY_MS; ; delayMs = Math.min(2 * delayMs, MAX_DELAY_MS)) {
+      const planned = await readNextStep(this.#probe, request, run.signal);
+      const next = this.#reviseStep(planned);
+      if (next.kind === 'done' || next.kind === 'refused') return { ...planned, next };
+      run.report(next);
+
+      const action = next.kind === 'wait' ? this.#lastAction : describeAction(next);
+      const isNewAction = action !== this.#lastAction;
+      this.#lastAction = action;
+
+      const failure = await this.#takeStep(next, planned, isNewAction);
       if (failure?.kind === 'refused') return { ...planned, next: failure };
-      if (failure !== null) run.report((next = failure));
-      verify = createReconfigVerifier(progress);
+      if (failure !== null) run.report(failure);
+
+      if (isNewAction) {
+        this.#actionSinceMs = this.#clock.monotonicMs();
+        delayMs = FIRST_DELAY_MS;
+      }
+      if (this.#hasTimedOut(isNewAction)) return { ...planned, next: failure ?? next };
+      await cancellableSleep(this.#clock, delayMs, run.signal);
     }
-    if (isNewAction) [sinceMs, delayMs] = [clock.monotonicMs(), FIRST_DELAY_MS];
+  }
+
+  /** The plan rests on one observation. This corrects its step by what the run has done and seen before. */
+  #reviseStep({ next, progress }: PlannedStep): MemberStep {
+    let step = this.#allowForElection(next);
+    if (progress !== null && step.kind !== 'refused') step = this.#checkProgress(progress) ?? step;
+    return this.#allowForEarlierStart(step);
+  }
+
+  #allowForElection(step: MemberStep): MemberStep {
+    const hasLeader = step.message.key !== memberMessages.noLeader().key;
+    if (hasLeader) {
+      this.#ledAtMs = this.#clock.monotonicMs();
+      return step;
+    }
+
+    const mayBeElecting = this.#lastAction !== '' && this.#clock.monotonicMs() - this.#ledAtMs < ELECTION_GRACE_MS;
+    return mayBeElecting ? waitStep(memberMessages.electing()) : step;
+  }
+
+  /** Refuses if the change no longer leads to the confirmed members, and waits if the last step is not verified yet. */
+  #checkProgress(progress: ChangeInProgress): MemberStep | null {
+    const missing = this.#verify?.(progress) ?? null;
+    if (missing === null) this.#verify = null;
+
+    const isAsConfirmed = this.#confirmed !== null && hasSameMembers(getFinalStage(progress.stages), this.#confirmed);
+    if (!isAsConfirmed) return refusedStep(memberMessages.changedMeanwhile());
+    return missing === null ? null : waitStep(missing);
+  }
+
+  /** Waits for a server that an interrupted run may have started already. */
+  #allowForEarlierStart(step: MemberStep): MemberStep {
+    if (step.kind !== 'start' || this.#lastAction !== '') return step;
+
+    const mayBeStarting = this.#clock.monotonicMs() - this.#actionSinceMs < (this.#run.startGraceMs ?? 0);
+    return mayBeStarting ? waitStep(memberMessages.notServing({ id: String(step.id) })) : step;
+  }
+
+  /**
+   * Runs a server's command or sends a request to the leader. Other steps, and those left to the user, need nothing.
+   *
+   * @returns The step that replaces a failed request, or null.
+   */
+  async #takeStep(
+    step: MemberStep,
+    { progress, observed }: PlannedStep,
+    isNewAction: boolean,
+  ): Promise<MemberStep | null> {
+    const { execute, settleMs = 0, signal } = this.#run;
+
+    if (isServerStep(step) && execute !== undefined) {
+      // A server that fails again after it was verified is not restarted in a loop.
+      if (isNewAction) await execute(step, observed.get(step.id)?.address.port ?? null);
+      this.#verify = addSettleTime(createServerVerifier(step), this.#clock, settleMs);
+      this.#ledAtMs = this.#clock.monotonicMs();
+      return null;
+    }
+
+    const isRequest = step.kind === 'reconfig' || step.kind === 'commit';
+    if (!isRequest || progress === null) return null;
+    const leader = observed.get(progress.state.leaderId)?.address;
+    if (leader === undefined) return null;
+
+    const failure = await sendStep(this.#probe, leader, step, signal);
+    this.#verify = createReconfigVerifier(progress);
+    return failure;
+  }
+
+  #hasTimedOut(isNewAction: boolean): boolean {
+    const { waitMs, settleMs = 0 } = this.#run;
+    const isVerifying = this.#verify !== null;
+    const limitMs = isVerifying ? waitMs + settleMs : waitMs;
+    const isOverLimit = this.#clock.monotonicMs() - this.#actionSinceMs >= limitMs;
+
     // What this run has just done is observed at least once, however short the wait is.
-    const limitMs = run.waitMs + (verify === null ? 0 : (run.settleMs ?? 0));
-    if (clock.monotonicMs() - sinceMs >= limitMs && !(isNewAction && verify !== null)) return { ...planned, next };
-    await cancellableSleep(clock, delayMs, signal);
+    const hasJustActed = isNewAction && isVerifying;
+    return isOverLimit && !hasJustActed;
   }
 }
 
