@@ -175,55 +175,88 @@ function findStart({ episode, evidence }: Diagnosis): number {
   );
 }
 
-export function buildIncident(diagnosis: Diagnosis): Incident {
-  const { cause, confidence, servers, episode, evidence, rivals } = diagnosis;
-  const rule = CAUSE_RULES[cause];
-  const isSpecialCase = selectKinds(episode.triggers, ...(rule.specialCase?.kinds ?? [])).length > 0;
-  const specialCase = isSpecialCase ? rule.specialCase : undefined;
-  const detail = specialCase?.detail ?? diagnosis.detail;
-  const outage = findOutage(episode);
-  const impact = findImpact(diagnosis, outage);
-  const start = findStart(diagnosis);
-  const end = [...episode.triggers, ...evidence].reduce(
-    (latest, { until }) => Math.max(latest, until),
-    outage?.recovery?.at ?? start,
-  );
-  const named = servers.length > MAX_TITLE_SERVERS ? [...servers.slice(0, MAX_TITLE_SERVERS), '…'] : servers;
+function findEnd({ episode, evidence }: Diagnosis, earliest: number): number {
+  return [...episode.triggers, ...evidence].reduce((latest, { until }) => Math.max(latest, until), earliest);
+}
+
+/** Returns the variant of the cause's rule that the episode's triggers call for, if there is one. */
+function findSpecialCase({ cause, episode }: Diagnosis) {
+  const { specialCase } = CAUSE_RULES[cause];
+  const applies = specialCase !== undefined && selectKinds(episode.triggers, ...specialCase.kinds).length > 0;
+  return applies ? specialCase : undefined;
+}
+
+const findDetail = (diagnosis: Diagnosis): KeyedMessage | undefined =>
+  findSpecialCase(diagnosis)?.detail ?? diagnosis.detail;
+
+function buildTitle({ cause, servers }: Diagnosis): KeyedMessage {
   const name = causeNames[cause]();
-  const isRepaired = impact === 'server-failed' && hasRecovered(diagnosis);
-  let explanation: KeyedMessage = causeExplanations[cause]();
+  if (servers.length === 0) return name;
+
+  const named = servers.length > MAX_TITLE_SERVERS ? [...servers.slice(0, MAX_TITLE_SERVERS), '…'] : servers;
+  return detailMessages.title({ cause: name, servers: joinMessages('list', named.map(toLaneText)) });
+}
+
+function buildExplanation(diagnosis: Diagnosis, isRepaired: boolean): KeyedMessage {
+  const detail = findDetail(diagnosis);
+  let explanation: KeyedMessage = causeExplanations[diagnosis.cause]();
   if (detail !== undefined) explanation = detailMessages.sentences({ first: explanation, second: detail });
   if (isRepaired) explanation = detailMessages.sentences({ first: explanation, second: detailMessages.recovered() });
-  const alternatives = (rule.notRuledOut ?? []).slice(0, confidence === 'high' ? 1 : undefined);
-  const hasLostSession = selectKinds(episode.triggers, 'client-expired', 'client-call-failed').length > 0;
+  return explanation;
+}
+
+function listCausesNotRuledOut({ cause, confidence, episode, rivals }: Diagnosis): Incident['notRuledOut'] {
+  const alternatives = (CAUSE_RULES[cause].notRuledOut ?? []).slice(0, confidence === 'high' ? 1 : undefined);
+
   // Only a timeout that fired on time shows that the client was running.
-  if (cause === 'unknown' && hasLostSession && selectKinds(episode.triggers, 'client-timeout').length === 0)
-    alternatives.unshift('client-pause');
-  const steps = [...(specialCase ?? rule).nextSteps];
-  if (cause === 'unknown' && episode.timeline.servers.length > 1) steps.unshift('findLogGap');
-  const hasOnlyClientSymptoms = impact === 'clients-disconnected' || impact === 'sessions-expired';
-  if (cause === 'unknown' && hasOnlyClientSymptoms && detail === undefined) steps.unshift('checkClientServer');
+  const hasLostSession = selectKinds(episode.triggers, 'client-expired', 'client-call-failed').length > 0;
+  const hasTimedOut = selectKinds(episode.triggers, 'client-timeout').length > 0;
+  if (cause === 'unknown' && hasLostSession && !hasTimedOut) alternatives.unshift('client-pause');
+
+  return unique([...rivals, ...alternatives]).map((other) => ({ cause: other, text: causeNames[other]() }));
+}
+
+function listNextSteps(diagnosis: Diagnosis, impact: IncidentImpact, isRepaired: boolean): Incident['nextSteps'] {
+  const { cause, confidence, episode } = diagnosis;
+  const rule = CAUSE_RULES[cause];
+  const steps = [...(findSpecialCase(diagnosis) ?? rule).nextSteps];
+
+  if (cause === 'unknown') {
+    const hasOnlyClientSymptoms = impact === 'clients-disconnected' || impact === 'sessions-expired';
+    if (episode.timeline.servers.length > 1) steps.unshift('findLogGap');
+    if (hasOnlyClientSymptoms && findDetail(diagnosis) === undefined) steps.unshift('checkClientServer');
+  }
+
   if (confidence === 'low') steps.push('addLogs');
   if (confidence === 'high' && rule.repair !== undefined && !isRepaired) steps.push(rule.repair);
+  return unique(steps).map((step) => nextStepMessages[step]());
+}
+
+export function buildIncident(diagnosis: Diagnosis): Incident {
+  const { cause, confidence, servers, episode } = diagnosis;
+  const outage = findOutage(episode);
+  const impact = findImpact(diagnosis, outage);
+  const isRepaired = impact === 'server-failed' && hasRecovered(diagnosis);
+
+  const start = findStart(diagnosis);
+  const end = findEnd(diagnosis, outage?.recovery?.at ?? start);
+  const hasTimedOutage = outage !== null && toTime(start) !== null;
+
   return {
     cause,
     confidence,
-    title:
-      servers.length === 0
-        ? name
-        : detailMessages.title({ cause: name, servers: joinMessages('list', named.map(toLaneText)) }),
-    explanation,
+    title: buildTitle(diagnosis),
+    explanation: buildExplanation(diagnosis, isRepaired),
     impact,
     impactText: impactMessages[impact](),
     start: toTime(start),
     end: toTime(end),
-    outage:
-      outage === null || toTime(start) === null ? null : { start: outage.loss.at, end: outage.recovery?.at ?? end },
+    outage: hasTimedOutage ? { start: outage.loss.at, end: outage.recovery?.at ?? end } : null,
     ongoing: impact === 'quorum-lost' && isOngoing(outage),
     recovered: isRepaired || hasRejoined(diagnosis),
     servers,
     evidence: listEvidence(diagnosis, outage?.recovery),
-    notRuledOut: unique([...rivals, ...alternatives]).map((other) => ({ cause: other, text: causeNames[other]() })),
-    nextSteps: unique(steps).map((step) => nextStepMessages[step]()),
+    notRuledOut: listCausesNotRuledOut(diagnosis),
+    nextSteps: listNextSteps(diagnosis, impact, isRepaired),
   };
 }

@@ -273,31 +273,56 @@ export class LogRedactor {
   }
 
   private redactBody(line: string): string {
-    const { state } = this;
     let text = this.redactKeyBody(line);
-    if (state.nextValue !== null) text = this.replaceMatches(text, state.nextValue, 'password');
-    const isSecretSetting = state.settingLinesLeft > 0;
-    if (isSecretSetting) text = this.replaceMatches(text, SETTING_VALUE, 'password');
-    const element = text.includes('<') ? (OPEN_ELEMENT.exec(text)?.[1] ?? '') : '';
-    const isSecretElement =
-      element === 'value' ? isSecretSetting : element === 'identity' || (element !== '' && isSecretName(element));
-    state.nextValue = isSecretElement ? ELEMENT_TEXT : null;
-    if (isSecretSetting && OPEN_SETTING.exec(line)?.[2] !== undefined) state.nextValue = BLOCK_TEXT;
-    if (OPEN_OPTION.test(line)) state.nextValue = ARGUMENT_TEXT;
-    if (isSecretSetting)
-      state.settingLinesLeft = END_OF_SETTING.test(text.replace(/<description>.*/, ''))
-        ? 0
-        : state.settingLinesLeft - 1;
+    text = this.redactAnnouncedValue(text);
+    this.trackOpenConstructs(line, text);
+
     for (const { kind, hint, pattern } of PATTERNS)
       if (hint.test(text)) text = this.replaceMatches(text, pattern, kind);
     if (text.includes('%3')) text = this.redactEncodedUrls(text);
-    const mayNameSecret = NAMED_SECRET_HINT.test(text);
-    const [, variable, property] = (mayNameSecret ? SETTING_NAME.exec(text) : null) ?? [];
-    const [, setting, block] = (mayNameSecret ? OPEN_SETTING.exec(line) : null) ?? [];
+
+    if (!NAMED_SECRET_HINT.test(text)) return text;
+    this.trackSecretNames(line, text);
+    return this.redactNamedSecrets(text);
+  }
+
+  /** Removes the value of a secret whose name was on an earlier line. */
+  private redactAnnouncedValue(line: string): string {
+    const { nextValue, settingLinesLeft } = this.state;
+    const text = nextValue === null ? line : this.replaceMatches(line, nextValue, 'password');
+    return settingLinesLeft > 0 ? this.replaceMatches(text, SETTING_VALUE, 'password') : text;
+  }
+
+  /**
+   * Notes whether the line leaves an XML element, a YAML block or an option open, so that a secret follows on the next
+   * line. It also counts down the lines of a secret setting.
+   *
+   * @param text The line as far as it has been redacted.
+   */
+  private trackOpenConstructs(line: string, text: string): void {
+    const { state } = this;
+    const isSecretSetting = state.settingLinesLeft > 0;
+
+    state.nextValue = opensSecretElement(text, isSecretSetting) ? ELEMENT_TEXT : null;
+    if (isSecretSetting && OPEN_SETTING.exec(line)?.[2] !== undefined) state.nextValue = BLOCK_TEXT;
+    if (OPEN_OPTION.test(line)) state.nextValue = ARGUMENT_TEXT;
+
+    if (isSecretSetting) {
+      const endsSetting = END_OF_SETTING.test(text.replace(/<description>.*/, ''));
+      state.settingLinesLeft = endsSetting ? 0 : state.settingLinesLeft - 1;
+    }
+  }
+
+  /** Notes whether the line names a secret whose value is on a later line. */
+  private trackSecretNames(line: string, text: string): void {
+    const { state } = this;
+
+    const [, setting, block] = OPEN_SETTING.exec(line) ?? [];
     if (setting !== undefined && isSecretName(setting)) state.nextValue = block ? BLOCK_TEXT : QUOTED_TEXT;
+
+    const [, variable, property] = SETTING_NAME.exec(text) ?? [];
     if (variable !== undefined && isSecretName(variable)) state.settingLinesLeft = 1;
     if (property !== undefined && isSecretName(property)) state.settingLinesLeft = MAX_SETTING_LINES;
-    return mayNameSecret ? this.redactNamedSecrets(text) : text;
   }
 
   /** Dubbo names its znodes with percent-encoded URLs. */
@@ -351,6 +376,14 @@ export class LogRedactor {
     this.state.followsKeyBody = text !== line && !isEnd;
     return isLastLine ? line.replace(KEY_LAST_LINE, REDACTED) : text;
   }
+}
+
+/** Whether the text ends with the start tag of an element that holds a secret. */
+function opensSecretElement(text: string, isInSecretSetting: boolean): boolean {
+  const element = text.includes('<') ? OPEN_ELEMENT.exec(text)?.[1] : undefined;
+  if (element === undefined) return false;
+  if (element === 'value') return isInSecretSetting;
+  return element === 'identity' || isSecretName(element);
 }
 
 function findPasswordEnd(text: string, { start, end }: SecretSpan): number {

@@ -5,9 +5,17 @@ import { ContainerDecoder, type ContainerFormat, type DecodedLines } from '../co
 import type { LineBlock } from '../core/parse/input-scanner.ts';
 import { LineSplitter, PIECE_BYTES } from './line-blocks.ts';
 
+const LINE_FEED = 0x0a;
 const SPACE = 0x20;
 const QUOTE = 0x22;
+const OPEN_BRACKET = 0x5b;
 const BACKSLASH = 0x5c;
+const CLOSE_BRACKET = 0x5d;
+const OPEN_BRACE = 0x7b;
+const CLOSE_BRACE = 0x7d;
+
+/** The number of bytes in which the start of a further array must be recognisable. */
+const ARRAY_START_BYTES = 100;
 
 /** Matches the start of a JSON array of objects, or of a search result that has one under a usual name. */
 const ARRAY_START =
@@ -31,19 +39,41 @@ class JsonArraySplitter {
     const bytes = Buffer.from(piece);
     for (let at = 0; at < bytes.length; at++) {
       const byte = bytes[at] as number;
-      if (this.#hasEnded && byte === 0x5b && (piece[at - 1] === 0x0a || piece[at - 1] === 0x5d))
-        this.#hasEnded = !ARRAY_START.test(piece.toString('latin1', at, at + 100));
-      if (this.#depth <= 0 && piece[at - 1] === 0x0a && byte !== 0x5b) this.#hasEnded ||= !BETWEEN_OBJECTS.has(byte);
-      if (this.#hasEnded) continue;
-      const isSyntax = !this.#isInString;
-      if (byte === QUOTE && !this.#isEscaped) this.#isInString = isSyntax;
-      this.#isEscaped = !this.#isEscaped && byte === BACKSLASH;
-      if (isSyntax && byte === 0x7b) this.#depth++;
-      if (this.#depth <= 0 || byte < SPACE) bytes[at] = this.#hasEndedObject ? 0x0a : SPACE;
-      this.#hasEnded = isSyntax && byte === 0x5d && this.#depth <= 0;
-      this.#hasEndedObject = isSyntax && byte === 0x7d && --this.#depth === 0;
+      // Only outside of an object can the array end or another one begin.
+      if (this.#depth <= 0) this.#detectArrayBoundary(piece, at);
+      if (!this.#hasEnded) bytes[at] = this.#convertByte(byte);
     }
     return bytes;
+  }
+
+  #detectArrayBoundary(piece: Buffer, at: number): void {
+    const byte = piece[at] as number;
+    const previous = piece[at - 1];
+
+    if (byte === OPEN_BRACKET) {
+      const mayBeginArray = this.#hasEnded && (previous === LINE_FEED || previous === CLOSE_BRACKET);
+      if (mayBeginArray) this.#hasEnded = !ARRAY_START.test(piece.toString('latin1', at, at + ARRAY_START_BYTES));
+    } else if (previous === LINE_FEED && !BETWEEN_OBJECTS.has(byte)) {
+      this.#hasEnded = true;
+    }
+  }
+
+  /** Returns the byte to write. Control characters and the text between objects become spaces, or one line feed. */
+  #convertByte(byte: number): number {
+    const isSyntax = !this.#isInString;
+    if (byte === QUOTE && !this.#isEscaped) this.#isInString = !this.#isInString;
+    this.#isEscaped = !this.#isEscaped && byte === BACKSLASH;
+
+    if (isSyntax && byte === OPEN_BRACE) this.#depth++;
+    const isKept = this.#depth > 0 && byte >= SPACE;
+    const filler = this.#hasEndedObject ? LINE_FEED : SPACE;
+
+    const closesObject = isSyntax && byte === CLOSE_BRACE;
+    if (closesObject) this.#depth--;
+    this.#hasEndedObject = closesObject && this.#depth === 0;
+    this.#hasEnded = isSyntax && byte === CLOSE_BRACKET && this.#depth <= 0;
+
+    return isKept ? byte : filler;
   }
 }
 

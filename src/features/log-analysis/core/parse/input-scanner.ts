@@ -4,8 +4,8 @@ import type { LogAnalysis } from '../log-record.ts';
 import type { LogInput } from '../../contract/report.ts';
 import type { ContainerFormat } from './container-decoder.ts';
 import { decodeLineBytes } from './decode-line.ts';
-import { findMyidField, hasMyidField } from './line-shape.ts';
-import { createScannedLine } from './open-record.ts';
+import { findMyidField, hasMyidField, type BodyShape } from './line-shape.ts';
+import { createScannedLine, type ScannedLine } from './open-record.ts';
 import { isZooKeeperProblem, ProblemFinder } from './problem-finder.ts';
 import { RecordStream } from './record-stream.ts';
 import { ShapeReader } from './shape-reader.ts';
@@ -42,6 +42,8 @@ export class InputScanner {
   #tuneAtBlock = TUNING_FACTOR;
   #lineNumber = 0;
   #lineCount = 0;
+  /** The position of the next `myid` field in the block, so that the text is searched only once. */
+  #nextMyid = -1;
 
   /** @param referenceTime The time from which a missing date or year is taken. */
   constructor(analysis: LogAnalysis, name: string, referenceTime: number) {
@@ -66,52 +68,83 @@ export class InputScanner {
 
   /** A header is held back until the next line has shown whether it is a whole record, which may only need counting. */
   #scanLines(text: string, steps: LineBlock['steps'], hitCount: number): void {
-    const hits = this.#hits;
-    const terms = SEARCH_TERMS;
     let line = this.#lines[0];
     let held = this.#lines[1];
     let heldStream: RecordStream | null = null;
-    let nextMyid = -1;
     let index = 0;
-    for (let start = 0, end, hit = 0; start < text.length; start = end + 1) {
+    let hit = 0;
+    this.#nextMyid = -1;
+
+    for (let start = 0, end; start < text.length; start = end + 1) {
       end = text.indexOf('\n', start);
-      let flags = 0;
-      let phraseCount = 0;
-      for (; hit < hitCount && (hits[hit] as number) < end; hit += 2) {
-        const term = terms[hits[hit + 1] as number] as SearchTerm;
-        flags |= term.flags;
-        if (term.phrase >= 0) line.phrases[phraseCount++] = term.phrase;
-      }
-      const shape = this.#shapes.read(text, start, end);
-      const isHeader = shape.kind === 'header';
-      if (isHeader && (flags & (TERM.name | TERM.specific)) === 0) {
-        if (nextMyid < start) nextMyid = findMyidField(text, start);
-        if (nextMyid < end && hasMyidField(text, shape)) flags |= TERM.name;
-      }
-      line.isProblem = (isHeader || shape.kind === 'other') && this.#problems.isProblem(text, shape.bodyStart, end);
-      line.isWarning = line.isProblem && this.#problems.isWarning;
-      if ((flags & (TERM.name | TERM.specific)) === 0 && isZooKeeperProblem(text, shape, line.isProblem))
-        flags |= TERM.name;
-      line.kind = shape.kind;
       line.start = start;
-      line.bodyStart = shape.bodyStart;
       line.end = end;
-      line.number = this.#lineNumber += steps?.[index] ?? 1;
+      this.#lineNumber += steps?.[index] ?? 1;
+      line.number = this.#lineNumber;
       index++;
-      line.flags = flags;
-      line.phraseCount = phraseCount;
+
+      hit = this.#collectTerms(line, hit, hitCount);
+      const shape = this.#shapes.read(text, start, end);
+      this.#classify(line, text, shape);
+
+      const isHeader = shape.kind === 'header';
       const stream = shape.origin === null ? this.#unprefixed : this.#getStream(shape.origin);
-      if (heldStream !== null && !(isHeader && stream === heldStream && stream.countRecord(held, flags)))
-        heldStream.addLine(held);
+      if (heldStream !== null) {
+        const wasCounted = isHeader && stream === heldStream && stream.countRecord(held, line.flags);
+        if (!wasCounted) heldStream.addLine(held);
+      }
+
       heldStream = isHeader ? stream : null;
       if (isHeader) {
+        // The two line objects swap roles, so that nothing is allocated for a line.
         const free = held;
         held = line;
         line = free;
       } else stream.addLine(line);
     }
+
     heldStream?.addLine(held);
     this.#lineCount += index;
+  }
+
+  /**
+   * Sets a line's flags and phrases from the search terms in it. Each hit is a position followed by a term's index.
+   *
+   * @returns The index of the first hit after the line.
+   */
+  #collectTerms(line: ScannedLine, firstHit: number, hitCount: number): number {
+    const hits = this.#hits;
+    let flags = 0;
+    let phraseCount = 0;
+    let hit = firstHit;
+    for (; hit < hitCount && (hits[hit] as number) < line.end; hit += 2) {
+      const term = SEARCH_TERMS[hits[hit + 1] as number] as SearchTerm;
+      flags |= term.flags;
+      if (term.phrase >= 0) line.phrases[phraseCount++] = term.phrase;
+    }
+
+    line.flags = flags;
+    line.phraseCount = phraseCount;
+    return hit;
+  }
+
+  /** Determines whether a line reports a problem, and whether it is ZooKeeper's although no search term says so. */
+  #classify(line: ScannedLine, text: string, shape: BodyShape): void {
+    const isHeader = shape.kind === 'header';
+    line.kind = shape.kind;
+    line.bodyStart = shape.bodyStart;
+    line.isProblem = (isHeader || shape.kind === 'other') && this.#problems.isProblem(text, shape.bodyStart, line.end);
+    line.isWarning = line.isProblem && this.#problems.isWarning;
+
+    const hasZooKeeperTerm = (line.flags & (TERM.name | TERM.specific)) !== 0;
+    if (hasZooKeeperTerm) return;
+    if ((isHeader && this.#hasMyid(line, text, shape)) || isZooKeeperProblem(text, shape, line.isProblem))
+      line.flags |= TERM.name;
+  }
+
+  #hasMyid({ start, end }: ScannedLine, text: string, shape: BodyShape): boolean {
+    if (this.#nextMyid < start) this.#nextMyid = findMyidField(text, start);
+    return this.#nextMyid < end && hasMyidField(text, shape);
   }
 
   /** Advances the line number past lines that another input has already supplied. */

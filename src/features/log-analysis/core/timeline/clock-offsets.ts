@@ -1,6 +1,6 @@
 /** Estimates how far the clocks of the logs differ, from moments that two processes both logged. */
 
-import { toTime } from '../events/log-event.ts';
+import { toTime, type LogEvent } from '../events/log-event.ts';
 import type { ProcessLog } from './merge-streams.ts';
 
 export interface ClockOffset {
@@ -30,24 +30,38 @@ function listMoments({ events, serverId }: ProcessLog): Moments {
   const moments = new Map<string, number[]>();
   let lastZxid: string | null = null;
   let isStarting = true;
+
   for (const { kind, at, peer, detail, session, vote } of events) {
     const add = (precision: Precision, key: string): void => {
       const times = moments.get(`${precision} ${key}`) ?? [];
       if (toTime(at) !== null && times.length < MAX_TIMES_PER_KEY) moments.set(`${precision} ${key}`, [...times, at]);
     };
+
     if (vote !== null) add('rough', vote);
     if (vote !== null && !isStarting) add('election', vote);
+
+    // The leader logs the learner's ID and last zxid. The learner logged that zxid when it began to look for a leader.
+    if (kind === 'learner-syncing') add('handshake', `${peer} ${detail}`);
+    if (kind === 'syncing' && lastZxid !== null) add('handshake', `${serverId} ${lastZxid}`);
+
+    if (session !== null) addSessionMoments(add, kind, session);
+
     if (kind === 'started') isStarting = true;
-    else if (kind === 'leader-closed' || kind === 'leader-timeout' || kind === 'quorum-lost') isStarting = false;
-    else if (kind === 'looking') lastZxid = detail ?? lastZxid;
-    else if (kind === 'learner-syncing') add('handshake', `${peer} ${detail}`);
-    else if (kind === 'syncing' && lastZxid !== null) add('handshake', `${serverId} ${lastZxid}`);
-    else if (session === null) continue;
-    else if (kind === 'session-established' || kind === 'client-connected') add('session', session);
-    else if (kind === 'session-rejected' || kind === 'client-expired') add('session', `rejected ${session}`);
-    if (session !== null && (kind === 'session-expired' || kind === 'client-expired')) add('rough', session);
+    if (kind === 'leader-closed' || kind === 'leader-timeout' || kind === 'quorum-lost') isStarting = false;
+    if (kind === 'looking') lastZxid = detail ?? lastZxid;
   }
   return moments;
+}
+
+/** Each line pairs what the server logs with what the client logs. */
+function addSessionMoments(
+  add: (precision: Precision, key: string) => void,
+  kind: LogEvent['kind'],
+  session: string,
+): void {
+  if (kind === 'session-established' || kind === 'client-connected') add('session', session);
+  if (kind === 'session-rejected' || kind === 'client-expired') add('session', `rejected ${session}`);
+  if (kind === 'session-expired' || kind === 'client-expired') add('rough', session);
 }
 
 const roundToZone = (ms: number): number => Math.round(ms / ZONE_STEP_MS) * ZONE_STEP_MS + 0;
