@@ -4,7 +4,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { formatHexId, getZxidEpoch, makeZxid, MIN_RESTORE_EPOCH_JUMP } from '#core/model/zxid.ts';
 import { LOG_HEADER_BYTES } from '#server/log/log-format.ts';
 import { backupRunErrors as errors } from '../../contract/run-errors.ts';
-import type { LogPosition } from '../manifest.ts';
+import type { LogPosition, Manifest } from '../manifest.ts';
 import { groupIntoChains } from '../recovery-windows.ts';
 import { contradictsArchive } from '../same-history.ts';
 import { findKnownPosition } from './commit-proof.ts';
@@ -20,6 +20,13 @@ export interface ResumePoint {
   readonly logZxid: bigint;
   readonly offset: number;
   readonly afterZxid: bigint;
+}
+
+interface TruncationPoint {
+  /** The last transaction that the source and the archive share, or -1 if none is known. */
+  readonly keptZxid: bigint;
+  /** Whether no shared log record follows the snapshot with which the server began. */
+  readonly isAtBase: boolean;
 }
 
 function createHistoryError({ source, store }: CopyContext, problem: 'otherHistory' | 'sourceBehind'): UsageError {
@@ -65,54 +72,113 @@ async function withdrawTruncated(
   source: SourceState,
   cursor: LogPosition,
   found: LogPosition | null,
-) {
+): Promise<boolean> {
   const { manifest } = context.store;
-  const known = found && findKnownPosition(manifest, found.zxid);
-  const counterpart = known?.zxid === found?.zxid ? found : known && (await findInSource(context, source, known.zxid));
-  const hasCommonRecord = known !== null && counterpart?.zxid === known.zxid;
-  if (hasCommonRecord && counterpart.timeMs !== known.timeMs) throw createHistoryError(context, 'otherHistory');
+  const hasCommonRecord = found !== null && (await checkCommonRecord(context, source, found));
+  const point = findTruncationPoint(manifest, source, cursor, found, hasCommonRecord);
+
+  // A server accepts the new epoch before it truncates its log, and a committed transaction is never truncated.
+  const elections = (source.acceptedEpoch ?? 0) - getZxidEpoch(cursor.zxid);
+  const hasNewLeader = elections > 0 && elections < MIN_RESTORE_EPOCH_JUMP;
+  if (!hasNewLeader || point.keptZxid < (manifest.committed?.zxid ?? 0n)) return false;
+
+  throwIfLogsMissing(context, source);
+  const isOtherServer = context.source.label !== manifest.source.label;
+  if (isOtherServer && (await mayLackWithoutTruncation(context, source, cursor))) return false;
+  if ((await findProvenZxid(context, source, cursor.zxid)) > point.keptZxid) return false;
+
+  const end = await locateCut(context, manifest, point.keptZxid, isOtherServer ? null : found);
+  const next = point.isAtBase || end === null ? null : await findInSource(context, source, end.zxid);
+
+  const truncated = { firstZxid: findFirstZxidAfter(manifest, point.keptZxid), lastZxid: cursor.zxid };
+  await commitCut(context, { ...cutManifest(manifest, end), cursor: next, truncated });
+
+  const hasWithdrawnRecords = manifest.logs.some(({ last }) => last.zxid > point.keptZxid);
+  if (hasWithdrawnRecords) context.emit({ event: 'truncated', ...truncated });
+  return true;
+}
+
+/**
+ * Returns whether the source has the archive's last known record up to `found`.
+ *
+ * @throws UsageError OtherEnsemble if the source has a different transaction with that zxid.
+ */
+async function checkCommonRecord(context: CopyContext, source: SourceState, found: LogPosition): Promise<boolean> {
+  const known = findKnownPosition(context.store.manifest, found.zxid);
+  if (known === null) return false;
+
+  const counterpart = known.zxid === found.zxid ? found : await findInSource(context, source, known.zxid);
+  if (counterpart?.zxid !== known.zxid) return false;
+  if (counterpart.timeMs !== known.timeMs) throw createHistoryError(context, 'otherHistory');
+  return true;
+}
+
+/** Returns the point to which the source was truncated, assuming that it was. */
+function findTruncationPoint(
+  manifest: Manifest,
+  source: SourceState,
+  cursor: LogPosition,
+  found: LogPosition | null,
+  hasCommonRecord: boolean,
+): TruncationPoint {
   // A snapshot that was written later proves nothing: a wiped server also has a snapshot.0, and no log.
   const earlier = source.snapshots.filter(
     ({ zxid, modifiedMs }) => zxid < cursor.zxid && modifiedMs <= cursor.timeMs + MAX_CLOCK_SKEW_MS,
   );
   const hasCommonSnapshot = earlier.some((file) => manifest.snapshots.some((each) => isSameSnapshot(each, file)));
-  // A server that began with a snapshot has no log record for the state that it is truncated to.
-  const baseZxid =
-    groupIntoChains(manifest.logs).findLast(({ fromZxid }) => earlier.some(({ zxid }) => zxid === fromZxid))
-      ?.fromZxid ?? -1n;
   const foundZxid = found !== null && (hasCommonRecord || hasCommonSnapshot) ? found.zxid : -1n;
-  const keptZxid = foundZxid > baseZxid ? foundZxid : baseZxid;
-  // A server accepts the new epoch before it truncates its log, and a committed transaction is never truncated.
-  const elections = (source.acceptedEpoch ?? 0) - getZxidEpoch(cursor.zxid);
-  const hasNewLeader = elections > 0 && elections < MIN_RESTORE_EPOCH_JUMP;
-  if (!hasNewLeader || keptZxid < (manifest.committed?.zxid ?? 0n)) return false;
-  throwIfLogsMissing(context, source);
-  // A server can also lack the transactions because it received them in a snapshot.
-  const isOtherServer = context.source.label !== manifest.source.label;
-  if (isOtherServer && source.snapshots.some(({ zxid }) => zxid >= cursor.zxid)) return false;
-  // Another server may only lag, and still receive them from the new leader, unless it has logged a later transaction.
+
+  // A server that began with a snapshot has no log record for the state that it is truncated to.
+  const chain = groupIntoChains(manifest.logs).findLast(({ fromZxid }) =>
+    earlier.some(({ zxid }) => zxid === fromZxid),
+  );
+  const baseZxid = chain?.fromZxid ?? -1n;
+
+  return foundZxid > baseZxid ? { keptZxid: foundZxid, isAtBase: false } : { keptZxid: baseZxid, isAtBase: true };
+}
+
+/** Whether a server other than the archive's source may lack the cursor's transaction although it was committed. */
+async function mayLackWithoutTruncation(
+  context: CopyContext,
+  source: SourceState,
+  cursor: LogPosition,
+): Promise<boolean> {
+  // It may have received the transactions in a snapshot.
+  if (source.snapshots.some(({ zxid }) => zxid >= cursor.zxid)) return true;
+
+  // It may only lag, and still receive them from the new leader, unless it has logged a later transaction.
   const endOfEpoch = makeZxid((source.acceptedEpoch ?? 0) + 1, 0);
-  if (isOtherServer && ((await findInSource(context, source, endOfEpoch))?.zxid ?? -1n) < cursor.zxid) return false;
-  if ((await findProvenZxid(context, source, cursor.zxid)) > keptZxid) return false;
+  const lastLogged = await findInSource(context, source, endOfEpoch);
+  return (lastLogged?.zxid ?? -1n) < cursor.zxid;
+}
+
+/**
+ * Returns the position of the last record that stays in the archive.
+ *
+ * @param found The last remaining record of the server whose files were archived. Null for any other server.
+ */
+async function locateCut(
+  context: CopyContext,
+  manifest: Manifest,
+  keptZxid: bigint,
+  found: LogPosition | null,
+): Promise<LogPosition | null> {
+  const archived = await locateArchivedRecord(context, keptZxid);
+  if (archived !== null) return archived;
+
   // Autopurge may have removed the log by now, and cutting at an earlier position would lose transactions.
-  const isLocated =
-    !isOtherServer &&
+  const isInArchivedFile =
     found?.zxid === keptZxid &&
     manifest.logs.some(
       ({ first, last }) => first.file === found.file && first.zxid <= keptZxid && keptZxid <= last.zxid,
     );
-  const end =
-    (await locateArchivedRecord(context, keptZxid)) ?? (isLocated ? found : findKnownPosition(manifest, keptZxid));
-  const firstZxid = manifest.logs.find(({ last }) => last.zxid > keptZxid)?.first.zxid;
-  const truncated = {
-    firstZxid: firstZxid !== undefined && firstZxid > keptZxid ? firstZxid : keptZxid + 1n,
-    lastZxid: cursor.zxid,
-  };
-  const isAtBase = keptZxid === baseZxid || end === null;
-  const next = isAtBase ? null : await findInSource(context, source, end.zxid);
-  await commitCut(context, { ...cutManifest(manifest, end), cursor: next, truncated });
-  if (firstZxid !== undefined) context.emit({ event: 'truncated', ...truncated });
-  return true;
+  return isInArchivedFile ? found : findKnownPosition(manifest, keptZxid);
+}
+
+/** Returns the next zxid in the archive. It is `zxid + 1`, unless the archive continues with a later log. */
+function findFirstZxidAfter({ logs }: Manifest, zxid: bigint): bigint {
+  const firstZxid = logs.find(({ last }) => last.zxid > zxid)?.first.zxid;
+  return firstZxid !== undefined && firstZxid > zxid ? firstZxid : zxid + 1n;
 }
 
 /** Continues from a snapshot, for a new archive or for a source that has no record in common with the archive. */
