@@ -264,46 +264,79 @@ function assessLeaderless(
 
 /** Assesses the health of an ensemble in which at least one server is the leader or follows a leader. */
 function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessment {
-  const { quorum, mute, leaderless, outside, gone: unresponsive, counted, all, unasked } = groups;
-  // The leader's count of synced followers can be too high. It includes a follower that is not serving yet. It also
-  // includes a hung follower until syncLimit has passed.
-  const hung = unresponsive.filter(({ state, isObserver }) => state === 'unresponsive' && !isObserver);
-  const up = Math.min(all, Math.max(quorum.length, Math.min(counted ?? 0, all - leaderless.length - hung.length)));
+  const { mute, outside, counted, all, unasked } = groups;
+  const up = countVotersUp(groups);
+
   // If all voters are up, a faulty server at a guessed address is not one of them.
   const hidden = buildUnidentifiedNotes(poll).filter(({ via }) => via === 'balancer' || up < all);
   const notes = [...buildMissingServerNotes(poll, groups, up), ...buildOutsideNotes(outside), ...hidden];
   const base = { up, all, more: 0, weighed: poll.grouping !== null, notes };
-  const hasNoNotes = notes.length === 0;
+
   if (poll.members === null && poll.servers.length <= 1)
-    return { ...base, up: 1, all: 1, verdict: 'member', severity: hasNoNotes ? 'unknown' : 'warning' };
+    return { ...base, up: 1, all: 1, verdict: 'member', severity: warnIfNoted(base, 'unknown') };
+
   // The leader's count of synced followers is missing. It is the only information about voters that were not polled or
   // did not report their state, so the state of those voters is unknown.
-  if (counted === null && up < all && mute.length + unasked > 0) {
-    const answering = Math.min(all, up + mute.length);
+  if (counted === null && up < all && mute.length + unasked > 0) return assessPartlyKnownVoters(poll, groups, base);
+
+  return assessFaultTolerance(poll, groups, base);
+}
+
+type AssessmentFigures = Omit<Assessment, 'verdict' | 'severity'>;
+
+const warnIfNoted = ({ notes }: AssessmentFigures, otherwise: Assessment['severity']): Assessment['severity'] =>
+  notes.length === 0 ? otherwise : 'warning';
+
+function countVotersUp({ quorum, leaderless, gone: unresponsive, counted, all }: ServerGroups): number {
+  // The leader's count of synced followers can be too high. It includes a follower that is not serving yet. It also
+  // includes a hung follower until syncLimit has passed.
+  const hung = unresponsive.filter(({ state, isObserver }) => state === 'unresponsive' && !isObserver);
+  const correctedCount = Math.min(counted ?? 0, all - leaderless.length - hung.length);
+  return Math.min(all, Math.max(quorum.length, correctedCount));
+}
+
+function assessPartlyKnownVoters(
+  poll: EnsemblePollResult,
+  { mute, all, unasked }: ServerGroups,
+  base: AssessmentFigures,
+): Assessment {
+  const replying = Math.min(all, base.up + mute.length);
+  if (unasked > 0) {
     // At least one server is the leader or follows a leader, which proves that a quorum is up.
-    const quorum = poll.grouping === null ? Math.floor(all / 2) + 1 : 0;
-    if (unasked > 0)
-      return { ...base, verdict: 'atLeast', up: Math.max(answering, quorum), severity: hasNoNotes ? 'ok' : 'warning' };
-    return { ...base, verdict: 'mute', up: answering, severity: hasNoNotes ? 'unknown' : 'warning' };
+    const quorumSize = poll.grouping === null ? Math.floor(all / 2) + 1 : 0;
+    return { ...base, verdict: 'atLeast', up: Math.max(replying, quorumSize), severity: warnIfNoted(base, 'ok') };
   }
+  return { ...base, verdict: 'mute', up: replying, severity: warnIfNoted(base, 'unknown') };
+}
+
+/** Determines whether the voters that are up form a quorum, and how many more of them may fail. */
+function assessFaultTolerance(poll: EnsemblePollResult, groups: ServerGroups, base: AssessmentFigures): Assessment {
+  const { up, all } = base;
   const verifier = createVerifier(poll, all);
-  const ids =
-    up === all
-      ? verifier.voters
-      : quorum.length === up
-        ? findServerIds(poll, quorum)
-        : poll.grouping === null
-          ? takeVoterIds(verifier, up)
-          : null;
+  const ids = identifyVotersUp(poll, groups, verifier, up);
   if (ids === null) return { ...base, verdict: 'uneven', severity: 'warning' };
-  if (!verifier.hasQuorum(ids))
-    return counted === null && !poll.isLocal
-      ? { ...base, verdict: 'seen', severity: 'warning' }
-      : { ...base, verdict: 'stopped', severity: 'error' };
+
+  if (!verifier.hasQuorum(ids)) {
+    const mayHaveUnseenVoters = groups.counted === null && !poll.isLocal;
+    if (mayHaveUnseenVoters) return { ...base, verdict: 'seen', severity: 'warning' };
+    return { ...base, verdict: 'stopped', severity: 'error' };
+  }
+
   const more = poll.grouping === null ? ids.size - Math.floor(all / 2) - 1 : countToleratedFailures(verifier, ids);
-  if (up === all)
-    return { ...base, more, verdict: more === 0 ? 'brittle' : 'all', severity: hasNoNotes ? 'ok' : 'warning' };
+  if (up === all) return { ...base, more, verdict: more === 0 ? 'brittle' : 'all', severity: warnIfNoted(base, 'ok') };
   return { ...base, more, verdict: more === 0 ? 'last' : 'stands', severity: 'warning' };
+}
+
+/** Returns the ids of the `up` voters for a quorum check. Returns null if votes are weighted and an id is unknown. */
+function identifyVotersUp(
+  poll: EnsemblePollResult,
+  { quorum, all }: ServerGroups,
+  verifier: QuorumVerifier,
+  up: number,
+): QuorumVerifier['voters'] | null {
+  if (up === all) return verifier.voters;
+  if (up === quorum.length) return findServerIds(poll, quorum);
+  return poll.grouping === null ? takeVoterIds(verifier, up) : null;
 }
 
 /**

@@ -11,6 +11,19 @@ import { locateNearMiss, type LocatedNearMiss, type NearMiss } from './near-miss
 /** A text that no deliberate pattern mentions. */
 const UNRELATED_TEXT = '\uffff';
 const GLOB_ALTERNATIVES = /\{[^{},]*,[^{}]*\}/g;
+/** Matches what a shell or a template has not expanded: `$APP`, `${app}`, `{{app}}`, `%APP%` or `{1..3}`. */
+const VARIABLE_SYNTAX = /(?:^|[\W_])\$[A-Za-z_]|\$[{(]|\{\{|^%[A-Z_]+%$|\{\w+\.\.\w+\}/;
+/** Matches typical parts of a regular expression, as in `^lock`, `a|b` or `job-.*`. */
+const REGEX_SYNTAX = /^\^|.\$$|\||\\[dws]|\.\+|[-_]\.\*|^\.\*.+\.\*$/;
+/** Matches `*`, `?`, `[ab]` and `{a,b}`. */
+const GLOB_SYNTAX = /[*?]|\[.+\]|\{.*,.*\}/;
+/** Matches only `*` and `{a,b}`, because URLs and JSON contain the other characters of a glob. */
+const GLOB_SYNTAX_IN_VALUE = /\*|\{[\w-]+,[\w,-]+\}/;
+/** Matches the wildcard of SQL, as in `tmp%`, and a full-width asterisk. `%2F` is an escape instead. */
+const FOREIGN_WILDCARD = /^%(?![\da-f]{2})|%$|＊/i;
+/** Matches alternatives whose space would be part of a name, as in `{a, b}`. */
+const SPACED_ALTERNATIVES = /\{[^{}]*(?:, | ,)[^{}]*\}/;
+const STRAY_QUOTE_OR_SPACE = /^[\s"'`]|[\s"'`”’]$/;
 
 interface TextCondition {
   readonly part: WrittenCondition;
@@ -66,35 +79,59 @@ const getUnescapedText = ({ how, text }: TextCondition): string =>
 
 /** Finds syntax that the condition's operator does not interpret. Values often contain punctuation, so less applies. */
 function checkUninterpretedSyntax(condition: TextCondition): NearMiss | null {
-  const { how, text, subject } = condition;
-  const isValue = examinesData(condition);
   const plain = getUnescapedText(condition);
+  if (VARIABLE_SYNTAX.test(plain)) return { problem: filterMessages.literalVariable() };
+
+  const patternMiss = checkRegexSyntax(condition, plain) ?? checkWildcardSyntax(condition, plain);
+  if (patternMiss !== null || examinesData(condition)) return patternMiss;
+
+  if (STRAY_QUOTE_OR_SPACE.test(plain)) return { problem: filterMessages.strayCharacter() };
+  return checkListSyntax(condition, plain) ?? checkPathAsName(condition, plain);
+}
+
+function checkRegexSyntax(condition: TextCondition, plain: string): NearMiss | null {
+  if (!REGEX_SYNTAX.test(plain)) return null;
+
+  const { how, text } = condition;
+  const isValid = how !== 'below' && createRegexPattern(text) !== null;
+  return { problem: filterMessages.literalRegex(), likely: isValid ? respell(condition, '~', text) : undefined };
+}
+
+function checkWildcardSyntax(condition: TextCondition, plain: string): NearMiss | null {
+  const { how, text } = condition;
+  const isValue = examinesData(condition);
   const toGlob = (glob: string): string =>
     spellGlob(condition, isValue && how === 'contains' ? `*${glob}*`.replace(/\*+/g, '*') : glob);
-  if (/(?:^|[\W_])\$[A-Za-z_]|\$[{(]|\{\{|^%[A-Z_]+%$|\{\w+\.\.\w+\}/.test(plain))
-    return { problem: filterMessages.literalVariable() };
-  if (/^\^|.\$$|\||\\[dws]|\.\+|[-_]\.\*|^\.\*.+\.\*$/.test(plain)) {
-    const isValid = how !== 'below' && createRegexPattern(text) !== null;
-    return { problem: filterMessages.literalRegex(), likely: isValid ? respell(condition, '~', text) : undefined };
-  }
-  if (how !== 'glob' && (isValue ? /\*|\{[\w-]+,[\w,-]+\}/ : /[*?]|\[.+\]|\{.*,.*\}/).test(plain))
+
+  if (how !== 'glob' && (isValue ? GLOB_SYNTAX_IN_VALUE : GLOB_SYNTAX).test(plain))
     return { problem: filterMessages.literalWildcard(), likely: toGlob(text) };
-  if ((how === 'glob' || !isValue) && /^%(?![\da-f]{2})|%$|＊/i.test(plain))
+  if ((how === 'glob' || !isValue) && FOREIGN_WILDCARD.test(plain))
     return { problem: filterMessages.literalWildcard(), likely: toGlob(text.replace(/[%＊]/g, '*')) };
-  if (how === 'glob' && /\{[^{}]*(?:, | ,)[^{}]*\}/.test(plain))
+  if (how === 'glob' && SPACED_ALTERNATIVES.test(plain))
     return { problem: filterMessages.strayCharacter(), likely: toGlob(text.replace(/ *, */g, ',')) };
-  if (isValue) return null;
-  if (/^[\s"'`]|[\s"'`”’]$/.test(plain)) return { problem: filterMessages.strayCharacter() };
-  if (/[,;，、]/.test(plain.replace(GLOB_ALTERNATIVES, ''))) {
-    const items = text.split(/\s*[,;，、]\s*/);
-    const each = items.map((item) => replaceText(condition.part, item)).join(how === 'differs' ? ' and ' : ' or ');
-    const isComplete = !items.includes('') && !text.includes('{');
-    return { problem: filterMessages.literalList(), likely: isComplete ? `(${each})` : undefined };
-  }
+  return null;
+}
+
+/** Finds several names in one text, such as `a, b`. */
+function checkListSyntax({ part, how, text }: TextCondition, plain: string): NearMiss | null {
+  if (!/[,;，、]/.test(plain.replace(GLOB_ALTERNATIVES, ''))) return null;
+
+  const items = text.split(/\s*[,;，、]\s*/);
+  const each = items.map((item) => replaceText(part, item)).join(how === 'differs' ? ' and ' : ' or ');
+  const isComplete = !items.includes('') && !text.includes('{');
+  return { problem: filterMessages.literalList(), likely: isComplete ? `(${each})` : undefined };
+}
+
+function checkPathAsName(condition: TextCondition, plain: string): NearMiss | null {
+  const { how, text, subject } = condition;
+  if (subject !== 'name' || !plain.includes('/')) return null;
+
   // A URL can match a URL-encoded name, but `!=` does not decode names.
-  if (subject !== 'name' || !plain.includes('/') || (plain.includes('://') && how !== 'differs')) return null;
+  const isUrl = plain.includes('://');
+  if (isUrl && how !== 'differs') return null;
+
   const likely = spellGlob({ ...condition, subject: 'path' }, `${text.replace(/\/$/, '')}{,/**}`);
-  return { problem: filterMessages.pathAsName(), likely: plain.includes('://') ? undefined : likely };
+  return { problem: filterMessages.pathAsName(), likely: isUrl ? undefined : likely };
 }
 
 const replaceText = ({ text, tokens, start }: WrittenCondition, replacement: string, quote = quoteFilterTextIfNeeded) =>

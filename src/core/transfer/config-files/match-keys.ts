@@ -12,7 +12,7 @@ import type { LiveSubtreeRef, SubtreeRef } from '../api.ts';
 import { toValidatedExportFile, validateExportFile } from '../format/open.ts';
 import type { NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
-import { isSkippedEntry, type ValidatedExportFile } from '../source.ts';
+import { isSkippedEntry, type ValidatedExportFile, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { addsReader } from '../write/acl-rules.ts';
 import { splitPropertyName, toPropertyName } from './keys.ts';
@@ -239,28 +239,43 @@ function listNamesBelow(parent: string, names: Iterable<string>): string[] {
  * Yields the znodes with these property names in traversal order. For an ensemble, it includes their possible parents,
  * and everything in these lists.
  */
-async function* listZnodes(
+function listZnodes(
   run: TransferJobRun,
   side: SubtreeRef,
   names: ReadonlySet<string>,
   lists: ReadonlySet<string>,
 ): AsyncGenerator<ExistingZnode> {
-  if (side.kind === 'file') {
-    // The job reports an invalid file when it opens that side.
-    const file = await validateExportFile(side.input, run.deps.tools, () => undefined).catch(() => null);
-    for await (const batch of file?.records() ?? [])
-      for (const { path: inFile, data, stat, implied } of batch) {
-        if (implied || !isInRelativeSubtree(inFile, side.below)) continue;
-        const path = toRelative(side.below, inFile);
-        const hasData = Boolean(data?.length);
-        if (names.has(toPropertyName(path))) yield { path, hasData, isProperty: hasData || !stat?.numChildren };
-      }
-    return;
-  }
+  return side.kind === 'file' ? listZnodesInFile(run, side, names) : listLiveZnodes(run, side, names, lists);
+}
+
+async function* listZnodesInFile(
+  run: TransferJobRun,
+  side: Extract<SubtreeRef, { kind: 'file' }>,
+  names: ReadonlySet<string>,
+): AsyncGenerator<ExistingZnode> {
+  // The job reports an invalid file when it opens that side.
+  const file = await validateExportFile(side.input, run.deps.tools, () => undefined).catch(() => null);
+
+  for await (const batch of file?.records() ?? [])
+    for (const { path: inFile, data, stat, implied } of batch) {
+      if (implied || !isInRelativeSubtree(inFile, side.below)) continue;
+      const path = toRelative(side.below, inFile);
+      const hasData = Boolean(data?.length);
+      if (names.has(toPropertyName(path))) yield { path, hasData, isProperty: hasData || !stat?.numChildren };
+    }
+}
+
+async function* listLiveZnodes(
+  run: TransferJobRun,
+  side: LiveSubtreeRef,
+  names: ReadonlySet<string>,
+  lists: ReadonlySet<string>,
+): AsyncGenerator<ExistingZnode> {
   const prefixes = new Set(['']);
   for (const name of names) for (const { index } of name.matchAll(/\./g)) prefixes.add(name.slice(0, index));
   const wanted = new Set([...names, ...prefixes, ...lists]);
   const isInList = (path: string): boolean => findEnclosingList(toPropertyName(path), lists) !== undefined;
+
   await run.prepare(side);
   const walker = new LiveSubtreeWalker(run.endpoint(side), side.path, {
     data: false,
@@ -272,20 +287,27 @@ async function* listZnodes(
     descends: (path) => prefixes.has(toPropertyName(path)) || isInList(path),
     candidates: (path) => listNamesBelow(path, wanted).filter((child) => getInvalidPathText(`/${child}`) === null),
   });
+
   const acls = new Map<string | null, readonly Acl[] | null>();
   for await (const batch of walker.read(null))
     for (const entry of batch) {
       await run.step();
       if (isSkippedEntry(entry) && entry.left === 'vanished') continue;
-      const stat = isSkippedEntry(entry) ? entry.head?.stat : entry.stat;
-      const hasData = stat?.dataLength !== 0;
-      const parentAcl = acls.get(getRelativeParent(entry.path));
+
+      const parentAcl = acls.get(getRelativeParent(entry.path)) ?? null;
       if (!isSkippedEntry(entry)) acls.set(entry.path, entry.acl);
-      const isProtected = isSkippedEntry(entry)
-        ? entry.left === 'unreadable'
-        : !stat?.ephemeralOwner && parentAcl != null && entry.acl !== null && restrictsAccess(parentAcl, entry.acl);
-      const isLeaf = stat?.numChildren === 0;
-      const isEphemeral = entry.kind === 'ephemeral';
-      yield { path: entry.path, hasData, isProperty: hasData || isLeaf, isProtected, isLeaf, isEphemeral };
+      yield toExistingZnode(entry, parentAcl);
     }
+}
+
+function toExistingZnode(entry: ZnodeRecordOrSkippedEntry, parentAcl: readonly Acl[] | null): ExistingZnode {
+  const stat = isSkippedEntry(entry) ? entry.head?.stat : entry.stat;
+  const hasData = stat?.dataLength !== 0;
+  const isLeaf = stat?.numChildren === 0;
+  const isEphemeral = entry.kind === 'ephemeral';
+  const isProtected = isSkippedEntry(entry)
+    ? entry.left === 'unreadable'
+    : !stat?.ephemeralOwner && parentAcl !== null && entry.acl !== null && restrictsAccess(parentAcl, entry.acl);
+
+  return { path: entry.path, hasData, isProperty: hasData || isLeaf, isProtected, isLeaf, isEphemeral };
 }

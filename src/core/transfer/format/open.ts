@@ -30,6 +30,15 @@ const SNIFFED_BYTES = 4096;
 const BATCH_SIZE = 500;
 /** Matches the header of a Zooscope export, or a znode's line that was cut out of one. */
 const EXPORT_LINE_FIELD = /"zooscope-export"|^\{\s*"path"/;
+/** Matches an export that a tool such as jq has indented. */
+const PRETTY_PRINTED_EXPORT = /^\{\n[^]*"zooscope-export"/;
+/** Matches an object whose content begins on the line of its brace. */
+const JSON_LINE_START = /^\{(?![ \t]*[\r\n])/;
+/** Matches a comment, an entry such as `/app=name=value`, or a deletion such as `-/app`. */
+const ZKUI_FIRST_LINE = /^(#|\/[^\n]*=|-\/)/;
+/** Matches any line that starts with a path, or the comment that describes the format. */
+const ZKUI_ENTRY_OR_HEADER = /^-?\/|, as path=name=value$/m;
+const PATH_OR_END_AFTER_COMMENTS = /^(?:#.*[\r\n]\s*)*(?:#.*$|-?\/|$)/;
 
 /** Detects a file's format and validates the whole file. See ExportFileValidator. */
 export const validateExportFile: ExportFileValidator = async (input, tools, onNodes) => {
@@ -154,41 +163,65 @@ export async function inferConfigFormat(input: ExportInput, includesJson = false
 
 async function detectFormat(input: ExportInput): Promise<DetectedExportFormat | ConfigFormat> {
   if ((await input.folder?.exists()) === true) return 'dir';
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  let firstChunk = EMPTY_BYTES;
+
+  const { normalized, raw } = await readFirstBytes(input);
+  const named = suggestConfigFormat(input.name);
+  if (normalized.length === 0)
+    throw createBadExportError(0, named === null ? exportFileMessages.empty() : configFileMessages.noKeys());
+  const text = decodeUtf8(normalized).trimStart();
+
+  const thirdPartyFormat = detectThirdPartyJson(text);
+  if (thirdPartyFormat !== null) return thirdPartyFormat;
+  if (PRETTY_PRINTED_EXPORT.test(text)) throw createBadExportError(1, exportFileMessages.prettyPrinted());
+
+  const kind = named ?? detectTextKind(text);
+  const mayBeConfigFile = named !== null || kind === 'json';
+  if (JSON_LINE_START.test(text) && (!mayBeConfigFile || EXPORT_LINE_FIELD.test(text))) return 'zooscope';
+  if (isZkuiExport(text, named)) return 'zkui';
+
+  // The normalised text no longer shows how the file was encoded.
+  const conversion = explainFileConversion(raw);
+  if (conversion !== null) throw createBadExportError(0, conversion);
+
+  if (isConfigFormat(kind) && !text.startsWith('[') && !text.includes('{"zooscope-export"')) return kind;
+  throw createBadExportError(1, exportFileMessages.unknownFormat());
+}
+
+/** Returns the start of a file, both as normalised text and as it is stored. */
+async function readFirstBytes(input: ExportInput): Promise<{ normalized: Uint8Array; raw: Uint8Array }> {
+  let raw = EMPTY_BYTES;
   async function* readChunks(): AsyncGenerator<Uint8Array> {
     for await (const chunk of input.chunks()) {
-      if (firstChunk.length === 0) firstChunk = Uint8Array.from(chunk.subarray(0, SNIFFED_BYTES));
+      if (raw.length === 0) raw = Uint8Array.from(chunk.subarray(0, SNIFFED_BYTES));
       yield chunk;
     }
   }
+
+  const parts: Uint8Array[] = [];
+  let length = 0;
   for await (const chunk of normalizeTextStream(readChunks())) {
     parts.push(chunk.slice(0, SNIFFED_BYTES));
     length += chunk.length;
     if (length >= SNIFFED_BYTES) break;
   }
-  const named = suggestConfigFormat(input.name);
-  if (length === 0)
-    throw createBadExportError(0, named === null ? exportFileMessages.empty() : configFileMessages.noKeys());
-  const text = decodeUtf8(concatBytes(parts)).trimStart();
+  return { normalized: concatBytes(parts), raw };
+}
+
+function detectThirdPartyJson(text: string): DetectedExportFormat | null {
   // zk_shell writes an object whose first key is a path. The header of a Zooscope export starts with a different key.
   if (/^\{\s*("\/|\}?$|\})/.test(text)) return 'zk_shell';
   // ZooNavigator writes a list of trees, which may be empty.
   if (/^\[\s*(\{\s*("[ht]"|$)|\]|$)/.test(text)) return 'zoonavigator';
+  // zk-migrator writes a list whose first item names the ensemble.
   if (/^\[\s*\{[^{}]*"connectString"/.test(text)) return 'zk-migrator';
-  if (/^\{\n[^]*"zooscope-export"/.test(text)) throw createBadExportError(1, exportFileMessages.prettyPrinted());
-  const kind = named ?? detectTextKind(text);
-  if (/^\{(?![ \t]*[\r\n])/.test(text) && ((named === null && kind !== 'json') || EXPORT_LINE_FIELD.test(text)))
-    return 'zooscope';
+  return null;
+}
+
+/** @param named The format that the file's name suggests. */
+function isZkuiExport(text: string, named: ConfigFormat | null): boolean {
   // Many other formats also start with comments, and a licence can fill all the bytes that were read.
-  const mayBeZkui = named === null || /^-?\/|, as path=name=value$/m.test(text);
-  if (mayBeZkui && /^(?:#.*[\r\n]\s*)*(?:#.*$|-?\/|$)/.test(text) && /^(#|\/[^\n]*=|-\/)/.test(text)) return 'zkui';
-  // The normalised text no longer shows how the file was encoded.
-  const conversion = explainFileConversion(firstChunk);
-  if (conversion !== null) throw createBadExportError(0, conversion);
-  if (isConfigFormat(kind) && !text.startsWith('[') && !text.includes('{"zooscope-export"')) return kind;
-  throw createBadExportError(1, exportFileMessages.unknownFormat());
+  if (named !== null && !ZKUI_ENTRY_OR_HEADER.test(text)) return false;
+  return ZKUI_FIRST_LINE.test(text) && PATH_OR_END_AFTER_COMMENTS.test(text);
 }
 
 async function validateZooscopeExport(
