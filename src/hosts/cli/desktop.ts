@@ -53,34 +53,56 @@ const unavailable = (what: string): DesktopLaunchResult => ({ kind: 'missing', w
 /** Runs the desktop app until it exits, or returns why it cannot be run. */
 export async function runDesktopApp(options: DesktopLaunchOptions): Promise<DesktopLaunchResult> {
   const { machine, files, signal } = options;
-  if (!hasDisplay(machine)) return unavailable('no display is available');
-  if (!existsSync(files.desktopEntry)) return unavailable('the desktop app is not built');
   const isPackaged = basename(files.root) === 'app.asar';
-  if (!isPackaged && !existsSync(join(files.root, 'node_modules', 'electron')))
-    return unavailable('the desktop app is not included in this package (see docs/install.md)');
-  const override = isPackaged ? undefined : machine.env['ELECTRON_OVERRIDE_DIST_PATH'];
-  if (override !== undefined && findElectronBinary(files, machine) === null)
-    return unavailable(
-      `ELECTRON_OVERRIDE_DIST_PATH names "${override}", which is not the folder of an unpacked Electron`,
-    );
+  const obstacle = findLaunchObstacle(options, isPackaged);
+  if (obstacle !== null) return unavailable(obstacle);
+
   const executable = isPackaged
     ? process.execPath
     : (findElectronBinary(files, machine) ?? (await fetchElectron(options)));
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   if (executable === null) return unavailable('Electron is not installed');
+
+  return launchElectron(options, executable, isPackaged);
+}
+
+/** Returns why the app cannot run even if Electron is downloaded, or null. */
+function findLaunchObstacle({ machine, files }: DesktopLaunchOptions, isPackaged: boolean): string | null {
+  if (!hasDisplay(machine)) return 'no display is available';
+  if (!existsSync(files.desktopEntry)) return 'the desktop app is not built';
+  if (isPackaged) return null;
+
+  if (!existsSync(join(files.root, 'node_modules', 'electron')))
+    return 'the desktop app is not included in this package (see docs/install.md)';
+
+  const override = machine.env['ELECTRON_OVERRIDE_DIST_PATH'];
+  if (override !== undefined && findElectronBinary(files, machine) === null)
+    return `ELECTRON_OVERRIDE_DIST_PATH names "${override}", which is not the folder of an unpacked Electron`;
+  return null;
+}
+
+async function launchElectron(
+  { machine, files, signal, file, ensemble }: DesktopLaunchOptions,
+  executable: string,
+  isPackaged: boolean,
+): Promise<DesktopLaunchResult> {
   // Pass the file as a URL. The app accepts a plain path only if the path ends with the extension of an export file.
-  const fileArgs = options.file === undefined ? [] : [pathToFileURL(options.file).href];
+  const fileArgs = file === undefined ? [] : [pathToFileURL(file).href];
   const args = isPackaged ? fileArgs : [files.desktopEntry, ...fileArgs];
-  const env = options.ensemble === undefined ? {} : { [STARTUP_TARGET_VARIABLE]: JSON.stringify(options.ensemble) };
+  const env = ensemble === undefined ? {} : { [STARTUP_TARGET_VARIABLE]: JSON.stringify(ensemble) };
+
   // On Windows, start the installed app without waiting, so that the command returns immediately.
   if (isPackaged && machine.platform === 'win32')
     return (await machine.start(executable, args, env)) ? { kind: 'ended', exitCode: 0 } : unavailable(START_FAILED);
+
   // Remove ELECTRON_RUN_AS_NODE, which would make Electron start as plain Node. The variable can be inherited from a
   // terminal inside another Electron app, such as an editor.
   const end = await machine.run(executable, args, { output: 'shared', signal, env, without: ['ELECTRON_RUN_AS_NODE'] });
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
+
   const failedToStart = end.code === EXIT_DESKTOP_FAILED || (end.code !== 0 && end.ranMs < STARTUP_FAILURE_WINDOW_MS);
   if (!failedToStart) return { kind: 'ended', exitCode: end.code ?? 1 };
+
   // Chromium aborts if it gets no sandbox. Any exit code has another cause, such as a missing library.
   const remedy = end.signal === null ? null : await explainRefusedSandbox(machine, executable);
   return unavailable(remedy ?? START_FAILED);

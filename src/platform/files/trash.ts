@@ -138,31 +138,58 @@ export async function pruneTrash(
   const mark = join(folder, PRUNED_MARK);
   const prunedMs = (await lstat(mark).catch(() => null))?.mtimeMs ?? 0;
   if (Math.abs(Date.now() - prunedMs) < RECENT_MS && addedBytes < ALWAYS_PRUNED.minAddedBytes) return;
+
   const names = await readdir(folder).catch(() => []);
   await (names.length > ALWAYS_PRUNED.maxEntries ? writeFile(mark, '\n') : rm(mark)).catch(() => undefined);
+
   const usedPaths = inUse.map((each) => resolve(each));
-  const entries = [];
-  for (const name of names) {
-    const path = join(folder, name);
-    const [match, hour, minute, second, kibibytes, suffix = '', unfinished] = ENTRY_PATTERN.exec(name) ?? [];
-    const isUsed = (each: string): boolean =>
-      each.toLowerCase().includes(name.toLowerCase()) && (each === path || isInsideFolder(path, each));
-    if (match === undefined || usedPaths.some(isUsed)) continue;
-    const size = kibibytes === undefined ? readSize(path) : null;
-    const ageMs = Math.max(1, Date.now() - Date.parse(`${hour}:${minute}:${second}Z`));
-    // A running or interrupted job needs its unfinished archive.
-    const group = ageMs < RECENT_MS || unfinished !== undefined ? 'recent' : 'older';
-    const bytes = size === null ? Number(kibibytes) * 1024 : toBlockBytes(size);
-    entries.push({ path, ageMs, group, bytes, rank: RANK_BY_SUFFIX[suffix] ?? 0 } as const);
-  }
+  const entries = names.flatMap((name) => readUnusedEntry(folder, name, usedPaths) ?? []);
+  const addedRank = getRank(basename(inUse[0] ?? ''));
+
+  for (const { path } of selectEntriesToDelete(entries, addedRank))
+    await rm(path, { recursive: true, force: true }).catch(() => undefined);
+}
+
+interface TrashEntry {
+  readonly path: string;
+  readonly ageMs: number;
+  /** The size limit that the entry counts towards. */
+  readonly group: keyof typeof MAX_TRASH_BYTES;
+  readonly bytes: number;
+  readonly rank: number;
+}
+
+/** Returns null if the name is not that of an entry, or if the entry contains one of `usedPaths`. */
+function readUnusedEntry(folder: string, name: string, usedPaths: readonly string[]): TrashEntry | null {
+  const path = join(folder, name);
+  const [match, hour, minute, second, kibibytes, , unfinished] = ENTRY_PATTERN.exec(name) ?? [];
+  const isUsed = (each: string): boolean =>
+    each.toLowerCase().includes(name.toLowerCase()) && (each === path || isInsideFolder(path, each));
+  if (match === undefined || usedPaths.some(isUsed)) return null;
+
+  const bytes = kibibytes === undefined ? toBlockBytes(readSize(path)) : Number(kibibytes) * 1024;
+  const ageMs = Math.max(1, Date.now() - Date.parse(`${hour}:${minute}:${second}Z`));
+  // A running or interrupted job needs its unfinished archive.
+  const group = ageMs < RECENT_MS || unfinished !== undefined ? 'recent' : 'older';
+  return { path, ageMs, group, bytes, rank: getRank(name) };
+}
+
+function getRank(name: string): number {
+  const suffix = ENTRY_PATTERN.exec(name)?.[5] ?? '';
+  return RANK_BY_SUFFIX[suffix] ?? 0;
+}
+
+/** Gives the room to low ranks first, and within a rank to small and young entries. */
+function selectEntriesToDelete(entries: readonly TrashEntry[], addedRank: number): TrashEntry[] {
   const room = { ...MAX_TRASH_BYTES };
-  const addedRank = RANK_BY_SUFFIX[ENTRY_PATTERN.exec(basename(inUse[0] ?? ''))?.[5] ?? ''] ?? 0;
-  entries.sort((a, b) => a.rank - b.rank || a.ageMs * a.bytes - b.ageMs * b.bytes);
-  for (const { path, ageMs, group, bytes, rank } of entries) {
+  const selected: TrashEntry[] = [];
+
+  for (const entry of entries.toSorted((a, b) => a.rank - b.rank || a.ageMs * a.bytes - b.ageMs * b.bytes)) {
+    const { ageMs, group, bytes, rank } = entry;
     if (ageMs <= MAX_TRASH_AGE_MS && bytes <= room[group]) room[group] -= bytes;
-    else if (ageMs > MAX_TRASH_AGE_MS || rank >= addedRank)
-      await rm(path, { recursive: true, force: true }).catch(() => undefined);
+    else if (ageMs > MAX_TRASH_AGE_MS || rank >= addedRank) selected.push(entry);
   }
+  return selected;
 }
 
 /** For thousands of files, this is many times faster than the asynchronous call. */

@@ -50,35 +50,19 @@ interface FieldProblem {
   readonly params?: MessageParams;
 }
 
-export function toAccessForm({
-  tls,
-  sasl,
-  ssh,
-  addresses,
-  kerberos,
-  kubernetes,
-  proxy,
-}: AccessSettings): AccessSettingsForm {
+export function toAccessForm(access: AccessSettings): AccessSettingsForm {
+  const { tls, sasl, ssh, addresses, kerberos, kubernetes, proxy } = access;
   return {
     encryption: tls === null ? 'none' : 'tls',
     trustFile: tls?.trustFile ?? '',
     certificateFile: tls?.certificateFile ?? '',
     keyFile: tls?.keyFile ?? '',
     accepted: [...(tls?.accepted ?? [])],
-    login: (kerberos && 'kerberos') ?? (sasl === null ? 'none' : 'sasl'),
-    kerberos: {
-      principal: kerberos?.principal ?? '',
-      keytab: kerberos?.keytab ?? '',
-      serverPrincipal: kerberos?.serverPrincipal ?? '',
-      configFile: kerberos?.configFile ?? '',
-    },
+    login: getLoginChoice(access),
+    kerberos: toKerberosForm(kerberos),
     saslUser: sasl?.user ?? '',
-    route: (proxy && 'proxy') ?? (kubernetes && 'kubernetes') ?? (ssh === null ? 'direct' : 'ssh'),
-    kubernetes: {
-      context: kubernetes?.context ?? '',
-      namespace: kubernetes?.namespace ?? '',
-      kubeconfig: kubernetes?.kubeconfig ?? '',
-    },
+    route: getRouteChoice(access),
+    kubernetes: toKubernetesForm(kubernetes),
     sshDestination: ssh?.destination ?? '',
     sshPort: ssh?.port == null ? '' : String(ssh.port),
     proxyUrl: proxy === undefined ? '' : formatProxyUrl({ ...proxy, user: null }),
@@ -87,6 +71,30 @@ export function toAccessForm({
     passwords: { trustFile: '', certificateFile: '', keyFile: '', sasl: '', ssh: '', proxy: '' },
   };
 }
+
+function getLoginChoice({ kerberos, sasl }: AccessSettings): AccessSettingsForm['login'] {
+  if (kerberos) return 'kerberos';
+  return sasl === null ? 'none' : 'sasl';
+}
+
+function getRouteChoice({ proxy, kubernetes, ssh }: AccessSettings): AccessSettingsForm['route'] {
+  if (proxy) return 'proxy';
+  if (kubernetes) return 'kubernetes';
+  return ssh === null ? 'direct' : 'ssh';
+}
+
+const toKerberosForm = (kerberos: KerberosLoginSettings | undefined): KerberosForm => ({
+  principal: kerberos?.principal ?? '',
+  keytab: kerberos?.keytab ?? '',
+  serverPrincipal: kerberos?.serverPrincipal ?? '',
+  configFile: kerberos?.configFile ?? '',
+});
+
+const toKubernetesForm = (kubernetes: KubectlTunnelSettings | undefined): KubernetesForm => ({
+  context: kubernetes?.context ?? '',
+  namespace: kubernetes?.namespace ?? '',
+  kubeconfig: kubernetes?.kubeconfig ?? '',
+});
 
 const trimOrNull = (text: string): string | null => (text.trim() === '' ? null : text.trim());
 

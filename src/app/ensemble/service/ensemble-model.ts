@@ -353,34 +353,63 @@ export class EnsembleModel {
   ): Promise<LocatedServer<Reply>> {
     const { status, id = null } = reply;
     if (isGuess) this.#guesses.add(status.server);
+
     const before = this.#records.get(status.server);
-    const isConfigured = isConfiguredAddress(config, address);
     let record = before && { ...before, status, isOutdated: before.isOutdated || mayBeAnother(status, before.status) };
-    const isDue =
-      record === undefined
-        ? id !== null || !isSelfEvident
-        : id !== null
-          ? id !== record.id || record.isOutdated
-          : record.isOutdated || (record.hasFailed && isRetryDue(request, record.atMs));
-    if (isDue && config !== '' && isServingInEnsemble(status) && record?.isBalancer !== true) {
-      const sample = (): Promise<ServerIdentity> =>
-        identifyServer({ ...request, ...this.#route }, address, config, request.signal);
-      // A query that asks for the identity itself has already failed to get it.
-      const first = reply.id === undefined ? await sample() : { id, config: reply.config ?? null };
-      const needsSamples = first.id !== null && (before?.id == null ? !isConfigured : before.id !== first.id);
-      const samples = await Promise.all(Array.from({ length: needsSamples ? IDENTITY_SAMPLES - 1 : 0 }, sample));
-      const isBalancer = samples.some((next) => next.id !== null && next.id !== first.id);
-      const hasFailed = first.id === null;
-      const identity = hasFailed && before !== undefined ? before : first;
-      const attempt = { atMs: request.clock.monotonicMs(), isOutdated: false, hasFailed, ensembleConfig: config };
-      record = { id: identity.id, config: identity.config, isBalancer, status, ...attempt };
-    }
+
+    const isDue = isIdentificationDue(request, record, id, isSelfEvident);
+    const canIdentify = config !== '' && isServingInEnsemble(status) && record?.isBalancer !== true;
+    if (isDue && canIdentify) record = await this.#queryIdentity(request, config, address, reply, before);
     if (record !== undefined) this.#records.set(status.server, record);
+
     // An ID that has left the configuration may have been replaced by another one at the same address.
     const isCurrent = status.role !== 'standalone' && parseMemberList(config).some((each) => each.id === record?.id);
     const knownId = isCurrent ? (record?.id ?? null) : null;
     return { address, isGuess, reply, status, id, knownId, config: reply.config ?? record?.config ?? null };
   }
+
+  /** Asks a server for its identity. An unexpected one is sampled several times, which reveals a balancer. */
+  async #queryIdentity<Reply extends ServerReply>(
+    request: LocateRequest<Reply>,
+    config: string,
+    address: ServerAddress,
+    reply: Reply,
+    before: AddressRecord | undefined,
+  ): Promise<AddressRecord> {
+    const { status } = reply;
+    const sample = (): Promise<ServerIdentity> =>
+      identifyServer({ ...request, ...this.#route }, address, config, request.signal);
+
+    // A query that asks for the identity itself has already failed to get it.
+    const first = reply.id === undefined ? await sample() : { id: reply.id, config: reply.config ?? null };
+    const hasFailed = first.id === null;
+
+    const isExpected = before?.id == null ? isConfiguredAddress(config, address) : before.id === first.id;
+    const furtherSamples = hasFailed || isExpected ? 0 : IDENTITY_SAMPLES - 1;
+    const samples = await Promise.all(Array.from({ length: furtherSamples }, sample));
+    const isBalancer = samples.some((next) => next.id !== null && next.id !== first.id);
+
+    const identity = hasFailed && before !== undefined ? before : first;
+    const attempt = { atMs: request.clock.monotonicMs(), isOutdated: false, hasFailed, ensembleConfig: config };
+    return { id: identity.id, config: identity.config, isBalancer, status, ...attempt };
+  }
+}
+
+/**
+ * Whether the record of an address must be created or renewed.
+ *
+ * @param repliedId The ID that the latest reply has revealed, if any.
+ */
+function isIdentificationDue(
+  request: Pick<LocateRequest<never>, 'clock' | 'retry'>,
+  record: AddressRecord | undefined,
+  repliedId: bigint | null,
+  isSelfEvident: boolean,
+): boolean {
+  if (record === undefined) return repliedId !== null || !isSelfEvident;
+  if (record.isOutdated) return true;
+  if (repliedId !== null) return repliedId !== record.id;
+  return record.hasFailed && isRetryDue(request, record.atMs);
 }
 
 /** Returns the located servers without the second names of members. */

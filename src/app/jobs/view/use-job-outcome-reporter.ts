@@ -4,7 +4,7 @@
  */
 
 import { splitLowerCounters } from '#core/model/sequence-counters.ts';
-import { formatWarningPaths } from '#core/model/job-warnings.ts';
+import { formatWarningPaths, type JobWarningKind } from '#core/model/job-warnings.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from './stores/activity.ts';
@@ -17,6 +17,13 @@ import { useExportDownload } from './use-export-download.ts';
 import { isInTextField } from '../../workbench/view/editor-focus.ts';
 
 const QUICK_JOB_TIMEOUT_MS = 2_000;
+const WARNINGS_NEEDING_ATTENTION: readonly JobWarningKind[] = [
+  'temporaryAcl',
+  'aclNotSaved',
+  'unmatchedExclusion',
+  'readOnlyServer',
+  'pathNotKept',
+];
 
 /** Waits briefly for a job to end. The user expects a rate-limited job to be slow, so it is returned immediately. */
 export async function waitForQuickJob(job: TransferJob): Promise<TransferJob> {
@@ -34,6 +41,22 @@ function losesCounters({ work, counters }: TransferJob): boolean {
 
   const keepsThem = work.kind === 'move' && work.keepCounters !== false;
   return keepsThem && splitLowerCounters(counters).lost.count + counters.unknown > 0;
+}
+
+/** An export skips ephemeral znodes as the user requested, so they do not count as a problem. */
+function countExpectedSkips({ work, leftOut }: TransferJob): number {
+  return work.kind === 'export' ? (leftOut['ephemeral'] ?? 0) : 0;
+}
+
+/** Whether the job is still running, or has a result that a toast cannot sum up. */
+function needsAttention(job: TransferJob): boolean {
+  if (job.state !== 'done') return true;
+  if (job.counts.leave + job.counts.fail > countExpectedSkips(job)) return true;
+  if (job.warnings?.some(({ kind }) => WARNINGS_NEEDING_ATTENTION.includes(kind)) === true) return true;
+  if (losesCounters(job)) return true;
+
+  const { deleted, gitIgnored, lineEndings } = job.localFiles ?? {};
+  return deleted !== undefined || gitIgnored !== undefined || lineEndings !== undefined;
 }
 
 function listCountersNotRestored({ work, counters }: TransferJob): string[] {
@@ -73,50 +96,48 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
    */
   const isShown = (connectionId: string): boolean => !activity.shown && workbench.shownId === connectionId;
 
+  /** @param isLate Whether the job ended after the user had moved on, so that its tab must not open. */
   async function report(started: TransferJob, hasWaited = false, isLate = false): Promise<void> {
-    const { jobId, work } = started;
-    if (work.kind === 'compare') return activity.showJob(jobId);
+    if (started.work.kind === 'compare') return activity.showJob(started.jobId);
+
     const job = hasWaited ? started : await waitForQuickJob(started);
-    const showJob = (): void => activity.showJob(jobId);
-    function showDetails(): void {
-      if (!isLate && !isInTextField()) showJob();
-      else if (isJobActive(job))
-        void useJobsStore()
-          .waitForEnd(jobId)
-          .then((ended) => ended && report(ended, true, true));
-      else if (job.state !== 'cancelled') notifyOfJobProblem(job);
-    }
-    // An export skips ephemeral znodes as the user requested, so they do not count as a problem.
-    const expectedSkips = job.work.kind === 'export' ? (job.leftOut['ephemeral'] ?? 0) : 0;
-    if (job.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > expectedSkips)
-      return showDetails();
-    if (
-      job.warnings?.some(({ kind }) =>
-        ['temporaryAcl', 'aclNotSaved', 'unmatchedExclusion', 'readOnlyServer', 'pathNotKept'].includes(kind),
-      ) === true
-    )
-      return showDetails();
-    if (losesCounters(job)) return showDetails();
-    const { deleted, gitIgnored, lineEndings, trash = null } = job.localFiles ?? {};
-    if ((deleted ?? gitIgnored ?? lineEndings) !== undefined) return showDetails();
-    const consistencyNotes = job.consistency === undefined ? [] : [describeConsistency(job.consistency)];
-    const skippedNotes =
-      expectedSkips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', expectedSkips) })] : [];
+    if (job.work.kind === 'compare' || needsAttention(job)) showDetails(job, isLate);
+    else showSuccess(job, job.work.connectionId);
+  }
+
+  /** Opens the job's tab. If that would interrupt the user, the job is reported once it has ended. */
+  function showDetails(job: TransferJob, isLate: boolean): void {
+    if (!isLate && !isInTextField()) activity.showJob(job.jobId);
+    else if (isJobActive(job))
+      void useJobsStore()
+        .waitForEnd(job.jobId)
+        .then((ended) => ended && report(ended, true, true));
+    else if (job.state !== 'cancelled') notifyOfJobProblem(job);
+  }
+
+  function describeSuccess(job: TransferJob): string {
     const deletions = job.work.kind === 'write' ? job.counts.remove : 0;
     const writes = countWrittenNodes(job) - deletions;
-    const message = [
+    const skips = countExpectedSkips(job);
+    const trash = job.localFiles?.trash ?? null;
+
+    return [
       ...(writes > 0 || deletions === 0 ? [count(`jobs.job.ended.${getJobKind(job)}`, writes)] : []),
       ...(deletions > 0 ? [count('jobs.job.ended.delete', deletions)] : []),
-      ...skippedNotes,
+      ...(skips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', skips) })] : []),
       ...listCountersNotRestored(job),
-      ...consistencyNotes,
+      ...(job.consistency === undefined ? [] : [describeConsistency(job.consistency)]),
       ...(trash === null ? [] : [t('jobs.localFiles.trash', { folder: trash })]),
     ].join(t('common.sentences'));
+  }
+
+  function showSuccess(job: TransferJob, connectionId: string): void {
+    const message = describeSuccess(job);
     const action = download.isOffered(job)
       ? { label: t('jobs.job.download'), run: () => download.start(job) }
-      : { label: t('jobs.job.show'), run: showJob };
-    const { connectionId } = job.work;
+      : { label: t('jobs.job.show'), run: () => activity.showJob(job.jobId) };
     if (isShown(connectionId)) return toasts.show(message, 'success', action, connectionId);
+
     // A global toast has no connection badge, so its text names the connection.
     const name = job.work.kind === 'export' ? job.fromName : job.toName;
     toasts.show(
@@ -125,5 +146,6 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
       action,
     );
   }
+
   return report;
 }

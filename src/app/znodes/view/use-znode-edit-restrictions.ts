@@ -53,23 +53,16 @@ export function useZnodeEditRestrictions(
     // If the UI has lost its link to the backend, the connection state is unknown, so treat it as disconnected.
     const isBackendReachable = app.link.kind !== 'lost' && app.link.kind !== 'closed';
     const connected = isBackendReachable && state !== undefined && getConnectionHealth(state) === 'fine';
+
     const serverReadOnly = state?.state === 'connectedReadOnly';
     const readOnly = state?.readOnly === true || serverReadOnly;
     const capabilities = getSourceCapabilities(state);
-    const chroot = state?.chroot ?? '';
-    const sentPath = chroot === '' || chroot === '/' ? path() : `${chroot}${path() === '/' ? '' : path()}`;
+    const sentPath = prependChroot(state?.chroot ?? '', path());
     const juteMaxBuffer = state?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER;
+
     const current = {
       readOnly,
-      readOnlyReason: readOnly
-        ? text.t(
-            !capabilities.write && !isViewer()
-              ? 'file.readOnly'
-              : serverReadOnly
-                ? 'node.data.readOnlyServer'
-                : 'node.data.readOnlyConnection',
-          )
-        : '',
+      readOnlyReason: readOnly ? text.t(getReadOnlyReasonKey(capabilities, serverReadOnly)) : '',
       capabilities,
       canWrite: connected && !readOnly,
       canEdit: capabilities.write,
@@ -85,6 +78,16 @@ export function useZnodeEditRestrictions(
     };
     return previous !== undefined && isSameAccess(previous, current) ? previous : current;
   });
+}
+
+function prependChroot(chroot: string, path: string): string {
+  if (chroot === '' || chroot === '/') return path;
+  return path === '/' ? chroot : `${chroot}${path}`;
+}
+
+function getReadOnlyReasonKey(capabilities: ZnodeSourceCapabilities, isServerReadOnly: boolean) {
+  if (!capabilities.write && !isViewer()) return 'file.readOnly';
+  return isServerReadOnly ? 'node.data.readOnlyServer' : 'node.data.readOnlyConnection';
 }
 
 /**

@@ -211,23 +211,23 @@ async function importFile(
     setAside === undefined
       ? planConnectionImport(bytes, saved, localHomeDirectoryAccess)
       : planConnectionRecovery(setAside, saved, localHomeDirectoryAccess);
+
   const replacements = replace && setAside === undefined ? planReplacements(bytes, saved) : [];
   const updates = replacements.filter((draft) => draft !== null);
   if (updates.length > 0) await replaceCredentials(updates, dryRun, deps);
+
   const entries = plan.entries.filter((_entry, index) => !replacements[index]);
   const hasPasswordsToImport =
     !dryRun && passwords && entries.some((entry) => entry.state === 'new' && entry.passwords > 0);
   const storesPasswords = hasPasswordsToImport && (await vault.storage.state()).kind !== 'memory';
-  if (!dryRun && setAside !== undefined) await profiles.restore(selectProfilesToRestore(setAside, plan));
-  else if (!dryRun) await profiles.addAll(selectDraftsToSave(entries, storesPasswords));
-  const stateLabels = { new: dryRun ? 'would add' : 'added', saved: 'skipped', unusable: 'invalid' };
-  stdout(`${toSingleLine(file)} (${plan.tool})\n`);
-  for (const draft of updates) stdout(formatResultLine(dryRun ? 'would update' : 'updated', draft));
-  for (const { state, name, draft, notes } of entries) {
-    const label = stateLabels[state];
-    stdout(draft === null ? `${label.padEnd(10)}${toSingleLine(name)}\n` : formatResultLine(label, draft));
-    for (const note of notes) stdout(`${' '.repeat(12)}${toSingleLine(note.text)}\n`);
+  if (!dryRun) {
+    if (setAside === undefined) await profiles.addAll(selectDraftsToSave(entries, storesPasswords));
+    else await profiles.restore(selectProfilesToRestore(setAside, plan));
   }
+
+  stdout(`${toSingleLine(file)} (${plan.tool})\n`);
+  printImportedConnections(deps, updates, entries, dryRun);
+
   if (passwords && !replace && entries.some(hasSkippedPassword))
     stderr('zooscope: the skipped connections keep their saved passwords. To use those in the file, add --replace\n');
   if (storesPasswords) stderr('zooscope: the imported passwords were added to your saved passwords\n');
@@ -235,7 +235,24 @@ async function importFile(
     stderr(
       'zooscope: passwords were not imported because no keychain or passphrase is available. You will be prompted for them when you connect (see docs/saved-connections.md)\n',
     );
+
   return entries.filter(({ state }) => state === 'unusable').length;
+}
+
+function printImportedConnections(
+  { stdout }: ImportDeps,
+  updates: readonly ProfileDraft[],
+  entries: readonly ConnectionImportEntry[],
+  dryRun: boolean,
+): void {
+  for (const draft of updates) stdout(formatResultLine(dryRun ? 'would update' : 'updated', draft));
+
+  const stateLabels = { new: dryRun ? 'would add' : 'added', saved: 'skipped', unusable: 'invalid' };
+  for (const { state, name, draft, notes } of entries) {
+    const label = stateLabels[state];
+    stdout(draft === null ? `${label.padEnd(10)}${toSingleLine(name)}\n` : formatResultLine(label, draft));
+    for (const note of notes) stdout(`${' '.repeat(12)}${toSingleLine(note.text)}\n`);
+  }
 }
 
 const hasSkippedPassword = ({ state, passwords }: ConnectionImportEntry): boolean => state === 'saved' && passwords > 0;

@@ -73,30 +73,53 @@ export function selectFilesOfOneServer(
     snapshot: selectFolder(path, 'snapshot', found, homes.snapshot),
     log: selectFolder(path, 'log', found, homes.log),
   };
-  const selected = [folders.snapshot, folders.log].filter((folder) => folder !== null);
-  if (selected.length === 0) {
-    const describe = /\.(?:log|out)$/i.test(path) ? dataDirErrors.textLog : dataDirErrors.noFiles;
-    const notice = describeIncomplete(incomplete);
-    throw new UsageError(
-      'BadDataDirectory',
-      notice === null ? describe({ path }) : joinMessages('sentence', [describe({ path }), notice]),
-    );
-  }
+  if (folders.snapshot === null && folders.log === null) throw createNoFilesError(path, incomplete);
+
   const result: SelectedServerFiles = { files: [], texts: [], elsewhere: [], misplaced: [] };
+  const hasSeparateLogDir = configured.length > 1;
   for (const file of found) {
-    const folder = dirname(file.displayPath);
-    const kind = KINDS.find((each) => each === file.content?.kind) ?? KINDS.find((each) => hasPrefix(each, file));
-    const isOwnMyid =
-      hasName(MYID_OR_EPOCH_NAME_PATTERN, file) &&
-      selected.some((preferred) => file.displayPath === join(preferred, '..', 'myid'));
-    if (kind === undefined && hasName(TEXT_LOG_NAME_PATTERN, file)) result.texts.push(file);
-    else if (kind === undefined ? isOwnMyid || selected.includes(folder) : folder === (folders[kind] ?? selected[0]))
-      result.files.push(file);
-    else if (kind !== undefined && (hasName(SNAPSHOT_OR_LOG_NAME_PATTERN, file) || file.content?.kind === kind))
-      result.elsewhere.push(file);
-    const isIn = (home: string): boolean => configured.length > 1 && folder === join(home, 'version-2');
-    if ((hasPrefix('log', file) && isIn(homes.snapshot)) || (hasPrefix('snapshot', file) && isIn(homes.log)))
-      result.misplaced.push(file);
+    const group = classifyFile(file, folders);
+    if (group !== null) result[group].push(file);
+    if (hasSeparateLogDir && isMisplaced(file, homes)) result.misplaced.push(file);
   }
   return result;
+}
+
+function createNoFilesError(path: string, incomplete: IncompleteReasons): UsageError {
+  const describe = /\.(?:log|out)$/i.test(path) ? dataDirErrors.textLog : dataDirErrors.noFiles;
+  const notice = describeIncomplete(incomplete);
+  return new UsageError(
+    'BadDataDirectory',
+    notice === null ? describe({ path }) : joinMessages('sentence', [describe({ path }), notice]),
+  );
+}
+
+/**
+ * Returns the group of a file, or null if the file is ignored.
+ *
+ * @param folders The selected directory for each kind of file.
+ */
+function classifyFile(
+  file: DataDirFileEntry,
+  folders: Readonly<Record<Kind, string | null>>,
+): 'files' | 'texts' | 'elsewhere' | null {
+  const folder = dirname(file.displayPath);
+  const selected = [folders.snapshot, folders.log].filter((each) => each !== null);
+  const kind = KINDS.find((each) => each === file.content?.kind) ?? KINDS.find((each) => hasPrefix(each, file));
+
+  if (kind !== undefined) {
+    if (folder === (folders[kind] ?? selected[0])) return 'files';
+    return hasName(SNAPSHOT_OR_LOG_NAME_PATTERN, file) || file.content?.kind === kind ? 'elsewhere' : null;
+  }
+
+  if (hasName(TEXT_LOG_NAME_PATTERN, file)) return 'texts';
+  const isOwnMyid =
+    hasName(MYID_OR_EPOCH_NAME_PATTERN, file) && selected.some((each) => file.displayPath === join(each, '..', 'myid'));
+  return isOwnMyid || selected.includes(folder) ? 'files' : null;
+}
+
+/** Whether the file is a transaction log in dataDir, or a snapshot in dataLogDir. */
+function isMisplaced(file: DataDirFileEntry, homes: Readonly<Record<Kind, string>>): boolean {
+  const isIn = (home: string): boolean => dirname(file.displayPath) === join(home, 'version-2');
+  return (hasPrefix('log', file) && isIn(homes.snapshot)) || (hasPrefix('snapshot', file) && isIn(homes.log));
 }

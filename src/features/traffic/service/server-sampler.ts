@@ -1,7 +1,13 @@
 /** Reads the counters of one server, with four-letter commands or from its AdminServer. It needs no session. */
 
 import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
-import { isWhitelistRefusal, parseMntr, parseReportNumber, parseSrvr } from '#app/ensemble/service/parse-srvr.ts';
+import {
+  isWhitelistRefusal,
+  parseMntr,
+  parseReportNumber,
+  parseSrvr,
+  type SrvrReport,
+} from '#app/ensemble/service/parse-srvr.ts';
 import { SERVER_QUERY_TIMEOUT_MS, getRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import {
   queryAdminServer,
@@ -16,7 +22,11 @@ import { isConnectionDropped } from '#core/messages/network.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import { ZooError } from '#core/model/errors.ts';
 import { ignoreZooErrorUnlessCancelled } from '#core/tasks/cancel.ts';
-import { listClientConnections, UNAVAILABLE_CONNECTION_LIST } from '../../sessions/service/list-connections.ts';
+import {
+  listClientConnections,
+  UNAVAILABLE_CONNECTION_LIST,
+  type ClientConnectionList,
+} from '../../sessions/service/list-connections.ts';
 import { counterMessages } from '../contract/counter-messages.ts';
 import type { ServerSample } from '../core/counters/sample.ts';
 import { parseTrafficMetrics } from './parse-metrics.ts';
@@ -49,46 +59,38 @@ export class ServerSampler {
   async sample(deps: ServerQueryDeps, signal: CancelSignal | undefined): Promise<ServerSample> {
     const context = this.#createContext(deps);
     const { clock } = deps;
+
     const srvr = await this.#querySrvr(context, signal);
     const report = parseSrvr(srvr.text);
     const srvrPackets = report?.received == null ? null : report.received - this.#probes;
+    const isKeeper = report?.product === 'keeper';
     // The server may have restarted with another whitelist.
     if (this.#wasOffline && report !== null) deps.refused.delete(this.#server);
-    const isKeeper = report?.product === 'keeper';
+
     const metrics = srvr.isHopeless || isKeeper ? null : await this.#queryMetrics(context, signal);
     const metricsAtMs = clock.monotonicMs();
+    const values = metrics?.values ?? new Map<string, string>();
+
     const list = srvr.isHopeless
       ? UNAVAILABLE_CONNECTION_LIST
       : await listClientConnections(context, this.#address, report, signal);
+
     if (metrics?.command === 'AdminServer monitor' || list.listSource === 'adminServer') this.#hasAdminServer = true;
-    const values = metrics?.values ?? new Map<string, string>();
-    const packets = parseReportNumber(values.get('packets_received'));
     const hasReplied = report !== null || metrics !== null || list.listSource !== null || isWhitelistRefusal(srvr.text);
     this.#wasOffline = !hasReplied;
+
     return {
       ...parseTrafficMetrics(values),
       server: this.#server,
       atMs: list.listSource === null ? metricsAtMs : (metricsAtMs + clock.monotonicMs()) / 2,
       failure: hasReplied ? null : srvr.failure,
       isKeeper,
-      version: report?.version ?? /^[\d.]+/.exec(values.get('version') ?? '')?.[0] ?? null,
-      role: report?.role ?? values.get('server_state') ?? null,
+      ...readVersionAndRole(report, values),
       // ClickHouse Keeper does not count four-letter commands.
-      packets: isKeeper
-        ? report.received
-        : metrics === null || packets === null
-          ? srvrPackets
-          : packets - metrics.probes,
+      packets: isKeeper ? report.received : (countPacketsWithoutProbes(metrics) ?? srvrPackets),
       connectionCount: report?.connections ?? parseReportNumber(values.get('num_alive_connections')),
       metricsCommand: metrics?.command ?? null,
-      connectionsCommand: list.listSource === 'adminServer' ? 'AdminServer connections' : list.listSource,
-      connections:
-        list.listSource === null
-          ? null
-          : list.clients.flatMap(({ session, address, sinceMs, received }) =>
-              session === null || received === null ? [] : [{ session, address, sinceMs, received }],
-            ),
-      isListPartial: list.listSource !== null && list.gap !== null,
+      ...toConnectionFields(list),
       refused: [...getRefusedCommands(deps, this.#address)],
     };
   }
@@ -152,4 +154,37 @@ export class ServerSampler {
     const entries = Object.entries(fields).map(([key, value]) => [key, String(value)] as const);
     return { command: 'AdminServer monitor', values: new Map(entries), probes: this.#probes };
   }
+}
+
+/** Prefers the reply to `srvr` to the metrics. */
+function readVersionAndRole(
+  report: SrvrReport | null,
+  metrics: MetricsReply['values'],
+): Pick<ServerSample, 'version' | 'role'> {
+  return {
+    version: report?.version ?? /^[\d.]+/.exec(metrics.get('version') ?? '')?.[0] ?? null,
+    role: report?.role ?? metrics.get('server_state') ?? null,
+  };
+}
+
+function countPacketsWithoutProbes(metrics: MetricsReply | null): number | null {
+  if (metrics === null) return null;
+  const packets = parseReportNumber(metrics.values.get('packets_received'));
+  return packets === null ? null : packets - metrics.probes;
+}
+
+function toConnectionFields({
+  listSource,
+  clients,
+  gap,
+}: ClientConnectionList): Pick<ServerSample, 'connectionsCommand' | 'connections' | 'isListPartial'> {
+  if (listSource === null) return { connectionsCommand: null, connections: null, isListPartial: false };
+
+  return {
+    connectionsCommand: listSource === 'adminServer' ? 'AdminServer connections' : listSource,
+    connections: clients.flatMap(({ session, address, sinceMs, received }) =>
+      session === null || received === null ? [] : [{ session, address, sinceMs, received }],
+    ),
+    isListPartial: gap !== null,
+  };
 }

@@ -40,6 +40,9 @@ const MAX_DEPTH = 50;
 /** YAML aliases can describe a tree that is far larger than the text. */
 const MAX_TREE_NODES = 500_000;
 const PROFILE_NAME = /^spring\.(?:profiles|config\.activate\.on-profile)$/;
+/** Matches the variables of a container, such as `services.app.environment`. */
+const ENVIRONMENT_PATH = /(?:^|\.)(?:environment|Env)$/;
+const CLICKHOUSE_KEEPER_PATH = /(?:^|\.)(?:zoo)?keeper$/;
 /** Matches a line that starts a section of an INI file, or starts or ends a branch of a shell script. */
 const BLOCK_BOUNDARY = /^[ \t]*(?:\[([\w. -]+)\][ \t]*$|(fi|esac)\b|(?:if|elif|else)(?=\s)|[\w*|"-]+\)(?=\s))/;
 
@@ -68,6 +71,11 @@ function parseDocuments(text: string): ParsedDocuments | null {
 
 const join = (path: string, name: string, separator = '.'): string =>
   path === '' || name === '' ? path + name : `${path}${separator}${name}`;
+
+function getOnlyField(node: unknown): string | undefined {
+  const fields = Object.keys(node ?? {});
+  return fields.length === 1 ? fields[0] : undefined;
+}
 
 /** Splits text into INI sections and shell branches. The blocks outside of them have an empty name. */
 function splitIntoBlocks(text: string): { name: string; start: number; lines: string[] }[] {
@@ -149,36 +157,57 @@ class SectionReader implements SectionList {
     if (depth > MAX_DEPTH || ++this.#nodes > MAX_TREE_NODES) throw new TreeTooLargeError();
     if (node instanceof LocatedText) return this.#addValue(path, node, scope);
     if (typeof node !== 'object' || node === null) return;
+
+    if (ENVIRONMENT_PATH.test(path)) this.#addEnvironment(node, path, scope, depth);
+    else if (Array.isArray(node)) this.#addList(node, path, scope, depth);
+    else this.#addObject(node, path, scope, depth);
+  }
+
+  /** Returns the scope of a separate section for the settings at `path`. All items of a list share one. */
+  #openSection(path: string, scope: TreeScope): TreeScope {
     const label = join(scope.label, path.replace(/\[\d+\]$/, ''), '/');
-    const openOwnSection = (): TreeScope => ({ ...scope, label, out: this.#getSection(label) });
-    if (/(?:^|\.)(?:environment|Env)$/.test(path)) {
-      if (!Array.isArray(node)) return this.#addTree(node, '', openOwnSection(), depth + 1);
-      for (const item of node as unknown[]) {
-        const [, name, value = ''] = /^([^=]+)=(.*)$/s.exec(item instanceof LocatedText ? item.text : '') ?? [];
-        const child = name === undefined ? item : new LocatedText(value, (item as LocatedText).line);
-        this.#addTree(child, name ?? '', openOwnSection(), depth + 1);
-      }
-    } else if (Array.isArray(node)) {
-      if (node.every((item) => item instanceof LocatedText)) {
-        const texts = node.map(({ text }) => text);
-        return this.#addValue(path, new LocatedText(texts.join(','), node[0]?.line ?? 1), scope, node);
-      }
-      for (const [index, item] of (node as unknown[]).entries()) {
-        // ClickHouse's YAML lists the children of <zookeeper> one by one.
-        const [field = '', other] = !scope.isXml && /(?:^|\.)(?:zoo)?keeper$/.test(path) ? Object.keys(item ?? {}) : [];
-        const isChild = other === undefined && /^(?:node|root|identity)$/.test(field);
-        const child = isChild && field === 'node' ? { [`node[${index}]`]: (item as { node: unknown }).node } : item;
-        this.#addTree(child, isChild ? path : `${path}[${index}]`, scope, depth + 1);
-      }
-    } else {
-      // Hadoop's properties, Spring's beans and Kubernetes' variables are pairs of a name and a value.
-      const { key, name = key, value, valueFrom } = node as Record<string, unknown>;
-      if (name instanceof LocatedText && value instanceof LocatedText)
-        return this.#addValue(name.text, value, openOwnSection());
-      if (name instanceof LocatedText && valueFrom !== undefined && /PASSWORD$/.test(name.text))
-        return this.#addValue(name.text, new LocatedText(`\${${name.text}}`, name.line), openOwnSection());
-      for (const [field, child] of Object.entries(node)) this.#addTree(child, join(path, field), scope, depth + 1);
+    return { ...scope, label, out: this.#getSection(label) };
+  }
+
+  /** A container's environment is either a map or a list of `NAME=value`. */
+  #addEnvironment(node: object, path: string, scope: TreeScope, depth: number): void {
+    if (!Array.isArray(node)) return this.#addTree(node, '', this.#openSection(path, scope), depth + 1);
+
+    for (const item of node as unknown[]) {
+      const [, name, value = ''] = /^([^=]+)=(.*)$/s.exec(item instanceof LocatedText ? item.text : '') ?? [];
+      const child = name === undefined ? item : new LocatedText(value, (item as LocatedText).line);
+      this.#addTree(child, name ?? '', this.#openSection(path, scope), depth + 1);
     }
+  }
+
+  #addList(items: unknown[], path: string, scope: TreeScope, depth: number): void {
+    if (items.every((item) => item instanceof LocatedText)) {
+      const texts = items.map(({ text }) => text);
+      return this.#addValue(path, new LocatedText(texts.join(','), items[0]?.line ?? 1), scope, items);
+    }
+
+    // ClickHouse's YAML lists the children of <zookeeper> one by one.
+    const mayListChildren = !scope.isXml && CLICKHOUSE_KEEPER_PATH.test(path);
+    for (const [index, item] of items.entries()) {
+      const field = mayListChildren ? getOnlyField(item) : undefined;
+      if (field === 'node')
+        this.#addTree({ [`node[${index}]`]: (item as { node: unknown }).node }, path, scope, depth + 1);
+      else if (field === 'root' || field === 'identity') this.#addTree(item, path, scope, depth + 1);
+      else this.#addTree(item, `${path}[${index}]`, scope, depth + 1);
+    }
+  }
+
+  #addObject(node: object, path: string, scope: TreeScope, depth: number): void {
+    // Hadoop's properties, Spring's beans and Kubernetes' variables are pairs of a name and a value.
+    const { key, name = key, value, valueFrom } = node as Record<string, unknown>;
+    if (name instanceof LocatedText && value instanceof LocatedText)
+      return this.#addValue(name.text, value, this.#openSection(path, scope));
+
+    // A password that comes from a Kubernetes secret becomes a placeholder.
+    if (name instanceof LocatedText && valueFrom !== undefined && /PASSWORD$/.test(name.text))
+      return this.#addValue(name.text, new LocatedText(`\${${name.text}}`, name.line), this.#openSection(path, scope));
+
+    for (const [field, child] of Object.entries(node)) this.#addTree(child, join(path, field), scope, depth + 1);
   }
 
   /** @param items The items of a list, which `located` joins with commas. */

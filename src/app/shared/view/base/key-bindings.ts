@@ -94,6 +94,13 @@ export function keyPressToShortcut(press: KeyPress, mac: boolean): string | null
   return [mod && 'Mod', other, ...parts].filter(Boolean).join('+');
 }
 
+/** The parts of a shortcut, with false for a modifier that is not pressed. */
+type KeyParts = readonly (string | false)[];
+
+const KEY_CODE_A = 65;
+const KEY_CODE_Z = 90;
+/** Matches a name such as `Enter` or `F5`, as opposed to a typed character. */
+const NAMED_KEY = /^\w\w/;
 const ASCII_LETTER = /^[a-z]$/i;
 const ASCII_SYMBOL = /^[!-@[-`{-~]$/;
 const NON_LATIN_LETTER = /^(?![\p{Script=Latin}\p{Script=Common}])\p{L}$/u;
@@ -109,32 +116,58 @@ const US_PUNCTUATION: Readonly<Record<string, string>> = {
  * Returns Shift, Alt and the name of the key. The name is the character that the layout gives the key. Its position
  * counts only for digits and for non-Latin letters, because Dvorak has a comma where the US layout has W.
  */
-function getKeyParts(press: KeyPress, mac: boolean): readonly (string | false)[] | null {
-  const { key, code, keyCode = 0, ctrlKey, metaKey, altKey, shiftKey } = press;
-  const withModifiers = (name: string | undefined) => (name ? [shiftKey && 'Shift', altKey && 'Alt', name] : null);
-  if (key !== 'Dead' && /^\w\w/.test(key)) return withModifiers(key);
+function getKeyParts(press: KeyPress, mac: boolean): KeyParts | null {
+  const { key, code, ctrlKey, metaKey, altKey } = press;
+  if (key !== 'Dead' && NAMED_KEY.test(key)) return withModifiers(press, key);
+
   const symbol = ASCII_SYMBOL.test(key) ? [key] : null;
   const hasCommandKey = ctrlKey || metaKey;
   const hasOption = mac && altKey;
-  // On Windows, Alt and the digits of the keypad type a character by its code.
-  if (altKey && !hasCommandKey && /^Numpad\d$/.test(code)) return null;
+
+  if (typesCharacterWithAlt(press, mac)) return null;
   // Linux reports AltGr separately, so Ctrl+AltGr+ß is Ctrl+\ in German.
   if (!mac && press.getModifierState?.('AltGraph') === true) return ctrlKey && !altKey ? symbol : null;
-  if (hasOption && !hasCommandKey) return null;
-  if (ASCII_LETTER.test(key)) return withModifiers(key.toUpperCase());
+
+  if (ASCII_LETTER.test(key)) return withModifiers(press, key.toUpperCase());
   if (!hasCommandKey && !altKey) return symbol;
 
-  const letter = keyCode >= 65 && keyCode <= 90 ? String.fromCharCode(keyCode) : undefined;
   // Option changes the character of every key, and makes N a dead key. Some layouts need it for brackets.
-  if (hasOption) return withModifiers(letter) ?? symbol;
-  if (NON_LATIN_LETTER.test(key)) return withModifiers(letter ?? /^Key(.)$/.exec(code)?.[1] ?? US_PUNCTUATION[code]);
+  if (hasOption) return withModifiers(press, getLayoutLetter(press)) ?? symbol;
+  if (NON_LATIN_LETTER.test(key)) return withModifiers(press, getLayoutLetter(press) ?? getUsCharacter(code));
+  return getOtherCharacterParts(press, mac);
+}
+
+/** Whether Alt serves to type a character, as Option does on a Mac, and as on Windows with a code from the keypad. */
+function typesCharacterWithAlt({ code, ctrlKey, metaKey, altKey }: KeyPress, mac: boolean): boolean {
+  const hasOnlyAlt = altKey && !ctrlKey && !metaKey;
+  return hasOnlyAlt && (mac || /^Numpad\d$/.test(code));
+}
+
+/** Names a digit, a symbol or an accented letter that is pressed with Ctrl, Command or Alt. */
+function getOtherCharacterParts(press: KeyPress, mac: boolean): KeyParts | null {
+  const { key, code, ctrlKey, altKey, shiftKey } = press;
+
   // Windows can report AltGr as Ctrl+Alt, for example for ń in Polish and [ in Czech.
   if (key === 'Dead' || (ctrlKey && altKey)) return null;
+
   // AZERTY and Czech type digits only with Shift, and Hebrew has punctuation on the keys Q and W.
-  const name = letter ?? (shiftKey ? undefined : /^Digit(.)$/.exec(code)?.[1]);
+  const digit = shiftKey ? undefined : /^Digit(.)$/.exec(code)?.[1];
+  const name = getLayoutLetter(press) ?? digit;
+  if (name !== undefined) return withModifiers(press, name);
+
   // While Command is held, macOS ignores Shift in `key`. Elsewhere, Shift only served to type the character.
-  return name !== undefined || mac ? withModifiers(name ?? key) : [altKey && 'Alt', key];
+  return mac ? withModifiers(press, key) : [altKey && 'Alt', key];
 }
+
+const withModifiers = ({ shiftKey, altKey }: KeyPress, name: string | undefined): KeyParts | null =>
+  name ? [shiftKey && 'Shift', altKey && 'Alt', name] : null;
+
+/** Returns the letter from A to Z that the layout gives a key, whichever character the key has typed. */
+const getLayoutLetter = ({ keyCode = 0 }: KeyPress): string | undefined =>
+  keyCode >= KEY_CODE_A && keyCode <= KEY_CODE_Z ? String.fromCharCode(keyCode) : undefined;
+
+/** Returns the letter or punctuation that the US layout has at a key's position. */
+const getUsCharacter = (code: string): string | undefined => /^Key(.)$/.exec(code)?.[1] ?? US_PUNCTUATION[code];
 
 /**
  * Returns whether a key press moves the caret in a text field, in which case it must not run a command. This conflict

@@ -12,6 +12,10 @@ import type { TimelineMark } from '../timeline/marks.ts';
 import { TIMELINE_TEXTS } from './messages.ts';
 
 type Params = Readonly<Record<string, unknown>>;
+/** Fills a message with the fields of one event, and with `more`. */
+type Translate = (key: string, more?: Params) => string;
+type PacketEvent = LabEventOfKind<'sent'> | LabEventOfKind<'received'>;
+
 const MAX_LISTED_CHANGES = 8;
 const MAX_LABEL_CHARS = 30;
 /**
@@ -100,62 +104,39 @@ export class TimelineNarrator {
 
   formatSentence({ event, arrival }: TimelineMark): string {
     const params = this.#buildParams(event);
-    const translate = (key: string, more: Params = {}): string => this.#translate(key, { ...params, ...more });
-    if (event.kind === 'vote')
-      return translate(`vote.${event.why}`, {
-        overLeader: event.over?.leader,
-        overZxid: event.over?.zxid,
-        overEpoch: event.over?.epoch,
-      });
-    if (event.kind === 'elected' && event.leader === event.server) return translate('elected.self');
-    if (event.kind === 'elected' && !event.supporters.includes(event.server)) return translate('elected.late');
-    if (event.kind === 'serving' || event.kind === 'role') return translate(`${event.kind}.${event.role}`);
-    if (event.kind === 'proposed' && !this.#committed.has(event.zxid))
-      return translate('proposed') + translate('unconfirmed');
-    if (event.kind === 'quorum' && (event.acks.length - 1) * 2 > event.voters)
-      return translate('quorum') + translate('enough', { needed: Math.floor(event.voters / 2) + 1 });
-    if (event.kind === 'catchUp') return this.#describeCatchUp(event, translate);
-    if (event.kind === 'ended')
-      return translate('ended', {
-        reason:
-          translate(`reason.${END_REASON_KEYS.get(event.reason.replace(/\d+/, 'N')) ?? ''}`, {
-            n: /\d+/.exec(event.reason)?.[0],
-          }) || event.reason,
-      });
-    if (event.kind === 'said' && event.text.endsWith(': ConnectionLoss'))
-      return translate('said') + translate('noAnswer');
-    if (event.kind === 'action') {
-      const [a, b = translate('all')] = event.parties.map((id) => (/^\d/.test(id) ? translate('server', { id }) : id));
-      return translate(a === undefined ? 'action.healAll' : `action.${event.verb}`, { a, b });
+    const translate: Translate = (key, more = {}) => this.#translate(key, { ...params, ...more });
+
+    switch (event.kind) {
+      case 'vote':
+        return translate(`vote.${event.why}`, {
+          overLeader: event.over?.leader,
+          overZxid: event.over?.zxid,
+          overEpoch: event.over?.epoch,
+        });
+      case 'elected':
+        return describeElection(event, translate);
+      case 'serving':
+      case 'role':
+        return translate(`${event.kind}.${event.role}`);
+      case 'proposed':
+        return translate('proposed') + (this.#committed.has(event.zxid) ? '' : translate('unconfirmed'));
+      case 'quorum':
+        return describeQuorum(event, translate);
+      case 'catchUp':
+        return this.#describeCatchUp(event, translate);
+      case 'ended':
+        return describeEnd(event, translate);
+      case 'said':
+        return translate('said') + (event.text.endsWith(': ConnectionLoss') ? translate('noAnswer') : '');
+      case 'action':
+        return describeAction(event, translate);
+      case 'received':
+        return this.#describePacket(event, translate);
+      case 'sent':
+        return this.#describePacket(event, translate) + describeDelivery(event, arrival, translate);
+      default:
+        return translate(event.kind);
     }
-    if (event.kind !== 'sent' && event.kind !== 'received') return translate(event.kind);
-    const meaningKey =
-      event.packet !== 'NOTIFICATION'
-        ? event.packet
-        : event.leader === undefined
-          ? 'looking'
-          : event.settled === true
-            ? 'settled'
-            : event.packet;
-    const description = translate(event.kind, {
-      what: [
-        event.packet,
-        event.zxid,
-        event.op === 'error' ? this.#formatChange(event) : normalizeOpName(event.op),
-        event.path,
-      ]
-        .filter(Boolean)
-        .join(' '),
-      meaning: translate(`packet.${meaningKey}`),
-    });
-    if (event.kind === 'received') return description;
-    return (
-      description +
-      (event.cut === true ? translate('onCutLine') : '') +
-      (arrival === undefined
-        ? translate('notArrived')
-        : translate('tookMs', { ms: (arrival.at - event.at).toFixed(1) }))
-    );
   }
 
   /** Returns the short label that the timeline draws next to an event, or an empty string if the event has no label. */
@@ -170,9 +151,17 @@ export class TimelineNarrator {
     return text.length > MAX_LABEL_CHARS ? `${sliceText(text, 0, MAX_LABEL_CHARS - 1)}…` : text;
   }
 
+  #describePacket(event: PacketEvent, translate: Translate): string {
+    const operation = event.op === 'error' ? this.#formatChange(event) : normalizeOpName(event.op);
+    return translate(event.kind, {
+      what: [event.packet, event.zxid, operation, event.path].filter(Boolean).join(' '),
+      meaning: translate(`packet.${getPacketMeaningKey(event)}`),
+    });
+  }
+
   #describeCatchUp(
     { how, peer, from, zxid, changes, count, at }: LabEventOfKind<'catchUp'>,
-    translate: (key: string) => string,
+    translate: Translate,
   ): string {
     const peerZxid = BigInt(from);
     const targetZxid = BigInt(zxid);
@@ -261,4 +250,43 @@ export class TimelineNarrator {
     });
     return elideUuids(filled).replace(SPACE_BETWEEN_HAN, '');
   }
+}
+
+function describeElection({ leader, server, supporters }: LabEventOfKind<'elected'>, translate: Translate): string {
+  if (leader === server) return translate('elected.self');
+  return translate(supporters.includes(server) ? 'elected' : 'elected.late');
+}
+
+function describeQuorum({ acks, voters }: LabEventOfKind<'quorum'>, translate: Translate): string {
+  const needed = Math.floor(voters / 2) + 1;
+  return translate('quorum') + (acks.length > needed ? translate('enough', { needed }) : '');
+}
+
+/** A reason without a translation is shown as the server gave it. */
+function describeEnd({ reason }: LabEventOfKind<'ended'>, translate: Translate): string {
+  const key = END_REASON_KEYS.get(reason.replace(/\d+/, 'N')) ?? '';
+  const translated = translate(`reason.${key}`, { n: /\d+/.exec(reason)?.[0] });
+  return translate('ended', { reason: translated || reason });
+}
+
+function describeAction({ parties, verb }: LabEventOfKind<'action'>, translate: Translate): string {
+  const [a, b = translate('all')] = parties.map((id) => (/^\d/.test(id) ? translate('server', { id }) : id));
+  return translate(a === undefined ? 'action.healAll' : `action.${verb}`, { a, b });
+}
+
+/** What a NOTIFICATION means depends on the state of its sender. */
+function getPacketMeaningKey({ packet, leader, settled }: PacketEvent): string {
+  if (packet !== 'NOTIFICATION') return packet;
+  if (leader === undefined) return 'looking';
+  return settled === true ? 'settled' : packet;
+}
+
+function describeDelivery(
+  sent: LabEventOfKind<'sent'>,
+  arrival: TimelineMark['arrival'],
+  translate: Translate,
+): string {
+  const cutNote = sent.cut === true ? translate('onCutLine') : '';
+  if (arrival === undefined) return cutNote + translate('notArrived');
+  return cutNote + translate('tookMs', { ms: (arrival.at - sent.at).toFixed(1) });
 }

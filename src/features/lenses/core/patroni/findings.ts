@@ -70,27 +70,44 @@ function listObstacles(cluster: PatroniClusterState): LensTemplateParams {
 }
 
 function classifyMissingLeader(cluster: PatroniClusterState): PatroniFindingCode {
-  const { members, hasAllMembers, initialize, failover, status, isPaused, ttlMs } = cluster;
+  const { members, hasAllMembers, status, isPaused, ttlMs } = cluster;
   if (hasAllMembers && members.length === 0) return 'noMembers';
-  const isEmpty = ({ json }: PatroniMember): boolean => json['role'] === 'uninitialized';
-  const isIdle = hasAllMembers && members.every(({ state }) => state === 'stopped') && members.some(isEmpty);
-  if (initialize?.text === '')
-    return isIdle && hasLastedAtLeast(initialize.ageMs, ttlMs) ? 'waitsForBootstrap' : 'bootstrapping';
-  if (initialize === null && isIdle && members.some(({ ageMs }) => !hasLastedAtLeast(ageMs, ttlMs)))
-    return 'bootstrapping';
-  if (initialize && isIdle) return 'waitsForBootstrap';
+
+  const bootstrapState = classifyBootstrap(cluster);
+  if (bootstrapState !== null) return bootstrapState;
+
   const hasRunningMember = members.some(({ phase }) => phase === 'running');
-  const isRequested =
-    Boolean(failover?.json['member'] ?? failover?.json['leader']) &&
-    failover?.json['scheduled_at'] == null &&
-    !hasLastedAtLeast(failover?.unchangedMs, ttlMs);
-  if (isRequested && hasRunningMember) return 'electing';
+  if (isFailoverJustRequested(cluster) && hasRunningMember) return 'electing';
   if (isPaused) return 'pausedWithoutLeader';
   if (isEveryReplicaBlocked(cluster)) return 'nobodyFit';
+
   // A leader writes its WAL position to the status znode just before a clean shutdown. So a recently written status
   // means that a normal handover is in progress. After a crash, the status is already at least `ttlMs` old when the
   // leader lock expires.
   return hasRunningMember && !hasLastedAtLeast(status.unchangedMs, ttlMs) ? 'electing' : 'noLeader';
+}
+
+/** Returns whether a bootstrap is in progress or the members wait for one in vain. Null if neither applies. */
+function classifyBootstrap(cluster: PatroniClusterState): 'bootstrapping' | 'waitsForBootstrap' | null {
+  const { members, hasAllMembers, initialize, ttlMs } = cluster;
+  const isEmpty = ({ json }: PatroniMember): boolean => json['role'] === 'uninitialized';
+  const isIdle = hasAllMembers && members.every(({ state }) => state === 'stopped') && members.some(isEmpty);
+
+  // A member creates the initialize znode empty, and fills it when its bootstrap has succeeded.
+  if (initialize?.text === '')
+    return isIdle && hasLastedAtLeast(initialize.ageMs, ttlMs) ? 'waitsForBootstrap' : 'bootstrapping';
+  if (!isIdle) return null;
+  if (initialize) return 'waitsForBootstrap';
+
+  const hasNewMember = members.some(({ ageMs }) => !hasLastedAtLeast(ageMs, ttlMs));
+  return initialize === null && hasNewMember ? 'bootstrapping' : null;
+}
+
+/** Whether an immediate failover or switchover was requested less than one TTL ago. */
+function isFailoverJustRequested({ failover, ttlMs }: PatroniClusterState): boolean {
+  const namesMember = Boolean(failover?.json['member'] ?? failover?.json['leader']);
+  const isScheduled = failover?.json['scheduled_at'] != null;
+  return namesMember && !isScheduled && !hasLastedAtLeast(failover?.unchangedMs, ttlMs);
 }
 
 function explainMissingLeader(cluster: PatroniClusterState, tree: LensTree): LensFinding[] {
