@@ -23,9 +23,9 @@ async function openOffer(texts: Sides<string>, isSecret = false) {
 }
 
 test.each([
-  ['db:\n  host: VALUE\n', false, 'See db.host, at line 2 of the original.'],
-  ['{"db":{"host":"VALUE"}}', false, 'See db.host.'],
-  ['{"credentials":{"ann":"VALUE"}}', false, 'See credentials.'],
+  ['db:\n  host: VALUE\n', false, 'See “db.host”, at line 2 of the original.'],
+  ['{"db":{"host":"VALUE"}}', false, 'See “db.host”.'],
+  ['{"credentials":{"ann":"VALUE"}}', false, 'See “credentials”.'],
   ['db:\n  host: VALUE\n', true, 'See line 2 of the original.'],
 ])('a conflict in %j says why and where, but names nothing that is masked', async (text, isSecret, position) => {
   const texts = mapSides(['a', 'b', 'c'], (value) => text.replace('VALUE', value));

@@ -251,7 +251,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'ordinary 
     await suite.other.set('/routes', render(8001, 9002, 40));
 
     await click(pane, 'Compare');
-    await dialog.getByText('both sides changed the same setting. See max, at line 6 of the original.').waitFor();
+    await dialog.getByText('both sides changed the same setting. See “max”, at line 6 of the original.').waitFor();
     await retryUntilPasses(async () => expect(await countLabels()).toEqual([2, 1]));
     await captureScreenshotVariants(app, page, 'conflict-authors');
 

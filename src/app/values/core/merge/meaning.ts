@@ -39,14 +39,17 @@ function describeContent(field: Field): string {
     case 'list':
       return `[${field.items.map(getFingerprint).join()}]`;
     case 'map': {
-      const settings = Array.from(readSettings(field), ([key, value]) => JSON.stringify(key) + getFingerprint(value));
+      const settings = Array.from(
+        groupValuesByKey(field),
+        ([key, value]) => JSON.stringify(key) + getFingerprint(value),
+      );
       return `{${settings.sort().join()}}`;
     }
   }
 }
 
 /** Returns a map's values by key. The keys `hosts[0]` and `hosts[1]` give one list, whose key is `hosts[]`. */
-export function readSettings({ entries }: MapField): Map<string, Field> {
+export function groupValuesByKey({ entries }: MapField): Map<string, Field> {
   const groups = groupBy(entries, ({ key }) => key.replace(INDEXED_KEY, '$1[]'));
   return new Map(Array.from(groups, ([key, group]) => [key, toSetting(group)]));
 }

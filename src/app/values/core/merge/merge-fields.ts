@@ -27,7 +27,7 @@ import {
   type Edit,
 } from './edits.ts';
 import { hasDoubledName, identifyItems, isXmlElement } from './match-items.ts';
-import { getFingerprint, readSettings } from './meaning.ts';
+import { getFingerprint, groupValuesByKey } from './meaning.ts';
 import { mergePlainText } from './plain-text.ts';
 
 /** The field that is being merged, for the message of a conflict. */
@@ -101,7 +101,7 @@ function mergeScalar(sides: Sides<Field>, location: FieldLocation): Field {
 }
 
 function mergeMap(maps: Sides<MapField>, location: FieldLocation): MapField {
-  const settings = mapSides(maps, readSettings);
+  const settings = mapSides(maps, groupValuesByKey);
   const keys = new Set(settings.flatMap((side) => [...side.keys()]));
 
   const entries = [...keys].flatMap((key) => {

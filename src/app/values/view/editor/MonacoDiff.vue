@@ -44,7 +44,7 @@ const DIFF_TIMEOUT_MS = 2_000;
 const MAX_INLINE_WIDTH_PX = 560;
 /** Leaves room for the plus or minus sign, which would otherwise read as part of the line number or the value. */
 const SIGN_WIDTH_PX = 20;
-const SIGN_AND_AUTHOR_WIDTH_PX = 68;
+const AUTHOR_WIDTH_PX = 92;
 
 const host = useTemplateRef<HTMLDivElement>('host');
 const { monaco, failed } = useMonaco();
@@ -54,8 +54,10 @@ const timeout = useDiffChanges(instance);
 const { t } = useText();
 useChangeAuthors(instance, () => base);
 const authorLabels = computed(() => ({
-  '--by-mine': JSON.stringify(t('value.diff.byMe')),
-  '--by-theirs': JSON.stringify(t('value.diff.byThem')),
+  '--i-added': JSON.stringify(t('value.diff.iAdded')),
+  '--i-removed': JSON.stringify(t('value.diff.iRemoved')),
+  '--they-added': JSON.stringify(t('value.diff.theyAdded')),
+  '--they-removed': JSON.stringify(t('value.diff.theyRemoved')),
 }));
 let models: { original: editor.ITextModel; modified: editor.ITextModel } | null = null;
 let comparison: editor.IDiffEditorViewModel | null = null;
@@ -114,7 +116,7 @@ function create(): void {
   const diffEditor = api.createDiffEditor(host.value, {
     ...getSharedEditorOptions(),
     ...getOptions(),
-    lineDecorationsWidth: base === undefined ? SIGN_WIDTH_PX : SIGN_AND_AUTHOR_WIDTH_PX,
+    lineDecorationsWidth: base === undefined ? SIGN_WIDTH_PX : AUTHOR_WIDTH_PX,
     automaticLayout: true,
     originalEditable: false,
     renderSideBySideInlineBreakpoint: MAX_INLINE_WIDTH_PX,
@@ -228,20 +230,36 @@ onBeforeUnmount(() => {
 }
 
 .surface :deep(.change-author) {
-  padding-inline-start: var(--s-4);
+  padding-inline-start: var(--s-2);
   color: var(--text);
   font-family: var(--font-ui);
   font-size: var(--text-xs);
   white-space: nowrap;
 }
 
-.surface :deep(.by-mine)::after {
-  content: var(--by-mine);
+.surface :deep(.by-mine.added)::after {
+  content: var(--i-added);
 }
 
-.surface :deep(.by-theirs)::after {
+.surface :deep(.by-mine.removed)::after {
+  content: var(--i-removed);
+}
+
+.surface :deep(.by-theirs.added)::after {
+  content: var(--they-added);
+}
+
+.surface :deep(.by-theirs.removed)::after {
+  content: var(--they-removed);
+}
+
+.surface :deep(.by-theirs) {
   font-weight: var(--weight-medium);
-  content: var(--by-theirs);
+}
+
+/* A line that they added is on the left, where the minus sign would contradict its label. */
+.surface :deep(:has(> .change-author) > :is(.insert-sign, .delete-sign)) {
+  visibility: hidden;
 }
 
 .timeout {

@@ -2,19 +2,25 @@
 
 import type { editor } from 'monaco-editor/editor';
 import { watch, type Ref } from 'vue';
-import { findChangeAuthors, type LineAuthors } from '../../core/merge/change-authors.ts';
+import { findChangeAuthors, type ChangeAuthor, type LineAuthors } from '../../core/merge/change-authors.ts';
 
 type LineRange = readonly [first: number, last: number];
 
-function toLabels(authors: LineAuthors, ranges: readonly LineRange[]): editor.IModelDeltaDecoration[] {
+function toLabels(
+  side: ChangeAuthor,
+  authors: LineAuthors,
+  ranges: readonly LineRange[],
+): editor.IModelDeltaDecoration[] {
   const labels: editor.IModelDeltaDecoration[] = [];
 
   for (const [first, last] of ranges) {
     for (let line = first; line <= last; line++) {
       const author = authors[line - 1];
       if (!author) continue;
+
+      const action = author === side ? 'added' : 'removed';
       const range = { startLineNumber: line, startColumn: 1, endLineNumber: line, endColumn: 1 };
-      labels.push({ range, options: { firstLineDecorationClassName: `change-author by-${author}` } });
+      labels.push({ range, options: { firstLineDecorationClassName: `change-author by-${author} ${action}` } });
     }
   }
 
@@ -40,8 +46,8 @@ export function useChangeAuthors(
       const changes = diffEditor.getLineChanges() ?? [];
       const left = changes.map((each): LineRange => [each.originalStartLineNumber, each.originalEndLineNumber]);
       const right = changes.map((each): LineRange => [each.modifiedStartLineNumber, each.modifiedEndLineNumber]);
-      theirLabels.set(toLabels(authors?.theirs ?? [], left));
-      myLabels.set(toLabels(authors?.mine ?? [], right));
+      theirLabels.set(toLabels('theirs', authors?.theirs ?? [], left));
+      myLabels.set(toLabels('mine', authors?.mine ?? [], right));
     });
   }
 

@@ -136,8 +136,10 @@ export const valueMessages = {
   },
   diff: {
     label: 'Differences',
-    byMe: 'by me',
-    byThem: 'by them',
+    iAdded: 'I added',
+    iRemoved: 'I removed',
+    theyAdded: 'They added',
+    theyRemoved: 'They removed',
     more: 'Further lines are not shown.',
     unmarked: 'The comparison took too long, so the changes are not marked.',
     coarse: 'The comparison took too long, so some lines are marked as a whole.',

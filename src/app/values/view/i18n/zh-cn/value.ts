@@ -131,8 +131,10 @@ export const valueMessages: TranslationOf<typeof en> = {
   },
   diff: {
     label: '差异',
-    byMe: '我改的',
-    byThem: '对方改的',
+    iAdded: '我添加',
+    iRemoved: '我删除',
+    theyAdded: '对方添加',
+    theyRemoved: '对方删除',
     more: '其余行未显示。',
     unmarked: '比较耗时过长，因此未标出改动。',
     coarse: '比较耗时过长，因此部分行只按整行标出。',

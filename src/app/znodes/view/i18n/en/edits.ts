@@ -72,9 +72,9 @@ export const editsMessages = {
     encoding: 'the versions have no encoding in common',
   },
   conflictAt: {
-    field: 'See {field}.',
+    field: 'See “{field}”.',
     line: 'See line {line} of the original.',
-    both: 'See {field}, at line {line} of the original.',
+    both: 'See “{field}”, at line {line} of the original.',
   },
   show: 'Show',
   discarded: 'Discarded your changes to {path}',

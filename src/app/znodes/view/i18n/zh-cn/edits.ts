@@ -74,9 +74,9 @@ export const editsMessages: TranslationOf<typeof en> = {
     encoding: '各版本没有共同的编码方式',
   },
   conflictAt: {
-    field: '请查看 {field}。',
+    field: '请查看“{field}”。',
     line: '请查看原始版本的第 {line} 行。',
-    both: '请查看 {field}（原始版本的第 {line} 行）。',
+    both: '请查看“{field}”（原始版本的第 {line} 行）。',
   },
   show: '查看',
   discarded: '已放弃对 {path} 的修改',
