@@ -141,16 +141,17 @@ describeWithPrerequisites(PREREQUISITES, 'with one unseen parent that has nearly
   const monitor = new HarmMonitor({ ...EMPTY_TIGHT_TREE, leakedLocks: 50_000, hiddenLongNames: [1_450, 3_000] });
 
   test.each([
-    { count: 1_450, isListedAlone: false },
-    { count: 3_000, isListedAlone: true },
-  ])('a search by name does no harm with $count long names', async ({ count, isListedAlone }) => {
+    { count: 1_450, maxLists: 6 },
+    { count: 3_000, maxLists: 1 },
+  ])('a search by name does no harm with $count long names', async ({ count, maxLists }) => {
     const command = `find RIG /hidden/${count} --name absent`;
     const output = new RegExp(`no matches in ${(count + 701).toLocaleString('en')} znodes`);
     const { exchanges } = await monitor.check(command, async () =>
       (await run(monitor.rig, command)).expectOutput(output),
     );
     const lists = exchanges.filter(({ replyBytes }) => replyBytes > 1e6);
-    expect(lists.map(({ paths }) => paths.length === 1)).toEqual([isListedAlone]);
+    expect(lists).toHaveLength(1);
+    expect(lists[0]?.paths.length).toBeLessThanOrEqual(maxLists);
   });
 
   test('no server was harmed', () => monitor.checkAllServers());

@@ -34,3 +34,22 @@ export function listMixedTreePaths(root: string, znodes: number): string[] {
   fill(0.15, (index) => addChildren(`${root}/config/app-${index}/key-`, 5, 60));
   return [...paths];
 }
+
+/** Returns a Dubbo registry, parents first. Each service in use has 40 consumers and 40 providers with URLs of 965 bytes. */
+export function listDubboPaths(
+  root: string,
+  { services, unusedServices = 0 }: { services: number; unusedServices?: number },
+): string[] {
+  const urls = Array.from({ length: 40 }, (_, at) => `dubbo%3A%2F%2F10.0.0.${at}`.padEnd(965, '%26key%3Dvalue'));
+  const paths = [root];
+
+  for (let index = 0; index < unusedServices + services; index++) {
+    const service = `${root}/com.shop.Service${1_000 + index}`;
+    paths.push(service, `${service}/configurators`, `${service}/routers`);
+    for (const parent of [`${service}/consumers`, `${service}/providers`]) {
+      paths.push(parent);
+      if (index >= unusedServices) paths.push(...urls.map((url) => `${parent}/${url}`));
+    }
+  }
+  return paths;
+}

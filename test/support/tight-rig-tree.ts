@@ -21,6 +21,8 @@ const DEFAULT_TREE = {
   hiddenLongNames: [] as readonly number[],
   /** Znodes below `/mixed`, whose value sizes, child counts and name lengths have Pareto distributions. */
   mixedZnodes: 3_000,
+  /** Further znodes without data, parents first. */
+  paths: [] as readonly string[],
 };
 
 export type TightTree = Readonly<typeof DEFAULT_TREE>;
@@ -142,4 +144,5 @@ export function* listTightZnodes(options: Partial<TightTree>): Iterable<SeededZn
   yield* listLongNames(tree, random);
   yield* listMixed(tree, random, text);
   yield* listHiddenParents(tree, random);
+  for (const path of new Set(tree.paths)) yield [path];
 }

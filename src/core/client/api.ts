@@ -279,6 +279,11 @@ export interface ZooKeeper {
    *   unanswered `srvr` is repeated at once.
    */
   identifyServer(expected?: Feature): Promise<ServerCapabilities>;
+  /**
+   * Returns the number of znodes on the whole server, also outside a chroot, from a `srvr` reply of the last minute. It
+   * is null if the client is not connected or the server does not report it. The promise never rejects.
+   */
+  readServerZnodeCount(): Promise<number | null>;
 
   /** Resolves once the client is connected. Rejects if the session ends or the signal is aborted first. */
   ready(options?: CallOptions): Promise<void>;

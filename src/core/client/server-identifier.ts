@@ -103,6 +103,8 @@ class ConnectionProbeState {
   /** The number of consecutive `srvr` commands that no serving server has answered. */
   srvrFailures = 0;
   srvrEndedAtMs = 0;
+  /** The server's znodes according to the `srvr` command that ended then. */
+  znodeCount: number | null = null;
   ended: boolean;
 
   constructor(server: ServerAddress | null, evidence: ProbedServerProperties) {
@@ -250,6 +252,16 @@ export class ServerCapabilityDetector {
     return this.capabilities;
   }
 
+  /** A failure of this `srvr` command leaves the capabilities as they are. */
+  async readZnodeCount(): Promise<number | null> {
+    const current = this.#current;
+    if (current.ended || this.#deps.knownServer !== undefined) return null;
+    if (current.znodeCount !== null && !this.#hasExpired(current.srvrEndedAtMs)) return current.znodeCount;
+
+    const reply = await this.#querySrvr(current, current.server as ServerAddress, SRVR_TIMEOUT_MS);
+    return parseZnodeCount(reply ?? '');
+  }
+
   #run(target: ConnectionProbeState, probe: Probe): Promise<void> {
     if (target.ended) return Promise.resolve();
     const running =
@@ -286,6 +298,7 @@ export class ServerCapabilityDetector {
     // A server at its connection limit sends nothing, and a load balancer can pick a member that is still syncing.
     target.srvrFailures = reply === '' || reply.includes('not currently serving') ? target.srvrFailures + 1 : 0;
     target.srvrEndedAtMs = this.#deps.clock.monotonicMs();
+    target.znodeCount = parseZnodeCount(reply);
     return parseSrvrProbeInfo(reply) ?? { version: null };
   }
 
@@ -328,6 +341,11 @@ export class ServerCapabilityDetector {
       target.cancellers.delete(cancel);
     }
   }
+}
+
+function parseZnodeCount(srvrReply: string): number | null {
+  const [, count] = /^Node count: (\d+)/m.exec(srvrReply) ?? [];
+  return count === undefined ? null : Number(count);
 }
 
 function ignoreZooError(error: unknown): void {

@@ -107,6 +107,10 @@ export abstract class SessionView {
     return this.#engine.connected ? this.#engine.identifier.identify(expected) : Promise.resolve(this.capabilities);
   }
 
+  readServerZnodeCount(): Promise<number | null> {
+    return this.#engine.identifier.readZnodeCount();
+  }
+
   ready(options: CallOptions = NO_OPTIONS): Promise<void> {
     return this.#engine.whenReady(options);
   }

@@ -29,7 +29,7 @@ function listRespellings(pattern: string, roots: readonly string[]): string[] {
 
 function listNames(run: TransferJobRun, side: LiveSubtreeRef) {
   const options = { data: false, acl: false, ephemerals: true, kinds: null, since: null, within: null };
-  const scope = { isExcluded: run.exclusions.has, needsStat: () => false };
+  const scope = { isExcluded: run.exclusions.has, needsStat: () => false, mayStopEarly: true };
   return new LiveSubtreeWalker(run.endpoint(side), side.path, { ...options, ...scope }).read(null);
 }
 

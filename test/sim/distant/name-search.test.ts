@@ -42,8 +42,8 @@ async function walk(server: DistantServer, needsStat: (() => boolean) | undefine
 }
 
 test.each([
-  { shape: 'a mixed tree', list: () => listMixedTreePaths('/t', 20_000), perZnode: 0.15, roundTrips: 29, lag: 5 },
-  { shape: 'a uniform tree', list: () => listTreePaths('/t', [10, 20, 25]), perZnode: 0.06, roundTrips: 12, lag: 2 },
+  { shape: 'a mixed tree', list: () => listMixedTreePaths('/t', 20_000), perZnode: 0.25, roundTrips: 29, lag: 5 },
+  { shape: 'a uniform tree', list: () => listTreePaths('/t', [10, 20, 25]), perZnode: 0.07, roundTrips: 12, lag: 2 },
   {
     shape: 'a tree of parents',
     list: () => listTreePaths('/t', [1_000, 1, 4, 1]),

@@ -29,6 +29,11 @@ export interface LiveWalkOptions extends NodeRecordOptions {
    * persistent. Such a walk sends far fewer requests, but may call `within`, `isExcluded` and `descends` in any order.
    */
   readonly needsStat?: ((relative: string) => boolean) | undefined;
+  /**
+   * Whether the consumer may stop before the end, as at the last hit of a limit. A heavy list is then requested only
+   * after it has taken every earlier znode.
+   */
+  readonly mayStopEarly?: boolean | undefined;
   /** Saves a walk with `needsStat` its first round trips. */
   readonly knownRoot?: KnownWalkRoot | undefined;
   /** Returns the names to look up instead of listing a wide parent. The missing ones are reported as vanished. */

@@ -3,10 +3,11 @@
  * plus the raw child list of each znode that is being traversed.
  */
 
-import { isWideParent } from '../../model/read-cost.ts';
+import { HEAVY_LIST_CHILDREN, isWideParent } from '../../model/read-cost.ts';
 import { isEphemeralStat, type Stat } from '../../model/stat.ts';
 import { joinPath } from '../../model/znode-path.ts';
 import { compareInTraversalOrder, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
+import { throwIfCancelled } from '../../tasks/cancel.ts';
 import { isSystemPath } from '../path-guards.ts';
 import type { NodeSkipReason, NodeRecordSource } from '../source.ts';
 import type { LiveWalkOptions } from './live-walk-options.ts';
@@ -43,6 +44,15 @@ interface PendingRead extends NodeReadRequest {
   readonly slot: PrefetchedZnode;
 }
 
+/** What one pass over the queued znodes has covered so far. */
+interface ReadAhead {
+  readonly maxNodes: number;
+  nodes: number;
+  dataBytes: number;
+  /** The children of the znodes that are listed, or will be. */
+  names: number;
+}
+
 export class LiveSubtreeWalker implements NodeRecordSource {
   readonly kinds: boolean;
   readonly acls: boolean;
@@ -65,6 +75,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   #failure: { readonly error: unknown } | null = null;
   #planScheduled = false;
   #finished = false;
+  #isConsumerBusy = false;
   #wake: (() => void) | null = null;
 
   /**
@@ -95,16 +106,22 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       track: (pending, onReply) => this.#track(pending, onReply),
       onListed: (slot, names) => this.#onListedWithoutStat(slot, names),
     });
+
     const root = this.#createSlot('', this.#root, null, 0);
     const { subtrees } = this.#options;
     this.#list.insertAfter(subtrees ? new ChildListCursor(root, sortChildNames(subtrees), 0) : root, null);
+
     try {
       for (;;) {
         this.#plan();
         const batch = this.#takeCompleted();
+        this.#isConsumerBusy = true;
         if (batch.length > 0) yield batch;
+        this.#isConsumerBusy = false;
+
         if (this.#list.first === null) return;
         if (this.#failure !== null) throw this.#failure.error;
+        if (this.#options.mayStopEarly === true) throwIfCancelled(this.#endpoint.signal);
         if (batch.length === 0) await new Promise<void>((resolve) => (this.#wake = resolve));
       }
     } finally {
@@ -127,10 +144,12 @@ export class LiveSubtreeWalker implements NodeRecordSource {
         this.#list.remove(entry);
         continue;
       }
+
       if (!entry.isComplete) break;
       this.#dataBytes -= entry.dataBytes;
       this.#list.remove(entry);
       this.#lister?.survey.finish(entry.relative);
+
       if (entry.silent) continue;
       if (entry.left !== null) {
         out.push(entry.left);
@@ -162,37 +181,60 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   /** Requests the unread parts of the queued znodes in order, within the read-ahead limits. */
   #plan(): void {
     if (this.#finished || this.#failure !== null) return;
+
     const maxNodes = this.#lister?.beginPlan() ?? getReadAheadNodes(this.#endpoint);
-    let nodes = 0;
-    let dataBytes = 0;
-    let names = 0;
-    for (let entry = this.#list.first; entry !== null && nodes < maxNodes; entry = entry.next) {
-      if (!entry.isSlot) {
-        nodes += this.#expandChildren(entry, maxNodes - nodes);
-        continue;
-      }
-      nodes++;
-      if (entry.left !== null) continue;
-      if (entry.headPart === 'none' && this.#endpoint.scheduler.hasRoom) this.#requestMetadata(entry);
-      if (entry.head === null) continue;
-      const { stat } = entry.head;
-      const { dataLength, numChildren } = stat;
-      if (entry.dataPart === 'none' && (nodes === 1 || dataBytes + dataLength <= READ_AHEAD_DATA_BYTES))
-        this.#queueDataRead(entry, stat);
-      dataBytes += dataLength;
-      // A list that is read too far ahead would be dropped and read again. A wide parent waits until it is next.
-      if (entry.namesPart === 'none' && (nodes === 1 || (names < maxNodes && !isWideParent(numChildren))))
-        this.#requestChildren(entry, stat);
-      if (entry.namesPart !== 'have' || entry.cursor !== null) names += numChildren;
+    this.#requestAhead(maxNodes);
+    this.#flushBatches();
+
+    this.#evict(this.#lister?.survey.maxReadAheadNodes ?? maxNodes);
+    this.#resumeWhenRoomIsFree();
+  }
+
+  #requestAhead(maxNodes: number): void {
+    const ahead: ReadAhead = { maxNodes, nodes: 0, dataBytes: 0, names: 0 };
+    for (let entry = this.#list.first; entry !== null && ahead.nodes < maxNodes; entry = entry.next) {
+      if (entry.isSlot) this.#requestMissingParts(entry, ahead);
+      else ahead.nodes += this.#expandChildren(entry, maxNodes - ahead.nodes);
     }
+  }
+
+  /** Requests those parts of a znode that fit into the read-ahead, and adds the znode to `ahead`. */
+  #requestMissingParts(slot: PrefetchedZnode, ahead: ReadAhead): void {
+    const isNext = ahead.nodes === 0;
+    ahead.nodes++;
+    if (slot.left !== null) return;
+
+    if (slot.headPart === 'none' && this.#endpoint.scheduler.hasRoom) this.#requestMetadata(slot);
+    if (slot.head === null) return;
+    const { stat } = slot.head;
+
+    ahead.dataBytes += stat.dataLength;
+    const mayReadData = isNext || ahead.dataBytes <= READ_AHEAD_DATA_BYTES;
+    if (slot.dataPart === 'none' && mayReadData) this.#queueDataRead(slot, stat);
+
+    if (slot.namesPart === 'none' && this.#mayList(stat.numChildren, isNext, ahead)) this.#requestChildren(slot, stat);
+    if (slot.namesPart !== 'have' || slot.cursor !== null) ahead.names += stat.numChildren;
+  }
+
+  #mayList(childCount: number, isNext: boolean, ahead: ReadAhead): boolean {
+    // The consumer may still find its last hit among the results that it has just received.
+    const mayBeNeedless = this.#options.mayStopEarly === true && childCount >= HEAVY_LIST_CHILDREN;
+    if (mayBeNeedless) return isNext && !this.#isConsumerBusy;
+
+    // A list that is read too far ahead would be dropped and read again. A wide parent waits until it is next.
+    return isNext || (ahead.names < ahead.maxNodes && !isWideParent(childCount));
+  }
+
+  #flushBatches(): void {
     // While many requests are in flight, wait for the batch to fill up instead of sending it.
     if (this.#beginsToAwaitList() || this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
     this.#lister?.endPlan();
-    this.#evict(this.#lister?.survey.maxReadAheadNodes ?? maxNodes);
-    // Other readers on this session may use up the limit of in-flight requests. No reply would then resume this walk,
-    // so wait until the limit allows a request.
-    if (this.#inFlight === 0 && !this.#endpoint.scheduler.hasRoom)
-      void this.#endpoint.scheduler.waitForRoom().then(() => this.#planSoon());
+  }
+
+  /** Other readers on this session may use up the limit of in-flight requests. No reply would then resume this walk. */
+  #resumeWhenRoomIsFree(): void {
+    const { scheduler } = this.#endpoint;
+    if (this.#inFlight === 0 && !scheduler.hasRoom) void scheduler.waitForRoom().then(() => this.#planSoon());
   }
 
   /** A survey keeps many stats in flight but adds no lists to the batch, so the next result must not wait for either. */
@@ -295,8 +337,10 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       this.#skip(slot, 'ephemeral', null);
       return;
     }
+
     const { data, watch, descends } = this.#options;
     if (slot.silent || !(typeof data === 'boolean' ? data : data(slot.path, head))) slot.dataPart = 'have';
+
     const isOnResumePath = this.#after !== null && isInRelativeSubtree(this.#after, slot.relative);
     const hasWantedChildren = head.stat.numChildren > 0 && descends?.(slot.relative, head.stat) !== false;
     const needsNames = (hasWantedChildren || watch !== undefined) && (!slot.silent || isOnResumePath);
@@ -324,14 +368,17 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   #onData(slot: PrefetchedZnode, result: ZnodeDataReadResult | UnavailableNode): void {
     if (slot.dropped || slot.left !== null) return;
     if (result.absent !== null) return this.#skip(slot, result.absent, result.message);
+
     const head = slot.head as NodeMetadataResult;
     const { czxid, mzxid, aversion } = head.stat;
     const same = result.stat.czxid === czxid && result.stat.aversion === aversion;
     if (!same || result.stat.mzxid !== mzxid) slot.changed = true;
+
     this.#dataBytes += result.stat.dataLength - head.stat.dataLength;
     slot.head = { ...head, stat: result.stat };
     slot.data = result.data;
     slot.dataPart = 'have';
+
     // The znode was recreated or its ACL changed between the two replies. Read it again, so that data and ACL are
     // consistent.
     if (!same && slot.retries < MAX_RETRIES) this.#reread(slot);

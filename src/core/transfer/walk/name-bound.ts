@@ -66,7 +66,7 @@ export class NameBound {
   #total = Infinity;
   #countedAt: ReadTime | null = null;
   #znodesSinceCount = 0;
-  /** Undefined until it is requested, and infinite until the reply. It is 0 if a chroot or an ACL hides it. */
+  /** Undefined until it is requested. It is infinite while it is unknown, so that no count seems cheap. */
   #serverZnodes: number | undefined;
 
   constructor(
@@ -128,30 +128,39 @@ export class NameBound {
   /** Requests a count if one is due, and otherwise returns null. */
   countIfDue(chroot: string): Promise<void> | null {
     if (this.isAbandoned || this.isCounting || this.#isPaused) return null;
+
     const isFree = this.#root === '/' && chroot === '';
     if (this.#countedAt === null && (isFree || this.#requested !== undefined)) return this.#count();
     if (!isFree && this.#serverZnodes === undefined) return this.#knownNames > 0 ? this.#countServer(chroot) : null;
-    const costInStats = Math.max(this.#serverZnodes ?? 0, this.#firstTotal ?? 0) / SCANNED_PATHS_PER_STAT;
-    if (this.#countedAt === null)
-      return this.#knownNames >= Math.max(MIN_NAMES_FOR_COUNT, costInStats) ? this.#count() : null;
-    if (this.remainder > MAX_UNSIZED_NAMES) return null;
-    if (!isFree && this.#znodesSinceCount < Math.max(MIN_ZNODES_PER_RENEWAL, costInStats)) return null;
-    return getAgeMs(this.#countedAt, getReadTime(this.#endpoint)) >= RENEW_AFTER_MS ? this.#count() : null;
+    return this.#isCountDue(isFree) ? this.#count() : null;
   }
 
+  #isCountDue(isFree: boolean): boolean {
+    const costInStats = Math.max(this.#serverZnodes ?? 0, this.#firstTotal ?? 0) / SCANNED_PATHS_PER_STAT;
+    if (this.#countedAt === null) return this.#knownNames >= Math.max(MIN_NAMES_FOR_COUNT, costInStats);
+
+    if (this.remainder > MAX_UNSIZED_NAMES) return false;
+    if (!isFree && this.#znodesSinceCount < Math.max(MIN_ZNODES_PER_RENEWAL, costInStats)) return false;
+    return getAgeMs(this.#countedAt, getReadTime(this.#endpoint)) >= RENEW_AFTER_MS;
+  }
+
+  /** Uses `srvr` if a chroot or an ACL hides the server's root. */
   async #countServer(chroot: string): Promise<void> {
     this.#serverZnodes = Infinity;
-    this.#serverZnodes = (chroot === '' ? await this.#endpoint.countSubtree('/') : null) ?? 0;
+    const counted = chroot === '' ? await this.#endpoint.countSubtree('/') : null;
+    this.#serverZnodes = counted ?? (await this.#endpoint.ready?.readServerZnodeCount()) ?? Infinity;
   }
 
   async #count(): Promise<void> {
     const time = this.#requested?.time ?? getReadTime(this.#endpoint);
     const pending = this.#requested?.count ?? this.#endpoint.countSubtree(this.#root);
     this.#requested = undefined;
+
     this.isCounting = true;
     const [count, lostNames] = await Promise.all([pending, this.#countedAt === null ? 0 : this.#countLostNames()]);
     this.isCounting = false;
     if (count === null || count > MAX_BOUNDED_ZNODES) return void (this.isAbandoned = true);
+
     // The known child counts are not read again, so a subtree that has shrunk must not lower the remainder.
     this.#total = Math.max((this.#firstTotal ??= count - 1), count - 1 + lostNames);
     this.#countedAt = time;

@@ -3,15 +3,19 @@
  * their wire format and each name is decoded on demand.
  */
 
-import { decodeUtf8 } from '../../base/utf8.ts';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 
 export interface SortedChildNames {
   readonly count: number;
+  /** The size of the names in a reply. */
+  readonly bytes: number;
   /** Returns the name at an index from 0 to `count - 1`. */
   at(index: number): string;
   /** Returns the index of the first name that is not less than `name`, or `count` if there is none. */
   firstFrom(name: string): number;
 }
+
+const LENGTH_BYTES = 4;
 
 /** Sorts a short list of names that are already decoded. */
 export function sortChildNames(names: readonly string[]): SortedChildNames {
@@ -20,6 +24,9 @@ export function sortChildNames(names: readonly string[]): SortedChildNames {
   const sorted = [...names].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   return {
     count: sorted.length,
+    get bytes() {
+      return sorted.length * LENGTH_BYTES + encodeUtf8(sorted.join('')).length;
+    },
     at: (index) => sorted[index] as string,
     firstFrom: (name) => {
       const index = sorted.findIndex((each) => each >= name);
@@ -68,6 +75,10 @@ export class RawChildNameList implements SortedChildNames {
 
   get count(): number {
     return this.#starts.length;
+  }
+
+  get bytes(): number {
+    return this.#bytes.length - LENGTH_BYTES;
   }
 
   at(index: number): string {

@@ -6,6 +6,7 @@
 import { MAX_UNSIZED_NAMES } from '../../model/read-cost.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
+import { ListSizes } from './list-sizes.ts';
 import type { LiveWalkOptions } from './live-walk-options.ts';
 import { getAgeMs, getReadTime, NameBound, type ReadTime } from './name-bound.ts';
 import {
@@ -21,8 +22,6 @@ import { ParentFinder, type SiblingGroup } from './parent-finder.ts';
 
 /** The survey keeps its replies until the walk reaches them, so this limits its memory. */
 const MAX_SURVEY_STATS = 16_384;
-/** The survey leaves a margin, so that a later count may be a little higher. */
-const TARGET_REMAINDER = MAX_UNSIZED_NAMES - 300;
 const MAX_REPLY_AGE_MS = 10_000;
 /**
  * The walk's read-ahead during a count or a survey. Less would delay the first hits on a distant link. More would waste
@@ -31,8 +30,6 @@ const MAX_REPLY_AGE_MS = 10_000;
 const MIN_SURVEY_READ_AHEAD_NODES = 64;
 const MAX_SURVEY_READ_AHEAD_NODES = 512;
 const SURVEY_READ_AHEAD_NODES_PER_MS = 6;
-/** A survey that has needed more stats may fail, so the walk then reads further ahead. */
-const QUICK_SURVEY_STATS = 2_048;
 /** A znode without a stat needs less memory and a small part of a request. */
 const UNSIZED_READ_AHEAD_FACTOR = 3;
 
@@ -62,6 +59,7 @@ export interface SurveyedWalk {
 
 export class NameSurvey {
   readonly bound: NameBound;
+  readonly listSizes = new ListSizes();
   finishedZnodes = 0;
   readonly #walk: SurveyedWalk;
   readonly #replies = new Map<string, SharedReplies>();
@@ -70,7 +68,6 @@ export class NameSurvey {
   /** The stats of the current round that have not been sent, the next one last. */
   #queue: string[] = [];
   #outstanding = 0;
-  #awaitsList = false;
   #hasNewReplies = false;
   #now: ReadTime;
 
@@ -80,6 +77,7 @@ export class NameSurvey {
     this.#now = getReadTime(endpoint);
     this.bound = new NameBound(endpoint, root, reader, options.knownRoot);
     this.bound.position = after;
+
     if (options.knownRoot?.stat === undefined || options.acl !== false) return;
     const { stat, time } = options.knownRoot;
     const metadata = Promise.resolve(this.#recordMetadata('', { absent: null, stat, acl: null, masked: false }));
@@ -94,12 +92,12 @@ export class NameSurvey {
 
   get readAheadNodes(): number {
     if (this.bound.isUsable) return this.maxReadAheadNodes;
-    const usual = getReadAheadNodes(this.#walk.endpoint);
-    const wanted = Math.ceil(SURVEY_READ_AHEAD_NODES_PER_MS * (this.#walk.endpoint.scheduler.latencyMs ?? 0));
-    const reduced = Math.max(MIN_SURVEY_READ_AHEAD_NODES, Math.min(wanted, MAX_SURVEY_READ_AHEAD_NODES));
-    if (this.bound.isCounting) return reduced;
-    if (this.#finder === null || (!this.#isInRound && !this.#awaitsList)) return usual;
-    return Math.min(usual, Math.max(reduced, this.#finder.chosen - QUICK_SURVEY_STATS));
+    const { endpoint } = this.#walk;
+    const isSurveying = this.#finder !== null && this.#isInRound;
+    if (!this.bound.isCounting && !isSurveying) return getReadAheadNodes(endpoint);
+
+    const wanted = Math.ceil(SURVEY_READ_AHEAD_NODES_PER_MS * (endpoint.scheduler.latencyMs ?? 0));
+    return Math.max(MIN_SURVEY_READ_AHEAD_NODES, Math.min(wanted, MAX_SURVEY_READ_AHEAD_NODES));
   }
 
   get #isInRound(): boolean {
@@ -110,6 +108,7 @@ export class NameSurvey {
   readMetadata(relative: string): MetadataReply {
     const shared = this.#findReplies(relative);
     if (shared !== undefined) return shared.metadata;
+
     const { reader, root } = this.#walk;
     const metadata = reader
       .readMetadata(toAbsolutePath(root, relative))
@@ -131,7 +130,10 @@ export class NameSurvey {
   }
 
   recordNames(relative: string, result: ListResult): void {
-    if (result.absent === null) this.bound.record(relative, result.names.count);
+    if (result.absent === null) {
+      this.bound.record(relative, result.names.count);
+      if (!this.bound.isAbandoned) this.listSizes.record(relative, result.names);
+    }
     this.#finder?.recordNames(relative, result.absent === null ? result.names : null);
     this.#hasNewReplies = true;
   }
@@ -149,34 +151,43 @@ export class NameSurvey {
     const { bound } = this;
     this.#now = getReadTime(endpoint);
     if (endpoint.ready?.readPolicy.backoff.loss) bound.isAbandoned = true;
+
     const count = bound.countIfDue(chroot);
     if (count !== null) track(count, () => (this.#hasNewReplies = true));
-    if (bound.isAbandoned || bound.remainder <= TARGET_REMAINDER) return this.#end();
-    const finder = this.#finder;
-    if (finder === null || this.#isInRound || !this.#hasNewReplies || bound.remainder === Infinity) return;
-    if (endpoint.control?.paused === true) return;
-    // Reading ahead is not rate-limited, so a job with a limit surveys only as much as it reads ahead.
-    const maxStats = endpoint.control?.nodesPerSecondMax ? getReadAheadNodes(endpoint) : MAX_SURVEY_STATS;
-    this.#hasNewReplies = false;
-    for (const relative of finder.groups.keys()) if (this.#isBehind(relative)) finder.groups.delete(relative);
-    do {
-      if (finder.chosen >= maxStats) return this.#end();
-      const { stats, lists } = finder.chooseRound(bound.remainder - TARGET_REMAINDER, maxStats - finder.chosen);
-      this.#awaitsList = lists.length > 0;
-      this.#queue = stats.filter((each) => !bound.isFinished(each) && this.#walk.isIncluded(each)).reverse();
-      this.#sendLists(lists.filter(({ isListRequested }) => !isListRequested));
-      if (stats.length === 0) return;
-    } while (!this.#isInRound);
+    if (bound.isAbandoned || bound.remainder <= MAX_UNSIZED_NAMES) return this.#end();
+
+    const isRoundDue = !this.#isInRound && this.#hasNewReplies && bound.remainder !== Infinity;
+    if (this.#finder !== null && isRoundDue && endpoint.control?.paused !== true) this.#beginRound(this.#finder);
   }
 
-  /** Sends the chosen stats that the scheduler has room for, up to a share of its window. */
-  send(share: number): void {
+  /** Sends the chosen stats that the scheduler has room for. */
+  send(): void {
     const { scheduler, control } = this.#walk.endpoint;
     if (control?.paused === true) return;
-    while (this.#queue.length > 0 && scheduler.hasRoom && this.#outstanding < share * scheduler.window) {
+
+    while (this.#queue.length > 0 && scheduler.hasRoom) {
       const relative = this.#queue.pop() as string;
       if (!this.bound.isFinished(relative)) this.#trackInRound(this.readMetadata(relative));
     }
+  }
+
+  #beginRound(finder: ParentFinder): void {
+    const { endpoint, isIncluded } = this.#walk;
+    const { bound } = this;
+    // Reading ahead is not rate-limited, so a job with a limit surveys only as much as it reads ahead.
+    const maxStats = endpoint.control?.nodesPerSecondMax ? getReadAheadNodes(endpoint) : MAX_SURVEY_STATS;
+
+    this.#hasNewReplies = false;
+    for (const relative of finder.groups.keys()) if (this.#isBehind(relative)) finder.groups.delete(relative);
+
+    // The walk may have finished or excluded every znode of a round.
+    do {
+      if (finder.chosen >= maxStats) return this.#end();
+      const { stats, lists } = finder.chooseRound(maxStats - finder.chosen);
+      this.#queue = stats.filter((each) => !bound.isFinished(each) && isIncluded(each)).reverse();
+      this.#sendLists(lists.filter(({ isListRequested }) => !isListRequested));
+      if (stats.length === 0) return;
+    } while (!this.#isInRound);
   }
 
   #end(): void {
@@ -199,7 +210,7 @@ export class NameSurvey {
     if (head.absent !== null) return head;
     const { stat } = head;
     this.bound.record(relative, stat.numChildren);
-    const isListed = stat.numChildren === 0 || this.#walk.options.descends?.(relative, stat) !== false;
+    const isListed = stat.numChildren > 0 && this.#walk.options.descends?.(relative, stat) !== false;
     if (isListed) this.#finder?.recordStat(relative, stat);
     return head;
   }
@@ -210,6 +221,7 @@ export class NameSurvey {
       const results = reader.readMany(lists);
       lists.forEach(({ resolve }, at) => resolve(results.then((all) => all[at] as ListResult)));
     });
+
     for (const group of groups) {
       const { relative, stat } = group;
       const shared = this.#findReplies(relative);
@@ -218,6 +230,7 @@ export class NameSurvey {
         this.recordNames(relative, { absent: 'vanished', message: null });
         continue;
       }
+
       group.isListRequested = true;
       const path = toAbsolutePath(root, relative);
       shared.names = new Promise((resolve) => batcher.add({ path, part: 'names', stat, resolve }));

@@ -191,7 +191,10 @@ async function scanAndPrint(
       if (counts.found <= task.limit) lines.push(formatSearchHit(hit, json));
       if (counts.found >= task.limit) control.cancel();
     };
-    await findMatchingNodes(context, filter, filterContext, onHit, { unescape: task.unescape ? 'match' : 'count' });
+    await findMatchingNodes(context, filter, filterContext, onHit, {
+      unescape: task.unescape ? 'match' : 'count',
+      mayStopEarly: task.limit !== Infinity,
+    });
     stderr(formatSkippedNodeNotes(counts));
     if (counts.found === 0 && !hasUndecidedNodes(counts) && !quiet) stderr(formatNoMatchesNote(filter, counts));
     if (!task.unescape && !quiet) stderr(formatUnescapeNotes(counts));

@@ -37,6 +37,8 @@ import { unescapeValue, type UnescapedValue } from '../core/unescape.ts';
 const MAX_EXCERPT_LENGTH = 160;
 
 interface FindOptions {
+  /** Whether the caller cancels the search at a limit of hits. */
+  readonly mayStopEarly?: boolean;
   readonly preview?: FilterPreviewCollector | undefined;
   /** Receives the path of every visited znode, whether or not it matches. */
   readonly paths?: PathPacker | undefined;
@@ -66,7 +68,7 @@ export async function findMatchingNodes(
   filter: NodeFilter,
   filterContext: FilterEvaluationContext,
   onHit: (hit: SearchHit) => void,
-  { preview, paths, unescape }: FindOptions = {},
+  { preview, paths, unescape, mayStopEarly }: FindOptions = {},
 ): Promise<void> {
   const { source, counts } = context;
   const conditions = listFilterConditions(filter);
@@ -99,6 +101,7 @@ export async function findMatchingNodes(
       acl,
       data: values && ((path, head) => evaluateFilter(filter, toFilterCandidate(path, head), filterContext) === null),
       needsStat: createStatSelector(filter, root, filterContext),
+      mayStopEarly,
       within: (relative) => {
         const path = toAbsolutePath(root, relative);
         const canMatch = canMatchInSubtree(filter, path);

@@ -23,7 +23,7 @@ const STAT = {
 const LONG_SESSION_MS = 600_000;
 const MEMBERS = 'server.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant\nversion=0';
 const formatSrvr = (version: string, mode = 'follower'): string =>
-  `Zookeeper version: ${version}-abc, built on 2020\nMode: ${mode}\n`;
+  `Zookeeper version: ${version}-abc, built on 2020\nMode: ${mode}\nNode count: 475000\n`;
 const listSent = (link: FakeServerConnection): string[] => link.requests().map(({ type }) => getOperationName(type));
 
 /** Connects a client to the servers `a` and `b`. A server without an entry in `versions` never replies to `srvr`. */
@@ -312,5 +312,29 @@ describe('a server that did not reply to srvr', () => {
     ignore(zk.create('/b', null));
     await answerSrvr();
     expect(listSent(link).filter((name) => name !== 'ping')).toEqual(['getData', 'create2', operation]);
+  });
+});
+
+describe("the number of the server's znodes", () => {
+  test('comes from the reply that identified the server, and is requested again after a minute', async () => {
+    const { zk, clock, net, answerSrvr } = await connect({ a: '3.9.5' }, 'a:1', LONG_SESSION_MS);
+    await Promise.all([zk.identifyServer(), answerSrvr()]);
+    expect(await zk.readServerZnodeCount()).toBe(475_000);
+    expect(net.links).toHaveLength(2);
+
+    await clock.advance(61_000);
+    const [count] = await Promise.all([zk.readServerZnodeCount(), answerSrvr()]);
+    expect(count).toBe(475_000);
+    expect(net.links).toHaveLength(3);
+  });
+
+  test('is null if a later srvr gets no reply, and the version stays known', async () => {
+    const { zk, clock, answerSrvr } = await connect({ a: '3.9.5' }, 'a:1', LONG_SESSION_MS);
+    await Promise.all([zk.identifyServer(), answerSrvr()]);
+    await clock.advance(61_000);
+
+    const [count] = await Promise.all([zk.readServerZnodeCount(), clock.advance(3_000)]);
+    expect(count).toBeNull();
+    expect(zk.capabilities.version).toBe('3.9.5');
   });
 });

@@ -257,6 +257,7 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
   readonly largeReadLoss = null;
   capabilities = deriveCapabilities(CURRENT_SERVER);
   identifyServer = () => Promise.resolve(this.capabilities);
+  readServerZnodeCount = (): Promise<number | null> => Promise.resolve(this.keeper.nodes.size);
   state: ClientState = 'connected';
   lastZxid = 0n;
   failure: ZooError | null = null;

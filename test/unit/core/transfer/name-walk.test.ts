@@ -1,30 +1,27 @@
 /** Tests which child lists a walk requests. */
 
-import { expect, test } from 'vitest';
+import { setTimeout as delay } from 'node:timers/promises';
+import { expect, test, vi } from 'vitest';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { Perms } from '#core/model/acl.ts';
+import { CancelledError } from '#core/model/errors.ts';
+import { HEAVY_LIST_CHILDREN } from '#core/model/read-cost.ts';
 import { compareInTraversalOrder } from '#core/model/relative-path.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { isSkippedEntry } from '#core/transfer/source.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '#core/transfer/walk/live-walk.ts';
+import { getReadTime } from '#core/transfer/walk/name-bound.ts';
 import type { LiveWalkEntry } from '#core/transfer/walk/slot-record.ts';
 import { createFakeEnsembleWithRandomTree, createSeededRandom, FakeTransferEnsemble } from './engine-helpers.ts';
+
+const OPTIONS = { ephemerals: true, acl: false, data: false, within: null, kinds: null, since: null, names: true };
 
 async function walk(ensemble: FakeTransferEnsemble, scope: Partial<LiveWalkOptions> = {}): Promise<LiveWalkEntry[]> {
   const source = ensemble.source();
   const endpoint = new TransferEnsembleConnection(source, nodeJsClock, createCancelSource().signal);
   await endpoint.prepare();
-  const options = {
-    ephemerals: true,
-    acl: false,
-    data: false,
-    within: null,
-    kinds: null,
-    since: null,
-    names: true,
-    ...scope,
-  };
+  const options = { ...OPTIONS, ...scope };
   const entries: LiveWalkEntry[] = [];
   for await (const batch of new LiveSubtreeWalker(endpoint, '/src', options).read(null)) entries.push(...batch);
   return entries;
@@ -76,4 +73,42 @@ test('lists a znode again after its list was discarded from the read-ahead', asy
   const ensemble = createLevels(5, 5_000);
   for (const parent of ['/src', '/src/0']) ensemble.put(`${parent}/999/child`);
   expect((await walk(ensemble)).map(({ path }) => path)).toEqual(listPaths(ensemble));
+});
+
+/** Cancels a walk just before `/src/b`, like a search at its last hit. Returns whether the list of `/src/b` was requested. */
+async function isListedAhead(childCount: number, scope: Partial<LiveWalkOptions>): Promise<boolean> {
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+  for (const path of ['/src', '/src/a', '/src/a/child', '/src/b']) ensemble.put(path);
+  for (let index = 0; index < childCount; index++) ensemble.put(`/src/b/${index}`);
+
+  const search = createCancelSource();
+  const endpoint = new TransferEnsembleConnection(ensemble.source(), nodeJsClock, search.signal);
+  const listings = vi.spyOn(await endpoint.prepare(), 'getChildrenRaw');
+  const knownRoot = { time: getReadTime(endpoint), count: endpoint.countSubtree('/src') };
+
+  try {
+    for await (const batch of new LiveSubtreeWalker(endpoint, '/src', { ...OPTIONS, ...scope, knownRoot }).read(null)) {
+      // Replies keep arriving while a search prints its hits.
+      await delay(5);
+      if (batch.some(({ path }) => path === 'a/child')) search.cancel();
+    }
+  } catch (error) {
+    expect(error).toBeInstanceOf(CancelledError);
+  }
+  return listings.mock.calls.some(([path]) => path === '/src/b');
+}
+
+test.each([
+  { walk: 'a search by name', childCount: HEAVY_LIST_CHILDREN, isListed: false, needsStat: () => false },
+  { walk: 'a search by size', childCount: HEAVY_LIST_CHILDREN, isListed: false },
+  { walk: 'a search by size', childCount: HEAVY_LIST_CHILDREN - 1, isListed: true },
+  { walk: 'an export', childCount: HEAVY_LIST_CHILDREN, isListed: true, mayStopEarly: false },
+])('$walk reads a list of $childCount names ahead: $isListed', async ({ childCount, isListed, ...scope }) => {
+  expect(await isListedAhead(childCount, { mayStopEarly: true, ...scope })).toBe(isListed);
+});
+
+test('a walk that may stop early still lists each heavy parent when it gets there', async () => {
+  const ensemble = createLevels(3, HEAVY_LIST_CHILDREN);
+  const entries = await walk(ensemble, { mayStopEarly: true, needsStat: () => false });
+  expect(entries.map(({ path }) => path)).toEqual(listPaths(ensemble));
 });

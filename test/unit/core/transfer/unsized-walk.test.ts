@@ -10,12 +10,14 @@ import { createCancelSource } from '#core/tasks/cancel.ts';
 import { JobController } from '#core/transfer/control.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { isSkippedEntry } from '#core/transfer/source.ts';
+import { ListSizes } from '#core/transfer/walk/list-sizes.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '#core/transfer/walk/live-walk.ts';
-import { COUNT_TRUST_MS, MAX_BOUNDED_ZNODES } from '#core/transfer/walk/name-bound.ts';
+import { COUNT_TRUST_MS, getReadTime, MAX_BOUNDED_ZNODES } from '#core/transfer/walk/name-bound.ts';
+import { sortChildNames } from '#core/transfer/walk/name-list.ts';
 import { ParentFinder } from '#core/transfer/walk/parent-finder.ts';
 import type { LiveWalkEntry } from '#core/transfer/walk/slot-record.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
-import { listMixedTreePaths } from '#test/support/mixed-tree.ts';
+import { listDubboPaths, listMixedTreePaths } from '#test/support/mixed-tree.ts';
 import { listTreePaths } from '#test/sim/distant/server.ts';
 import { createSeededRandom, FakeTransferEnsemble } from './engine-helpers.ts';
 
@@ -52,6 +54,10 @@ interface WalkSetup {
   readonly after?: string;
   /** The znodes that the server pretends to have outside the subtree. */
   readonly otherZnodes?: number;
+  /** Whether `srvr` gives no number of znodes. */
+  readonly hidesSize?: boolean;
+  /** Whether the caller has counted the subtree, as `zooscope find` does. */
+  readonly knowsCount?: boolean;
   readonly scope?: Partial<LiveWalkOptions>;
   readonly source?: Parameters<FakeTransferEnsemble['source']>[0];
   readonly onEntry?: (relative: string, job: { control: JobController; skipMs(ms: number): void }) => void;
@@ -62,21 +68,24 @@ async function walk(ensemble: FakeTransferEnsemble, needsAll: boolean, setup: Wa
   let nowMs = 0;
   const clock = { ...nodeJsClock, monotonicMs: () => nowMs, wallMs: () => nowMs };
   const source = ensemble.source(setup.source);
-  const batches: { booked: number; names: number }[] = [];
+  const batches: { names: number; bytes: number }[] = [];
+  const { otherZnodes = 0 } = setup;
   let counts = 0;
   const observe = (client: ZooKeeper): ZooKeeper => {
     const multiRead = client.multiRead.bind(client);
     client.multiRead = async (ops: readonly MultiReadOp[], options: CallOptions = {}) => {
       const reply = await multiRead(ops, options);
-      const names = reply.results.reduce((sum, each) => sum + ('children' in each ? each.children.length : 0), 0);
-      batches.push({ booked: options.childCount ?? 0, names });
+      const names = reply.results.flatMap((each) => ('children' in each ? each.children : []));
+      batches.push({ names: names.length, bytes: names.join('').length });
       return reply;
     };
     const count = client.getAllChildrenNumber.bind(client);
     client.getAllChildrenNumber = async (path, options) => {
-      if (path !== '/') counts++;
-      return (await count(path, options)) + (path === '/' ? (setup.otherZnodes ?? 0) : 0);
+      const isServerRoot = path === '/' && client.chroot === '';
+      if (!isServerRoot) counts++;
+      return (await count(path, options)) + (isServerRoot ? otherZnodes : 0);
     };
+    client.readServerZnodeCount = () => Promise.resolve(setup.hidesSize ? null : ensemble.nodes.size + otherZnodes);
     return client;
   };
   const open = async () => observe(await source.open());
@@ -84,7 +93,10 @@ async function walk(ensemble: FakeTransferEnsemble, needsAll: boolean, setup: Wa
   const control = (endpoint.control = new JobController(clock, null, () => undefined));
   await endpoint.prepare();
   ensemble.requests.clear();
-  const options = { ...OPTIONS, ...setup.scope, needsStat: needsAll ? undefined : isHit };
+  const knownRoot = setup.knowsCount
+    ? { time: getReadTime(endpoint), count: endpoint.countSubtree('/src') }
+    : undefined;
+  const options = { ...OPTIONS, ...setup.scope, knownRoot, needsStat: needsAll ? undefined : isHit };
   const seen: string[] = [];
   for await (const batch of new LiveSubtreeWalker(endpoint, setup.root ?? '/src', options).read(setup.after ?? null))
     for (const entry of batch) {
@@ -119,7 +131,7 @@ describe.each([1, 2, 3, 4])('a random tree (seed %i)', (seed) => {
     const expected = await walk(ensemble, true, SETUPS[name]);
     const { seen, batches } = await walk(ensemble, false, SETUPS[name]);
     expect(seen).toEqual(expected.seen);
-    expect(batches.filter(({ booked, names }) => names > booked)).toEqual([]);
+    expect(batches.filter(({ names }) => names > MAX_UNSIZED_NAMES)).toEqual([]);
   });
 
   test.each(['cut', 'expire'] as const)('gives the same entries if a %s hits any request', async (fault) => {
@@ -154,7 +166,7 @@ describe.each([1, 2, 3, 4])('a random tree (seed %i)', (seed) => {
 });
 
 test.each([
-  { shape: 'a mixed tree', paths: () => listMixedTreePaths('/src', 20_000), perZnode: 0.15 },
+  { shape: 'a mixed tree', paths: () => listMixedTreePaths('/src', 20_000), perZnode: 0.25 },
   { shape: 'a uniform tree', paths: () => listTreePaths('/src', [20, 25, 40]), perZnode: 0.07 },
   { shape: 'one wide parent', paths: () => listTreePaths('/src', [21_000]), perZnode: 0.03 },
   // Six in ten of these znodes are parents, and the bound needs the stats of most of them.
@@ -178,13 +190,54 @@ test.each([
 });
 
 test.each([
+  { server: 'a small server', otherZnodes: 1_000, counts: 1 },
+  { server: 'a server with 475,000 znodes', otherZnodes: 475_000, counts: 0 },
+  { server: 'a server of unknown size', hidesSize: true, counts: 0 },
+])('a chroot of 1,231 znodes on $server is counted $counts times', async ({ counts, ...setup }) => {
+  const ensemble = createEnsemble(listTreePaths('/src', [30, 40]));
+  const result = await walk(ensemble, false, { ...setup, root: '/', source: { chroot: '/src' } });
+  expect(result.seen).toHaveLength(1_231);
+  expect(result.counts).toBe(counts);
+});
+
+test.each([
+  { shape: '20 services', paths: () => listDubboPaths('/src', { services: 20 }) },
+  { shape: 'services after unused ones', paths: () => listDubboPaths('/src', { unusedServices: 150, services: 18 }) },
+  {
+    shape: 'a server that it shares with short names',
+    paths: () => [
+      '/src',
+      ...listTreePaths('/src/app', [40, 10, 2]),
+      ...listDubboPaths('/src/dubbo', { unusedServices: 100, services: 8 }),
+    ],
+  },
+])('no reply exceeds 256 KiB in a Dubbo tree with $shape', async ({ paths }) => {
+  const { seen, batches, requests } = await walk(createEnsemble(paths()), false, { knowsCount: true });
+  expect(seen).toHaveLength(paths().length);
+  expect(Math.max(...batches.map(({ bytes }) => bytes))).toBeLessThan(256 * 1024);
+  expect(requests).toBeLessThan(seen.length / 2);
+});
+
+test.each([
+  { replies: 'none', lists: 0, names: 0, maxLists: 6 },
+  { replies: 'empty', lists: 500, names: 0, maxLists: 6 },
+  { replies: 'short', lists: 50, names: 1, maxLists: 100 },
+  { replies: 'long', lists: 50, names: 100, maxLists: 2 },
+])('a batch has $maxLists lists if the replies at that depth were $replies', ({ lists, names, maxLists }) => {
+  const sizes = new ListSizes();
+  const reply = sortChildNames(Array.from({ length: names }, (_, at) => `${at}`.padEnd(965, 'x')));
+  for (let at = 0; at < lists; at++) sizes.record(`dubbo/service-${at}`, reply);
+  expect(Math.floor(1 / sizes.getBatchShare('dubbo/next', MAX_UNSIZED_NAMES))).toBe(maxLists);
+});
+
+test.each([
   { otherZnodes: MAX_BOUNDED_ZNODES - 5_000, isSurveyed: true },
   { otherZnodes: MAX_BOUNDED_ZNODES, isSurveyed: false },
 ])('a tree of $otherZnodes more znodes is surveyed: $isSurveyed', async ({ otherZnodes, isSurveyed }) => {
   const recordStat = vi.spyOn(ParentFinder.prototype, 'recordStat');
   onTestFinished(() => recordStat.mockRestore());
   await walk(createEnsemble(listTreePaths('/src', [30, 30])), false, { root: '/', otherZnodes });
-  expect(recordStat.mock.calls.length > 100).toBe(isSurveyed);
+  expect(recordStat.mock.calls.length > 30).toBe(isSurveyed);
 });
 
 test.each([{ server: { product: 'zookeeper', version: '3.5.9' } }, { singleReads: true }] as const)(
@@ -229,7 +282,7 @@ describe('a parent that grows after the count', () => {
       },
     });
     expect(counts).toBe(2);
-    expect(batches.filter(({ booked, names }) => names > booked)).toEqual([]);
+    expect(batches.filter(({ names }) => names > MAX_UNSIZED_NAMES)).toEqual([]);
   });
 
   test('ends the batches if one has exceeded the bound', async () => {

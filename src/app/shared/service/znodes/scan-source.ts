@@ -19,7 +19,7 @@ const MAX_UNREADABLE_PATHS = 20;
 /** Selects the znode fields that a scan reads. A file source ignores this and provides all of its fields. */
 type ScanFields = Pick<
   LiveWalkOptions,
-  'acl' | 'data' | 'within' | 'descends' | 'names' | 'needsStat' | 'system' | 'watch'
+  'acl' | 'data' | 'within' | 'descends' | 'names' | 'needsStat' | 'mayStopEarly' | 'system' | 'watch'
 >;
 
 export interface ScanSource {

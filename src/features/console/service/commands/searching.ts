@@ -70,7 +70,7 @@ async function search(
           });
         if (context.counts.found >= limit) context.control.cancel();
       },
-      { unescape },
+      { unescape, mayStopEarly: limit !== Infinity },
     ),
   );
   const { found, nodes, unopened, unparsed, ownerUnknown, hashHidden } = counts;

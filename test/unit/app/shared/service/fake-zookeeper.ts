@@ -238,6 +238,10 @@ export class FakeZooKeeper implements ZooKeeper {
     if (triggered.length > 0) this.watchEvents.emit(event);
   }
 
+  readServerZnodeCount(): Promise<number | null> {
+    return Promise.resolve(null);
+  }
+
   async identifyServer(): Promise<ZooKeeper['capabilities']> {
     if (this.capabilities.version !== null || this.server === null) return this.capabilities;
     const evidence = parseSrvrProbeInfo(await this.querySrvr(this.server).catch(() => ''));
