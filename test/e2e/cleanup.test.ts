@@ -143,4 +143,29 @@ for path, steps in [('/queues/busy', 1001), ('/queues/huge', 10001)]:
       '/moved/busy/n-0000001001',
     );
   });
+
+  test('a rename and a move warn about an altered ClickHouse table, and only mention an unused counter', async () => {
+    await suite.other.run(`
+for path in ['metadata', 'replicas/ch1/metadata_version', 'hosts/web1', 'hosts/web2']:
+    zk.create('/orders/' + path, b'0', makepath=True)
+zk.set('/orders/replicas/ch1/metadata_version', b'1')
+zk.delete('/orders/hosts/web2')`);
+    const { page, app } = await suite.openShared();
+    await waitUntilConnected(page);
+    const dialog = page.getByRole('dialog');
+
+    await clickTreeRowMenuItem(page, '/orders', 'Rename');
+    await page.locator('.name-field input:focus').fill('renamed');
+    await page.keyboard.press('Enter');
+    await dialog.getByText('stored in /orders/replicas/ch1/metadata_version').waitFor();
+    await captureScreenshotVariants(app, page, 'counters-table-rename');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+
+    await clickTreeRowMenuItem(page, '/orders', 'Move to…');
+    await dialog.getByRole('combobox', { name: 'Path' }).fill('/archived');
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await getReview(page).getByText('stored in /archived/replicas/ch1/metadata_version').waitFor();
+    await getReview(page).getByText('because no child is sequential: /archived/hosts').waitFor();
+    await captureScreenshotVariants(app, page, 'counters-table-move');
+  });
 });
