@@ -93,7 +93,8 @@ const HAZARDS: Record<string, { readonly warning?: RegExp; readonly rows: readon
       ends: 'done', tree: 'b', warns: true,
       differs: { rename: [{ ends: 'incomplete', tree: 'a#40 b', warns: false }, TAKEN] } },
     { job: 'copy', title: 'warns', arrange: queue(40), ends: 'done', tree: 'a#40 b', warns: true },
-    { job: 'delete', title: 'warns in its undo', arrange: queue(40), undo: {}, ends: 'done', tree: 'a', warns: true },
+    { job: 'delete', title: 'keeps it in its undo', arrange: queue(40), undo: {}, ends: 'done', tree: 'a#40', warns: false },
+    { job: 'delete', title: 'warns in its undo beyond the limit', arrange: queue(10_001), undo: {}, ends: 'done', tree: 'a', warns: true },
   ] },
   'a private value that becomes readable': { rows: [
     { job: 'move', title: 'keeps the ACL', arrange: withPrivateChild, ends: 'done', tree: 'b b/x=old!' },

@@ -54,7 +54,6 @@ export async function undoInTransaction(
     sender.discardImages();
     return steps.map((step) => (isUndoWrite(step) ? { ...step, outcome } : step));
   };
-  let keepsCounters = true;
   for (let attempt = 1; ; attempt++) {
     const { steps, parents } = await endpoint.read((client) =>
       predictUndo(context, client, request.entries, endpoint.signal),
@@ -67,17 +66,12 @@ export async function undoInTransaction(
       return giveUp(steps, createUndoSkippedOutcome(operations === null ? 'allOrNothing' : 'parentMissing'));
     if (operations === null) return null;
     await request.createParents(parents);
-    const multi: MultiOp[] = keepsCounters ? await addCounterSteps(context, steps, operations) : operations;
+    const multi = await addCounterSteps(context, steps, operations);
     try {
       if (operations.length > 0) await sender.send(steps, multi);
       return steps;
     } catch (error) {
       if (error instanceof UsageError && error.code === 'RequestTooLarge') return null;
-      // A hard quota can admit the znodes, but not the temporary child of a step.
-      if (multi.length > operations.length && isKeeperError(error, 'QuotaExceeded')) {
-        keepsCounters = false;
-        continue;
-      }
       const isTransient = isRetryableError(error);
       const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
       if (attempt < MAX_ATTEMPTS && (isTransient || isConflict)) {
@@ -102,7 +96,8 @@ export function toMultiOps(steps: readonly UndoStep[], juteMaxBuffer: number): M
 }
 
 /**
- * Gives the recreated znodes their sequence counters in the same multi, as far as those fit.
+ * Gives the recreated znodes their sequence counters in the same multi, as far as those fit. A full hard quota does
+ * not reject the steps, because the server checks each create against the usage before the multi.
  *
  * @param operations The result of `toMultiOps`, which has one operation for each write.
  */
