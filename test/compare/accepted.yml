@@ -4,4 +4,34 @@
 '92a36126': []
 
 # Since 1.0.0-rc.6
-'25e49153': []
+'25e49153':
+  - scenarios: ['*']
+    aspects: ['*.undoId']
+    reason: The JSON of each write has its undo ID.
+  - scenarios: [move/*, delete/*, undo/*, deploy/promote-after-conflict]
+    aspects: ['*.end.archive.*']
+    reason: Moves and recursive deletions save an archive by default.
+  - scenarios: [delete/plain, delete/unreadable, undo/plain-delete]
+    aspects: ['*.cost.bytes', '*.cost.requests', '*.warnings']
+    reason: A recursive deletion reads the values and ACLs for its archive, and names those that it cannot restore.
+  - scenarios: [undo/*move*, undo/plain-delete, undo/deleted-queue]
+    aspects: [step2.*, step3.*, tree, tree.counter]
+    reason: Rc.6 printed no ID with which to undo a move or a recursive deletion.
+  - scenarios: [move/queue-and-empty-parent, move/clickhouse, move/application-*]
+    aspects: ['*.end.counters.*', tree.counter, '*.cost.bytes', '*.cost.largestReply', '*.cost.writes', '*.cost.events']
+    reason: A move keeps the sequence counters that are in use.
+  - scenarios: [move/application-writes]
+    aspects: [step1.missedInterferences, step1.otherClient, tree.data, tree.version]
+    reason: The application writes while the counter advances, which it never did in rc.6.
+  - scenarios: [undo/*stopped-move*, undo/first-run-of-completed-move, move/completed-by-second-run]
+    aspects: [step1.end.resumable, step1.end.counters.*]
+    reason: A move that stops at a conflict can be resumed, and reports its counters only when it ends.
+  - scenarios: [delete/child-denies-delete]
+    aspects: ['*']
+    reason: Rc.6 has no --subtrees.
+  - scenarios: [delete/unwritable-home]
+    aspects: ['*']
+    reason: Rc.6 refused a job if it could not write to its data folder.
+  - scenarios: [deploy/without-credentials]
+    aspects: ['*.end.denials']
+    reason: A job explains each denial.

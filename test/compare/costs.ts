@@ -14,7 +14,7 @@ const NOISE = {
   largestReply: 16 * KIB,
   outstanding: 256 * KIB,
   counts: 0,
-  writes: 0,
+  writes: 2,
   events: 0,
 };
 

@@ -80,6 +80,11 @@ export function matchesPattern(pattern: string, text: string): boolean {
   return new RegExp(`^${parts.join('.*')}$`).test(text);
 }
 
+const formatFields = (fields: ResultRecord['fields']): string =>
+  Object.entries(fields)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(' ');
+
 function compareResults(base: ScenarioRun, candidate: ScenarioRun): Difference[] {
   const differences = new Map<string, Difference>();
   const add = (aspect: string, subject: string, baseValue = ABSENT, candidateValue = ABSENT): void => {
@@ -102,7 +107,7 @@ function compareResults(base: ScenarioRun, candidate: ScenarioRun): Difference[]
     const before = baseRecords.get(key)?.fields;
     const after = candidateRecords.get(key)?.fields;
     if (before === undefined || after === undefined) {
-      add(kind, subject, before && JSON.stringify(before), after && JSON.stringify(after));
+      add(kind, subject, before && formatFields(before), after && formatFields(after));
       continue;
     }
     for (const field of Object.keys({ ...before, ...after }))

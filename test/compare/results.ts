@@ -51,6 +51,8 @@ export function normalizeText(text: string, replacements: Replacements): string 
 function parseLine(line: string, ignoredFields: readonly string[]): JsonObject | null {
   const revive = (key: string, value: unknown): unknown => {
     if (IGNORED_FIELDS.includes(key) || ignoredFields.includes(key)) return undefined;
+    // A job lists paths in the order in which its batches ended.
+    if (key === 'paths' && Array.isArray(value)) return value.toSorted();
     return VARYING_FIELD.test(key) && value !== null ? '…' : value;
   };
 

@@ -2,7 +2,7 @@
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, chmodSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -52,10 +52,12 @@ const SERVER_POLL_MS = 100;
 const SIGNAL_DELAY_MS = 500;
 const SERVER_EXIT_DELAY_MS = 2_000;
 
-function prepareFolder({ files = {}, hasReadOnlyHome }: Scenario): string {
+function prepareFolder({ files = {}, hasUnwritableHome }: Scenario): string {
   const folder = createTemporaryDirectory('zooscope-compare-');
-  for (const name of ['home', 'tmp', 'work']) mkdirSync(join(folder, name));
-  if (hasReadOnlyHome === true) chmodSync(join(folder, 'home'), 0o500);
+  for (const name of ['tmp', 'work']) mkdirSync(join(folder, name));
+  // Permissions would not stop root, but nothing can be created below a file.
+  if (hasUnwritableHome === true) writeFileSync(join(folder, 'home'), '');
+  else mkdirSync(join(folder, 'home'));
 
   for (const [name, text] of Object.entries(files)) {
     const file = join(folder, 'work', name);
@@ -71,7 +73,7 @@ function startCommand({ cli, folder }: RunContext, step: CommandStep, args: read
     HOME: join(folder, 'home'),
     TMPDIR: join(folder, 'tmp'),
     TZ: 'UTC',
-    ZOOSCOPE_HOME: join(folder, 'home'),
+    ZOOSCOPE_HOME: join(folder, 'home', 'zooscope'),
     ZOOSCOPE_KEYCHAIN: 'no',
     ZOOSCOPE_CONTAINER: 'no',
     ZOOSCOPE_AUTH: step.isAnonymous === true ? '' : `digest:${USER_CREDENTIALS}`,
@@ -121,7 +123,7 @@ function recordOutput(context: RunContext, name: string, step: CommandStep, outp
 }
 
 async function runCommandStep(context: RunContext, number: number, step: CommandStep): Promise<void> {
-  const { link, otherClient, server } = context;
+  const { link, otherClient } = context;
   const name = `step${number}`;
   const line = (step.output ?? 'json') === 'json' ? step.run.replace(/^\S+/, '$& --json') : step.run;
   const outputs: CommandOutput[] = [];
@@ -143,8 +145,8 @@ async function runCommandStep(context: RunContext, number: number, step: Command
 
   const eventsBefore = otherClient.events;
   const { exchanges, missed } = await link.record(runCommands, step.during ?? [], interfere);
-  // If the server has died, the costs so far still count, and reading the next step's state reports the death.
-  if (server.running) await otherClient.sync().catch(() => undefined);
+  // If the server has died, the costs so far still count. `runSteps` then ends the scenario.
+  await otherClient.sync().catch(() => undefined);
 
   const exit = [...new Set(outputs.map((output) => output.exit))].join() || 'no ID';
   const costs = measureCosts(exchanges, otherClient.events - eventsBefore);

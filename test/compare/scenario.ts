@@ -45,7 +45,7 @@ export interface CommandStep {
   readonly run: string;
   /** What to compare besides the exit code. The default is `json`, which adds `--json`. */
   readonly output?: 'json' | 'text' | 'none';
-  /** JSON fields that differ between two runs of this command, in addition to the usual times and IDs. */
+  /** JSON fields that hold wording or differ between two runs, in addition to the usual messages, times and IDs. */
   readonly ignoredFields?: readonly string[];
   readonly isAnonymous?: boolean;
   readonly during?: readonly Interference[];
@@ -62,6 +62,6 @@ export interface Scenario {
   readonly server?: ServerSpec;
   /** Files in the commands' working directory. */
   readonly files?: Readonly<Record<string, string>>;
-  readonly hasReadOnlyHome?: boolean;
+  readonly hasUnwritableHome?: boolean;
   readonly steps: readonly Step[];
 }

@@ -72,6 +72,11 @@ describe('results', () => {
     ]);
   });
 
+  test('a list of paths is a set, but other lists have an order', () => {
+    const withList = (list: string[]): RunSpec => ({ lines: [{ paths: list, children: list }] });
+    expect(findAspects([withList(['a', 'b']), withList(['b', 'a'])])).toEqual(['step1.line.children']);
+  });
+
   test('a line that is printed twice differs', () => {
     expect(findAspects([{ lines: [{ path: '/a' }] }, { lines: [{ path: '/a' }, { path: '/a' }] }])).toEqual([
       'step1.line',
@@ -148,6 +153,8 @@ describe('costs', () => {
     ['requests', 1_000, 10, false],
     ['largestReply', 1_000, 9_000, false],
     ['largestReply', 234_000, 1_250_000, true],
+    ['writes', 2, 4, false],
+    ['writes', 8, 22, true],
     ['counts', 0, 1, true],
     ['events', 6, 606, true],
   ])('%s from %d to %d is worse: %s', (name, base, candidate, isWorse) => {

@@ -90,7 +90,11 @@ const scenarios: Scenario[] = [
   { name: 'export/dubbo-consistent', tree: dubbo, steps: ['export $ZK $ROOT -o dubbo.jsonl --consistent'] },
   { name: 'export/unreadable', tree: restricted, steps: ['export $ZK $ROOT -o app.jsonl', 'diff app.jsonl $ZK $ROOT'] },
   { name: 'diff/environments', tree: configuration, steps: ['diff $ZK $ROOT/config/dev $ZK $ROOT/config/prod'] },
-  { name: 'lens/products', tree: products, steps: ['lens $ZK$ROOT/kafka', 'lens $ZK$ROOT/clickhouse'] },
+  {
+    name: 'lens/products',
+    tree: products,
+    steps: [{ run: 'lens $ZK$ROOT/kafka', ignoredFields: ['title', 'text'] }, 'lens $ZK$ROOT/clickhouse'],
+  },
   { name: 'locks/queue', tree: recipes, steps: ['locks $ZK $ROOT'] },
   {
     name: 'check/large-server',

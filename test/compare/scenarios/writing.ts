@@ -71,7 +71,8 @@ export const WRITING_SCENARIOS: readonly Scenario[] = [
   {
     name: 'move/application-writes',
     tree: idGenerator,
-    steps: [{ run: MOVE, during: [{ at: { write: 6 }, action: [['set', 'app/flag', 'v2']] }] }],
+    // This write is among those that advance the counter, after the value has been copied.
+    steps: [{ run: MOVE, during: [{ at: { write: 12 }, action: [['set', 'app/flag', 'v2']] }] }],
   },
   {
     name: 'move/application-holds-lock',
@@ -90,11 +91,11 @@ export const WRITING_SCENARIOS: readonly Scenario[] = [
     steps: ['delete $ZK $ROOT/app/service-0000/key-0000', `${DELETE} --dry-run`, DELETE],
   },
   { name: 'delete/unreadable', tree: restricted, steps: [DELETE] },
-  { name: 'delete/read-only-home', tree: plainApp, hasReadOnlyHome: true, steps: [DELETE] },
+  { name: 'delete/unwritable-home', tree: plainApp, hasUnwritableHome: true, steps: [DELETE] },
   {
     name: 'delete/old-jobs',
     tree: finishedJobs,
-    steps: ["delete $ZK $ROOT/jobs --where 'age > 30 d' --subtrees --keep-newest 5 --yes"],
+    steps: ["delete $ZK $ROOT/jobs --where 'age > 30 d' --keep-newest 5 --yes"],
   },
   {
     name: 'delete/child-denies-delete',
