@@ -1,7 +1,20 @@
 # The differences that `npm run compare` accepts, below the release after which each change was made. See README.md.
 
 # Since 1.0.0-rc.7
-'92a36126': []
+'92a36126':
+  - scenarios: [move/former-ordinary-children]
+    aspects: [tree.counter, step1.end.counters.*]
+    reason: A move skips the counter of a parent whose children are not sequential.
+  - scenarios: [move/application-writes]
+    aspects:
+      [tree, tree.data, tree.version, step1.exit, step1.end.*, step1.item, step1.cost.requests, step1.cost.counts]
+    reason: The move copies a value that changed during the counter's steps, verifies again, and now completes.
+  - scenarios: [move/completed-by-second-run, undo/first-run-of-completed-move]
+    aspects: [tree.counter, step2.end.counters.*, step2.cost.events]
+    reason: The second run keeps the counters of the znodes that the stopped move has created.
+  - scenarios: [undo/deleted-queue]
+    aspects: [tree, tree.counter, step2.end.counters.*, step2.cost.events, step3.otherClient.errors]
+    reason: An undo gives recreated znodes their counters back, so later creates succeed.
 
 # Since 1.0.0-rc.6
 '25e49153':
