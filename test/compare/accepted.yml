@@ -2,6 +2,15 @@
 
 # Since 1.0.0-rc.7
 '92a36126':
+  - scenarios: [find/dubbo, tree/irregular]
+    aspects: ['step*.cost.requests']
+    reason: A batch of lists is bounded in bytes, so it starts small.
+  - scenarios: [find/limit-before-wide-parent]
+    aspects: [server.survived]
+    reason: A search with a limit no longer reads a heavy list ahead.
+  - scenarios: [ls/large-server-chroot]
+    aspects: [step1.cost.requests, step1.cost.bytes]
+    reason: A small subtree of a large server is read by stats, because a count scans the whole server.
   - scenarios: [move/former-ordinary-children]
     aspects: [tree.counter, step1.end.counters.*]
     reason: A move skips the counter of a parent whose children are not sequential.
