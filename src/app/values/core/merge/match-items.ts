@@ -17,8 +17,9 @@ const NAME_FIELDS = [
   ['host', 'hostname', 'address', 'url', 'path'],
 ];
 const OWN_NAME = /^(?:id|name|key)$/;
-/** The fields that name a document of Kubernetes or Spring. */
-const DOCUMENT_NAME = /^(?:kind|metadata\.name(?:space)?|spring\.profiles|spring\.config\.activate\.on-profile)$/;
+/** The fields that name a document, such as one of Kubernetes or Spring. */
+const DOCUMENT_NAME =
+  /^(?:id|name|kind|metadata\.name(?:space)?|spring\.profiles|spring\.config\.activate\.on-profile)$/;
 
 type NamedScalar = readonly [key: string, value: string];
 
@@ -89,9 +90,15 @@ function listNamings(base: readonly Field[]): ((item: Field) => string)[] {
   return [findItemName, (item) => findSettingTag(item, isAmongOtherTags)];
 }
 
+/** The first scalar is often a name. That is too weak to identify an item, but enough to suspect a duplicate. */
+function guessName(item: Field): string {
+  const [first] = listScalars(item);
+  return first === undefined || findItemName(item) !== '' ? '' : toLabel(item, [first]);
+}
+
 /** Whether the result has a name twice that neither side repeats. */
 export function hasDoubledName(sides: Sides<readonly Field[]>, merged: readonly Field[]): boolean {
-  return listNamings(sides[0]).some((toName) => {
+  return [...listNamings(sides[0]), guessName].some((toName) => {
     const listNames = (items: readonly Field[]) => items.map(toName).filter((name) => name !== '');
     return findDoubledUnit(mapSides(sides, listNames), listNames(merged)) !== undefined;
   });
