@@ -231,7 +231,7 @@ test.each([
   ['import a.yml a:1 /x --trim-lists', '--trim-lists requires --policy overwrite'],
   ['import a.jsonl a:1 /x --trim-lists --policy overwrite', '--trim-lists requires --format'],
   ['import a.yml a:1 /x --format toml', 'yaml, properties, json'],
-  ['import a.yml a:1 /x --format yaml --document 0', 'starting at 1'],
+  ['import a.yml a:1 /x --format yaml --document 0', 'an integer of at least 1'],
   ['diff a:1 /x b:1 /x --format json', '--format requires a configuration file'],
   ['export a:1 /x -o a.yml --format yaml --consistent', '--consistent cannot be used with --format yaml'],
 ])('%s is a usage error', (line, message) => {
