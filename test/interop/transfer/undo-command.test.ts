@@ -162,18 +162,6 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect((await list()).at(-1)).toMatchObject({ kind, state: 'undone' });
   });
 
-  test('prints the commands that redo a move in an order that always leaves one copy', async () => {
-    await create({ a: 'old' });
-    const { out } = await run((await run(['move', ...at('/a'), ...at('/x')])).undo);
-    expect(out.match(/to undo this.*/g)).toEqual(['to undo this, run both, in this order:']);
-    const states = [];
-    for (const id of out.match(/(?<=zooscope undo )\w+/g) ?? []) {
-      await run(['undo', id]);
-      states.push(await readValues());
-    }
-    expect(states).toEqual([{ a: 'old', x: 'old' }, { x: 'old' }]);
-  });
-
   test.each([
     ['set', () => ['set', ...at('/a'), 'new']],
     ['import', () => [...importFiles({ a: 'new' }), ...OVERWRITE]],

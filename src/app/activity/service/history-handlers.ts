@@ -2,7 +2,8 @@
 
 import { jobMessages } from '#core/messages/jobs.ts';
 import { operationAffectsPath, type historyCommands, type UndoRequest } from '../../history/contract/history.ts';
-import { UsageError } from '#core/model/errors.ts';
+import { UsageError, ZooError } from '#core/model/errors.ts';
+import { isOtherTarget } from '../../connections/contract/target.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
@@ -11,6 +12,8 @@ import { createJobSessionProvider, type JobSessionDeps } from '../../connections
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
 import { findUndoObstacle } from '../../history/service/read-before-image.ts';
 import type { UndoJournal } from '../../history/service/journal.ts';
+import type { MoveLookup } from '../../history/service/move-route.ts';
+import { describeMoveRoute } from '../../jobs/service/job-journal.ts';
 import { findCommonRootOfOperation } from '../../history/service/undo-job.ts';
 import { previewUndo } from '../../history/service/undo-preview.ts';
 import { findTargetMismatchInTime } from '../../connections/service/target.ts';
@@ -71,12 +74,39 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
       const { connection } = await resolveUndoRequest(deps, request);
       const { identities, juteMaxBuffer } = await createJobSessionProvider(deps, connection);
       const { tools } = deps.ports.transfer;
-      return previewUndo({ journal, client: connection.client, tools, identities, juteMaxBuffer }, request, signal);
+      const { client } = connection;
+      const moves = createMoveLookup(deps);
+      return previewUndo({ journal, client, tools, identities, juteMaxBuffer, moves }, request, signal);
     },
     'history.forecast': ({ bytes, undoes }) => journal.forecast(bytes, undoes),
     'history.forget': async ({ operationIds }) => {
       await forgetHistory(deps, operationIds);
       return {};
+    },
+  };
+}
+
+function createMoveLookup({ connections, transfers, ports }: HistoryDeps): MoveLookup {
+  return {
+    async findJobRoute(jobId) {
+      try {
+        const { work, profiles = {}, targets } = await transfers.get(jobId);
+        if (work.kind !== 'move') return undefined;
+        return describeMoveRoute(work, (id) => ({ profileId: profiles[id] ?? '', target: targets?.[id] }));
+      } catch (error) {
+        if (error instanceof ZooError) return undefined;
+        throw error;
+      }
+    },
+    async findClient({ profileId, target }) {
+      const open = connections.list().find((each) => each.profileId === profileId);
+      if (open === undefined) return null;
+
+      const connection = connections.get(open.connectionId);
+      const mismatch = await findTargetMismatchInTime(ports.clock, target, connection);
+      // The move may have taken away the very znodes that would prove the ensemble's identity.
+      const leadsElsewhere = mismatch?.code === 'OtherEnsemble' || isOtherTarget(target, connection.target);
+      return leadsElsewhere ? null : connection.client.bulk;
     },
   };
 }
@@ -128,6 +158,7 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
     allowsPartial,
     isStrict,
     source,
+    moves: createMoveLookup(deps),
   };
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners, jobId) =>
     writer.prepareUndo({ ...connection.origin, jobId }, operation, selection, listeners),

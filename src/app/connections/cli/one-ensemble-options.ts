@@ -40,6 +40,8 @@ export interface EnsembleConnectionArguments {
   readonly timeoutMs: number;
   readonly json: boolean;
   readonly canBeReadOnly?: true;
+  /** Replaces the limit of the saved connection. */
+  readonly juteMaxBuffer?: number | undefined;
 }
 
 export interface RawEnsembleConnectionOptions extends RawConnectionCliOptions {

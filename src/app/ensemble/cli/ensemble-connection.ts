@@ -239,7 +239,7 @@ export async function resolveEnsembleTarget(
   const limits = {
     sessionTimeoutMs: SESSION_TIMEOUT_MS,
     waitMs: target.timeoutMs,
-    juteMaxBuffer: resolvedAccess?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER,
+    juteMaxBuffer: target.juteMaxBuffer ?? resolvedAccess?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER,
   };
   const options = {
     auth: [...(resolvedAccess?.auth ?? []), ...target.auth],

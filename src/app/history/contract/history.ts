@@ -10,6 +10,22 @@ import { CountSchema, KeyedMessageSchema, NodePathSchema } from '../../shared/co
 import { TransferAction, TransferJob, TransferZnodeDetails } from '../../jobs/contract/jobs.ts';
 import { EnsembleTarget } from '../../connections/contract/target.ts';
 
+const MovedPaths = v.array(v.object({ from: NodePathSchema, to: NodePathSchema }));
+
+const MoveEnd = v.object({ profileId: v.string(), target: v.optional(EnsembleTarget) });
+export type MoveEnd = v.InferOutput<typeof MoveEnd>;
+
+/** Where a move, or the undo of one, took its znodes. An undo checks `from` before it removes the copies in `to`. */
+const MoveRoute = v.object({
+  /** It is empty if they are unknown. */
+  paths: MovedPaths,
+  /** Set for a move between two connections. */
+  ends: v.optional(v.object({ from: MoveEnd, to: MoveEnd })),
+  /** A zxid of the source from before the move, in decimal. */
+  sourceZxid: v.optional(v.pipe(v.string(), v.regex(/^-?\d{1,20}$/))),
+});
+export type MoveRoute = v.InferOutput<typeof MoveRoute>;
+
 /** One user action in the undo journal, such as a save, an ACL change, a deletion or a transfer job. */
 export const HistoryOperation = v.object({
   operationId: v.string(),
@@ -29,7 +45,9 @@ export const HistoryOperation = v.object({
   /** The new path, if the operation was a rename. The undo journal records the znodes under their old paths. */
   renamedTo: v.optional(NodePathSchema),
   /** The paths of a move that has no job record. */
-  moved: v.optional(v.array(v.object({ from: NodePathSchema, to: NodePathSchema }))),
+  moved: v.optional(MovedPaths),
+  /** Set for the job of a move, and for the undo of any move. Operations recorded by older releases lack it. */
+  route: v.optional(MoveRoute),
   /** Set if the operation changed several znodes in one transaction. */
   atomic: v.optional(v.literal(true)),
   /** The `TransferJobKind` of a transfer. Operations recorded by older releases lack it. */

@@ -6,6 +6,7 @@ import type { ParentAcl } from '#core/model/inherited-acl.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import type { JournalEntry } from './journal-entry.ts';
+import { holdsLaterValue } from './later-values.ts';
 import type { MissingParentFinder } from './missing-parents.ts';
 import { readBeforeImageInBulk } from './read-before-image.ts';
 import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
@@ -24,8 +25,10 @@ import {
 export interface UndoPredictionInput extends UndoDecisionInput {
   readonly wasRestored: RestoredByUndoPredicate;
   readonly parents: MissingParentFinder;
-  /** Whether the copies of a rename or move stay unless all originals are restored. */
-  readonly protectsCopies: boolean;
+  /** Whether the target of a move stays as it is, because it has a value that its source lacks. */
+  readonly hasOnlyCopies: boolean;
+  /** The paths whose ACL stays if it protects a later value. See `later-values.ts`. */
+  readonly guardedAcls: ReadonlySet<string>;
 }
 
 export interface UndoStep {
@@ -49,6 +52,16 @@ export const isUndoWrite = ({ outcome }: UndoStep): boolean =>
 export const isUndoObstacle = ({ outcome }: UndoStep): boolean =>
   !didUndoRestoreZnode(outcome) && outcome.reason !== 'ephemeral';
 
+/** Whether the entry has a value that must be restored before the copies of a move are removed. */
+export const holdsOriginal = ({ isCopy }: PlannedUndoEntry, { action, kind }: JournalEntry): boolean =>
+  !isCopy && kind !== 'ephemeral' && (action === 'delete' || action === 'setData');
+
+/** Returns the outcome of every entry in the target of a move, or null if those may be undone. */
+export function keepCopy({ hasOnlyCopies }: UndoPredictionInput, isOriginalMissing: boolean): UndoOutcome | null {
+  if (isOriginalMissing) return createUndoSkippedOutcome('sourceNotRestored');
+  return hasOnlyCopies ? createUndoSkippedOutcome('onlyCopy') : null;
+}
+
 /** @param bulk The session's `bulk` client. */
 export async function predictUndo(
   input: UndoPredictionInput,
@@ -61,7 +74,7 @@ export async function predictUndo(
   const childByParent = new Map(deleted.map((entry) => [getParentPath(entry.path), entry]));
   for (const { path } of deleted) childByParent.delete(path);
   const [found, outerParents] = await Promise.all([
-    bulk.scheduler.map(entries, signal, ({ entry }) => readCurrent(bulk, entry, input.wasRestored, signal)),
+    bulk.scheduler.map(entries, signal, ({ entry }) => readCurrentZnode(bulk, entry, input, signal)),
     bulk.scheduler.map(
       [...childByParent],
       signal,
@@ -88,27 +101,30 @@ export async function predictUndo(
     const missing = outcome.action === 'create' ? lacking.get(getParentPath(entry.path)) : [];
     if (missing === null) outcome = createUndoSkippedOutcome('parentMissing');
     for (const parent of missing ?? []) parents.set(parent.path, parent);
-    if (planned.stage === 'removeCreated' && input.protectsCopies && isOriginalMissing)
-      outcome = createUndoSkippedOutcome('sourceNotRestored');
+    if (planned.isCopy) outcome = keepCopy(input, isOriginalMissing) ?? outcome;
     if (outcome.action === 'remove') deletedPaths.add(entry.path);
     const step = { planned, entry, current: current?.image ?? null, outcome };
-    if (entry.action === 'delete' && isUndoObstacle(step)) {
-      isOriginalMissing = true;
-      if (current === null) lacking.set(entry.path, null);
-    }
+    if (holdsOriginal(planned, entry) && isUndoObstacle(step)) isOriginalMissing = true;
+    if (entry.action === 'delete' && isUndoObstacle(step) && current === null) lacking.set(entry.path, null);
     return step;
   });
   return { steps, parents: [...parents.values()] };
 }
 
-async function readCurrent(
+/** Reads the state that the undo of an entry would replace. */
+export async function readCurrentZnode(
   client: ZooKeeper,
-  { path, action, stat }: JournalEntry,
-  wasRestored: RestoredByUndoPredicate,
+  entry: JournalEntry,
+  { wasRestored, guardedAcls }: UndoPredictionInput,
   signal: CancelSignal,
 ): Promise<CurrentZnodeAtUndoPath | null> {
+  const { path, action, stat } = entry;
   const image = await readBeforeImageInBulk(client, path, action === 'create' ? 'delete' : action, signal);
-  return image === null ? null : identifyCurrentZnode(image, stat.czxid, wasRestored);
+  if (image === null) return null;
+
+  const current = await identifyCurrentZnode(image, stat.czxid, wasRestored);
+  if (action !== 'setAcl' || !guardedAcls.has(path)) return current;
+  return { ...current, hasLaterValue: await holdsLaterValue(client, entry, image, signal) };
 }
 
 /** Returns a znode as it will be after the earlier steps of the undo have deleted `deletedPaths`. */

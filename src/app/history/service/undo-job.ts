@@ -16,17 +16,16 @@ import { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
 import { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
+import { listGuardedAcls } from './later-values.ts';
 import { MissingParentFinder } from './missing-parents.ts';
+import { MoveCopies, type MoveLookup } from './move-route.ts';
+import { hasOnlyCopies } from './only-copies.ts';
+import { holdsOriginal, keepCopy } from './predict-undo.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
 import { UndoCounterRestorer } from './undo-counters.ts';
 import { createMissingParent, undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
-import {
-  didUndoRestoreZnode,
-  createUndoSkippedOutcome,
-  createUndoSuccessOutcome,
-  type UndoOutcome,
-} from './undo-rules.ts';
+import { didUndoRestoreZnode, createUndoSuccessOutcome, type UndoOutcome } from './undo-rules.ts';
 import { undoInTransaction } from './undo-transaction.ts';
 import { ControllableJob, TransferJobRun } from '#core/transfer/run.ts';
 
@@ -47,6 +46,7 @@ export interface UndoJobRequest {
   /** The undo is itself recorded in the journal. This journal operation stores the values that the undo overwrites. */
   readonly own: InProgressJournalOperation;
   readonly source: JobSessionProvider;
+  readonly moves?: MoveLookup;
 }
 
 export interface UndoJobDeps {
@@ -87,7 +87,8 @@ export function findCommonRootOfOperation({ path, renamedTo }: HistoryOperation)
   return renamedTo === undefined ? path : findCommonAncestor([path, renamedTo]);
 }
 
-export const isMove = ({ renamedTo, job }: HistoryOperation): boolean => renamedTo !== undefined || job === 'move';
+const canRunTogether = (entry: PlannedUndoEntry, other: PlannedUndoEntry | null): boolean =>
+  entry.stage === other?.stage && entry.depth === other.depth && entry.isCopy === other.isCopy;
 
 /** Creates an undo job. It does nothing until `run` is called. */
 export function createUndoJob(request: UndoJobRequest, deps: UndoJobDeps): JobHandle {
@@ -163,11 +164,13 @@ class UndoJob extends ControllableJob {
   async #undoAll(): Promise<void> {
     const { journal, operationId, indexes, path, conflicts, source, own } = this.#request;
     const { operation, undone } = await journal.get(operationId);
-    const plan = await planUndo(journal, operationId, indexes);
+    const copies = await MoveCopies.find(journal, operation, this.#request.moves);
+    const plan = await planUndo(journal, operationId, indexes, { copies });
     this.#plan = plan;
     this.#observer?.onPlan(plan);
     this.#undoneEarlier = new Set(undone);
     if (indexes === null && plan.damaged > 0) this.#reportDamage(plan.damaged);
+
     this.jobRun.begin('running', plan.entries.length);
     await this.#endpoint.prepare();
     const context: UndoContext = {
@@ -184,11 +187,14 @@ class UndoJob extends ControllableJob {
       own,
       wasRestored: createRestoredByUndoPredicate(journal, operationId, path),
       parents: new MissingParentFinder(journal, operationId, source.identities),
-      protectsCopies: indexes === null && isMove(operation),
+      hasOnlyCopies: copies !== null && (await this.#hasOnlyCopies(copies, plan)),
+      guardedAcls: await listGuardedAcls(journal, operation, plan),
       startZxid: await this.#endpoint.getSyncedZxid(path),
     };
+
     const isAtomic = indexes === null && plan.damaged === 0 && isAtomicOperation(operation);
     if (isAtomic && (await this.#undoAtomically(context, plan))) return this.#restoreCounters(context);
+
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
     const removals = plan.entries.filter(({ stage }) => stage === 'removeCreated');
     await this.#undoEntries(
@@ -203,6 +209,15 @@ class UndoJob extends ControllableJob {
       await this.#undoEntries(context, entries);
     }
     await this.#restoreCounters(context);
+  }
+
+  #hasOnlyCopies(copies: MoveCopies, { entries }: UndoPlan): Promise<boolean> {
+    const { journal, conflicts, moves: lookup } = this.#request;
+    const { signal } = this.#endpoint;
+    const pending = entries.filter(({ index }) => !this.#undoneEarlier.has(index));
+    const { tools } = this.jobRun.deps;
+    const check = { journal, copies, lookup, tools, conflicts, pending, checked: pending, signal };
+    return this.#endpoint.read((client) => hasOnlyCopies(check, client));
   }
 
   async #restoreCounters(context: UndoContext): Promise<void> {
@@ -281,7 +296,7 @@ class UndoJob extends ControllableJob {
       for await (const loaded of loadBeforeImagesForUndo(journal, operationId, entries)) {
         // Each `await` ends the current batch of creates, so this loop waits only when it must.
         for (const entry of loaded) {
-          if (entry.stage !== previous?.stage || entry.depth !== previous.depth) await waitUntil(() => running === 0);
+          if (!canRunTogether(entry, previous)) await waitUntil(() => running === 0);
           previous = entry;
           this.#recorder.throwFailure();
           if (!hasRoom()) await waitUntil(hasRoom);
@@ -305,21 +320,27 @@ class UndoJob extends ControllableJob {
       return this.#reportDamage(1);
     }
     if (this.#undoneEarlier.has(entry.index)) return this.#reportEntry(entry, image, createUndoSuccessOutcome('same'));
+
     const isOriginalMissing = this.#missingOriginals.size > 0 || (this.#plan?.damaged ?? 0) > 0;
-    const isLastCopy = entry.stage === 'removeCreated' && context.protectsCopies && isOriginalMissing;
-    const outcome = isLastCopy
-      ? createUndoSkippedOutcome('sourceNotRestored')
-      : await this.#undoWithParents(context, image);
-    if (image.action === 'setAcl') this.#pendingAcls[outcome === 'defer' ? 'add' : 'delete'](image.path);
+    const kept = entry.isCopy ? keepCopy(context, isOriginalMissing) : null;
+    const outcome = kept ?? (await this.#undoWithParents(context, image));
+    this.#trackOutcome(entry, image, outcome);
     if (outcome === 'defer') return void this.#deferredAcls.add(entry.index);
-    if (image.action === 'setData' && outcome.reason === 'changed') this.#laterValues.add(image.path);
-    if (image.action === 'delete' && image.kind !== 'ephemeral') {
-      if (didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(entry.index);
-      else this.#missingOriginals.add(entry.index);
-    }
+
     const mayRetry = context.contentPending && this.#deferredAcls.size > 0 && entry.stage !== 'restoreAcl';
     if (mayRetry && ACL_DEPENDENT_REASONS.includes(outcome.reason ?? '')) this.#retries.add(entry.index);
     else this.#reportEntry(entry, image, outcome);
+  }
+
+  /** Notes what the decisions about later entries depend on. */
+  #trackOutcome(entry: PlannedUndoEntry, image: JournalEntry, outcome: UndoOutcome | 'defer'): void {
+    const isDeferred = outcome === 'defer';
+    if (image.action === 'setAcl') this.#pendingAcls[isDeferred ? 'add' : 'delete'](image.path);
+    if (image.action === 'setData' && !isDeferred && outcome.reason === 'changed') this.#laterValues.add(image.path);
+
+    if (!holdsOriginal(entry, image)) return;
+    if (!isDeferred && didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(entry.index);
+    else this.#missingOriginals.add(entry.index);
   }
 
   #reportDamage(entries: number): void {

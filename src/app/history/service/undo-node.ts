@@ -17,16 +17,10 @@ import type { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
 import type { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import {
-  createPlaceholderBeforeImage,
-  findUndoObstacle,
-  readBeforeImageInBulk,
-  UNKNOWN_STAT,
-} from './read-before-image.ts';
+import { createPlaceholderBeforeImage, findUndoObstacle, UNKNOWN_STAT } from './read-before-image.ts';
 import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import { createNewZnodeJournalEntry } from '#core/transfer/write/before-images.ts';
-import type { UndoPredictionInput } from './predict-undo.ts';
-import { identifyCurrentZnode } from './restored-znodes.ts';
+import { readCurrentZnode, type UndoPredictionInput } from './predict-undo.ts';
 import type { InProgressJournalOperation } from './journal.ts';
 import {
   decideUndo,
@@ -176,12 +170,9 @@ class NodeUndo {
     if (this.#transientErrors > 1) await cancellableSleep(clock, BACKOFF_MS * this.#transientErrors, signal);
   }
 
-  async #readCurrent(): Promise<CurrentZnodeAtUndoPath | null> {
-    const { endpoint, wasRestored } = this.#context;
-    const { path, action, stat } = this.#entry;
-    const inverse = action === 'create' ? 'delete' : action;
-    const image = await endpoint.read((client) => readBeforeImageInBulk(client, path, inverse, endpoint.signal));
-    return image === null ? null : identifyCurrentZnode(image, stat.czxid, wasRestored);
+  #readCurrent(): Promise<CurrentZnodeAtUndoPath | null> {
+    const { endpoint } = this.#context;
+    return endpoint.read((client) => readCurrentZnode(client, this.#entry, this.#context, endpoint.signal));
   }
 
   /**

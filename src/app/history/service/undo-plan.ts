@@ -6,6 +6,7 @@
 import { getParentPath } from '#core/model/znode-path.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
+import type { MoveCopies } from './move-route.ts';
 
 /**
  * The maximum amount of an operation's journal file that is held in memory. A larger file is read in several passes.
@@ -24,6 +25,8 @@ export interface PlannedUndoEntry {
   /** Entries of the same stage and depth are independent, and may run concurrently. */
   readonly depth: number;
   readonly bytes: number;
+  /** Whether the entry wrote in the target of a move. Such entries are undone after all originals are restored. */
+  readonly isCopy: boolean;
   /** The recorded state. It is null if the operation is too large to hold in memory. */
   readonly image: JournalEntry | null;
 }
@@ -36,6 +39,8 @@ export interface UndoPlan {
   readonly required: readonly number[];
   /** The paths of all znodes that the operation created, including those that the user did not select for the undo. */
   readonly createdPaths: readonly string[];
+  /** The paths of the znodes whose ACL the operation set, without writing their data. */
+  readonly aclOnlyPaths: readonly string[];
   /** The number of entries that are damaged or missing from the file. */
   readonly damaged: number;
 }
@@ -54,7 +59,7 @@ export async function planUndo(
   journal: UndoJournal,
   operationId: string,
   selected: ReadonlySet<number> | null,
-  maxBytes = MAX_LOADED_BYTES,
+  { maxBytes = MAX_LOADED_BYTES, copies }: { readonly maxBytes?: number; readonly copies?: MoveCopies | null } = {},
 ): Promise<UndoPlan> {
   const { operation } = await journal.get(operationId);
   // A znode can have several journal entries if another client changed it just before this app's write. Only the last
@@ -75,15 +80,32 @@ export async function planUndo(
     const { path, action } = image;
     latest.set(toKey(action, path), { path, action, index, bytes: line.length });
   }
+
   const all = [...latest.values()];
   const createdPaths = all.filter(({ action }) => action === 'create').map(({ path }) => path);
   const replacedPaths = new Set(createdPaths.filter((path) => latest.has(toKey('delete', path))));
+  const toPlannedEntry = (entry: ScannedEntry): PlannedUndoEntry => {
+    const { index, path } = entry;
+    const stage = chooseStage(entry, replacedPaths);
+    return {
+      index,
+      stage,
+      depth: path === '/' ? 0 : path.split('/').length - 1,
+      bytes: entry.bytes,
+      isCopy: stage !== 'removeReplacement' && copies?.includes(entry) === true,
+      image: images[index] ?? null,
+    };
+  };
+
   const entries = all
     .filter(({ index }) => selected?.has(index) ?? true)
-    .map((entry) => toPlannedEntry(entry, images[entry.index] ?? null, replacedPaths))
+    .map(toPlannedEntry)
     .sort(compareEntries);
+  const aclOnlyPaths = all
+    .filter(({ action, path }) => action === 'setAcl' && !latest.has(toKey('setData', path)))
+    .map(({ path }) => path);
   const damaged = Math.max(lines, operation.nodes) - valid;
-  return { entries, required: all.map(({ index }) => index), createdPaths, damaged };
+  return { entries, required: all.map(({ index }) => index), createdPaths, aclOnlyPaths, damaged };
 }
 
 /**
@@ -130,15 +152,10 @@ function* splitByBytes(entries: readonly PlannedUndoEntry[], maxBytes: number): 
 
 const toKey = (action: JournalEntry['action'], path: string): string => `${action} ${path}`;
 
-function toPlannedEntry(
-  { index, path, action, bytes }: ScannedEntry,
-  image: JournalEntry | null,
-  replaced: ReadonlySet<string>,
-): PlannedUndoEntry {
-  const depth = path === '/' ? 0 : path.split('/').length - 1;
-  if (action === 'setAcl') return { index, bytes, image, depth, stage: 'restoreAcl' };
-  if (action !== 'create') return { index, bytes, image, depth, stage: 'restoreContent' };
-  return { index, bytes, image, depth, stage: isAtOrBelowAny(path, replaced) ? 'removeReplacement' : 'removeCreated' };
+function chooseStage({ path, action }: ScannedEntry, replaced: ReadonlySet<string>): UndoStage {
+  if (action === 'setAcl') return 'restoreAcl';
+  if (action !== 'create') return 'restoreContent';
+  return isAtOrBelowAny(path, replaced) ? 'removeReplacement' : 'removeCreated';
 }
 
 function isAtOrBelowAny(path: string, roots: ReadonlySet<string>): boolean {
@@ -149,8 +166,12 @@ function isAtOrBelowAny(path: string, roots: ReadonlySet<string>): boolean {
   return false;
 }
 
-/** Sorts entries by stage and then by depth. Parents are restored before their children, and deleted after them. */
+/**
+ * Sorts the copies of a move last, and otherwise by stage and depth. Parents are restored before their children, and
+ * deleted after them.
+ */
 function compareEntries(first: PlannedUndoEntry, second: PlannedUndoEntry): number {
+  if (first.isCopy !== second.isCopy) return first.isCopy ? 1 : -1;
   if (first.stage !== second.stage) return STAGES.indexOf(first.stage) - STAGES.indexOf(second.stage);
   const direction = first.stage === 'removeCreated' || first.stage === 'removeReplacement' ? -1 : 1;
   return direction * (first.depth - second.depth) || first.index - second.index;

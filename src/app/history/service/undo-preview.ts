@@ -4,10 +4,13 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { isAtomicOperation, type UndoPreview, type UndoRequest } from '../contract/history.ts';
 import type { UndoJournal } from './journal.ts';
+import { listGuardedAcls } from './later-values.ts';
 import { MissingParentFinder } from './missing-parents.ts';
+import { MoveCopies, type MoveLookup } from './move-route.ts';
+import { hasOnlyCopies } from './only-copies.ts';
 import { isUndoWrite, predictUndo } from './predict-undo.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
-import { findCommonRootOfOperation, isMove } from './undo-job.ts';
+import { findCommonRootOfOperation } from './undo-job.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry } from './undo-plan.ts';
 import type { UndoDecisionInput } from './undo-rules.ts';
 import { toMultiOps } from './undo-transaction.ts';
@@ -20,6 +23,7 @@ export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'iden
   readonly journal: UndoJournal;
   readonly client: ZooKeeper;
   readonly juteMaxBuffer: number;
+  readonly moves?: MoveLookup;
 }
 
 /**
@@ -28,13 +32,17 @@ export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'iden
  * @throws UsageError UnknownOperation or FileFailed, a transient error, or CancelledError.
  */
 export async function previewUndo(
-  { journal, client, tools, identities, juteMaxBuffer }: UndoPreviewDeps,
+  { journal, client, tools, identities, juteMaxBuffer, moves }: UndoPreviewDeps,
   { operationId, indexes, conflicts, acceptsAcl }: Omit<UndoRequest, 'connectionId'>,
   signal: CancelSignal,
 ): Promise<UndoPreview> {
   const { operation, undone } = await journal.get(operationId);
-  const plan = await planUndo(journal, operationId, indexes === null ? null : new Set(indexes));
+  const copies = await MoveCopies.find(journal, operation, moves);
+  const plan = await planUndo(journal, operationId, indexes === null ? null : new Set(indexes), { copies });
   const pending = plan.entries.filter(({ index }) => !undone.has(index));
+  const checked = isAtomicOperation(operation) ? pending : pending.slice(0, MAX_PREVIEW_ENTRIES);
+
+  const check = copies && { journal, copies, lookup: moves, tools, conflicts, pending, checked, signal };
   const wasRestored = createRestoredByUndoPredicate(journal, operationId, findCommonRootOfOperation(operation));
   const input = {
     tools,
@@ -44,12 +52,14 @@ export async function previewUndo(
     contentPending: false,
     wasRestored,
     parents: new MissingParentFinder(journal, operationId, identities),
-    protectsCopies: indexes === null && isMove(operation),
+    hasOnlyCopies: check !== null && (await hasOnlyCopies(check, client.bulk)),
+    guardedAcls: await listGuardedAcls(journal, operation, plan),
   };
-  const checked = isAtomicOperation(operation) ? pending : pending.slice(0, MAX_PREVIEW_ENTRIES);
+
   const loaded: PlannedUndoEntry[] = [];
   for await (const batch of loadBeforeImagesForUndo(journal, operationId, checked)) loaded.push(...batch);
   const { steps, parents } = await predictUndo(input, client.bulk, loaded, signal);
+
   const replacedBytes = steps
     .filter((step) => isUndoWrite(step) && step.entry.action !== 'setAcl')
     .reduce((sum, { current }) => sum + (current?.stat.dataLength ?? 0), 0);

@@ -67,6 +67,8 @@ export interface CurrentZnodeAtUndoPath {
    * - `other`: it is a different znode at the same path.
    */
   readonly identity: 'same' | 'restored' | 'other';
+  /** Set if the entry is the only write of an import or a copy to this znode, and its value has changed since. */
+  readonly hasLaterValue?: boolean;
 }
 
 /** What an undo does to a znode, for each action in the journal. */
@@ -209,7 +211,8 @@ function decideAcl(rules: UndoDecisionInput, entry: JournalEntry, current: Curre
       ? current.identity === 'same' && stat.aversion === entry.stat.aversion + 1
       : current.identity !== 'other' && matchesAclHash(rules.tools, entry.after, acl, rules.identities);
   if (!isOwnWrite && rules.conflicts === 'leave') return createUndoSkippedOutcome('changed');
-  const keepsLaterValue = rules.laterValues?.has(entry.path) === true && stat.dataLength > 0;
+  const hasLaterValue = current.hasLaterValue === true || rules.laterValues?.has(entry.path) === true;
+  const keepsLaterValue = hasLaterValue && stat.dataLength > 0;
   if (keepsLaterValue && rules.acceptsAcl !== true && aclExposesData(original, acl))
     return createUndoSkippedOutcome('exposesValue');
   // Restore a stricter ACL before the data, and a more permissive ACL after the data. This way, neither the current nor

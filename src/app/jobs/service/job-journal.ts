@@ -1,8 +1,10 @@
 /** Describes the operations in the undo journal that record a job. */
 
 import { getTransferJobKind, type TransferJobSpec } from '../contract/jobs.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
+import type { MoveEnd, MoveRoute } from '../../history/contract/history.ts';
 import type { NewHistoryOperationFields } from '../../history/service/journal.ts';
 
 /** Returns one operation for each connection that the job writes to. The source of a move comes first. */
@@ -23,7 +25,31 @@ export function listJournalOperations(
     jobId,
   });
   if (work.kind !== 'move') return [describe(work.connectionId, work.path)];
+
+  const source = connections.get(work.from.connectionId);
+  const route = {
+    ...describeMoveRoute(work, (connectionId) => connections.get(connectionId).origin),
+    sourceZxid: `${source.client.lastZxid}`,
+  };
   if (work.from.connectionId === work.connectionId)
-    return [describe(work.connectionId, findCommonAncestor([work.from.path, work.path]))];
-  return [describe(work.from.connectionId, work.from.path), describe(work.connectionId, work.path)];
+    return [{ ...describe(work.connectionId, findCommonAncestor([work.from.path, work.path])), route }];
+  return [
+    { ...describe(work.from.connectionId, work.from.path), route },
+    { ...describe(work.connectionId, work.path), route },
+  ];
+}
+
+export function describeMoveRoute(
+  { from, connectionId, path, children, mappings }: Extract<TransferJobSpec, { kind: 'move' }>,
+  findEnd: (connectionId: string) => MoveEnd,
+): MoveRoute {
+  const subtrees = mappings ?? (children ?? ['']).map((name) => ({ from: name, to: name }));
+  const paths = subtrees.map((each) => ({
+    from: toAbsolutePath(from.path, each.from),
+    to: toAbsolutePath(path, each.to),
+  }));
+  if (from.connectionId === connectionId) return { paths };
+
+  const toEnd = ({ profileId, target }: MoveEnd): MoveEnd => ({ profileId, ...(target && { target }) });
+  return { paths, ends: { from: toEnd(findEnd(from.connectionId)), to: toEnd(findEnd(connectionId)) } };
 }

@@ -25,6 +25,7 @@ import type {
 } from '../../history/service/journal.ts';
 import type { JournalOperationWriter } from '../../history/service/operation-writer.ts';
 import { isPlaceholderBeforeImage } from '../../history/service/read-before-image.ts';
+import { findMoveRoute, reverseMoveRoute } from '../../history/service/move-route.ts';
 import {
   createUndoJob,
   findCommonRootOfOperation,
@@ -250,18 +251,23 @@ export class ChangeWriter {
   async prepareUndo(
     origin: OperationOrigin & { readonly jobId?: string },
     operation: HistoryOperation,
-    request: Pick<UndoJobRequest, 'indexes' | 'conflicts' | 'allowsPartial' | 'acceptsAcl' | 'isStrict' | 'source'>,
+    request: Pick<
+      UndoJobRequest,
+      'indexes' | 'conflicts' | 'allowsPartial' | 'acceptsAcl' | 'isStrict' | 'source' | 'moves'
+    >,
     listeners: Omit<UndoJobDeps, 'clock' | 'tools'>,
   ): Promise<JournaledJob> {
     const { journal, clock, tools } = this.#deps;
     const { operationId } = operation;
     const path = findCommonRootOfOperation(operation);
     const atomic = isAtomicOperation(operation);
+    const route = await findMoveRoute(journal, operation, request.moves);
     const own = await journal.beginOperation({
       ...origin,
       kind: 'undo',
       path,
       undoes: operationId,
+      ...(route && { route: reverseMoveRoute(route) }),
       ...(atomic && { atomic }),
     });
     return toJournaledJob(

@@ -6,8 +6,9 @@
 import { listAuthenticatedIdentities, type SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
 import { findAclRisksForMissingParents } from '../../model/inherited-acl.ts';
+import { isSameNodeData, type NodeDifference, type NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
-import { addsReader, wouldExposeValue } from './acl-rules.ts';
+import { addsReader, wouldExposeValue, type NodeWriteRefusal } from './acl-rules.ts';
 import { addReportWarnings } from './node-reports.ts';
 import type { PrivateValueIndex } from './private-values.ts';
 import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
@@ -15,6 +16,7 @@ import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
 const EXPOSED = "the znode has the value of a private znode, but would inherit its parent's more permissive ACL";
 const EXPOSED_BY_UPDATE = 'the value is that of a private znode, but this znode has a more permissive ACL';
 const EXPOSED_BY_UNDO = 'the old value was private, and the znode has more readers now';
+const EXPOSED_BY_OLD_ACL = 'the znode has a newer value, and the old ACL would give it more readers';
 const HIDDEN = "the digest hashes in the znode's ACL are hidden without ADMIN permission, and a substitute ACL";
 
 function describeSubstituteHarm(
@@ -28,6 +30,29 @@ function describeSubstituteHarm(
   return addsReader(original, substitute) ? `${HIDDEN} would let this session's user read it` : null;
 }
 
+/** Returns why an update of only the data, or an undo of only the ACL, would give a private value more readers. */
+function findExposure(
+  differences: readonly NodeDifference[],
+  source: NodeRecord,
+  current: NodeRecord,
+  privateValues: PrivateValueIndex | null,
+): NodeWriteRefusal | null {
+  const isUndo = source.write !== undefined;
+  const writesData = differences.includes('data');
+
+  if (differences.includes('acl')) {
+    const keepsLaterValue = isUndo && !writesData && !isSameNodeData(source.data, current.data);
+    const isExposed = keepsLaterValue && wouldExposeValue(current, source.acl);
+    return isExposed ? { reason: 'exposesValue', message: EXPOSED_BY_OLD_ACL } : null;
+  }
+
+  if (!writesData || current.acl === null) return null;
+  if (isUndo)
+    return wouldExposeValue(source, current.acl) ? { reason: 'exposesValue', message: EXPOSED_BY_UNDO } : null;
+  const isExposed = privateValues?.isExposedByUpdate(source, current.acl) === true;
+  return isExposed ? { reason: 'aclNotStated', message: EXPOSED_BY_UPDATE } : null;
+}
+
 /** @param skips Whether to skip such a znode. Otherwise it only gets a warning. */
 export function guardUnstatedAcls(
   strategy: NodeWriteStrategy,
@@ -39,14 +64,14 @@ export function guardUnstatedAcls(
     ...strategy,
     choose(path, a, b, isOwnChange) {
       const choice = strategy.choose(path, a, b, isOwnChange);
-      if (choice?.decision.action !== 'change' || choice.decision.differences.includes('acl')) return choice;
       const source = asNodeRecord(a);
-      const acl = asNodeRecord(b)?.acl ?? null;
-      if (source === null || acl === null || !choice.decision.differences.includes('data')) return choice;
-      const isUndo = source.write !== undefined;
-      if (!(isUndo ? wouldExposeValue(source, acl) : privateValues?.isExposedByUpdate(source, acl))) return choice;
-      if (skips && isUndo) return skipZnode('exposesValue', EXPOSED_BY_UNDO, false);
-      if (skips) return skipZnode('aclNotStated', EXPOSED_BY_UPDATE, false);
+      const current = asNodeRecord(b);
+      if (choice?.decision.action !== 'change' || source === null || current === null) return choice;
+
+      const exposure = findExposure(choice.decision.differences, source, current, privateValues);
+      if (exposure === null) return choice;
+      if (skips) return skipZnode(exposure.reason, exposure.message, false);
+
       const warnings = [...(choice.decision.warnings ?? []), 'exposesValue' as const];
       return { ...choice, decision: { ...choice.decision, warnings } };
     },

@@ -15,6 +15,8 @@ export interface ArchiveSummary {
   readonly file: string;
   /** The commands that revert the job, in order. They never contain credentials. */
   readonly restore: readonly string[];
+  /** What the user must check between those commands, which lack the checks of `zooscope undo`. */
+  readonly restoreWarning?: string;
   /** Whether the job used credentials that the commands need too. */
   readonly needsAuth: boolean;
   /** The argument of `zooscope undo`. It is absent if the job could not be recorded. */
@@ -22,6 +24,9 @@ export interface ArchiveSummary {
   /** Set if the archive lacks some of the job's changes. */
   readonly isPartial?: true;
 }
+
+const MOVE_RESTORE_WARNING =
+  'the second command deletes the copy without checking the source. Run it only if the source is complete again';
 
 export function getArchiveFile(task: TransferOperationAndOperands): string | null {
   if (task.verb === 'export' || task.verb === 'diff') return null;
@@ -103,7 +108,8 @@ export async function summarizeArchive(command: TransferCommand, result: JobResu
   const restore = listRestoreSteps(command, result).map((step) => formatImportCommand(file, step));
   const { auth, authFrom, authTo } = settings;
   const needsAuth = auth.length + authTo.length + (task.verb === 'move' ? authFrom.length : 0) > 0;
-  return { file, restore, needsAuth, ...(command.archiveBudget?.isPartial && { isPartial: true }) };
+  const warning = task.verb === 'move' && restore.length > 1 && { restoreWarning: MOVE_RESTORE_WARNING };
+  return { file, restore, ...warning, needsAuth, ...(command.archiveBudget?.isPartial && { isPartial: true }) };
 }
 
 /** Returns the import that gives the restored znodes all their counters, or null unless the command is an import. */

@@ -32,7 +32,7 @@ export function createPlanCheck(
   const asks = terminal.isTty && !task.yes;
   const verb = undoes === undefined ? task.verb : 'undo';
   const acceptsAcls = settings.acceptAcl === true;
-  const unchanged = isResuming || (undoes?.step ?? 0) > 0 ? 'Nothing more' : 'Nothing';
+  const unchanged = isResuming || undoes?.isLaterStep === true ? 'Nothing more' : 'Nothing';
   const deleted = new DeletedZnodeList();
   const unwritten = { count: 0, lines: '' };
   let hasWaited = false;

@@ -167,7 +167,7 @@ export function listSkippedAclHints({ progress: { leftOut } }: JobResult): strin
   const hints = {
     aclNotStated:
       'for which the source has no complete ACL. Create such a znode with the right ACL first, or restrict its ACL, or use --accept-acl to accept an inherited or substitute ACL',
-    exposesValue: 'whose old value would get more readers. Restore the old ACL first, or use --accept-acl',
+    exposesValue: 'whose private value would get more readers. Check the ACL and the value first, or use --accept-acl',
   };
   return Object.entries(hints).flatMap(([reason, hint]) =>
     leftOut[reason] === undefined ? [] : `skipped ${formatNodeCount(leftOut[reason])} ${hint}`,

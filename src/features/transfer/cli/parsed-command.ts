@@ -9,6 +9,8 @@ import type { ConnectionAccessArguments } from '#app/connections/cli/access/acce
 import type { PointInTimeArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import type { EnsembleFingerprint } from '#app/connections/contract/target.ts';
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
+import type { MoveHalf } from './recorded-step.ts';
 
 /**
  * Selects a past version of the tree. It applies when the user gives a server's data files instead of a connect string.
@@ -136,6 +138,20 @@ export interface TransferCommandSettings {
   readonly quiet: boolean;
 }
 
+export type ImportCommand = TransferCommand & {
+  readonly task: Extract<TransferOperationAndOperands, { verb: 'import' }>;
+};
+
+/** The other side of a move, which must have the originals of the copies that an undo removes. */
+export interface MoveOriginals {
+  /** An import into that side. Only its connection and its path are used. */
+  readonly command: ImportCommand;
+  readonly env: EnvironmentVariables;
+  readonly network: string | undefined;
+  /** The archives that the same undo has just restored there. */
+  readonly restored: readonly ExportFileArgument[];
+}
+
 /** The job that an import reverts for `zooscope undo`. */
 export interface UndoneJob {
   /** Whether the job's archive lacks some of its changes. */
@@ -149,6 +165,12 @@ export interface UndoneJob {
   readonly step: number;
   /** Whether there are other steps. Reverting only one of a move's two would leave neither its source nor its copy. */
   readonly hasOtherSteps?: boolean;
+  /** Whether an earlier step may have written already. */
+  readonly isLaterStep?: boolean;
+  /** The place of this import in a move, for its own record. */
+  readonly moveHalf?: MoveHalf | undefined;
+  /** Set if the import deletes or reverts the copies of a move. */
+  readonly originals?: MoveOriginals | undefined;
   /** Receives the ID of the undo's own record. */
   readonly onRecorded: (id: string | undefined) => void;
   /** Called after the checks and questions, before the first write. */

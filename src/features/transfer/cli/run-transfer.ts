@@ -18,6 +18,7 @@ import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
 import { assertArchiveIsNew, getArchiveFile, summarizeArchive, type ArchiveSummary } from './archive.ts';
 import { abandonEarlierJob, addAutomaticArchive, restartJob, settleAutomaticArchive } from './automatic-archive.ts';
+import { explainOnlyCopies } from './check-originals.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { createPlanCheck } from './confirm-plan.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
@@ -25,7 +26,12 @@ import { addFailureHints, formatConflictAdvice } from './failure-hints.ts';
 import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
-import { chooseExitCode, countIncompleteNodes, type IncompleteNodeCounts } from './exit-code.ts';
+import {
+  chooseExitCode,
+  countIncompleteNodes,
+  EXIT_TRANSFER_INCOMPLETE,
+  type IncompleteNodeCounts,
+} from './exit-code.ts';
 import { listenForTerminationSignals } from './interruption.ts';
 import { openJobFolderOrWarn, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
@@ -50,7 +56,7 @@ import { createUnencodedValueCheck } from './unencoded-values.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
 import { removeUndoRecord, saveUndoRecord } from './undo-records.ts';
 import { assertUndoTarget, bindEnsembles } from './bind-ensembles.ts';
-import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
+import type { CommandError, ErrorReporter } from '#app/shared/cli/report-error.ts';
 
 export interface TransferCliRunOptions {
   readonly command: TransferCommand;
@@ -109,15 +115,26 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const failure = { code: error.code, message: error.message };
-    options.reportError(error, { type: 'end', state: 'refused', resumable: false, failure });
+    reportRefusal(options, error);
     return EXIT_USAGE;
   }
+}
+
+function reportRefusal({ reportError }: RunOptions, error: CommandError): void {
+  const failure = { code: error.code, message: error.message };
+  reportError(error, { type: 'end', state: 'refused', resumable: false, failure });
 }
 
 async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
   await confirmIfDeleting(sides, options.terminal);
   await assertUndoTarget(sides);
+
+  const onlyCopies = await explainOnlyCopies(sides, options);
+  if (onlyCopies !== null) {
+    reportRefusal(options, { code: 'OnlyCopy', message: onlyCopies });
+    return EXIT_TRANSFER_INCOMPLETE;
+  }
+
   warnAboutFormatLimits(options);
   const folder = await openFolderIfResumable(options);
   if (folder === null) await checkArchive(options.command, false);

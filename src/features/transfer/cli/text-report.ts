@@ -136,12 +136,13 @@ function formatDeleted(
 
 function formatArchive(archive: ArchiveSummary | null): string[] {
   if (archive === null) return [];
-  return [
-    `  to undo ${archive.isPartial ? 'a part of ' : ''}this, run${archive.needsAuth ? ' with the same credentials' : ''}:`,
-    ...(archive.undoId === undefined ? archive.restore : [`zooscope undo ${archive.undoId}`]).map(
-      (command) => `    ${command}`,
-    ),
-  ];
+
+  const { undoId, restore, restoreWarning } = archive;
+  const title = `  to undo ${archive.isPartial ? 'a part of ' : ''}this, run${archive.needsAuth ? ' with the same credentials' : ''}:`;
+  if (undoId !== undefined) return [title, `    zooscope undo ${undoId}`];
+
+  const warning = restoreWarning === undefined ? [] : [`  warning: ${restoreWarning}`];
+  return [title, ...restore.map((command) => `    ${command}`), ...warning];
 }
 
 export function formatTransferItem(

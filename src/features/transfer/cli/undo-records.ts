@@ -19,6 +19,7 @@ import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { getArchiveFile, listRestoreSteps } from './archive.ts';
 import { loadJobFingerprint } from './bind-ensembles.ts';
 import type { TransferCommand, UndoneJob } from './parsed-command.ts';
+import { MoveHalf, RecordedStep } from './recorded-step.ts';
 
 const VERSION = 1;
 const ID_BYTES = 4;
@@ -49,17 +50,17 @@ const UndoRecord = v.object({
   job: v.string(),
   /** Only for a filtered deletion, whose archive does not identify its target. */
   fingerprint: v.optional(EnsembleFingerprint),
-  steps: v.array(
-    v.object({
-      side: v.picklist(['FROM', 'TO']),
-      connect: v.array(v.string()),
-      path: v.string(),
-      options: v.array(v.string()),
-      network: v.optional(v.string()),
-    }),
-  ),
+  steps: v.array(RecordedStep),
+  /** The target of a move whose archive is partial, and which therefore has no step there. */
+  moveTarget: v.optional(RecordedStep),
+  /** Set if the job is an undo that has reverted one side of a move, or of such an undo. */
+  moveHalf: v.optional(MoveHalf),
+  /** The IDs of all halves of that undo, in the order in which each of these IDs undoes them. */
+  together: v.optional(v.array(v.string())),
+  /** The other half by whose ID this one has been undone. */
+  undoneBy: v.optional(v.string()),
 });
-type UndoRecord = v.InferOutput<typeof UndoRecord>;
+export type UndoRecord = v.InferOutput<typeof UndoRecord>;
 
 export interface ArchivedJob {
   readonly id: string;
@@ -95,7 +96,7 @@ export async function saveUndoRecord(
   command: TransferCommand,
   result?: JobResult,
 ): Promise<string | undefined> {
-  const { task, networks = [] } = command;
+  const { task } = command;
   const archive = getArchiveFile(task);
   if (archive === null || task.verb === 'export' || task.verb === 'diff') return undefined;
   const { connect, path } = task.verb === 'delete' ? task.at : task.to;
@@ -115,10 +116,9 @@ export async function saveUndoRecord(
     ...(command.archiveBudget?.isPartial && { isPartial: true }),
     job: basename(jobFolder),
     fingerprint: 'where' in task ? await loadJobFingerprint(jobFolder) : undefined,
-    steps: listRestoreSteps(command, result).map((step) => ({
-      ...step,
-      network: networks[step.side === 'FROM' ? 0 : 1],
-    })),
+    steps: listRecordedSteps(command, result),
+    moveTarget: findPartialMoveTarget(command),
+    moveHalf: command.undoes?.moveHalf,
   };
   const known = await readRecordName(jobFolder);
   const file = join(home, 'undo', known || createEntryName('.json', ID_BYTES));
@@ -130,6 +130,17 @@ export async function saveUndoRecord(
   }
   if (isDone) await pruneTrash(dirname(file), [file]);
   return toId(file);
+}
+
+const listRecordedSteps = (command: TransferCommand, result?: JobResult): RecordedStep[] =>
+  listRestoreSteps(command, result).map((step) => ({
+    ...step,
+    network: command.networks?.[step.side === 'FROM' ? 0 : 1],
+  }));
+
+function findPartialMoveTarget({ archiveBudget, ...command }: TransferCommand): RecordedStep | undefined {
+  if (command.task.verb !== 'move' || archiveBudget?.isPartial !== true) return undefined;
+  return listRecordedSteps(command).find(({ side }) => side === 'TO');
 }
 
 /** Deletes the record of a job that has left no archive. */
@@ -201,7 +212,7 @@ async function findArchive({ archive, bytes }: UndoRecord): Promise<string | nul
 }
 
 /** Applies a change to the current version of a record, and returns the result. An expired record is skipped. */
-async function updateRecord(
+export async function updateRecord(
   home: string,
   id: string,
   change: (record: UndoRecord) => Partial<UndoRecord>,
@@ -270,8 +281,10 @@ export async function trackUndo(
   try {
     const exitCode = await undo({ fingerprint, begin, onRecorded: (recorded) => void (undoId = recorded) });
     if (!hasBegun) return exitCode;
+
     // The znodes are restored, so a home that has become read-only must not fail the command.
-    await updateRecord(home, id, () => ({ state: exitCode === 0 ? 'undone' : 'partly', redoneBy: undefined }))
+    const state = exitCode === 0 ? 'undone' : 'partly';
+    await updateRecord(home, id, () => ({ state, redoneBy: undefined, undoneBy: undefined }))
       .then(() => markRedone(home, record, exitCode === 0, undoId))
       .catch(() => undefined);
     return exitCode;

@@ -1,11 +1,12 @@
 /** Registers `zooscope undo`. It belongs to the host, because it joins the console's journal and the transfers' archives. */
 
+import { InvalidArgumentError } from 'commander';
 import { createEnsembleConnectionOptions, readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
-import { parseAuthArguments } from '#app/shared/cli/arguments.ts';
+import { parseAuthArguments, parseByteLimitArgument } from '#app/shared/cli/arguments.ts';
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { createYesOption } from '#app/shared/cli/yes-option.ts';
-import type { ParsedUndoCommand, UndoFlags } from './run-undo.ts';
+import type { ParsedUndoCommand, UndoFlags } from './parsed-command.ts';
 
 const HELP_FOOTER = `
 The undo connects as the original command did, and needs its credentials again.
@@ -33,6 +34,11 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
         '--accept-acl',
         'also restore a private value whose znode has more readers now, or a znode whose archived ACL is incomplete',
       )
+      .option(
+        '--jute-maxbuffer <size>',
+        "specify the servers' jute.maxbuffer setting (default: that of the original command)",
+        parseByteLimitArgument,
+      )
       .addHelpText('after', HELP_FOOTER);
     for (const option of createEnsembleConnectionOptions())
       if (['auth', 'timeout', 'json'].includes(option.name())) command.addOption(option);
@@ -40,6 +46,10 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
       ['List the recent changes', 'zooscope undo'],
       ['Preview the undo of one', 'zooscope undo 1a2b3c4d --dry-run'],
     ]).action((id: string | undefined, options: UndoFlags & { auth?: string[] }) => {
+      // A script whose variable is empty must not take the list for a successful undo.
+      if (id === undefined && options.yes === true)
+        throw new InvalidArgumentError('--yes needs the ID of a change. Run "zooscope undo" to list the changes');
+
       const auth =
         options.auth === undefined ? readAuthFromEnv(env, 'ZOOSCOPE_AUTH') : parseAuthArguments(options.auth);
       onParsed({ ...options, kind: 'undo', id, auth });

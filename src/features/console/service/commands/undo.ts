@@ -12,6 +12,7 @@ import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { previewUndo } from '#app/history/service/undo-preview.ts';
 import {
   hasExposedValues,
+  hasSkippedEntries,
   isAtomicOperation,
   isStrictUndo,
   operationAffectsPath,
@@ -44,6 +45,29 @@ import { estimateUndoBytes } from '#core/model/undo-size.ts';
 const MAX_LISTED_OPERATIONS = 20;
 /** The skip reasons that indicate a conflict: the znode was written again after the operation. */
 const CONFLICT_REASONS = ['changed', 'exists'];
+
+interface SelectedUndo {
+  /** The command that made the write, for display. */
+  readonly command: string;
+  /** Null if History has no operation for the write. */
+  readonly operation: HistoryOperation | null;
+  readonly nodes: number;
+}
+
+interface AnnouncedUndo {
+  /** Null if the undo needs no preview. */
+  readonly preview: UndoPreview | null;
+  /** Whether the undo may expose private values. The user has then passed the option, or must be asked. */
+  readonly acceptsAcl: boolean;
+  /** Whether the user must be asked about that. */
+  readonly isExposing?: boolean;
+}
+
+interface UndoConsent {
+  readonly allowsPartial: boolean;
+  readonly isStrict: boolean;
+  readonly acceptsAcl: boolean;
+}
 
 const loadOperations = async (call: CommandInvocation): Promise<HistoryOperation[]> =>
   (await call.host.journal.operations()).filter(({ profileId }) => profileId === call.session.profileId);
@@ -90,32 +114,29 @@ async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleUndoRe
 const getConflictChoice = (call: CommandInvocation): 'leave' | 'overwrite' =>
   call.args.isEnabled('--overwrite') ? 'overwrite' : 'leave';
 
-/**
- * Previews an undo that may create parents, split a transaction or need a question, and warns if it will.
- *
- * @returns Also whether the undo may expose private values. The user has then passed the option, or must be asked.
- */
-async function announceUndo(
-  call: CommandInvocation,
-  operation: HistoryOperation | null,
-): Promise<{ preview: UndoPreview | null; acceptsAcl: boolean; isExposing?: boolean }> {
+/** Previews an undo that may create parents, split a transaction or need a question, and warns if it will. */
+async function announceUndo(call: CommandInvocation, operation: HistoryOperation | null): Promise<AnnouncedUndo> {
   const acceptsAcl = call.args.isEnabled('--accept-acl');
   if (operation === null) return { preview: null, acceptsAcl };
+
   const { yes, dryRun } = call.scope.flags;
   const asks = call.output.canAsk && !yes && !dryRun;
   const mayWarn = isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind);
   if (!mayWarn && !dryRun && !(asks && operation.kind === 'setData')) return { preview: null, acceptsAcl };
+
   const { journal, tools } = call.host;
   const { identities, juteMaxBuffer } = toLiveSubtreeRef(call, operation.path).source;
   const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };
   const deps = { journal, tools, identities, juteMaxBuffer, client: call.session.client };
   let preview = await previewUndo(deps, { ...request, acceptsAcl }, call.signal);
+
   // The answer must not cover znodes that the preview has not checked.
   const isExposing = asks && hasExposedValues(preview) && preview.items.length === preview.total;
   if (isExposing) {
     for (const { path, reason } of preview.items) if (reason === 'exposesValue') call.warn('undoWillExpose', { path });
     preview = await previewUndo(deps, { ...request, acceptsAcl: true }, call.signal);
   }
+
   for (const parent of preview.parents ?? []) call.warn('undoWillCreateParent', parent);
   if (preview.isStepwise) call.warn('undoStepwise', {});
   return { preview, acceptsAcl: acceptsAcl || isExposing, isExposing };
@@ -131,7 +152,7 @@ async function restoreOperation(
   call: CommandInvocation,
   operation: HistoryOperation,
   isOwnWrite: boolean,
-  consent: { readonly allowsPartial: boolean; readonly isStrict: boolean; readonly acceptsAcl: boolean },
+  consent: UndoConsent,
 ): Promise<void> {
   const { writer } = call.host;
   const session = toConsoleWriteSession(call.session);
@@ -149,6 +170,7 @@ async function restoreOperation(
       call.note('notRestored', { path: itemPath, reason: explainReason(call, item) });
     }
   };
+
   const results = new UndoJsonResultBuilder();
   const job = await writer.prepareUndo(
     session.origin,
@@ -163,12 +185,14 @@ async function restoreOperation(
     denials,
     progress: { counts },
   } = await writer.runJob(session, { kind: 'undo', path }, job, call.signal);
+
   printDenials(call, denials);
   for (const fields of results.toObjects(path, counts, notRestored)) call.printResult(null, fields);
   const restored = counts.create + counts.change;
   if (restored > 0 || counts.remove === 0) call.note('putBack', { nodes: restored });
   if (counts.remove > 0) call.note('deletedMany', { nodes: counts.remove });
   printCountersNotRestored(call, counters);
+
   const id = operationId.slice(0, UNDO_ID_LENGTH);
   if (state !== 'done') call.note('undoInterrupted', { id });
   throwIfCancelled(call.signal);
@@ -216,54 +240,86 @@ function explainReason(
   return isConsoleTextKey(key) ? call.text(key) : (message ?? reason ?? '');
 }
 
+/** @throws ConsoleError unless the console is on the ensemble on which the operation ran, or may be. */
+async function checkTarget(call: CommandInvocation, { target }: HistoryOperation): Promise<void> {
+  // An operation of an older release has no target, and scripts that undo one must keep working.
+  if (target === undefined || call.args.isEnabled('--confirm-target')) return;
+
+  const mismatch = await findTargetMismatch(target, call.session, { signal: call.signal });
+  if (mismatch === null) return;
+
+  const isOnlyUnproven = mismatch.code === 'TargetUnconfirmed' && isSameTarget(target, call.session.target);
+  if (!isOnlyUnproven || call.output.canAsk)
+    throw createTargetError(call, 'undoOtherTarget', { reason: mismatch.text });
+  call.warn('undoUnprovenTarget', { reason: mismatch.text });
+}
+
+function printSkipped(call: CommandInvocation, preview: UndoPreview | null): void {
+  for (const { path, reason } of preview?.items ?? [])
+    if (reason !== null) call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
+}
+
+/** `zooscope undo --dry-run` fails as the undo would. Released scripts expect the console's own dry run to succeed. */
+function failIncompleteDryRun(call: CommandInvocation, operation: HistoryOperation, preview: UndoPreview): void {
+  if (!call.scope.flags.dryRun || !call.state.isSingleCommand || !hasSkippedEntries(preview)) return;
+
+  printSkipped(call, preview);
+  call.note('dryRun');
+  throw predictIncompleteUndo(call, operation, preview);
+}
+
+/** Asks for confirmation if the undo needs it, and returns what the user or the options have accepted. */
+async function confirmUndo(
+  call: CommandInvocation,
+  { command, operation, nodes }: SelectedUndo,
+  { preview, acceptsAcl, isExposing }: AnnouncedUndo,
+): Promise<UndoConsent> {
+  const isStrict = preview === null || isStrictUndo(preview);
+  const isRisky = nodes > 1 || !isStrict || isExposing === true;
+  const replacedBytes = operation?.kind === 'delete' ? 0 : operation?.bytes;
+  const wasAsked = await confirmWrite(call, {
+    preview: () => printSkipped(call, preview),
+    riskLevel: isRisky ? 'risky' : 'one',
+    what: call.text('willUndo', { command, nodes }),
+    record: { bytes: estimateUndoBytes(nodes, replacedBytes), undoes: operation?.operationId },
+  });
+
+  const hasSeenSkipped = wasAsked && preview !== null && hasSkippedEntries(preview);
+  return { allowsPartial: hasSeenSkipped || call.args.isEnabled('--partial'), isStrict, acceptsAcl };
+}
+
+/** Returns whether the write was on this console's stack. */
+function removeFromUndoStack({ state: { writes } }: CommandInvocation, write: ConsoleUndoRecord): boolean {
+  const at = writes.indexOf(write);
+  if (at >= 0) writes.splice(at, 1);
+  return at >= 0;
+}
+
+/** Undoes a write that History has no operation for. Each znode is deleted only if its czxid and version are unchanged. */
+async function deleteCreatedZnodes(call: CommandInvocation, { created }: ConsoleUndoRecord): Promise<void> {
+  const label = { kind: 'undo', path: findCommonAncestor(created.map(({ path }) => path)) } as const;
+  const deletion = await deleteAndReportNodes(call, label, created);
+  deletion.check();
+}
+
 async function undo(call: CommandInvocation): Promise<void> {
   if (call.args.isEnabled('--list')) return listOperations(call);
+
   const write = await selectWriteToUndo(call);
   const { command, operationId } = write;
-  const created = operationId === null ? write.created : [];
   const operation = operationId === null ? null : (await call.host.journal.get(operationId)).operation;
-  // An operation of an older release has no target, and scripts that undo one must keep working.
-  if (operation?.target !== undefined && !call.args.isEnabled('--confirm-target')) {
-    const mismatch = await findTargetMismatch(operation.target, call.session, { signal: call.signal });
-    const isOnlyUnproven =
-      mismatch?.code === 'TargetUnconfirmed' && isSameTarget(operation.target, call.session.target);
-    if (isOnlyUnproven && !call.output.canAsk) call.warn('undoUnprovenTarget', { reason: mismatch.text });
-    else if (mismatch !== null) throw createTargetError(call, 'undoOtherTarget', { reason: mismatch.text });
-  }
-  const nodes = (operation?.nodes ?? 0) + created.length;
-  const { preview, acceptsAcl, isExposing } = await announceUndo(call, operation);
-  const isStrict = preview === null || isStrictUndo(preview);
-  const skipped = preview?.items.filter(({ reason }) => reason !== null) ?? [];
-  const printSkipped = (): void => {
-    for (const { path, reason } of skipped)
-      call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
-  };
-  // Released scripts expect the console's own dry run to succeed.
-  if (call.scope.flags.dryRun && call.state.isSingleCommand && operation && preview && skipped.length > 0) {
-    printSkipped();
-    call.note('dryRun');
-    throw predictIncompleteUndo(call, operation, preview);
-  }
-  const wasAsked = await confirmWrite(call, {
-    preview: printSkipped,
-    riskLevel: nodes > 1 || !isStrict || isExposing ? 'risky' : 'one',
-    what: call.text('willUndo', { command, nodes }),
-    record: {
-      bytes: estimateUndoBytes(nodes, operation?.kind === 'delete' ? 0 : operation?.bytes),
-      undoes: operation?.operationId,
-    },
-  });
-  const { writes } = call.state;
-  const isOwnWrite = writes.includes(write);
-  if (isOwnWrite) writes.splice(writes.indexOf(write), 1);
+  const nodes = operation?.nodes ?? write.created.length;
+  if (operation !== null) await checkTarget(call, operation);
+
+  const announced = await announceUndo(call, operation);
+  if (operation !== null && announced.preview !== null) failIncompleteDryRun(call, operation, announced.preview);
+  const consent = await confirmUndo(call, { command, operation, nodes }, announced);
+
+  const isOwnWrite = removeFromUndoStack(call, write);
   if (nodes === 0) throw createCommandError('notUndoable', { command });
+
   call.note('undoing', { command });
-  const allowsPartial = (wasAsked && skipped.length > 0) || call.args.isEnabled('--partial');
-  if (operation !== null) return restoreOperation(call, operation, isOwnWrite, { allowsPartial, isStrict, acceptsAcl });
-  // History has no operation for this write, which only created znodes. Delete each of them, but only if its czxid and
-  // version are unchanged.
-  const label = { kind: 'undo', path: findCommonAncestor(created.map(({ path }) => path)) } as const;
-  (await deleteAndReportNodes(call, label, created)).check();
+  return operation === null ? deleteCreatedZnodes(call, write) : restoreOperation(call, operation, isOwnWrite, consent);
 }
 
 export const undoConsoleCommands: ConsoleCommandGroup = {

@@ -248,6 +248,14 @@ async function previewJob(call: CommandInvocation, spec: ConfirmedJobOptions['wo
   return { preview, print, selection: { rows, createsAfter: null, atomic: false } };
 }
 
+/** Returns the fields of the job's operation in the undo journal. */
+function describeJob(spec: ConfirmedJobOptions['work']) {
+  if (spec.kind === 'setAcl') return { path: spec.at.path, job: 'setAcl' };
+  if (spec.kind === 'write') return { path: spec.to.path };
+  const moved = { from: spec.from.path, to: spec.to.path };
+  return { path: findCommonAncestor([moved.from, moved.to]), job: 'move', moved: [moved] };
+}
+
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
 export async function previewAndRunJob(
   call: CommandInvocation,
@@ -280,8 +288,7 @@ export async function previewAndRunJob(
 
   const { writer } = call.host;
   const writeSession = toConsoleWriteSession(session);
-  const moved = spec.kind === 'move' ? { from: spec.from.path, to: root } : null;
-  const label = moved ? { path: findCommonAncestor([moved.from, root]), job: 'move', moved: [moved] } : { path: root };
+  const label = describeJob(spec);
   let operationId: string | null = null;
   const runJob = async (listeners: ConsoleJobDeps): Promise<JobResult> => {
     const createConsoleJob = await loadJobFactory(call);

@@ -134,7 +134,7 @@ test('concurrent writes of an undo share the disk writes of their before-images'
 test('an operation that exceeds the memory limit is loaded in batches, parents first', async () => {
   const paths = deepPaths(50);
   const { journal, operationId } = await deleteRecorded(paths);
-  const { entries } = await planUndo(journal, operationId, null, 2_000);
+  const { entries } = await planUndo(journal, operationId, null, { maxBytes: 2_000 });
   expect(entries.filter(({ image }) => image !== null)).toEqual([]);
   const loaded: (string | undefined)[] = [];
   for await (const batch of loadBeforeImagesForUndo(journal, operationId, entries, 2_000))

@@ -40,6 +40,7 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'undoReason.unconfirmed': '未收到创建请求的响应，该节点可能由其他客户端创建',
     'undoReason.parentMissing': '父节点不存在',
     'undoReason.sourceNotRestored': '原节点未能恢复，因此保留副本',
+    'undoReason.onlyCopy': '移动的源已不存在、无法读取或内容不同，这可能是唯一的副本',
     'undoReason.notRecorded': '执行原操作时无法读取节点，未记录原有状态',
     'undoReason.NoAuth': '权限不足',
     'undoReason.HistoryDamaged': '此操作的部分记录已损坏',

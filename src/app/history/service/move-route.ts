@@ -1,0 +1,92 @@
+/** Finds where a recorded move took its znodes from. The undo of a move is a move in the opposite direction. */
+
+import type { ZooKeeper } from '#core/client/api.ts';
+import { ZooError } from '#core/model/errors.ts';
+import { toAbsolutePath, toRelativePath } from '#core/model/relative-path.ts';
+import { listPathsFromRoot } from '#core/model/znode-path.ts';
+import type { HistoryOperation, MoveEnd, MoveRoute } from '../contract/history.ts';
+import type { JournalEntry } from './journal-entry.ts';
+import type { UndoJournal } from './journal.ts';
+
+/** What only the app knows about a move. The console has neither jobs nor other connections. */
+export interface MoveLookup {
+  /** Releases up to 1.0.0-rc.7 stored the route of a job only in the job's own record. */
+  findJobRoute(jobId: string): Promise<MoveRoute | undefined>;
+  /** Returns the `bulk` client of an open connection to that ensemble, or null if there is none. */
+  findClient(end: MoveEnd): Promise<ZooKeeper | null>;
+}
+
+const UNKNOWN_ROUTE: MoveRoute = { paths: [] };
+
+/** The result has no zxid, because an undo also gives existing znodes older values. */
+export const reverseMoveRoute = ({ paths, ends }: MoveRoute): MoveRoute => ({
+  paths: paths.map(({ from, to }) => ({ from: to, to: from })),
+  ...(ends && { ends: { from: ends.to, to: ends.from } }),
+});
+
+/** Returns undefined if the operation is neither a move nor derived from one by undos. */
+export async function findMoveRoute(
+  journal: UndoJournal,
+  operation: HistoryOperation,
+  lookup: MoveLookup | undefined,
+): Promise<MoveRoute | undefined> {
+  const { route, path, renamedTo, moved, job, jobId, undoes } = operation;
+  if (route !== undefined) return route;
+  if (renamedTo !== undefined) return { paths: [{ from: path, to: renamedTo }] };
+  if (moved !== undefined) return { paths: moved };
+  if (job === 'move') return (await lookup?.findJobRoute(jobId ?? '')) ?? UNKNOWN_ROUTE;
+  if (undoes === undefined) return undefined;
+
+  try {
+    const undoneRoute = await findMoveRoute(journal, (await journal.get(undoes)).operation, lookup);
+    return undoneRoute && reverseMoveRoute(undoneRoute);
+  } catch (error) {
+    if (error instanceof ZooError) return undefined;
+    throw error;
+  }
+}
+
+/** Tells the copies among an operation's entries from the originals. */
+export class MoveCopies {
+  readonly route: MoveRoute;
+  readonly operation: HistoryOperation;
+  readonly #sourceByTarget: ReadonlyMap<string, string>;
+
+  private constructor(operation: HistoryOperation, route: MoveRoute) {
+    this.operation = operation;
+    this.route = route;
+    this.#sourceByTarget = new Map(route.paths.map(({ from, to }) => [to, from]));
+  }
+
+  /** Returns null if the operation has made no copies, like the source's operation of a move between connections. */
+  static async find(
+    journal: UndoJournal,
+    operation: HistoryOperation,
+    lookup?: MoveLookup,
+  ): Promise<MoveCopies | null> {
+    const route = await findMoveRoute(journal, operation, lookup);
+    if (route === undefined) return null;
+    const isTarget = route.ends === undefined || route.ends.to.profileId === operation.profileId;
+    return isTarget ? new MoveCopies(operation, route) : null;
+  }
+
+  get isRouteKnown(): boolean {
+    return this.route.paths.length > 0;
+  }
+
+  /** Whether the entry wrote in the move's target. */
+  includes({ action, path }: Pick<JournalEntry, 'action' | 'path'>): boolean {
+    if (action === 'create') return true;
+    if (action === 'delete') return false;
+    return this.isRouteKnown ? this.locateOriginal(path) !== null : this.operation.kind !== 'undo';
+  }
+
+  /** Returns null for a path outside the target, such as a parent that was missing. */
+  locateOriginal(copy: string): string | null {
+    for (const target of listPathsFromRoot(copy).toReversed()) {
+      const source = this.#sourceByTarget.get(target);
+      if (source !== undefined) return toAbsolutePath(source, toRelativePath(target, copy));
+    }
+    return null;
+  }
+}

@@ -1,0 +1,32 @@
+/** Rebuilds a command from the arguments that a change has recorded. */
+
+import type { CommandSyntax, ParsedCommand } from '#app/shared/cli/registration.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
+import { UsageError } from '#core/model/errors.ts';
+import { parseCommandLineArguments } from '../program.ts';
+import type { ParsedUndoCommand } from './parsed-command.ts';
+
+export const toFlags = (flags: Readonly<Record<string, boolean | undefined>>): string[] =>
+  Object.keys(flags).filter((flag) => flags[flag]);
+
+/** Parses a recorded command line, together with the options that both kinds of undo take. */
+export function parseRecorded<Parsed extends ParsedCommand>(
+  syntax: CommandSyntax<Parsed>,
+  recorded: readonly string[],
+  { dryRun, yes, json, timeout }: ParsedUndoCommand,
+  env: EnvironmentVariables,
+): Parsed {
+  const argv = [
+    ...recorded,
+    ...toFlags({ '--dry-run': dryRun, '--yes': yes, '--json': json }),
+    ...(timeout === undefined ? [] : ['--timeout', `${timeout}ms`]),
+  ];
+  // The file has been read already, and may be a pipe.
+  const rest = { ...env, ZOOSCOPE_AUTH: undefined, ZOOSCOPE_AUTH_FILE: undefined };
+  const parsed = parseCommandLineArguments([{ ...syntax, names: argv.slice(0, 1) }], argv, '', rest);
+  if (parsed !== undefined && !('err' in parsed)) return parsed;
+  throw new UsageError(
+    'BadOptions',
+    `cannot use the recorded options: ${parsed?.err.replace('zooscope: ', '').trim()}`,
+  );
+}

@@ -1,0 +1,199 @@
+/** Tests that `zooscope undo` destroys no only copy and exposes no later secret, on Apache's server. */
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { connect } from '#hosts/library/client.ts';
+import { OPEN_ACL_TEXT, parseAclList } from '../../sim/undo/choices.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import { startApacheStandalone } from '../../support/apache.ts';
+import {
+  at,
+  create,
+  FOREIGN,
+  OVERWRITE,
+  PRIVATE,
+  read,
+  readValues,
+  run,
+  runJson,
+  set,
+  useScriptServer,
+  world,
+} from './script-support.ts';
+
+const move = (...flags: string[]) => run(['move', ...at('/a'), ...at('/b'), ...flags]);
+const remove = async (...paths: string[]): Promise<void> => {
+  for (const path of paths) await world.superuser.delete(`${world.root}/${path}`, -1);
+};
+
+/** Copies `a/x`, and stops at `a/z`. */
+async function stopMoveAtConflict(): Promise<string[]> {
+  await create({ a: '', 'a/x': 'one', 'a/z': 'two', b: '', 'b/z': 'other' });
+  const { code, undo } = await move();
+  expect([code, (await readValues())['b/x']]).toEqual([3, 'one']);
+  return undo;
+}
+
+/** Returns the IDs of the halves of the undo, the source's first. */
+async function moveAndUndo(): Promise<string[]> {
+  await create({ a: 'root', 'a/x': 'one' });
+  const { lines } = await runJson((await move()).undo);
+  return lines.flatMap(({ undoId }) => undoId ?? []);
+}
+
+/** Removes the fields that releases up to 1.0.0-rc.7 did not write. */
+function downgradeRecords(): void {
+  const folder = join(world.home, 'undo');
+  for (const name of readdirSync(folder).filter((each) => each.endsWith('.json'))) {
+    const record = JSON.parse(readFileSync(join(folder, name), 'utf8')) as object;
+    writeFileSync(join(folder, name), JSON.stringify({ ...record, moveHalf: undefined, together: undefined }));
+  }
+}
+
+const MOVED = { b: 'root', 'b/x': 'one' };
+const RESTORED = { a: 'root', 'a/x': 'one' };
+
+describeWithPrerequisites(['java', 'zookeeper'], 'zooscope undo', () => {
+  useScriptServer();
+
+  test('keeps the copies of a stopped move that a second run has completed, until that run is undone', async () => {
+    const first = await stopMoveAtConflict();
+    const second = await move(...OVERWRITE);
+    const moved = await readValues();
+
+    for (const flags of [['--dry-run'], [], ['--overwrite']]) {
+      const { code, error, err } = await runJson([...first, ...flags]);
+      expect([code, error, await readValues()]).toEqual([1, 'OnlyCopy', moved]);
+      expect(err).toContain(`${world.root}/b/x may be the only copy`);
+    }
+
+    expect([(await run(second.undo)).code, (await run(first)).code]).toEqual([0, 0]);
+    expect(await readValues()).toEqual({ a: '', 'a/x': 'one', 'a/z': 'two', b: '', 'b/z': 'other' });
+  });
+
+  test.each([
+    ['deleted', () => remove('a/x')],
+    ['replaced', () => remove('a/x').then(() => create({ 'a/x': 'new' }))],
+    ['made unreadable', () => world.superuser.setACL(`${world.root}/a/x`, parseAclList(FOREIGN), -1)],
+  ])('keeps the copies of a stopped move whose source another client has %s', async (_name, interfere) => {
+    const undo = await stopMoveAtConflict();
+    await interfere();
+    expect([(await run(undo)).code, (await readValues())['b/x']]).toEqual([1, 'one']);
+  });
+
+  test.each([
+    ['updated', () => set('a/x', 'newer')],
+    ['recreated with the same data', () => remove('a/x').then(() => create({ 'a/x': 'one' }))],
+    ['deleted together with its copy', () => remove('a/x', 'b/x')],
+  ])('undoes a stopped move whose source another client has %s', async (_name, interfere) => {
+    const undo = await stopMoveAtConflict();
+    await interfere();
+    expect([(await run(undo)).code, (await readValues())['b/x']]).toEqual([0, undefined]);
+  });
+
+  test('undoes a plain copy whose source is gone', async () => {
+    await create({ a: 'one' });
+    const { undo } = await run(['copy', ...at('/a'), ...at('/b')]);
+    await remove('a');
+    expect([(await run(undo)).code, await readValues()]).toEqual([0, {}]);
+  });
+
+  test('prints and lists one ID that redoes a move', async () => {
+    await create(RESTORED);
+    const { out, undo: redo } = await run((await move()).undo);
+    expect(out.match(/zooscope undo \w+/g)).toHaveLength(1);
+    expect((await run(['undo'])).out.match(/^\w{8} .* undo /gm)).toEqual([expect.stringContaining(redo[1]!)]);
+
+    expect([(await run([...redo, '--dry-run'])).code, await readValues()]).toEqual([0, RESTORED]);
+    const redone = await run(redo);
+    expect([redone.code, await readValues()]).toEqual([0, MOVED]);
+    expect([(await run(redone.undo)).code, await readValues()]).toEqual([0, RESTORED]);
+  });
+
+  test.each([
+    [0, 1],
+    [1, 0],
+  ])('redoes a move with the ID of half %i, and lets a script run that of half %i too', async (first, second) => {
+    const ids = await moveAndUndo();
+    expect([(await run(['undo', ids[first]!])).code, await readValues()]).toEqual([0, MOVED]);
+    expect([(await run(['undo', ids[second]!])).code, await readValues()]).toEqual([0, MOVED]);
+  });
+
+  test('keeps the source if a redo cannot write the target', async () => {
+    const [source] = await moveAndUndo();
+    await create({ b: 'taken' });
+    expect([(await run(['undo', source!])).code, await readValues()]).toMatchObject([1, RESTORED]);
+  });
+
+  test('guards the halves that an older release has recorded', async () => {
+    const [source, target] = await moveAndUndo();
+    downgradeRecords();
+    expect([(await run(['undo', source!])).code, await readValues()]).toEqual([1, RESTORED]);
+
+    const copied = await run(['undo', target!]);
+    expect([copied.code, (await run(['undo', source!])).code, await readValues()]).toEqual([0, 0, MOVED]);
+    downgradeRecords();
+    expect([(await run(copied.undo)).code, await readValues()]).toEqual([1, MOVED]);
+  });
+
+  test('does not take a value that the undo has put back for the original of a redo', async () => {
+    await create({ a: 'moved', b: 'old' });
+    const { lines } = await runJson((await move(...OVERWRITE)).undo);
+    downgradeRecords();
+    const source = lines.find(({ undoId }) => undoId !== undefined)!.undoId!;
+    expect([(await run(['undo', source])).code, await readValues()]).toEqual([1, { a: 'moved', b: 'old' }]);
+  });
+
+  test('warns in the manual steps of a move that the second one checks nothing', async () => {
+    await create({ a: 'one' });
+    writeFileSync(join(world.home, 'undo'), '');
+    const { out } = await move('--archive', join(world.home, 'old.jsonl'));
+    expect(out).toMatch(/zooscope import.*\n.*zooscope import.*\n +warning: the second command deletes the copy/);
+  });
+
+  test.each([
+    ['keeps', 'secret', [], 1, PRIVATE],
+    ['keeps', 'secret', ['--overwrite'], 1, PRIVATE],
+    ['restores', 'secret', ['--accept-acl'], 0, OPEN_ACL_TEXT],
+    ['restores', 'equal', [], 0, OPEN_ACL_TEXT],
+  ])('%s the ACL that an import has set if the value is "%s" now (%j)', async (_verb, value, flags, code, acl) => {
+    await create({ a: 'equal' }, PRIVATE);
+    await create({ b: 'equal' });
+    const file = join(world.home, 'a.jsonl');
+    await run(['export', ...at('/a'), '-o', file]);
+    const { undo } = await run(['import', file, ...at('/b'), ...OVERWRITE]);
+    await set('b', value);
+    expect([(await run([...undo, ...flags])).code, (await read()).get('b')]).toMatchObject([
+      code,
+      { data: value, acl },
+    ]);
+  });
+
+  test('refuses --yes without an ID', async () => {
+    expect(await run(['undo', '--yes'])).toMatchObject({ code: 2, err: expect.stringContaining('needs the ID') });
+    expect((await run(['undo'])).code).toBe(0);
+  });
+
+  test('restores a value of 2 MB with --jute-maxbuffer', async () => {
+    const juteMaxBuffer = 4_000_000;
+    const server = await startApacheStandalone({ jvm: [`-Djute.maxbuffer=${juteMaxBuffer}`] });
+    const client = await connect(server.connectString, { juteMaxBuffer });
+    try {
+      await client.create('/large', Buffer.alloc(2_000_000, 'x'));
+      const at = [server.connectString, '/large'];
+      for (const command of [
+        ['delete', ...at],
+        ['set', ...at, 'small'],
+      ]) {
+        const { undo } = await run(command);
+        expect((await run(undo)).code).toBe(1);
+        expect((await run([...undo, '--jute-maxbuffer', `${juteMaxBuffer}`])).code).toBe(0);
+        expect((await client.exists('/large')).stat?.dataLength).toBe(2_000_000);
+      }
+    } finally {
+      await client.close();
+      await server.stopAll();
+    }
+  });
+});

@@ -1,0 +1,136 @@
+/** Tests that an undo in the window or the console destroys no only copy and exposes no later secret. */
+
+import { expect, test } from 'vitest';
+import type { TransferJobSpec } from '#app/jobs/contract/jobs.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { CreateMode } from '#core/model/create-mode.ts';
+import { createProfileDraft } from '../unit/app/shared/service/service-harness.ts';
+import { ALICE_DIGEST_ID, BOB_DIGEST_ID, OPEN_ACL_TEXT } from './undo/choices.ts';
+import { setUp } from './undo/set-up.ts';
+import { UndoSimulation } from './undo/world.ts';
+
+const PRIVATE = `${ALICE_DIGEST_ID}:cdrwa,${BOB_DIGEST_ID}:cdrwa`;
+const OPTIONS = { ephemerals: false, acl: true };
+
+const setUpOpen = (...paths: string[]) => setUp(Object.fromEntries(paths.map((path) => [path, OPEN_ACL_TEXT])));
+
+async function runJob(world: UndoSimulation, work: TransferJobSpec): Promise<string> {
+  const params = { connectionId: work.connectionId, work, previewId: null, nodesPerSecondMax: null };
+  return (await world.awaitJob(await world.call('jobs.write', params))).state;
+}
+
+function move(world: UndoSimulation, policy: 'stop' | 'overwrite', sourceId = world.connectionId): Promise<string> {
+  const from = { kind: 'live', connectionId: sourceId, path: '/t/a' } as const;
+  return runJob(world, { kind: 'move', from, connectionId: world.connectionId, path: '/t/b', policy, ...OPTIONS });
+}
+
+/** Copies `/t/a/x`, and stops at `/t/a/z`. */
+async function stopMoveAtConflict() {
+  const setup = await setUpOpen('/t', '/t/a', '/t/a/x', '/t/a/z');
+  await setup.create('/t/b', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'old /t/a');
+  await setup.create('/t/b/z');
+  expect(await move(setup.world, 'stop')).toBe('stopped');
+  return { ...setup, first: await setup.newest() };
+}
+
+test('the copies of a stopped move stay until the run that completed it is undone', async () => {
+  const { world, first, newest, undo, paths } = await stopMoveAtConflict();
+  await move(world, 'overwrite');
+  const second = await newest();
+
+  const request = { connectionId: world.connectionId, operationId: first, indexes: null, conflicts: 'leave' } as const;
+  expect((await world.call('history.previewUndo', request)).items).toMatchObject([{ reason: 'onlyCopy' }]);
+  expect(await undo(first)).toEqual(['b/x onlyCopy']);
+  expect(await undo(first, null, 'overwrite')).toEqual(['b/x onlyCopy']);
+  expect(await world.runConsole(`undo ${first.slice(0, 8)}`)).toEqual({
+    failed: true,
+    output: expect.stringContaining('may be the only copy'),
+  });
+  expect(paths()).toContain('/t/b/x');
+
+  expect([await undo(second), await undo(first)]).toEqual([[], []]);
+  expect(paths()).toEqual(['/t', '/t/a', '/t/b', '/t/a/x', '/t/a/z', '/t/b/z']);
+});
+
+test('a stopped move is undone although the application has updated its source', async () => {
+  const { world, first, undo, paths } = await stopMoveAtConflict();
+  await world.run(world.other.setData('/t/a/x', encodeUtf8('newer'), -1));
+  expect(await undo(first)).toEqual([]);
+  expect(paths()).not.toContain('/t/b/x');
+});
+
+test.each([
+  ['intact', []],
+  ['deleted', ['b/x onlyCopy']],
+])('the stopped move of an older release finds its %s source through the record of its job', async (state, skipped) => {
+  const { world, first } = await stopMoveAtConflict();
+  if (state === 'deleted') await world.run(world.other.delete('/t/a/x', -1));
+  const stored = world.store();
+  const dropRoute = (line: string): string =>
+    JSON.stringify(JSON.parse(line), (key, value: unknown) => (key === 'route' && value !== '' ? undefined : value));
+  const history = { ...stored.history, 'index.log': stored.history['index.log']!.map(dropRoute) };
+
+  const upgraded = await UndoSimulation.start({ ...stored, history });
+  const request = {
+    connectionId: upgraded.connectionId,
+    operationId: first,
+    indexes: null,
+    conflicts: 'leave',
+  } as const;
+  const { jobId } = await upgraded.awaitJob(await upgraded.call('history.undo', request));
+  const { items } = await upgraded.call('jobs.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 10 });
+  expect(items.map(({ path, reason }) => `${path} ${reason}`)).toEqual(skipped);
+});
+
+test('a value that a move has overwritten stays until the source is restored', async () => {
+  const { world, create, newest, undo } = await setUpOpen('/t', '/t/a', '/t/b');
+  await move(world, 'overwrite');
+  await create('/t/a', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'another');
+  expect(await undo(await newest())).toEqual(['a exists', 'b sourceNotRestored']);
+  expect(world.tree.get('/t/b')?.data).toBe('old /t/a');
+});
+
+test('a redo keeps the source if it cannot write the target', async () => {
+  const { world, create, newest, undo } = await setUpOpen('/t', '/t/a');
+  await move(world, 'stop');
+  await undo(await newest());
+  await create('/t/b');
+  expect(await undo(await newest())).toEqual(['a sourceNotRestored', 'b exists']);
+});
+
+test('the target of a move between connections stays until its source is restored and can be read', async () => {
+  const { world, undo, paths } = await setUpOpen('/t', '/t/a');
+  const profile = await world.call('profiles.save', createProfileDraft({ name: 'source', connectString: 'zk:2181' }));
+  const open = async () => (await world.call('connections.open', { profileId: profile.id })).connectionId;
+  const connectionId = await open();
+  await move(world, 'stop', connectionId);
+  const query = { profileId: null, path: null, below: true, from: 0, count: 2 };
+  const [source, target] = (await world.call('history.list', query)).operations.map(({ operationId }) => operationId);
+  expect(await undo(target!)).toEqual(['onlyCopy']);
+
+  const request = { connectionId, operationId: source!, indexes: null, conflicts: 'leave' } as const;
+  await world.awaitJob(await world.call('history.undo', request));
+  await world.call('connections.close', { connectionId });
+  expect(await undo(target!)).toEqual(['onlyCopy']);
+
+  await open();
+  expect([await undo(target!), paths()]).toEqual([[], ['/t', '/t/a']]);
+});
+
+test.each([
+  ['copy', 'secret', ['exposesValue'], PRIVATE],
+  ['copy', 'equal', [], OPEN_ACL_TEXT],
+  ['setAcl', 'secret', [], OPEN_ACL_TEXT],
+])(
+  'the undo of a %s that made a znode private, whose value is "%s" now, skips %j',
+  async (verb, value, skipped, acl) => {
+    const { world, create, newest, undo } = await setUpOpen('/t');
+    await create('/t/a', PRIVATE, CreateMode.PERSISTENT, 'equal');
+    await create('/t/b', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'equal');
+    await world.runConsole(verb === 'copy' ? 'cp -r -f /t/a /t/b' : `setAcl -R /t/b ${PRIVATE}`);
+    expect(world.tree.get('/t/b')?.acl).toBe(PRIVATE);
+
+    await world.run(world.other.setData('/t/b', encodeUtf8(value), -1));
+    expect([await undo(await newest()), world.tree.get('/t/b')?.acl]).toEqual([skipped, acl]);
+  },
+);
