@@ -22,4 +22,3 @@ export const MoveHalf = v.object({
   otherSide: RecordedStep,
 });
 export type MoveHalf = v.InferOutput<typeof MoveHalf>;
-

@@ -15,4 +15,3 @@ export interface ParsedUndoCommand extends UndoFlags {
   /** In bytes. It replaces the limit of the original command. */
   readonly juteMaxbuffer?: number;
 }
-

@@ -15,12 +15,7 @@ import {
 import type { ExportFileArgument, ImportCommand, MoveOriginals } from '#features/transfer/cli/parsed-command.ts';
 import type { RecordedStep } from '#features/transfer/cli/recorded-step.ts';
 import { transferCli } from '#features/transfer/cli/register.ts';
-import {
-  findArchivedJob,
-  trackUndo,
-  type ArchivedJob,
-  type UndoTracker,
-} from '#features/transfer/cli/undo-records.ts';
+import { findArchivedJob, trackUndo, type ArchivedJob, type UndoTracker } from '#features/transfer/cli/undo-records.ts';
 import { parseRecorded, toFlags } from './recorded-command.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 

@@ -1,0 +1,137 @@
+/** Runs random histories of commands and undos on Apache's server. They run in this process, to stop at any write. */
+
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, test, vi } from 'vitest';
+import { createErrorReporter } from '#app/shared/cli/report-error.ts';
+import type { CliRunContext } from '#app/shared/cli/run-context.ts';
+import { silentLogger } from '#core/base/logger.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
+import { UsageError } from '#core/model/errors.ts';
+import type { JobSpec, SubtreeRef } from '#core/transfer/api.ts';
+import { createTransferJob } from '#core/transfer/job.ts';
+import { transferCli } from '#features/transfer/cli/register.ts';
+import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
+import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
+import { undoCli } from '#hosts/cli/undo/register.ts';
+import { parseCliArguments } from '#test/support/command-line.ts';
+import {
+  EXPECTED_HISTORY_STEPS,
+  listHistorySeeds,
+  runHistory,
+  type HistoryRoute,
+  type WriteHook,
+} from '../../sim/undo/histories.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
+import { useScriptServer, world } from './script-support.ts';
+
+const SEEDS = pickValueForRegularOrSoakRun({ regular: 40, soak: 700 });
+const EXIT_INTERRUPTED = 130;
+
+function observeSide<Side extends SubtreeRef>(side: Side, onWrite: () => void): Side {
+  if (side.kind !== 'live') return side;
+  const open = async (): Promise<ZooKeeper> => {
+    const client = await side.source.open();
+    for (const name of ['create', 'setData', 'setACL', 'delete', 'multi'] as const) {
+      const send = client.bulk[name].bind(client.bulk) as (...args: unknown[]) => unknown;
+      const observed = (...args: unknown[]): unknown => {
+        queueMicrotask(onWrite);
+        return send(...args);
+      };
+      Object.assign(client.bulk, { [name]: observed });
+    }
+    return client;
+  };
+  return { ...side, source: { ...side.source, open } };
+}
+
+function observeWrites(spec: JobSpec, onWrite: () => void): JobSpec {
+  if (spec.kind === 'delete') return { ...spec, at: observeSide(spec.at, onWrite) };
+  if (spec.kind === 'write') return { ...spec, to: observeSide(spec.to, onWrite) };
+  if (spec.kind !== 'move') return spec;
+  return { ...spec, from: observeSide(spec.from, onWrite), to: observeSide(spec.to, onWrite) };
+}
+
+/** Runs a command as a script would, and returns whether it has exited with 0. */
+async function runCommand(home: string, argv: readonly string[], hook: WriteHook): Promise<boolean> {
+  const output = { stdout: () => undefined, stderr: () => undefined };
+  const deps = {
+    ...output,
+    dataDirectory: home,
+    logger: silentLogger,
+    reportError: createErrorReporter(output, false),
+  };
+  const context = { deps, env: {} } as unknown as CliRunContext;
+  const prompt = () => Promise.resolve(null);
+
+  let signal = (_exitCode: number): void => undefined;
+  const onWrite = (): void => {
+    if (hook().stops) signal(EXIT_INTERRUPTED);
+  };
+  vi.spyOn(transferCli, 'run').mockImplementation((command, { env }) =>
+    runTransfer({
+      ...deps,
+      command,
+      env,
+      columns: null,
+      terminal: { isTty: false, prompt, askHidden: prompt, print: () => undefined },
+      onSignal(handler) {
+        signal = handler;
+        return () => undefined;
+      },
+      exitNow: () => undefined,
+      createJob: (spec, options, jobDeps) => createTransferJob(observeWrites(spec, onWrite), options, jobDeps),
+    }),
+  );
+
+  const command = parseCliArguments(argv, '1', {});
+  try {
+    if (command.kind === 'undo') return (await undoCli.run(command, context)) === 0;
+    if (command.kind === 'transfer') return (await transferCli.run(command, context)) === 0;
+  } catch (error) {
+    if (error instanceof UsageError) return false;
+    throw error;
+  }
+  throw new Error(JSON.stringify(command));
+}
+
+function createRoute(home: string): HistoryRoute {
+  return {
+    other: world.superuser,
+    settle: (request) => request,
+    run({ verb, from, to, policy }, mode, onWrite) {
+      const operands = verb === 'delete' ? ['--recursive', '--yes'] : [world.address, to, '--policy', policy];
+      const flag = mode === 'resume' ? '--resume' : '--restart';
+      return runCommand(home, [verb, world.address, from, ...operands, flag], onWrite);
+    },
+    undo: (id, overwrites, onWrite) => runCommand(home, ['undo', id, ...(overwrites ? ['--overwrite'] : [])], onWrite),
+    list: async () =>
+      (await listArchivedJobs(home)).map(({ id, record }) => ({
+        id,
+        path: record.kind === 'move' ? '/' : record.path,
+        isUndone: record.state === 'undone',
+      })),
+  };
+}
+
+describeWithPrerequisites(['java', 'zookeeper'], 'histories of commands', () => {
+  useScriptServer();
+  afterEach(() => void vi.restoreAllMocks());
+
+  test('no undo loses a value', { timeout: 3_600_000 }, async () => {
+    const seeds = listHistorySeeds(SEEDS);
+    const seen = new Set<string>();
+    const failures: string[] = [];
+    for (const seed of seeds) {
+      const route = createRoute(mkdtempSync(join(world.home, 'history-')));
+      await runHistory(route, `${world.root}/h${seed}`, seed, seen).catch(({ message }: Error) =>
+        failures.push(message),
+      );
+    }
+    expect(failures.join('\n\n')).toBe('');
+
+    const expected = seeds.length < SEEDS ? [] : EXPECTED_HISTORY_STEPS;
+    expect(expected.filter((step) => !seen.has(step))).toEqual([]);
+  });
+});
