@@ -42,12 +42,13 @@ async function moveAndUndo(): Promise<string[]> {
   return lines.flatMap(({ undoId }) => undoId ?? []);
 }
 
-/** Removes the fields that releases up to 1.0.0-rc.7 did not write. */
-function downgradeRecords(): void {
+/** Removes the fields that an older release did not write. */
+function downgradeRecords(release = 'rc.7'): void {
+  const missing = { moveHalf: undefined, together: undefined, ...(release === 'rc.6' && { undoes: undefined }) };
   const folder = join(world.home, 'undo');
   for (const name of readdirSync(folder).filter((each) => each.endsWith('.json'))) {
     const record = JSON.parse(readFileSync(join(folder, name), 'utf8')) as object;
-    writeFileSync(join(folder, name), JSON.stringify({ ...record, moveHalf: undefined, together: undefined }));
+    writeFileSync(join(folder, name), JSON.stringify({ ...record, ...missing }));
   }
 }
 
@@ -126,15 +127,23 @@ describeWithPrerequisites(['java', 'zookeeper'], 'zooscope undo', () => {
     expect([(await run(['undo', source!])).code, await readValues()]).toMatchObject([1, RESTORED]);
   });
 
-  test('guards the halves that an older release has recorded', async () => {
+  test.each(['rc.6', 'rc.7'])('guards the halves that %s has recorded', async (release) => {
     const [source, target] = await moveAndUndo();
-    downgradeRecords();
+    downgradeRecords(release);
     expect([(await run(['undo', source!])).code, await readValues()]).toEqual([1, RESTORED]);
 
     const copied = await run(['undo', target!]);
     expect([copied.code, (await run(['undo', source!])).code, await readValues()]).toEqual([0, 0, MOVED]);
-    downgradeRecords();
+    downgradeRecords(release);
     expect([(await run(copied.undo)).code, await readValues()]).toEqual([1, MOVED]);
+  });
+
+  test('does not take the undo of a deletion by rc.6 for a half of an earlier move', async () => {
+    await moveAndUndo();
+    const deletion = await run(['delete', ...at('/a'), '--recursive', '--yes']);
+    const { undo: redo } = await run(deletion.undo);
+    downgradeRecords('rc.6');
+    expect([(await run(redo)).code, await readValues()]).toEqual([0, {}]);
   });
 
   test('does not take a value that the undo has put back for the original of a redo', async () => {

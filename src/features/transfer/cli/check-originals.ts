@@ -49,7 +49,7 @@ function describeOnlyCopies({ count, first }: OnlyCopies, copiesRoot: string, or
   const original = escapeForDisplay(toAbsolutePath(originalsRoot, first));
   const others = count === 2 ? '1 other znode' : `${formatCount(count - 1)} other znodes`;
   const subject = count === 1 ? copy : `${copy} and ${others}`;
-  return `${subject} may be the only copy: ${original} is missing, unreadable or another znode now. If a later command moved or deleted it, undo that one first. Otherwise copy back what you need, and delete the rest yourself`;
+  return `${subject} may be the only copy: ${original} is missing, unreadable or different now. If a later command moved or deleted it, undo that one first. Otherwise copy back what you need, and delete the rest yourself`;
 }
 
 async function openArchive({ file, part, edited }: ExportFileArgument): Promise<ArchivedSubtree> {

@@ -4,20 +4,46 @@
  */
 
 import type { MoveHalf, RecordedStep } from './recorded-step.ts';
-import { findArchivedJob, updateRecord, type ArchivedJob, type UndoRecord } from './undo-records.ts';
+import { findArchivedJob, listArchivedJobs, updateRecord, type ArchivedJob, type UndoRecord } from './undo-records.ts';
 
 /** Returns what the record of an undo stores, after that undo has reverted `half`. */
 export const reverseMoveHalf = (half: MoveHalf): MoveHalf => ({ ...half, hasCopies: !half.hasCopies });
 
 /** Returns undefined if the step does not belong to a move. */
-export async function findMoveHalf({ home, record }: ArchivedJob, step: number): Promise<MoveHalf | undefined> {
+export async function findMoveHalf({ id, home, record }: ArchivedJob, step: number): Promise<MoveHalf | undefined> {
   if (record.kind === 'move') return describeMoveStep(record, step);
-  if (record.moveHalf !== undefined || record.undoes === undefined) return record.moveHalf;
+  if (record.kind !== 'undo' || record.moveHalf !== undefined) return record.moveHalf;
 
-  // Releases up to 1.0.0-rc.7 recorded only the step that an undo reverts.
-  const undone = await findArchivedJob(home, record.undoes.id);
-  const half = undone && (await findMoveHalf(undone, record.undoes.step));
+  // 1.0.0-rc.7 recorded only the step that an undo reverts, and 1.0.0-rc.6 not even that.
+  const undoes = record.undoes ?? inferUndoneStep(await listArchivedJobs(home), id);
+  if (undoes === undefined) return undefined;
+
+  const undone = await findArchivedJob(home, undoes.id);
+  const half = undone && (await findMoveHalf(undone, undoes.step));
   return half && reverseMoveHalf(half);
+}
+
+/**
+ * Replays the records, and gives each undo the latest undone step at its path that no earlier undo has reverted.
+ *
+ * @param jobs Newest first.
+ */
+function inferUndoneStep(jobs: readonly ArchivedJob[], undoId: string): UndoRecord['undoes'] {
+  const toPlace = ({ connect, path, network }: RecordedStep): string => JSON.stringify([connect, path, network]);
+  const stepsByPlace = new Map<string, NonNullable<UndoRecord['undoes']>[]>();
+
+  for (const { id, record } of jobs.toReversed()) {
+    for (const [step, recorded] of record.steps.entries()) {
+      const place = toPlace(recorded);
+      const steps = stepsByPlace.get(place) ?? [];
+      stepsByPlace.set(place, steps);
+
+      const reverted = record.kind === 'undo' ? steps.pop() : undefined;
+      if (id === undoId) return reverted;
+      if (record.state === 'undone' || record.state === 'partly') steps.push({ id, step });
+    }
+  }
+  return undefined;
 }
 
 function describeMoveStep(record: UndoRecord, step: number): MoveHalf | undefined {
