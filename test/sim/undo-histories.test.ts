@@ -28,7 +28,7 @@ async function startWindow(hasTwoConnections: boolean): Promise<HistoryRoute> {
   const listOperations = async (): Promise<HistoryOperation[]> =>
     (await world.call('history.list', { profileId: null, path: null, below: true, from: 0, count: 500 })).operations;
 
-  function toWork({ verb, from, to, policy }: HistoryJob): TransferJobSpec {
+  function toWork({ verb, from, to, policy }: HistoryJob): Exclude<TransferJobSpec, { kind: 'compare' }> {
     const options = { ephemerals: false, acl: true };
     const source = { kind: 'live', connectionId: getConnectionId(from), path: from } as const;
     const target = { from: source, connectionId: getConnectionId(to), path: to, policy, ...options };

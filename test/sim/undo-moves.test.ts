@@ -14,7 +14,7 @@ const OPTIONS = { ephemerals: false, acl: true };
 
 const setUpOpen = (...paths: string[]) => setUp(Object.fromEntries(paths.map((path) => [path, OPEN_ACL_TEXT])));
 
-async function runJob(world: UndoSimulation, work: TransferJobSpec): Promise<string> {
+async function runJob(world: UndoSimulation, work: Extract<TransferJobSpec, { kind: 'move' }>): Promise<string> {
   const params = { connectionId: work.connectionId, work, previewId: null, nodesPerSecondMax: null };
   return (await world.awaitJob(await world.call('jobs.write', params))).state;
 }

@@ -187,7 +187,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'zooscope undo', () => {
   test('restores a value of 2 MB with --jute-maxbuffer', async () => {
     const juteMaxBuffer = 4_000_000;
     const server = await startApacheStandalone({ jvm: [`-Djute.maxbuffer=${juteMaxBuffer}`] });
-    const client = await connect(server.connectString, { juteMaxBuffer });
+    // The library passes this undocumented option on to its client.
+    const client = await connect(server.connectString, { juteMaxBuffer } as Parameters<typeof connect>[1]);
     try {
       await client.create('/large', Buffer.alloc(2_000_000, 'x'));
       const at = [server.connectString, '/large'];
