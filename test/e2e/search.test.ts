@@ -115,6 +115,34 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await retryUntilPasses(async () => expect(await readValues(PATHS)).toEqual(before));
   });
 
+  test('finds a field in every syntax, masks its secrets, and reports a value that cannot be parsed', async () => {
+    const values = {
+      broken: 'password: [a',
+      'app.json': ORDINARY_VALUES['/config/orders/app.json'],
+      'db.properties': ORIGINAL_VALUE,
+      'shop.yml': 'db:\n  password:\n    hunter2\n',
+    };
+    await suite.other.create('/fields');
+    for (const [name, value] of Object.entries(values)) await suite.other.create(`/fields/${name}`, value);
+    const { page, app } = await suite.openShared(undefined, { environment: 'development' });
+    await waitUntilConnected(page);
+    await page.keyboard.press('ControlOrMeta+Shift+F');
+    const search = view(page, 'Search');
+    const field = search.getByRole('combobox', { name: 'Filter' });
+
+    await field.fill('below /fields value $.db.password = hunter2');
+    await field.press('Enter');
+    await search.getByText('Use “field $…” to search YAML and properties too').waitFor();
+    await captureScreenshotVariants(app, page, 'search-json-only');
+
+    await field.fill('below /fields field $.db.password');
+    await field.press('Enter');
+    await getViewSummary(search, '3 found').waitFor();
+    await search.getByText('1 znode was skipped because its data may have the field').waitFor();
+    expect(await search.getByRole('listbox', { name: 'Search results' }).textContent()).not.toContain('hunter2');
+    await captureScreenshotVariants(app, page, 'search-field');
+  });
+
   test('finds escaped text, and offers to delete all matches only if the job would select the same', async () => {
     await suite.other.create('/escaped');
     for (const name of ['app.json', 'stored.properties'] as const)

@@ -2,7 +2,7 @@
 
 import type { TimeSlicedTask } from '../tasks/time-slicer.ts';
 import { readSettings, type Settings, type SettingsProblem } from '../values/fields/read-settings.ts';
-import { selectFields } from '../values/fields/select-fields.ts';
+import { selectFields, type SelectedField } from '../values/fields/select-fields.ts';
 import type { JsonPath } from './json-path.ts';
 import { escapeRegExp } from './regex-source.ts';
 import type { TextRange } from './text-pattern.ts';
@@ -31,6 +31,16 @@ function createNamePattern(path: JsonPath): RegExp {
   return new RegExp(run === name ? `(?<![A-Za-z\\d])${escapeRegExp(run)}(?![A-Za-z\\d])` : escapeRegExp(run));
 }
 
+function toFoundField(text: string, { field, isKeyPrefix, range, keyStart }: SelectedField): FoundField {
+  const { end } = range;
+  if (isKeyPrefix) return { start: keyStart, end, value: text.slice(keyStart, end) };
+
+  // An excerpt starts in the first line of the range, and masks a secret only if it includes the key.
+  const isBelowKey = text.slice(keyStart, range.start).includes('\n');
+  const value = field.kind === 'scalar' ? field.value : text.slice(field.range.start, field.range.end);
+  return { start: isBelowKey ? keyStart : range.start, end, value };
+}
+
 export class FieldMatcher {
   readonly #namePatterns = new Map<JsonPath, RegExp>();
   /** Several terms and the excerpt of a hit examine the same value, one after another. */
@@ -46,12 +56,10 @@ export class FieldMatcher {
 
     const found: FoundField[] = [];
     for (const root of settings.documents) {
-      for (const { field, isKeyPrefix, range } of yield* selectFields(root, path)) {
+      for (const selected of yield* selectFields(root, path)) {
         // Such an alias refers to an anchored key, whose text the model does not keep.
-        if (field.kind === 'alias') return null;
-
-        const { start, end } = isKeyPrefix ? range : field.range;
-        found.push({ ...range, value: field.kind === 'scalar' && !isKeyPrefix ? field.value : text.slice(start, end) });
+        if (selected.field.kind === 'alias') return null;
+        found.push(toFoundField(text, selected));
       }
     }
     return found;

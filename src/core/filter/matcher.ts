@@ -143,7 +143,10 @@ function* matchFieldTerm(
   const fields = matcher === undefined ? null : yield* matcher.find(condition.path, text);
   if (fields === null) return 'unknown';
 
-  for (const field of fields) if (yield* matchesFieldInSteps(condition, field.value)) return field;
+  for (const field of fields) {
+    if (yield* matchesFieldInSteps(condition, field.value)) return field;
+    yield;
+  }
   return null;
 }
 

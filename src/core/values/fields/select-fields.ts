@@ -24,9 +24,12 @@ export interface FieldPathStep {
 export interface SelectedField {
   /** An alias is replaced by the field that it refers to. */
   readonly field: Field;
-  /** Set if the path ends inside a dotted key, as `db` does in `db.host=a`. The range then includes the key. */
+  /** Set if the path ends inside a dotted key, as `db` does in `db.host=a`. */
   readonly isKeyPrefix: boolean;
+  /** The range of the value, or of the alias that leads to it. */
   readonly range: SourceRange;
+  /** The offset of the key. A list item has none, and gives its own start. */
+  readonly keyStart: number;
 }
 
 /** A field, or a place inside the dotted key that leads to it. */
@@ -65,11 +68,12 @@ export function* selectFields(root: Field, path: readonly FieldPathStep[]): Time
   for (const step of path) positions = yield* navigator.follow(positions, step);
 
   return dropPrefixesWithValue(positions)
-    .map(({ field, keyStart, remaining }) => {
-      const isKeyPrefix = remaining.length > 0;
-      const range = isKeyPrefix ? { start: keyStart, end: field.range.end } : field.range;
-      return { field: navigator.resolve(field), isKeyPrefix, range };
-    })
+    .map(({ field, keyStart, remaining }) => ({
+      field: navigator.resolve(field),
+      isKeyPrefix: remaining.length > 0,
+      range: field.range,
+      keyStart,
+    }))
     .sort((a, b) => a.range.start - b.range.start);
 }
 
@@ -137,7 +141,7 @@ class Navigator {
     if (field.kind !== 'map') return;
 
     for (const { key, keyRange, value } of this.#listEntries(field)) {
-      yield [key, toPosition(value)];
+      yield [key, { field: value, keyStart: keyRange.start, remaining: [] }];
       const [first = key, ...rest] = DOTTED_KEY.test(key) ? splitDottedKey(key) : [];
       if (first !== key) yield [first, { field: value, keyStart: keyRange.start, remaining: rest }];
     }

@@ -57,6 +57,16 @@ test('a slow pattern in "where" pauses, and decides every znode', async () => {
   expect(pauses).toBeGreaterThan(0);
 });
 
+test('"where" finds a field in YAML, and the report names a value that cannot be parsed', async () => {
+  const lens = lensWith({ findings: [{ path: 'a/{id}', severity: 'error', title: 'x', where: 'field $.up = no' }] });
+  const values = { '/r': '', '/r/a': '', '/r/a/down': 'up: no', '/r/a/fine': 'up=yes', '/r/a/broken': 'up: [' };
+  const tree = Object.entries(values).map(([path, text]) => [path, createPersistentZnodeFixture(text)] as const);
+  const report = await readWithLens(lens, Object.fromEntries(tree), '/r');
+  const paths = report?.findings.map((finding) => [...new Set(JSON.stringify(finding).match(/\/r\/a\/\w+/g))]);
+  expect(paths).toEqual([['/r/a/down'], ['/r/a/broken']]);
+  expect(JSON.stringify(report?.findings[1])).toContain('is not in the format');
+});
+
 test('a finding selects the singular or plural of its English text and of its translation', async () => {
   const title = { en: '{name} is {down|up} | {n} are down', zh: '{name} 已停止 | {n} 个已停止' };
   const lens = parseCustomLensFile(
