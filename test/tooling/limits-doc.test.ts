@@ -6,6 +6,8 @@ import { expect, test } from 'vitest';
 import { MAX_CONNECTION_FILE_BYTES, MAX_CONNECTIONS_PER_FILE } from '../../src/features/connection-files/contract.ts';
 import { DEFAULT_MAX_IN_FLIGHT, DEFAULT_MAX_QUEUED_REQUESTS } from '../../src/core/client/pending-calls.ts';
 import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from '../../src/core/client/four-letter.ts';
+import { MAX_FIELD_DEPTH } from '../../src/core/values/fields/model.ts';
+import { MAX_SETTINGS_LENGTHS } from '../../src/core/values/fields/read-settings.ts';
 import { MAX_REPLY_BYTES } from '../../src/core/client/framed-connection.ts';
 import { MAX_CONSOLE_LINES } from '../../src/features/console/contract.ts';
 import {
@@ -139,6 +141,11 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Decoded data of an open znode': formatMebibytes(MAX_DECODED_VALUE_BYTES),
   'Decoded data per znode in a search or bulk edit': formatMebibytes(MAX_BULK_DECODED_VALUE_BYTES),
   'Total decoded data in a bulk edit': formatMebibytes(MAX_PREVIEW_DECODED_BYTES),
+  'Data that `field` or `--field` parses': [
+    `${formatNumber(MAX_SETTINGS_LENGTHS.yaml)} characters of YAML`,
+    `${formatNumber(MAX_SETTINGS_LENGTHS.json)} of JSON or properties`,
+    `${MAX_FIELD_DEPTH} levels`,
+  ].join(', '),
   'Nested encodings': formatNumber(MAX_VALUE_LAYERS),
   'Binary format shown as JSON': `${formatMebibytes(MAX_BINARY_DECODE_BYTES)}, ${MAX_DECODE_DEPTH} levels`,
   'JSON shown as a table': `${formatNumber(MAX_JSON_TABLE_TEXT_LENGTH)} characters`,

@@ -140,7 +140,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope create 127.0.0.1:2181 /settings': {},
   'zooscope find 127.0.0.1:2181 /settings': {},
   'zooscope get 127.0.0.1:2181 /settings': {},
-  'zooscope set 127.0.0.1:2181 /settings': {},
+  'zooscope set 127.0.0.1:2181 /settings': { says: /^$/ },
   'zooscope set 127.0.0.1:2181 /settings/shop --field db 5': { exitCode: 1 },
   'zooscope connections list': { says: /orders-prod/ },
 

@@ -67,7 +67,7 @@ export const XML_CONTENT_KEY = '#content';
 export type FieldParser = (text: string) => readonly Field[] | null;
 
 /** A deeper value counts as unparsable, so code that uses the tree may be recursive. */
-const MAX_FIELD_DEPTH = 200;
+export const MAX_FIELD_DEPTH = 200;
 
 export function extendPath(path: FieldPath, step: string | number): FieldPath {
   if (path.length >= MAX_FIELD_DEPTH) throw new RangeError('The value is nested too deeply.');
