@@ -63,7 +63,7 @@ const commonJsScope: Plugin = {
 };
 
 /** These modules are slow to load, and most commands never use them. Loading them must have no side effect. */
-const lazyPackages = ['re2js', 'pako', 'diff', 'jsonc-parser', '@noble/hashes'];
+const lazyPackages = ['re2js', 'pako', 'diff', 'jsonc-parser', 'yaml', '@noble/hashes'];
 const lazyBuiltins = ['child_process', 'crypto', 'dns', 'fs/promises', 'process', 'readline', 'tls'];
 
 /** Gives each lazy package a chunk of its own. */
@@ -107,6 +107,8 @@ const compileHints: Plugin = {
 export default defineConfig({
   main: {
     plugins: [commonJsScope, lazyRequires],
+    // The package's build for Node is CommonJS, which every importer would run as it loads. Its other build is ESM.
+    resolve: { alias: [{ find: /^yaml$/, replacement: at('node_modules/yaml/browser/index.js') }] },
     build: {
       outDir: at('out/main'),
       license,

@@ -101,6 +101,7 @@ export const DIRECT_READERS = [
   'src/app/writes/service/inspect-operation.ts',
   'src/app/znodes/service/read-write.ts',
   // A console command for one znode sends the same request as zkCli.
+  'src/features/console/service/commands/fields.ts',
   'src/features/console/service/commands/json.ts',
   'src/features/console/service/commands/quotas.ts',
   'src/features/console/service/commands/reading.ts',

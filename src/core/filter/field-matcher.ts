@@ -1,8 +1,9 @@
-/** Finds the fields for the term `field $.…`. It includes the YAML parser, so only a filter with that term loads it. */
+/** Finds the fields for the term `field $.…`. It is apart from the matcher, because the window needs no parser. */
 
 import type { TimeSlicedTask } from '../tasks/time-slicer.ts';
 import { readSettings, type Settings, type SettingsProblem } from '../values/fields/read-settings.ts';
 import { selectFields, type SelectedField } from '../values/fields/select-fields.ts';
+import { listFieldConditions, type NodeFilter } from './filter.ts';
 import type { JsonPath } from './json-path.ts';
 import { escapeRegExp } from './regex-source.ts';
 import type { TextRange } from './text-pattern.ts';
@@ -40,6 +41,10 @@ function toFoundField(text: string, { field, isKeyPrefix, range, keyStart }: Sel
   const value = field.kind === 'scalar' ? field.value : text.slice(field.range.start, field.range.end);
   return { start: isBelowKey ? keyStart : range.start, end, value };
 }
+
+/** Returns undefined if the filter has no `field` term. */
+export const createFieldMatcher = (filter: NodeFilter): FieldMatcher | undefined =>
+  listFieldConditions(filter, 'field').length === 0 ? undefined : new FieldMatcher();
 
 export class FieldMatcher {
   readonly #namePatterns = new Map<JsonPath, RegExp>();

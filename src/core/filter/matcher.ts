@@ -60,15 +60,8 @@ export interface FilterEvaluationContext {
    * session that is not in this set then has an unknown client IP address.
    */
   readonly listedSessions?: ReadonlySet<bigint> | undefined;
-  /** The result of `loadFieldMatcher`. Without it, every `field` term is unknown. */
+  /** The result of `createFieldMatcher`. Without it, every `field` term is unknown. */
   readonly fieldMatcher?: FieldMatcher | undefined;
-}
-
-/** Loads the parsers that `field` terms need. Returns undefined if the filter has no such term. */
-export async function loadFieldMatcher(filter: NodeFilter): Promise<FieldMatcher | undefined> {
-  if (listFieldConditions(filter, 'field').length === 0) return undefined;
-  const { FieldMatcher } = await import('./field-matcher.ts');
-  return new FieldMatcher();
 }
 
 export type FilterClock = Pick<FilterEvaluationContext, 'nowMs' | 'zoneMinutes'>;

@@ -3,7 +3,7 @@
  * checks that the result means what the three-way merge of the parsed sides means. Whatever is unclear is a conflict.
  */
 
-import { detectFieldSyntax, loadFieldParser } from '#core/values/fields/parsers.ts';
+import { detectFieldSyntax, FIELD_PARSERS } from '#core/values/fields/parsers.ts';
 import { listAllFields, type Field, type FieldParser, type FieldSyntax } from '#core/values/fields/model.ts';
 import { proposeMergedTexts } from './merge/candidates.ts';
 import {
@@ -32,7 +32,7 @@ type Documents = readonly Field[];
 /** This takes seconds for a megabyte of YAML, so the window runs it in a worker. */
 export async function mergeText(texts: Sides<string>): Promise<TextMergeResult> {
   const syntax = detectFieldSyntax(texts[0]);
-  const parse = syntax === null ? () => null : await loadFieldParser(syntax);
+  const parse = syntax === null ? () => null : FIELD_PARSERS[syntax];
   const documents = mapSides(texts, (text) => parse(text));
 
   const result = catchConflict(() =>

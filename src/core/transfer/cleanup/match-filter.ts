@@ -1,7 +1,7 @@
 /** Decides which znodes a filtered deletion matches. Whatever cannot be decided is not a match. */
 
 import { extractFilterTexts, toFilterCandidate } from '../../filter/candidate.ts';
-import type { FieldMatcher } from '../../filter/field-matcher.ts';
+import { createFieldMatcher } from '../../filter/field-matcher.ts';
 import { filterNeedsZnodeData, listFilterConditions, type NodeFilter } from '../../filter/filter.ts';
 import {
   canMatchInSubtree,
@@ -77,12 +77,11 @@ export class DeletionMatcher {
     root: string,
     { atMs, zxid }: DeletionBaseline,
     zoneMinutes: number,
-    fieldMatcher?: FieldMatcher,
   ) {
     this.#exclusions = exclusions;
     this.#filter = filter;
     this.#root = root;
-    this.#context = { nowMs: atMs, zoneMinutes, sessionsOf: new Map(), fieldMatcher };
+    this.#context = { nowMs: atMs, zoneMinutes, sessionsOf: new Map(), fieldMatcher: createFieldMatcher(filter) };
     this.#zxid = zxid;
   }
 

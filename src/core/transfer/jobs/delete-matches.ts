@@ -5,7 +5,6 @@
  */
 
 import { getKindFromStat, type Stat } from '../../model/stat.ts';
-import { loadFieldMatcher } from '../../filter/matcher.ts';
 import { FilterPreviewCollector } from '../../filter/preview.ts';
 import { listPathExclusions } from '../../filter/written-filter.ts';
 import type { MatchDeletionSpec } from '../api.ts';
@@ -65,8 +64,7 @@ export async function runDeleteMatchesJob(
   // A resumed job does not see the znodes that an exclusion applied to earlier.
   if (checkpoint === null) run.filterPreview = new FilterPreviewCollector(spec.filter, at.path, clock);
   const exclusions = listPathExclusions(spec.filter);
-  const fieldMatcher = await loadFieldMatcher(filter);
-  const matcher = new DeletionMatcher(filter, exclusions, at.path, { atMs, zxid }, zoneMinutes, fieldMatcher);
+  const matcher = new DeletionMatcher(filter, exclusions, at.path, { atMs, zxid }, zoneMinutes);
   const output = run.options.dryRun ? null : spec.archive;
   const fileBytes = checkpoint?.fileBytes ?? 0;
   let archive = output && (await DeletionArchive.open(run, at, output, fileBytes));

@@ -1,7 +1,11 @@
-/** Chooses the parser of a value's fields. Each is loaded on first use, because those for YAML and XML are large. */
+/** Chooses the parser of a value's fields. Those for YAML and XML are large, so the window uses this in a worker. */
 
 import { detectTextKind } from '../text-kind.ts';
+import { parseJsonFields } from './json-fields.ts';
 import type { FieldParser, FieldSyntax } from './model.ts';
+import { parsePropertiesFields } from './properties-fields.ts';
+import { parseXmlFields } from './xml-fields.ts';
+import { parseYamlFields } from './yaml-fields.ts';
 
 /** Matches a text whose only line is like `host: db1`. */
 const SINGLE_YAML_LINE = /^["']?[\w.\-/]+["']?:[ \t].*$/;
@@ -13,15 +17,9 @@ export function detectFieldSyntax(text: string): FieldSyntax | null {
   return SINGLE_YAML_LINE.test(text.trim()) ? 'yaml' : null;
 }
 
-export async function loadFieldParser(syntax: FieldSyntax): Promise<FieldParser> {
-  switch (syntax) {
-    case 'json':
-      return (await import('./json-fields.ts')).parseJsonFields;
-    case 'yaml':
-      return (await import('./yaml-fields.ts')).parseYamlFields;
-    case 'properties':
-      return (await import('./properties-fields.ts')).parsePropertiesFields;
-    case 'xml':
-      return (await import('./xml-fields.ts')).parseXmlFields;
-  }
-}
+export const FIELD_PARSERS: Readonly<Record<FieldSyntax, FieldParser>> = {
+  json: parseJsonFields,
+  yaml: parseYamlFields,
+  properties: parsePropertiesFields,
+  xml: parseXmlFields,
+};

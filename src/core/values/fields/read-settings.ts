@@ -1,4 +1,4 @@
-/** Reads a value as JSON, YAML or properties, in steps. It includes the YAML parser, so import it on first use. */
+/** Reads a value as JSON, YAML or properties, in steps. */
 
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { readPropertyLines } from '../properties-text.ts';

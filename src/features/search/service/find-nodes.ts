@@ -8,6 +8,7 @@ import { searchErrors } from '../core/errors.ts';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
 import type { SearchHit } from '../contract.ts';
 import { extractFilterTexts, toFilterCandidate } from '#core/filter/candidate.ts';
+import { createFieldMatcher } from '#core/filter/field-matcher.ts';
 import { listFilterConditions, filterNeedsZnodeData, type NodeFilter } from '#core/filter/filter.ts';
 import {
   canMatchInSubtree,
@@ -17,7 +18,6 @@ import {
   evaluateFilterInSteps,
   hasExpressions,
   hasUnparsedFields,
-  loadFieldMatcher,
   needsHiddenHash,
   type FilterCandidateNode,
   type FilterEvaluationContext,
@@ -82,7 +82,7 @@ export async function findMatchingNodes(
   if (acl && !source.acls) throw new UsageError('NotInFile', searchErrors.noAcls());
   const root = getFilterRootPath(filter);
   const values = filterNeedsZnodeData(filter);
-  const fieldMatcher = await loadFieldMatcher(filter);
+  const fieldMatcher = createFieldMatcher(filter);
   const search: RunningSearch = {
     filter,
     filterContext: { ...filterContext, fieldMatcher },

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { listFilterConditions } from '#core/filter/filter.ts';
-import { evaluateFilterInSteps, loadFieldMatcher } from '#core/filter/matcher.ts';
+import { createFieldMatcher } from '#core/filter/field-matcher.ts';
+import { evaluateFilterInSteps } from '#core/filter/matcher.ts';
 import { findNearMiss } from '#core/filter/near-misses/find-near-miss.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
@@ -8,9 +9,9 @@ import { MAX_SETTINGS_LENGTHS } from '#core/values/fields/read-settings.ts';
 
 const CLOCK = { nowMs: 0, zoneMinutes: 0 };
 
-async function evaluate(filterText: string, text: string): Promise<boolean | null> {
+function evaluate(filterText: string, text: string): boolean | null {
   const filter = parseFilter(filterText).filter!;
-  const context = { ...CLOCK, sessionsOf: new Map(), fieldMatcher: await loadFieldMatcher(filter) };
+  const context = { ...CLOCK, sessionsOf: new Map(), fieldMatcher: createFieldMatcher(filter) };
   const node = { path: '/a', kind: null, stat: null, acl: null, text };
   return runSlicedTaskWithoutPausing(evaluateFilterInSteps(filter, node, context));
 }
@@ -29,9 +30,9 @@ describe('the term "field"', () => {
     'shop.cache.host = a',
     'x=1\nshop.cache.ho\\\n  st=a',
     'x=1\nshop.cache.host: a',
-  ])('finds the setting in %j', async (text) => {
-    expect(await evaluate('field $.shop.cache.host = a', text)).toBe(true);
-    expect(await evaluate('field $.shop.cache.host = b', text)).toBe(false);
+  ])('finds the setting in %j', (text) => {
+    expect(evaluate('field $.shop.cache.host = a', text)).toBe(true);
+    expect(evaluate('field $.shop.cache.host = b', text)).toBe(false);
   });
 
   it.each([
@@ -46,22 +47,22 @@ describe('the term "field"', () => {
     ['$.*.port', true],
     ['$.port', false],
     ['$.db.user != a', false],
-  ])('compares %s in every syntax as "value" does in JSON', async (rest, expected) => {
+  ])('compares %s in every syntax as "value" does in JSON', (rest, expected) => {
     const json = '{"db":{"port":5432,"hosts":["db-7","db-8"]}}';
     const yaml = 'db:\n  port: 5432\n  hosts:\n  - db-7\n  - db-8';
     const properties = 'db.port=5432\ndb.hosts[0]=db-7\ndb.hosts[1]=db-8';
 
-    expect(await evaluate(`value ${rest}`, json)).toBe(expected);
-    for (const text of [json, yaml, properties]) expect(await evaluate(`field ${rest}`, text), text).toBe(expected);
-    expect(await evaluate(`value ${rest}`, yaml)).toBe(false);
+    expect(evaluate(`value ${rest}`, json)).toBe(expected);
+    for (const text of [json, yaml, properties]) expect(evaluate(`field ${rest}`, text), text).toBe(expected);
+    expect(evaluate(`value ${rest}`, yaml)).toBe(false);
   });
 
   it.each([
     ['$.log != INFO', 'log=INFO\nlog.file=a'],
     ['$.b.host = a', 'a: &a {host: a}\nb: {<<: *a, host: b}'],
     ['$.a.b', '{"a..b":1}'],
-  ])('%s does not match %j', async (rest, text) => {
-    expect(await evaluate(`field ${rest}`, text)).toBe(false);
+  ])('%s does not match %j', (rest, text) => {
+    expect(evaluate(`field ${rest}`, text)).toBe(false);
   });
 
   it.each([
@@ -71,17 +72,17 @@ describe('the term "field"', () => {
     ['plain text', 'the host is down'],
     ["Java's toString", '{host=a, port=1}'],
     ['too much YAML', 'host: a\nb: '.padEnd(MAX_SETTINGS_LENGTHS.yaml + 1, 'x')],
-  ])('is undecided for %s only if that contains the name', async (_name, text) => {
-    expect(await evaluate('field $.host', text)).toBeNull();
-    expect(await evaluate('not field $.host', text)).toBeNull();
-    expect(await evaluate('field $.host or name a', text)).toBe(true);
-    expect(await evaluate('not field $.host', text.replaceAll('host', 'localhost'))).toBe(true);
+  ])('is undecided for %s only if that contains the name', (_name, text) => {
+    expect(evaluate('field $.host', text)).toBeNull();
+    expect(evaluate('not field $.host', text)).toBeNull();
+    expect(evaluate('field $.host or name a', text)).toBe(true);
+    expect(evaluate('not field $.host', text.replaceAll('host', 'localhost'))).toBe(true);
   });
 
-  it('ends on aliases that are recursive or would multiply', async () => {
+  it('ends on aliases that are recursive or would multiply', () => {
     const levels = Array.from({ length: 40 }, (_, at) => `l${at + 1}: &l${at + 1} [*l${at}, *l${at}]`);
     const text = ['l0: &l0 {host: a, self: *l0, <<: *l0}', ...levels].join('\n');
-    expect(await evaluate('field $.l40..host = a', text)).toBe(true);
+    expect(evaluate('field $.l40..host = a', text)).toBe(true);
   });
 
   it.each([
@@ -104,7 +105,7 @@ describe('the term "field"', () => {
     expect(findNearMiss('not name a field', '/', CLOCK)?.literal).toBe('name field');
   });
 
-  it('is the only term that loads the parsers', async () => {
-    expect(await loadFieldMatcher(parseFilter('field value $.host = a').filter!)).toBeUndefined();
+  it('is the only term that needs the parsers', () => {
+    expect(createFieldMatcher(parseFilter('field value $.host = a').filter!)).toBeUndefined();
   });
 });

@@ -1,4 +1,4 @@
-/** Implements the option `--field` of `get` and `set`. It includes the YAML parser, so they load it on first use. */
+/** Implements the option `--field` of `get` and `set`. */
 
 import { EMPTY_BYTES } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';

@@ -20,6 +20,7 @@ import {
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { decodeStoredValue, formatValueForDisplay } from '../stored-values.ts';
 import { forEachNodeWithChildNames, iterateNames, listOneZnode } from '../traversal.ts';
+import { getField } from './fields.ts';
 import { printChildSummaries } from './listing.ts';
 import { BASIC_COMMAND_USAGES } from './basic-usages.ts';
 
@@ -69,7 +70,7 @@ async function get(call: CommandInvocation): Promise<void> {
 
 /** Applies the options `--field` and `--decode`. */
 async function selectData(call: CommandInvocation, path: string, data: Uint8Array | null): Promise<Uint8Array | null> {
-  if (call.args.has('--field')) return (await import('./fields.ts')).getField(call, path, data);
+  if (call.args.has('--field')) return getField(call, path, data);
   return data !== null && call.args.isEnabled('--decode') ? decodeStoredValue(data, path) : data;
 }
 

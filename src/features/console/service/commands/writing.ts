@@ -27,6 +27,7 @@ import { deleteSingleNode, setNodeValue, type DecodedWrite } from '../writing/si
 import { getUndoIdField, toConsoleWriteSession, pushUndoEntry } from '../writing/undo-stack.ts';
 import { parseAclArgument } from './acls.ts';
 import { BASIC_COMMAND_USAGES } from './basic-usages.ts';
+import { setField } from './fields.ts';
 import { getConsoleIdentities } from '../writing/recorded-writes.ts';
 import type { ChangeRecord } from '#app/writes/service/change-run.ts';
 
@@ -282,7 +283,7 @@ async function set(call: CommandInvocation): Promise<void> {
   const version = readVersionArgument(call);
   let data = await readValueArgument(call);
   if (call.args.isEnabled('--strict') && !call.args.has('--format')) throw createUsageError('strictNeedsFormat');
-  if (call.args.has('--field')) return (await import('./fields.ts')).setField(call, path, data ?? EMPTY_BYTES, version);
+  if (call.args.has('--field')) return setField(call, path, data ?? EMPTY_BYTES, version);
 
   let decoded: DecodedWrite | undefined;
   if (call.args.has('--format')) ({ data, decoded } = await encodeWithNamedFormat(call, path, data ?? EMPTY_BYTES));

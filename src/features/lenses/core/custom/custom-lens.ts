@@ -6,7 +6,8 @@ import type { LensQuestionAndAnswer, LensColumn, LensFinding, LensTable } from '
 import { fillTemplate } from '#core/base/keyed-message.ts';
 import type { LensTemplate } from '../kit/templates.ts';
 import { selectJsonFields, getJsonFieldText, parseJsonTree, parseJsonPath } from '#core/filter/json-path.ts';
-import { evaluateFilterInSteps, loadFieldMatcher } from '#core/filter/matcher.ts';
+import { createFieldMatcher } from '#core/filter/field-matcher.ts';
+import { evaluateFilterInSteps } from '#core/filter/matcher.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { MAX_BULK_DECODED_VALUE_BYTES } from '#core/values/decode-value.ts';
@@ -138,7 +139,7 @@ class CustomLensEvaluator {
   async select({ path, where, lacks, ephemeral }: CustomLensSelector, maxPerLevel?: number): Promise<SelectedNode[]> {
     const tree = ephemeral === true ? this.#tree.live : this.#tree;
     if (tree === undefined) return [];
-    const fieldMatcher = where && (await loadFieldMatcher(where));
+    const fieldMatcher = where && createFieldMatcher(where);
     const filterContext = { nowMs: tree.reader.source.atMs, zoneMinutes: 0, sessionsOf: new Map(), fieldMatcher };
     return tree.mapConcurrently(await expandPathPattern(tree, path, maxPerLevel), async (match) => {
       const node = await this.#readNode(match.path);

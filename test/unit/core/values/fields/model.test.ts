@@ -1,20 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { listAllFields, splitDottedKey, type Field, type FieldSyntax } from '#core/values/fields/model.ts';
-import { detectFieldSyntax, loadFieldParser } from '#core/values/fields/parsers.ts';
+import { detectFieldSyntax, FIELD_PARSERS } from '#core/values/fields/parsers.ts';
 
-const parse = async (syntax: FieldSyntax, text: string): Promise<readonly Field[] | null> =>
-  (await loadFieldParser(syntax))(text);
+const parse = (syntax: FieldSyntax, text: string): readonly Field[] | null => FIELD_PARSERS[syntax](text);
 
 /** Returns the path, the value and the source text of each scalar. */
-async function listScalars(syntax: FieldSyntax, text: string): Promise<string[][]> {
-  return listAllFields((await parse(syntax, text)) ?? [])
+function listScalars(syntax: FieldSyntax, text: string): string[][] {
+  return listAllFields(parse(syntax, text) ?? [])
     .filter((field) => field.kind === 'scalar')
     .map(({ path, value, range }) => [path.join('/'), value, text.slice(range.start, range.end)]);
 }
 
 describe('the fields of a value', () => {
-  it('keep the order, duplicate keys and long numbers of JSON', async () => {
-    expect(await listScalars('json', '{"b":[9007199254740993,null],"a":"\\u0078","b":true}')).toEqual([
+  it('keep the order, duplicate keys and long numbers of JSON', () => {
+    expect(listScalars('json', '{"b":[9007199254740993,null],"a":"\\u0078","b":true}')).toEqual([
       ['b/0', '9007199254740993', '9007199254740993'],
       ['b/1', 'null', 'null'],
       ['a', 'x', '"\\u0078"'],
@@ -22,9 +21,9 @@ describe('the fields of a value', () => {
     ]);
   });
 
-  it('cover every YAML document and style', async () => {
+  it('cover every YAML document and style', () => {
     const text = "a: 'it''s' # note\na:\nb: |\n  x\nv: @project.version@\n---\n- [k: 1]\n";
-    expect(await listScalars('yaml', text)).toEqual([
+    expect(listScalars('yaml', text)).toEqual([
       ['a', "it's", "'it''s'"],
       ['a', '', ''],
       ['b', 'x\n', '|\n  x\n'],
@@ -33,8 +32,8 @@ describe('the fields of a value', () => {
     ]);
   });
 
-  it('have the anchors, tags and types of YAML, and expand no alias', async () => {
-    const fields = listAllFields((await parse('yaml', 'a: &x !!str 1\nb: *x\nc: 0x1F\nd: off\ne: ~\nf: "1"')) ?? []);
+  it('have the anchors, tags and types of YAML, and expand no alias', () => {
+    const fields = listAllFields(parse('yaml', 'a: &x !!str 1\nb: *x\nc: 0x1F\nd: off\ne: ~\nf: "1"') ?? []);
     expect(fields.slice(1)).toMatchObject([
       { anchor: 'x', tag: 'tag:yaml.org,2002:str', type: 'string', range: { start: 12, end: 13 } },
       { kind: 'alias', name: 'x' },
@@ -45,16 +44,16 @@ describe('the fields of a value', () => {
     ]);
   });
 
-  it('locate the values of properties across escapes and continued lines', async () => {
-    expect(await listScalars('properties', '# c\r\n  a[0].b = x\\\r\n   y\\\\\r\nk\\ 1:\\\n  \\u0041\ne=\n')).toEqual([
+  it('locate the values of properties across escapes and continued lines', () => {
+    expect(listScalars('properties', '# c\r\n  a[0].b = x\\\r\n   y\\\\\r\nk\\ 1:\\\n  \\u0041\ne=\n')).toEqual([
       ['a[0].b', 'xy\\', 'x\\\r\n   y\\\\'],
       ['k 1', 'A', '\\u0041'],
       ['e', '', ''],
     ]);
   });
 
-  it('list the attributes and the content of XML elements', async () => {
-    expect(await listScalars('xml', '<a id = \'😀\'>\r\n <!-- c -->\r\n <b n="&lt;">x &amp; y</b>\r\n</a>')).toEqual([
+  it('list the attributes and the content of XML elements', () => {
+    expect(listScalars('xml', '<a id = \'😀\'>\r\n <!-- c -->\r\n <b n="&lt;">x &amp; y</b>\r\n</a>')).toEqual([
       ['@id', '😀', "'😀'"],
       ['#content/0/@n', '<', '"&lt;"'],
       ['#content/0/#content/0', 'x & y', 'x &amp; y'],
@@ -68,8 +67,8 @@ describe('the fields of a value', () => {
     ['an alias of another document', 'yaml', 'a: &x 1\n---\nb: *x'],
     ['a bad escape in properties', 'properties', 'a=\\u12'],
     ['broken XML', 'xml', '<a><b></a>'],
-  ])('are null for %s', async (_name, syntax, text) => {
-    expect(await parse(syntax, text)).toBeNull();
+  ])('are null for %s', (_name, syntax, text) => {
+    expect(parse(syntax, text)).toBeNull();
   });
 
   it.each([
