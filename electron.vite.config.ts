@@ -72,6 +72,13 @@ const lazyChunks = lazyPackages.map((name) => ({
   test: (file: string) => file.replaceAll('\\', '/').includes(`/node_modules/${name}/`),
 }));
 
+/** The console and every search import the code for fields, but only `--field` and the term `field` run it. */
+const lazyFieldsChunk = {
+  name: 'lazy-fields',
+  test: /src[\\/]core[\\/]values[\\/]fields[\\/]/,
+  includeDependenciesRecursively: false,
+};
+
 /**
  * Loads a lazy module when one of its exports is first read. Their callers are synchronous, so they cannot use
  * `import()`. The first read replaces the proxy with the module, so later reads cost nothing.
@@ -131,7 +138,7 @@ export default defineConfig({
           // This only escapes non-ASCII characters, which make a whole file slower to load.
           minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
           comments: { legal: true, annotation: false, jsdoc: false },
-          codeSplitting: { groups: lazyChunks },
+          codeSplitting: { groups: [...lazyChunks, lazyFieldsChunk] },
           entryFileNames: '[name].js',
           chunkFileNames: 'chunks/[name]-[hash].js',
         },
