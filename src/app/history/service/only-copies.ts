@@ -3,7 +3,7 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ZooError } from '#core/model/errors.ts';
-import { holdsCopiedData, isCopiedZnode } from '#core/transfer/archive/only-copies.ts';
+import { holdsCopiedData, isCopiedZnode } from '#core/transfer/archive/originals.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
