@@ -167,6 +167,10 @@ test('a job is offered as a command only if an equivalent command exists', () =>
       { ...work, only: [] },
     ].map(jobToConsoleCommand),
   ).toEqual(["cp -r '/x y' /z", "mirror '/x y' /z", null, null]);
+
+  const file = { kind: 'file', file: '/a.jsonl', below: '' } as const;
+  const files = [file, { ...file, below: 'x' }, { ...file, edited: true }];
+  expect(files.map((from) => jobToConsoleCommand({ ...work, from }))).toEqual(['cp -r json:///a.jsonl /z', null, null]);
 });
 
 test.each<[WriteRiskLevel, string, string | null, string]>([

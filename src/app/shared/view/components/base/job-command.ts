@@ -17,6 +17,8 @@ type FieldRules<Spec> = {
 const FORMATTED = (): boolean => true;
 /** The field does not change which znodes the job reads or writes. */
 const IRRELEVANT = (): boolean => true;
+/** The field narrows or changes what the job writes, but the command is offered without it. */
+const OMITTED = (): boolean => true;
 const MUST_BE_UNSET = (value: unknown): boolean => value == null;
 const MUST_BE_ON = (value: boolean): boolean => value;
 const MUST_BE_OFF = (value: boolean | undefined): boolean => value !== true;
@@ -71,7 +73,7 @@ const WRITE_RULES: FieldRules<JobSpec<'write'>> = {
   only: MUST_BE_UNSET,
   exclude: MUST_BE_UNSET,
   mappings: MUST_BE_UNSET,
-  reviewed: IRRELEVANT,
+  reviewed: OMITTED,
 };
 
 const MOVE_RULES: FieldRules<JobSpec<'move'>> = {
@@ -82,12 +84,22 @@ const MOVE_RULES: FieldRules<JobSpec<'move'>> = {
   keepCounters: MUST_BE_UNSET,
   children: MUST_BE_UNSET,
   mappings: MUST_BE_UNSET,
-  reviewed: IRRELEVANT,
+  reviewed: OMITTED,
+};
+
+/** `json://` names a whole, unedited export. */
+const FILE_RULES: FieldRules<Extract<TransferSourceOrTarget, { kind: 'file' }>> = {
+  file: FORMATTED,
+  below: (below) => below === '',
+  edited: MUST_BE_OFF,
+  config: MUST_BE_UNSET,
+  snapshot: IRRELEVANT,
+  at: OMITTED,
 };
 
 /**
- * Returns the console command that is equivalent to a job. Returns null if there is no exact equivalent, for example if
- * the job covers only selected znodes, uses unsupported options or spans two ensembles.
+ * Returns the console command that is equivalent to a job. Returns null if there is none, for example if the job lists
+ * the znodes that it covers, uses unsupported options or spans two ensembles.
  */
 export function jobToConsoleCommand(spec: AnyTransferJobSpec): string | null {
   const { on: formatCommand, setAcl: formatSetAcl } = consoleCommandFormatters;
@@ -141,7 +153,5 @@ function formatWithSides(command: string, sides: readonly TransferSourceOrTarget
 
 function formatLocation(side: TransferSourceOrTarget): string | null {
   if (side.kind === 'live') return side.path;
-
-  const isWholeExport = side.below === '' && side.edited !== true && side.config === undefined;
-  return isWholeExport ? `json://${side.file}` : null;
+  return followsRules(side, FILE_RULES) ? `json://${side.file}` : null;
 }
