@@ -202,7 +202,7 @@ export async function copySubtree(
 ): Promise<CopyResult> {
   const source = await openSource(run, spec, checkpoint);
   const copy = await prepareCopy(run, spec, source, checkpoint);
-  if (mayRevertLaterChanges(run, copy)) await rejectDifferences(run, copy);
+  if (mayRevertLaterChanges(run, copy)) await assertNoPossibleRevert(run, copy);
 
   const plan = isCopyFinished(copy) ? null : await checkPlan(run, copy);
   await prepareCounters(copy, plan);
@@ -435,7 +435,12 @@ async function isTargetEmpty(run: TransferJobRun, to: LiveSubtreeRef): Promise<b
   return numChildren === 0 || (to.path === '/' && numChildren === 1 && (await listChildNames(run, to)).length === 0);
 }
 
-async function rejectDifferences(run: TransferJobRun, copy: PreparedCopy): Promise<void> {
+/**
+ * Plans the job to find writes that may revert a later change.
+ *
+ * @throws UsageError BadOptions if it would change or delete a znode, or create one that may have been deleted.
+ */
+async function assertNoPossibleRevert(run: TransferJobRun, copy: PreparedCopy): Promise<void> {
   const { spec } = copy;
   if (await isTargetEmpty(run, spec.to)) return;
 
