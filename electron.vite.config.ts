@@ -72,12 +72,13 @@ const lazyChunks = lazyPackages.map((name) => ({
   test: (file: string) => file.replaceAll('\\', '/').includes(`/node_modules/${name}/`),
 }));
 
-/** The console and every search import the code for fields, but only `--field` and the term `field` run it. */
-const lazyFieldsChunk = {
-  name: 'lazy-fields',
-  test: /src[\\/]core[\\/]values[\\/]fields[\\/]/,
+/** Every console command imports these folders, but only `--field`, the term `field` and deletions run their code. */
+const lazyFolders = { fields: '/src/core/values/fields/', 'near-misses': '/src/core/filter/near-misses/' };
+const lazyFolderChunks = Object.entries(lazyFolders).map(([name, folder]) => ({
+  name: `lazy-${name}`,
+  test: (file: string) => file.replaceAll('\\', '/').includes(folder),
   includeDependenciesRecursively: false,
-};
+}));
 
 /**
  * Loads a lazy module when one of its exports is first read. Their callers are synchronous, so they cannot use
@@ -138,7 +139,7 @@ export default defineConfig({
           // This only escapes non-ASCII characters, which make a whole file slower to load.
           minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
           comments: { legal: true, annotation: false, jsdoc: false },
-          codeSplitting: { groups: [...lazyChunks, lazyFieldsChunk] },
+          codeSplitting: { groups: [...lazyChunks, ...lazyFolderChunks] },
           entryFileNames: '[name].js',
           chunkFileNames: 'chunks/[name]-[hash].js',
         },
