@@ -12,11 +12,22 @@ import {
   replaceSpans,
   type SecretSpan,
 } from './secrets.ts';
+import type { FoundSecret } from './secret-spans.ts';
 import { detectTextKind, type TextValueKind } from './text-kind.ts';
 
 /** A name such as `token-uri` or `tokenTtl` describes a secret, but does not hold it. */
 const DESCRIPTIVE_NAME =
   /(?:[\W_](?:ttl|ur[il]|timeout|service)|Ttl|Ur[il]|Timeout|Service|TTL|UR[IL]|TIMEOUT|SERVICE)$/;
+/** Matches the words of a name such as `token.expireTime`, whose scalar is a property of a secret. `tokensByName` is a map. */
+const PROPERTY_WORDS = /(?<!\bby) (?:time|seconds|count|length|size|head|prefix|type|name|(?:de)?serializer)$/;
+/** After these words, a text such as that of `password.name` may be the password itself. */
+const PASSWORD_WORD = /pass|pw|secret|密/;
+const PUBLIC_KEY_WORDS = /(?<!\bno[nt] )\bpublic ?keys?$/;
+const BELOW_SECRETS = /(?:^|[._])secrets[._]/i;
+const BOOLEAN = /^(?:true|false)$/i;
+const NUMBER = /^-?\d+(?:\.\d+)?$/;
+/** Matches a map, a list, or a text of several lines. */
+const NOT_ONE_SCALAR = /^[[{]|\n/;
 /** Matches the text in double, single or escaped quotes, or in a CDATA section, if the value ends with it. */
 const ENCLOSED =
   /(?:"((?:[^"\\\n]|\\.){0,65536})"|'((?:[^'\n]|''){0,65536})'|\\"((?:[^"\\\n]|\\\\\\.|\\[^"]){0,65536})\\"|<!\[CDATA\[([^<]*?)\]\]>)(?![^\s,;})\]/<>"\\&])/dy;
@@ -41,9 +52,33 @@ const namesOwner = (name: string): boolean =>
     isSecretName(name.slice(0, Math.max(0, name.search(owner)))),
   );
 
+/** Turns `jwt.tokenHead` and `JWT_TOKEN_HEAD` into `jwt token head`. */
+const toWords = (name: string): string =>
+  name
+    .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
+    .replace(/[^\p{L}\p{N}]+/gu, ' ')
+    .toLowerCase();
+
+function isPublicKey(name: string): boolean {
+  const words = toWords(name.slice(name.lastIndexOf('.') + 1));
+  return PUBLIC_KEY_WORDS.test(toWords(name)) && !/pass|pw|private/.test(words);
+}
+
 /** Everything below `secrets` is one, even a URL. */
 const isDescriptive = (name: string): boolean =>
-  DESCRIPTIVE_NAME.test(name) && !namesOwner(name) && !/(?:^|[._])secrets[._]/i.test(name);
+  isPublicKey(name) || (DESCRIPTIVE_NAME.test(name) && !namesOwner(name) && !BELOW_SECRETS.test(name));
+
+/** `true` and `false` are no secrets under any name. */
+export const isBooleanText = (text: string): boolean => BOOLEAN.test(text.trim());
+
+/** Other numbers stay masked, because `123456` is a common password. */
+function isReadableValue(value: string, name: string | undefined): boolean {
+  if (isBooleanText(value)) return true;
+  if (name === undefined || BELOW_SECRETS.test(name) || NOT_ONE_SCALAR.test(value)) return false;
+
+  const words = toWords(name);
+  return PROPERTY_WORDS.test(words) && (NUMBER.test(value) || !PASSWORD_WORD.test(words));
+}
 
 /** Whether the window masks the whole value of a setting or a path. */
 export const isMaskedName = (name: string): boolean =>
@@ -104,10 +139,12 @@ export function findMaskedSpans(text: string): SecretSpan[] {
     if (isDoubtful && nameStart < (doubtful.at(-1)?.end ?? 0)) return null;
     const { start, end } = locateValue(text, (kind ??= detectTextKind(text)), nameStart, valueStart);
     const span = { start, end: start + text.slice(start, end).trimEnd().length };
-    if (isDoubtful && span.end > start) doubtful.push(span);
+    if (isDoubtful && span.end > start && !isBooleanText(text.slice(start, span.end))) doubtful.push(span);
     return isDoubtful ? null : span;
   }
-  const spans = findSecretSpans(text, locate, isDescriptive);
+  const isReadable = ({ start, end, name }: FoundSecret): boolean => isReadableValue(text.slice(start, end), name);
+
+  const spans = findSecretSpans(text, { locate, isExempt: isDescriptive, isReadable });
   return mergeSpans([...spans, ...doubtful]);
 }
 

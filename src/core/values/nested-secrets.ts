@@ -1,23 +1,19 @@
 /**
- * Finds the secrets that do not directly follow their name: those in a YAML map or an XML element below a secret name,
- * and those in a pair of `name` and `value` fields. The time must stay linear.
+ * Finds the secrets that do not directly follow their name: those in a YAML map, an XML element or an INI section with a
+ * secret name, and those in a pair of `name` and `value` fields. The time must stay linear.
  */
 
-export interface SecretSpan {
-  readonly start: number;
-  readonly end: number;
-}
+import {
+  joinNames,
+  locateScalar,
+  MAX_NAME_LENGTH,
+  trimSpan,
+  type FoundSecret,
+  type SecretSpan,
+  type SecretTest,
+} from './secret-spans.ts';
+import { findInYaml } from './yaml-secrets.ts';
 
-/** Whether a setting is a secret. `parent` is the dotted name of the secret that encloses it, if there is one. */
-type SecretTest = (name: string, parent?: string) => boolean;
-
-const MAX_NAME_LENGTH = 200;
-/** Matches a quoted value, or a plain one up to a comment. */
-const SCALAR = /"((?:[^"\\\n]|\\.){0,65536})"(?![^\s,}\]])|'((?:[^'\n]|''){0,65536})'(?![^\s,}\]])|(?!#).*?(?= #|$)/dmy;
-/** Captures the indentation with any dashes and comment sign, the name if there is one, and the first character after. */
-const YAML_LINE = /^( *(?:#+ *)?(?:- +){0,9})(?:(["']?)([\p{L}\w./ -]{1,200})\2:(?: +|$))?(?=(.?))/gmu;
-/** Matches the line of a name whose value is only an anchor, a tag or a comment, so that its children follow. */
-const NO_VALUE = /(?:[&!]\S* *){0,2}(?:#|$)/my;
 /** Matches `name: X` with a following `value:`, as in Kubernetes, and the same in JSON. */
 const NAME_AND_VALUE =
   /\b(?:name|key)"?: {0,9}["']?([\p{L}\w.-]{1,200})["']?,?\s{0,200}"?value"?: {0,9}(?:([\w.-]+)(?=,\s*"|\s*\})|)/dgiu;
@@ -27,88 +23,166 @@ const XML_TOKEN =
   /<!\[CDATA\[([^]*?)(?:\]\]>|$)|<!--[^<]*?(?:-->|(?=<)|$)|<(\/?)([\p{L}\w:.-]{1,200})(?=[\s/>])((?:"[^"<]*"|'[^'<]*'|[^<>"']){0,65536})>|[^<]+/dgu;
 const XML_NAME = /\s(?:name|key)=["']([^"']*)/;
 const XML_VALUE = /\svalue=(["'])(.*?)\1/ds;
+const XML_NAME_TAG = /(?:^|-)(?:name|key)$/;
+const XML_VALUE_TAG = /(?:^|-)value$/;
+/** Matches the start of a `value` field, or a `name` field with its value. */
+const VALUE_OR_NAME = /\bvalue"?: {0,9}|"?\b(?:name|key)"?: {0,9}["']?([\p{L}\w.-]{1,200})/giu;
+/** Matches the header of a YAML block, with the indentation of its first line. */
+const BLOCK_HEADER = /^[|>][+-]?\r?\n +/;
+/** Matches `[secrets]`, and TOML's `[[secrets]]`. */
+const INI_SECTION = /^[ \t]{0,200}\[\[?([^[\]\r\n]{1,200})\]\]?[ \t]*(?:[#;].*)?$/gm;
+/** Matches a setting up to its value, even if it is commented out, or else the indentation of a continued value. */
+const INI_LINE = /^(?:[ \t#;]{0,200}["']?([\p{L}\w./@-]{1,200})["']?[ \t]{0,200}[=:][ \t]*|[ \t]+(?![\s#;]))(.*)/gmu;
 
-const joinNames = (parent: string | undefined, name: string): string =>
-  parent === undefined ? name : `${parent}.${name}`.slice(0, MAX_NAME_LENGTH);
-
-function trimSpan(text: string, start: number, end: number): SecretSpan {
-  const value = text.slice(start, end);
-  return { start: end - value.trimStart().length, end: start + value.trimEnd().length };
+interface XmlElement {
+  readonly tag: string;
+  /** The dotted name, if the element is within a secret. */
+  readonly name: string | undefined;
+  /** The name of the setting whose value is the element's text. */
+  readonly settingName: string | undefined;
+  readonly isSecret: boolean;
+  readonly hasNameAttribute: boolean;
+  /** The text of the element's child `<name>`. */
+  label?: string;
+  /** The text of a child `<value>` that precedes the `<name>`. */
+  earlyValue?: SecretSpan | undefined;
 }
 
-function locateScalar(text: string, at: number): SecretSpan {
-  SCALAR.lastIndex = at;
-  const [start, end] = SCALAR.exec(text)?.indices?.findLast(Boolean) ?? [at, at];
-  return trimSpan(text, start, end);
+function openXmlElement(
+  tag: string,
+  attributes: string,
+  parent: XmlElement | undefined,
+  isSecret: SecretTest,
+): XmlElement {
+  const nameAttribute = XML_NAME.exec(attributes)?.[1];
+  const label = nameAttribute ?? (XML_VALUE_TAG.test(tag) ? parent?.label : undefined);
+  const own = (label === undefined || isSecret(tag) ? tag : label).slice(-MAX_NAME_LENGTH);
+  const name = parent?.name !== undefined || isSecret(own) ? joinNames(parent?.name, own) : undefined;
+
+  // In Spring's `<property name="a"><value>`, the value is that of `a`.
+  const isValueOfParent = own === 'value' && parent?.hasNameAttribute === true;
+  return {
+    tag,
+    name,
+    settingName: isValueOfParent ? parent.name : name,
+    isSecret: name !== undefined && isSecret(own, parent?.name),
+    hasNameAttribute: nameAttribute !== undefined,
+  };
 }
 
-function* findInYaml(text: string, isSecret: SecretTest): Generator<SecretSpan> {
-  /** The secret names that enclose the line. The lines below one that has a value continue that value. */
-  const parents: { indent: number; name: string; hasValue: boolean }[] = [];
-  for (const { index, 0: lead, 1: margin = '', 3: name, 4: next } of text.matchAll(YAML_LINE)) {
-    if (next === '' && name === undefined) continue;
-    const isComment = margin.includes('#');
-    const indent = isComment ? margin.indexOf('#') : margin.length;
-    while (!isComment && indent <= (parents.at(-1)?.indent ?? -1)) parents.pop();
-    const parent = parents.at(-1);
-    const start = index + lead.length;
-    if (parent?.hasValue && indent > parent.indent) {
-      yield trimSpan(text, index, text.indexOf('\n', index) + 1 || text.length);
-    } else if (name === undefined) {
-      if (parent && !isComment) yield locateScalar(text, start);
-    } else {
-      NO_VALUE.lastIndex = start;
-      const hasValue = !NO_VALUE.test(text);
-      // A name with spaces may be prose.
-      if (parent ? hasValue && !isSecret(name, parent.name) : name.includes(' ') || !isSecret(name)) continue;
-      if (parent && hasValue && !/[|>]/.test(next ?? '')) yield locateScalar(text, start);
-      if (!isComment) parents.push({ indent, name: joinNames(parent?.name, name), hasValue });
-    }
-  }
+/** Records the text of a `<name>` or a `<value>` in the element around both. Yields a value that precedes a secret name. */
+function* pairXmlText(
+  text: string,
+  span: SecretSpan,
+  tag: string,
+  pair: XmlElement,
+  isSecret: SecretTest,
+): Generator<FoundSecret> {
+  if (XML_VALUE_TAG.test(tag) && pair.label === undefined && span.end > span.start) pair.earlyValue = span;
+  if (!XML_NAME_TAG.test(tag)) return;
+
+  pair.label = text.slice(span.start, span.end);
+  const name = pair.label.slice(-MAX_NAME_LENGTH);
+  if (pair.earlyValue && isSecret(name)) yield { ...pair.earlyValue, name };
 }
 
-function* findInXml(text: string, isSecret: SecretTest): Generator<SecretSpan> {
-  /** `name` is set within a secret. `label` is the text of the element's child `<name>`. */
-  const open: { tag: string; name: string | undefined; isSecret: boolean; label?: string }[] = [];
+function* findInXml(text: string, isSecret: SecretTest): Generator<FoundSecret> {
+  const open: XmlElement[] = [];
+
   for (const { index, indices, 0: token, 2: slash, 3: tag, 4: attributes = '' } of text.matchAll(XML_TOKEN)) {
     const parent = open.at(-1);
     if (tag === undefined) {
-      const [start, end] = indices?.[1] ?? [index, index + token.length];
-      const element = open.at(-2);
-      if (element && /(?:^|-)(?:name|key)$/.test(parent?.tag ?? '')) element.label = text.slice(start, end).trim();
-      if (parent?.isSecret && !token.startsWith('<!--')) yield trimSpan(text, start, end);
+      const span = trimSpan(text, ...(indices?.[1] ?? [index, index + token.length]));
+      const pair = open.at(-2);
+      if (parent && pair) yield* pairXmlText(text, span, parent.tag, pair, isSecret);
+      if (parent?.isSecret && !token.startsWith('<!--')) yield { ...span, name: parent.settingName };
     } else if (slash) {
       if (parent?.tag === tag) open.pop();
     } else {
-      const label = XML_NAME.exec(attributes)?.[1] ?? (/(?:^|-)value$/.test(tag) ? parent?.label : undefined);
-      const own = (label === undefined || isSecret(tag) ? tag : label).slice(-MAX_NAME_LENGTH);
-      const name = parent?.name !== undefined || isSecret(own) ? joinNames(parent?.name, own) : undefined;
-      const element = { tag, name, isSecret: name !== undefined && isSecret(own, parent?.name) };
+      const element = openXmlElement(tag, attributes, parent, isSecret);
       const [start, end] = XML_VALUE.exec(token)?.indices?.[2] ?? [0, 0];
-      if (element.isSecret) yield { start: index + start, end: index + end };
+      if (element.isSecret) yield { start: index + start, end: index + end, name: element.name };
       if (!attributes.endsWith('/')) open.push(element);
     }
   }
 }
 
-function* findInPairs(text: string, isSecret: SecretTest): Generator<SecretSpan> {
+function* findValuesAfterNames(text: string, isSecret: SecretTest): Generator<FoundSecret> {
   let covered = 0;
   for (const { index, indices, 0: lead, 1: name = '' } of text.matchAll(NAME_AND_VALUE)) {
     if (index < covered || !isSecret(name)) continue;
+
     const literal = indices?.[2];
     const span = literal ? { start: literal[0], end: literal[1] } : locateScalar(text, index + lead.length);
     covered = span.end;
-    yield span;
-  }
-  for (const { index, 0: line, 1: variable, 2: list = '' } of text.matchAll(ASSIGNMENT)) {
-    const start = index + line.indexOf('=') + 1;
-    if (isSecret(variable ?? list))
-      yield variable ? locateScalar(text, start) : trimSpan(text, start, index + line.length);
+    // A range that includes a further pair must not be exempted by the first name.
+    yield { ...span, name: /\bvalue"?:/i.test(text.slice(span.start, span.end)) ? undefined : name };
   }
 }
 
-/** The ranges are not sorted, and may overlap. */
-export const findNestedSecrets = (text: string, isSecret: SecretTest): SecretSpan[] =>
-  [...(/^\s*</.test(text) ? findInXml : findInYaml)(text, isSecret), ...findInPairs(text, isSecret)].filter(
-    ({ start, end }) => end > start,
-  );
+function* findValuesBeforeNames(text: string, isSecret: SecretTest): Generator<FoundSecret> {
+  let valueStart: number | undefined;
+  for (const { index, 0: field, 1: name } of text.matchAll(VALUE_OR_NAME)) {
+    if (name !== undefined && valueStart !== undefined && isSecret(name)) {
+      const span = locateOnlyValue(text.slice(valueStart, index));
+      if (span) yield { start: valueStart + span.start, end: valueStart + span.end, name };
+    }
+    valueStart = name === undefined ? index + field.length : undefined;
+  }
+}
+
+/** Returns the value in the text between `value:` and `name:`, or null if the name belongs to another item. */
+function locateOnlyValue(between: string): SecretSpan | null {
+  const value = between.trimEnd().replace(/,$/, '');
+  const startsNextItem = value.endsWith('{') || value.slice(value.lastIndexOf('\n') + 1).trim() === '-';
+  if (startsNextItem) return null;
+
+  const header = BLOCK_HEADER.exec(value)?.[0];
+  if (header !== undefined) return { start: header.length, end: value.length };
+  return value.includes('\n') ? null : locateScalar(value, 0);
+}
+
+function* findInAssignments(text: string, isSecret: SecretTest): Generator<FoundSecret> {
+  for (const { index, 0: line, 1: variable, 2: list = '' } of text.matchAll(ASSIGNMENT)) {
+    if (!isSecret(variable ?? list)) continue;
+
+    const start = index + line.indexOf('=') + 1;
+    yield variable ? { ...locateScalar(text, start), name: variable } : trimSpan(text, start, index + line.length);
+  }
+}
+
+function* findInIniSections(text: string, isSecret: SecretTest): Generator<FoundSecret> {
+  const headers = [...text.matchAll(INI_SECTION)];
+
+  for (const [at, { index, 0: header, 1: section = '' }] of headers.entries()) {
+    // A line such as `["a", "token"]` is a list.
+    if (/^["']|,/.test(section) || !isSecret(section)) continue;
+
+    const bodyStart = index + header.length;
+    const body = text.slice(bodyStart, headers[at + 1]?.index);
+    for (const { index: lineStart, 0: line, 1: name, 2: value = '' } of body.matchAll(INI_LINE)) {
+      if (name !== undefined && !isSecret(name, section)) continue;
+
+      const end = bodyStart + lineStart + line.length;
+      const start = end - value.length;
+      // Not every INI dialect has comments after a value, so a `#` does not end an unquoted one.
+      const span = /^["']/.test(value) ? locateScalar(text, start) : trimSpan(text, start, end);
+      yield { ...span, name: name && joinNames(section, name) };
+    }
+  }
+}
+
+/**
+ * The ranges are not sorted, and may overlap.
+ *
+ * @param includesLaterComments Whether all commented-out YAML directly after a secret counts as a part of it.
+ */
+export function findNestedSecrets(text: string, isSecret: SecretTest, includesLaterComments: boolean): FoundSecret[] {
+  return [
+    ...(/^\s*</.test(text) ? findInXml(text, isSecret) : findInYaml(text, isSecret, includesLaterComments)),
+    ...findValuesAfterNames(text, isSecret),
+    ...findValuesBeforeNames(text, isSecret),
+    ...findInAssignments(text, isSecret),
+    ...findInIniSections(text, isSecret),
+  ].filter(({ start, end }) => end > start);
+}

@@ -3,7 +3,9 @@
  * masks.ts narrows that for the window. Detection must take linear time.
  */
 
-import { findNestedSecrets, type SecretSpan } from './nested-secrets.ts';
+import { ADDAUTH_PASSWORD, createLoginTest, LOGIN_HINT } from './logins.ts';
+import { findNestedSecrets } from './nested-secrets.ts';
+import type { FoundSecret, SecretSpan } from './secret-spans.ts';
 
 export type { SecretSpan };
 
@@ -63,37 +65,64 @@ export function findValueEnd(text: string, nameStart: number, start: number): nu
   return matchEnd(QUOTED, text, start) ?? matchEnd(yamlBlock, text, start) ?? matchEnd(REST_OF_LINE, text, start);
 }
 
-/**
- * Returns the ranges of the secrets in a text, sorted and without overlaps.
- *
- * @param locate Returns the secret in the value of a secret name.
- * @param isExempt Says that a dotted name is no secret, although it has a word such as `token`.
- */
-export function findSecretSpans(
-  text: string,
-  locate = (_name: string, nameStart: number, start: number): SecretSpan | null => ({
-    start,
-    end: findValueEnd(text, nameStart, start) ?? start,
-  }),
-  isExempt = (_name: string): boolean => false,
-): SecretSpan[] {
-  if (!SECRET_HINT.test(text)) return [];
+/** What the window's masks do differently from redaction. */
+export interface MaskRules {
+  /** Returns the secret in the value of a secret name. */
+  readonly locate: (name: string, nameStart: number, start: number) => SecretSpan | null;
+  /** Says that a dotted name is no secret, although it has a word such as `token`. */
+  readonly isExempt: (name: string) => boolean;
+  /** Says that a value is no secret, although its name or its position suggests one. */
+  readonly isReadable: (found: FoundSecret) => boolean;
+}
+
+/** Returns the ranges of the secrets in a text, sorted and without overlaps. Without `rules`, they are for redaction. */
+export function findSecretSpans(text: string, rules?: MaskRules): SecretSpan[] {
+  const logins = LOGIN_HINT.test(text)
+    ? [...findNamedValues(text, createLoginTest(text), rules), ...findMatches(text, ADDAUTH_PASSWORD)]
+    : [];
+  if (!SECRET_HINT.test(text)) return mergeSpans(logins);
+
   const isSecret = (name: string, parent?: string): boolean =>
     parent === undefined
-      ? SECRET_HINT.test(name) && isSecretName(name) && !isExempt(name)
-      : !isExempt(`${parent}.${name}`);
-  const named: SecretSpan[] = [];
+      ? SECRET_HINT.test(name) && isSecretName(name) && !rules?.isExempt(name)
+      : !rules?.isExempt(`${parent}.${name}`);
+  const named = findNamedValues(text, (name) => isSecret(name), rules);
+  const nested = findNestedSecrets(text, isSecret, rules === undefined)
+    .filter((found) => !rules?.isReadable(found))
+    .map(({ start, end }) => ({ start, end }));
+
+  return mergeSpans([...named, ...findMatches(text, INLINE_SECRET), ...nested, ...logins]);
+}
+
+/** Finds the values that directly follow a name which `isWanted` accepts. */
+function findNamedValues(
+  text: string,
+  isWanted: (name: string, nameStart: number, valueStart: number) => boolean,
+  rules: MaskRules | undefined,
+): SecretSpan[] {
+  const spans: SecretSpan[] = [];
+  let readableEnd = 0;
+
   for (const { index, 0: lead, 1: name = '' } of text.matchAll(NAME_BEFORE_VALUE)) {
-    if (index < (named.at(-1)?.end ?? 0) || !isSecret(name)) continue;
-    const span = locate(name, index, index + lead.length);
-    if (span !== null && span.end > span.start) named.push(span);
+    const start = index + lead.length;
+    if (index < (spans.at(-1)?.end ?? 0) || !isWanted(name, index, start)) continue;
+
+    const span = rules ? rules.locate(name, index, start) : { start, end: findValueEnd(text, index, start) ?? start };
+    if (span === null || span.end <= span.start) continue;
+
+    // A readable value is searched for secrets. Nothing in it is exempt again, which keeps the time linear.
+    if (index >= readableEnd && rules?.isReadable({ ...span, name })) readableEnd = span.end;
+    else spans.push(span);
   }
-  const unnamed = Array.from(text.matchAll(INLINE_SECRET), ({ index, 0: secret }) => ({
+
+  return spans;
+}
+
+const findMatches = (text: string, pattern: RegExp): SecretSpan[] =>
+  Array.from(text.matchAll(pattern), ({ index, 0: secret }) => ({
     start: index,
     end: index + secret.trimEnd().length,
   }));
-  return mergeSpans([...named, ...unnamed, ...findNestedSecrets(text, isSecret)]);
-}
 
 export function mergeSpans(unsorted: SecretSpan[]): SecretSpan[] {
   const spans: SecretSpan[] = [];

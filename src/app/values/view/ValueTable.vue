@@ -2,7 +2,7 @@
 /** Shows a JSON list of similar objects as a table that can be sorted and filtered. */
 import { computed, ref } from 'vue';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { isMaskedName, maskText } from '#core/values/masks.ts';
+import { isBooleanText, isMaskedName, maskText } from '#core/values/masks.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../shared/view/names/name-order.ts';
 import { findJsonTables } from './json-tables.ts';
@@ -29,6 +29,10 @@ const table = computed(
     tables.value.find(({ path }) => path === selectedPath.value) ??
     tables.value[0] ?? { path: '$', columns: [], rows: [] },
 );
+
+const maskCell = (cell: string, hasSecretName: boolean): string =>
+  hasSecretName && cell !== '' && !isBooleanText(cell) ? SECRET_MASK : maskText(cell);
+
 const rows = computed(() => {
   const { path, columns: names, rows: jsonRows } = table.value;
   const secret = names.map((name) => isMaskedName(`${path.replace(/[.[]/g, '/')}/${name}`));
@@ -36,8 +40,7 @@ const rows = computed(() => {
     escapeForDisplay(key),
     ...names.map((name, at) => {
       const cell = cells.get(name) ?? '';
-      const masked =
-        !hidesSecrets || cell === '' ? cell : secret[at] === true || isMaskedName(key) ? SECRET_MASK : maskText(cell);
+      const masked = hidesSecrets ? maskCell(cell, secret[at] === true || isMaskedName(key)) : cell;
       return escapeForDisplay(masked.replace(/\s+/g, ' '));
     }),
   ]);

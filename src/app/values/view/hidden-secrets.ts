@@ -1,6 +1,6 @@
 /** Finds the parts of a displayed text to hide, for editors, diffs and summaries alike. */
 
-import { findMaskedSpans, isMaskedName } from '#core/values/masks.ts';
+import { findMaskedSpans, isBooleanText, isMaskedName } from '#core/values/masks.ts';
 import { SECRET_MASK, mergeSpans, replaceSpans, type SecretSpan } from '#core/values/secrets.ts';
 import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts';
 
@@ -59,6 +59,8 @@ function findStoredSecrets(text: string, stored: string): SecretSpan[] {
 export function findHiddenSpans(text: string, hidden: HiddenSecrets | null): SecretSpan[] {
   if (hidden === null) return [];
   const { isWholeValue, stored = text } = hidden;
+  if (isWholeValue && isBooleanText(text)) return [];
+
   const spans = isWholeValue
     ? [{ start: 0, end: text.trimEnd().length }]
     : mergeSpans([...scan(text), ...(stored === text ? [] : findStoredSecrets(text, stored))]);

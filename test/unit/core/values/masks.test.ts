@@ -47,6 +47,26 @@ test.each([
   'metadata format version: 1\ndate column: \nprimary key: id\npartition key: day\nsorting key: id\nkey: «x»\n',
   'u?secrets.url=«x&u?password=[a, b]»&a=1',
   'account: a\nprimary key: «x»\n',
+  'db:\n  password: «x»\n#  redis:\n#    host: a\n#    password: «y»\n  # port: 1\n',
+  'secrets:\n  db: «x»\n#  old: «y»\n#redis:\n#  host: a\nport: 1',
+  'secrets:\n  db: «x»\n# old: «y»\n  api: «z»\n# host: a\n',
+  'password: «x»\n#tokens:\n#  - «y»\n#  old: «z»\n#host: a',
+  'secrets: «{}»\n  «# db: x»\n',
+  'token.enabled=true\nsecrets.rotate=False\nsecrets.url=true\npassword=«true story»\npin.password=«123456»',
+  'jwt:\n  publicKey: |\n    MIIB\n  privateKey: «x»\n  nonPublicKey: «y»\n  passwordOfPublicKey: «z»',
+  'password.length=8\npassword.name=«x»\nsecrets.size=«8»\ntoken.account=«x»\ntokensByName=«a:x,b:y»',
+  'token-name:\n  alice: «x»\ntoken-type:\n- «y»\ntoken-size: «[1, 2]»\npassword:\n  length: 8\n  type: «z»',
+  'secrets:\n  token-type: «x»\n  count: «5»',
+  '{"tokenName":«{"a":"x"}»,"tokenType":"u?password=«y»"}',
+  'zk:\n  digest: «app:pw1»\n  auth: "«digest:app:pw1»"\nimage:\n  digest: sha256:9f86\n  auth: http://sso\n',
+  'storm.zookeeper.auth.payload: "«pw1»"\nauth:\n  scheme: digest\n  payload: «app:pw1»',
+  'digest=md5\nacl=digest:app:hash:r\npayload=order:17\nzk.superDigest=«super:x»',
+  'addauth digest app:«pw1»',
+  'Server { a.DigestLoginModule required\n  user_app="«pw1»";\n};',
+  'user:\n  client-certificate-data: LS0t\n  client-key-data: «LS0u»\n',
+  '[db]\nhost = a\n[secrets]\ndb = «a #b»\n  «more»\n; old = «x»\n; A note\napi: "«y»"\n\n[cache]\nhost = b',
+  '- value: «x»\n  name: DB_PASSWORD\n- name: HOST\n  value: a\n- name: TOKEN\n- value: |\n    «y»\n  name: pw',
+  '[{"value":"«x»","name":"pw"},{"value":«12»,"name":"pw"},{"value":"a"},{"name":"token"}]',
 ])('a mask covers exactly the secret in %j', (marked) => {
   const text = marked.replace(/[«»]/g, '');
   expect(replaceSpans(text, findMaskedSpans(text), (secret) => `«${secret}»`)).toBe(marked);
@@ -56,6 +76,18 @@ test('a name that only describes a secret is not masked, unless it is below a se
   const names = ['/config/token-service/app.yml', 'TOKEN_URL', '/secrets/db-url', 'service.token'];
   expect(names.filter(isMaskedName)).toEqual(['/secrets/db-url', 'service.token']);
 });
+
+test('a path such as passwordsByName stays masked, and that of a public key does not', () => {
+  expect(['/a/passwordsByName', '/a/token-type', '/a/publicKey'].map(isMaskedName)).toEqual([true, true, false]);
+});
+
+test.each(['password: x\n# host: v4lue', 'token.type=v4lue', 'publicKey=v4lue', 'token:\n  name: v4lue'])(
+  'redaction still removes what the window shows in %j',
+  (text) => {
+    expect(maskText(text)).toContain('v4lue');
+    expect(maskSecretsInText(text)).not.toContain('v4lue');
+  },
+);
 
 const toVariable = (name: string): string =>
   name
@@ -69,6 +101,10 @@ const SYNTAXES: Record<string, (name: string, value: string) => string> = {
   JSON: (name, value) => `{"${name}":"${value}"}`,
   'nested JSON': (name, value) => nest(name, `"${value}"`, (part, inner) => `{"${part}":${inner}}`),
   'JSON pair': (name, value) => JSON.stringify([{ name, value }], null, 2),
+  'JSON pair, value first': (name, value) => JSON.stringify([{ value, name }]),
+  'Kubernetes, value first': (name, value) => `env:\n  - value: ${value}\n    name: ${toVariable(name)}\n`,
+  'Hadoop, value first': (name, value) => `<property><value>${value}</value><name>${name}</name></property>`,
+  INI: (name, value) => `${name.replace(/^(?:(.*)\.)?/, '[$1]\n')} = ${value}\n`,
   YAML: (name, value) => `---\n${name}: ${value}\n`,
   'nested YAML': (name, value) =>
     nest(name, ` ${value}`, (part, inner) => `\n${part}:${inner.replaceAll('\n', '\n  ')}`),
@@ -101,6 +137,9 @@ test.each([
   ['cosmos.primaryKey', true],
   ['api-key', true],
   ['auth.token', true],
+  ['password.name', true],
+  ['secrets.type', true],
+  ['rsa.publicKey', false],
   ['db.host', false],
   ['pool.max', false],
   ['auth.token-uri', false],
@@ -113,6 +152,16 @@ test.each([
     Object.keys(SYNTAXES).filter((syntax) => mask(SYNTAXES[syntax]!(name, 'v4lue')).includes('v4lue') !== isHidden);
   expect(listSyntaxes(maskText, !isSecret)).toEqual([]);
   if (isSecret) expect(listSyntaxes(maskSecretsInText, false)).toEqual([]);
+});
+
+test.each([
+  ['jwt.tokenHead', ['YAML list', 'properties list']],
+  ['token.expire-time', ['nested JSON', 'YAML list', 'properties list']],
+])('the setting %s is masked only as a list, or within a JSON object that is masked whole', (name, expected) => {
+  const masked = Object.keys(SYNTAXES).filter(
+    (syntax) => !maskText(SYNTAXES[syntax]!(name, 'v4lue')).includes('v4lue'),
+  );
+  expect(masked).toEqual(expected);
 });
 
 test('ordinary values have masks only on their passwords', () => {

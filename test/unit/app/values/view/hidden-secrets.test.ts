@@ -43,3 +43,8 @@ test.each([
   useDialogsStore().close();
   expect(await maySave).toBe(!asks);
 });
+
+test('a znode with a secret name is readable if its whole value is true or false', () => {
+  const texts = ['true\n', 'false', 'true story', '123456'];
+  expect(texts.map((text) => findHiddenSpans(text, { isWholeValue: true }).length)).toEqual([0, 0, 1, 1]);
+});
