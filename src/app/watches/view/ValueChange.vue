@@ -30,6 +30,8 @@ const { t, count } = useText();
     <span class="truncate" :class="change.after.isValue ? 'new mono' : 'note'">{{ change.after.text }}</span>
     <TrailingWhitespace class="mono" :symbols="change.after.trailing" />
     <span v-if="change.otherKeys > 0" class="more">{{ count('watches.events.otherKeys', change.otherKeys) }}</span>
+    <span v-else-if="change.otherLines === 'many'" class="more">{{ t('watches.events.manyOtherLines') }}</span>
+    <span v-else-if="change.otherLines" class="more">{{ count('watches.events.otherLines', change.otherLines) }}</span>
   </span>
 </template>
 
@@ -46,6 +48,10 @@ const { t, count } = useText();
 .more,
 svg {
   color: var(--text-muted);
+}
+
+.more {
+  flex: none;
 }
 
 .key {

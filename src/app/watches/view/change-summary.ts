@@ -1,6 +1,7 @@
 /** Reduces a change of a text value to one line: the changed key of JSON or properties, or the first changed line. */
 
 import { sliceText, truncateText } from '#core/base/slice-text.ts';
+import { findChangedLines } from '#core/model/line-diff.ts';
 import { findJsonSyntaxProblem, minifyJson } from '#core/values/json-text.ts';
 import { detectTextKind } from '#core/values/text-kind.ts';
 import { excerptChange, findCommonName, findFirstDifference } from '../../values/view/change-excerpt.ts';
@@ -9,6 +10,8 @@ import { sliceMasked, type MaskableText } from '../../values/view/hidden-secrets
 import { toMaskableText, type MaskingMode } from './value-text.ts';
 
 const MAX_SUMMARY_LENGTH = 120;
+/** Every visible row compares its values, so the comparison gives up early. */
+const MAX_LINE_EDITS = 200;
 const JSON_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|[^\s{}[\],:"]+/g;
 const PROPERTY_LINE = /^([ \t]*)([^\s=:#!]+)([ \t]*[=:][ \t]*)(.*)$/gm;
 
@@ -20,6 +23,8 @@ export interface ChangeSummary {
   readonly after: string | null;
   /** The number of other keys that changed. */
   readonly otherKeys: number;
+  /** The number of other lines that changed, if the summary shows a line. It is `many` if they were not counted. */
+  readonly otherLines?: number | 'many' | undefined;
 }
 
 /** The position of a key's value in the text. */
@@ -100,6 +105,26 @@ function getLineAt(source: MaskableText, offset: number): { readonly text: strin
   return { text: sliceMasked(source, start, end), isWholeValue: end - start === source.text.length };
 }
 
+/** A replaced line counts once. */
+function countOtherChangedLines(oldText: string, newText: string): number | 'many' {
+  const splitLines = (text: string): string[] => text.replace(/\r?\n$/, '').split(/\r?\n/);
+  const oldLines = splitLines(oldText);
+  const newLines = splitLines(newText);
+  const { before, after, isExact } = findChangedLines(oldLines, newLines, MAX_LINE_EDITS);
+  if (!isExact) return 'many';
+
+  let changed = 0;
+  for (let left = 0, right = 0; left < oldLines.length || right < newLines.length;) {
+    const isRemoved = before.has(left);
+    const isAdded = after.has(right);
+    if (isRemoved || isAdded) changed++;
+    if (isRemoved || !isAdded) left++;
+    if (isAdded || !isRemoved) right++;
+  }
+
+  return Math.max(0, changed - 1);
+}
+
 export function summarizeTextChange(oldText: string, newText: string, mode: MaskingMode): ChangeSummary {
   const before = toMaskableText(oldText, mode);
   const after = toMaskableText(newText, mode);
@@ -121,7 +146,8 @@ export function summarizeTextChange(oldText: string, newText: string, mode: Mask
 
   const name = findCommonName(from, to);
   const key = name.replace(/[\s=:]+$/, '') || null;
-  return { key, ...shortenPair(from.slice(name.length), to.slice(name.length)), otherKeys: 0 };
+  const sides = shortenPair(from.slice(name.length), to.slice(name.length));
+  return { key, ...sides, otherKeys: 0, otherLines: countOtherChangedLines(oldText, newText) };
 }
 
 /** Returns the start of a single value on one line. */

@@ -2,7 +2,7 @@
 
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import { summarizeText, summarizeTextChange } from './change-summary.ts';
+import { summarizeText, summarizeTextChange, type ChangeSummary } from './change-summary.ts';
 import { decodeWatchedValue, findDamagedFormat, type MaskingMode } from './value-text.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -22,6 +22,7 @@ export interface ChangeDescription {
   readonly before: ChangeSide;
   readonly after: ChangeSide;
   readonly otherKeys: number;
+  readonly otherLines?: ChangeSummary['otherLines'];
 }
 
 type ChangedValues = Pick<EventFeedEntry, 'type' | 'before' | 'after' | 'beforeStat' | 'afterStat' | 'afterMissing'>;
@@ -60,8 +61,8 @@ export function describeChange(entry: ChangedValues, mode: MaskingMode): ChangeD
       : { text: escapeControlCharacters(text.trimEnd()), isValue: true, trailing: showTrailingWhitespace(text) };
   const [oldText = null, newText = null] = [entry.before, entry.after].map((data) => data && decodeWatchedValue(data));
   if (oldText && newText) {
-    const { key, before, after, otherKeys } = summarizeTextChange(oldText, newText, mode);
-    return { key: key && escapeControlCharacters(key), before: toSide(before), after: toSide(after), otherKeys };
+    const { key, before, after, ...others } = summarizeTextChange(oldText, newText, mode);
+    return { key: key && escapeControlCharacters(key), before: toSide(before), after: toSide(after), ...others };
   }
   const describeSide = (side: 'before' | 'after', text: string | null): ChangeSide => {
     if (text !== null) return toSide(summarizeText(text, mode));

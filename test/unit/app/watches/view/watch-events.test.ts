@@ -55,7 +55,19 @@ describe('the summary of a change', () => {
     [JDBC_URL, JDBC_URL.replace('k3Yp', 'n3w'), [null, '…sword=••••••&ssl=true', '…sword=••••••&ssl=true', 0]],
     ['token: |\n  one', 'token: |\n  two', [null, SECRET_MASK, SECRET_MASK, 0]],
   ])('from %j to %j', (before, after, expected) => {
-    expect(Object.values(summarizeTextChange(before, after, 'detected'))).toEqual(expected);
+    expect(Object.values(summarizeTextChange(before, after, 'detected')).slice(0, 4)).toEqual(expected);
+  });
+
+  test.each([
+    ['a: 1\nb: 2\nc: 3\nd: 4\n', 'a: 5\nb: 6\nc: 3\nd: 7\n', 2],
+    ['a: 1\nb: 2\n', 'a: 1\nb: 3\n', 0],
+    ['a: 1\nb: 2\n', 'x: 0\na: 1\nb: 2\n', 0],
+    ['one\ntwo\nthree', 'two\nthree\nfour', 1],
+    ['one\ntwo', 'one\ntwo\nthree\n', 0],
+    ['<a>\r\n<b/>\r\n</a>', '<c>\r\n<b/>\r\n</c>', 1],
+    ['a\n'.repeat(150), 'b\n'.repeat(150), 'many'],
+  ])('counts the other changed lines, case %#', (before, after, expected) => {
+    expect(describeChange(createEntry('/a', before, after), 'detected').otherLines).toBe(expected);
   });
 
   test.each([

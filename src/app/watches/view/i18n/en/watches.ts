@@ -90,6 +90,8 @@ export const watchesMessages = {
     showValues: 'Show values',
     openPath: 'Open {path}',
     changedTo: 'changed to',
+    otherLines: '+{n} more {n|line|lines}',
+    manyOtherLines: '+ many more lines',
     otherKeys: '+{n} {n|key|keys}',
     versions: '{from} to {to}',
     appWatch: 'Watched by the tree or an open tab',

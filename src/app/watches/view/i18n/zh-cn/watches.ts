@@ -81,6 +81,8 @@ export const watchesMessages: TranslationOf<typeof en> = {
     showValues: '显示值',
     openPath: '打开 {path}',
     changedTo: '变为',
+    otherLines: '另有 {n} 行',
+    manyOtherLines: '另有多行',
     otherKeys: '另有 {n} 个键',
     versions: '{from} → {to}',
     appWatch: '来自节点树或已打开的标签页',
