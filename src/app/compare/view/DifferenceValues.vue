@@ -1,11 +1,12 @@
 <script setup lang="ts">
 /** Shows both versions of a znode side by side. Long and binary values, and those in a custom format, use the diff editor. */
-import { Columns2 } from '@lucide/vue';
-import { computed, defineAsyncComponent } from 'vue';
+import { Columns2, ListChecks } from '@lucide/vue';
+import { computed, defineAsyncComponent, shallowRef } from 'vue';
 import { formatAcl } from '#core/model/acl.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { isMaskedName } from '#core/values/masks.ts';
+import { getSourceCapabilities, useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeDetails, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
@@ -19,6 +20,7 @@ import CompareSideName from './CompareSideName.vue';
 import type { ZnodePair } from './difference-summary.ts';
 
 const NodeDiff = defineAsyncComponent(() => import('../../jobs/view/NodeDiff.vue'));
+const TakeChangesDialog = defineAsyncComponent(() => import('./TakeChangesDialog.vue'));
 
 const MAX_PLAIN_LINES = 16;
 const MAX_PLAIN_LENGTH = 600;
@@ -55,6 +57,19 @@ const isPlain = computed(
     ),
 );
 
+const connections = useConnectionsStore();
+const hasTextChanges = computed(
+  () => item.differences.includes('data') && !hasFormat.value && diff.difference.value.mode !== 'hex',
+);
+/** The side into whose draft the user is taking changes. */
+const takingSide = shallowRef<ComparisonSide | null>(null);
+const givingSide = computed(() => (takingSide.value?.key === sides[0].key ? sides[1] : sides[0]));
+
+function canTakeChanges({ source }: ComparisonSide): boolean {
+  const connection = source.kind === 'live' ? connections.byId.get(source.connectionId) : undefined;
+  return hasTextChanges.value && connection !== undefined && getSourceCapabilities(connection).write;
+}
+
 function describeNode({ kind, ttlMs, stat, data }: TransferZnodeDetails): string {
   const mode = `${t(`jobs.nodeKinds.${kind}`)}${ttlMs === null ? '' : ` ${milliseconds(ttlMs)}`}`;
   return [
@@ -83,6 +98,13 @@ const columns = computed(() => {
       <div class="about">
         <CompareSideName :side="side" />
         <span class="grow muted truncate">{{ node ? describeNode(node) : '' }}</span>
+        <IconButton
+          v-if="pair.a && pair.b && canTakeChanges(side)"
+          size="small"
+          :icon="ListChecks"
+          :label="t('compare.take.open', { name: side.name })"
+          @click="takingSide = side"
+        />
         <IconButton
           v-if="node && side.source.kind === 'live'"
           size="small"
@@ -114,6 +136,16 @@ const columns = computed(() => {
       :label-b="sides[1].name"
     />
   </div>
+  <TakeChangesDialog
+    v-if="takingSide?.source.kind === 'live'"
+    :connection-id="takingSide.source.connectionId"
+    :path="resolveSidePath(takingSide, item.path)"
+    :target-name="takingSide.name"
+    :source-name="givingSide.name"
+    :source="pair[givingSide.key]?.data ?? null"
+    :is-secret="isSecretOnAnySide(sides, item.path)"
+    @close="takingSide = null"
+  />
 </template>
 
 <style scoped>

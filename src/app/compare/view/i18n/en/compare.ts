@@ -42,5 +42,18 @@ export const compareMessages = {
   copyTo: 'Copy to {name}…',
   fileIsReadOnly: 'Files are read-only.',
   connectionClosed: 'One of the connections was closed. Select an open connection and compare again.',
+  take: {
+    open: 'Take single changes into {name}…',
+    title: 'Take changes into {name}',
+    hint: 'The selected changes go into a draft of {path}. Nothing is written until you save it.',
+    row: 'Line {line}: {text}',
+    absent: 'No such line',
+    hasDraft: 'This znode already has unsaved edits. The changes are added to them.',
+    deleted: 'This znode has been deleted. Compare again.',
+    notText: 'This value cannot be edited line by line. Copy the whole znode instead.',
+    nothing: 'The values have the same lines.',
+    openDraft: 'Open draft',
+    submit: 'Open draft with {n} {n|change|changes}',
+  },
   openBeside: 'Open znode in {name}',
 };

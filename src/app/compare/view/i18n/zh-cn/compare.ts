@@ -44,5 +44,18 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   copyTo: '复制到 {name}…',
   fileIsReadOnly: '文件为只读，无法修改。',
   connectionClosed: '其中一个连接已关闭。请选择已打开的连接并重新比较。',
+  take: {
+    open: '挑选变更应用到 {name}…',
+    title: '挑选变更应用到 {name}',
+    hint: '所选变更将加入 {path} 的草稿，保存之前不会写入任何内容。',
+    row: '第 {line} 行：{text}',
+    absent: '无此行',
+    hasDraft: '此节点已有未保存的编辑，所选变更将加入其中。',
+    deleted: '此节点已被删除，请重新比较。',
+    notText: '此值无法按行编辑，请改为复制整个节点。',
+    nothing: '两个值的各行相同。',
+    openDraft: '打开草稿',
+    submit: '打开含 {n} 处变更的草稿',
+  },
   openBeside: '打开 {name} 中的节点',
 };
