@@ -4,8 +4,13 @@ import { useTimeoutFn } from '@vueuse/core';
 import { computed, shallowRef, watch, type ComputedRef } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { decodeUtf8Text } from './utf8-text.ts';
-import { findValueSyntaxProblem, type ValueSyntaxInput, type ValueSyntaxProblem } from './value-syntax.ts';
-import { checkYamlInWorker } from './yaml-checker.ts';
+import {
+  findDuplicateKeyProblem,
+  findValueSyntaxProblem,
+  type ValueSyntaxInput,
+  type ValueSyntaxProblem,
+} from './value-syntax.ts';
+import { checkDuplicateKeysInWorker, checkYamlInWorker } from './yaml-checker.ts';
 
 export interface DisplayedSyntaxError extends ValueSyntaxProblem {
   /** The translated message, with the position. */
@@ -26,6 +31,10 @@ const CHECK_DELAY_MS = 300;
 /** Returns the text of a value, or an empty string if it has none. */
 export const toTextForSyntaxCheck = (data: Uint8Array | null): string => (data && decodeUtf8Text(data)?.text) ?? '';
 
+const findProblem = async (input: ValueSyntaxInput): Promise<ValueSyntaxProblem | null> =>
+  (await findValueSyntaxProblem(input, checkYamlInWorker)) ??
+  findDuplicateKeyProblem(input, checkDuplicateKeysInWorker);
+
 /** @param getInput Returns null while there is no text to check. */
 export function useSyntaxCheck(getInput: () => ValueSyntaxInput | null): SyntaxCheck {
   const { t } = useText();
@@ -36,13 +45,13 @@ export function useSyntaxCheck(getInput: () => ValueSyntaxInput | null): SyntaxC
 
   const problem = computed(() => {
     if (found.value === null) return null;
-    const { key, line, column } = found.value;
-    const what = t(`node.data.${key}`);
+    const { key, line, column, firstLine = line } = found.value;
+    const what = t(`node.data.${key}`, { firstLine });
     return { ...found.value, text: key === 'unchecked' ? what : t('node.data.problemAt', { line, column, what }) };
   });
 
   async function check(current: ValueSyntaxInput | null): Promise<ValueSyntaxProblem | null> {
-    const result = await (current && findValueSyntaxProblem(current, checkYamlInWorker));
+    const result = await (current && findProblem(current));
     if (current === input.value) [checked, found.value] = [current, result];
     running = null;
     return result;

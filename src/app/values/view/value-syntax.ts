@@ -4,7 +4,7 @@ import { findJsonSyntaxProblem, offsetToLineColumn, type JsonSyntaxErrorKind } f
 import { detectTextKind, type TextValueKind } from '#core/values/text-kind.ts';
 import type { YamlErrorKind } from '../core/yaml-syntax.ts';
 import type { XmlErrorKind } from './xml-text.ts';
-import type { YamlChecker } from './yaml-checker.ts';
+import type { DuplicateKeyChecker, YamlChecker } from './yaml-checker.ts';
 
 export interface ValueSyntaxInput {
   readonly text: string;
@@ -24,6 +24,7 @@ interface Fault {
     | `xmlProblem.${XmlErrorKind}`
     | `yamlProblem.${YamlErrorKind}`
     | 'badUnicodeEscape'
+    | 'duplicateKey'
     | 'unchecked';
   readonly at: number;
 }
@@ -33,6 +34,8 @@ export interface ValueSyntaxProblem {
   /** The line and column start at 1. */
   readonly line: number;
   readonly column: number;
+  /** The line on which a duplicate key occurs first. */
+  readonly firstLine?: number;
   /** Whether the edit has caused the error. Only then does a save need a confirmation. */
   readonly isNew: boolean;
 }
@@ -121,4 +124,22 @@ export async function findValueSyntaxProblem(
     ...problem,
     isNew: fault.key !== 'unchecked' && (stored?.key !== fault.key || stored.lineText !== lineText),
   };
+}
+
+/** Returns a key that the edit has repeated, as a problem. Those of the stored text are accepted. Never rejects. */
+export async function findDuplicateKeyProblem(
+  input: ValueSyntaxInput,
+  checkKeys: DuplicateKeyChecker,
+): Promise<ValueSyntaxProblem | null> {
+  const { text, previous } = input;
+  if (text === previous || text.length > MAX_SYNTAX_CHECK_LENGTH) return null;
+
+  const syntax = chooseFormat(input);
+  if (syntax === 'xml' || syntax === 'text') return null;
+
+  const found = await checkKeys({ syntax, text, previous });
+  if (found === null || found === 'unchecked') return null;
+
+  const { line, column } = offsetToLineColumn(text, found.at);
+  return { key: 'duplicateKey', line, column, firstLine: offsetToLineColumn(text, found.firstAt).line, isNew: true };
 }

@@ -1,18 +1,25 @@
-/** Checks YAML in a worker, because the parser is large and needs seconds for a megabyte. */
+/** Checks YAML and finds duplicate keys in a worker, because the parsers are large and need seconds for a megabyte. */
 
+import type { DuplicateKey, DuplicateKeyRequest } from '../core/duplicate-keys.ts';
 import type { YamlFault } from '../core/yaml-syntax.ts';
 import { createWorkerQueue } from './worker-queue.ts';
 
 /** Resolves to `unchecked` if the check failed or ran out of time. Never rejects. */
-export type YamlChecker = (text: string) => Promise<YamlFault | 'unchecked' | null>;
+type WorkerCheck<Request, Result> = (request: Request) => Promise<Result | 'unchecked' | null>;
+
+export type YamlChecker = WorkerCheck<string, YamlFault>;
+export type DuplicateKeyChecker = WorkerCheck<DuplicateKeyRequest, DuplicateKey>;
 
 export const YAML_CHECK_TIMEOUT_MS = 10_000;
 
-export function createYamlChecker(startWorker: () => Worker): YamlChecker {
-  const check = createWorkerQueue<string, YamlFault | null>(startWorker, YAML_CHECK_TIMEOUT_MS);
-  return (text) => check(text).then((result) => (result === 'unfinished' ? 'unchecked' : result));
+/** Both checks share one worker, whose reply depends on the type of the request. */
+export function createYamlChecker(startWorker: () => Worker): YamlChecker & DuplicateKeyChecker {
+  const call = createWorkerQueue<unknown, unknown>(startWorker, YAML_CHECK_TIMEOUT_MS);
+  const check = (request: unknown) => call(request).then((result) => (result === 'unfinished' ? 'unchecked' : result));
+  return check as YamlChecker & DuplicateKeyChecker;
 }
 
 export const checkYamlInWorker = createYamlChecker(
   () => new Worker(new URL('./yaml-worker.ts', import.meta.url), { type: 'module' }),
 );
+export const checkDuplicateKeysInWorker: DuplicateKeyChecker = checkYamlInWorker;

@@ -1,5 +1,11 @@
-/** The entry point of the worker that checks YAML. It replies to a text with its first error, or null. */
+/**
+ * The entry point of the worker that checks edited values. It replies to a YAML text with its first error, and to a
+ * `DuplicateKeyRequest` with the key. Null means that there is none.
+ */
 
+import { findNewDuplicateKey, type DuplicateKeyRequest } from '../core/duplicate-keys.ts';
 import { findYamlFault } from '../core/yaml-syntax.ts';
 
-self.addEventListener('message', ({ data }: MessageEvent<string>) => self.postMessage(findYamlFault(data)));
+self.addEventListener('message', ({ data }: MessageEvent<string | DuplicateKeyRequest>) =>
+  self.postMessage(typeof data === 'string' ? findYamlFault(data) : findNewDuplicateKey(data)),
+);

@@ -36,6 +36,7 @@ export function getSharedEditorOptions(): editor.IEditorOptions & editor.IGlobal
     suggestOnTriggerCharacters: false,
     stickyScroll: { enabled: false },
     links: false,
+    hover: { above: false },
     largeFileOptimizations: true,
     maxTokenizationLineLength: 20_000,
     stopRenderingLineAfter: 10_000,

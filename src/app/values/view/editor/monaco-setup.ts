@@ -39,6 +39,7 @@ import 'monaco-editor/features/wordOperations/register';
 import 'monaco-editor/languages/definitions/xml/register';
 import 'monaco-editor/languages/definitions/yaml/register';
 import { registerJsonLanguage, registerPropertiesLanguage } from './languages.ts';
+import { keepHoverInside, timeHoverProvider } from './time-hover.ts';
 
 (globalThis as { MonacoEnvironment?: monaco.Environment }).MonacoEnvironment = {
   getWorker: () => new EditorWorker(),
@@ -46,6 +47,8 @@ import { registerJsonLanguage, registerPropertiesLanguage } from './languages.ts
 
 registerJsonLanguage(monaco);
 registerPropertiesLanguage(monaco);
+monaco.languages.registerHoverProvider('*', timeHoverProvider);
+monaco.editor.onDidCreateEditor(keepHoverInside);
 // Alt+W closes the tab. Monaco needs it only in its find widget.
 monaco.editor.addKeybindingRule({
   keybinding: monaco.KeyMod.Alt | monaco.KeyCode.KeyW,

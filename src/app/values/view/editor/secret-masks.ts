@@ -25,6 +25,10 @@ function toRange(model: editor.ITextModel, { start, end }: SecretSpan): IRange {
   return { startLineNumber, startColumn, endLineNumber, endColumn };
 }
 
+/** Whether any editor draws a mask over a part of the range. */
+export const isMaskedRange = (model: editor.ITextModel, range: IRange): boolean =>
+  model.getDecorationsInRange(range).some(({ options }) => options.inlineClassName === MASK_DECORATION.inlineClassName);
+
 const findSpanAt = (spans: readonly SecretSpan[], offset: number) =>
   spans.find(({ start, end }) => start <= offset && offset <= end);
 const isOnLine = (range: IRange, line = 0): boolean => range.startLineNumber <= line && line <= range.endLineNumber;

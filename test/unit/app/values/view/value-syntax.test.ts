@@ -1,6 +1,8 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { findNewDuplicateKey } from '#app/values/core/duplicate-keys.ts';
 import { findYamlFault } from '#app/values/core/yaml-syntax.ts';
 import {
+  findDuplicateKeyProblem,
   findValueSyntaxProblem,
   MAX_SYNTAX_CHECK_LENGTH,
   type ValueSyntaxInput,
@@ -108,6 +110,40 @@ test('an error that was already stored is marked, but is not new', async () => {
   const previous = 'Accept: */*\nHost: a\n';
   expect(await check(`Via: b\n${previous}`, { previous })).toMatchObject({ line: 2, isNew: false });
   expect(await check(`Via: *b\n${previous}`, { previous })).toMatchObject({ line: 1, isNew: true });
+});
+
+describe('a duplicate key', () => {
+  const checkKeys = (previous: string, text: string) =>
+    findDuplicateKeyProblem({ text, previous, path: '/a' }, (request) => Promise.resolve(findNewDuplicateKey(request)));
+
+  test.each([
+    ['shop:\n  a: 1\n', 'shop:\n  a: 1\nshop:\n  b: 2\n', 3, 1],
+    ['{"a": 1}', '{"b": [{"a": 1,\n"\\u0061": 2}]}', 2, 1],
+    ['a=1\nb=2', 'a=1\nb=2\nb = 3', 3, 2],
+    ['', 'a: 1\n"a": 2', 2, 1],
+    ['x:\n  a: 1\n  a: 2\ny:\n  a: 1\n', 'x:\n  a: 1\n  a: 2\ny:\n  a: 1\n  a: 2\n', 6, 5],
+  ])('is marked if %j becomes %j', async (previous, text, line, firstLine) => {
+    expect(await checkKeys(previous, text)).toMatchObject({ key: 'duplicateKey', line, firstLine, isNew: true });
+  });
+
+  test.each([
+    ['a: 1\na: 2\n', 'b: 0\na: 1\na: 3\n'],
+    ['x:\n  a: 1\n  a: 2\n', 'y:\n  a: 1\n  a: 2\n'],
+    [YAML, 'a: 1\n---\na: 2\n'],
+    [YAML, 'a:\n- b: 1\n- b: 2\nb: 3\n'],
+    [YAML, 'a: &a {x: 1}\nb:\n  <<: *a\n  <<: *a\n  x: 2\n'],
+    ['a=1', 'a=1\n#a=2\nA=3'],
+    ['<a><b/></a>', '<a><b/><b/></a>'],
+    [YAML, `a: 1\na: 2\n#${'x'.repeat(262_144)}`],
+  ])('is not reported in case %#', async (previous, text) => {
+    expect(await checkKeys(previous, text)).toBeNull();
+  });
+
+  test('is not searched for in an unedited value, so opening one starts no worker', async () => {
+    const worker = vi.fn();
+    await findDuplicateKeyProblem({ text: '{"a":1}', previous: '{"a":1}', path: '/a' }, worker);
+    expect(worker).not.toHaveBeenCalled();
+  });
 });
 
 test('a text above the limit is not checked', async () => {

@@ -134,6 +134,10 @@ export const valueMessages = {
     one: 'The new value of {path} contains ••••••, which Zooscope shows in place of a secret. Applications would read these dots, not the secret.',
     many: 'The new values of {n} znodes, including {path}, contain ••••••, which Zooscope shows in place of a secret. Applications would read these dots, not the secret.',
   },
+  unixTime: {
+    seconds: 'Unix time in seconds: {time} (local time)',
+    milliseconds: 'Unix time in milliseconds: {time} (local time)',
+  },
   diff: {
     label: 'Differences',
     iAdded: 'I added',

@@ -129,6 +129,10 @@ export const valueMessages: TranslationOf<typeof en> = {
     one: '{path} 的新值包含 ••••••，这是 Zooscope 用来遮盖敏感信息的掩码。应用程序将读到这些圆点，而不是真实内容。',
     many: '{path} 等 {n} 个节点的新值包含 ••••••，这是 Zooscope 用来遮盖敏感信息的掩码。应用程序将读到这些圆点，而不是真实内容。',
   },
+  unixTime: {
+    seconds: 'Unix 时间（秒）：{time}（本地时间）',
+    milliseconds: 'Unix 时间（毫秒）：{time}（本地时间）',
+  },
   diff: {
     label: '差异',
     iAdded: '我添加',

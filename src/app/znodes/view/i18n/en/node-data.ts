@@ -134,6 +134,7 @@ export const nodeDataTexts = {
     other: 'this text is not valid YAML here',
   },
   badUnicodeEscape: '“\\u” needs four hexadecimal digits. Write a backslash as “\\\\”',
+  duplicateKey: 'This key is already on line {firstLine}. Remove or rename one of them',
   unchecked: 'The syntax could not be checked in time',
   problemAt: 'Line {line}, column {column}: {what}',
   notLaidOut: 'The data is not valid {mode}, so it cannot be formatted',

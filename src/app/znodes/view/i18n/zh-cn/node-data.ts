@@ -145,6 +145,7 @@ export const nodeDataTexts: TranslationOf<typeof en> = {
     other: '此处不是有效的 YAML',
   },
   badUnicodeEscape: '“\\u”后面应为四位十六进制数字，反斜杠请写成“\\\\”',
+  duplicateKey: '第 {firstLine} 行已有此键，请删除或重命名其中一个',
   unchecked: '未能及时完成语法检查',
   problemAt: '第 {line} 行，第 {column} 列：{what}',
   notLaidOut: '数据不是有效的 {mode}，无法格式化',
