@@ -125,18 +125,18 @@ function listChildrenForView(
   params: CommandParams<'tree.children'>,
   call: RendererCallContext,
 ): Promise<ChildListResult> {
-  const { connectionId, path, largeValues } = params;
-  const policy: SubscriptionPolicy = largeValues === 'view' ? { ...CHILD_LIST, purpose: 'reread' } : CHILD_LIST;
+  const { connectionId, path, optionalFor } = params;
+  const policy: SubscriptionPolicy = optionalFor === 'view' ? { ...CHILD_LIST, purpose: 'reread' } : CHILD_LIST;
   return sources.readSubscribed(params, call, policy, async (source) => {
     const { readPolicy } = source;
     if (readPolicy === undefined || params.wideAbove === null) return source.children(path, params, call.signal);
     const wideAbove = Math.min(params.wideAbove, WIDE_PARENT_CHILDREN);
     const countsInstead = ({ rule, bytes }: ReadWithheldError): boolean =>
-      largeValues === 'completion' ||
-      (largeValues === 'view' && bytes >= LARGE_REPLY_BYTES) ||
+      optionalFor === 'completion' ||
+      (optionalFor === 'view' && bytes >= LARGE_REPLY_BYTES) ||
       rule !== 'budget' ||
       readPolicy.getWaitMs(createReadAccount('reread'), bytes) === Infinity;
-    if (largeValues !== 'completion') return source.children(path, { wideAbove, countsInstead }, call.signal);
+    if (optionalFor !== 'completion') return source.children(path, { wideAbove, countsInstead }, call.signal);
     // Typing a path is a request for a small list, but no consent to a large one.
     const small = await source.children(path, { wideAbove: LARGE_REPLY_BYTES / estimateListBytes(1) }, call.signal);
     if (small.kind === 'listed' || small.count > wideAbove) return small;

@@ -213,7 +213,7 @@ export const nodeCommands = {
       ...nodeRefFields,
       wideAbove: v.nullable(CountSchema),
       /** Set for a list that the user did not ask for. A large one is then counted instead of waiting for the budget. */
-      largeValues: v.optional(v.picklist(['view', 'completion'])),
+      optionalFor: v.optional(v.picklist(['view', 'completion'])),
       subscription: SubscriptionParam,
     }),
     ChildListResult,

@@ -1,6 +1,6 @@
 /**
- * Limits the large values that a deletion reads at once for its archive. People delete to free a heap that is almost full, and a server
- * needs several times the size of a value to send it. The scheduler's window depends only on the link.
+ * Limits the large values that a deletion reads at once for its archive. People delete to free a heap that is almost
+ * full, and a server needs several times the size of a value to send it. The scheduler's window depends only on the link.
  */
 
 import { FifoQueue } from '../../client/fifo.ts';

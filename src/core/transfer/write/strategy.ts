@@ -44,7 +44,7 @@ export interface NodeWriteStrategy {
   readonly childrenFirst: boolean;
   /** Whether the job reads the data of the target znodes. */
   readonly data: boolean;
-  /** Set if the data is read only for this consumer. */
+  /** Set if the job can do without large values. */
   readonly largeValues?: LargeValueReader;
   readonly acl: boolean;
 }

@@ -59,8 +59,8 @@ export function subscribeToChildList({ path, getOrder, ...options }: ChildListOp
       const wideAbove = nextLimit === undefined ? app.settings.wideNodeChildren : nextLimit;
       nextLimit = undefined;
       const isOptional = isAutomatic && subscription.value.value?.listed == null;
-      const largeValues = isOptional ? ('view' as const) : undefined;
-      const params = { connectionId: options.connectionId, path, wideAbove, largeValues, subscription: param };
+      const optionalFor = isOptional ? ('view' as const) : undefined;
+      const params = { connectionId: options.connectionId, path, wideAbove, optionalFor, subscription: param };
       const reply = await getBackend().call('tree.children', params, { signal });
       const { count, stat } = reply;
       if (reply.kind === 'listed') {

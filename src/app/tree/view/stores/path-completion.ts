@@ -46,7 +46,7 @@ export const usePathCompletionStore = defineStore('paths', () => {
     try {
       const reply = await getBackend().call(
         'tree.children',
-        { connectionId, path, wideAbove: WIDE_PARENT_CHILDREN, largeValues: 'completion' },
+        { connectionId, path, wideAbove: WIDE_PARENT_CHILDREN, optionalFor: 'completion' },
         { signal },
       );
       if (reply.kind === 'wide') return { kind: 'wide', count: reply.count };
