@@ -228,3 +228,39 @@ test.each([
 
   expect(end.progress.counts.remove).toBe(7);
 });
+
+test('a server without whoAmI spares no match, because the session may be a superuser', async () => {
+  const ensemble = createJobs();
+  ensemble.node('/t/job-2/a').acl = [NO_DELETE];
+  const source = ensemble.source({ server: { product: 'zookeeper', version: '3.6.4' } });
+
+  const spec = createSpec(ensemble, { at: createLiveEnsembleSubtreeRef(source, '/t') });
+  const { end } = await runTransferJob(spec, { dryRun: true });
+
+  expect([end.progress.leftOut, end.progress.counts.remove]).toEqual([{}, 7]);
+});
+
+const READ_ONLY_WITH_OWNER = [grant(Perms.READ), grant(Perms.ALL, 'digest', 'ann:hash')];
+
+test.each([
+  { evidence: 'a digest hash', acl: READ_ONLY_WITH_OWNER },
+  { evidence: 'an unreadable znode', acl: [grant(Perms.ALL, 'sasl', 'kafka')] },
+])('a server that reveals skipACL by showing $evidence spares no match', async ({ acl }) => {
+  const ensemble = createJobs();
+  ensemble.skipsAcls = true;
+  ensemble.node('/t/job-2/a').acl = acl;
+
+  await runTransferJob(createSpec(ensemble));
+
+  expect(listRemaining(ensemble)).toEqual(['other']);
+});
+
+test('a server that masks the digest hash checks ACLs, so the match stays whole', async () => {
+  const ensemble = createJobs();
+  ensemble.node('/t/job-2/a').acl = READ_ONLY_WITH_OWNER;
+
+  const { end } = await runTransferJob(createSpec(ensemble));
+
+  expect(end.progress.leftOut).toEqual({ denied: 1 });
+  expect(listRemaining(ensemble)).toEqual(['job-2', 'job-2/a', 'job-2/a/b', 'other']);
+});

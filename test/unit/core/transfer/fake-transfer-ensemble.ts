@@ -82,6 +82,8 @@ export class FakeTransferEnsemble {
   after: (operation: string, path: string) => void = () => undefined;
   /** Whether `exists` requires the READ permission, as it does since ZooKeeper 3.8.4 and 3.9.2. */
   existsNeedsRead = false;
+  /** Whether the server runs with skipACL. */
+  skipsAcls = false;
   /** Whether opening a session uses up a zxid. Set it to false to simulate local sessions. */
   sessionsUseZxids = true;
   readonly random: Random;
@@ -623,7 +625,8 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
   }
 
   #hasPermission(path: string, perm: number): boolean {
-    if (this.ids.some(({ scheme }) => scheme === 'super')) return this.keeper.node(path) !== undefined;
+    const isUnchecked = this.keeper.skipsAcls || this.ids.some(({ scheme }) => scheme === 'super');
+    if (isUnchecked) return this.keeper.node(path) !== undefined;
     const matches = (id: Id): boolean =>
       id.scheme === 'world' ||
       (id.scheme === 'ip' && matchesIpPattern(FAKE_CLIENT_ADDRESS, id.id) === true) ||
