@@ -42,7 +42,7 @@ async function walk(server: DistantServer, needsStat: (() => boolean) | undefine
 }
 
 test.each([
-  { shape: 'a mixed tree', list: () => listMixedTreePaths('/t', 20_000), perZnode: 0.25, roundTrips: 29, lag: 5 },
+  { shape: 'a mixed tree', list: () => listMixedTreePaths('/t', 20_000), perZnode: 0.19, roundTrips: 29, lag: 5 },
   { shape: 'a uniform tree', list: () => listTreePaths('/t', [10, 20, 25]), perZnode: 0.07, roundTrips: 12, lag: 2 },
   {
     shape: 'a tree of parents',

@@ -11,7 +11,10 @@ const MAX_BATCH_REPLY_BYTES = 256 * 1024;
 /** The length of a Dubbo URL. */
 const LONG_NAME_BYTES = 1_100;
 /** This many lists of 40 Dubbo URLs still fit into one reply. */
-const FIRST_BATCH_LISTS = 6;
+export const FIRST_BATCH_LISTS = 6;
+
+/** Whether this many names fit into one reply, even if all of them are long. */
+export const fitsWithAnyNames = (names: number): boolean => names * LONG_NAME_BYTES <= MAX_BATCH_REPLY_BYTES;
 
 function locate(relative: string): { depth: number; level: string } {
   const names = splitRelativePath(relative);
@@ -41,8 +44,7 @@ export class ListSizes {
    * @param unknownNames The most names that all lists without a stat can have together.
    */
   getBatchShare(relative: string, unknownNames: number): number {
-    const fitsWithAnyNames = unknownNames * LONG_NAME_BYTES <= MAX_BATCH_REPLY_BYTES;
-    if (fitsWithAnyNames) return 0;
+    if (fitsWithAnyNames(unknownNames)) return 0;
 
     // The first replies may be unlike the others, so a batch grows only with their number.
     const { depth, level } = locate(relative);

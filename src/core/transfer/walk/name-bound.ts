@@ -81,6 +81,11 @@ export class NameBound {
     this.#requested = known?.count && known;
   }
 
+  /** The number of descendants. It is infinite before a count. */
+  get total(): number {
+    return this.#total;
+  }
+
   /** The most names that the lists of all znodes other than the known parents can have. It is infinite before a count. */
   get remainder(): number {
     return Math.max(0, this.#total - this.#knownNames);

@@ -6,7 +6,7 @@
 import { MAX_UNSIZED_NAMES } from '../../model/read-cost.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
-import { ListSizes } from './list-sizes.ts';
+import { FIRST_BATCH_LISTS, fitsWithAnyNames, ListSizes } from './list-sizes.ts';
 import type { LiveWalkOptions } from './live-walk-options.ts';
 import { getAgeMs, getReadTime, NameBound, type ReadTime } from './name-bound.ts';
 import {
@@ -91,17 +91,30 @@ export class NameSurvey {
   }
 
   get readAheadNodes(): number {
-    if (this.bound.isUsable) return this.maxReadAheadNodes;
     const { endpoint } = this.#walk;
     const isSurveying = this.#finder !== null && this.#isInRound;
+    if (this.bound.isUsable && !isSurveying) return this.maxReadAheadNodes;
     if (!this.bound.isCounting && !isSurveying) return getReadAheadNodes(endpoint);
 
     const wanted = Math.ceil(SURVEY_READ_AHEAD_NODES_PER_MS * (endpoint.scheduler.latencyMs ?? 0));
-    return Math.max(MIN_SURVEY_READ_AHEAD_NODES, Math.min(wanted, MAX_SURVEY_READ_AHEAD_NODES));
+    const nodes = Math.max(MIN_SURVEY_READ_AHEAD_NODES, Math.min(wanted, MAX_SURVEY_READ_AHEAD_NODES));
+    return this.bound.isUsable ? nodes * UNSIZED_READ_AHEAD_FACTOR : nodes;
   }
 
   get #isInRound(): boolean {
     return this.#outstanding > 0 || this.#queue.length > 0;
+  }
+
+  /**
+   * Leaves are listed only a few at a time, until the remainder fits into any reply. In a large tree, those batches cost
+   * more than the rest of the survey, which needs about one stat for each name.
+   */
+  get #isWorthContinuing(): boolean {
+    const { remainder, total } = this.bound;
+    if (remainder > MAX_UNSIZED_NAMES) return true;
+
+    const smallBatches = (total - this.finishedZnodes) / FIRST_BATCH_LISTS;
+    return !fitsWithAnyNames(remainder) && remainder < smallBatches;
   }
 
   /** Reads a znode's metadata, unless the walk or the survey has just done so. */
@@ -154,7 +167,7 @@ export class NameSurvey {
 
     const count = bound.countIfDue(chroot);
     if (count !== null) track(count, () => (this.#hasNewReplies = true));
-    if (bound.isAbandoned || bound.remainder <= MAX_UNSIZED_NAMES) return this.#end();
+    if (bound.isAbandoned || !this.#isWorthContinuing) return this.#end();
 
     const isRoundDue = !this.#isInRound && this.#hasNewReplies && bound.remainder !== Infinity;
     if (this.#finder !== null && isRoundDue && endpoint.control?.paused !== true) this.#beginRound(this.#finder);

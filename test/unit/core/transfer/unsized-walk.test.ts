@@ -166,7 +166,7 @@ describe.each([1, 2, 3, 4])('a random tree (seed %i)', (seed) => {
 });
 
 test.each([
-  { shape: 'a mixed tree', paths: () => listMixedTreePaths('/src', 20_000), perZnode: 0.25 },
+  { shape: 'a mixed tree', paths: () => listMixedTreePaths('/src', 20_000), perZnode: 0.15 },
   { shape: 'a uniform tree', paths: () => listTreePaths('/src', [20, 25, 40]), perZnode: 0.07 },
   { shape: 'one wide parent', paths: () => listTreePaths('/src', [21_000]), perZnode: 0.03 },
   // Six in ten of these znodes are parents, and the bound needs the stats of most of them.
