@@ -11,6 +11,7 @@
 /** The hard cap. After a network stall, this many requests reach the server at once. */
 export const MAX_WINDOW_REQUESTS = 2_048;
 export const MAX_WINDOW_BYTES = 8 * 1024 * 1024;
+/** The first window. It jumps to at most `MAX_JUMP_REQUESTS` once a distant server has answered these quickly. */
 const INITIAL_REQUESTS = 96;
 /** About what a link of 10 Mbit/s holds at a round-trip time of 100 ms. */
 const INITIAL_BYTES = 128 * 1024;

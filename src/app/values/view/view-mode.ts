@@ -57,6 +57,7 @@ export interface AllowedEditorFeatures {
   readonly wrap: boolean;
 }
 
+/** A text with a longer line is neither wrapped nor highlighted. */
 const MAX_LINE_LENGTH = 20_000;
 const MAX_TEXT_LENGTH = 2_000_000;
 const MAX_LINES = 100_000;

@@ -16,6 +16,7 @@ import type { LiveNodeRecord } from './match-filter.ts';
 import type { ChildRankingDeps } from './newest-children.ts';
 import { createPermissionProbe } from './optional-values.ts';
 
+/** A match of up to this size stays in memory between its check and its deletion. A larger one is read twice. */
 const MAX_HELD_NODES = 2_048;
 const MAX_HELD_BYTES = 8 * 1024 * 1024;
 

@@ -11,6 +11,7 @@ import type { Stat } from '../../model/stat.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { NodeReader } from './node-reader.ts';
 
+/** Other clients can add children meanwhile, so a count is trusted only this long, and never across a pause. */
 export const COUNT_TRUST_MS = 5_000;
 /** A survey of a larger subtree usually fails, after it has raised the walk's peak memory by up to a half. */
 export const MAX_BOUNDED_ZNODES = 250_000;
@@ -18,7 +19,10 @@ const RENEW_AFTER_MS = 3_500;
 /** The server scans all its paths for a count, except for that of `/`. Fewer known names do not justify that. */
 const MIN_NAMES_FOR_COUNT = 512;
 const MIN_ZNODES_PER_RENEWAL = 2_000;
-/** A cautious estimate of the paths that a server scans in the time of one stat. */
+/**
+ * A cautious estimate of the paths that a server scans in the time of one stat. A count therefore pays off only for a
+ * subtree with a fiftieth of the server's znodes, and is repeated only after as many have been read.
+ */
 const SCANNED_PATHS_PER_STAT = 50;
 const MAX_RECHECKED_PARENTS = 256;
 

@@ -27,6 +27,7 @@ const MAX_EXTRA_ACLS = 100;
 /** Beyond this size, the rest of a pass is read twice instead of being held in memory. */
 const MAX_HELD_BYTES = 64 * 1024 * 1024;
 const PAIR_OVERHEAD_BYTES = 512;
+/** An edited value is recognised by one of its first lines. A shorter line, such as `port=8080`, could be in any value. */
 const MAX_LINES = 64;
 const MIN_LINE_LENGTH = 12;
 /** Unrelated znodes often share these values. */
