@@ -223,6 +223,9 @@ const LIMITS: Readonly<Record<string, string>> = {
 
 test('every documented limit matches its constant in the code', () => {
   const text = readFileSync(join(import.meta.dirname, '../../docs/reference/limits.md'), 'utf8');
-  const rows = [...text.matchAll(/^\| (.+?) \| (.+?) \|/gm)].map(([, what = '', limit = '']) => [what, limit] as const);
+  const withoutLinks = text.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
+  const rows = [...withoutLinks.matchAll(/^\| (.+?) \| (.+?) \|/gm)].map(
+    ([, what = '', limit = '']) => [what, limit] as const,
+  );
   expect(Object.fromEntries(rows.filter(([what]) => !['Item', '---'].includes(what)))).toEqual(LIMITS);
 });

@@ -27,10 +27,17 @@ import { pickFreePort } from '../../support/ports.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { compileZooInspectorPlugin } from '../../support/zooinspector-plugin.ts';
 
+/** Undo IDs are random, so the manual shows this one. It stands for the ID that its code block has printed last. */
+const EXAMPLE_UNDO_ID = '1a2b3c4d';
+const UNDO_ID = /\b[\da-f]{8}\b/g;
+const OMITTED_LINES = '…';
+const EXAMPLE_HOME = '/home/ann';
+
 /** Masks the parts of an output line that differ between runs: addresses, ids, times, folders and column widths. */
 const normalizeLine = (line: string): string =>
   line
     .trim()
+    .replace(UNDO_ID, 'ID')
     .replace(/"[^"]*\/server-/g, '"/server-')
     .replace(/[\w.]+:\d{4,5}\b/g, 'ADDRESS')
     .replace(/(\b\d+ (ms|s|min|h|d)\b ?)+/g, 'TIME ')
@@ -40,6 +47,8 @@ const normalizeLine = (line: string): string =>
 
 async function runCommands(sandbox: UserManualTestSandbox, block: ManualCodeBlock): Promise<void> {
   expect(extractShellCommands(block)).not.toEqual([]);
+  let undoId = EXAMPLE_UNDO_ID;
+
   for (const { line, prints } of extractShellCommands(block)) {
     const expected =
       MANUAL_COMMAND_EXPECTATIONS[findManualCommandPrefix(line) ?? ''] ?? expect.unreachable(`no row for: ${line}`);
@@ -48,9 +57,17 @@ async function runCommands(sandbox: UserManualTestSandbox, block: ManualCodeBloc
       await sandbox.run('bash -n line.sh');
       continue;
     }
-    const printed = await sandbox.run(line, expected);
-    for (const documented of prints)
-      expect.soft(printed.split('\n').map(normalizeLine), printed).toContain(normalizeLine(documented));
+
+    const printed = await sandbox.run(line.replace(EXAMPLE_UNDO_ID, undoId), expected);
+    undoId = printed.match(UNDO_ID)?.[0] ?? undoId;
+
+    const printedLines = printed
+      .replaceAll(sandbox.folder, EXAMPLE_HOME)
+      .replaceAll(sandbox.fixtures.server.configFile, '/etc/zookeeper/conf/zoo.cfg')
+      .split('\n')
+      .map(normalizeLine);
+    for (const documented of prints.filter((text) => text !== OMITTED_LINES))
+      expect.soft(printedLines, printed).toContain(normalizeLine(documented));
   }
 }
 
@@ -246,12 +263,11 @@ describeWithPrerequisites(
 );
 
 const MAX_SHOWN_LINES = 16;
-const OMITTED_LINES = '…';
 
 /** Returns the start of an output as the reference shows it, with the manual's address and a short home folder. */
 function toShownOutput(printed: string, { folder, fixtures }: UserManualTestSandbox): string {
   const lines = printed
-    .replaceAll(folder, '/home/ann')
+    .replaceAll(folder, EXAMPLE_HOME)
     .replaceAll(fixtures.server.dataDir, '/home/ann/data')
     .replaceAll(fixtures.server.connectString, 'zk1:2181\0')
     .replaceAll(fixtures.substitute('zk9'), 'zk9:2181\0')
@@ -276,11 +292,7 @@ describeWithPrerequisites(['shell', 'openssl', 'sshd', 'kubectl'], 'the examples
     const sandbox = createUserManualTestSandbox(fixtures);
     const shown = toShownOutput(await sandbox.run(example.line, example), sandbox);
     if (process.env['ZOOSCOPE_RECORD_OUTPUT'] === '1') writeFileSync(getOutputFile(name), shown);
-    const normalize = (text: string): string[] =>
-      text
-        .replace(/\b[\da-f]{8}\b/g, 'ID')
-        .split('\n', example.varies ? 1 : undefined)
-        .map(normalizeLine);
+    const normalize = (text: string): string[] => text.split('\n', example.varies ? 1 : undefined).map(normalizeLine);
     expect(normalize(shown)).toEqual(normalize(readFileSync(getOutputFile(name), 'utf8')));
   });
 });

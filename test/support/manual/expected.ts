@@ -99,6 +99,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope ensemble --engine apache': { stays: true, says: matchServerAddresses(4) },
   'zooscope ensemble --servers 1 --json': { plus: '--client-port 0', stays: true, says: /\]\}\n/ },
   'zooscope ensemble --exec': { says: /\[zookeeper\]/ },
+  "zooscope ensemble --exec 'zooscope cluster": {},
   'npx --no zooscope ensemble': { says: /\[zookeeper\]/ },
   'HOSTS=$(zooscope ensemble --detach': { says: /\[zookeeper\]/ },
   'zooscope demo 127.0.0.1:2181': { stays: true, says: /Sample clients are running/ },
@@ -148,12 +149,14 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope sh zk1:2181': { plus: '<<< "ls /app"', says: /\[config\]/ },
   'zooscope create zk1:2181 /flags/beta': { check: 'zooscope get zk1 /flags/beta', says: /^on$/m },
   'zooscope create zk1:2181 /reports': { says: /Created \/reports/ },
-  'zooscope sh zk1:2181 --auth digest:ops:': {
-    // The other examples read the whole tree, so the protected znode must not stay.
-    check:
-      '! zooscope ls zk1 /reports; zooscope ls zk1 /reports --auth digest:ann:ANN_PASSWORD; zooscope sh zk1 delete /reports',
+  'zooscope sh zk1:2181 --auth digest:ops:OPS_PASSWORD setAcl': {
+    check: '! zooscope ls zk1 /reports; zooscope ls zk1 /reports --auth digest:ann:ANN_PASSWORD',
     says: /Insufficient permission.*\[\]/s,
   },
+  // The other examples read the whole tree, so the protected znode must not stay.
+  'zooscope sh zk1:2181 --auth digest:ops:OPS_PASSWORD getAcl': { check: 'zooscope sh zk1 delete /reports' },
+  'zooscope sh zk1:2181 ls': {},
+  'zooscope sh zk1:2181 get': {},
   'zooscope get zk1:2181': { check: 'cat config.json', says: /^\{"port": 8080\}$/ },
   'zooscope sh zk1:2181 -c': { check: 'zooscope sh zk1 get -s /app/config', says: /8080.*dataVersion = 1/s },
   'zooscope sh --connection orders-prod': {
@@ -164,6 +167,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope find zk1:2181 /config': { says: /^\/config\/db\.properties$/m },
   "zooscope find zk1:2181 / 'size": { says: /"path":"\/large"/ },
   'zooscope du zk1:2181': { says: /\/clickhouse\/tables\/01/ },
+  'zooscope du zk1:2181 /services': {},
   'zooscope locks zk1:2181': {},
   'zooscope locks zk1,zk2,zk3 --json': { says: /^\/locks\/nightly-report$/m },
   'zooscope who zk1:2181': {},
@@ -174,7 +178,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
 
   // The health check warns that there is only one server, so the exit code is 1.
   'zooscope check "zk1,zk2,zk3"': { exitCode: 1, says: /^Warnings$/m },
-  'zooscope check zk1,zk2,zk3 --skip': { says: /^Warnings$/m },
+  'zooscope check zk1:2181 --skip': {},
   'zooscope check zk1,zk2,zk3 --backup': { exitCode: 3, says: /The backup archive is missing/ },
   'zooscope monitor zk1,zk2,zk3': { plus: '--count 1', says: /\/metrics/ },
   'zooscope monitor zk1,zk2,zk3 --probe': { plus: '--count 1', says: /\d of \d online/ },
@@ -225,8 +229,20 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   },
   'zooscope delete zk1 /jobs': { given: CREATE_JOBS_COMMAND, says: /2 deleted, 5 skipped/ },
   "zooscope delete zk1 /jobs --where 'name job-*' --keep-newest 5 --archive": { says: /2 deleted, 5 skipped/ },
-  'zooscope undo': { given: 'zooscope create zk1 /undo-example', says: /create +done .*\/undo-example/ },
-  'zooscope undo 1a2b3c4d': { why: 'each ID is random', by: 'test/interop/transfer/undo-command.test.ts' },
+  'zooscope delete zk1 /app-restored': {},
+  'zooscope undo': {},
+  'zooscope undo 1a2b3c4d --dry-run': { check: '! zooscope ls zk9 /old', says: /does not exist/ },
+  'zooscope undo 1a2b3c4d': { check: 'zooscope get zk9 /old/config/port', says: /^8080$/m },
+  // The pages show the output of these, which use the second server.
+  'zooscope create zk9': {},
+  'zooscope set zk9': { says: /^$/ },
+  'zooscope get zk9': {},
+  'zooscope sh zk9': {},
+  'zooscope move zk9': {},
+  'zooscope delete zk9': {},
+  'zooscope copy zk9': {},
+  'zooscope copy zk9 /stage zk9 /test --exclude ./locks': { exitCode: 2 },
+  'zooscope copy zk9 /stage/db/host': { exitCode: 3 },
   'zooscope export zk1 /app -o app-backup.jsonl.gz': { says: /\d written/ },
   'zooscope export zk1 /app -o app-consistent.jsonl': { says: /consistent at zxid 0x/ },
   'git init zk-config': { says: /Initialized empty Git repository/ },
