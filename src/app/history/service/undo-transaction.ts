@@ -29,6 +29,7 @@ import { createUndoFailedOutcome, createUndoSkippedOutcome, type UndoOutcome } f
 
 /** The fixed fields of an operation in a multi, with room for a chroot. */
 const OPERATION_OVERHEAD_BYTES = 128;
+const ALL_OR_NOTHING = createUndoSkippedOutcome('allOrNothing');
 
 export interface UndoTransactionRequest {
   /** The entries, with their images. */
@@ -37,6 +38,18 @@ export interface UndoTransactionRequest {
   readonly isStrict: boolean;
   createParents(parents: readonly ParentAcl[]): Promise<void>;
 }
+
+/**
+ * How one attempt has ended.
+ * - applied: the server has applied the multi.
+ * - refused: nothing was written, and the outcomes of the steps say why.
+ * - stepwise: one multi cannot hold the writes.
+ * - retry: a znode changed meanwhile, or the connection was lost.
+ */
+type AttemptResult =
+  | { readonly kind: 'applied' | 'refused'; readonly steps: readonly UndoStep[] }
+  | { readonly kind: 'stepwise' }
+  | { readonly kind: 'retry' };
 
 /**
  * @returns The outcomes, or null if the caller must undo each entry separately. That is the case if the user accepts a
@@ -49,43 +62,77 @@ export async function undoInTransaction(
 ): Promise<readonly UndoStep[] | null> {
   const { endpoint } = context;
   const sender = new TransactionSender(context);
-  const giveUp = (steps: readonly UndoStep[], outcome: UndoOutcome): UndoStep[] | null => {
-    if (request.allowsPartial) return null;
-    sender.discardImages();
-    return steps.map((step) => (isUndoWrite(step) ? { ...step, outcome } : step));
-  };
+
   for (let attempt = 1; ; attempt++) {
-    const { steps, parents } = await endpoint.read((client) =>
-      predictUndo(context, client, request.entries, endpoint.signal),
-    );
-    const applied = sender.resolveLostReply(steps);
-    if (applied !== null) return applied;
-    if (steps.some(isUndoObstacle)) return giveUp(steps, createUndoSkippedOutcome('allOrNothing'));
-    const operations = toMultiOps(steps, endpoint.juteMaxBuffer);
-    if (request.isStrict && (operations === null || parents.length > 0))
-      return giveUp(steps, createUndoSkippedOutcome(operations === null ? 'allOrNothing' : 'parentMissing'));
-    if (operations === null) return null;
-    await request.createParents(parents);
-    const multi = await addCounterSteps(context, steps, operations);
-    try {
-      if (operations.length > 0) await sender.send(steps, multi);
-      return steps;
-    } catch (error) {
-      if (error instanceof UsageError && error.code === 'RequestTooLarge') return null;
-      const isTransient = isRetryableError(error);
-      const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
-      if (attempt < MAX_ATTEMPTS && (isTransient || isConflict)) {
-        if (attempt > 1) await cancellableSleep(endpoint.clock, BACKOFF_MS * attempt, endpoint.signal);
-      } else if (error instanceof KeeperError && !isTransient) {
-        const rejected = steps.find((step) => isUndoWrite(step) && step.entry.path === error.path);
-        const outcome = createUndoFailedOutcome(error, rejected?.entry);
-        if (rejected === undefined) return giveUp(steps, outcome);
-        const marked = steps.map((step) => (step === rejected ? { ...step, outcome } : step));
-        return giveUp(marked, createUndoSkippedOutcome('allOrNothing'));
-      } else throw error;
+    const result = await attemptTransaction(context, request, sender, attempt === MAX_ATTEMPTS);
+    if (result.kind === 'applied') return result.steps;
+    if (result.kind === 'stepwise') return null;
+
+    if (result.kind === 'refused') {
+      if (request.allowsPartial) return null;
+      sender.discardImages();
+      return result.steps;
     }
+
+    if (attempt > 1) await cancellableSleep(endpoint.clock, BACKOFF_MS * attempt, endpoint.signal);
   }
 }
+
+async function attemptTransaction(
+  context: UndoContext,
+  request: UndoTransactionRequest,
+  sender: TransactionSender,
+  isLastAttempt: boolean,
+): Promise<AttemptResult> {
+  const { endpoint } = context;
+  const { steps, parents } = await endpoint.read((client) =>
+    predictUndo(context, client, request.entries, endpoint.signal),
+  );
+
+  const applied = sender.resolveLostReply(steps);
+  if (applied !== null) return { kind: 'applied', steps: applied };
+  if (steps.some(isUndoObstacle)) return refuseWrites(steps, ALL_OR_NOTHING);
+
+  const operations = toMultiOps(steps, endpoint.juteMaxBuffer);
+  if (operations === null) return request.isStrict ? refuseWrites(steps, ALL_OR_NOTHING) : { kind: 'stepwise' };
+  if (request.isStrict && parents.length > 0) return refuseWrites(steps, createUndoSkippedOutcome('parentMissing'));
+
+  await request.createParents(parents);
+  const multi = await addCounterSteps(context, steps, operations);
+  try {
+    if (operations.length > 0) await sender.send(steps, multi);
+    return { kind: 'applied', steps };
+  } catch (error) {
+    return classifyFailure(error, steps, isLastAttempt);
+  }
+}
+
+/** @throws The error, unless it allows another attempt or is the server's rejection. */
+function classifyFailure(error: unknown, steps: readonly UndoStep[], isLastAttempt: boolean): AttemptResult {
+  if (error instanceof UsageError && error.code === 'RequestTooLarge') return { kind: 'stepwise' };
+
+  const isTransient = isRetryableError(error);
+  const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
+  if (!isLastAttempt && (isTransient || isConflict)) return { kind: 'retry' };
+
+  if (error instanceof KeeperError && !isTransient) return describeRejection(error, steps);
+  throw error;
+}
+
+/** Blames the write that the server has rejected, or all of them if that one is unknown. */
+function describeRejection(error: KeeperError, steps: readonly UndoStep[]): AttemptResult {
+  const rejected = steps.find((step) => isUndoWrite(step) && step.entry.path === error.path);
+  const outcome = createUndoFailedOutcome(error, rejected?.entry);
+  if (rejected === undefined) return refuseWrites(steps, outcome);
+
+  const marked = steps.map((step) => (step === rejected ? { ...step, outcome } : step));
+  return refuseWrites(marked, ALL_OR_NOTHING);
+}
+
+const refuseWrites = (steps: readonly UndoStep[], outcome: UndoOutcome): AttemptResult => ({
+  kind: 'refused',
+  steps: steps.map((step) => (isUndoWrite(step) ? { ...step, outcome } : step)),
+});
 
 /** Returns the writes of an undo, or null if one multi cannot hold them. */
 export function toMultiOps(steps: readonly UndoStep[], juteMaxBuffer: number): MultiOp[] | null {
