@@ -1,6 +1,6 @@
 /** Tests the sequence counters of moves and undos with the commands and the console, on Apache's server. */
 
-import { readdirSync, utimesSync } from 'node:fs';
+import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
@@ -109,10 +109,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'sequence counters', () => {
   test('a move that stopped more than a day ago no longer claims the znodes of its target', async () => {
     await stopAtConflict();
     const folder = join(world.home, 'unfinished-moves');
+    writeFileSync(join(folder, 'another-move'), '0x1');
     for (const name of readdirSync(folder)) utimesSync(join(folder, name), 0, 0);
 
     expect((await run(move(...OVERWRITE))).err).toContain('the sequence counter of 2 znodes is lower');
-    expect(await readCounter('b/ids')).toBe(0);
+    expect([await readCounter('b/ids'), readdirSync(folder)]).toEqual([0, []]);
   });
 
   test.each(['SIGINT', 'SIGKILL'] as const)('--restart after %s keeps the counters', async (signal) => {

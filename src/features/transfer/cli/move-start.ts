@@ -4,7 +4,7 @@
  * sequence counters behind.
  */
 
-import { mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { formatHexId, parseHexId } from '#core/model/zxid.ts';
 import type { JobResult, MoveStartStore } from '#core/transfer/api.ts';
@@ -34,6 +34,7 @@ export async function openMoveStartFile(
   async function save(start: bigint): Promise<void> {
     await mkdir(dirname(file), { recursive: true, mode: 0o700 });
     await writeFile(file, formatHexId(start), { mode: 0o600 });
+    await deleteExpiredFiles(dirname(file));
   }
 
   async function settle({ state, progress }: JobResult): Promise<void> {
@@ -46,7 +47,19 @@ export async function openMoveStartFile(
 }
 
 async function readRecentZxid(file: string): Promise<bigint | null> {
-  const [text, { mtimeMs }] = await Promise.all([readFile(file, 'utf8'), stat(file)]);
-  const isRecent = nodeJsClock.wallMs() - mtimeMs < MAX_AGE_MS;
-  return isRecent && HEX_ZXID.test(text) ? parseHexId(text) : null;
+  if (await isExpired(file)) return null;
+
+  const text = await readFile(file, 'utf8');
+  return HEX_ZXID.test(text) ? parseHexId(text) : null;
 }
+
+/** Nothing else deletes the file of a move that was abandoned or undone. */
+async function deleteExpiredFiles(folder: string): Promise<void> {
+  for (const name of await readdir(folder)) {
+    const file = join(folder, name);
+    if (await isExpired(file)) await rm(file, { force: true });
+  }
+}
+
+const isExpired = async (file: string): Promise<boolean> =>
+  nodeJsClock.wallMs() - (await stat(file)).mtimeMs >= MAX_AGE_MS;
