@@ -83,3 +83,13 @@ test('a full history drops old creates before the copies of deleted data', async
   const oldest = (await journal.operations()).slice(-2);
   expect(oldest.map(({ operationId }) => operationId)).toEqual(['id2', 'id0']);
 });
+
+test('the history stored by commit 8ba91d99 keeps the route of a move between connections', async () => {
+  const [source, target] = await openJournal(readSample('8ba91d99')).operations();
+  const route = {
+    paths: [{ from: '/t/a', to: '/t/b' }],
+    ends: { from: { profileId: source?.profileId }, to: { profileId: target?.profileId } },
+    sourceZxid: expect.stringMatching(/^\d+$/),
+  };
+  expect([source, target]).toMatchObject([{ route }, { route }]);
+});
