@@ -44,7 +44,7 @@ test('the copies of a stopped move stay until the run that completed it is undon
   expect(await undo(first, null, 'overwrite')).toEqual(['b/x onlyCopy']);
   expect(await world.runConsole(`undo ${first.slice(0, 8)}`)).toEqual({
     failed: true,
-    output: expect.stringContaining('may be the only copy'),
+    output: expect.stringMatching(/may be the only copy[^]*undo that one first/),
   });
   expect(paths()).toContain('/t/b/x');
 
@@ -134,3 +134,20 @@ test.each([
     expect([await undo(await newest()), world.tree.get('/t/b')?.acl]).toEqual([skipped, acl]);
   },
 );
+
+test('the undo of setAcl -R by the console of an older release restores the ACL over a later value', async () => {
+  const { world, newest } = await setUpOpen('/t', '/t/b');
+  await world.runConsole(`setAcl -R /t/b ${PRIVATE}`);
+  const operationId = await newest();
+  await world.run(world.other.setData('/t/b', encodeUtf8('secret'), -1));
+
+  const stored = world.store();
+  const index = stored.history['index.log']!;
+  const older = index.map((line) => line.replace(',"job":"setAcl"', ''));
+  expect(older).not.toEqual(index);
+
+  const upgraded = await UndoSimulation.start({ ...stored, history: { ...stored.history, 'index.log': older } });
+  const request = { connectionId: upgraded.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
+  await upgraded.awaitJob(await upgraded.call('history.undo', request));
+  expect(upgraded.tree.get('/t/b')?.acl).toBe(OPEN_ACL_TEXT);
+});

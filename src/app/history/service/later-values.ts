@@ -18,8 +18,12 @@ import type { UndoPlan } from './undo-plan.ts';
 export async function listGuardedAcls(
   journal: UndoJournal,
   operation: HistoryOperation,
-  { aclOnlyPaths }: UndoPlan,
+  { aclOnlyPaths, hasUnreadValues }: UndoPlan,
 ): Promise<ReadonlySet<string>> {
+  // Up to 1.0.0-rc.7, the console named the job of neither `cp` nor `setAcl -R`. Only a copy reads the values.
+  const isUnnamedAclJob = operation.kind === 'transfer' && operation.job === undefined && hasUnreadValues;
+  if (isUnnamedAclJob) return new Set();
+
   const { kind, job } = await findOriginalOperation(journal, operation);
   const copiesValues = kind === 'transfer' && job !== 'setAcl';
   return new Set(copiesValues ? aclOnlyPaths : []);

@@ -41,6 +41,8 @@ export interface UndoPlan {
   readonly createdPaths: readonly string[];
   /** The paths of the znodes whose ACL the operation set, without writing their data. */
   readonly aclOnlyPaths: readonly string[];
+  /** Whether the operation has set the ACL of a znode without reading its value. */
+  readonly hasUnreadValues: boolean;
   /** The number of entries that are damaged or missing from the file. */
   readonly damaged: number;
 }
@@ -67,6 +69,7 @@ export async function planUndo(
   const latest = new Map<string, ScannedEntry>();
   let lines = 0;
   let valid = 0;
+  let hasUnreadValues = false;
   let bytes = 0;
   const images: JournalEntry[] = [];
   for await (const line of journal.lines(operationId)) {
@@ -78,6 +81,7 @@ export async function planUndo(
     if (bytes <= maxBytes) images[index] = image;
     else images.length = 0;
     const { path, action } = image;
+    if (action === 'setAcl' && image.data === null && image.stat.dataLength > 0) hasUnreadValues = true;
     latest.set(toKey(action, path), { path, action, index, bytes: line.length });
   }
 
@@ -105,7 +109,7 @@ export async function planUndo(
     .filter(({ action, path }) => action === 'setAcl' && !latest.has(toKey('setData', path)))
     .map(({ path }) => path);
   const damaged = Math.max(lines, operation.nodes) - valid;
-  return { entries, required: all.map(({ index }) => index), createdPaths, aclOnlyPaths, damaged };
+  return { entries, required: all.map(({ index }) => index), createdPaths, aclOnlyPaths, hasUnreadValues, damaged };
 }
 
 /**
