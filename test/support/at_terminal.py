@@ -1,7 +1,8 @@
 """Runs a command in a pseudo-terminal and answers its prompts.
 
 The arguments are a JSON list of [pattern, answer] pairs, followed by the command. Each pattern is searched for in the
-output after the previous answer. The script prints the terminal's output, and reports the command's exit code.
+output after the previous answer. An optional third item is a command that runs while that question is open. The script
+prints the terminal's output, and reports the command's exit code.
 """
 
 import json
@@ -9,6 +10,7 @@ import os
 import pty
 import re
 import select
+import subprocess
 import sys
 
 SILENT_S = 60
@@ -32,7 +34,10 @@ while select.select([terminal], [], [], SILENT_S)[0]:
     found = re.search(questions[0][0], shown[seen:]) if questions else None
     if found:
         seen = len(shown)
-        os.write(terminal, (questions.pop(0)[1] + '\r').encode())
+        _, answer, *meanwhile = questions.pop(0)
+        if meanwhile:
+            subprocess.run(meanwhile[0], check=True, stdout=subprocess.DEVNULL)
+        os.write(terminal, (answer + '\r').encode())
 sys.stdout.write(shown)
 sys.stdout.flush()
 sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))

@@ -195,6 +195,7 @@ export type NonUiErrorCode =
   | 'Interrupted'
   | 'NoQuorum'
   | 'NotConfirmed'
+  | 'OnlyCopy'
   | 'PlaceLost'
   | 'BadRetainCount'
   | 'Busy'

@@ -105,6 +105,7 @@ const NON_RESUMABLE_CODES = new Set([
   'NotConsistent',
   'FolderHasExtraFiles',
   'NotConfirmed',
+  'OnlyCopy',
 ]);
 
 async function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoint | null): Promise<void> {

@@ -100,12 +100,19 @@ export async function run(args: readonly string[], env: Values = {}) {
   return { ...result, undo: id ? ['undo', id] : ['no-undo'] };
 }
 
-/** Runs a command at a pseudo-terminal, and answers its first question. */
-export function runAtTerminal(args: readonly string[], answer: string, env: Values = {}) {
-  const script = [
-    join(import.meta.dirname, '../../support/at_terminal.py'),
-    JSON.stringify([['y/N|to confirm: ', answer]]),
-  ];
+/** @property meanwhile The arguments of another command, which runs while the question is open. */
+type Answer = string | { readonly text: string; readonly meanwhile: readonly string[] };
+
+function toQuestion(answer: Answer): unknown[] {
+  const pattern = 'y/N|to confirm: ';
+  if (typeof answer === 'string') return [pattern, answer];
+  return [pattern, answer.text, [process.execPath, CLI, ...answer.meanwhile]];
+}
+
+/** Runs a command at a pseudo-terminal, and answers its first questions. */
+export function runAtTerminal(args: readonly string[], answers: string | Answer[], env: Values = {}) {
+  const questions = [answers].flat().map(toQuestion);
+  const script = [join(import.meta.dirname, '../../support/at_terminal.py'), JSON.stringify(questions)];
   const { python } = requirePrerequisites('kazoo').kazoo;
   return spawnProcess(
     python,

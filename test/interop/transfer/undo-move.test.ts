@@ -16,6 +16,7 @@ import {
   read,
   readValues,
   run,
+  runAtTerminal,
   runJson,
   set,
   useScriptServer,
@@ -54,6 +55,44 @@ function downgradeRecords(release = 'rc.7'): void {
 
 const MOVED = { b: 'root', 'b/x': 'one' };
 const RESTORED = { a: 'root', 'a/x': 'one' };
+
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'zooscope undo at a terminal', () => {
+  useScriptServer();
+
+  const CASES = [
+    ['keeps', 'delete', [], 1, 'one'],
+    ['deletes', 'set', ['newer'], 0, undefined],
+  ] as const;
+  const confirmAfter = (verb: string, rest: readonly string[]) => ({
+    text: 'y',
+    meanwhile: [verb, ...at('/a/x'), ...rest],
+  });
+
+  test.each(CASES)(
+    '%s the copy of a stopped move after a %s of its source during the question',
+    async (_outcome, verb, rest, code, value) => {
+      const result = await runAtTerminal(await stopMoveAtConflict(), [confirmAfter(verb, rest)]);
+      expect([result.code, (await readValues())['b/x']], result.out).toEqual([code, value]);
+    },
+  );
+
+  test.each(CASES)(
+    '%s the copy after a %s of the restored source during the second question',
+    async (_outcome, verb, rest, code, value) => {
+      await create(RESTORED);
+      const result = await runAtTerminal((await move()).undo, ['y', confirmAfter(verb, rest)]);
+      expect([result.code, (await readValues())['b/x']], result.out).toEqual([code, value]);
+    },
+  );
+
+  test('deletes the copy without further options once its source is back', async () => {
+    const undo = await stopMoveAtConflict();
+    expect((await runAtTerminal(undo, [confirmAfter('delete', [])])).out).toContain('may be the only copy');
+
+    await create({ 'a/x': 'one' });
+    expect([(await run(undo)).code, (await readValues())['b/x']]).toEqual([0, undefined]);
+  });
+});
 
 describeWithPrerequisites(['java', 'zookeeper'], 'zooscope undo', () => {
   useScriptServer();

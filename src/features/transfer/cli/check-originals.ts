@@ -18,30 +18,37 @@ import {
   type TransferSourceAndTarget,
 } from './transfer-sides.ts';
 
+const LAST_RESORT = 'copy back what you need, and delete the rest yourself';
+
 /**
- * Returns why an undo must leave its whole target alone, or null if it destroys no value that exists only there. An
- * original that cannot be read counts as missing.
+ * Makes an undo leave its whole target alone if it would destroy a value that exists only there. An original that
+ * cannot be read counts as missing.
+ *
+ * @param hasWaited Whether a question has been open since the earlier steps of the undo restored the originals.
+ * @throws UsageError OnlyCopy
  */
-export async function explainOnlyCopies(
+export async function assertOriginalsExist(
   sides: TransferSourceAndTarget,
   options: OpenSourceAndTargetOptions,
-): Promise<string | null> {
+  { hasWaited }: { readonly hasWaited: boolean },
+): Promise<void> {
   const { task, undoes } = sides.command;
   const originals = undoes?.originals;
-  if (originals === undefined || task.verb !== 'import') return null;
+  if (originals === undefined || task.verb !== 'import') return;
 
-  const outcome = `${escapeForDisplay(task.to.path)} was left as it is`;
+  const source = originals.command.task.to.path;
   const check = new OriginalsCheck(sides, task, originals, options);
-  try {
-    const found = await check.run();
-    return found && `${outcome}, because ${describeOnlyCopies(found, task.to.path, originals.command.task.to.path)}`;
-  } catch (error) {
-    if (!(error instanceof ZooError)) throw error;
-    const source = escapeForDisplay(originals.command.task.to.path);
-    return `${outcome}, because it may be the only copy of ${source}, which cannot be checked: ${error.message}`;
-  } finally {
-    await check.close();
-  }
+  const reason = await check
+    .run(hasWaited)
+    .then((found) => found && describeOnlyCopies(found, task.to.path, source))
+    .catch((error: unknown) => {
+      if (error instanceof ZooError) return describeFailedCheck(error, source);
+      throw error;
+    })
+    .finally(() => check.close());
+
+  if (reason !== null)
+    throw new UsageError('OnlyCopy', `${escapeForDisplay(task.to.path)} was left as it is, because ${reason}`);
 }
 
 function describeOnlyCopies({ count, first }: OnlyCopies, copiesRoot: string, originalsRoot: string): string {
@@ -49,8 +56,11 @@ function describeOnlyCopies({ count, first }: OnlyCopies, copiesRoot: string, or
   const original = escapeForDisplay(toAbsolutePath(originalsRoot, first));
   const others = count === 2 ? '1 other znode' : `${formatCount(count - 1)} other znodes`;
   const subject = count === 1 ? copy : `${copy} and ${others}`;
-  return `${subject} may be the only copy: ${original} is missing, unreadable or different now. If a later command moved or deleted it, undo that one first. Otherwise copy back what you need, and delete the rest yourself`;
+  return `${subject} may be the only copy: ${original} is missing, unreadable or different now. If a later command moved or deleted it, undo that one first. Otherwise compare both sides with "zooscope diff", ${LAST_RESORT}`;
 }
+
+const describeFailedCheck = ({ message }: ZooError, originalsRoot: string): string =>
+  `it may be the only copy of ${escapeForDisplay(originalsRoot)}, which cannot be checked: ${message.replace(/\.$/, '')}. Undo again when it can be read. Otherwise ${LAST_RESORT}`;
 
 async function openArchive({ file, part, edited }: ExportFileArgument): Promise<ArchivedSubtree> {
   const input = { ...createFileExportInput(file), ...(edited && { edited }) };
@@ -80,7 +90,7 @@ class OriginalsCheck {
     this.#options = options;
   }
 
-  async run(): Promise<OnlyCopies | null> {
+  async run(hasWaited: boolean): Promise<OnlyCopies | null> {
     const { from, to, policy } = this.#task;
     const writes = await openArchive(from);
     const restored: ArchivedSubtree[] = [];
@@ -94,6 +104,7 @@ class OriginalsCheck {
       tools,
       writes,
       restored,
+      hasWaited,
       originals: {
         path: this.#originals.command.task.to.path,
         connect: () => (this.#originalsConnection ??= this.#connectToOriginals()),

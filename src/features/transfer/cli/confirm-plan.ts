@@ -18,11 +18,13 @@ interface PlanCheckOptions {
   readonly command: TransferCommand;
   readonly terminal: Terminal;
   readonly stderr: (text: string) => void;
+  /** Repeats the checks that may have become outdated while a question was open. It throws to end the job. */
+  readonly checkAgain: () => Promise<void>;
 }
 
 /** @param withoutProgress Hides the progress line while a question is open. */
 export function createPlanCheck(
-  { command: { task, settings, undoes }, terminal, stderr }: PlanCheckOptions,
+  { command: { task, settings, undoes }, terminal, stderr, checkAgain }: PlanCheckOptions,
   printer: JobWarningPrinter,
   withoutProgress: <T>(ask: () => Promise<T>) => Promise<T>,
   isResuming: boolean,
@@ -61,6 +63,7 @@ export function createPlanCheck(
           'NotConfirmed',
           `the ${verb} was not confirmed, so ${unchanged.toLowerCase()} was changed`,
         );
+      await checkAgain();
     }
     // An undo that can write nothing must leave its job resumable.
     if (writes > 0 || counts.fail + counts.leave === 0) await undoes?.begin();

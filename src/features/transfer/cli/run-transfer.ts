@@ -18,7 +18,7 @@ import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
 import { assertArchiveIsNew, getArchiveFile, summarizeArchive, type ArchiveSummary } from './archive.ts';
 import { abandonEarlierJob, addAutomaticArchive, restartJob, settleAutomaticArchive } from './automatic-archive.ts';
-import { explainOnlyCopies } from './check-originals.ts';
+import { assertOriginalsExist } from './check-originals.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { createPlanCheck } from './confirm-plan.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
@@ -56,7 +56,7 @@ import { createUnencodedValueCheck } from './unencoded-values.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
 import { removeUndoRecord, saveUndoRecord } from './undo-records.ts';
 import { assertUndoTarget, bindEnsembles } from './bind-ensembles.ts';
-import type { CommandError, ErrorReporter } from '#app/shared/cli/report-error.ts';
+import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 
 export interface TransferCliRunOptions {
   readonly command: TransferCommand;
@@ -115,25 +115,20 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    reportRefusal(options, error);
-    return EXIT_USAGE;
+    const failure = { code: error.code, message: error.message };
+    options.reportError(error, { type: 'end', state: 'refused', resumable: false, failure });
+    return error.code === 'OnlyCopy' ? EXIT_TRANSFER_INCOMPLETE : EXIT_USAGE;
   }
 }
 
-function reportRefusal({ reportError }: RunOptions, error: CommandError): void {
-  const failure = { code: error.code, message: error.message };
-  reportError(error, { type: 'end', state: 'refused', resumable: false, failure });
-}
+/** Whether a question, or the check after it, has ended a job before its first write. */
+const isRefusal = (error: unknown): error is UsageError =>
+  error instanceof UsageError && (error.code === 'NotConfirmed' || error.code === 'OnlyCopy');
 
 async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
   await confirmIfDeleting(sides, options.terminal);
   await assertUndoTarget(sides);
-
-  const onlyCopies = await explainOnlyCopies(sides, options);
-  if (onlyCopies !== null) {
-    reportRefusal(options, { code: 'OnlyCopy', message: onlyCopies });
-    return EXIT_TRANSFER_INCOMPLETE;
-  }
+  await assertOriginalsExist(sides, options, { hasWaited: false });
 
   warnAboutFormatLimits(options);
   const folder = await openFolderIfResumable(options);
@@ -149,7 +144,7 @@ async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions)
     return isUnverified ? await verifyResumedJob(sides, options) : outcome.exitCode;
   } catch (error) {
     // A declined question must not make the next run look interrupted.
-    if (error instanceof UsageError && error.code === 'NotConfirmed') keep = await folder.hasProgress();
+    if (isRefusal(error)) keep = await folder.hasProgress();
     throw error;
   } finally {
     await folder.release(keep);
@@ -320,6 +315,8 @@ async function executeJob(
   const unencoded = await createUnencodedValueCheck(options, sides.targetProfileId);
   if (folder !== null) await saveUndoRecord(folder.home, folder.folder, command);
   const moveStart = await openMoveStartFile(folder?.home ?? options.dataDirectory, command);
+  const planOptions = { ...options, checkAgain: () => assertOriginalsExist(sides, options, { hasWaited: true }) };
+  const isResuming = isResumedRun(command, folder);
   const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
     clock: nodeJsClock,
     tools: nodeJsTransferPlatformUtils,
@@ -328,7 +325,7 @@ async function executeJob(
     archiveBudget: command.archiveBudget,
     moveStart,
     ...createFolderPrompts(command, options.terminal, progressDisplay.hideDuring),
-    planCheck: createPlanCheck(options, warnings, progressDisplay.hideDuring, isResumedRun(command, folder), unencoded),
+    planCheck: createPlanCheck(planOptions, warnings, progressDisplay.hideDuring, isResuming, unencoded),
     onItems(items: readonly JobNodeResult[]) {
       countIncompleteNodes(count, task, items);
       deleted.addResults(task, items);
@@ -400,7 +397,7 @@ async function reportJobEnd(
   const { command } = options;
   const { settings } = command;
   const archive = await settleArchive(options, folder, ended);
-  if (ended.failure?.code === 'NotConfirmed') throw ended.failure;
+  if (isRefusal(ended.failure)) throw ended.failure;
   const jobResult = await addFailureHints(ended, sides, command);
   // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
   // resume, and the user can simply run the command again.

@@ -201,6 +201,9 @@ async function restoreOperation(
 }
 
 function explainIncompleteUndo(notRestored: readonly UnrestoredNode[], id: string): ConsoleError {
+  // No option of the undo overrides this reason, so the advice for the others would mislead.
+  if (notRestored.some(({ reason }) => reason === 'onlyCopy')) return createCommandError('undoOnlyCopy');
+
   const exposing = notRestored.filter(({ reason }) => reason === 'exposesValue').length;
   const hasConflict = notRestored.some(({ reason }) => CONFLICT_REASONS.includes(reason ?? ''));
   if (exposing > 0 && !hasConflict) return createCommandError('undoExposes', { nodes: exposing, id });

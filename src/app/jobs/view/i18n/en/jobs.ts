@@ -240,7 +240,7 @@ export const jobsMessages = {
     parentMissing: 'The parent does not exist. Restore the parent first.',
     sourceNotRestored: 'The undo kept this copy, because the original znode could not be restored.',
     onlyCopy:
-      'This may be the only copy, so the undo kept it. Undo the later changes to the source first, and keep its connection open.',
+      'This may be the only copy, so the undo kept it. Undo the later changes to the source first, and keep its connection open. Otherwise compare both, and delete the copy yourself.',
     notRecorded: 'No backup was recorded, because the znode was not readable.',
     ephemeral: 'ephemeral znode',
     system: 'system znode',

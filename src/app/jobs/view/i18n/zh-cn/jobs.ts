@@ -198,7 +198,8 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     emptyParent: '此父节点已不存在，已以空数据创建',
     parentMissing: '父节点不存在，请先恢复父节点',
     sourceNotRestored: '原节点未能恢复，因此撤销时保留了此副本',
-    onlyCopy: '这可能是唯一的副本，因此撤销时予以保留。请先撤销之后对源的更改，并保持源连接处于打开状态',
+    onlyCopy:
+      '这可能是唯一的副本，因此撤销时予以保留。请先撤销之后对源的更改，并保持源连接处于打开状态；否则请比较两侧，再自行删除副本',
     notRecorded: '执行变更时无法读取该节点，因此没有备份',
     ephemeral: '临时节点',
     system: '系统节点',
