@@ -27,6 +27,9 @@ test('a second run finds the start of the unfinished move that bbae73f4 has stor
   for (const name of readdirSync(folder)) utimesSync(join(folder, name), new Date(), new Date());
 
   const at = (path: string) => ({ kind: 'live', connect: '127.0.0.1:28129', path });
-  const command = { task: { verb: 'move', from: at('/c'), to: at('/d') }, networks: [undefined, undefined] } as unknown as TransferCommand;
+  const command = {
+    task: { verb: 'move', from: at('/c'), to: at('/d') },
+    networks: [undefined, undefined],
+  } as unknown as TransferCommand;
   expect((await openMoveStartFile(home, command))?.zxid).toBe(0x23n);
 });
