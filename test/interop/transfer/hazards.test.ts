@@ -117,7 +117,7 @@ const HAZARDS: Record<string, { readonly warning?: RegExp; readonly rows: readon
   'an unreadable descendant': { warning: /unreadable|cannot (be )?read|NoAuth/, rows: [
     { job: 'delete', title: 'deletes the rest', arrange: withUnreadableChild, ends: 'incomplete', tree: 'a#2 a/y! a/y/z=key!', warns: true,
       differs: { console: [UNTOUCHED, ALL_OR_NOTHING] } },
-    { job: 'move', title: 'moves the rest', arrange: withUnreadableChild, ends: 'incomplete', tree: 'a#2 a/y! a/y/z=key! b#2 b/x=old', warns: true,
+    { job: 'move', title: 'moves the rest', arrange: withUnreadableChild, ends: 'incomplete', tree: 'a#2 a/y! a/y/z=key! b b/x=old', warns: true,
       differs: { console: [UNTOUCHED, ALL_OR_NOTHING], rename: [UNTOUCHED, 'A rename never leaves both names.'] } },
     { job: 'copy', title: 'copies the rest', arrange: withUnreadableChild, ends: 'incomplete', tree: 'a a/x=old a/y! a/y/z=key! b b/x=old', warns: true,
       differs: { console: [UNTOUCHED, ALL_OR_NOTHING] } },
@@ -125,8 +125,8 @@ const HAZARDS: Record<string, { readonly warning?: RegExp; readonly rows: readon
   'a special znode': { warning: /ephemeral/, rows: [
     { job: 'delete', title: 'names an ephemeral znode', arrange: withEphemeralChild, ends: 'done', tree: '', warns: true,
       differs: { command: [{ ends: 'incomplete', tree: 'a#2 a/y' }, 'It shows no preview, so --ephemerals gives the consent.'] } },
-    { job: 'move', title: 'leaves an ephemeral znode', arrange: withEphemeralChild, ends: 'incomplete', tree: 'a#2 a/y b#2 b/x=old', warns: true,
-      differs: { rename: [{ ends: 'done', tree: 'b#2 b/x=old' }, 'A rename never leaves both names, so its dialog offers to delete it.'] } },
+    { job: 'move', title: 'leaves an ephemeral znode', arrange: withEphemeralChild, ends: 'incomplete', tree: 'a#2 a/y b b/x=old', warns: true,
+      differs: { rename: [{ ends: 'done', tree: 'b b/x=old' }, 'A rename never leaves both names, so its dialog offers to delete it.'] } },
     { job: 'copy', title: 'skips an ephemeral znode', arrange: withEphemeralChild, ends: 'done', tree: 'a a/x=old a/y b b/x=old', warns: true },
     ...(['delete', 'move'] as const).map((job) =>
       ({ job, title: 'refuses /zookeeper', arrange: leaf, from: '/zookeeper', ends: 'incomplete' as const, tree: 'a=old' })),
