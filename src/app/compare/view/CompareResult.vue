@@ -46,12 +46,16 @@ const { loaded, failure, filter, pathFilter, rows, checkedPaths, checkedRows, se
 const active = ref<number>(0);
 watch(rows, () => (active.value = Math.max(0, Math.min(active.value, rows.value.length - 1))));
 
-const uncompared = computed(() => countUncompared(job.warnings));
+/** The job whose rows are shown. During a refresh, that is still the previous one. */
+const listedJob = computed<TransferJob>((previous) =>
+  previous?.jobId !== job.jobId && previous !== undefined && previous.jobId === loaded.value?.jobId ? previous : job,
+);
+const uncompared = computed(() => countUncompared(listedJob.value.warnings));
 /** The descendants of a skipped znode are counted, but have no rows. */
 const listed = computed(() => ({
-  ...job.counts,
+  ...listedJob.value.counts,
   same: uncompared.value,
-  leave: job.counts.leave - (job.leftOut['below'] ?? 0),
+  leave: listedJob.value.counts.leave - (listedJob.value.leftOut['below'] ?? 0),
 }));
 const getCount = (value: DifferenceFilter): number =>
   DIFFERENCE_FILTERS[value].reduce((sum, action) => sum + listed.value[action], 0);
@@ -69,7 +73,9 @@ const cards = computed(() =>
     ? checkedRows.value.slice(0, MAX_CARDS)
     : rows.value.slice(active.value, active.value + 1),
 );
-const hasNoDifference = computed(() => job.state === 'done' && filter.value === 'all' && getCount('all') === 0);
+const hasNoDifference = computed(
+  () => job.state === 'done' && listedJob.value === job && filter.value === 'all' && getCount('all') === 0,
+);
 const isCut = computed(() => loaded.value?.jobId === job.jobId && loaded.value.items.length < getCount(filter.value));
 const readsValues = computed(
   () => job.nodes <= MAX_FILE_NODES_FOR_VALUES || sides.every(({ source }) => source.kind === 'live'),
@@ -191,8 +197,9 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
 }
 
 .filters > .chips {
+  flex-wrap: wrap;
   max-width: 100%;
-  overflow-x: auto;
+  height: auto;
 }
 
 .filters > .path-filter {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * A list of differences with a checkbox and a path in each row. The parent declares the other columns. Space checks a
- * row, and Shift extends the range.
+ * row, and Shift with a click, Space or an arrow key extends the range.
  */
 import { computed } from 'vue';
 import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
@@ -11,6 +11,11 @@ import type { TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
 import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
 import VirtualTable from '../../shared/view/components/patterns/VirtualTable.vue';
+
+interface CursorMove {
+  readonly from: number;
+  readonly to: number;
+}
 
 const { rows, columns, pathWidth, checked, canCheck, root, checksOnRowClick } = defineProps<{
   rows: readonly TransferZnodeResult[];
@@ -39,8 +44,13 @@ const checkState = computed(() => {
 });
 const allColumns = computed(() => [{ key: 'path', label: t('jobs.items.columns.path'), width: pathWidth }, ...columns]);
 let anchor = 0;
+/** The list moves its cursor before it reports the key that did so. */
+let move: CursorMove | null = null;
+/** The row at which the current run of Shift and arrow keys began. */
+let rangeStart: number | null = null;
 
 const rowAt = (at: number): TransferZnodeResult => rows[at] as TransferZnodeResult;
+const listRange = (from: number, to: number) => rows.slice(Math.min(from, to), Math.max(from, to) + 1);
 const getShownPath = ({ path }: TransferZnodeResult): string => path || root;
 
 function getCheckState(row?: TransferZnodeResult) {
@@ -50,15 +60,36 @@ function getCheckState(row?: TransferZnodeResult) {
 
 function toggle(at: number, extendsRange: boolean): void {
   const from = extendsRange ? anchor : at;
-  emit('check', rows.slice(Math.min(from, at), Math.max(from, at) + 1), extendsRange || !checked.has(rowAt(at).path));
+  emit('check', listRange(from, at), extendsRange || !checked.has(rowAt(at).path));
   anchor = at;
 }
 
+function onMove(to: number): void {
+  move = { from: active.value, to };
+  active.value = to;
+}
+
+/** Checks the rows from the start of the range to the cursor, and clears those that the range has lost. */
+function extendRange({ from, to }: CursorMove): void {
+  const start = (rangeStart ??= from);
+  const range = listRange(start, to);
+  const kept = new Set(range);
+  const left = listRange(start, from).filter((row) => !kept.has(row));
+
+  if (left.length > 0) emit('check', left, false);
+  emit('check', range, true);
+  anchor = start;
+}
+
 function onClick(at: number, event: MouseEvent): void {
+  rangeStart = null;
   if (checksOnRowClick || (event.target as Element).closest('.check') !== null) toggle(at, event.shiftKey);
 }
 
 function onKey(event: KeyboardEvent): void {
+  if (event.shiftKey && event.defaultPrevented && move !== null) return extendRange(move);
+  if (event.key !== 'Shift') rangeStart = null;
+
   const row = rows[active.value];
   if (row === undefined || event.defaultPrevented) return;
   if (event.key === 'Enter') emit('open', row);
@@ -72,13 +103,14 @@ function onKey(event: KeyboardEvent): void {
 
 <template>
   <VirtualTable
-    v-model:active="active"
+    :active="active"
     class="difference-table text-sm"
     :label="t('compare.table')"
     :columns="allColumns"
     :rows="rows"
     :check-state-of="getCheckState"
     :check-all-label="t('compare.selectAll')"
+    @update:active="onMove"
     @check-all="emit('check', rows, checkState !== 'all')"
     @click="(_row, at, event) => onClick(at, event)"
     @dblclick="emit('open', $event)"
