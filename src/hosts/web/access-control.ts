@@ -62,6 +62,9 @@ interface Role {
   readonly codes: SingleUseTickets<true>;
 }
 
+/** Every page load of a viewer takes a code, and a link in a chat can bring many at once. These need about 2 MB. */
+const MAX_VIEWER_ENTRY_CODES = 10_000;
+
 function createRole(name: 'owner' | 'viewer', token: string | undefined): Role {
   const create = (purpose: string): string =>
     token === undefined ? generateSecret() : deriveSecret(token, `${name} ${purpose}`);
@@ -71,7 +74,7 @@ function createRole(name: 'owner' | 'viewer', token: string | undefined): Role {
     token: token ?? generateSecret(),
     session: create('cookie'),
     key,
-    codes: new SingleUseTickets(),
+    codes: new SingleUseTickets(name === 'viewer' ? MAX_VIEWER_ENTRY_CODES : undefined),
   };
 }
 

@@ -3,20 +3,33 @@
  * unused tickets, the oldest one is discarded.
  */
 
-import { generateSecret, secretsEqual } from './secret.ts';
+import { createHash } from 'node:crypto';
+import { generateSecret } from './secret.ts';
 
 const TICKET_TTL_MS = 120_000;
-const MAX_TICKETS = 16;
+const DEFAULT_MAX_TICKETS = 16;
+
+/** The time of a lookup by hash reveals nothing about a ticket. */
+const hashTicket = (ticket: string): string => createHash('sha256').update(ticket).digest('base64');
 
 export class SingleUseTickets<Value> {
-  /** The unused tickets, each with its value and expiry time. */
+  /** The unused tickets by their hashes, each with its value and expiry time. */
   readonly #unused = new Map<string, { readonly value: Value; readonly endsAtMs: number }>();
+
+  readonly #maxTickets: number;
+
+  constructor(maxTickets = DEFAULT_MAX_TICKETS) {
+    this.#maxTickets = maxTickets;
+  }
 
   issue(value: Value): string {
     const ticket = generateSecret();
-    this.#unused.set(ticket, { value, endsAtMs: Date.now() + TICKET_TTL_MS });
-    const [oldest] = this.#unused.keys();
-    if (this.#unused.size > MAX_TICKETS && oldest !== undefined) this.#unused.delete(oldest);
+    this.#unused.set(hashTicket(ticket), { value, endsAtMs: Date.now() + TICKET_TTL_MS });
+
+    for (const [hash, { endsAtMs }] of this.#unused) {
+      if (this.#unused.size <= this.#maxTickets && Date.now() <= endsAtMs) break;
+      this.#unused.delete(hash);
+    }
     return ticket;
   }
 
@@ -26,11 +39,9 @@ export class SingleUseTickets<Value> {
    * @returns Its value, or null if the ticket is unknown or has expired.
    */
   redeem(candidate: string): Value | null {
-    for (const [ticket, { value, endsAtMs }] of this.#unused) {
-      if (!secretsEqual(candidate, ticket)) continue;
-      this.#unused.delete(ticket);
-      return Date.now() <= endsAtMs ? value : null;
-    }
-    return null;
+    const hash = hashTicket(candidate);
+    const found = this.#unused.get(hash);
+    this.#unused.delete(hash);
+    return found !== undefined && Date.now() <= found.endsAtMs ? found.value : null;
   }
 }

@@ -129,6 +129,18 @@ test("a proxy's header signs a viewer in for 30 days, but a WebSocket needs the 
   expect((await sendHttpRequest({ port, headers: { ...BY_PROXY, cookie } })).body).toContain('zooscope-entry');
 });
 
+test("the page loads of other viewers do not evict a viewer's entry code, which works once", async () => {
+  const { port } = (await start(OWNER, VIEWER, PUBLIC_URL)).host;
+  const page = await sendHttpRequest({ port, headers: BY_PROXY });
+  for (let load = 0; load < 40; load++) await sendHttpRequest({ port, headers: BY_PROXY });
+
+  const cookie = page.headers['set-cookie']?.[0]?.split(';')[0] ?? '';
+  const code = /name="zooscope-entry" content="(.+?)"/.exec(page.body)?.[1] ?? '';
+  const request = { port, path: '/key', headers: { ...BY_PROXY, cookie, 'x-zooscope-key': code } };
+  expect((await sendHttpRequest(request)).status).toBe(200);
+  expect((await sendHttpRequest(request)).status).toBe(401);
+});
+
 test("the proxy's header counts only on a page load, with the view-only token and the public host", async () => {
   const { port } = (await start(OWNER, VIEWER, PUBLIC_URL)).host;
   const withoutPublicUrl = (await start()).host.port;
