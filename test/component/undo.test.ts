@@ -30,6 +30,23 @@ test("a toast's Undo of a rename shows the preview if a child has changed since"
   await waitFor(() => harness.ensemble.node('/old/a'));
 });
 
+test("a toast's Undo opens its review if the connection has become read-only", async () => {
+  const { harness, connectionId, create, show } = await openWindow({ readOnly: true });
+  await useConnectionsStore().allowWrites(connectionId, true);
+  create('/old', 'world:anyone:cdrwa');
+  const history = useHistoryStore();
+  await show();
+  await harness.call('node.rename', { connectionId, path: '/old', to: '/new' });
+  await waitFor(() => expect(history.newest).not.toBeNull());
+  const action = useUndoToastAction()(connectionId, '/old', true);
+  await useConnectionsStore().allowWrites(connectionId, false);
+  expect([action?.label, useUndoToastAction()(connectionId, '/old', true)?.label]).toEqual(['Undo', 'Undo…']);
+
+  action?.run();
+  await click(/^Allow writes and undo/);
+  await waitFor(() => harness.ensemble.node('/old'));
+});
+
 test("a toast's Undo of a deletion creates a missing parent only after the preview has named it", async () => {
   const { harness, connectionId, create, show } = await openWindow();
   for (const path of ['/p', '/p/a']) create(path, 'world:anyone:cdrwa');

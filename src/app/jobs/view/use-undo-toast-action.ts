@@ -1,6 +1,6 @@
 /**
  * Provides the Undo button for the toast that follows a save or a delete. It undoes a single znode immediately, and
- * asks for confirmation for several znodes or on production.
+ * asks for confirmation for several znodes, on production or on a read-only connection.
  */
 
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -39,9 +39,18 @@ export function useUndoToastAction(): (connectionId: string, path: string, isSma
     )
       return undefined;
     const openPreview = (): void => dialogs.open({ kind: 'undo', connectionId, operation, indexes: null });
-    if ((operation.nodes > 1 && !isSmall) || connections.byId.get(connectionId)?.environment === 'production')
-      return { label: t('history.undoAsks'), run: openPreview };
+    const needsReview = (): boolean => {
+      const connection = connections.byId.get(connectionId);
+      return (
+        (operation.nodes > 1 && !isSmall) || connection?.environment === 'production' || connection?.readOnly === true
+      );
+    };
+    if (needsReview()) return { label: t('history.undoAsks'), run: openPreview };
+
     const undo = async (): Promise<void> => {
+      // The connection may have become read-only since the notification appeared.
+      if (needsReview()) return openPreview();
+
       // A preview that opened later would be answered by the user’s next keys.
       const hasTyped = trackTyping();
       const request = { connectionId, operationId: operation.operationId, indexes: null, conflicts: 'leave' } as const;
