@@ -14,3 +14,10 @@ test('the export form keeps its values if an exclusion is misspelled', async () 
   expect((await findControl('Exclude')).element.value).toBe('app/secrets');
   expect(await harness.call('jobs.list', {})).toEqual([]);
 });
+
+test.for(['web', 'electron'] as const)('only a browser says whose machine has the file (%s)', async (host) => {
+  const { connectionId, showDialog } = await openWindow({}, { host });
+  await showDialog({ kind: 'transfer', what: 'export', connectionId, path: '/' });
+  await findControl(/^File/);
+  expect(document.body.textContent.includes('the machine that runs Zooscope')).toBe(host === 'web');
+});

@@ -39,6 +39,17 @@ test.each<['authFailed' | 'connecting', Component, string]>([
   await waitFor(() => expect(listButtons()).toEqual([label]));
 });
 
+test.for([true, false])('a banner speaks of edits only to those who can edit (viewer: %s)', async (isViewer) => {
+  const { harness, connectionId, show } = await openWindow();
+  const spy = vi.spyOn(viewer, 'isViewer').mockReturnValue(isViewer);
+  onTestFinished(() => spy.mockRestore());
+  harness.client.change('connecting', null);
+  await harness.clock.advance(300);
+  await show(() => h(SessionBanner, { connection: useConnectionsStore().byId.get(connectionId)! }));
+  await waitForText('The data shown may be stale.');
+  expect(document.body.textContent.includes('Your edits are kept')).toBe(!isViewer);
+});
+
 test('a window says that another one has edited, and then removed, its connection', async () => {
   const { harness, connectionId, show } = await openWindow({ name: 'prod' });
   reportOtherWindows();

@@ -341,7 +341,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await openActivity(page);
     await getActivityRows(page, 'Snapshot').waitFor();
     await click('Backups');
-    await page.getByText('No backups configured').waitFor();
+    await page.getByText('Server backups are not set up').waitFor();
   });
 
   job('restore the snapshot', ['Restore /config/orders'], async () => {

@@ -42,7 +42,10 @@ const canDownload = computed(() => mode === 'save' && app.info?.host === 'web');
 const uploadProgress = ref<number | null>(null);
 let uploadController: AbortController | null = null;
 const hint = computed(() => {
-  if (folders !== undefined) return t(folders === 'all' ? 'file.folderHint' : 'jobs.form.fileOrFolderHint');
+  if (folders === 'all') return t('file.folderHint');
+  // Only in a browser can the path belong to another machine than the user's.
+  if (hasDialog.value) return undefined;
+  if (folders === 'plain') return t('jobs.form.fileOrFolderHint');
   return t(canDownload.value ? 'jobs.form.fileHintDownload' : 'jobs.form.fileHint');
 });
 const recent = computed(() => exportFiles.value?.files.slice(0, MAX_RECENT_FILES) ?? []);

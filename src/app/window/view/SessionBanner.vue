@@ -142,6 +142,17 @@ const isElecting = computed(
     healthStore.of(connection.connectionId)?.health.verdict === 'electing',
 );
 
+/** A viewer cannot edit. */
+const addEditsKept = (text: string): string => (isViewer() ? text : t('workbench.withEditsKept', { text }));
+
+function explainDisconnection(wasConnected: boolean): string {
+  if (areServersBehind.value) return addEditsKept(t('workbench.behindText'));
+
+  const cause = connection.reasonKeyed ?? connection.reason;
+  const reason = toSentenceStart(cause === null ? t('workbench.noAnswerYet') : translateBackend(cause));
+  return wasConnected ? addEditsKept(t('workbench.lostText', { reason })) : t('workbench.waitingText', { reason });
+}
+
 function describeDisconnection(): BannerContent | null {
   if (!showsConnectionLost.value) return null;
   if (managed.value?.stoppedTitle)
@@ -156,21 +167,14 @@ function describeDisconnection(): BannerContent | null {
       icon: Vote,
       severity: 'warning',
       title: t('workbench.electingTitle'),
-      text: t('workbench.electingText'),
+      text: addEditsKept(t('workbench.electingText')),
     };
   const wasConnected = getConnectionHealth(connection) === 'lost';
-  const reason =
-    connection.reason === null
-      ? t('workbench.noAnswerYet')
-      : translateBackend(connection.reasonKeyed ?? connection.reason);
-  const explanation = areServersBehind.value
-    ? t('workbench.behindText')
-    : t(wasConnected ? 'workbench.lostText' : 'workbench.waitingText', { reason: toSentenceStart(reason) });
   return {
     icon: Unplug,
     severity: 'warning',
     title: t(wasConnected ? 'workbench.lostTitle' : 'workbench.waitingTitle'),
-    text: managed.value?.downReason ?? explanation,
+    text: managed.value?.downReason ?? explainDisconnection(wasConnected),
   };
 }
 
@@ -187,7 +191,7 @@ const banner = computed<BannerContent | null>(() => {
         icon: TimerOff,
         severity: 'error',
         title: t('workbench.expiredTitle'),
-        text: `${lostEphemeralsText.value}${t('workbench.expiredText')}`,
+        text: `${lostEphemeralsText.value}${addEditsKept(t('workbench.expiredText'))}`,
       };
     case 'authFailed':
       if (profiles.ofConnection(connection)?.access.kerberos !== undefined) {

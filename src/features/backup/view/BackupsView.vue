@@ -108,7 +108,7 @@ watch(overview, (current) => {
         >
       </template>
     </template>
-    <!-- Snapshots need no backup, so they must not look like a part of “No backups configured”. -->
+    <!-- Snapshots need no backup, so they must not look like a part of the empty state below. -->
     <SlotOutlet v-if="loaded && !archive && !failure" :of="backupSectionSlot" :props="{ connectionId }" />
     <LoadingIndicator v-if="!loaded && !failure" />
     <EmptyState v-else-if="loaded && !archive" drawing="empty" :title="t('backup.none')" :text="t('backup.noneText')">

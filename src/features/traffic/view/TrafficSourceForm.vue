@@ -82,7 +82,7 @@ async function upload(): Promise<void> {
         v-model="path"
         :kind="source === 'file' ? 'file' : 'folder'"
         :label="t(`traffic.${source}.path`)"
-        :hint="t(`traffic.${source}.pathHint`)"
+        :hint="app.info?.host === 'electron' ? undefined : t(`traffic.${source}.pathHint`)"
       />
       <LocalPathField
         v-if="source === 'logs'"

@@ -3,7 +3,7 @@
 export const backupMessages = {
   view: { backups: { name: 'Backups', show: 'Show backups' } },
   command: { openBackupArchive: 'Open backup archive…' },
-  none: 'No backups configured',
+  none: 'Server backups are not set up',
   noneText: 'A backup copies a server’s snapshots and transaction logs, so that you can restore any point in time.',
   setUp: 'Set up backups…',
   settings: 'Settings…',
