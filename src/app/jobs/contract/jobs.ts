@@ -172,6 +172,10 @@ export type ReviewableJobSpec = Extract<TransferJobSpec, { kind: 'write' | 'move
 
 export const TransferAction = v.picklist(['create', 'change', 'remove', 'same', 'leave', 'fail']);
 export type TransferAction = v.InferOutput<typeof TransferAction>;
+
+/** Siblings are listed as a job visits them, which is the default, or as the tree shows them. */
+export const JobItemOrder = v.picklist(['traversal', 'natural']);
+export type JobItemOrder = v.InferOutput<typeof JobItemOrder>;
 export const TransferCountsSchema = v.object({
   create: CountSchema,
   change: CountSchema,
@@ -342,6 +346,7 @@ export const transferCommands = {
     v.object({
       jobId: v.string(),
       actions: v.nullable(v.array(TransferAction)),
+      order: v.optional(JobItemOrder),
       from: CountSchema,
       count: v.pipe(CountSchema, v.maxValue(1_000)),
     }),

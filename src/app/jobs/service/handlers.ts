@@ -51,7 +51,7 @@ export function createJobHandlers(
       return service.start(sources.resolveJobSides(work), false, nodesPerSecondMax, selection);
     },
     'jobs.list': () => service.list(),
-    'jobs.items': ({ jobId, actions, from, count }) => service.items(jobId, actions, from, count),
+    'jobs.items': ({ jobId, actions, from, count, order }) => service.items(jobId, actions, from, count, order),
     'jobs.difference': async ({ jobId, path }, { signal }) =>
       readZnodeFromBothJobSides(
         { connections, files, tools, opened: sources.files },

@@ -9,6 +9,7 @@ import { onCancel } from '#core/base/signal.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import type {
   AnyTransferJobSpec,
+  JobItemOrder,
   TransferAction,
   TransferZnodeResult,
   TransferJob,
@@ -156,13 +157,14 @@ export class JobService {
     actions: readonly TransferAction[] | null,
     from: number,
     count: number,
+    order?: JobItemOrder,
   ): Promise<{ items: TransferZnodeResult[]; total: number; cutAt?: number }> {
     const entry = await this.#entry(jobId);
     if (entry.itemsOnDisk) {
       entry.itemsOnDisk = false;
       entry.items.add(await this.#store.loadProblemItems(jobId));
     }
-    return entry.items.page(actions, from, count);
+    return entry.items.page(actions, from, count, order);
   }
 
   /** @throws UsageError UnknownJob, NotResumable, TooManyJobs, ReadOnlyConnection, UnknownProfile or a target error. */

@@ -5,6 +5,7 @@ import { escapeCsvCell } from '#app/shared/view/base/csv.ts';
 import type { SearchHit } from '../contract.ts';
 import { listFilterConditions, type NodeFilter } from '#core/filter/filter.ts';
 import { escapeRegExp } from '#core/filter/regex-source.ts';
+import { comparePathsNaturally } from '#core/model/natural-order.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { ZnodesSelectedFromSearch } from '#app/shared/view/stores/dialogs.ts';
@@ -19,15 +20,16 @@ const SEARCH_HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'versi
 export type SearchHitRow = SearchHit | TableRowGroup<SearchHit>;
 
 /**
- * Sorts search hits by a column. Sorting by path needs no work, because the hits arrive in path order. For the other
+ * Sorts search hits by a column. Paths have the order of the tree. For the other
  * columns, the largest or newest value comes first.
  */
 export function sortSearchHits(hits: readonly SearchHit[], { key, reversed }: TableSortOrder): readonly SearchHit[] {
   const field = SEARCH_HIT_COLUMNS.find((column) => column === key) ?? 'path';
+  const byPath = hits.toSorted((a, b) => comparePathsNaturally(a.path, b.path));
   const sorted =
     field === 'path'
-      ? hits
-      : hits
+      ? byPath
+      : byPath
           .map((hit) => ({ hit, by: Number(hit.stat?.[field] ?? -1) }))
           .sort((a, b) => b.by - a.by)
           .map(({ hit }) => hit);

@@ -1,6 +1,7 @@
 /** Runs the dry run of a review, loads its differences, and tracks which ones are selected. */
 
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
+import { comparePathsNaturally } from '#core/model/natural-order.ts';
 import { MAX_REVIEW_ROWS } from '#app/jobs/contract/review.ts';
 import { isJobActive, useJobsStore, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
 import { useIsOnScreen } from '#app/shared/view/components/base/use-is-on-screen.ts';
@@ -31,7 +32,8 @@ async function loadRows(job: TransferJob, signal: AbortSignal): Promise<ReviewLi
   const rows: ReviewRow[] = [];
   let total = 1;
   while (rows.length < Math.min(total, MAX_REVIEW_ROWS) && !signal.aborted) {
-    const page = await useJobsStore().items(job.jobId, null, rows.length, PAGE_SIZE);
+    // A list that is cut must end where the job's `createsAfter` begins.
+    const page = await useJobsStore().items(job.jobId, null, rows.length, PAGE_SIZE, 'traversal');
     rows.push(...page.items);
     total = page.total;
   }
@@ -63,7 +65,10 @@ export function useReviewPreview(getWork: () => ReviewableJobSpec) {
     );
     const changed = isRefresh ? findChangedRows(next.rows, last) : new Set<string>();
     for (const path of changed) cleared.add(path);
-    preview.value = { ...next, shownRows: listShownRows(next.rows, next.work.kind), changed };
+    const shownRows = listShownRows(next.rows, next.work.kind).toSorted((a, b) =>
+      comparePathsNaturally(a.path, b.path),
+    );
+    preview.value = { ...next, shownRows, changed };
   }
 
   async function refresh(): Promise<void> {

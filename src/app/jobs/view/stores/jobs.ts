@@ -7,6 +7,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
 import type {
+  JobItemOrder,
   TransferAction,
   TransferZnodeResult,
   TransferJob,
@@ -57,8 +58,9 @@ const items = (
   actions: readonly TransferAction[] | null,
   from: number,
   count: number,
+  order: JobItemOrder = 'natural',
 ): Promise<{ items: TransferZnodeResult[]; total: number; cutAt?: number | undefined }> =>
-  getBackend().call('jobs.items', { jobId, actions: actions === null ? null : [...actions], from, count });
+  getBackend().call('jobs.items', { jobId, actions: actions === null ? null : [...actions], from, count, order });
 
 /**
  * Reads the current state of a znode in both trees of a job, such as the source and the target of a copy.

@@ -5,7 +5,8 @@
  * If the keys of two names differ, they must give the same order as `compareNames`.
  */
 
-import { MAX_SUFFIX_DIGITS, SEQUENCE_DIGITS, type NameSortOrder } from './name-order.ts';
+import { MAX_SUFFIX_DIGITS, SEQUENCE_DIGITS } from '#core/model/natural-order.ts';
+import type { NameSortOrder } from './name-order.ts';
 import { INT_BYTES, isAscii, decodePackedName, getChildNameEndOffset } from './child-names.ts';
 
 /**
