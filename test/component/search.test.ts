@@ -68,7 +68,7 @@ test('the switch follows a typed keyword, which leaves other words as names', as
   expect(await isChosen('Data')).toBe(true);
 });
 
-test('Go to path finds every name after one search, without a call, and builds no list by itself', async () => {
+test('Go to path finds every name after one search, and starts no scan by itself', async () => {
   const { harness, search, suggest } = await openSearch();
   const calls = vi.spyOn(harness.dispatcher, 'call');
   expect(await suggest('ord pool')).toEqual([]);
@@ -80,7 +80,7 @@ test('Go to path finds every name after one search, without a call, and builds n
   expect(await suggest('no-such-name')).toEqual([]);
   await waitForText(AGE_NOTE);
   await findControl('Search the whole tree again for “no-such-name”');
-  expect(calls).not.toHaveBeenCalled();
+  expect(calls.mock.calls.filter(([, name]) => name !== 'tree.stats')).toEqual([]);
 });
 
 test('a search that skips a subtree keeps no list, and that of a subtree does not replace a larger one', async () => {

@@ -209,8 +209,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.keyboard.press('ControlOrMeta+p');
     await page.getByRole('option', { name: '/blobs/a.json Favourite' }).waitFor();
     await getPathField(page).fill('bjsn');
+    await page.getByText('Newer znodes may be missing').waitFor();
     await captureScreenshotVariants(app, page, 'go-to-name');
-    await page.keyboard.press('Enter');
+    await page.getByRole('option', { name: '/blobs/b.json', selected: false }).click();
     await getZnodeDetailPane(page, '/blobs/b.json').waitFor();
     await page.keyboard.press('ControlOrMeta+p');
     await getPathField(page).and(page.locator(':focus')).fill('db-7');

@@ -22,6 +22,8 @@ const PRIORITIES: Readonly<Record<AutomaticPurpose, { readonly floorBytes: numbe
   detection: { floorBytes: 200_000, weight: 2 },
   report: { floorBytes: 300_000, weight: 2 },
   readAhead: { floorBytes: 300_000, weight: 1 },
+  // A walk could empty the bucket within a second, so it leaves room for the largest value of an open znode.
+  names: { floorBytes: 1_100_000, weight: 1 },
 };
 
 export class AutomaticBudget {

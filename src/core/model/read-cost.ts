@@ -40,7 +40,16 @@ export const estimateListBytes = (childCount: number): number => childCount * AS
 /** The user has asked for these: a click or a command, a job or a scan, and a watch or an alert rule. */
 const REQUESTED_PURPOSES = ['interactive', 'job', 'watch'] as const;
 /** Zooscope sends these by itself. `openZnode` and `reread` follow a change, and `status` queries the servers. */
-const AUTOMATIC_PURPOSES = ['openZnode', 'status', 'poll', 'reread', 'detection', 'report', 'readAhead'] as const;
+const AUTOMATIC_PURPOSES = [
+  'openZnode',
+  'status',
+  'poll',
+  'reread',
+  'detection',
+  'report',
+  'readAhead',
+  'names',
+] as const;
 export const READ_PURPOSES = [...REQUESTED_PURPOSES, ...AUTOMATIC_PURPOSES] as const;
 
 export type ReadPurpose = (typeof READ_PURPOSES)[number];

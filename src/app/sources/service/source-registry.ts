@@ -14,6 +14,7 @@ import type { ConnectionsService } from '../../connections/service/connections-s
 import type { WindowConnections } from '../../connections/service/window-connections.ts';
 import type { CommandHandlersFor, RendererCallContext, ServiceEventEmitFn } from '../../shared/service/context.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
+import { listPathsOfSmallEnsemble, NO_PATH_LISTING } from './list-paths.ts';
 import { readZnodeDataSummaries } from './value-summaries.ts';
 import { createSubscribedSource } from './subscribed-source.ts';
 import type { WatcherProvider } from '../../subscriptions/service/subscription-watches.ts';
@@ -105,6 +106,7 @@ type SourceCommandName =
   | 'tree.children'
   | 'tree.stats'
   | 'tree.countNodes'
+  | 'tree.listPaths'
   | 'node.summaries'
   | 'node.read'
   | 'node.stat'
@@ -158,6 +160,10 @@ export function createSourceHandlers(
     'tree.countNodes': async ({ connectionId, path }, { signal }) => ({
       nodes: await countSubtreeNodes(files, connections, connectionId, path, signal),
     }),
+    'tree.listPaths': ({ connectionId }, { signal }) =>
+      files.find(connectionId) === undefined
+        ? listPathsOfSmallEnsemble(connections.get(connectionId).client, signal)
+        : NO_PATH_LISTING,
     'node.summaries': (params, call) =>
       sources.readSubscribed(params, call, { ...VISIBLE_ROWS, isBulk: true, purpose: 'interactive' }, (source) =>
         readZnodeDataSummaries(source, params.paths, call.signal),

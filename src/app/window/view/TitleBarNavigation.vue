@@ -1,16 +1,17 @@
 <script setup lang="ts">
 /** Back, Forward, and the field that opens a path, runs a command or follows a `zk://` link. */
 import { ArrowLeft, ArrowRight, Search } from '@lucide/vue';
-import { computed, useTemplateRef } from 'vue';
+import { computed, useTemplateRef, watch } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
+import { forgetDeletedRecentPaths, forgetIfMissing } from '../../tree/view/stores/deleted-paths.ts';
 import { usePathListsStore } from '../../tree/view/stores/path-lists.ts';
 import { useTreeStore } from '../../tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import { useCommandHandler } from '../../shared/view/components/base/use-command-handler.ts';
 import NodePathField from '../../tree/view/path-field/NodePathField.vue';
-import { usePathFieldChoices, usePathListNote } from './use-path-field-choices.ts';
+import { usePathFieldChoices } from './use-path-field-choices.ts';
 
 const MAX_RECENT_PATHS = 12;
 const STEPS = [
@@ -22,8 +23,7 @@ const { t } = useText();
 const commands = useCommandsStore();
 const tree = useTreeStore();
 const workbench = useWorkbenchStore();
-const findChoices = usePathFieldChoices();
-const describeChoices = usePathListNote();
+const { findOffer, prepareOffer } = usePathFieldChoices();
 const field = useTemplateRef<{ focus: (text: string) => Promise<void> }>('field');
 const recent = computed(() => workbench.getWorkspace(workbench.shownId ?? '')?.recent.slice(0, MAX_RECENT_PATHS) ?? []);
 const label = computed(() => t(workbench.shownId === null ? 'workbench.commandField' : 'workbench.pathField'));
@@ -45,10 +45,14 @@ function focusField(): void {
   void field.value?.focus(workbench.activePath(workbench.shownId ?? '') ?? '');
 }
 
+function checkRecentPaths(): void {
+  if (workbench.shownId !== null) void forgetDeletedRecentPaths(workbench.shownId);
+}
+
 function go(path: string): void {
   if (workbench.shownId !== null) {
     void tree.goTo(workbench.shownId, path);
-    void usePathListsStore().forgetIfMissing(workbench.shownId, path);
+    void forgetIfMissing(workbench.shownId, path);
   }
   commands.run(workbench.isTreeHidden ? 'focusNode' : 'focusTree');
   previousFocus = null;
@@ -60,6 +64,8 @@ function restoreFocus(): void {
 }
 
 useCommandHandler('goToPath', focusField);
+// A new list of paths may show that a recent znode is gone.
+watch(() => usePathListsStore().getReadTime(workbench.shownId ?? ''), checkRecentPaths);
 </script>
 
 <template>
@@ -81,8 +87,9 @@ useCommandHandler('goToPath', focusField);
       :label="label"
       :placeholder="label"
       :recent="recent"
-      :find-choices="findChoices"
-      :describe-choices="describeChoices"
+      :find-offer="findOffer"
+      @focusin="checkRecentPaths"
+      @query="prepareOffer"
       @go="go"
       @leave="restoreFocus"
     >

@@ -1,12 +1,11 @@
 /** Finds what the title bar's field offers for text that is not a path: znodes, commands, a search, or a link. */
 
-import { ChevronRight, Link, Search } from '@lucide/vue';
+import { ChevronRight, Link, ListTree, Search, Square } from '@lucide/vue';
 import { nextTick } from 'vue';
 import { quoteFilterTextIfNeeded } from '#core/filter/tokenizer.ts';
 import { unescapeDisplayText } from '#core/model/display-escape.ts';
-import { describeInvalidPath } from '#core/model/znode-path.ts';
 import { MAX_PACKED_PATHS } from '#core/model/packed-paths.ts';
-import { containsQueryTerms } from '../../tree/view/path-field/fuzzy-paths.ts';
+import { containsFragments } from '../../tree/view/path-field/fuzzy-paths.ts';
 import {
   filterPaletteEntries,
   isDestructiveCommand,
@@ -15,16 +14,13 @@ import {
   recordRecentCommand,
   sortPaletteEntries,
 } from './palette-order.ts';
-import {
-  normalizeTypedPath,
-  type PathFieldAction,
-  type PathFieldChoice,
-} from '../../tree/view/path-field/path-completion.ts';
+import type { PathFieldAction, PathFieldChoice, PathFieldOffer } from '../../tree/view/path-field/path-completion.ts';
+import { useTypedPath, type TypedPath } from '../../tree/view/path-field/use-typed-path.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useCommandsStore } from '../../shared/view/stores/commands.ts';
 import { useLinksStore } from './stores/links.ts';
 import { usePathCompletionStore } from '../../tree/view/stores/path-completion.ts';
-import { usePathListsStore } from '../../tree/view/stores/path-lists.ts';
+import { coversTree, useAutomaticPathListsStore, usePathListsStore } from '../../tree/view/stores/path-lists.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { nodeNameSearchProviders } from '../../workbench/view/extensions.ts';
@@ -43,85 +39,161 @@ const toSearchFilter = (text: string): string =>
     )
     .join(' ');
 
-/** Says how old and how complete the list of searched paths is, if the choices for a text use it. */
-export function usePathListNote(): (text: string) => string | null {
-  const { t, count } = useText();
-  const format = useFormat();
-  const workbench = useWorkbenchStore();
-  return (text) => {
-    const list = /^\s*(?:[>》]|zk:\/\/)/i.test(text) ? undefined : usePathListsStore().of(workbench.shownId ?? '');
-    if (list === undefined) return null;
-    const { root, atMs, index, hasGaps } = list;
-    return [
-      t(`workbench.pathList.${root === '/' ? 'whole' : 'subtree'}`, { path: root, ago: format.ago(atMs, Date.now()) }),
-      ...(index.isTruncated ? [count('workbench.pathList.truncated', MAX_PACKED_PATHS)] : []),
-      ...(hasGaps ? [t('workbench.pathList.gaps')] : []),
-    ].join(' ');
-  };
+const LINK = /^\s*zk:\/\//i;
+/** A Chinese input method types the second character for the first. */
+const COMMAND_PREFIX = /^\s*[>》]/;
+
+function findCommands(query: string): CommandPaletteEntry[] {
+  const entries = listPaletteEntries(useCommandsStore().available, useWorkbenchStore().shown).filter(
+    ({ command }) => command !== 'goToPath',
+  );
+  return sortPaletteEntries(
+    filterPaletteEntries(entries, query),
+    loadRecentCommands(),
+    useText().language.value,
+    query,
+  );
 }
 
-export function usePathFieldChoices(): (text: string) => readonly PathFieldChoice[] {
-  const { t, language } = useText();
+const isSafeDefault = (entry: CommandPaletteEntry | undefined): boolean =>
+  entry !== undefined &&
+  entry.unavailableReason === undefined &&
+  entry.command !== 'save' &&
+  !isDestructiveCommand(entry.command);
+
+function toAction({ command, title, unavailableReason }: CommandPaletteEntry): PathFieldAction {
   const commands = useCommandsStore();
-  const links = useLinksStore();
-  const workbench = useWorkbenchStore();
-
-  function findCommands(query: string): CommandPaletteEntry[] {
-    const entries = listPaletteEntries(commands.available, workbench.shown).filter(
-      ({ command }) => command !== 'goToPath',
-    );
-    return sortPaletteEntries(filterPaletteEntries(entries, query), loadRecentCommands(), language.value, query);
-  }
-
-  const toAction = ({ command, title, unavailableReason }: CommandPaletteEntry): PathFieldAction => ({
+  return {
     id: command,
     label: title,
     icon: ChevronRight,
     keys: commands.getShortcutLabel(command),
     unavailableReason,
-    isRisky: command === 'save' || isDestructiveCommand(command),
     run() {
       recordRecentCommand(command);
       void nextTick(() => commands.run(command));
     },
-  });
-
-  return (input) => {
-    const text = input.trim();
-    const connectionId = workbench.shownId;
-    if (/^zk:\/\//i.test(text))
-      return [{ id: 'link', label: t('workbench.link.follow'), icon: Link, run: () => links.open(text) }];
-    if (connectionId === null || /^[>》]/.test(text)) return findCommands(text.replace(/^[>》]/, '')).map(toAction);
-
-    const query = unescapeDisplayText(input);
-    const paths = usePathCompletionStore().findKnownPaths(connectionId, query, MAX_NAME_MATCHES);
-
-    // Text that contains a slash may be a path without its leading slash.
-    const rooted = normalizeTypedPath(text);
-    const searches = nodeNameSearchProviders.items.slice(0, 1).map(({ label, repeatLabel, run }) => ({
-      id: 'search',
-      label: t(usePathListsStore().of(connectionId)?.root === '/' ? repeatLabel : label, { text }),
-      icon: Search,
-      run: () => run(connectionId, toSearchFilter(text)),
-    }));
-
-    // The text may be a znode name, so only an available command with a matching title comes before the search.
-    const found = findCommands(text);
-    const byTitle = found
-      .filter((entry) => entry.unavailableReason === undefined && matchesTitle(entry, text))
-      .slice(0, MAX_COMMAND_MATCHES);
-    const others = found.filter((entry) => !byTitle.includes(entry)).slice(0, MAX_COMMAND_MATCHES - byTitle.length);
-
-    return [
-      ...new Set([
-        // A long path has the scattered letters of many words, so such a match must not take Enter from a command.
-        ...paths.filter((path) => containsQueryTerms(path, query)),
-        ...byTitle.map(toAction),
-        ...paths,
-        ...(text.includes('/') && describeInvalidPath(rooted) === null ? [rooted] : []),
-      ]),
-      ...searches,
-      ...others.map(toAction),
-    ];
   };
+}
+
+/** The text may be a znode name, so only an available command with a matching title comes before the search. */
+function splitCommands(text: string) {
+  const found = findCommands(text);
+  const byTitle = found
+    .filter((entry) => entry.unavailableReason === undefined && matchesTitle(entry, text))
+    .slice(0, MAX_COMMAND_MATCHES);
+  const others = found.filter((entry) => !byTitle.includes(entry)).slice(0, MAX_COMMAND_MATCHES - byTitle.length);
+  return { byTitle, others };
+}
+
+/** Separates the paths that Enter may open from the guesses. A long path has the scattered letters of many words. */
+function findPaths(connectionId: string, query: string, typed: TypedPath | null) {
+  const { paths, more } = usePathCompletionStore().findKnownPaths(connectionId, query, MAX_NAME_MATCHES);
+  const others = paths.filter((path) => path !== typed?.path);
+  const sure = others.filter((path) => containsFragments(path, query));
+  const guesses = others.filter((path) => !sure.includes(path));
+
+  const isKnown = others.length < paths.length;
+  if (typed?.state === 'exists' || (isKnown && typed !== null && typed.state !== 'missing')) sure.unshift(typed.path);
+  else if (typed?.state === 'unknown' && query.includes('/')) guesses.unshift(typed.path);
+  return { sure, guesses, more };
+}
+
+/** Returns the rows that look beyond the known names. The first one is the default, unless a read is running. */
+function listScanActions(connectionId: string, text: string): PathFieldAction[] {
+  const { t } = useText();
+  const [provider] = nodeNameSearchProviders.items;
+  if (provider === undefined) return [];
+
+  const isCovered = coversTree(usePathListsStore().of(connectionId));
+  const search = {
+    id: 'search',
+    label: t(isCovered ? provider.repeatLabel : provider.label, { text }),
+    icon: Search,
+    run: () => provider.run(connectionId, toSearchFilter(text)),
+  };
+
+  const reader = provider.getNameReader(connectionId);
+  const row = { id: 'names', staysOpen: true };
+  if (reader.progress !== null)
+    return [{ ...row, label: t('workbench.pathList.stop'), icon: Square, run: reader.stop }, search];
+  if (isCovered || useAutomaticPathListsStore().isReading(connectionId)) return [search];
+
+  const read = { ...row, label: t('workbench.pathList.read'), icon: ListTree, run: reader.start };
+  // On production, Enter alone starts no scan. The Search view first shows its cost.
+  return useWorkbenchStore().shown?.environment === 'production' ? [search, read] : [read, search];
+}
+
+/** Says how old and how complete the list of paths is. */
+function describeList(connectionId: string): string[] {
+  const { t, count } = useText();
+  const list = usePathListsStore().of(connectionId);
+  if (useAutomaticPathListsStore().isReading(connectionId)) return [t('workbench.pathList.reading')];
+  if (list === undefined) return [t('workbench.pathList.none')];
+
+  const { root, atMs, index, hasGaps } = list;
+  return [
+    t(`workbench.pathList.${root === '/' ? 'whole' : 'subtree'}`, {
+      path: root,
+      ago: useFormat().ago(atMs, Date.now()),
+    }),
+    ...(index.isTruncated ? [count('workbench.pathList.truncated', MAX_PACKED_PATHS)] : []),
+    ...(hasGaps ? [t('workbench.pathList.gaps')] : []),
+  ];
+}
+
+function findNameOffer(connectionId: string, input: string, typed: TypedPath | null): PathFieldOffer {
+  const text = input.trim();
+  const { sure, guesses, more } = findPaths(connectionId, unescapeDisplayText(input), typed);
+  const { byTitle, others } = splitCommands(text);
+  const scans = listScanActions(connectionId, text);
+  const progress = nodeNameSearchProviders.items[0]?.getNameReader(connectionId).progress ?? null;
+  const note = [
+    ...(more > 0 ? [useText().count('workbench.pathList.more', more)] : []),
+    ...(progress === null ? describeList(connectionId) : [progress]),
+  ].join(' ');
+
+  const matches: PathFieldChoice[] = [...sure, ...byTitle.map(toAction)];
+  const rest = matches.length > 0 ? [...guesses, ...scans] : [...scans, ...guesses];
+  const offer = { choices: [...matches, ...rest, ...others.map(toAction)], note };
+
+  const isChecking = typed?.state === 'pending';
+  // The tree keeps the root's children current, so a match for a single name need not wait.
+  const mayBeOutranked = isChecking && text.includes('/') && sure[0] !== typed.path;
+  if (sure.length > 0) return { ...offer, preselects: true, isPending: mayBeOutranked };
+  if (byTitle.length > 0) return { ...offer, preselects: isSafeDefault(byTitle[0]) };
+  const isPending = isChecking || useAutomaticPathListsStore().isReading(connectionId);
+  return { ...offer, preselects: scans.length > 0 && progress === null, isPending };
+}
+
+export function usePathFieldChoices() {
+  const { t } = useText();
+  const links = useLinksStore();
+  const workbench = useWorkbenchStore();
+  const automaticLists = useAutomaticPathListsStore();
+  const typedPath = useTypedPath();
+
+  /** Sends the requests for the field's new text. `findOffer` sends none, and follows their replies. */
+  function prepareOffer(text: string | null): void {
+    const connectionId = workbench.shownId;
+    if (text === null || connectionId === null || LINK.test(text) || COMMAND_PREFIX.test(text))
+      return typedPath.clear();
+
+    typedPath.check(connectionId, text);
+    void automaticLists.readIfDue(connectionId);
+  }
+
+  function findOffer(text: string): PathFieldOffer {
+    if (LINK.test(text)) {
+      const run = () => links.open(text.trim());
+      return { choices: [{ id: 'link', label: t('workbench.link.follow'), icon: Link, run }], preselects: true };
+    }
+    if (workbench.shownId !== null && !COMMAND_PREFIX.test(text))
+      return findNameOffer(workbench.shownId, text, typedPath.typed.value);
+
+    const found = findCommands(text.replace(COMMAND_PREFIX, '').trim());
+    return { choices: found.map(toAction), preselects: isSafeDefault(found[0]) };
+  }
+
+  return { prepareOffer, findOffer };
 }

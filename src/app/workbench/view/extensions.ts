@@ -83,6 +83,14 @@ export interface AppManagedServerStatus {
 export const managedServerProviders =
   defineExtensionPoint<(connection: ConnectionState) => AppManagedServerStatus | undefined>();
 
+/** Reads all names of a connection into its list of paths. */
+export interface NodeNameReader {
+  /** Describes the running read, or is null if there is none. */
+  readonly progress: string | null;
+  readonly start: () => void;
+  readonly stop: () => void;
+}
+
 /**
  * Provides the search that the path field offers when the user types a name instead of a path. Only the first provider
  * is used.
@@ -93,4 +101,5 @@ export const nodeNameSearchProviders = defineExtensionPoint<{
   /** The label while the field suggests the paths of an earlier search. */
   readonly repeatLabel: MessageKey;
   readonly run: (connectionId: string, filter: string) => void;
+  readonly getNameReader: (connectionId: string) => NodeNameReader;
 }>();

@@ -228,6 +228,20 @@ export const nodeCommands = {
     v.object({ nodes: v.nullable(CountSchema) }),
   ),
   /**
+   * Lists all paths of a small ensemble within the automatic budget, as `PackedPaths`. They are absent for a file, and
+   * if the server is large or does not report its size. The call can be cancelled.
+   */
+  'tree.listPaths': defineCommand(
+    'read',
+    v.object({ connectionId: v.string() }),
+    v.object({
+      paths: v.optional(v.object({ steps: v.string(), isTruncated: v.boolean() })),
+      unreadable: CountSchema,
+      /** Whether a list was left out because of its size or the budget. */
+      isPartial: v.boolean(),
+    }),
+  ),
+  /**
    * Reads the Stats of up to 500 visible rows with pipelined requests, and returns them in request order. The call can
    * be cancelled.
    */

@@ -11,6 +11,7 @@ import { usePathListsStore } from '#app/tree/view/stores/path-lists.ts';
 import { pointInTimeChangedListeners } from '#app/sources/view/stores/source-events.ts';
 import { quoteFilterTextIfNeeded } from '#core/filter/tokenizer.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { getNameReader } from './name-reader.ts';
 import { useSearchStore } from './store.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
 import { searchMessages } from './i18n/en/search.ts';
@@ -45,7 +46,8 @@ pathSuggestionProviders.addForAll((connectionId) => {
 });
 
 pointInTimeChangedListeners.add((connectionId) => {
-  const { search, space } = useSearchStore().of(connectionId);
+  const { search, space, names } = useSearchStore().of(connectionId);
+  names.reset();
   for (const { walk } of [search, space]) walk.reset();
   search.hits = [];
   space.report = null;
@@ -103,5 +105,6 @@ treeFilterSlot.add(
 nodeNameSearchProviders.addForAll({
   label: 'search.wholeTree',
   repeatLabel: 'search.wholeTreeAgain',
+  getNameReader,
   run: (connectionId, filter) => useSearchStore().showSearch(connectionId, filter, 'run'),
 });

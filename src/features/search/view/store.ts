@@ -43,6 +43,8 @@ export interface SpaceUsageViewState {
 
 /** The state of the Search and Space views of one connection. */
 interface ViewStates {
+  /** The scan that reads the names for Go to path. It has no tab. */
+  readonly names: ScanController;
   readonly search: SearchViewState;
   readonly space: SpaceUsageViewState;
 }
@@ -50,6 +52,7 @@ interface ViewStates {
 function createViewStates(connectionId: string, isProduction: boolean): ViewStates {
   const createScan = (): ScanController => markRaw(new ScanController(connectionId, isProduction ? 'gentle' : 'quick'));
   return {
+    names: createScan(),
     search: shallowReactive<SearchViewState>({
       walk: createScan(),
       typed: '',
@@ -69,7 +72,7 @@ function createViewStates(connectionId: string, isProduction: boolean): ViewStat
  *
  * @returns A function that removes the watchers.
  */
-function stopScansOnTabClose(states: ViewStates, isTabOpen: (view: keyof ViewStates) => boolean): () => void {
+function stopScansOnTabClose(states: ViewStates, isTabOpen: (view: 'search' | 'space') => boolean): () => void {
   // Use a detached effect scope, so that the watchers outlive the component that first requested this state.
   const scope = effectScope(true);
   for (const view of ['search', 'space'] as const) {
@@ -101,6 +104,7 @@ export const useSearchStore = defineStore('search', () => {
   }
 
   onConnectionClosed((connectionId) => {
+    states.get(connectionId)?.names.stop();
     states.get(connectionId)?.end();
     states.delete(connectionId);
   });

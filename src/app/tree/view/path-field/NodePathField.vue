@@ -3,19 +3,19 @@
  * A znode path field with autocompletion (the ARIA combobox pattern). The arrow keys highlight a suggestion, Tab
  * completes it, Enter navigates and Escape cancels.
  *
- * Unless the field is part of a form, text without a leading slash is not completed. `findChoices` supplies the
+ * Unless the field is part of a form, text without a leading slash is not completed. `findOffer` supplies the
  * suggestions for such text.
  */
 import { Star } from '@lucide/vue';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { unescapeDisplayText, escapeForDisplay } from '#core/model/display-escape.ts';
 import { describeInvalidPath } from '#core/model/znode-path.ts';
-import { normalizeTypedPath, type PathFieldChoice } from './path-completion.ts';
+import { normalizeTypedPath, type PathFieldChoice, type PathFieldOffer } from './path-completion.ts';
 import { usePathValidator } from '#app/shared/view/i18n/use-path-validator.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useBookmarksStore } from '#app/workbench/view/stores/bookmarks.ts';
-import NodeName from '#app/shared/view/components/base/NodeName.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
+import MatchedPath from './MatchedPath.vue';
 import { usePathCompletion } from './use-path-completion.ts';
 
 const {
@@ -24,8 +24,7 @@ const {
   recent = [],
   keep = false,
   placeholder = undefined,
-  findChoices = undefined,
-  describeChoices = undefined,
+  findOffer = undefined,
 } = defineProps<{
   /** The connection whose paths are completed, or null if there is none. */
   connectionId: string | null;
@@ -40,11 +39,14 @@ const {
    * it loses the focus, and keeps the focus on Enter and Escape.
    */
   keep?: boolean | undefined;
-  findChoices?: ((text: string) => readonly PathFieldChoice[]) | undefined;
-  /** Returns a note to show below the suggestions of `findChoices`. */
-  describeChoices?: ((text: string) => string | null) | undefined;
+  findOffer?: ((text: string) => PathFieldOffer) | undefined;
 }>();
-const emit = defineEmits<{ go: [path: string]; leave: [] }>();
+const emit = defineEmits<{
+  go: [path: string];
+  leave: [];
+  /** Reports the text for which `findOffer` is used, or null once there is none. */
+  query: [text: string | null];
+}>();
 const { t } = useText();
 const getPathProblem = usePathValidator();
 const bookmarks = useBookmarksStore();
@@ -56,19 +58,23 @@ const inputText = ref<string>(escapeForDisplay(path));
 const focused = ref<boolean>(false);
 /** Whether the user has typed since the field got the focus. */
 const edited = ref<boolean>(false);
-const activeIndex = ref<number>(-1);
+/** The key of the suggestion that the user has moved to. It stays highlighted if a reply changes the list. */
+const chosenKey = ref<string | null>(null);
+/** Whether Enter was pressed while the offer was pending. */
+const isEnterWaiting = ref<boolean>(false);
 const active = computed(() => focused.value && edited.value);
 const { completedPaths, note, busy } = usePathCompletion(() => connectionId, inputText, active);
 const favourites = computed(() => (keep ? [] : bookmarks.of(connectionId ?? '').favourites));
 const isQuery = computed(
   () => !keep && (connectionId === null || (edited.value && /^\s*[^\s/]/.test(inputText.value))),
 );
+const query = computed(() => (focused.value && isQuery.value ? inputText.value : null));
+const offer = computed(() => (query.value === null ? undefined : findOffer?.(query.value)));
 const suggestions = computed((): readonly PathFieldChoice[] => {
   if (!focused.value) return [];
-  if (isQuery.value) return findChoices?.(inputText.value) ?? [];
+  if (isQuery.value) return offer.value?.choices ?? [];
   return edited.value ? completedPaths.value : [...new Set([...favourites.value, ...recent])];
 });
-const queryNote = computed(() => (focused.value && isQuery.value ? describeChoices?.(inputText.value) : null));
 const open = computed(() => focused.value && (suggestions.value.length > 0 || note.value !== null || isQuery.value));
 const problem = computed(() =>
   edited.value && !isQuery.value && inputText.value.trim() !== ''
@@ -78,6 +84,10 @@ const problem = computed(() =>
 const isDisabled = (choice: PathFieldChoice): boolean =>
   typeof choice !== 'string' && choice.unavailableReason !== undefined;
 const getChoiceKey = (choice: PathFieldChoice): string => (typeof choice === 'string' ? choice : choice.id);
+const activeIndex = computed(() => {
+  if (chosenKey.value !== null) return suggestions.value.map(getChoiceKey).indexOf(chosenKey.value);
+  return offer.value?.preselects === true ? 0 : -1;
+});
 
 watch(
   () => path,
@@ -85,14 +95,18 @@ watch(
     if (!focused.value) inputText.value = escapeForDisplay(next);
   },
 );
-// Compare the keys, because the list is rebuilt whenever the state of a command changes.
 watch(
-  () => [inputText.value, ...suggestions.value.map(getChoiceKey)].join('\n'),
+  [inputText, focused],
   () => {
-    const [first] = suggestions.value;
-    const canPreselect = isQuery.value && first !== undefined && (typeof first === 'string' || first.isRisky !== true);
-    activeIndex.value = canPreselect && !isDisabled(first) ? 0 : -1;
+    chosenKey.value = null;
+    isEnterWaiting.value = false;
   },
+  { flush: 'sync' },
+);
+watch(query, (text) => emit('query', text), { flush: 'sync' });
+watch(
+  () => isEnterWaiting.value && offer.value?.isPending !== true,
+  (isReady) => isReady && submit(),
 );
 
 /**
@@ -106,6 +120,10 @@ function getTypedPath(): string {
 
 function go(target: PathFieldChoice): void {
   if (isDisabled(target)) return;
+  if (typeof target !== 'string' && target.staysOpen === true) {
+    chosenKey.value = null;
+    return target.run();
+  }
   if (typeof target !== 'string') {
     input.value?.blur();
     emit('leave');
@@ -118,6 +136,13 @@ function go(target: PathFieldChoice): void {
   emit('go', target);
 }
 
+function submit(): void {
+  isEnterWaiting.value = chosenKey.value === null && offer.value?.isPending === true;
+  if (isEnterWaiting.value) return;
+
+  if (activeIndex.value !== -1 || !isQuery.value) go(suggestions.value[activeIndex.value] ?? getTypedPath());
+}
+
 function complete(to: string): void {
   inputText.value = `${escapeForDisplay(to)}/`;
   edited.value = true;
@@ -127,7 +152,10 @@ function complete(to: string): void {
 function moveHighlight(step: number): void {
   const { length } = suggestions.value;
   if (length === 0) return;
-  activeIndex.value = (activeIndex.value + step + (activeIndex.value === -1 && step < 0 ? 1 : 0) + length) % length;
+
+  const from = activeIndex.value === -1 && step < 0 ? 0 : activeIndex.value;
+  chosenKey.value = getChoiceKey(suggestions.value[(from + step + length) % length] as PathFieldChoice);
+  isEnterWaiting.value = false;
   void nextTick(() => listbox.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' }));
 }
 
@@ -152,7 +180,7 @@ function onKey(event: KeyboardEvent): void {
     case 'Enter':
       // Without a highlighted suggestion, Enter also submits the surrounding form.
       if (keep && activeIndex.value === -1) return go(getTypedPath());
-      if (activeIndex.value !== -1 || !isQuery.value) go(suggestions.value[activeIndex.value] ?? getTypedPath());
+      submit();
       break;
     case 'Escape':
       // In a form with no suggestions to dismiss, Escape closes the surrounding dialog.
@@ -223,7 +251,7 @@ defineExpose({ focus });
         @blur="onBlur"
         @keydown="onKey"
       />
-      <Spinner v-if="busy && active" :size="12" />
+      <Spinner v-if="(busy && active) || isEnterWaiting" :size="12" />
       <slot v-if="!focused" name="end" />
     </div>
     <div v-if="open || problem" class="popup" @mousedown.prevent>
@@ -244,7 +272,11 @@ defineExpose({ focus });
           @click="go(suggestion)"
         >
           <template v-if="typeof suggestion === 'string'">
-            <NodeName :path="suggestion" :neighbours="suggestions.filter((each) => typeof each === 'string')" />
+            <MatchedPath
+              :path="suggestion"
+              :query="query ?? ''"
+              :neighbours="suggestions.filter((each) => typeof each === 'string')"
+            />
             <Star
               v-if="favourites.includes(suggestion)"
               class="sign"
@@ -263,7 +295,7 @@ defineExpose({ focus });
           </template>
         </li>
       </ul>
-      <p v-if="note ?? queryNote" class="note">{{ note ?? queryNote }}</p>
+      <p v-if="note || offer?.note" class="note">{{ note ?? offer?.note }}</p>
       <p v-else-if="isQuery && suggestions.length === 0" class="note">{{ t('workbench.paletteEmpty') }}</p>
     </div>
   </div>

@@ -8,15 +8,23 @@ const RANK = { equal: 0, start: 1, inside: 2, ancestor: 3, scatteredInName: 6, s
 const SLASH = '/';
 
 const splitTerms = (query: string): string[] => query.toLowerCase().match(/\S+/g) ?? [];
+/** Returns the parts of a query between its spaces and slashes. */
+export const splitFragments = (query: string): string[] => query.toLowerCase().match(/[^\s/]+/g) ?? [];
 export const toSearchText = (stored: string): string => (decodeUrlEncodedName(stored) ?? stored).toLowerCase();
 
 /** A URL with its parameters has the scattered letters of almost any word, so only its label counts for those. */
 export const toScatteredText = (stored: string, searchText: string): string =>
   stored.includes('%') ? formatZnodeLabel(stored).toLowerCase() : searchText;
 
-/** Whether a path contains each term of a query as it was typed, and not only as scattered letters. */
-export const containsQueryTerms = (path: string, query: string): boolean =>
+/** Whether a path contains each term of a query as it was typed, with its slashes. */
+const containsQueryTerms = (path: string, query: string): boolean =>
   splitTerms(query).every((term) => toSearchText(path).includes(term));
+
+/** Whether a path contains each fragment of a query, and not only its scattered letters. */
+export function containsFragments(path: string, query: string): boolean {
+  const names = path.split(SLASH).map(toSearchText);
+  return splitFragments(query).every((fragment) => names.some((name) => name.includes(fragment)));
+}
 
 /** Continues to find the letters of a term in order, and returns how many of them have been found. */
 function countLetters(text: string, term: string, found: number): number {
@@ -39,6 +47,8 @@ function rankInName(text: string, fragment: string): number {
  * each term in order. Its rank depends on where the fragments between the query's spaces and slashes are.
  */
 export class PathRanker {
+  /** A path has at least this rank if, and only if, it has a fragment only as scattered letters. */
+  readonly scatteredRank: number;
   readonly #terms: readonly string[];
   readonly #fragments: readonly string[];
   /** For each depth, the number of letters found of each term, and then the ancestors' best rank for each fragment. */
@@ -46,7 +56,8 @@ export class PathRanker {
 
   constructor(query: string) {
     this.#terms = splitTerms(query);
-    this.#fragments = this.#terms.flatMap((term) => term.split(SLASH)).filter((fragment) => fragment !== '');
+    this.#fragments = splitFragments(query);
+    this.scatteredRank = RANK.scattered * (this.#fragments.length + 1);
     this.#levels = [[...this.#terms.map(() => 0), ...this.#fragments.map(() => RANK.scattered)]];
   }
 
@@ -71,16 +82,19 @@ export class PathRanker {
     const above = this.#levels[depth] as number[];
     for (let at = 0; at < terms.length; at++)
       if (this.#countLetters(above, at, text, scattered) < (terms[at] as string).length) return -1;
+
     let sum = 0;
+    let isScattered = false;
     for (let at = 0; at < fragments.length; at++) {
       const fragment = fragments[at] as string;
       let rank = Math.min(rankInName(text, fragment), above[terms.length + at] as number);
+      isScattered ||= rank === RANK.scattered;
       if (rank === RANK.scattered && countLetters(scattered, fragment, 0) === fragment.length)
         rank = RANK.scatteredInName;
       // The last fragment usually belongs to the wanted name itself.
       sum += at === fragments.length - 1 ? 2 * rank : rank;
     }
-    return sum;
+    return isScattered ? this.scatteredRank + sum : sum;
   }
 
   #countLetters(above: readonly number[], at: number, text: string, scattered: string): number {
@@ -95,8 +109,14 @@ export class PathRanker {
  * Returns the paths that contain the letters of each query term in order, best match first.
  *
  * @param paths The candidates, which may contain duplicates. Among equal matches, the earlier path comes first.
+ * @param onContaining Receives each match that contains the query's fragments, also beyond the limit.
  */
-export function fuzzyMatchPaths(paths: Iterable<string>, query: string, limit: number): string[] {
+export function fuzzyMatchPaths(
+  paths: Iterable<string>,
+  query: string,
+  limit: number,
+  onContaining?: (path: string) => void,
+): string[] {
   const ranker = new PathRanker(query);
   const hasSlash = query.includes(SLASH);
   const byRank: Set<string>[] = [];
@@ -116,8 +136,33 @@ export function fuzzyMatchPaths(paths: Iterable<string>, query: string, limit: n
     const text = toSearchText(name);
     const rank = ranker.rank(depth, text, toScatteredText(name, text));
     if (rank < 0) continue;
+    if (rank < ranker.scatteredRank) onContaining?.(path);
     const sameRank = (byRank[2 * rank + Number(hasSlash && !containsQueryTerms(path, query))] ??= new Set());
     if (sameRank.size < limit) sameRank.add(path);
   }
   return byRank.flatMap((sameRank) => [...sameRank]).slice(0, limit);
+}
+
+/** Returns the last places at which a text has the letters of a fragment in order, or none if it lacks one. */
+function findScatteredLetters(text: string, fragment: string): number[] {
+  const found: number[] = [];
+  let end = text.length;
+  for (const letter of Array.from(fragment).toReversed()) {
+    end = text.slice(0, end).lastIndexOf(letter);
+    if (end < 0) return [];
+    found.push(...listOffsets(end, letter.length));
+  }
+  return found;
+}
+
+const listOffsets = (start: number, length: number): number[] => Array.from({ length }, (_, at) => start + at);
+
+/** Returns the offsets of the characters to highlight in the label of a match. */
+export function findMatchedOffsets(label: string, query: string): Set<number> {
+  const text = label.toLowerCase();
+  const offsets = splitFragments(query).flatMap((fragment) => {
+    const start = text.lastIndexOf(fragment);
+    return start < 0 ? findScatteredLetters(text, fragment) : listOffsets(start, fragment.length);
+  });
+  return new Set(offsets);
 }

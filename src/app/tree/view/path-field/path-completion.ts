@@ -54,8 +54,8 @@ export interface PathFieldAction {
   readonly label: string;
   readonly icon: Component;
   readonly keys?: string | undefined;
-  /** Whether the action writes, closes or deletes something. It is then never preselected. */
-  readonly isRisky?: boolean;
+  /** Whether the field keeps its focus and text while the action runs. */
+  readonly staysOpen?: boolean;
   /** Explains why the action cannot run now. It is undefined for an available action. */
   readonly unavailableReason?: string | undefined;
   readonly run: () => void;
@@ -63,3 +63,13 @@ export interface PathFieldAction {
 
 /** A znode path, or an action. */
 export type PathFieldChoice = string | PathFieldAction;
+
+/** What the field offers for text that is not a path. */
+export interface PathFieldOffer {
+  readonly choices: readonly PathFieldChoice[];
+  /** Whether Enter takes the first choice. It must never take a guess, or an action that changes something. */
+  readonly preselects: boolean;
+  /** Whether a reply is due that may change the first choice. Enter waits for it. */
+  readonly isPending?: boolean;
+  readonly note?: string;
+}

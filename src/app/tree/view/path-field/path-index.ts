@@ -53,8 +53,12 @@ export class PathIndex {
     return index;
   }
 
-  /** Returns the best matches, best first. Among equal ones, the shorter path comes first. */
-  match(query: string, limit: number): string[] {
+  /**
+   * Returns the best matches, best first. Among equal ones, the shorter path comes first.
+   *
+   * @param onContaining Is called for each match that contains the query's fragments, also beyond the limit.
+   */
+  match(query: string, limit: number, onContaining?: () => void): string[] {
     const ranker = new PathRanker(query);
     const best: Match[] = [];
     const ancestors: string[] = [];
@@ -74,6 +78,7 @@ export class PathIndex {
       const scattered = text === name ? text : (this.#scatteredTexts.get(node) ?? text);
       const length = (lengths[depth] as number) + 1 + name.length;
       const rank = ranker.rank(depth, text, scattered);
+      if (rank >= 0 && rank < ranker.scatteredRank) onContaining?.();
       if (rank >= 0 && (best.length < limit || isBetter(rank, length, best[limit - 1] as Match))) {
         const at = best.findIndex((other) => isBetter(rank, length, other));
         const path = ['', ...ancestors.slice(0, depth), name].join('/');
@@ -91,6 +96,11 @@ export class PathIndex {
 
   has(path: string): boolean {
     return this.#createFinder()(path, false) !== undefined;
+  }
+
+  listMissing(paths: readonly string[]): string[] {
+    const find = this.#createFinder();
+    return paths.filter((path) => find(path, false) === undefined);
   }
 
   /** Adds paths with their ancestors. */

@@ -14,7 +14,7 @@ import type { ChildNames } from '#app/shared/view/names/child-names.ts';
 import { sortJuteNameVector } from '#app/shared/view/names/sort-names.ts';
 import { getBackend, toUiFailure } from '#app/shared/view/stores/backend.ts';
 import { fuzzyMatchPaths } from '../path-field/fuzzy-paths.ts';
-import { usePathListsStore } from './path-lists.ts';
+import { coversTree, usePathListsStore } from './path-lists.ts';
 import { useTreeStore } from './tree.ts';
 import { useBookmarksStore } from '#app/workbench/view/stores/bookmarks.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -31,6 +31,12 @@ export type ChildNamesResult =
   | { readonly kind: 'names'; readonly names: ChildNames }
   | { readonly kind: 'wide'; readonly count: number }
   | { readonly kind: 'failed'; readonly failure: Failure };
+
+export interface KnownPathMatches {
+  readonly paths: readonly string[];
+  /** The number of further paths that contain the query's fragments. */
+  readonly more: number;
+}
 
 /**
  * Provides extra paths to suggest, after the favourites and recent znodes. A provider must not send requests to the
@@ -75,7 +81,7 @@ export const usePathCompletionStore = defineStore('paths', () => {
    * Yields the paths that are known without asking the server. Favourites, recent znodes and search results come first.
    * The child lists loaded in the tree follow, shortest list first.
    *
-   * @param isInList Whether the list of the last search has the search results and the tree, in a more recent state.
+   * @param isInList Whether the list of paths has the search results and the tree, in a more recent state.
    */
   function* listKnownPaths(connectionId: string, isInList: boolean): Generator<string> {
     yield* useBookmarksStore().of(connectionId).favourites;
@@ -94,14 +100,22 @@ export const usePathCompletionStore = defineStore('paths', () => {
   }
 
   /** Returns the known paths that match a fuzzy query best. It sends no request. */
-  function findKnownPaths(connectionId: string, query: string, limit: number): string[] {
+  function findKnownPaths(connectionId: string, query: string, limit: number): KnownPathMatches {
     const list = usePathListsStore().of(connectionId);
-    const known = listKnownPaths(connectionId, list?.root === '/' && !list.index.isTruncated);
-    return fuzzyMatchPaths(
-      [...fuzzyMatchPaths(known, query, limit), ...(list?.index.match(query, limit) ?? [])],
-      query,
-      limit,
-    );
+    const containing = new Set<string>();
+    let containingInList = 0;
+
+    const known = listKnownPaths(connectionId, coversTree(list) && list?.index.isTruncated === false);
+    const candidates = [
+      ...fuzzyMatchPaths(known, query, limit, (path) => containing.add(path)),
+      ...(list?.index.match(query, limit, () => containingInList++) ?? []),
+    ];
+
+    const outsideList = list?.index.listMissing([...containing]).length ?? containing.size;
+    return {
+      paths: fuzzyMatchPaths(candidates, query, limit),
+      more: Math.max(0, containingInList + outsideList - limit),
+    };
   }
 
   return { getChildNames, findKnownPaths };

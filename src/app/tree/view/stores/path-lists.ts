@@ -1,6 +1,6 @@
 /**
- * Keeps the paths that the last complete search of each connection has visited, for the path field. A list never
- * causes a scan. The app's own writes and the tree's child lists update it, but other changes do not, so it cannot
+ * Keeps a list of each connection's paths for the path field, from the last complete search or from an automatic read
+ * of a small ensemble. The app's own writes and the tree's child lists update it, but other changes do not, so it cannot
  * prove that a znode exists or that none does.
  */
 
@@ -12,16 +12,19 @@ import { onConnectionClosed } from '#app/connections/view/stores/connection-stat
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
 import { runTimeSlicedTask } from '#app/shared/view/base/time-slicing.ts';
+import { isViewer } from '#app/shared/view/base/viewer.ts';
 import type { ChildNames } from '#app/shared/view/names/child-names.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { PathIndex } from '../path-field/path-index.ts';
 import type { ChildListing } from '../rows/listing.ts';
-import { checkWhichZnodesMayExist } from './existence.ts';
 import { useTreeStore } from './tree.ts';
 
 /** The number of znodes of one write that are read from the undo journal. */
 const MAX_FOLLOWED_ZNODES = 10_000;
 const JOURNAL_PAGE_SIZE = 500;
+const AUTOMATIC_READ_INTERVAL_MS = 5 * 60_000;
+/** Enter may be waiting for the read, which an outage would hold up. */
+const AUTOMATIC_READ_TIMEOUT_MS = 30_000;
 
 export interface PathList {
   readonly root: string;
@@ -32,13 +35,19 @@ export interface PathList {
   readonly applied: WeakSet<ChildNames>;
   /** Whether a subtree could not be read, or a write of the app was too large to follow. */
   hasGaps: boolean;
+  /** Whether an automatic read has left out names that a search would find. */
+  readonly isPartial: boolean;
 }
 
 export interface SearchedPaths {
   readonly paths?: PackedPaths | undefined;
   readonly unreadable: number;
   readonly unlistedPath?: string | undefined;
+  readonly isPartial?: boolean;
 }
+
+/** Whether a list has all names that a search of the whole tree could add to it, as of its time. */
+export const coversTree = (list: PathList | undefined): boolean => list?.root === '/' && !list.isPartial;
 
 const listLoaded = (connectionId: string): ChildListing[] => [...useTreeStore().of(connectionId).model.listings()];
 
@@ -75,6 +84,29 @@ function onTreeReplaced(listener: (connectionId: string) => void): void {
   getBackend().on('connections.changed', (state) => state.replaced === true && listener(state.connectionId));
 }
 
+/** A partial list must not replace a complete one, even of a subtree. */
+const mayReplace = (current: PathList | undefined, { isPartial = false }: SearchedPaths): boolean =>
+  !isPartial || current === undefined || current.isPartial;
+
+const isInLargerList = (root: string, list: PathList | undefined): boolean =>
+  list !== undefined &&
+  !list.index.isTruncated &&
+  !list.isPartial &&
+  list.root !== root &&
+  isInSubtree(root, list.root);
+
+function createList(
+  connectionId: string,
+  result: SearchedPaths,
+  read: Pick<PathList, 'root' | 'atMs' | 'index'>,
+): PathList {
+  const tree = useTreeStore().of(connectionId);
+  const idle = listLoaded(connectionId).filter(({ path }) => tree.getChildList(path) === null);
+  const isPartial = result.isPartial === true;
+  const hasGaps = isPartial || result.unreadable > 0 || result.unlistedPath !== undefined;
+  return { ...read, hasGaps, isPartial, applied: new WeakSet(idle.map(({ names }) => names)) };
+}
+
 export const usePathListsStore = defineStore('pathLists', () => {
   const connections = useConnectionsStore();
   const lists = shallowReactive(new Map<string, PathList>());
@@ -106,19 +138,15 @@ export const usePathListsStore = defineStore('pathLists', () => {
     root: string,
     run: (withPaths: boolean) => Promise<Result>,
   ): Promise<Result> {
-    const current = lists.get(connectionId);
-    const isCovered = current?.index.isTruncated === false && current.root !== root && isInSubtree(root, current.root);
     const search = { connectionId, writes: [] };
     const atMs = Date.now();
     searches.add(search);
     try {
-      const result = await run(!isCovered);
+      const result = await run(!isInLargerList(root, lists.get(connectionId)));
       const index = result.paths && (await runTimeSlicedTask(PathIndex.unpack(result.paths)));
-      if (index === undefined || !searches.has(search)) return result;
-      const tree = useTreeStore().of(connectionId);
-      const idle = listLoaded(connectionId).filter(({ path }) => tree.getChildList(path) === null);
-      const hasGaps = result.unreadable > 0 || result.unlistedPath !== undefined;
-      const list = { root, atMs, index, hasGaps, applied: new WeakSet(idle.map(({ names }) => names)) };
+      if (index === undefined || !searches.has(search) || !mayReplace(lists.get(connectionId), result)) return result;
+
+      const list = createList(connectionId, result, { root, atMs, index });
       lists.set(connectionId, list);
       for (const operation of search.writes) enqueueWrite(connectionId, list, operation);
       return result;
@@ -134,12 +162,38 @@ export const usePathListsStore = defineStore('pathLists', () => {
     return list;
   }
 
-  async function forgetIfMissing(connectionId: string, path: string): Promise<void> {
-    const index = lists.get(connectionId)?.index;
-    if (index?.has(path) !== true) return;
-    const [mayExist] = await checkWhichZnodesMayExist(connectionId, [path]);
-    if (mayExist === false) index.remove([path]);
+  return { of, record, drop, getReadTime: (connectionId: string) => lists.get(connectionId)?.atMs };
+});
+
+/** Reads the list of a small ensemble when the user types a name. */
+export const useAutomaticPathListsStore = defineStore('automaticPathLists', () => {
+  const lists = usePathListsStore();
+  const startedAtMs = new Map<string, number>();
+  /** The connections whose list is being read. */
+  const reading = shallowReactive(new Set<string>());
+  onConnectionClosed((connectionId) => startedAtMs.delete(connectionId));
+
+  function isDue(connectionId: string): boolean {
+    if (isViewer() || !useConnectionsStore().liveSessions.has(connectionId)) return false;
+
+    const list = lists.of(connectionId);
+    const listedAtMs = coversTree(list) ? list?.atMs : undefined;
+    const lastMs = Math.max(startedAtMs.get(connectionId) ?? -Infinity, listedAtMs ?? -Infinity);
+    return Date.now() - lastMs >= AUTOMATIC_READ_INTERVAL_MS;
   }
 
-  return { of, record, drop, forgetIfMissing };
+  async function readIfDue(connectionId: string): Promise<void> {
+    if (!isDue(connectionId)) return;
+
+    startedAtMs.set(connectionId, Date.now());
+    reading.add(connectionId);
+    const signal = AbortSignal.timeout(AUTOMATIC_READ_TIMEOUT_MS);
+    // After a failure, the field offers to read the names, and shows the error of that read.
+    await lists
+      .record(connectionId, '/', () => getBackend().call('tree.listPaths', { connectionId }, { signal }))
+      .catch(() => undefined);
+    reading.delete(connectionId);
+  }
+
+  return { readIfDue, isReading: (connectionId: string): boolean => reading.has(connectionId) };
 });

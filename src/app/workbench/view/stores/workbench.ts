@@ -206,6 +206,10 @@ export const useWorkbenchStore = defineStore('workbench', () => {
     ensureWorkspace,
     isRestoredTab,
     showOnRight,
+    forgetRecentPaths: (connectionId: string, paths: readonly string[]) =>
+      update(connectionId, {
+        recent: getWorkspace(connectionId)?.recent.filter((path) => !paths.includes(path)) ?? [],
+      }),
     /** Shows a view in the bottom panel. */
     showPanel: (connectionId: string, panel: ViewName) => update(connectionId, { panelOpen: true, panel }),
     hidePanel: (connectionId: string) => update(connectionId, { panelOpen: false }),

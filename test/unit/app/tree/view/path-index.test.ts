@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runSlicedTaskWithoutPausing } from '#app/shared/view/base/time-slicing.ts';
-import { fuzzyMatchPaths } from '#app/tree/view/path-field/fuzzy-paths.ts';
+import { containsFragments, fuzzyMatchPaths } from '#app/tree/view/path-field/fuzzy-paths.ts';
 import { PathIndex } from '#app/tree/view/path-field/path-index.ts';
 import { MAX_PACKED_CHARACTERS, MAX_PACKED_PATHS, PathPacker } from '#core/model/packed-paths.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
@@ -65,4 +65,17 @@ test('a list beyond a limit keeps the first paths, and says so', () => {
   const index = createIndex([...paths, '/last']);
   expect([index.isTruncated, index.has('/0'), index.has('/last')]).toEqual([true, true, false]);
   expect(createIndex(['/a', `/${'n'.repeat(MAX_PACKED_CHARACTERS)}`]).isTruncated).toBe(true);
+});
+
+test('a path with each fragment comes before one with scattered letters, and only such paths are counted', () => {
+  const paths = ['/ab/cd/ef/gh/x', '/ab/cd/ef/gh/y', '/ab/c-d/ef/gh'];
+  const query = 'cd ab ef gh';
+  let count = 0;
+  expect(
+    createIndex(paths)
+      .match(query, 9, () => count++)
+      .at(-1),
+  ).toBe('/ab/c-d/ef/gh');
+  expect(count).toBe(3);
+  expect(paths.map((path) => containsFragments(path, query))).toEqual([true, true, false]);
 });

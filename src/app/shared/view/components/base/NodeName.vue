@@ -34,7 +34,8 @@ const {
   /** Whether to wrap instead of shortening, and to offer the stored path. Use it for the target of a write. */
   full?: boolean;
 }>();
-defineSlots<{ default?: (props: { text: string }) => unknown }>();
+/** The slot receives each part of the label, with the offset at which it starts. */
+defineSlots<{ default?: (props: { text: string; start: number }) => unknown }>();
 const { t } = useText();
 
 const stored = computed(() => path ?? name);
@@ -57,7 +58,9 @@ const tail = computed(() => text.value.slice(split.value.at));
 
 <template>
   <span v-if="full" class="node-path mono selectable"
-    ><slot :text="isRevealed ? escapeForDisplay(stored) : text">{{ isRevealed ? escapeForDisplay(stored) : text }}</slot
+    ><slot :start="0" :text="isRevealed ? escapeForDisplay(stored) : text">{{
+      isRevealed ? escapeForDisplay(stored) : text
+    }}</slot
     ><button
       v-if="text !== escapeForDisplay(stored)"
       type="button"
@@ -71,15 +74,15 @@ const tail = computed(() => text.value.slice(split.value.at));
     <span v-if="split.kind === 'path'" class="keep-end truncate"
       ><bdi dir="ltr"
         ><span class="ancestors"
-          ><slot :text="head">{{ head }}</slot></span
-        ><slot :text="tail">{{ tail }}</slot></bdi
+          ><slot :start="0" :text="head">{{ head }}</slot></span
+        ><slot :start="split.at" :text="tail">{{ tail }}</slot></bdi
       ></span
     >
     <template v-else
       ><span class="stem truncate"
-        ><slot :text="head">{{ head }}</slot></span
+        ><slot :start="0" :text="head">{{ head }}</slot></span
       ><span v-if="tail" class="truncate" :class="split.kind"
-        ><slot :text="tail">{{ tail }}</slot></span
+        ><slot :start="split.at" :text="tail">{{ tail }}</slot></span
       ></template
     >
   </span>

@@ -32,6 +32,7 @@ export const panelsMessages = {
       detection: 'Detection',
       report: 'Reports',
       readAhead: 'Read-ahead',
+      names: 'Go to path',
     },
     emptyTitle: 'No requests yet',
     emptyText: 'Every request that Zooscope sends on this connection is listed here, with its latency and size.',

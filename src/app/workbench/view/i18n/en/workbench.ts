@@ -162,7 +162,12 @@ export const workbenchMessages = {
   views: 'Views',
   applications: 'Apps',
   pathList: {
-    whole: 'Names from the last search ({ago}). Newer znodes may be missing.',
+    none: 'Only the names that the window has already loaded are matched.',
+    read: 'Read all names',
+    reading: 'Reading names…',
+    stop: 'Stop reading names',
+    more: '{n} more {n|match|matches}.',
+    whole: 'The names were last read {ago}. Newer znodes may be missing.',
     subtree: 'Names from the last search of {path} ({ago}). Newer znodes may be missing.',
     truncated: 'The list holds at most {n} names, so it has only a part of the tree.',
     gaps: 'Some subtrees are not in the list.',

@@ -35,6 +35,7 @@ export const panelsMessages: TranslationOf<typeof en> = {
       detection: '应用识别',
       report: '报告',
       readAhead: '预读',
+      names: '转到路径',
     },
     emptyTitle: '暂无请求',
     emptyText: 'Zooscope 在该连接上发出的每个请求都会列在这里，包括耗时和大小。',

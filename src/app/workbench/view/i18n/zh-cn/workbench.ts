@@ -159,7 +159,12 @@ export const workbenchMessages: TranslationOf<typeof en> = {
   views: '视图',
   applications: '应用',
   pathList: {
-    whole: '名称来自上次搜索（{ago}），可能缺少之后创建的节点。',
+    none: '目前只匹配窗口中已加载的名称。',
+    read: '读取所有名称',
+    reading: '正在读取名称…',
+    stop: '停止读取名称',
+    more: '还有 {n} 个匹配项。',
+    whole: '上次读取名称：{ago}。可能缺少之后创建的节点。',
     subtree: '名称来自上次对 {path} 的搜索（{ago}），可能缺少之后创建的节点。',
     truncated: '列表最多保存 {n} 个名称，因此只包含树的一部分。',
     gaps: '部分子树不在列表中。',

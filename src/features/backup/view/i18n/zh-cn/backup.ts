@@ -6,7 +6,7 @@ import type * as en from '../en/backup.ts';
 export const backupMessages: TranslationOf<typeof en.backupMessages> = {
   view: { backups: { name: '备份', show: '显示备份' } },
   command: { openBackupArchive: '打开备份归档…' },
-  none: '尚未设置服务器备份',
+  none: '尚未配置服务器备份',
   noneText: '备份会复制服务器的快照和事务日志，以便恢复到任意时间点。',
   setUp: '配置备份…',
   settings: '设置…',
