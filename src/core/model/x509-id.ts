@@ -43,8 +43,11 @@ function formatAttribute(type: string, text: string): string | null {
   return `${oid}=#${tag}${toHex(Uint8Array.of(bytes.length))}${toHex(bytes)}`;
 }
 
-/** Returns the components of a name in the server's form and in the given order, or null if one has no known form. */
-function listComponents(name: string): string[] | null {
+/**
+ * Returns the components of a name in the server's form and in the given order, or null if one has no known form. A
+ * component usually has one attribute, but can have several, as in `OU=ops+CN=alice`.
+ */
+function listComponents(name: string): string[][] | null {
   const matches = [...name.matchAll(ATTRIBUTE)];
   if (matches.map(([all]) => all).join('') !== name) return null;
   const components: string[][] = [[]];
@@ -54,7 +57,7 @@ function listComponents(name: string): string[] | null {
     components.at(-1)?.push(attribute);
     if (separator === ',') components.push([]);
   }
-  return components.filter(({ length }) => length > 0).map((attributes) => attributes.join('+'));
+  return components.filter(({ length }) => length > 0);
 }
 
 /** Converts `/O=Zoo/CN=alice`, in which a comma belongs to the value. */
@@ -65,9 +68,19 @@ const replaceSlashes = (name: string): string =>
     .map((part) => part.replace(/\\.|,/gs, (found) => (found === ',' ? '\\,' : found)))
     .join(',');
 
+const joinComponents = (components: readonly string[][]): string =>
+  components.map((attributes) => attributes.join('+')).join(',');
+
+const hasCommonName = (attributes: readonly string[] = []): boolean =>
+  attributes.some((attribute) => attribute.startsWith('CN='));
+
+/** Whether a space follows a separator. An escaped or quoted comma, as in `O=Zoo\, Inc.`, is no separator. */
+const hasSpacedSeparator = (name: string): boolean => /[,+] /.test(name.replace(/\\.|"[^"]*"/gs, '_'));
+
 /**
  * OpenSSL prints the components in the certificate's order, and the server in the reverse. keytool prints them in the
- * server's order, but with spaces, exactly as OpenSSL 3.2 and later print theirs.
+ * server's order, but with spaces, exactly as OpenSSL 3.2 and later print theirs. With `-nameopt RFC2253`, OpenSSL
+ * prints the server's order without spaces, but also reverses the attributes within each component.
  *
  * @returns Null if nothing suggests that the ID is wrong.
  */
@@ -79,13 +92,15 @@ export function adviseOnX509Id(id: string): X509IdAdvice | null {
   const components = listComponents(hasSlashes ? replaceSlashes(name) : name);
   if (components === null) return { neverMatches: true, candidates: [] };
 
-  const asTyped = components.join(',');
-  const reversed = components.toReversed().join(',');
-  const isCommonName = (component = ''): boolean => component.startsWith('CN=');
-  const seemsReversed = !isCommonName(components[0]) && components.some(isCommonName) && !/^\d/.test(asTyped);
+  const asTyped = joinComponents(components);
+  const reversed = joinComponents(components.toReversed());
+  const seemsReversed = !hasCommonName(components[0]) && components.some(hasCommonName) && !/^\d/.test(asTyped);
   if (asTyped === id) return seemsReversed ? { neverMatches: false, candidates: [reversed] } : null;
 
-  const hasCertificateOrder = hasSlashes || /^[\w.]+ = /.test(name) || /^\s*subject\s*[=:].*, /i.test(id);
-  const candidates = hasCertificateOrder ? [reversed] : seemsReversed ? [reversed, asTyped] : [asTyped, reversed];
-  return { neverMatches: true, candidates: [...new Set(candidates)] };
+  const suggest = (...ids: string[]): X509IdAdvice => ({ neverMatches: true, candidates: [...new Set(ids)] });
+  const isFromOpenSsl = /^\s*subject\s*[=:]/i.test(id);
+  const hasCertificateOrder = hasSlashes || /^[\w.]+ = /.test(name) || (isFromOpenSsl && hasSpacedSeparator(name));
+  if (hasCertificateOrder) return suggest(reversed);
+  if (isFromOpenSsl) return suggest(joinComponents(components.map((attributes) => attributes.toReversed())), reversed);
+  return seemsReversed ? suggest(reversed, asTyped) : suggest(asTyped, reversed);
 }

@@ -20,6 +20,21 @@ test.each([
   expect(adviseOnX509Id(id)).toEqual({ neverMatches: true, candidates });
 });
 
+// OpenSSL 3.0 and keytool printed these forms of real certificates. Java's X500Principal gave each certificate's ID.
+test.each([
+  ['subject=CN=alice,O=Zoo\\, Inc.,C=US', 'CN=alice,O=Zoo\\, Inc.,C=US'],
+  ['subject=C=US, O=Zoo\\, Inc., CN=alice', 'CN=alice,O=Zoo\\, Inc.,C=US'],
+  ['Owner: CN=alice, O="Zoo, Inc.", C=US', 'CN=alice,O=Zoo\\, Inc.,C=US'],
+  ['subject=O=Zoo\\, Inc.,CN=alice', 'O=Zoo\\, Inc.,CN=alice'],
+  ['subject=UID=7+CN=alice+OU=ops,O=Zoo,C=US', 'OU=ops+CN=alice+UID=7,O=Zoo,C=US'],
+  ['subject=C = US, O = Zoo, OU = ops + CN = alice + UID = 7', 'OU=ops+CN=alice+UID=7,O=Zoo,C=US'],
+  ['subject=C=US, O=Zoo, OU=ops + CN=alice + UID=7', 'OU=ops+CN=alice+UID=7,O=Zoo,C=US'],
+  ['subject=/C=US/O=Zoo/OU=ops+CN=alice+UID=7', 'OU=ops+CN=alice+UID=7,O=Zoo,C=US'],
+  ['Owner: OU=ops + CN=alice + UID=7, O=Zoo, C=US', 'OU=ops+CN=alice+UID=7,O=Zoo,C=US'],
+])('the first offer for %j is the ID that Java compares', (printed, javaId) => {
+  expect(adviseOnX509Id(printed)?.candidates[0]).toBe(javaId);
+});
+
 test('an ID that ends with its common name may be reversed', () => {
   expect(adviseOnX509Id(REVERSED)).toEqual({ neverMatches: false, candidates: [ALICE] });
 });
