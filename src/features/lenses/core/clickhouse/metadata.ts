@@ -7,6 +7,7 @@
 import { splitSequenceSuffix } from '#core/model/znode-path.ts';
 import type { LensTree, LensZnodeWithData } from '../kit/tree.ts';
 import { describeReplicationLogEntry, maskSqlStrings } from './entries.ts';
+import { normalizeExpression } from './expressions.ts';
 import { MAX_LISTED_REPLICATION_ENTRIES, readReplicaMetadata, type ClickHouseReplicaZnodes } from './replica.ts';
 
 /** The number of a replica's pending entries that are searched for an ALTER. */
@@ -40,9 +41,6 @@ function parseFields(text: string): Map<string, string> {
   return new Map(lines.flatMap((match) => (match ? [[match[1] ?? '', (match[2] ?? '').trim()] as const] : [])));
 }
 
-/** Releases format the same expression with different spaces and quotes. */
-const normalize = (value: string): string => value.replace(/[\s`]/g, '');
-
 function listDifferences(
   shared: LensZnodeWithData,
   { text, version }: ClickHouseReplicaZnodes['metadata'],
@@ -52,7 +50,7 @@ function listDifferences(
   const differences = [...new Set(own.size === 0 ? [] : [...expected.keys(), ...own.keys()])]
     .filter((field) => !OPTIONAL_FIELDS.includes(field) || (own.has(field) && expected.has(field)))
     .map((field) => ({ field, onReplica: own.get(field) ?? '', onTable: expected.get(field) ?? '' }))
-    .filter(({ onReplica, onTable }) => normalize(onReplica) !== normalize(onTable))
+    .filter(({ onReplica, onTable }) => normalizeExpression(onReplica) !== normalizeExpression(onTable))
     .map(({ field, onReplica, onTable }) => ({
       field,
       onReplica: maskSqlStrings(onReplica),
