@@ -89,7 +89,7 @@ export interface FeatureSupportRule {
 
 const RULES = {
   create2: { label: 'create2', since: '3.5', keeperFlag: 8, replicated: true },
-  containers: { label: 'container znodes', since: '3.5', replicated: true },
+  containers: { label: 'container znodes', since: '3.5', keeperFlag: 13, replicated: true },
   ttl: { label: 'TTL znodes', since: '3.5', keeperFlag: 12, replicated: true },
   reconfig: { label: 'reconfig', since: '3.5', replicated: true },
   removeWatches: { label: 'removing watches', since: '3.5', keeperFlag: 7 },

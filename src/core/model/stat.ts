@@ -41,7 +41,7 @@ export const isEphemeralStat = (stat: OwnedStat | null | undefined): boolean =>
 
 /**
  * Returns the kind of a znode on a live server. Container and TTL znodes count as persistent, because ZooKeeper does not
- * reveal them (DataNode.copyStat), and Zooscope cannot create a container on Keeper.
+ * reveal them (DataNode.copyStat), and only some Keepers let Zooscope create a container.
  */
 export const getKindFromStat = (stat: OwnedStat): 'persistent' | 'ephemeral' =>
   isEphemeralStat(stat) ? 'ephemeral' : 'persistent';

@@ -1,5 +1,5 @@
 /**
- * The two ClickHouse Keeper releases that the fake Keeper imitates. Their properties are taken from Keeper's source
+ * The ClickHouse Keeper releases that the fake Keeper imitates. Their properties are taken from Keeper's source
  * code.
  */
 
@@ -50,6 +50,13 @@ export const KEEPER_RELEASES = {
       OpCode.checkWatches,
       OpCode.removeWatches,
     ]),
+    hexZxid: true,
+    storesRestrictedWorld: true,
+  },
+  withContainers: {
+    version: '26.12.1.1',
+    flags: [0, 1, 8, 13],
+    operations: new Set([...COMMON_OPERATIONS, OpCode.create2, OpCode.createContainer]),
     hexZxid: true,
     storesRestrictedWorld: true,
   },

@@ -49,6 +49,7 @@ const KINDS_BY_TYPE: Readonly<Record<number, readonly WatchKind[]>> = {
 const WRITES: readonly number[] = [
   OpCode.create,
   OpCode.create2,
+  OpCode.createContainer,
   OpCode.delete,
   OpCode.setData,
   OpCode.setAcl,
@@ -151,7 +152,8 @@ export class FakeKeeperSession {
     const { path, data, acl, flags, version } = request;
     switch (type) {
       case OpCode.create:
-      case OpCode.create2: {
+      case OpCode.create2:
+      case OpCode.createContainer: {
         const created = storage.create(path, data, acl ?? [], flags, this);
         return { path: created, stat: storage.check(created, -1).stat };
       }

@@ -29,6 +29,7 @@ export interface KeeperTreeEvent {
 
 const EPHEMERAL_FLAG = 1;
 const SEQUENTIAL_FLAG = 2;
+const CONTAINER_FLAGS = 4;
 /** Keeper reveals this `ephemeralOwner` of a container to clients (ClickHouse pull request 108908). */
 const CONTAINER_OWNER = -(2n ** 63n);
 
@@ -105,12 +106,13 @@ export class FakeKeeperStorage {
     const created = (flags & SEQUENTIAL_FLAG) === 0 ? path : path + formatSequenceSuffix(parent.nextSequence);
     assertNotSystemPath(created);
     if (this.znodes.has(created)) throw new KeeperError(ErrorCode.NodeExists);
-    const owner = (flags & EPHEMERAL_FLAG) === 0 ? 0n : caller.id;
+    const session = (flags & EPHEMERAL_FLAG) === 0 ? 0n : caller.id;
+    const owner = flags === CONTAINER_FLAGS ? CONTAINER_OWNER : session;
     this.#insert(created, createZnode(copyData(data), this.#filterAcl(acl, caller), this.zxid, owner));
     return created;
   }
 
-  /** Adds a container as another client would, because Zooscope sends no createContainer to Keeper. */
+  /** Adds a container directly, which also works on a release without the feature flag. */
   addContainer(path: string): void {
     this.transact(() => this.#insert(path, createZnode(new Uint8Array(0), [], this.zxid, CONTAINER_OWNER)));
   }

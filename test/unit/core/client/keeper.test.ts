@@ -32,6 +32,15 @@ function connect(connectString: string, options: Partial<ClientOptions> = {}): Z
 
 const toAcl = (...entries: string[]): Acl[] => entries.map((entry) => parseAcl(entry)!);
 
+test('a container is created on a Keeper that announces the flag create_container', async () => {
+  await using keeper = await startFakeKeeper('withContainers');
+  const client = connect(keeper.connectString);
+
+  const { stat } = await client.create('/locks', null, { mode: CreateMode.CONTAINER });
+  expect(stat.ephemeralOwner).toBe(-(2n ** 63n));
+  expect(keeper.unknownOperations).toEqual([]);
+});
+
 describe.each(['old', 'new'] as const)('the client on the %s Keeper release', (release) => {
   test('returns the stat from create, under a chroot and without four-letter commands', async () => {
     await using keeper = await startFakeKeeper(release, { commands: [] });

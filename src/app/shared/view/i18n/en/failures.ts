@@ -263,7 +263,7 @@ export const reasonMessages = {
   unsupported: {
     create2: '{server} does not support create2.',
     containers:
-      '{server} does not support container znodes. This feature requires ZooKeeper 3.5 or later on every server.',
+      '{server} does not support container znodes. This feature requires ZooKeeper 3.5 or later on every server. On ClickHouse Keeper, enable the feature flag create_container.',
     ttl: '{server} does not support TTL znodes. This feature requires ZooKeeper 3.5 or later on every server. On ClickHouse Keeper, enable the feature flag create_ttl.',
     reconfig: '{server} does not support reconfig. This operation requires ZooKeeper 3.5 or later on every server.',
     removeWatches: '{server} does not support removing watches.',

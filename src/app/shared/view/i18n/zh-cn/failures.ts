@@ -231,7 +231,8 @@ export const hintMessages: TranslationOf<typeof enHint> = {
 export const reasonMessages: TranslationOf<typeof enReason> = {
   unsupported: {
     create2: '{server} 不支持 create2。',
-    containers: '{server} 不支持容器节点。此功能要求所有服务器都运行 ZooKeeper 3.5 或更高版本。',
+    containers:
+      '{server} 不支持容器节点。此功能要求所有服务器都运行 ZooKeeper 3.5 或更高版本；ClickHouse Keeper 则需启用特性开关 create_container。',
     ttl: '{server} 不支持 TTL 节点。此功能要求所有服务器都运行 ZooKeeper 3.5 或更高版本；ClickHouse Keeper 则需启用特性开关 create_ttl。',
     reconfig: '{server} 不支持 reconfig。此操作要求所有服务器都运行 ZooKeeper 3.5 或更高版本。',
     removeWatches: '{server} 不支持移除监听。',
