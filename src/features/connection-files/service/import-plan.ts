@@ -163,7 +163,8 @@ function readAnyFormat(
   text: string,
   home: HomeFolderFiles | undefined,
 ): { readonly tool: ConnectionFileSourceApp; readonly found: ImportedConnection[] } {
-  const json = /^[{[]/.test(text.trimStart()) ? parseJson(text) : undefined;
+  const unwrapped = unwrapJson(text);
+  const json = /^[{[]/.test(unwrapped.trimStart()) ? parseJson(unwrapped) : undefined;
   const readers: readonly (readonly [ConnectionFileSourceApp, () => ImportedConnection[] | null])[] = [
     ['Zooscope', () => readTeamConnectionFile(json, home)],
     ['PrettyZoo', () => readPrettyZooConnections(json)],
@@ -189,6 +190,21 @@ function readAnyFormat(
   throw createBadConnectionFileError(
     describeNewerProfiles(connectionFileMessages.thisFile(), schema) ?? connectionFileMessages.savedConnections(),
   );
+}
+
+/** Whitespace, comments and the opening line of a Markdown code block, such as "```json". */
+const PREAMBLE = /^(?:\s+|(?:#|\/\/|```).*|\/\*[^]*?\*\/|<!--[^]*?-->)*/;
+/** This excludes an INI section such as `[Service]`, and a template such as `{{ if }}`. */
+const JSON_START = /^(?:\{\s*"|\[\s*["{])/;
+const CLOSING_FENCE = /^```[^]*/m;
+
+/** Removes what surrounds JSON that was copied from a wiki or a chat. The lines keep their numbers for error messages. */
+function unwrapJson(text: string): string {
+  const [preamble = ''] = PREAMBLE.exec(text) ?? [];
+  const body = text.slice(preamble.length);
+  if (!JSON_START.test(body)) return text;
+
+  return preamble.replace(/[^\n]/g, '') + body.replace(CLOSING_FENCE, '');
 }
 
 function parseJson(text: string): unknown {

@@ -227,6 +227,24 @@ test('a team file contains the shared settings, but no secrets, ids or home path
   ]);
 });
 
+const PRETTY_ZOO_JSON = '{"servers":[{"alias":"orders","url":"zk1:2181"}]}';
+
+test.each([
+  `# Our ensembles\n${PRETTY_ZOO_JSON}`,
+  `// Our ensembles\r\n/* Ask the team\r\n first. */\r\n${PRETTY_ZOO_JSON}\r\n`,
+  `\`\`\`json\n${PRETTY_ZOO_JSON}\n\`\`\`\n`,
+])('JSON with a leading comment or in a Markdown fence is read: %j', (text) => {
+  expect(plan(text).entries).toMatchObject([{ name: 'orders', state: 'new' }]);
+});
+
+test('an error in JSON below a comment names the line of the file', () => {
+  expect(() => plan('# one\n# two\n{"servers":[] "x"}')).toThrow('line 3');
+});
+
+test('a section below a comment is not taken for JSON', () => {
+  expect(plan('# ZooInspector\n[connection]\nhosts=zk1:2181').entries).toMatchObject([{ state: 'new' }]);
+});
+
 test.each(
   [
     ['tickTime=2000', 'no connections were found'],
