@@ -58,11 +58,12 @@ export function createFileDialogs(texts: () => MainProcessTexts): FileDialogs {
           : { title: texts().openFile, properties: ['openFile'] };
       return { supported: true, file: remember('files', await showOpenDialog({ ...options, defaultPath })) };
     },
-    // Keys and kubeconfig files have no fixed extension, and are often in hidden directories.
-    async choosePath({ kind, title, current }) {
+    // Keys and kubeconfig files have no fixed extension, and are often in hidden directories. On Linux, Electron 43
+    // and later ignore `showHiddenFiles`, so the dialog has to start inside such a directory.
+    async choosePath({ kind, title, current, usualFolder = '' }) {
       const path = await showOpenDialog({
         title,
-        defaultPath: toAbsolutePath(current) ?? lastFolders.settings ?? homedir(),
+        defaultPath: toAbsolutePath(current) ?? findExistingPath(usualFolder) ?? lastFolders.settings ?? homedir(),
         properties: kind === 'folder' ? ['openDirectory', 'createDirectory'] : ['openFile', 'showHiddenFiles'],
       });
       return remember('settings', path);
@@ -86,6 +87,11 @@ function toAbsolutePath(input: string): string | null {
   const trimmed = input.trim();
   const path = /^~[\\/]/.test(trimmed) ? join(homedir(), trimmed.slice(2)) : trimmed;
   return isAbsolute(path) ? path : null;
+}
+
+function findExistingPath(input: string): string | null {
+  const path = toAbsolutePath(input);
+  return path !== null && existsSync(path) ? path : null;
 }
 
 async function showOpenDialog(options: OpenDialogOptions): Promise<string | null> {

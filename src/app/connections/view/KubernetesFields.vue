@@ -94,6 +94,7 @@ function formatServersLabel({ kind, name, servers: all }: KubeServerGroup): stri
     />
     <LocalPathField
       v-model="form.kubeconfig"
+      usual-folder="~/.kube"
       :label="t('access.kubernetes.kubeconfig')"
       :placeholder="DEFAULT_KUBECONFIG"
     />

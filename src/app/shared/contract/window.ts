@@ -56,6 +56,8 @@ export const FilePickerRequest = v.object({
   kind: v.picklist(['file', 'folder']),
   title: v.string(),
   current: v.string(),
+  /** Where such files usually are, such as `~/.kube`. The dialog starts there if the field is empty. */
+  usualFolder: v.optional(v.string()),
 });
 export type FilePickerRequest = v.InferOutput<typeof FilePickerRequest>;
 

@@ -85,3 +85,15 @@ test('a file dialog starts at the given path, or else in the folder that was las
   const home = homedir();
   expect(system.starts).toEqual(['downloads', home, exports, join(exports, 'events.csv'), keys, join(home, 'a.pem')]);
 });
+
+test('a file dialog for an empty field starts in the usual folder of such files, if that exists', async () => {
+  const dialogs = createFileDialogs(getMainProcessTexts);
+  const choose = (current: string, usualFolder: string) =>
+    dialogs.choosePath({ kind: 'file', title: '', current, usualFolder });
+  system.choice = '';
+
+  await choose('', import.meta.dirname);
+  await choose('', resolve('/missing/.kube'));
+  await choose('~/a.yaml', import.meta.dirname);
+  expect(system.starts.slice(-3)).toEqual([import.meta.dirname, homedir(), join(homedir(), 'a.yaml')]);
+});

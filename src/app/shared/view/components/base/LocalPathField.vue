@@ -13,12 +13,15 @@ const {
   kind = 'file',
   hint = undefined,
   placeholder = undefined,
+  usualFolder = '',
   disabled = false,
 } = defineProps<{
   label: string;
   kind?: 'file' | 'folder' | undefined;
   hint?: string | undefined;
   placeholder?: string | undefined;
+  /** The folder in which the dialog starts, if it exists and the field is empty. */
+  usualFolder?: string | undefined;
   disabled?: boolean | undefined;
 }>();
 const path = defineModel<string>({ required: true });
@@ -30,7 +33,7 @@ const hasDialog = computed(() => app.info?.host === 'electron');
 
 async function browse(): Promise<void> {
   try {
-    path.value = (await app.choosePath({ kind, title: label, current: path.value })) ?? path.value;
+    path.value = (await app.choosePath({ kind, title: label, current: path.value, usualFolder })) ?? path.value;
   } catch (thrown) {
     toasts.showError(label, thrown);
   }
