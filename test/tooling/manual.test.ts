@@ -56,6 +56,17 @@ test('every relative link points to an existing file and heading', () => {
   ).toEqual([]);
 });
 
+test('the pages that a package ships link only to files that it ships', () => {
+  const { files } = JSON.parse(readFileSync(join(REPOSITORY_ROOT, 'package.json'), 'utf8')) as { files: string[] };
+  // npm adds these by itself.
+  const shipped = [...files, 'README.md', 'README.zh-CN.md', 'LICENSE'];
+  const isShipped = (file: string): boolean => shipped.some((entry) => file === entry || file.startsWith(`${entry}/`));
+
+  const pages = [...new Set([...MANUAL_PAGES, ...files.filter((file) => file.endsWith('.md'))])].filter(isShipped);
+  const links = pages.flatMap((page) => listLinks(page).map(({ file }) => ({ page, file })));
+  expect(links.filter(({ file }) => !isShipped(file))).toEqual([]);
+});
+
 test('the table of contents lists every page, directly or through the command reference', () => {
   const listed = ['docs/README.md', `${GENERATED_PAGES_FOLDER}/README.md`].flatMap(listLinks).map(({ file }) => file);
   expect(MANUAL_PAGES.filter((page) => !listed.includes(page))).toEqual([

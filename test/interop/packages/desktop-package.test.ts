@@ -81,9 +81,7 @@ describeWithPrerequisites(['registry'], 'a desktop package', () => {
 
   test('contains the built app, docs and licences, and no sources', () => {
     expect(readdirSync(archive).sort()).toEqual([
-      'ARCHITECTURE.md',
       'CHANGELOG.md',
-      'CONTRIBUTING.md',
       'LICENSE',
       'README.md',
       'README.zh-CN.md',

@@ -177,9 +177,7 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
       const output = run('npm', ['install', '--global', '--prefix', prefix, tarball], folder, env);
       expect(output).toMatch(/added \d+ packages?/);
       expect(readdirSync(getPackageDir(prefix)).sort()).toEqual([
-        'ARCHITECTURE.md',
         'CHANGELOG.md',
-        'CONTRIBUTING.md',
         'LICENSE',
         'README.md',
         'README.zh-CN.md',
