@@ -85,6 +85,7 @@ export class ClientEngine {
     this.#clock = options.clock;
     const logger = options.logger ?? silentLogger;
     this.#transport = options.transport;
+
     this.deliveries = new EventDispatcher(logger);
     this.announcer = new ClientStatePublisher(this.#clock, logger, this.deliveries);
     this.#sasl =
@@ -95,6 +96,7 @@ export class ClientEngine {
             (frame) => this.#write(frame),
             (end) => this.#loginEnded(end),
           );
+
     this.chroot = target.chroot;
     this.juteMaxBuffer = juteMaxBuffer;
     this.session = new SessionStateMachine(
@@ -112,6 +114,7 @@ export class ClientEngine {
       },
       this.#clock.monotonicMs(),
     );
+
     this.scheduler = new SessionScheduler(options.scheduler ?? new RequestScheduler(this.#clock), () => this.#flush());
     this.exchange = new RequestPipeline({
       scheduler: this.scheduler,
@@ -124,6 +127,7 @@ export class ClientEngine {
       checkWrite: options.checkWrite,
     });
     this.#renewal = { exchange: this.exchange, juteMaxBuffer, logger };
+
     this.identifier = new ServerCapabilityDetector({
       ...options,
       listServers: () => this.session.servers,
@@ -135,6 +139,7 @@ export class ClientEngine {
     this.#writableFinder = new WritableServerFinder(this.#transport, this.#clock, (server) => {
       if (this.session.phase === 'connectedReadOnly') this.#step({ kind: 'leaveReadOnly', to: server });
     });
+
     for (const info of options.auth ?? []) this.exchange.auth.add(info);
   }
 

@@ -93,6 +93,7 @@ export class RecoveryMonitor {
     const loss = this.#loss;
     this.#cancelTimer = null;
     this.#isProbing = true;
+
     const [session] = this.#sessions;
     const states = await Promise.all(
       Array.from(this.#addresses, async ([name, each]) => ({
@@ -100,6 +101,7 @@ export class RecoveryMonitor {
         state: await each.probe(name, session?.transport),
       })),
     );
+
     const serving = states.filter(({ state }) => state === 'voting' || state === 'serving').map(({ name }) => name);
     const voting = states
       .filter(({ state }) => state === 'voting')
@@ -107,9 +109,11 @@ export class RecoveryMonitor {
     const canSpare =
       [...this.#expected].every((name) => serving.includes(name)) ||
       (voting.length >= MIN_VOTERS_WITH_SPARE && hasSpareVoter(await this.#readConfig(), voting.length, states.length));
+
     this.#isProbing = false;
     // These replies may be older than a further loss.
     if (loss !== this.#loss) return this.#schedule(FIRST_PROBE_MS);
+
     for (const name of serving) this.#expected.add(name);
     this.sinceMs = canSpare ? (this.sinceMs ?? this.#clock.wallMs()) : null;
     this.#listener.onProbed();

@@ -62,6 +62,7 @@ export function removeWatches(
     const serverPath = toServerPathWithChroot(engine.chroot, path);
     const { watches } = engine.exchange;
     if (!watches.has(serverPath, watch, type)) throw createNoWatcherError(path);
+
     const finish = (): void => {
       removeLocally(engine, path, serverPath, watch, type);
       resolve();
@@ -70,6 +71,7 @@ export function removeWatches(
       finish();
       return;
     }
+
     const send = (
       { kind, type: requestType }: RemovalRequest,
       onSuccess: () => void,
@@ -91,6 +93,7 @@ export function removeWatches(
       if (error instanceof UnsupportedError || (options.local === true && !options.signal?.aborted)) finish();
       else reject(error);
     };
+
     const requests = planRemovalRequests(watches, serverPath, watch, type);
     const next = (): void => {
       const request = requests.shift();

@@ -191,20 +191,24 @@ export class SendWindow {
       const measured = this.#burstProbe.addReply(cost.requests, sentAtMs, nowMs, baseMs);
       this.#startRequests = Math.max(this.#startRequests, measured);
     }
+
     this.#lastReplyAtMs = nowMs;
     round.requests += cost.requests;
     round.bytes += cost.bytes;
     round.baseMs = Math.max(round.baseMs, baseMs);
     round.longestWaitMs = Math.max(round.longestWaitMs, waitMs);
+
     const elapsedMs = nowMs - round.startMs - round.idleMs;
     if (elapsedMs >= baseMs / 2 || sentAtMs >= round.startMs)
       round.shortestWaitMs = Math.min(round.shortestWaitMs, waitMs);
     if (sentAtMs < round.startMs || elapsedMs <= 0) return;
+
     this.#baseMs = round.baseMs;
     if (round.kind === 'normal') {
       this.#adjustRequests(round, elapsedMs);
       this.#adjustBytes(round, elapsedMs);
     }
+
     this.#round = new Round(nowMs);
     if (round.kind === 'draining') this.#round.kind = 'refilling';
     if (nowMs - this.#drainedAtMs < DRAIN_INTERVAL_MS) return;

@@ -259,6 +259,7 @@ export class SessionStateMachine {
     // ClickHouse Keeper cannot resume a session. It silently creates a new one instead.
     if (this.#confirmed && response.sessionId !== this.#sessionId)
       return this.#end('expired', clientMessages.sessionReplaced());
+
     if (this.#isProbing) {
       // Checking the session has also renewed it. Wait until it could have expired before checking again.
       this.#nextProbeAtMs = nowMs + getGuaranteedSessionExpiryMs(this.#timeoutMs);
@@ -267,9 +268,11 @@ export class SessionStateMachine {
     this.#readOnly = response.readOnly === true;
     if (this.#readOnly && this.#settings.prefersWritable === true && this.#hosts.postponeCurrent())
       return this.#onLoss(clientMessages.readOnlyPostponed(), nowMs, true);
+
     this.#sessionId = response.sessionId;
     this.#password = (response.password ?? new Uint8Array(SESSION_PASSWORD_BYTES)).slice();
     this.#timeoutMs = response.timeoutMs;
+
     if (!this.#settings.logsIn) return this.#enterConnectedPhase(nowMs);
     this.#setPhase('loggingIn');
     this.#phaseUntilMs = nowMs + this.#attemptMs() + (this.#settings.loginExtraMs ?? 0);

@@ -64,10 +64,12 @@ export class ZooKeeperClient extends SessionView implements ZooKeeper {
       const acl = options.acl ?? OPEN_ACL;
       checkAclArgument(acl);
       const ttl = checkTtl(mode, options.ttlMs);
+
       const { chroot } = this;
       const serverPath = toServerPathWithChroot(chroot, path);
       const request = { path: serverPath, data, acl: [...acl], flags: mode, ttl };
       const frame = encodeRequestFrame(kind.code, kind.request, request, this.engine.juteMaxBuffer);
+
       const onCreated = (value: unknown): void => {
         const created = value as CreateResult | (Omit<CreateResult, 'stat'> & { readonly stat: null });
         if (created.stat !== null) return resolve(created);

@@ -17,12 +17,15 @@ export function parseTimeInput(input: string, nowMs: number, zoneMinutesAt: (atM
     .replace(/\s+/g, ' ')
     .replace(/(:\d\d),(\d+)/, '$1.$2');
   if (text === '') return null;
+
   const agoMs = text === 'now' ? 0 : parseAmountWithUnit(text.replace(/^-| ago$/, ''), DURATION_UNITS);
   if (agoMs !== null) return nowMs - agoMs;
+
   const [, plain = text, sign, hours = 0, minutes = 0] =
     /^([^:]*\d:[\d:.]+) ?(?:z|utc|gmt)?(?:([+-])(\d\d):?(\d\d)?)?$/.exec(text) ?? [];
   const offsetMinutes = (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
   if (plain !== text) return parseTimeInput(plain, nowMs, () => offsetMinutes);
+
   const localToUtc = (localMs: number): number =>
     localMs - zoneMinutesAt(localMs - zoneMinutesAt(localMs) * MS_PER_MINUTE) * MS_PER_MINUTE;
   const [relative, day, clock = '0:00'] = /^(today|yesterday)? ?(\d\d?:[\d:.]+)?$/.exec(text) ?? [];
@@ -32,6 +35,7 @@ export function parseTimeInput(input: string, nowMs: number, zoneMinutesAt: (atM
     const time = parseDateTime(`1970-01-01 ${clock}`);
     return time !== null && 'atMs' in time ? localToUtc(days * MS_PER_DAY + time.atMs) : null;
   }
+
   const date = parseDateTime(text);
   if (date === null || !('atMs' in date)) return null;
   return date.local ? localToUtc(date.atMs) : date.atMs;

@@ -76,12 +76,14 @@ async function validateThirdPartyRoot(file: ValidatedExportFile, placement: Impo
   const { chroot, target, removeExtra } = placement;
   const { format, exportedSubtree } = file.metadata;
   if (exportedSubtree === '' && target === '/') return;
+
   const paths: string[] = [];
   for await (const batch of file.records()) {
     // zk_shell can store a subtree at the file's root. Its paths are then relative, as in Zooscope's own format.
     if (batch[0]?.path === '' && batch[0].implied !== true) return;
     for (const { path } of batch) paths.push(path);
   }
+
   // The export may have used any chroot, so every suffix of the target's path on the server is a candidate.
   const names = `${chroot}${target}`.split('/').filter((name) => name !== '');
   for (const suffix of names.map((_, index) => names.slice(index).join('/'))) {
@@ -91,6 +93,7 @@ async function validateThirdPartyRoot(file: ValidatedExportFile, placement: Impo
     const nested = toAbsolutePath(target, suffix);
     throw new UsageError('BadOptions', jobMessages.importNested({ subpath: `/${suffix}`, target, nested }));
   }
+
   if (!removeExtra || exportedSubtree !== undefined) return;
   // The file does not say what was exported. It may be any znode on the chain that leads to the first branch.
   const last = paths.at(-1) ?? '';

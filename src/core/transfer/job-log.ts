@@ -175,6 +175,7 @@ export class JobResumeLog {
   isOwnChange(path: string, current: NodeRecord, desired: NodeRecord): boolean {
     const intent = this.#intents.get(path);
     if (intent === undefined || current.stat === null) return false;
+
     const { czxid, version, aversion } = current.stat;
     if (intent.czxid === null) {
       // Another client may have created the znode first. The job's own znode still has its temporary ACL.
@@ -182,9 +183,11 @@ export class JobResumeLog {
       return version === 0 && aversion === 0 && (isDesired || findTemporaryPerms(current) !== null);
     }
     if (intent.czxid !== formatHexId(czxid)) return false;
+
     const data = version - intent.version;
     const acl = aversion - intent.aversion;
     if (data > 1 || acl > 1 || (data === 1 && !isSameNodeData(current.data, desired.data))) return false;
+
     if (acl !== 1) return true;
     if (current.acl === null || desired.acl === null) return false;
     // The znode may still have a temporary ACL, which consists of the desired entries followed by extra ones (see

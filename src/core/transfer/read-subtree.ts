@@ -125,11 +125,13 @@ async function openFile(
     run.scheduleProgress();
     if (run.control.cancelled) throw new CancelledError();
   });
+
   const { config } = subtree.input;
   const keys =
     config &&
     (await matchKeysToZnodes(run, validated, subtree.below, options.counterpart, config.keys ?? options.keyLayout));
   const checked = keys?.file ?? validated;
+
   const { kinds, acls, changes, lacksUnreadable, excluded, mayBeOutdated, root } = checked.metadata;
   if (mayBeOutdated) run.report.warnOnce('readOnlyServer', root ?? '/');
   const toPathInFile = (relative: string): string => [subtree.below, relative].filter(Boolean).join('/');
@@ -138,6 +140,7 @@ async function openFile(
     const wasExcluded = createExclusionMatcher(excluded);
     run.exclusions.add((path) => wasExcluded(toPathInFile(toSourcePath(options.mappings, path))));
   }
+
   // An archive is empty if its job wrote nothing. The same applies to each side of a move.
   const mayBeEmpty =
     changes === 'move'
@@ -147,6 +150,7 @@ async function openFile(
     extractSubtreeEntries(checked.records(options.includesCreated), toPathInFile(relative), after, mayBeEmpty),
   );
   const incomplete = lacksUnreadable && (await findIncompleteParents(checked, subtree.below));
+
   return {
     source: { kinds, acls, read: (after) => run.exclusions.mark(read(after)) },
     file: checked,

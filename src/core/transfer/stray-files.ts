@@ -25,6 +25,7 @@ export async function excludeStrayFiles(
 ): Promise<void> {
   const strays = file?.strays;
   if (strays === undefined || side.kind !== 'file') return;
+
   const toFilePath = (path: string): string => [side.below, path].filter((each) => each !== '').join('/');
   const { skipIgnored = false } = run.options;
   const { confirmStrayFiles } = run.deps;
@@ -39,10 +40,12 @@ export async function excludeStrayFiles(
       if (found.length > 0) yield found;
     }
   }
+
   const needsLookup = skipIgnored || confirmStrayFiles !== undefined;
   const missing = await findMissingRoots(run, readStrays(), needsLookup ? other : null);
   const paths = [...missing].map((path) => toAbsolutePath(other.kind === 'live' ? other.path : '/', path));
   const skips = skipIgnored || (paths.length > 0 && (await confirmStrayFiles?.(paths)) === false);
+
   const [firstError] = unreadable.values();
   if (firstError !== undefined && !skips && !isReviewed) throw firstError;
   const skipped = new Set([...(skips ? missing : []), ...unreadable.keys()]);

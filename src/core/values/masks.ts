@@ -111,13 +111,16 @@ function locateValue(text: string, kind: TextValueKind, nameStart: number, start
   const separator = nameStart === 0 ? PARAMETER_LIST.exec(text)?.[1] : undefined;
   const before = separator ?? text.slice(Math.max(0, nameStart - 200), nameStart);
   const margin = /(?:^|\n)[ \t#!-]*$/.exec(before)?.[0];
+
   const upTo = (pattern: RegExp) => ({ start, end: matchEnd(pattern, text, start) ?? start });
   const startsWith = (pattern: RegExp): boolean => upTo(pattern).end > start;
   const coverMore = () => ({ start: upTo(BLOCK_HEADER).end, end: findValueEnd(text, nameStart, start) ?? start });
+
   ENCLOSED.lastIndex = start;
   const enclosed = ENCLOSED.exec(text)?.indices?.findLast(Boolean);
   if (text[start - 1] === '>' && !(enclosed && text[start] === '<')) return coverMore();
   if (enclosed) return { start: enclosed[0], end: enclosed[1] };
+
   if (margin !== undefined && kind === 'properties') return upTo(/[#!]/.test(margin) ? /.*/y : CONTINUED_LINE);
   if (startsWith(/\[|\{\s*"/y)) return { start, end: findContainerEnd(text, start) };
   if (margin === undefined)

@@ -45,14 +45,17 @@ export function decodeReadableName(name: string): ReadableName | null {
   const stored = maskSecretsInPath(name);
   const plain = decodeName(stored);
   if (plain === null) return stored === name ? null : { label: stored, decoded: stored, detail: stored };
+
   const [, scheme = '', user = '', address, rest = ''] = URL_PATTERN.exec(plain) ?? [];
   if (address === undefined) {
     const decoded = maskParameters(plain);
     return { label: decoded, decoded, detail: decoded === plain ? stored : decoded };
   }
+
   // A JDBC URL can have parameters directly after its address.
   const host = address.replace(/;.*/s, maskParameters);
   const decoded = scheme + user.replace(/:.*/s, `:${SECRET_MASK}@`) + host + maskParameters(rest);
+
   const parameters = decoded.split(/[?&]/);
   const getParameter = (key: string): string =>
     parameters.find((pair) => pair.startsWith(`${key}=`))?.slice(key.length + 1) ?? '';

@@ -66,12 +66,15 @@ export function summarizeDifference(
     if (differences[0] === 'kind') return { kind: 'mode', mode: node.kind };
     if (differences[0] === 'counter' && node.stat !== null)
       return { kind: 'text', text: formatSequenceSuffix(getSequenceCounter(node.stat)) };
+
     if (node.data === null || node.data.length === 0) return { kind: node.data === null ? 'noData' : 'empty' };
     if (!lines) return { kind: 'binary', bytes: node.data.length };
+
     const summaryLine = toSummaryLine(lines[lineAt] ?? '', otherLine, lines.length === 1);
     const other = toSummaryLine(otherLine, summaryLine, false).trimEnd();
     const name = findCommonName(summaryLine, other);
     const line = name + excerptChange(summaryLine.trimEnd().slice(name.length), other.slice(name.length));
+
     const isCut = (!line.endsWith('…') && (lines.length > 1 || lineAt > 0)) || line.length > MAX_SUMMARY_LENGTH;
     return {
       kind: 'text',

@@ -217,16 +217,20 @@ function linkVersions(
 function listVersionRows(series: ZnodeSeries, key: string, coverage: readonly LogCoverageRecord[]): PlacedRow[] {
   const dataChanges = sortDataChanges(series).map((row) => ({ row, at: [row.zxid ?? 0n, row.part] as const }));
   const aclChanges = placeAclChanges(series);
+
   const creation = dataChanges.find(({ row }) => row.kind === 'create');
   const lastAcl = (aclChanges.at(-1) ?? creation)?.row;
   const { czxid, isEphemeral } = series;
   const summary = { czxid, isEphemeral, aversion: lastAcl?.version ?? 0, acl: lastAcl?.acl };
+
   const dataRows = linkVersions(dataChanges, { of: 'data', key, series: summary }, null, coverage);
   const creationRow = dataRows.find(({ row }) => row.kind === 'create')?.row as ChangeRow | undefined;
   const aclRows = linkVersions(aclChanges, { of: 'acl', key, series: summary }, creationRow ?? null, coverage);
   const rows = [...dataRows, ...aclRows].sort((a, b) => comparePositions(a.at, b.at));
+
   const { deletion } = series;
   if (deletion === null) return rows;
+
   const at: Position = deletion.zxid === null ? [series.lastZxid, AFTER_TXN] : [deletion.zxid, deletion.part];
   // The user's delete names the version that it expects, so no data change came between.
   const isLastVersionKnown = deletion.zxid !== null || deletion.isOwn;

@@ -99,17 +99,20 @@ function addState(series: ZnodeSeries, state: ZnodeStateRecord): void {
   const { stat, origin, seenAtMs, ownWrite } = state;
   series.lastZxid = maxZxid(series.lastZxid, maxZxid(stat.mzxid, state.seenAtZxid ?? 0n));
   series.isEphemeral ||= isEphemeralStat(stat);
+
   // The znodes that a server starts with have no times.
   const creation = getDataChange(series, 0, stat.czxid);
   creation.atMs ??= Number(stat.ctime) || null;
   const dataChange = getDataChange(series, stat.version, stat.mzxid);
   dataChange.atMs ??= Number(stat.mtime) || null;
   addData(dataChange, state);
+
   // A server creates /zookeeper/config with the ACL version -1.
   const aclChange = getAclChange(series, stat.aversion === -1 ? 0 : stat.aversion);
   addAcl(aclChange, state);
   const seenWith = series.aclSeenWith.get(stat.aversion);
   if (seenWith === undefined || stat.mzxid < seenWith) series.aclSeenWith.set(stat.aversion, stat.mzxid);
+
   if (ownWrite !== undefined) {
     const written = ownWrite === 'setAcl' ? aclChange : dataChange;
     written.isOwn = true;

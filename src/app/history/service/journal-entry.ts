@@ -93,9 +93,11 @@ export function formatJournalEntry(image: JournalEntry, base64: Base64Codec): st
  */
 export function parseJournalEntry(text: string, base64: Base64Codec): JournalEntry {
   const damaged = (): UsageError => new UsageError('HistoryDamaged', jobMessages.corruptHistory());
+
   const checksumAt = text.lastIndexOf(CHECKSUM_FIELD);
   const checksum = text.slice(checksumAt + CHECKSUM_FIELD.length, -1);
   if (checksumAt >= 0 && checksum !== String(computeCrc32OfText(text.slice(0, checksumAt)))) throw damaged();
+
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -104,6 +106,7 @@ export function parseJournalEntry(text: string, base64: Base64Codec): JournalEnt
   }
   const parsed = v.safeParse(EntrySchema, value);
   if (!parsed.success) throw damaged();
+
   const { data, ...rest } = parsed.output;
   const bytes = data === null ? null : base64.decode(data);
   if (data !== null && bytes === null) throw damaged();

@@ -73,6 +73,7 @@ export async function predictUndo(
   const deleted = entries.map(({ entry }) => entry).filter(({ action }) => action === 'delete');
   const childByParent = new Map(deleted.map((entry) => [getParentPath(entry.path), entry]));
   for (const { path } of deleted) childByParent.delete(path);
+
   const [found, outerParents] = await Promise.all([
     bulk.scheduler.map(entries, signal, ({ entry }) => readCurrentZnode(bulk, entry, input, signal)),
     bulk.scheduler.map(
@@ -81,28 +82,35 @@ export async function predictUndo(
       async ([path, child]) => [path, await input.parents.find(bulk, child, signal)] as const,
     ),
   ]);
+
   /** What each parent lacks. Null means that it stays missing. */
   const lacking = new Map(outerParents);
   const parents = new Map<string, ParentAcl>();
   const deletedPaths = new Set<string>();
   let isOriginalMissing = false;
+
   const pendingAcls = new Set<string>();
   const laterValues = new Set<string>();
   for (const [at, { entry }] of entries.entries()) {
     const decision = entry.action === 'setData' ? decideUndo(input, entry, found[at] ?? null) : 'write';
     if (typeof decision !== 'string' && decision.reason === 'changed') laterValues.add(entry.path);
   }
+
   const steps = entries.map(({ planned, entry }, at): UndoStep => {
     const current = applyDeletions(found[at] ?? null, deletedPaths);
     const decision = decideUndo({ ...input, pendingAcls, laterValues }, entry, current);
     if (entry.action === 'setAcl' && decision === 'write') pendingAcls.add(entry.path);
+
     const action = decision === 'replace' ? 'change' : INVERSE_UNDO_ACTIONS[entry.action];
     let outcome = typeof decision === 'string' ? createUndoSuccessOutcome(action) : decision;
+
     const missing = outcome.action === 'create' ? lacking.get(getParentPath(entry.path)) : [];
     if (missing === null) outcome = createUndoSkippedOutcome('parentMissing');
     for (const parent of missing ?? []) parents.set(parent.path, parent);
+
     if (planned.isCopy) outcome = keepCopy(input, isOriginalMissing) ?? outcome;
     if (outcome.action === 'remove') deletedPaths.add(entry.path);
+
     const step = { planned, entry, current: current?.image ?? null, outcome };
     if (holdsOriginal(planned, entry) && isUndoObstacle(step)) isOriginalMissing = true;
     if (entry.action === 'delete' && isUndoObstacle(step) && current === null) lacking.set(entry.path, null);

@@ -274,12 +274,14 @@ class UndoJob extends ControllableJob {
     let running = 0;
     let runningBytes = 0;
     let wake: (() => void) | undefined;
+
     const waitUntil = async (isReady: () => boolean): Promise<void> => {
       while (!isReady()) await new Promise<void>((resolve) => (wake = resolve));
     };
     const endpoint = this.#endpoint;
     const hasRoom = (): boolean =>
       running < ENTRIES_PER_WINDOW_SLOT * endpoint.scheduler.window && runningBytes < MAX_RUNNING_BYTES;
+
     const start = async (entry: PlannedUndoEntry): Promise<void> => {
       running++;
       runningBytes += entry.bytes;
@@ -292,6 +294,7 @@ class UndoJob extends ControllableJob {
       runningBytes -= entry.bytes;
       wake?.();
     };
+
     try {
       for await (const loaded of loadBeforeImagesForUndo(journal, operationId, entries)) {
         // Each `await` ends the current batch of creates, so this loop waits only when it must.

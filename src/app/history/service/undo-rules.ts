@@ -165,18 +165,22 @@ function decideRecreation(
 ): UndoDecision {
   // The original znode or a restored copy exists. So either the deletion never happened, or it has already been undone.
   if (current !== null && current.identity !== 'other') return createUndoSuccessOutcome('same');
+
   const obstacle = findUndoObstacle(entry);
   if (obstacle !== null) return createUndoSkippedOutcome(obstacle);
   if (current === null) return 'write';
+
   const { image } = current;
   // Do not restore into an ephemeral znode, because the data would be lost when its session ends.
   if (image.kind === 'ephemeral')
     return createUndoSkippedOutcome(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
+
   const hasSameAcl = image.acl !== null && areAclsEquivalent(image.acl, entry.acl ?? []);
   const hasSameData = isSameNodeData(image.data, entry.data);
   if (hasSameAcl && hasSameData) return createUndoSuccessOutcome('same');
   if (rules.conflicts === 'overwrite') return 'replace';
   if (hasSameAcl && areBothParentsWithoutData(image, entry)) return createUndoSuccessOutcome('same');
+
   // The znode is unreadable, so its differences cannot be listed.
   if (image.acl === null) return createUndoSkippedOutcome('exists');
   const differences: NodeDifference[] = hasSameData ? [] : ['data'];

@@ -49,14 +49,17 @@ function compareTexts([from, to]: Pair<DecodedText>, kind: ValueKind, isEditable
   const mode = kind === 'null' || kind === 'empty' || kind === 'binary' ? 'text' : kind;
   const texts = [from.text, to.text] as const;
   const hasBoth = !texts.includes('');
+
   const notes: DiffNote[] = [];
   const hasSameLines = convertLineEndings(from.text, 'lf') === convertLineEndings(to.text, 'lf');
   if (hasSameLines ? from.text !== to.text : new Set([from.lineEnding, to.lineEnding, 'none']).size === 3)
     notes.push({ key: 'lineEnding', from: from.lineEnding, to: to.lineEnding });
   if (from.bom !== to.bom) notes.push({ key: to.bom ? 'bomAdded' : 'bomRemoved' });
+
   const [a, b] = mapPair(texts, (text) => formatOneLine(text, kind));
   // Formatting must not hide a change of only whitespace.
   if (a === null || b === null || a === b || (a === from.text && b === to.text)) return { texts, mode, notes };
+
   const [oldStyle, style] = mapPair(texts, detectSingleLineJsonStyle);
   if (isEditable && b !== to.text && style === null) return { texts, mode, notes };
   notes.push({ key: hasBoth && JSON.stringify(oldStyle) !== JSON.stringify(style) ? 'spacing' : 'formatted' });

@@ -107,9 +107,11 @@ export async function findValueSyntaxProblem(
   const { text, previous } = input;
   const format = chooseFormat(input);
   const check = (source: string): Promise<Fault | null> => findFault(source, format, checkYaml);
+
   let fault = await check(text);
   if (fault === null) return null;
   if (fault.key === 'unchecked') return { key: fault.key, line: 1, column: 1, isNew: false };
+
   let storedFault = text === previous ? fault : await check(previous);
   // `{{ x }}` happens to be valid YAML, so such a template need not have an error.
   const mayBeTemplate = storedFault !== null || (format === 'yaml' && previous.includes('{{'));
@@ -118,6 +120,7 @@ export async function findValueSyntaxProblem(
     if (fault === null) return null;
     storedFault = text === previous ? fault : await check(maskTemplateTags(previous));
   }
+
   const { lineText, ...problem } = locate(text, fault);
   const stored = storedFault && locate(previous, storedFault);
   return {

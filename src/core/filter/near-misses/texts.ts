@@ -197,10 +197,12 @@ export function checkText(part: WrittenCondition, root: string): NearMiss | null
     if (tokens[1]?.kind !== 'plain' || !node.who.includes('*')) return null;
     return { problem: filterMessages.literalWildcard(), literal: part.text.replace(tokens[1].text, quoteFilterText) };
   }
+
   const condition = toTextCondition(part);
   if (condition === null) return null;
   const { subject, how, text } = condition;
   const everything = `${subject} like *`;
+
   if (text === '') {
     const isMiss = /contains|expression/.test(how) ? !isExclusion : isExclusion && !examinesData(condition);
     return isMiss ? { problem: filterMessages.emptyText(), literal: isExclusion ? undefined : everything } : null;
@@ -209,6 +211,7 @@ export function checkText(part: WrittenCondition, root: string): NearMiss | null
     return { problem: filterMessages.missingText(), literal: replaceText(part, text, quoteFilterText) };
   if (!isExclusion && matchesAllByAccident(condition, root))
     return { problem: filterMessages.matchesAll(), literal: everything };
+
   if (how === 'expression') return checkRegex(condition);
   if (!isExclusion) return null;
   const miss = checkUninterpretedSyntax(condition);

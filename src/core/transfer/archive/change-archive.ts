@@ -57,6 +57,7 @@ export class ChangeArchive implements UndoBeforeImageStore {
     // A job refuses to delete or move the root before it connects, which the archive would do first.
     const removesRoot = spec.kind !== 'write' && (spec.kind === 'move' ? spec.from : spec.at).path === '/';
     if (run.options.dryRun || (removesRoot && run.deps.archiveBudget !== undefined)) return runJob();
+
     const { bytes, isComplete } = run.log.archive;
     const at = spec.kind === 'delete' ? spec.at : spec.to;
     const targets = bytes === 0 ? await this.#readTargets(run) : [];
@@ -64,8 +65,10 @@ export class ChangeArchive implements UndoBeforeImageStore {
     const existing = await DeletionArchive.open(run, at, this.#output, bytes, { changes: spec.kind, targets });
     // The file has no temporary name any more if the interrupted run had already completed it.
     if (existing === null && isComplete) return;
+
     const file = existing ?? (await DeletionArchive.giveUp(run, at, this.#output, bytes));
     this.#opened = { run, file };
+
     try {
       if (!isComplete)
         await runJob().catch(async (error: unknown) => {

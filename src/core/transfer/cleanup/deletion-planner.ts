@@ -155,20 +155,24 @@ export class DeletionPlanner {
   async visit(entry: CheckedEntry): Promise<void> {
     this.closeBefore(entry.path);
     if (this.isInSkippedSubtree(entry.path)) return;
+
     const isBelowMatch = this.openSubtree !== undefined;
     const parent = this.#open.at(-1);
     if (isSkippedEntry(entry)) {
       if (entry.left === 'vanished' && parent !== undefined) parent.state.skipReason ??= 'changed';
       return this.#skip(entry, entry.left, entry.message);
     }
+
     const record = entry as LiveNodeRecord;
     const { path, stat } = record;
     const { run, matcher } = this.#deps;
+
     const matches = parent !== undefined && (isBelowMatch || (await run.control.slicer.run(matcher.matches(record))));
     if (typeof matches === 'string') this.#skip(record, matches);
     if (parent !== undefined) parent.state.hasIssuedSequence ||= parseSequenceNumber(path) !== null;
     const verdict =
       matches === true && parent !== undefined ? await this.#judgeMatch(record, parent, isBelowMatch) : null;
+
     const isSubtree = this.#spec.subtrees === true && !isBelowMatch;
     const state: OpenZnodeState = {
       path,
@@ -211,9 +215,11 @@ export class DeletionPlanner {
   ): Promise<{ readonly skipReason: MatchSkipReason | null; readonly warnings: JobWarningKind[] }> {
     const { run, root, matcher } = this.#deps;
     const skip = (skipReason: MatchSkipReason) => ({ skipReason, warnings: [] });
+
     if (record.kind === 'ephemeral' && !run.options.ephemerals) return skip('ephemeral');
     if (!isBelowMatch && (await this.#isKept(record, parent.state))) return skip('newest');
     if (matcher.hasChanged(record) || this.#isBelowLostZnode) return skip('changed');
+
     const path = toAbsolutePath(root, record.path);
     const name = getZnodeName(path);
     // Below a match, `SubtreeChecker` has already looked for znodes in use, unless they only cause a warning.
@@ -224,6 +230,7 @@ export class DeletionPlanner {
       run.report.warn('inUseSkipped', path);
       return skip('inUse');
     }
+
     const warnings: JobWarningKind[] = [];
     if (isNeeded) warnings.push('inUse');
     if (record.kind === 'ephemeral' && isLockZnode(path, name)) warnings.push('heldLock');
@@ -252,12 +259,14 @@ export class DeletionPlanner {
       ? { ...planned, warnings: [...(planned.warnings ?? []), 'counterReset' as const] }
       : planned;
     for (const kind of deletion.warnings ?? []) run.report.warn(kind, toAbsolutePath(root, deletion.path));
+
     this.#archiveOpenZnodes();
     this.#batch.deletions.push(deletion);
     if (this.#spec.subtrees === deletion.isSubtree) this.#addToPreview(deletion.path, 'selected');
     this.#batch.bytes += (record?.data?.length ?? 0) + deletion.path.length;
     this.#batch.hasUnreadValue ||= record?.data === null && deletion.dataLength > 0;
     if (record !== null && run.deps.before !== null) this.#batch.deleted.push(record);
+
     const parent = this.#open.at(-2);
     if (parent !== undefined) parent.state.deletedChildren++;
     if (parent?.childUsage === undefined) return;

@@ -56,14 +56,17 @@ export function parseExportLineJson(text: string): Fields {
 /** Parses the first line. A newer format version is rejected before any other field is checked. */
 export function parseExportHeader(fields: Fields): ExportHeader {
   if (fields['format'] !== EXPORT_FORMAT_NAME) rejectLine(exportFileMessages.noHeader());
+
   const version = parseNonNegativeInteger(fields['version'], 'version');
   const changes = ARCHIVED_JOB_KINDS.find((kind) => kind === (fields['options'] as Fields | undefined)?.['changes']);
   const supported = changes === undefined ? EXPORT_FORMAT_VERSION : CHANGE_ARCHIVE_VERSION;
   if (version > supported) rejectLine(exportFileMessages.newerVersion({ version, supported }));
   if (version < 1) rejectLine(exportFileMessages.invalidVersion({ version }));
+
   const root = text(fields['root'], 'root');
   const problem = getInvalidPathText(root);
   if (problem !== null) rejectLine(prefixMessage('root', problem));
+
   const options = fields['options'];
   if (typeof options !== 'object' || options === null) rejectLine(exportFileMessages.missingField({ name: 'options' }));
   const { ephemerals, acl, kinds, deletion, selection, excluded, targets } = options as Fields;

@@ -25,12 +25,14 @@ export async function runCompareJob(
 ): Promise<void> {
   const { acl, ephemerals } = run.options;
   const options = { data: true, acl, ephemerals, needsRoot: true };
+
   // Of two configuration files, only the first adopts the paths of the other.
   const getCounterpart = (side: SubtreeRef) => (side === a ? b : a.kind === 'file' && a.input.config ? undefined : a);
   const open = (side: SubtreeRef): Promise<OpenedSubtree> =>
     openSubtreeForReading(run, side, { ...options, counterpart: getCounterpart(side) }).catch((error: unknown) => {
       throw a.kind === 'file' && b.kind === 'file' ? addFileNameToError(side, error) : error;
     });
+
   // Validating a file reports its own progress, so only two ensembles are opened concurrently.
   const [left, right] =
     a.kind === 'live' && b.kind === 'live' ? await waitForBoth(open(a), open(b)) : [await open(a), await open(b)];
@@ -40,16 +42,19 @@ export async function runCompareJob(
   ]);
   await excludeStrayFiles(run, left, [a, b]);
   await excludeStrayFiles(run, right, [b, a]);
+
   const total =
     left.nodesTotal === null && right.nodesTotal === null
       ? null
       : Math.max(left.nodesTotal ?? 0, right.nodesTotal ?? 0);
   run.begin('running', total);
+
   const kinds = left.source.kinds && right.source.kinds;
   const comparer = new ZnodePairComparator({ kinds, acl: acl && left.source.acls && right.source.acls });
   const counterRules = { areRevealed: revealsCounters(run, a) && revealsCounters(run, b), areDifferences: counters };
   const formats = { a: left.file?.metadata.format, b: right.file?.metadata.format };
   const storesNull = Object.values(formats).every((format) => format !== 'dir' && format !== 'properties');
+
   const read = ({ source }: OpenedSubtree, other: SubtreeRef) =>
     storesNull ? adaptEntriesToTargetStorage(run, other, source.read(null)) : replaceNullData(source.read(null));
   const paired = markOmittedZnodes(pairZnodeEntriesByPath(read(left, b), read(right, a)), 'a', left.incompleteParents);

@@ -56,15 +56,18 @@ export async function runDeleteMatchesJob(
   };
   const clock = { nowMs: atMs, zoneMinutes };
   const filter = parseDeletionFilter(spec.filter, at.path, clock);
+
   throwIfSystemPath(await run.prepare(at), at.path);
   const endpoint = run.endpoint(at);
   const lastZxid = await endpoint.getSyncedZxid(at.path);
   const zxid = (run.zxidBefore ??= baseline?.zxid ?? lastZxid);
+
   if (checkpoint === null) await throwIfExcludedPathMissing(spec.filter, endpoint);
   // A resumed job does not see the znodes that an exclusion applied to earlier.
   if (checkpoint === null) run.filterPreview = new FilterPreviewCollector(spec.filter, at.path, clock);
   const exclusions = listPathExclusions(spec.filter);
   const matcher = new DeletionMatcher(filter, exclusions, at.path, { atMs, zxid }, zoneMinutes);
+
   const output = run.options.dryRun ? null : spec.archive;
   const fileBytes = checkpoint?.fileBytes ?? 0;
   let archive = output && (await DeletionArchive.open(run, at, output, fileBytes));
@@ -73,6 +76,7 @@ export async function runDeleteMatchesJob(
     if (checkpoint?.deletion?.isScanned === true && checkpoint.deletion.pending.length === 0) return;
     archive = await DeletionArchive.giveUp(run, at, output, fileBytes);
   }
+
   try {
     const deps = { run, endpoint, matcher, root: at.path };
     await new MatchDeletion(deps, spec, { atMs, zoneMinutes }, archive).run(checkpoint);
@@ -104,10 +108,12 @@ class MatchDeletion {
     this.#spec = spec;
     this.#clock = clock;
     this.#archive = archive;
+
     const inspectUsage = spec.createUsageInspector?.(endpoint);
     this.#planner = new DeletionPlanner(deps, spec, inspectUsage);
     this.#checker = spec.subtrees ? new SubtreeChecker(deps, spec.includeInUse ? undefined : inspectUsage) : null;
     this.#deleter = new MatchDeleter(deps);
+
     this.#readsAcl =
       run.options.acl || matcher.needsAcl || ((spec.isUndoable || spec.subtrees === true) && 'ifPermitted');
     const savesEverything = run.deps.before !== null || (archive !== null && run.deps.archiveBudget === undefined);

@@ -126,10 +126,12 @@ export class ExportWriter {
     const run = this.#run;
     const { to, only = null } = this.#spec;
     invariant(to.rewrite !== undefined, 'a consistent export needs an output that can be rewritten');
+
     this.#hash = run.deps.tools.sha256();
     this.#changed = [];
     run.zxidBefore = run.zxidAfter = settled.zxid;
     let nodes = run.report.counts.create;
+
     await to.rewrite(async (draft) => {
       await this.writeHeader(hasKinds, settled);
       for await (const batch of patchDraft(draft, settled.patches, run.deps.tools.base64)) {
@@ -142,6 +144,7 @@ export class ExportWriter {
         await this.#write(concatBytes(lines));
       }
     });
+
     const { counts, leftOut, warnings } = run.report.state;
     const { system = 0, ephemeral: seen = 0, excluded = 0 } = leftOut;
     // Readers compare these counts with the stats. Unless znodes were selected, each other child is a skipped ephemeral.
@@ -151,6 +154,7 @@ export class ExportWriter {
       ...(system > 0 && { system }),
       ...(excluded > 0 && { excluded }),
     };
+
     const finalCounts = { ...counts, create: nodes, leave: ephemeral + system + excluded };
     run.report.restore({ counts: finalCounts, leftOut: skipped, changed: 0, warnings: warnings ?? [] }, []);
     run.meter.nodes = nodes;
@@ -202,6 +206,7 @@ export class ExportWriter {
   async #checkpointIfDue(batch: readonly ZnodeRecordOrSkippedEntry[]): Promise<void> {
     const last = batch[batch.length - 1];
     this.#nodesSinceCheckpoint += batch.length;
+
     const sinceMs = this.#run.deps.clock.monotonicMs() - this.#lastCheckpointMs;
     const isMuch =
       this.#nodesSinceCheckpoint >= MIN_CHECKPOINT_NODES || this.#bytesSinceCheckpoint >= MIN_CHECKPOINT_BYTES;
@@ -211,6 +216,7 @@ export class ExportWriter {
     if (!due || last === undefined || isSkippedEntry(last) || !this.#run.log.isEnabled) return;
     // These exports always start from the beginning.
     if (this.#spec.consistency === 'require' || this.#spec.format === 'dir') return;
+
     this.#nodesSinceCheckpoint = 0;
     this.#bytesSinceCheckpoint = 0;
     this.#lastCheckpointMs = this.#run.deps.clock.monotonicMs();

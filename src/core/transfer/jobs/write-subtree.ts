@@ -141,6 +141,7 @@ async function createStrategy(
   const isReviewed = mode.kind === 'review' || mode.kind === 'reviewed';
   const acl = run.options.acl && source.acls;
   const rules = { policy, acl, removeExtra, kinds: false, isOwnChange: run.log.isOwnChange.bind(run.log) };
+
   let strategy =
     file?.metadata.changes === undefined
       ? ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined)
@@ -151,6 +152,7 @@ async function createStrategy(
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
   if (options.isIgnored !== undefined) strategy = ignoreZnodes(strategy, options.isIgnored);
   strategy = warnAboutTableVersions(options.adaptStrategy?.(strategy) ?? strategy);
+
   const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
   if (mode.kind === 'review')
     strategy = describeWritesForReview(strategy, tokenRules, (await run.prepare(to)).chroot + to.path);

@@ -21,9 +21,11 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
   const endpoint = run.endpoint(to);
   const ancestors: string[] = [];
   for (let path = getParentPath(to.path); path !== null; path = getParentPath(path)) ancestors.unshift(path);
+
   const exists = await Promise.all(ancestors.map((path) => endpoint.read((client) => znodeExists(client, path))));
   const firstMissing = exists.indexOf(false);
   if (firstMissing < 0) return;
+
   const nearest = ancestors[firstMissing - 1];
   if (nearest === undefined) throw new UsageError('NoNode', 'the root znode does not exist (NoNode)');
   const [head, session] = await Promise.all([
@@ -37,6 +39,7 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
       'BadOptions',
       `the missing parents would inherit the ACL of ${nearest}, which this session cannot read in full. Add credentials with ADMIN permission on it, or create the parents first`,
     );
+
   for (const path of ancestors.slice(firstMissing)) {
     if (!run.options.dryRun) {
       const created = await endpoint

@@ -119,12 +119,14 @@ export class DeleteQueue<T extends { readonly path: string }> {
     const limits = this.#deps.getLimits();
     const overhead = utf8Length(limits.chroot) + DELETE_OVERHEAD_BYTES;
     const blocked = new Set([...this.#running].flatMap(({ parents }) => [...parents]));
+
     const znodes: T[] = [];
     const parents = new Set<string | null>();
     const postponed: T[] = [];
     let requestBytes = 0;
     let dataBytes = 0;
     let next = this.#first;
+
     for (; next < this.#waiting.length && znodes.length < limits.nodes && dataBytes < MAX_BATCH_DATA_BYTES; next++) {
       const znode = this.#waiting[next] as T;
       if (blocked.has(znode.path)) {
@@ -140,6 +142,7 @@ export class DeleteQueue<T extends { readonly path: string }> {
       znodes.push(znode);
       parents.add(getParentPath(znode.path));
     }
+
     this.#first = next - postponed.length;
     postponed.forEach((znode, index) => (this.#waiting[this.#first + index] = znode));
     if (this.#first > this.#waiting.length / 2) this.#waiting = this.takeWaiting();

@@ -59,6 +59,7 @@ export async function executeWritePlan(
   const isArchived = run.deps.before?.isArchive === true;
   const needsArchive = isArchived && run.deps.archiveBudget === undefined;
   const strategy = needsArchive ? keepUnreadableZnodes(options.strategy) : options.strategy;
+
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
   // process children first.
@@ -87,12 +88,14 @@ export async function executeWritePlan(
     from?.postponed ?? [],
     from?.at ?? null,
   );
+
   const created = run.deps.before === null || isArchived ? null : new CreatedZnodeJournalWriter(run.deps.before);
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
   const hooks = createWritePipelineHooks({ ...options, run, endpoint, root: target.path, planner, created, temporary });
   const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint, run.control) : new CreateBatcher(endpoint);
   const pipeline = new WritePipeline(endpoint, hooks, batcher);
+
   try {
     const plan = planner.steps(isArchived ? limitLookahead(run, pairs) : pairs);
     if (selection?.atomic === true) await writeAtomically({ run, endpoint, hooks, root: target.path }, plan, selection);
@@ -116,6 +119,7 @@ export async function executeWritePlan(
     for (const path of temporary.paths) run.report.warn('temporaryAcl', path);
     await created?.flush();
   }
+
   await run.log.flush();
   if (planner.stopped !== null) throw planner.stopped;
   return planner.missing;

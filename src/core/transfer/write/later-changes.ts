@@ -28,6 +28,7 @@ export async function findOwnExportZxid(
   if (file === undefined) return null;
   const { root, zxid, changes, deletion, server, source: name } = file.metadata;
   if (root === null || zxid === null || changes !== undefined || deletion === true) return null;
+
   const { chroot, servers } = await run.prepare(to);
   const readStat = (path: string) => run.endpoint(to).read((client) => getStatIfReadable(client, path));
   const path = toAbsolutePath(root, below);
@@ -36,6 +37,7 @@ export async function findOwnExportZxid(
   const isSamePath = exported.replace(/\/$/, '') === (chroot + to.path).replace(/\/$/, '');
   // The znodes that one multi creates have the same czxid and ctime, so these say nothing about the path.
   if (!isSamePath && path !== to.path) return null;
+
   for await (const batch of source.read(null)) {
     const matches = batch
       .slice(0, MAX_COMPARED_ZNODES)
@@ -43,6 +45,7 @@ export async function findOwnExportZxid(
     if ((await Promise.all(matches)).includes(true)) return zxid;
     if (batch.length > 0) break;
   }
+
   // The whole subtree may have been deleted. Its parent has then changed since the export, unlike on a rebuilt ensemble.
   if (!isSamePath || !includesServer(servers, server ?? '')) return null;
   return ((await readStat(getParentPath(to.path) ?? '/'))?.pzxid ?? 0n) > zxid ? zxid : null;

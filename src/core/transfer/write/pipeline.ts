@@ -298,12 +298,14 @@ export class WritePipeline {
   async #recover(): Promise<void> {
     await this.waitForReplies();
     if (this.#fatal !== null) return;
+
     const lost = this.#pending.slice(this.#first).filter(({ outcome }) => outcome?.kind === 'again');
     const [first] = lost;
     // A step that reads before it writes is never blamed, but a later request can close the connection before its write.
     const open = first !== undefined && Math.max(first.blamed, this.#rounds) >= MAX_TIMES_SUSPECTED ? [first] : lost;
     this.#needsRecovery = open.length < lost.length;
     if (open.length === 0) return;
+
     const last = open
       .map(({ outcome }) => (outcome?.kind === 'again' ? outcome.error : null))
       .find((error) => error !== null) as ZooError;
@@ -311,6 +313,7 @@ export class WritePipeline {
     if (this.#endpoint.signal.aborted && this.#endpoint.ready === null) throw new CancelledError();
     if (isRetryableError(last) && !isConnectionFailure(last))
       await cancellableSleep(this.#endpoint.clock, BUSY_BACKOFF_MS * this.#rounds, this.#endpoint.signal);
+
     // Sync first, because the new server may lag behind the one that received the write.
     await this.#endpoint.read((client) => client.sync('/'));
     const rechecks = await this.#endpoint.scheduler.map(open, undefined, async (pending) => {
@@ -326,6 +329,7 @@ export class WritePipeline {
       pending.lost ||= isLostReply(pending.outcome);
       return { running: pending, step, look: await step.recheck(pending.lost) };
     });
+
     await this.#hooks.onBeforeRetry(rechecks);
     markSuspect(
       rechecks.find(({ running: pending, look: recheck }) => pending.outcome !== NOT_SENT && recheck.outcome === null)

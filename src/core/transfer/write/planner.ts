@@ -169,6 +169,7 @@ export class TransferWritePlanner {
     const { strategy, root, acls, session } = this.#options;
     let choice = strategy.choose(path, a, b, false);
     if (choice === null) return;
+
     const { want } = choice;
     const now = b !== null && isSkippedEntry(b) ? toUnreadableNodeRecord(b) : b;
     const carried = acls && want !== null && !want.aclMasked && !this.#inheritsAcl(want) ? want.acl : null;
@@ -179,6 +180,7 @@ export class TransferWritePlanner {
       choice = strategy.choose(path, a, b !== null && isSkippedEntry(b) ? b : { ...now, acl: carried }, false);
       if (choice === null || choice.decision.action === 'same') return;
     }
+
     const { decision } = choice;
     if (decision.stops) this.stopped = createConflictError(toAbsolutePath(root, path), decision.differences);
     if (decision.blocks) this.#skipBelow = path;
@@ -367,19 +369,23 @@ export class TransferWritePlanner {
       previousAcl: now.acl,
     };
     const carriesAcl = acl !== null && !strategy.childrenFirst;
+
     const note = carriesAcl ? addReportWarnings(planned, findAclWarnings(now.acl, acl, session)) : planned;
     if (this.#isTooBig(out, relative, note, whole)) return;
     if (carriesAcl) ancestors.set(relative, acl, now.acl);
+
     if (dryRun) {
       const previousDataLength = now.data?.length ?? 0;
       out.steps.push(createReportOnlyStep(relative, { ...note, previousDataLength }, false, false));
       return;
     }
+
     const blocksChildren = carriesAcl && hasChildren && blocksWritesToChildren(now.acl, acl, session);
     const counter = findCounterBlockedByAcl(this.#options, want, acl, hasChildren);
     const postponesAcl = strategy.childrenFirst || blocksChildren || counter !== undefined;
     const { first, postponed } = planNodeUpdate(whole, now.acl, postponesAcl, session);
     const finalAcl = first?.acl != null && postponed !== null ? postponed : undefined;
+
     out.images.push(...this.#imagesFor(path, whole, now));
     out.touches.push({ ...createWriteIntent(relative, now), ...(finalAcl !== undefined && { interim: true }) });
     if (postponed !== null) {
@@ -395,6 +401,7 @@ export class TransferWritePlanner {
         blocked: false,
       });
     }
+
     if (first === null) return;
     out.steps.push(createWriteStep(this.#options, relative, first, note, now, { leads: postponed !== null, finalAcl }));
   }

@@ -188,8 +188,10 @@ export class PrivateValueIndex {
     const path = toAbsolutePath(this.#to.path, parent);
     const head = await reader.readMetadata(path);
     if (head.absent !== null || head.stat.numChildren === 0) return [];
+
     const known = (await (this.#sourcePaths ??= this.#groupSourcePaths())).get(parent) ?? new Set();
     if (head.stat.numChildren > known.size + MAX_SIBLINGS) return [];
+
     const listed = await reader.readChildren(path, head.stat);
     if (listed.absent !== null) return [];
     const prefix = parent === '' ? '' : `${parent}/`;
@@ -214,11 +216,13 @@ export class PrivateValueIndex {
     const { data, acl: entries = null } = asNodeRecord(entry) ?? {};
     if (!data?.length || !isPrivate(entries)) return;
     if (!isExtra && data.length < MIN_LINE_LENGTH && TRIVIAL_VALUE.test(decodeUtf8(data))) return;
+
     const aclKey = toCanonicalAclKey(entries);
     const acl = this.#distinctAcls.get(aclKey) ?? entries;
     if (isExtra && this.#extraAcls.size < MAX_EXTRA_ACLS) this.#extraAcls.add(acl);
     if (this.#acls.size + this.#distinctAcls.size >= MAX_KEYS) return;
     this.#distinctAcls.set(aclKey, acl);
+
     const [whole = '', ...lines] = this.#listHashes(data, isExtra);
     const keys = { extra: [whole, ...lines], sibling: [toSiblingKey(entry.path, whole)], overwritten: [] as string[] }[
       role

@@ -29,6 +29,7 @@ export function replanWrite(
   const want = strategy.childrenFirst ? null : buildWantedRecord(step, current);
   const choice = strategy.choose(step.relative, want, now, ours);
   if (choice === null) return { decision: null, act: null };
+
   const { decision } = choice;
   if (decision.action === 'create' && act.kind === 'create') return { decision, act };
   if (decision.action === 'create' && act.kind === 'change') {
@@ -36,6 +37,7 @@ export function replanWrite(
     return { decision: { ...decision, action: 'leave', reason: 'changed', message }, act: null };
   }
   if (decision.action !== 'change' || current?.stat == null || choice.want === null) return { decision, act: null };
+
   const { version, aversion } = current.stat;
   const acl = decision.differences.includes('acl') ? choice.want.acl : null;
   const data = decision.differences.includes('data') ? { value: choice.want.data, version } : null;

@@ -54,6 +54,7 @@ export const base64LayerCodec: ValueLayerCodec = {
   unwrap(outer, maxBytes) {
     const end = outer.findLastIndex((byte) => !WHITESPACE.includes(byte)) + 1;
     const out = new GrowableByteWriter(maxBytes);
+
     let digits = 0;
     let pads = 0;
     for (let at = 0, bits = 0; at < end; at++) {
@@ -68,10 +69,12 @@ export const base64LayerCodec: ValueLayerCodec = {
       if (digits % 4 !== 0) out.byte(bits >> (6 - 2 * (digits % 4)));
       digits++;
     }
+
     const usesSymbolsOf = (alphabet: Uint8Array): boolean => alphabet.subarray(-2).some((byte) => outer.includes(byte));
     const isUrlSafe = usesSymbolsOf(URL_SAFE);
     const padded = (digits + pads) % 4 === 0;
     assertWellFormed(!(isUrlSafe && usesSymbolsOf(STANDARD)) && digits % 4 !== 1 && pads <= (padded ? 2 : 0));
+
     const lineFeed = outer.subarray(0, end).indexOf(LINE_FEED);
     const lineBreak = outer[lineFeed - 1] === CARRIAGE_RETURN ? '\r\n' : '\n';
     const style = {

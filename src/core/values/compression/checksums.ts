@@ -47,15 +47,18 @@ export function xxh64Low(bytes: Uint8Array): number {
     const lane = (at >> 3) & 3;
     lanes[lane] = round(lanes[lane] as bigint, view.getBigUint64(at, true));
   }
+
   const joined = LANE_ROTATIONS.reduce((sum, by, lane) => sum + rotate64(lanes[lane] as bigint, BigInt(by)), 0n);
   let hash = u64(
     BigInt(bytes.length) + (at === 0 ? Q5 : lanes.reduce((sum, lane) => (sum ^ round(0n, lane)) * Q1 + Q4, joined)),
   );
+
   for (; at + 8 <= bytes.length; at += 8)
     hash = u64(rotate64(hash ^ round(0n, view.getBigUint64(at, true)), 27n) * Q1 + Q4);
   for (; at + 4 <= bytes.length; at += 4)
     hash = u64(rotate64(hash ^ (BigInt(view.getUint32(at, true)) * Q1), 23n) * Q2 + Q3);
   for (; at < bytes.length; at++) hash = u64(rotate64(hash ^ (BigInt(view.getUint8(at)) * Q5), 11n) * Q1);
+
   hash = u64((hash ^ (hash >> 33n)) * Q2);
   hash = u64((hash ^ (hash >> 29n)) * Q3);
   return Number(BigInt.asUintN(32, hash ^ (hash >> 32n)));

@@ -88,18 +88,21 @@ function readFrame(input: SequentialByteReader, out: GrowableByteWriter): LayerE
   assertWellFormed(input.skipMagic(FRAME_MAGIC));
   const start = input.at;
   const from = out.length;
+
   const flags = input.byte();
   const sizeCode = input.byte() >> 4;
   assertWellFormed(flags >> 6 === 1 && sizeCode >= BLOCKS_OF_64_KB && sizeCode <= 7);
   if (flags & FLAG.dictionary) throw new ValueError('dictionary');
   const size = flags & FLAG.contentSize ? input.readUintLE(8) : null;
   assertWellFormed(headerChecksum(input.bytes.subarray(start, input.at)) === input.byte());
+
   for (let header = input.readUintLE(4); header !== 0; header = input.readUintLE(4)) {
     const stored = input.take(header % UNCOMPRESSED_FLAG);
     if (flags & FLAG.blockChecksum) assertWellFormed(input.readUintLE(4) === xxh32(stored));
     if (header >= UNCOMPRESSED_FLAG) out.put(stored);
     else decompressBlock(stored, out);
   }
+
   if (flags & FLAG.contentChecksum) assertWellFormed(input.readUintLE(4) === xxh32(out.written(from)));
   assertWellFormed(size === null || size === out.length - from);
   return createFrameWriter(flags, sizeCode);

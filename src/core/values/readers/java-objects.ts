@@ -135,11 +135,13 @@ class ObjectStream {
       assertWellFormed(described !== undefined);
       return described;
     }
+
     assertWellFormed(tag === TC.classDesc || tag === TC.proxyClassDesc);
     const handle = this.#newHandle(null);
     const own = tag === TC.classDesc ? this.#ordinaryClass(depth) : this.#proxyClass();
     this.#annotation(depth);
     const parent = this.#class(depth + 1);
+
     handle.datum = own.name;
     handle.described = { ...own, ancestors: parent === null ? [] : [...parent.ancestors, parent] };
     assertWellFormed(handle.described.ancestors.length < MAX_DECODE_DEPTH);

@@ -51,10 +51,12 @@ function readExtension(input: SequentialByteReader, length: number): DecodedBina
 function readItem(input: SequentialByteReader, depth: number): DecodedBinaryValue {
   const tag = input.byte();
   assertWellFormed(tag !== 0xc1);
+
   if (tag <= 0x7f) return tag;
   if (tag <= 0x8f) return pairUpKeysAndValues(readItems(input, 2 * (tag - 0x80), depth));
   if (tag <= 0x9f) return readItems(input, tag - 0x90, depth);
   if (tag <= 0xbf) return decodeStringOrBytes(input.take(tag - 0xa0));
+
   if (tag <= 0xc3) return tag === 0xc0 ? null : tag === 0xc3;
   if (tag <= 0xc6) return input.take(input.readUintBE(1 << (tag - 0xc4)));
   if (tag <= 0xc9) return readExtension(input, input.readUintBE(1 << (tag - 0xc7)));

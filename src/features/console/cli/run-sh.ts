@@ -175,12 +175,14 @@ async function runInteractive(
   const session = await state.session(interrupts.signal);
   const notice = await state.history.open(state.host.machine.histories, session.profileId);
   if (notice !== null) output.line({ kind: 'note', parts: [{ text: notice.text }] });
+
   const failure = session.getConnectError?.() ?? null;
   const text =
     failure === null
       ? 'Type "help" to list the commands. Press Tab to complete, or Ctrl+D to exit.'
       : `Not connected yet: ${failure}. Run "srvr --all" to check each server.`;
   output.line({ kind: failure === null ? 'note' : 'error', parts: [{ text }] });
+
   let name = '';
   const updatePromptName = async (): Promise<void> => {
     name = await state.session(interrupts.signal).then(
@@ -189,6 +191,7 @@ async function runInteractive(
     );
   };
   await updatePromptName();
+
   for await (const typed of readInteractiveCommands(
     shell,
     output,
@@ -252,15 +255,18 @@ export async function runShCommand(requested: RunShOptions): Promise<number> {
   const isTyped = readsCommandsFromStdin(requested.command) && isAttachedToTerminal();
   const options = isTyped ? { ...requested, terminal: { ...requested.terminal, isTty: true } } : requested;
   const { command, terminal, stderr, reportError } = options;
+
   installNodeUtf8Codec();
   const interrupts = new InterruptHandler();
   const { signal } = interrupts;
   const output = new TerminalOutput(terminal, command.kind === 'basic' ? reportError : undefined);
   const shell = new ConsoleShell(createConsoleHost(options, output, signal), output);
+
   shell.state.flags = { json: command.at.json, yes: command.yes, dryRun: command.dryRun };
   shell.state.isSingleCommand = command.kind === 'basic';
   shell.state.translation = command.kind === 'basic' ? SINGLE_COMMAND_ADVICE : SH_ADVICE;
   if (command.zkcli) shell.state.quoting = 'zkcli';
+
   try {
     if (command.hasBareDash === true) await checkBareDash(stderr);
     if (readsCommandsFromStdin(command) && isConsoleUnreadable())

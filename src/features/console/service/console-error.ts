@@ -73,12 +73,14 @@ export function describeCommandError(
     message: parts.map(({ text }) => text).join(''),
     parts,
   });
+
   if (error instanceof ConsoleError)
     return describe(error.outcome, error.code, formatConsoleSegments(translation, error.key, error.params));
   const message = getErrorText(error);
   const backendParts = [toBackendMessageSegment(translation, message)];
   if (error instanceof ValueError) return describe('failed', 'BadValue', backendParts);
   if (!(error instanceof ZooError)) throw error;
+
   const { code, category, retrySafe } = error;
   if (category === 'cancelled') return describe('cancelled', code, formatConsoleSegments(translation, 'cancelled'));
   if (category === 'transient' || code === 'Unreachable') {
@@ -94,6 +96,7 @@ export function describeCommandError(
     const heading = formatConsoleSegments(translation, key, { path: error.path ?? '' });
     return describe('failed', code, [...heading, { text: ' ' }, toBackendMessageSegment(translation, text)]);
   }
+
   const parts =
     error instanceof KeeperError && isConsoleTextKey(code)
       ? formatConsoleSegments(translation, code, { path: error.path ?? CONFIG_NODE_PATH })

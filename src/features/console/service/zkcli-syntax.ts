@@ -42,6 +42,7 @@ export function parseZkCliWriteArguments([name, ...tokens]: readonly CommandToke
   const command = name?.text ?? '';
   const syntax = WRITE_SYNTAX.get(command);
   if (syntax === undefined) return null;
+
   const flags: string[] = [];
   const positional: CommandToken[] = [];
   let knowsFlags = true;
@@ -62,6 +63,7 @@ export function parseZkCliWriteArguments([name, ...tokens]: readonly CommandToke
       knowsFlags &&= expectsValue || [...token.text.slice(1)].every((letter) => syntax.switches.includes(letter));
     }
   }
+
   const operands = new Map<string, CommandToken>();
   for (const [index, operand] of syntax.operands.entries()) {
     const token = positional[index];

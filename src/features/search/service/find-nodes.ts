@@ -141,6 +141,7 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
     node = { ...node, ...texts };
     verdict = yield* evaluateFilterInSteps(filter, node, filterContext);
   }
+
   const unescaped = unescape !== undefined && node.text !== null ? unescapeValue(node.text) : null;
   if (unescaped !== null) {
     const unescapedNode = { ...node, unescapedText: unescaped.text };
@@ -149,12 +150,15 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
     if ((unescapedVerdict === true) !== (verdict === true)) counts[counter] = (counts[counter] ?? 0) + 1;
     if (unescape === 'match') [node, verdict] = [unescapedNode, unescapedVerdict];
   }
+
   const cause = verdict === null ? yield* findUndecidedCause(search, node) : undefined;
   if (cause) counts[cause] = countSkipped(counts[cause], path);
   if (cause === null || isSkippedEntry(entry)) recordUnreadablePath(counts, path);
+
   search.paths?.add(path);
   search.preview?.add(path, verdict === true ? 'selected' : 'kept');
   if (verdict !== true) return;
+
   const excerpt = yield* findExcerpt(search, node, unescape === 'match' ? unescaped : null);
   counts.found++;
   search.onHit({ path, stat: node.stat, excerpt });

@@ -155,8 +155,10 @@ export class TreeScanService {
     const side = sources.get(request.connectionId).toTransferSide('/');
     const { connectionId, scanId: id } = request;
     const task = tasks.start({ title, group: SCANS, id, connectionId, signal });
+
     const control = new JobController(clock, request.nodesPerSecondMax, () => undefined);
     if (this.#deps.ports.app.isViewer) control.slicer.limit = VIEWER_MATCHING_LIMIT;
+
     const counts = createEmptyScanCounts();
     let waiting = false;
     // Queued hits are not counted yet, so that the count of a stopped search matches its list.
@@ -172,9 +174,11 @@ export class TreeScanService {
       waiting = now;
       progress.request();
     };
+
     task.controller = control;
     onCancel(task.signal, () => control.cancel());
     let endpoint: TransferEnsembleConnection | undefined;
+
     try {
       const source =
         side.kind === 'file'

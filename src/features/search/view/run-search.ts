@@ -21,9 +21,11 @@ async function collectHits(connectionId: string, search: SearchViewState, root: 
   const zoneMinutes = -new Date().getTimezoneOffset();
   const clock = { nowMs: Date.now(), zoneMinutes };
   const { unescape } = search;
+
   const miss = findNearMiss(filter, root, clock);
   search.nearMiss = miss && describeNearMiss(miss);
   search.filterPreview = createFilterPreview(filter, clock);
+
   const lists = usePathListsStore();
   const visitsAll = listWrittenConditions(filter).every(({ node }) => node.on !== 'below' || node.path === root);
   const options = { filter, zoneMinutes, withPreview: true, unescape };
@@ -38,6 +40,7 @@ async function collectHits(connectionId: string, search: SearchViewState, root: 
       search.hits = search.hits.concat(hits);
     },
   );
+
   if (result?.filterPreview !== undefined) search.filterPreview = result.filterPreview;
   if (result?.paths === undefined) lists.of(connectionId)?.index.add(search.hits.map(({ path }) => path));
 }

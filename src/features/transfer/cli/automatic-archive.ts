@@ -52,10 +52,12 @@ export async function addAutomaticArchive(
   const { command } = sides;
   const { task, settings } = command;
   if (task.verb === 'export' || task.verb === 'diff' || getArchiveFile(task) !== null) return command;
+
   const isBestEffort = hasBestEffortArchive(task);
   const deletes = task.verb === 'delete' || task.verb === 'move' || task.removeExtra || task.trimLists === true;
   const pathFile = getPathFile(folder);
   const hasEarlierRun = (await folder.log.size()) > 0;
+
   try {
     if (!hasEarlierRun) {
       await rm(pathFile, { force: true });
@@ -71,6 +73,7 @@ export async function addAutomaticArchive(
     if (deletes && !isBestEffort) throw toFileError(pathFile, error);
     warnAboutArchive(stderr, toFileError(pathFile, error));
   }
+
   const archive = await readStoredPath(folder);
   if (archive === null) return command;
   if (!deletes) await replaceLostArchive(folder, archive, stderr);

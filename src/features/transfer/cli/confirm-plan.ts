@@ -44,11 +44,13 @@ export function createPlanCheck(
     const hazards = warnings
       .filter(({ kind }) => hasAclRisk([kind]) || kind === 'lockout' || kind === 'notRestorable')
       .filter((warning) => !acceptsAcls || !unstated.includes(warning));
+
     printer.printNew(warnings);
     const bypassesFormat = unencoded?.warn() === true;
     // A question needs its reasons, even with --quiet.
     if (asks && settings.quiet)
       for (const each of hazards) stderr(`zooscope: ${formatCliJobWarning(each, undoes !== undefined)}\n`);
+
     const writes = counts.create + counts.change + counts.remove;
     if (asks && writes > 0 && (hazards.length + unwritten.count > 0 || bypassesFormat || undoes !== undefined)) {
       if (unwritten.count > 0)
@@ -65,8 +67,10 @@ export function createPlanCheck(
         );
       await checkAgain();
     }
+
     // An undo that can write nothing must leave its job resumable.
     if (writes > 0 || counts.fail + counts.leave === 0) await undoes?.begin();
+
     const share = { deleted: counts.remove, total: targetNodes, paths: deleted.paths };
     const hasConfirmed = await confirmMassDeletion(terminal, task.yes === true || undoes !== undefined, {
       ...share,

@@ -30,6 +30,7 @@ export function insertConnectionPlaceholders(
   const [verb = '', ...expected] = usage.split(' ');
   const saved = [accessFrom, accessTo].map(getServersOption);
   const args = [...givenArgs];
+
   if (verb === 'diff')
     return insertDiffPlaceholders(
       args,
@@ -42,6 +43,7 @@ export function insertConnectionPlaceholders(
     if (saved[connects.length] != null && startsWithSlash(args[at])) args.splice(at, 0, SAVED_CONNECTION_PLACEHOLDER);
     connects.push(at);
   }
+
   const missing = expected[args.length];
   if (missing !== undefined)
     throw new InvalidArgumentError(`missing required argument '${missing.replace(/[<>]/g, '')}'`);

@@ -63,6 +63,7 @@ export function createTransferProgressLine({
       if (isHidden) return;
       const text = escapeControlCharacters(formatProgress(progress, failure, silentMs));
       const isWaiting = progress.state === 'waiting';
+
       if (columns !== null) {
         const line = text.slice(0, Math.max(1, columns - 1));
         if (line === shown) return;
@@ -77,6 +78,7 @@ export function createTransferProgressLine({
         shownAtMs = nowMs();
         return;
       }
+
       const waitReason = isWaiting ? failure : null;
       const isStarting =
         progress.nodes === 0 &&
@@ -87,6 +89,7 @@ export function createTransferProgressLine({
           (waitReason !== null && waitReason !== reportedFailure));
       if (!isStarting) state = progress.state;
       if (!changed && (nowMs() - shownAtMs < LOG_INTERVAL_MS || (isWaiting && text === written))) return;
+
       shownAtMs = nowMs();
       written = text;
       reportedFailure = waitReason;

@@ -242,6 +242,7 @@ async function runJob(
   const { task, settings } = requested.command;
   const isResuming = isResumedRun(requested.command, folder);
   const command = folder === null ? requested.command : await addAutomaticArchive(sides, requested, folder);
+
   const options = { ...requested, command };
   const bound = folder === null ? sides : bindEnsembles(sides, folder.folder, isResuming, stderr);
   // This step reads the input files and has no request in flight. A signal can therefore end the process directly, so
@@ -250,6 +251,7 @@ async function runJob(
     ...options,
     signal: new AbortController().signal,
   });
+
   if (!settings.quiet && !importsMissingFile(task))
     for (const notice of listWarningsBeforeTransferWrites(command)) stderr(`zooscope: ${notice}\n`);
   if (jobSpec.kind !== 'deleteMatches' || task.verb !== 'delete' || task.yes || settings.dryRun)
@@ -258,6 +260,7 @@ async function runJob(
     await confirmFilteredDeletion(terminal, task.at, null);
     return executeJob(sides, options, jobSpec, folder);
   }
+
   const atMs = nodeJsClock.wallMs();
   const preview = await executeJob(sides, { ...options, command: toDryRun(command), listsItems: false }, jobSpec, null);
   const { result } = preview;
@@ -305,18 +308,22 @@ async function executeJob(
 ): Promise<JobRunResult> {
   const { command, createJob, stdout, stderr, writeRawStderr, columns, listsItems = true } = options;
   const { task, settings } = command;
+
   const warnings = createJobWarningPrinter(stderr, command);
   const progressDisplay = createTransferProgressLine({ columns, write: writeRawStderr, nowMs });
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
   const report = jsonOutput ?? createTextReport(options, folder);
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const deleted = new DeletedZnodeList();
+
   const idleTimer = createJobIdleTimer(nowMs);
   const unencoded = await createUnencodedValueCheck(options, sides.targetProfileId);
+
   if (folder !== null) await saveUndoRecord(folder.home, folder.folder, command);
   const moveStart = await openMoveStartFile(folder?.home ?? options.dataDirectory, command);
   const planOptions = { ...options, checkAgain: () => assertOriginalsExist(sides, options, { hasWaited: true }) };
   const isResuming = isResumedRun(command, folder);
+
   const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
     clock: nodeJsClock,
     tools: nodeJsTransferPlatformUtils,
@@ -340,12 +347,14 @@ async function executeJob(
       if (!settings.quiet) progressDisplay.show(progress, sides.describeFailure(), idleTimer.getIdleMs());
     },
   });
+
   const interruption = listenForTerminationSignals(options, idleTimer, () => {
     progressDisplay.clear();
     stderr('zooscope: stopping after the outstanding requests complete. Press Ctrl+C again to exit immediately\n');
     sides.cancelPrompts();
     job.cancel();
   });
+
   try {
     const ended = await Promise.race([job.run(), interruption.drainTimedOut]);
     const interrupted = interruption.exitCode();
@@ -396,13 +405,16 @@ async function reportJobEnd(
 ): Promise<JobRunResult> {
   const { command } = options;
   const { settings } = command;
+
   const archive = await settleArchive(options, folder, ended);
   if (isRefusal(ended.failure)) throw ended.failure;
   const jobResult = await addFailureHints(ended, sides, command);
+
   // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
   // resume, and the user can simply run the command again.
   const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());
   const exitCode = chooseExitCode(command, jobResult, interrupted, count);
+
   // If a usage error prevented the job from starting, print only the error and no summary.
   const hasStarted = !settings.dryRun && Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
@@ -410,6 +422,7 @@ async function reportJobEnd(
   printWarningsAndFailure(jobResult, warnings, options, archive !== null);
   if (command.undoes && count.hasLaterChanges)
     options.stderr('zooscope: to discard the later changes, add --overwrite\n');
+
   if (folder !== null && hasStarted) await abandonEarlierJob(folder, command, options.stderr);
   return { exitCode, keep, result: jobResult };
 }

@@ -86,12 +86,14 @@ export async function openTransferSourceAndTarget(
     terminal,
   } = options;
   const [from, to] = getLiveSides(task);
+
   const resolveAccess = createAccessResolver(options);
   const access = {
     FROM: from && (await resolveAccess(settings.accessFrom, from, 'FROM')),
     TO: to && (await resolveAccess(settings.accessTo, to, 'TO')),
   };
   if (!settings.dryRun) await checkWrittenSides(options, access);
+
   const openRoute = createNodeJsRouteFactory({
     random: cryptoRandomGenerator,
     openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)),
@@ -99,6 +101,7 @@ export async function openTransferSourceAndTarget(
   const promptAbort = new AbortController();
   const promptSettings = toCancellablePrompt(createTerminalRoutePrompter(terminal), promptAbort.signal);
   const resolvedTask = withSavedConnectStrings(task, access.FROM, access.TO);
+
   const routes: ConnectionRoute[] = [];
   const sources: Partial<Record<TransferSourceOrTargetLabel, CliSessionProvider>> = {};
   return {

@@ -99,6 +99,7 @@ export async function saveUndoRecord(
   const { task } = command;
   const archive = getArchiveFile(task);
   if (archive === null || task.verb === 'export' || task.verb === 'diff') return undefined;
+
   const { connect, path } = task.verb === 'delete' ? task.at : task.to;
   const isDone = result?.state === 'done';
   const stats = isDone ? await stat(archive).catch(() => null) : null;
@@ -120,6 +121,7 @@ export async function saveUndoRecord(
     moveTarget: findPartialMoveTarget(command),
     moveHalf: command.undoes?.moveHalf,
   };
+
   const known = await readRecordName(jobFolder);
   const file = join(home, 'undo', known || createEntryName('.json', ID_BYTES));
   try {
@@ -128,6 +130,7 @@ export async function saveUndoRecord(
   } catch {
     return undefined;
   }
+
   if (isDone) await pruneTrash(dirname(file), [file]);
   return toId(file);
 }

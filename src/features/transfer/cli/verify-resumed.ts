@@ -21,6 +21,7 @@ interface VerificationOptions extends Omit<Parameters<typeof prepareTransferJobS
 /** Repeats the finished job as a dry run, and returns the exit code. */
 export async function verifyResumedJob(sides: TransferSourceAndTarget, options: VerificationOptions): Promise<number> {
   if (options.command.task.verb !== 'import' && options.command.task.verb !== 'copy') return 0;
+
   const command = { ...options.command, settings: { ...options.command.settings, dryRun: true } };
   const signal = new AbortController().signal;
   if (!command.settings.quiet) options.stderr('zooscope: checking the znodes that the older release has written\n');
@@ -35,8 +36,10 @@ export async function verifyResumedJob(sides: TransferSourceAndTarget, options: 
       onProgress: () => undefined,
     })
     .run();
+
   const pending = progress.counts.create + progress.counts.change + progress.counts.remove;
   if (state === 'done' && pending === 0) return 0;
+
   const cause = failure === null ? '' : `: ${toSingleLine(failure.message)}`;
   const problem =
     state === 'done' ? `the target still differs in ${formatNodeCount(pending)}` : `the check stopped${cause}`;

@@ -210,14 +210,17 @@ export function buildTransferJobSpec(
   const exclude = form.exclude.split('\n').flatMap((line) => line.trim() || []);
   const exclusions = exclude.length > 0 && { exclude };
   const scope = { acl: form.acl, ephemerals: form.ephemerals, ...exclusions };
+
   const here = { connectionId, path };
   const other = { connectionId: form.otherId, path: form.otherPath };
   const live = { kind: 'live', ...here } as const;
   const write = { ...other, policy: 'overwrite', acl: true, ephemerals: false } as const;
   const file = form.file.trim();
   const fileSide = { kind: 'file', file, below: '', ...(form.config && { config: { ...form.config } }) } as const;
+
   const isItself = kind !== 'import' && other.connectionId === connectionId && other.path === path;
   const isOtherValid = other.connectionId !== '' && describeInvalidPath(other.path) === null && !isItself;
+
   switch (kind) {
     case 'export': {
       const format = form.format === 'zooscope' ? {} : { format: form.format };

@@ -82,14 +82,17 @@ let isFirstResult = true;
 watch(preview, async (now) => {
   if (now === null) return;
   active.value = Math.max(0, Math.min(active.value, now.shownRows.length - 1));
+
   // A file that covers only part of the target cannot show which znodes are extra, so the engine refuses to list them.
   const isExtraRefused = now.work.kind === 'write' && now.work.removeExtra && now.job.failure?.code === 'BadOptions';
   if (isFirstResult && isExtraRefused) return change({ ...now.work, removeExtra: false });
   if (!isFirstResult || now.job.state !== 'done') return;
   isFirstResult = false;
+
   await until(isLoading).toBe(false);
   await nextTick();
   if (document.activeElement?.closest('input, textarea, .monaco-editor, [role=dialog]')) return;
+
   // Enter may confirm straight away only if nothing is overwritten.
   const onlyCreates = selectedRows.value.length > 0 && selectedRows.value.every(({ action }) => action === 'create');
   const candidates = [

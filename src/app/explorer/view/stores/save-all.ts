@@ -126,6 +126,7 @@ export async function saveValues(
   async function write({ saveId, signal }: SaveContext): Promise<SaveResult> {
     const encoded = await encodeEdits(connectionId, edits, signal);
     if (encoded === null) return { status: 'withdrawn' };
+
     const changes = encoded.map(({ path, data, before }) => {
       const { version, czxid, ctime } = before.stat;
       return { path, data, version, shown: { czxid, ctime } };
@@ -136,8 +137,10 @@ export async function saveValues(
       (outcome) => listWritten(encoded, outcome),
       (): WrittenValues => new Map(),
     );
+
     await Promise.all(editors.map(({ follow }) => follow(writing)));
     const [outcome, written] = await Promise.all([calling, writing]);
+
     // Any other value that the server already had is another client's work, which History cannot undo.
     const own = new Set([...edits.slice(0, outcome.written), ...unconfirmed.filter(({ path }) => written.has(path))]);
     summary = { written: own.size, path: outcome.path };

@@ -34,6 +34,7 @@ async function restoreDrafts(connectionId: string, writer: DraftWriter): Promise
   const { drafts, otherTarget } = await getBackend().call('drafts.list', { connectionId });
   const state = useConnectionsStore().byId.get(connectionId);
   if (state === undefined || drafts.length + otherTarget === 0) return;
+
   const workbench = useWorkbenchStore();
   workbench.ensureWorkspace(state);
   flushPendingEdits();
@@ -48,11 +49,13 @@ async function restoreDrafts(connectionId: string, writer: DraftWriter): Promise
     if (open !== null) writer.adopt(open, id, storedAtMs);
     return open !== null;
   });
+
   const shown = restored.find(({ draft }) => draft.path === workbench.activePath(connectionId))?.draft;
   if (shown !== undefined) {
     const childrenMode = listKinds().find(({ kind }) => kind === shown.kind)?.childrenMode;
     nodeTabRequest.value = { connectionId, path: shown.path, tab: shown.kind, ...(childrenMode && { childrenMode }) };
   }
+
   const { count } = useText();
   const toasts = useToastsStore();
   const tabCount = new Set(restored.map(({ draft }) => draft.path)).size;

@@ -66,11 +66,14 @@ export const useReviewsStore = defineStore('reviews', () => {
   function close(subject: string): void {
     const review = bySubject.get(subject);
     if (review === undefined) return;
+
     const { connectionId } = review.work;
     const { tab, focus, connectionId: originId } = review.origin;
     const wasInFront = workbench.shownId === connectionId && workbench.activeTab(connectionId) === toTabId(subject);
+
     workbench.closeTab(connectionId, toTabId(subject));
     bySubject.delete(subject);
+
     if (!wasInFront) return;
     if (tab !== null) workbench.activateTab(connectionId, tab);
     if (originId !== null && workbench.getWorkspace(originId) !== undefined) workbench.show(originId);

@@ -104,6 +104,7 @@ function replace(model: editor.ITextModel | undefined, text: string): void {
 
 function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
+
   const isSmallEnough =
     getAllowedEditorFeatures(original).language && getAllowedEditorFeatures(modified.value).language;
   const mode = isSmallEnough ? language : 'plaintext';
@@ -113,6 +114,7 @@ function create(): void {
     modified: api.createModel(preserveLeadingByteOrderMark(modified.value), mode),
   };
   setLineEnding(monaco.value, models.modified, modified.value);
+
   const diffEditor = api.createDiffEditor(host.value, {
     ...getSharedEditorOptions(),
     ...getOptions(),
@@ -135,6 +137,7 @@ function create(): void {
     // contains the editor.
     tabFocusMode: true,
   });
+
   // Work around a Monaco problem. It disables line wrapping in the left editor in one-column mode, and does not enable
   // it again in two-column mode.
   diffEditor.getOriginalEditor().onDidLayoutChange(() => {
@@ -143,9 +146,11 @@ function create(): void {
   });
   // Monaco builds all menus with the services of the newest editor, and those of a diff are disposed with it.
   api.create(document.createElement('div'), { model: null }).dispose();
+
   const sides = [diffEditor.getOriginalEditor(), diffEditor.getModifiedEditor()];
   masks = sides.map((side) => new SecretMasks(side, () => hiddenSecrets));
   lastEmitted = modified.value;
+
   comparison = diffEditor.createViewModel(models);
   diffEditor.onDidUpdateDiff(() => revealFirstChange(diffEditor));
   diffEditor.setModel(comparison);

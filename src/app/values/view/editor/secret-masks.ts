@@ -60,6 +60,7 @@ export class SecretMasks {
     this.#masks = codeEditor.createDecorationsCollection();
     this.#revealed = codeEditor.createDecorationsCollection();
     this.#hasSecrets = codeEditor.createContextKey<boolean>('hasSecrets', false);
+
     codeEditor.onDidChangeModel(() => this.hideAll());
     codeEditor.onDidBlurEditorText(() => this.#revealed.length > 0 && this.hideAll());
     codeEditor.onDidChangeModelContent(({ changes, isFlush, isUndoing, isRedoing }) => {
@@ -70,6 +71,7 @@ export class SecretMasks {
       if (this.#revealed.getRanges().some((range) => !isOnLine(range, position.lineNumber))) this.hideAll();
     });
     codeEditor.onDidDispose(filterAnnouncements((message) => this.#maskQuotedLines(message)));
+
     this.#protectFind();
     this.#handleClicks();
     this.#handleCopying();
@@ -85,15 +87,19 @@ export class SecretMasks {
     const model = this.#editor.getModel();
     const hidden = this.#getHidden();
     if (model === null) return;
+
     const spans = (this.#spans = hidden === null ? [] : findEditorSpans(model.getValue(), hidden));
     const previous = this.#revealed.getRange(0)?.getStartPosition();
     const touched = findSpanAt(spans, revealAt) ?? (previous && findSpanAt(spans, model.getOffsetAt(previous)));
     const revealed = touched && isOnLine(toRange(model, touched), this.#editor.getPosition()?.lineNumber) && touched;
+
     const masked = spans.filter((span) => span !== revealed);
     const further = masked.splice(MAX_MASKS - 1);
     if (further.length > 0) masked.push(further.reduce(({ start }, { end }) => ({ start, end })));
+
     this.#revealed.set(revealed ? [{ range: toRange(model, revealed), options: {} }] : []);
     this.#masks.set(masked.map((span) => ({ range: toRange(model, span), options: MASK_DECORATION })));
+
     const hasSecrets = spans.length > 0;
     this.#hasSecrets.set(hasSecrets);
     // These would show that a secret equals a visible word.

@@ -42,15 +42,18 @@ function readFrame(input: SequentialByteReader, out: GrowableByteWriter): LayerE
   const from = out.length;
   const flags = input.byte();
   const frame = createZstdFrameState();
+
   const single = (flags & FLAG.singleSegment) !== 0;
   const sizeCode = flags >> 6;
   const checksum = (flags & FLAG.checksum) !== 0;
   assertWellFormed((flags & FLAG.reserved) === 0);
+
   // Skip the window size. It is irrelevant, because all content stays in memory.
   if (!single) input.byte();
   if (input.readUintLE((1 << (flags & 3)) >> 1) !== 0) throw new ValueError('dictionary');
   const size = single || sizeCode > 0 ? input.readUintLE(1 << sizeCode) + (sizeCode === 1 ? TWO_BYTES_BASE : 0) : null;
   out.checkCapacity(size ?? 0);
+
   for (let header = 0; (header & 1) === 0;) {
     header = input.readUintLE(3);
     const type = (header >> 1) & 3;

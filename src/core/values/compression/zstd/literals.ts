@@ -83,13 +83,16 @@ export function readZstdLiterals(input: SequentialByteReader, frame: { huffman: 
     const size = format % 2 === 0 ? first >> 3 : (first >> 4) + 16 * input.readUintLE(format === 1 ? 1 : 2);
     return type === TYPE.raw ? input.take(size) : new Uint8Array(size).fill(input.byte());
   }
+
   const sizeBytes = Math.max(2, format + 1);
   const sizes = (first >> 4) + 16 * input.readUintLE(sizeBytes);
   const split = 1 << (4 * sizeBytes + 2);
   const literals = new Uint8Array(sizes % split);
   const coded = new SequentialByteReader(input.take(Math.floor(sizes / split)));
+
   if (type === TYPE.coded) frame.huffman = buildHuffmanTable(readWeights(coded));
   assertWellFormed(frame.huffman !== null);
+
   const lengths = format === 0 ? [] : [coded.readUintLE(2), coded.readUintLE(2), coded.readUintLE(2)];
   const each = Math.ceil(literals.length / (lengths.length + 1));
   for (let at = 0; at <= lengths.length; at++)
@@ -131,10 +134,12 @@ function huffmanEncode(literals: Uint8Array): Uint8Array | null {
   for (const byte of literals) (counts[byte] as number)++;
   const last = counts.findLastIndex((count) => count > 0);
   if (last > MAX_DIRECT_WEIGHTS || counts[last] === literals.length) return null;
+
   const weights = computeWeights(counts).slice(0, last);
   const table = buildHuffmanTable(weights);
   const tableIndexes = new Uint16Array(256);
   for (const [tableIndex, entry] of table.entries()) tableIndexes[entry & 0xff] = tableIndex;
+
   const streams = Array.from(splitIntoChunks(literals, Math.ceil(literals.length / 4)), (piece) => {
     const stream = new GrowableByteWriter();
     const bits = new BitWriter(stream);
@@ -146,6 +151,7 @@ function huffmanEncode(literals: Uint8Array): Uint8Array | null {
     bits.close();
     return stream.written();
   });
+
   const out = new GrowableByteWriter().byte(127 + last);
   for (let at = 0; at < last; at += 2) out.byte(((weights[at] ?? 0) << 4) | (weights[at + 1] ?? 0));
   for (const { length } of streams.slice(0, 3)) out.writeUintLE(length, 2);

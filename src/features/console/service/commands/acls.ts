@@ -78,14 +78,17 @@ async function setAcl(call: CommandInvocation): Promise<void> {
   const version = args.integer(-1, '-v');
   const acl = await parseAclArgument(call, args.text('acl'));
   const subtree = toLiveSubtreeRef(call, path);
+
   const locksOut = getEffectivePermissions(acl, { own: subtree.source.identities, reported: null }).admin === false;
   if (locksOut) call.note('locksOut');
+
   if (args.isEnabled('-R', 'recursive')) {
     if (version !== undefined && version !== -1) throw createUsageError('oneOf', { flags: '-R, -v' });
     await previewAndRunJob(call, { work: { kind: 'setAcl', at: subtree, acl, mode: 'replace' } });
     if (args.isEnabled('-s')) call.printStat((await client.getACL(path, call.readOptions)).stat);
     return;
   }
+
   const operation = { action: 'setAcl', path, acl, expected: expectTypedVersion(version) } as const;
   const image = await readBeforeImageOrThrow(call, operation);
   const wasConfirmed = await confirmWrite(call, {
@@ -94,11 +97,13 @@ async function setAcl(call: CommandInvocation): Promise<void> {
     what: call.text('willSetAcl', { path }),
     preview: () => printLineDiff(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
   });
+
   const { czxid, aversion } = image.stat;
   const expected = wasConfirmed && version !== -1 ? { czxid, version: version ?? aversion } : operation.expected;
   const { stat } = getWrittenState(
     await applyConsoleChange(call, { operations: [{ ...operation, expected }] }, [image], wasConfirmed),
   );
+
   call.printResult(null, { path, stat: toStatJson(stat) });
   call.printStat(stat);
 }

@@ -51,6 +51,7 @@ async function search(
     zoneMinutes: machine.zoneMinutes(),
     ...(await findSessionIdsForFilteredHosts(filter, call.session.serverQueries, call.signal)),
   };
+
   const unescape = call.args.isEnabled('--unescape') ? 'match' : 'count';
   const counts = await runConsoleScan(call, (context) =>
     findMatchingNodes(
@@ -73,6 +74,7 @@ async function search(
       { unescape, mayStopEarly: limit !== Infinity },
     ),
   );
+
   const { found, nodes, unopened, unparsed, ownerUnknown, hashHidden } = counts;
   for (const key of ['addedByUnescape', 'removedByUnescape'] as const)
     if (unescape === 'count' && counts[key] !== undefined) call.note(key, { count: counts[key] });
@@ -80,6 +82,7 @@ async function search(
   if (ownerUnknown !== undefined) call.note('ownerUnknown', ownerUnknown);
   if (hashHidden !== undefined) throw createCommandError('hashHidden', hashHidden);
   if (unparsed !== undefined) throw createCommandError('unparsed', unparsed);
+
   if (call.output.canAsk) call.note('found', { found: Math.min(found, limit), nodes });
   else if (found === 0 && call.name.endsWith('grep')) throw createCommandError('noMatch');
 }

@@ -180,6 +180,7 @@ async function parseReconfigChange(call: CommandInvocation): Promise<ReconfigCha
   const joinValues = (flag: string): string | undefined =>
     [...args.texts(`-${flag}`), ...(args.text('add|remove') === flag ? args.texts('members') : [])].join(',') ||
     undefined;
+
   const file = args.has('-file')
     ? decodeTextFile(await host.machine.readFile(call.fileName('-file'), MAX_CONFIG_BYTES)).text
     : undefined;
@@ -188,11 +189,13 @@ async function parseReconfigChange(call: CommandInvocation): Promise<ReconfigCha
     .map((line) => line.replace(/\s+/g, ''))
     .filter((line) => /^(?:server|group|weight)\./.test(line))
     .join(',');
+
   const joiningServers = joinValues('add');
   const leavingServers = joinValues('remove');
   const members = joinValues('members');
   if ([joiningServers ?? leavingServers, members, inFile].filter((option) => option !== undefined).length !== 1)
     throw createUsageError('oneOf', { flags: '-add/-remove, -members, -file' });
+
   const version = args.word('-v', 'from_config')?.text;
   if (version !== undefined && !/^(?:-1|(?:0x)?[\da-f]{1,15})$/i.test(version))
     throw createUsageError('badConfigVersion', { word: version });
@@ -206,6 +209,7 @@ async function reconfig(call: CommandInvocation): Promise<void> {
   const server = await call.client.identifyServer();
   if (server.features.reconfig === 'no') throw new UnsupportedError('reconfig', server);
   if (call.args.has('from_config')) call.hint('differsReconfig');
+
   const currentConfig = decodeUtf8((await call.client.getConfig(call.readOptions)).data ?? EMPTY_BYTES);
   const before = currentConfig.split('\n').filter((line) => line.startsWith('server.'));
   const joining = (change.newMembers ?? change.joiningServers)?.split(',') ?? [];
@@ -215,12 +219,14 @@ async function reconfig(call: CommandInvocation): Promise<void> {
     ...(change.newMembers === undefined ? before.filter((line) => !replacedIds.has(idOf(line))) : []),
     ...joining,
   ];
+
   const wasConfirmed = await confirmWrite(call, {
     riskLevel: 'risky',
     what: call.text('willReconfig'),
     preview: () => printLineDiff(call, before, after),
   });
   if (!wasConfirmed) call.warn('willReconfig');
+
   // A failed reconfig may still have been applied. In that case, push an undo entry too. Without that entry, a later
   // `undo` would revert an older write instead.
   const rememberAttempt = (error: unknown): never => {
@@ -234,6 +240,7 @@ async function reconfig(call: CommandInvocation): Promise<void> {
     })
     .catch(rememberAttempt);
   pushUndoEntry(call, CONFIG_NODE_PATH, {});
+
   const text = decodeUtf8(data ?? EMPTY_BYTES);
   call.printResult(`Committed new configuration:\n${text}`, { config: text, stat: toStatJson(stat) });
   call.printStat(stat);

@@ -61,14 +61,17 @@ async function selectSubtreeRoots(call: CommandInvocation): Promise<{ matches: s
     if (missing.includes('*')) call.note('noWildcards');
     throw new KeeperError(ErrorCode.NoNode, missing);
   }
+
   if (!call.args.has('--name')) return { matches: paths, kept: [] };
   if (call.args.texts('--name').length > 1) throw createUsageError('repeatedGlob');
   const word = call.args.text('--name');
   const pattern = createGlobPattern(decodeUnicodeEscapesInGlob(word), false, false);
   if (pattern === null) throw createUsageError('badGlob', { word });
+
   const clock = { nowMs: call.host.clock.wallMs(), zoneMinutes: call.host.machine.zoneMinutes() };
   const miss = findNearMiss(`name like ${quoteFilterText(word)}`, '/', clock);
   if (miss !== null) throw createUsageError('ambiguousGlob', { word, problem: miss.problem });
+
   const lists = await scheduler.map(paths, call.signal, async (path) =>
     (await bulk.getChildren(path, call.readOptions)).children.map((name) => joinPath(path, name)),
   );
@@ -85,6 +88,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   const roots = findTopmostPaths(selected);
   for (const root of roots)
     if (isUndeletableSystemPath(call.client, root)) throw createUsageError('systemPath', { path: root });
+
   const path = findCommonAncestor(roots);
   const walk = await scanForDeletion(
     call,
@@ -104,12 +108,14 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   if (truncated) throw createCommandError('tooManyToDelete', { most: MAX_ZNODES_PER_DELETION });
   // Refuse to delete an unreadable znode, because undo could not restore it.
   if (unread !== undefined) throw new KeeperError(ErrorCode.NoAuth, unread);
+
   const bytes = planned.reduce((sum, { dataLength }) => sum + dataLength, 0);
   const ephemerals = planned.filter(({ ephemeral }) => ephemeral).length;
   const masked = planned.filter(({ aclMasked }) => aclMasked === true);
   if (masked[0] !== undefined) call.warn('deleteNotUndoable', { nodes: masked.length, path: masked[0].path });
   if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
   if (hasManyLargeValues(planned)) call.warn('deleteReadsLargeValues');
+
   await confirmWrite(call, {
     riskLevel: 'many',
     record: { bytes: estimateUndoBytes(planned.length, bytes) },
@@ -128,6 +134,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
         call.note(kept.length > 0 ? 'keptSamples' : 'keptNone', { paths: kept.map(escapeForDisplay).join(', ') });
     },
   });
+
   const { check } = await deleteAndReportNodes(
     call,
     { kind: 'delete', path, ...(roots.length > 1 ? { below: true } : {}) },
@@ -156,11 +163,13 @@ async function withLocations(
     // ends with a znode path.
     const typed = /^(?:file:\/\/|json:\/\/(?![^/]*!))/.test(text) ? call.fileName(name) : text;
     const [, scheme, first = '', rest = ''] = /^(zk|json|file):\/\/([^/]*)([^]*)$/.exec(typed) ?? [];
+
     if (scheme === undefined) return { kind: 'live', session: call.session, path: call.targetPath(typed) };
     // `json://!tmp!a.json/app` means the subtree /app in the file /tmp/a.json, whose slashes are written as `!`.
     if (scheme === 'json' && first.includes('!'))
       return { kind: scheme, file: first.replaceAll('!', '/'), path: call.path(rest || '/') };
     if (scheme === 'json' || scheme === 'file') return { kind: scheme, file: first + rest, path: '/' };
+
     const [, login, hosts = ''] = /^(?:(?:digest:(?=.*:.*@))?(.*)@)?(.*)$/.exec(first) ?? [];
     const session = await call.host.open(hosts, call.signal);
     opened.push(session);
@@ -218,8 +227,10 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   const mirrors = call.name === 'mirror';
   const recursive = mirrors || args.isEnabled('-r', '-R', 'recursive');
   const overwrite = mirrors || args.isEnabled('-f', 'overwrite');
+
   if (to.kind !== 'live' && call.scope.flags.dryRun) return call.note('dryRun');
   if (!recursive && (from.kind === 'file' || to.kind === 'file')) return copyValue(call, from, to, overwrite);
+
   const source = await toSubtreeRef(call, from);
   const only = recursive ? null : [{ path: '', below: false }];
   if (to.kind === 'live') {
@@ -237,8 +248,10 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
       nodesMax: args.integer(0, 'max_items'),
     });
   }
+
   if (to.kind === 'file') throw createUsageError('oneValueInFile');
   if (source.kind !== 'live' || to.path !== '/') throw createUsageError('wholeExport');
+
   const file = host.machine.locate(to.file);
   const exports = await host.loadExports();
   if (!overwrite && (await exports.exists(file))) throw createCommandError('fileExists', { file });
@@ -249,6 +262,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
       compression: inferExportCompression(file),
     }),
   );
+
   const { counts, warnings, check, warn } = await runConsoleJob(
     call,
     source.path,
@@ -257,6 +271,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   warn();
   printWarnings(call, warnings);
   check();
+
   call.note('exported', { nodes: counts.create, file });
   const trash = output.getLocalChanges?.()?.trash;
   if (trash != null) call.note('trashed', { folder: trash });

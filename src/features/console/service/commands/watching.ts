@@ -166,6 +166,7 @@ async function childWatch(call: CommandInvocation): Promise<void> {
   const verbose = call.args.isEnabled('verbose');
   const key = `children of ${path}`;
   if (activeWatches.delete(key)) return call.note('watchEnded', { path });
+
   let count = 0;
   let polledVersion: number | null = null;
   const print = (children: readonly string[]): void => {
@@ -176,6 +177,7 @@ async function childWatch(call: CommandInvocation): Promise<void> {
       'event',
     );
   };
+
   const list = async (): Promise<void> => {
     if (activeWatches.get(key)?.watcher !== watcher) return;
     const { stat } = await call.client.exists(path);
@@ -191,6 +193,7 @@ async function childWatch(call: CommandInvocation): Promise<void> {
     count = children.length;
     print(children.toSorted());
   };
+
   const listOrStop = (): Promise<void> =>
     list().catch((error: unknown) => {
       activeWatches.delete(key);
@@ -201,6 +204,7 @@ async function childWatch(call: CommandInvocation): Promise<void> {
       .then(listOrStop)
       .catch(() => call.note('watchEnded', { path }));
   const watcher = createChangeWatcher(() => listAfter(Math.max(RELIST_DELAY_MS, count / RELISTED_NAMES_PER_MS)));
+
   activeWatches.set(key, { watcher, counts: new LruMap(0) });
   await listOrStop();
 }

@@ -38,6 +38,7 @@ import type { ChangeRecord } from '#app/writes/service/change-run.ts';
 export async function readValueArgument(call: CommandInvocation): Promise<Uint8Array | null> {
   const word = call.args.word('data');
   if (word === undefined) return null;
+
   const isFile = word.plain && /^@./.test(word.text);
   // Allow a larger input file with `-b` (base64), `--encode` or `--format`, because the converted value may be
   // much smaller than the file.
@@ -46,6 +47,7 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
   const data = isFile
     ? await call.host.machine.readFile(call.fileName('data').slice(1), maxInputBytes)
     : encodeUtf8(word.text);
+
   if (isFile && data.length === 0) call.note('emptyFile', { file: call.fileName('data') });
   if (
     isFile &&
@@ -55,6 +57,7 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
     !call.args.isEnabled('-b')
   )
     call.warn('utf16File', { file: call.fileName('data') });
+
   if (!call.args.isEnabled('-b')) return data;
   const decoded = call.host.tools.base64.decode(decodeTextFile(data).text.replace(/\s+/g, ''));
   if (decoded === null) throw createUsageError('notBase64');
@@ -150,17 +153,20 @@ async function chooseAcls(
   ancestor: NearestAncestor,
 ): Promise<NodeAndParentAcls> {
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
+
   const identities = getConsoleIdentities(call).own;
   const inherited = inheritAcl(ancestor.acl, identities);
   const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
   const parent = escapeForDisplay(ancestor.path);
   if (parentAcl === null) throw createCommandError('parentAclUnknown', { path, parent });
+
   const aclText = escapeForDisplay(parentAcl.map(formatAcl).join(','));
   const { droppedUsers, lacksAdmin, lacksDelete } = findAclRisksForMissingParents(ancestor.acl, parentAcl, identities);
   if (droppedUsers.length > 0)
     call.warn('parentsDropUsers', { parent, users: escapeForDisplay(droppedUsers.join(', ')) });
   if (lacksAdmin) call.warn('parentsLackAdmin');
   if (lacksDelete) call.warn('parentsLackDelete', { path });
+
   if (inherited.kind !== 'known') {
     await confirmWrite(call, {
       riskLevel: 'many',
@@ -215,15 +221,18 @@ export async function createSingleNode(
 ): Promise<void> {
   const { path, data, mode, ttlMs } = node;
   throwIfSessionReadOnly(call.session);
+
   const found = await readAncestor(call, path);
   const lacksParent = !parents && found.missing.length > 0;
   const ancestor = lacksParent ? { ...found, stat: null, missing: [] } : found;
   if (!lacksParent) warnIfMoreOpen(call, node, ancestor);
   const acls = await chooseAcls(call, node, ancestor);
+
   const isUnencoded = decoded === undefined && (await warnIfUnencoded(call, node));
   const riskLevel =
     warnIfMaskIsAdded(call, { path, data: decoded?.data ?? data }) || isUnencoded ? 'risky' : 'harmless';
   await confirmWrite(call, { riskLevel, what: call.text('willCreate', { path }) });
+
   const znode = { path, data, mode, ...(ttlMs === undefined ? {} : { ttlMs }) };
   try {
     const created = await call.host.writer.create(

@@ -123,6 +123,7 @@ export class ConsoleService {
     const connection = connections.get(connectionId);
     const existing = this.#panels.get(consoleId);
     if (existing?.connectionId === connectionId) return existing;
+
     this.#closePanel(consoleId);
     const {
       app: { version },
@@ -132,6 +133,7 @@ export class ConsoleService {
     } = ports;
     const machine = this.#deps.consoleMachine;
     const output = new ConsolePanelOutput(consoleId, clock, emit);
+
     const shell = new ConsoleShell(
       {
         version,
@@ -151,6 +153,7 @@ export class ConsoleService {
       },
       output,
     );
+
     const historyRead = shell.state.history.open(machine.histories, connection.profile.id).then((notice) => {
       if (notice !== null) this.#deps.notices.add('warning', 'StoredDocumentNewer', notice);
     });

@@ -341,6 +341,7 @@ export async function deleteAndReportNodes(
     { label, nodes: planned },
     { signal, onProgress: (done) => call.reportProgress(done), onDeleted: (path) => void call.state.seen.delete(path) },
   );
+
   const { deleted, left: skippedCount, leftCount = 0, stopped = null, unconfirmed = [] } = outcome;
   for (const path of unconfirmed.slice(0, MAX_LISTED_PATHS)) call.warn('deleteUnconfirmed', { path });
   if (unconfirmed.length > MAX_LISTED_PATHS) call.note('andMore', { count: unconfirmed.length - MAX_LISTED_PATHS });
@@ -350,10 +351,12 @@ export async function deleteAndReportNodes(
     call,
     skippedCount.flatMap(({ failure }) => failure.denial?.text ?? []),
   );
+
   if (label.kind !== 'undo') pushUndoEntry(call, label.path, { operationId });
   const undoId = label.kind !== 'undo' && (await getUndoIdField(call));
   call.printResult(null, { path: label.path, deleted, left: planned.length - deleted, ...undoId });
   call.note('deletedMany', { nodes: deleted });
+
   return {
     check() {
       throwIfCancelled(signal);
