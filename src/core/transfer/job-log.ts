@@ -184,11 +184,12 @@ export class JobResumeLog {
     }
     if (intent.czxid !== formatHexId(czxid)) return false;
 
-    const data = version - intent.version;
-    const acl = aversion - intent.aversion;
-    if (data > 1 || acl > 1 || (data === 1 && !isSameNodeData(current.data, desired.data))) return false;
+    const dataWrites = version - intent.version;
+    const aclWrites = aversion - intent.aversion;
+    if (dataWrites > 1 || aclWrites > 1) return false;
+    if (dataWrites === 1 && !isSameNodeData(current.data, desired.data)) return false;
 
-    if (acl !== 1) return true;
+    if (aclWrites !== 1) return true;
     if (current.acl === null || desired.acl === null) return false;
     // The znode may still have a temporary ACL, which consists of the desired entries followed by extra ones (see
     // buildTemporaryAclForOverwrite). In that case, compare only the first entries with the desired ACL.

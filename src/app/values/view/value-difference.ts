@@ -52,7 +52,8 @@ function compareTexts([from, to]: Pair<DecodedText>, kind: ValueKind, isEditable
 
   const notes: DiffNote[] = [];
   const hasSameLines = convertLineEndings(from.text, 'lf') === convertLineEndings(to.text, 'lf');
-  if (hasSameLines ? from.text !== to.text : new Set([from.lineEnding, to.lineEnding, 'none']).size === 3)
+  const hasOtherEnding = from.lineEnding !== to.lineEnding && ![from.lineEnding, to.lineEnding].includes('none');
+  if (hasSameLines ? from.text !== to.text : hasOtherEnding)
     notes.push({ key: 'lineEnding', from: from.lineEnding, to: to.lineEnding });
   if (from.bom !== to.bom) notes.push({ key: to.bom ? 'bomAdded' : 'bomRemoved' });
 

@@ -27,7 +27,8 @@ export async function runCompareJob(
   const options = { data: true, acl, ephemerals, needsRoot: true };
 
   // Of two configuration files, only the first adopts the paths of the other.
-  const getCounterpart = (side: SubtreeRef) => (side === a ? b : a.kind === 'file' && a.input.config ? undefined : a);
+  const counterpartOfB = a.kind === 'file' && a.input.config ? undefined : a;
+  const getCounterpart = (side: SubtreeRef) => (side === a ? b : counterpartOfB);
   const open = (side: SubtreeRef): Promise<OpenedSubtree> =>
     openSubtreeForReading(run, side, { ...options, counterpart: getCounterpart(side) }).catch((error: unknown) => {
       throw a.kind === 'file' && b.kind === 'file' ? addFileNameToError(side, error) : error;

@@ -138,7 +138,8 @@ export class ExportWriter {
         throwIfCancelled(run.control.signal);
         const lines = batch.map((line) => {
           if (line instanceof Uint8Array) return line;
-          nodes += Number(line.patch !== null) - Number(line.previous !== null);
+          if (line.patch !== null) nodes++;
+          if (line.previous !== null) nodes--;
           return this.#encode(this.#replaceNode(line.previous, line.patch));
         });
         await this.#write(concatBytes(lines));

@@ -31,6 +31,9 @@ import { setField } from './fields.ts';
 import { getConsoleIdentities } from '../writing/recorded-writes.ts';
 import type { ChangeRecord } from '#app/writes/service/change-run.ts';
 
+/** How much larger than its value a file may be, if a flag converts it. */
+const MAX_CONVERSION_RATIO = 16;
+
 /**
  * Returns the bytes of the `data` argument, or of the file that it names as `@file`. With `-b`, they are decoded from
  * base64. Returns null if the argument is missing.
@@ -43,19 +46,14 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
   // Allow a larger input file with `-b` (base64), `--encode` or `--format`, because the converted value may be
   // much smaller than the file.
   const isConverted = call.args.isEnabled('-b', '--encode') || call.args.has('--format');
-  const maxInputBytes = call.session.source.juteMaxBuffer * (isConverted ? 16 : 1);
+  const maxInputBytes = call.session.source.juteMaxBuffer * (isConverted ? MAX_CONVERSION_RATIO : 1);
   const data = isFile
     ? await call.host.machine.readFile(call.fileName('data').slice(1), maxInputBytes)
     : encodeUtf8(word.text);
 
   if (isFile && data.length === 0) call.note('emptyFile', { file: call.fileName('data') });
-  if (
-    isFile &&
-    data[0] === 0xff &&
-    data[1] === 0xfe &&
-    call.host.machine.platform === 'win32' &&
-    !call.args.isEnabled('-b')
-  )
+  const hasUtf16Mark = data[0] === 0xff && data[1] === 0xfe;
+  if (isFile && hasUtf16Mark && call.host.machine.platform === 'win32' && !call.args.isEnabled('-b'))
     call.warn('utf16File', { file: call.fileName('data') });
 
   if (!call.args.isEnabled('-b')) return data;

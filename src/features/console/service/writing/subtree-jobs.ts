@@ -342,14 +342,14 @@ export async function deleteAndReportNodes(
     { signal, onProgress: (done) => call.reportProgress(done), onDeleted: (path) => void call.state.seen.delete(path) },
   );
 
-  const { deleted, left: skippedCount, leftCount = 0, stopped = null, unconfirmed = [] } = outcome;
+  const { deleted, left: skipped, leftCount = 0, stopped = null, unconfirmed = [] } = outcome;
   for (const path of unconfirmed.slice(0, MAX_LISTED_PATHS)) call.warn('deleteUnconfirmed', { path });
   if (unconfirmed.length > MAX_LISTED_PATHS) call.note('andMore', { count: unconfirmed.length - MAX_LISTED_PATHS });
-  for (const { path, failure } of skippedCount.slice(0, MAX_LISTED_PATHS))
+  for (const { path, failure } of skipped.slice(0, MAX_LISTED_PATHS))
     call.note('leftNode', { path, reason: failure.messageKeyed ?? failure.message });
   printDenials(
     call,
-    skippedCount.flatMap(({ failure }) => failure.denial?.text ?? []),
+    skipped.flatMap(({ failure }) => failure.denial?.text ?? []),
   );
 
   if (label.kind !== 'undo') pushUndoEntry(call, label.path, { operationId });
