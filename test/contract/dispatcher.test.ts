@@ -295,6 +295,7 @@ describe('events', () => {
       'search.progress',
       'sessions.progress',
       'sharing.changed',
+      'sharing.readPausesChanged',
       'snapshots.changed',
       'subscriptions.polling',
       'subscriptions.values',
