@@ -3,7 +3,8 @@
  * checks that the result means what the three-way merge of the parsed sides means. Whatever is unclear is a conflict.
  */
 
-import { detectFieldSyntax, FIELD_PARSERS } from '#core/values/fields/parsers.ts';
+import { FIELD_PARSERS } from '#core/values/fields/parsers.ts';
+import { guessFieldSyntax, hasFields } from '#core/values/fields/read-settings.ts';
 import { listAllFields, type Field, type FieldParser, type FieldSyntax } from '#core/values/fields/model.ts';
 import { proposeMergedTexts } from './merge/candidates.ts';
 import {
@@ -31,12 +32,12 @@ type Documents = readonly Field[];
 
 /** This takes seconds for a megabyte of YAML, so the window runs it in a worker. */
 export async function mergeText(texts: Sides<string>): Promise<TextMergeResult> {
-  const syntax = detectFieldSyntax(texts[0]);
-  const parse = syntax === null ? () => null : FIELD_PARSERS[syntax];
+  const syntax = guessFieldSyntax(texts[0]);
+  const parse = FIELD_PARSERS[syntax];
   const documents = mapSides(texts, (text) => parse(text));
 
   const result = catchConflict(() =>
-    syntax !== null && isEverySide(documents, (side) => side !== null)
+    hasFields(documents[0]) && isEverySide(documents, (side) => side !== null)
       ? { text: mergeParsedText(texts, documents, syntax, parse), isParsed: true }
       : { text: mergePlainText(texts), isParsed: false },
   );

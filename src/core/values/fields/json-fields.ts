@@ -1,6 +1,7 @@
 import { parseTree, type Node, type ParseError } from 'jsonc-parser';
+import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import {
-  catchDeepNesting,
+  catchDeepNestingInSteps,
   extendPath,
   type Field,
   type FieldEntry,
@@ -9,26 +10,34 @@ import {
   type SourceRange,
 } from './model.ts';
 
+const CHILDREN_PER_STEP = 200;
+
 /** Comments are accepted, as they are by `value $…`. */
-export const parseJsonFields: FieldParser = (text) =>
-  catchDeepNesting(() => {
-    const errors: ParseError[] = [];
-    const root = parseTree(text, errors);
-    return root === undefined || errors.length > 0 ? null : [toField(text, root, [])];
-  });
+export const parseJsonFields: FieldParser = (text) => runSlicedTaskWithoutPausing(parseJsonFieldsInSteps(text));
+
+export const parseJsonFieldsInSteps = (text: string): TimeSlicedTask<readonly Field[] | null> =>
+  catchDeepNestingInSteps(readDocument(text));
+
+function* readDocument(text: string): TimeSlicedTask<Field[] | null> {
+  const errors: ParseError[] = [];
+  const root = parseTree(text, errors);
+  return root === undefined || errors.length > 0 ? null : [yield* readField(text, root, [])];
+}
 
 const rangeOf = ({ offset, length }: Node): SourceRange => ({ start: offset, end: offset + length });
 
-function toField(text: string, node: Node, path: FieldPath): Field {
+function* readField(text: string, node: Node, path: FieldPath): TimeSlicedTask<Field> {
   const { type, children = [] } = node;
   const range = rangeOf(node);
 
   switch (type) {
     case 'object':
-    case 'property':
-      return { kind: 'map', path, range, entries: children.map((property) => toEntry(text, property, path)) };
+    case 'property': {
+      const entries = yield* readChildren(children, (property) => readEntry(text, property, path));
+      return { kind: 'map', path, range, entries };
+    }
     case 'array': {
-      const items = children.map((item, index) => toField(text, item, extendPath(path, index)));
+      const items = yield* readChildren(children, (item, index) => readField(text, item, extendPath(path, index)));
       return { kind: 'list', path, range, items };
     }
     case 'string':
@@ -38,8 +47,20 @@ function toField(text: string, node: Node, path: FieldPath): Field {
   }
 }
 
-function toEntry(text: string, property: Node, parent: FieldPath): FieldEntry {
+function* readChildren<Result>(
+  children: readonly Node[],
+  read: (child: Node, index: number) => TimeSlicedTask<Result>,
+): TimeSlicedTask<Result[]> {
+  const results: Result[] = [];
+  for (const [index, child] of children.entries()) {
+    if (index % CHILDREN_PER_STEP === 0) yield;
+    results.push(yield* read(child, index));
+  }
+  return results;
+}
+
+function* readEntry(text: string, property: Node, parent: FieldPath): TimeSlicedTask<FieldEntry> {
   const [name, value] = property.children as [Node, Node];
   const key = name.value as string;
-  return { key, keyRange: rangeOf(name), value: toField(text, value, extendPath(parent, key)) };
+  return { key, keyRange: rangeOf(name), value: yield* readField(text, value, extendPath(parent, key)) };
 }

@@ -3,6 +3,8 @@
  * range in the text. The tree says what is written. It keeps the order and duplicate keys, and expands no alias.
  */
 
+import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+
 export type FieldSyntax = 'json' | 'yaml' | 'properties' | 'xml';
 
 /** The keys and list indexes that lead from the root of a document to a field. A dotted key is one step. */
@@ -71,7 +73,8 @@ export const MAX_FIELD_DEPTH = 200;
 
 export function extendPath(path: FieldPath, step: string | number): FieldPath {
   if (path.length >= MAX_FIELD_DEPTH) throw new RangeError('The value is nested too deeply.');
-  return [...path, step];
+  // A spread would reserve room for more steps, in every field.
+  return path.concat(step);
 }
 
 /** Returns null if `extendPath` or a recursive parser finds that the value is nested too deeply. */
@@ -84,8 +87,17 @@ export function catchDeepNesting<Result>(parse: () => Result): Result | null {
   }
 }
 
+export function* catchDeepNestingInSteps<Result>(steps: TimeSlicedTask<Result>): TimeSlicedTask<Result | null> {
+  try {
+    return yield* steps;
+  } catch (error) {
+    if (isDeepNestingError(error)) return null;
+    throw error;
+  }
+}
+
 /** Firefox reports a stack overflow as an InternalError. */
-export const isDeepNestingError = (error: unknown): boolean =>
+const isDeepNestingError = (error: unknown): boolean =>
   error instanceof RangeError || (error instanceof Error && error.name === 'InternalError');
 
 export function listChildFields(field: Field): readonly Field[] {

@@ -3,8 +3,8 @@
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import { readPropertyLines } from '../properties-text.ts';
 import { detectTextKind } from '../text-kind.ts';
-import { parseJsonFields } from './json-fields.ts';
-import type { Field } from './model.ts';
+import { parseJsonFieldsInSteps } from './json-fields.ts';
+import type { Field, FieldSyntax } from './model.ts';
 import { parsePropertiesFields } from './properties-fields.ts';
 import { parseYamlFieldsInSteps } from './yaml-fields.ts';
 
@@ -17,7 +17,7 @@ export interface Settings {
 
 export type SettingsProblem = 'tooLarge' | 'unparsable';
 
-/** The last step of each parser cannot be divided. At these lengths it takes up to a few tenths of a second. */
+/** One step of each parser cannot be divided. At these lengths it takes up to a few tenths of a second. */
 export const MAX_SETTINGS_LENGTHS: Readonly<Record<SettingsSyntax, number>> = {
   json: 1_048_576,
   properties: 1_048_576,
@@ -30,17 +30,23 @@ const PROPERTY_SEPARATOR = /^(?:[^\s=:\\]|\\.){1,1000}\s*([=:])/;
 export function* readSettings(text: string): TimeSlicedTask<Settings | SettingsProblem> {
   if (text.length > MAX_SETTINGS_LENGTHS.json) return 'tooLarge';
 
-  const kind = detectTextKind(text);
-  const syntax = kind === 'text' ? guessUnusualSyntax(text) : kind;
+  const syntax = guessFieldSyntax(text);
   if (syntax === 'xml') return 'unparsable';
   if (text.length > MAX_SETTINGS_LENGTHS[syntax]) return 'tooLarge';
 
   yield;
   const documents = yield* parse(syntax, text);
-  if (documents === null) return 'unparsable';
+  return hasFields(documents) ? { syntax, documents } : 'unparsable';
+}
 
-  // Almost any plain text is also a YAML scalar.
-  return documents.some((root) => root.kind !== 'scalar') ? { syntax, documents } : 'unparsable';
+/** Almost any plain text is also a YAML scalar, so only a map or a list counts. */
+export const hasFields = (documents: readonly Field[] | null): documents is readonly Field[] =>
+  documents?.some((root) => root.kind !== 'scalar') === true;
+
+/** Returns the only syntax in which the text may have fields. Parsing it shows whether it does. */
+export function guessFieldSyntax(text: string): FieldSyntax {
+  const kind = detectTextKind(text);
+  return kind === 'text' ? guessUnusualSyntax(text) : kind;
 }
 
 /** Covers what the editor takes for text, such as one `key: value` line, or keys that are not ASCII. */
@@ -60,5 +66,5 @@ function guessUnusualSyntax(text: string): SettingsSyntax {
 
 function* parse(syntax: SettingsSyntax, text: string): TimeSlicedTask<readonly Field[] | null> {
   if (syntax === 'yaml') return yield* parseYamlFieldsInSteps(text);
-  return syntax === 'json' ? parseJsonFields(text) : parsePropertiesFields(text);
+  return syntax === 'json' ? yield* parseJsonFieldsInSteps(text) : parsePropertiesFields(text);
 }

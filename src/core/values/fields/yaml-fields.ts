@@ -1,8 +1,8 @@
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, type Scalar } from 'yaml';
 import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import {
+  catchDeepNestingInSteps,
   extendPath,
-  isDeepNestingError,
   type Field,
   type FieldEntry,
   type FieldParser,
@@ -30,14 +30,8 @@ const TYPES_BY_TAG: Readonly<Record<string, ScalarType>> = {
 /** A merge key is an ordinary entry with the key `<<`. An empty document is a null scalar. */
 export const parseYamlFields: FieldParser = (text) => runSlicedTaskWithoutPausing(parseYamlFieldsInSteps(text));
 
-export function* parseYamlFieldsInSteps(text: string): TimeSlicedTask<readonly Field[] | null> {
-  try {
-    return yield* readDocuments(text);
-  } catch (error) {
-    if (isDeepNestingError(error)) return null;
-    throw error;
-  }
-}
+export const parseYamlFieldsInSteps = (text: string): TimeSlicedTask<readonly Field[] | null> =>
+  catchDeepNestingInSteps(readDocuments(text));
 
 function* readDocuments(text: string): TimeSlicedTask<Field[] | null> {
   const documents = yield* composeValidYaml(yield* parseYamlTokens(text), text);

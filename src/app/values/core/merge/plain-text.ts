@@ -26,7 +26,10 @@ const DISTINCTIVE = /[\p{L}\p{N}]/u;
 const readName = (line: string): string | undefined => LINE_NAME.exec(line)?.[1];
 const isDefined = (name: string | undefined): name is string => name !== undefined;
 
-/** Returns each line's name, qualified by its section and by the line below which it is indented. */
+/**
+ * Returns each line's name, qualified by its section and by the line below which it is indented. A header or a list
+ * item is its own name.
+ */
 function qualifyNames(lines: readonly string[]): (string | undefined)[] {
   const parents: { indent: number; scope: string }[] = [];
 
@@ -40,8 +43,8 @@ function qualifyNames(lines: readonly string[]): (string | undefined)[] {
     const scope = parents.at(-1)?.scope ?? '';
     parents.push({ indent, scope: `${scope}${line.trim()}\n` });
 
-    const name = isHeader ? line.trim() : readName(line);
-    return name && scope + name;
+    const name = (isHeader ? undefined : readName(line)) ?? line.trim();
+    return DISTINCTIVE.test(line) ? scope + name : undefined;
   });
 }
 

@@ -27,6 +27,19 @@ test.each([
   expect(await merge('a\nb\nc', mine, theirs)).toBe(expected);
 });
 
+test.each([
+  ['one pattern that both added', '*.a\n*.b\n', '*.x\n*.a\n*.b\n', '*.a\n*.b\n*.x\n', 'bothAdded'],
+  ['two new patterns', '*.a\n*.b\n', '*.x\n*.a\n*.b\n', '*.a\n*.b\n*.y\n', '*.x\n*.a\n*.b\n*.y\n'],
+  ['a YAML list of scalars', '- a\n- b\n- c\n', '- b\n- c\n', '- a\n- b\n', 'scalarList'],
+  ['a list below a Chinese key', '主机:\n- a\n- b\n- c', '主机:\n- b\n- c', '主机:\n- a\n- b', 'scalarList'],
+  ['new Chinese keys', '甲=1\n', '甲=1\n乙=2\n', '甲=1\n丙=3\n', '甲=1\n丙=3\n乙=2\n'],
+])(
+  'a merge of %s, which the editor takes for plain text, is checked too',
+  async (_case, base, mine, theirs, expected) => {
+    expect(await merge(base, mine, theirs)).toBe(expected);
+  },
+);
+
 const toHadoop = (name: string, value: unknown): string =>
   `  <property>\n    <name>${name}</name>\n    <value>${String(value)}</value>\n  </property>\n`;
 const toRoute = (id: string): string => `  - id: ${id}\n    uri: lb://${id}\n    order: 1\n`;

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { listAllFields, splitDottedKey, type Field, type FieldSyntax } from '#core/values/fields/model.ts';
-import { detectFieldSyntax, FIELD_PARSERS } from '#core/values/fields/parsers.ts';
+import { parseJsonFieldsInSteps } from '#core/values/fields/json-fields.ts';
+import { FIELD_PARSERS } from '#core/values/fields/parsers.ts';
+import { guessFieldSyntax } from '#core/values/fields/read-settings.ts';
 
 const parse = (syntax: FieldSyntax, text: string): readonly Field[] | null => FIELD_PARSERS[syntax](text);
 
@@ -74,9 +76,14 @@ describe('the fields of a value', () => {
   it.each([
     ['host: db1\n', 'yaml'],
     ['a[0].b=1', 'properties'],
-    ['db1:2181', null],
+    ['名称=订单', 'properties'],
   ])('of %j have the syntax %s', (text, syntax) => {
-    expect(detectFieldSyntax(text)).toBe(syntax);
+    expect(guessFieldSyntax(text)).toBe(syntax);
+  });
+
+  it('of long JSON are read in steps, so that the backend can pause', () => {
+    const text = JSON.stringify({ ports: Array.from({ length: 10_000 }, (_, port) => port) });
+    expect([...parseJsonFieldsInSteps(text)].length).toBeGreaterThan(10);
   });
 
   it('split a dotted key into names and indexes', () => {
