@@ -8,7 +8,7 @@ import type { SettingsSyntax } from './read-settings.ts';
 /** Matches what YAML allows only as an escape, or what YAML 1.1 reads as a line break. */
 const YAML_UNPRINTABLE = /[\0-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g;
 /** Matches a string for SnakeYAML that other parsers read as a date, a number or a boolean, or that Maven replaces. */
-const DOUBTFUL_PLAIN_STRING = /^(?:\d{4}-\d\d?-\d\d?(?:$|[Tt ])|0o[0-7]+$|(?:[yYnN=]|<<)$|@)/;
+const DOUBTFUL_PLAIN_STRING = /^(?:\d{4}-\d\d?-\d\d?(?:$|[Tt ])|0o[0-7]+$|[-+]?0\d*[89]\d*$|(?:[yYnN=]|<<)$|@)/;
 /** Captures the indentation digit of a block scalar's header, its comment, the line break and the indentation. */
 const BLOCK_START = /^[|>][+-]?(\d?)[+-]?([^\r\n]*)(\r?\n|$)(?:[ \t]*\r?\n)*( *)/;
 const PROPERTY_ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 't', '\f': 'f' };

@@ -19,6 +19,7 @@ const MAX_LINE_LENGTH = 4_096;
 
 const isPrivate = (line: string): boolean =>
   /^\s|add_?auth|digest:|auth:|:\/\/[^/\s]*@/i.test(line) ||
+  /--field[\s=]+\S*(?:digest|auth|key.?data)/i.test(line) ||
   (line.includes('--format') && /\b(?:set|create)\b/i.test(line)) ||
   line
     .split(/[\s=:]+/)

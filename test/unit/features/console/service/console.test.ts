@@ -140,6 +140,7 @@ test('the command history restores stored lines and never stores sensitive ones'
   await first.open(createMultiProcessLogFolder(folder), 'sample');
   for (const line of ['add_auth digest a:b', ' ls /hidden', 'set /db/password x', 'cp /a zk://a:b@h/a', 'pwd'])
     await first.add(line, { directory: '/', previousDirectory: '/' });
+  await first.add('set /a --field zk.digest app:pw1', { directory: '/', previousDirectory: '/' });
   await first.add('set . hunter2', { directory: '/dbpassword', previousDirectory: '/' });
   await first.add('create ../b hunter2', { directory: '/secrets/a', previousDirectory: '/' });
   await first.add('cd -; set . hunter2', { directory: '/', previousDirectory: '/dbpassword' });
