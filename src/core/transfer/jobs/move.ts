@@ -40,7 +40,8 @@ function locateTarget({ to, mappings }: MoveSpec, relative: string): string {
   const mapping = mappings?.find(({ from }) => isInRelativeSubtree(relative, from));
   if (mapping === undefined) return toAbsolutePath(to.path, relative);
 
-  const [sourceRoot, targetRoot] = [toAbsolutePath('/', mapping.from), toAbsolutePath(to.path, mapping.to)];
+  const sourceRoot = toAbsolutePath('/', mapping.from);
+  const targetRoot = toAbsolutePath(to.path, mapping.to);
   return rebasePath(toAbsolutePath('/', relative), sourceRoot, targetRoot);
 }
 
@@ -225,7 +226,8 @@ async function updateCopies(
   pairs: readonly ZnodeEntryPair[],
 ): Promise<ZnodeEntryPair[]> {
   const update = async ({ path, a, b }: ZnodeEntryPair): Promise<boolean> => {
-    const [source, copy] = [asNodeRecord(a), asNodeRecord(b)];
+    const source = asNodeRecord(a);
+    const copy = asNodeRecord(b);
     if (source === null || copy?.stat == null) return false;
 
     // The new data may be a secret that only the source's new ACL protects.
