@@ -7,7 +7,7 @@ import { useAclStore } from '#app/acl/view/stores/acl.ts';
 import type { ProfileDraft } from '#app/connections/contract/connections.ts';
 import { provideNodeSaveAction } from '#app/znodes/view/node-save-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
-import { click, fill, findControl, isDisabled, selectOption, waitForText } from './support/controls.ts';
+import { click, fill, findControl, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
@@ -17,9 +17,9 @@ vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
 
 const DEPLOY = `digest:deploy:${'A'.repeat(27)}=`;
 
-async function openAclTab(profile: Partial<ProfileDraft> = {}, path = '/live') {
-  const { connectionId, logIn, create, show, readAcl } = await openWindow(profile);
-  const keeper = await logIn('keeper');
+async function openAclTab(profile: Partial<ProfileDraft> = {}, path = '/live', hasLogin = true) {
+  const { harness, connectionId, logIn, create, show, readAcl } = await openWindow(profile);
+  const keeper = hasLogin ? await logIn('keeper') : DEPLOY;
   for (const open of ['/pay', '/pay/password', '/leaf']) create(open, 'world:anyone:cdrwa');
   create('/pay/rates', 'world:anyone:ra');
   create('/live', `${keeper}:cdrwa`, `${DEPLOY}:crw`);
@@ -42,7 +42,9 @@ async function openAclTab(profile: Partial<ProfileDraft> = {}, path = '/live') {
     ];
   });
   await show(() => h(tab));
-  return { keeper, readAcl };
+  const listLogins = async (): Promise<string[]> =>
+    (await harness.call('acl.identities', { connectionId })).own.map(({ id }) => id.replace(/:.*/, ''));
+  return { harness, keeper, readAcl, listLogins };
 }
 
 test('saving the ACL of one znode warns of wider access and of a lockout, and a new entry grants only READ', async () => {
@@ -195,4 +197,67 @@ test('an x509 subject from OpenSSL changes only when the offer is accepted', asy
   await click('Save');
   await waitForText('Saved the ACL of /leaf');
   expect(readAcl('/leaf')).toContain('x509:O=Shop,CN=orders:r');
+});
+
+async function restrictToAnn(...args: Parameters<typeof openAclTab>) {
+  const opened = await openAclTab(...args);
+  await click('Add user…');
+  await fill('User', 'ann');
+  await fill('Password', 'pw');
+  await click('Restrict to this user');
+  return opened;
+}
+
+test('a session without a login saves and logs in, without a warning and without storing the password', async () => {
+  const { harness, readAcl, listLogins } = await restrictToAnn({}, '/pay', false);
+  await click('Save');
+  expect((await findControl('Save and log in as ann')).classes()).toContain('primary');
+  expect(document.querySelector('.callout')).toBeNull();
+  await waitForText('lasts until the connection closes');
+  await waitForText('keep their own ACLs');
+  await findControl('Copy password');
+
+  await click('Save and log in as ann');
+  await waitForText('Saved the ACL of /pay');
+  await findControl('Undo');
+  expect(readAcl('/pay')).toEqual([expect.stringMatching(/^digest:ann:.*:cdrwa$/)]);
+  expect(await listLogins()).toEqual(['ann']);
+  expect((await harness.call('profiles.list', {})).flatMap(({ auth }) => auth)).toEqual([]);
+});
+
+test('the review still warns of what the login does not keep, and can save without it', async () => {
+  const { listLogins } = await restrictToAnn({}, '/leaf', false);
+  await click('Admin permission for entry 1');
+  await click('Save');
+  await waitForText('No client keeps ADMIN');
+  expect(document.body.textContent).not.toContain('You lose READ');
+  expect((await findControl('Save and log in as ann')).classes()).toContain('danger');
+  await click('Save without logging in');
+  await waitForText('Saved the ACL of /leaf');
+  expect(await listLogins()).toEqual([]);
+});
+
+test('a session that has a login gets the new one as the second choice, which also allows writes', async () => {
+  const { listLogins } = await restrictToAnn({ environment: 'production', readOnly: true });
+  await click('Save');
+  expect((await findControl('Allow writes and save anyway')).classes()).toContain('danger');
+  await click('Allow writes, save and log in as ann');
+  await waitForText('Saved the ACL of /live');
+  expect(await listLogins()).toEqual(['keeper', 'ann']);
+});
+
+test('a failed login writes nothing', async () => {
+  const { harness, readAcl } = await restrictToAnn({}, '/leaf', false);
+  vi.spyOn(harness.client, 'addAuth').mockRejectedValue(new Error('no reply'));
+  await click('Save');
+  await click('Save and log in as ann');
+  await waitFor(() => expect(document.querySelector('[role=dialog] .error-note')).not.toBeNull());
+  expect(readAcl('/leaf')).toEqual(['world:anyone:cdrwa']);
+});
+
+test('no login is offered if the session keeps its access', async () => {
+  await openAclTab({}, '/leaf');
+  await restrictToOwnUser();
+  await findControl('Copy password');
+  expect(document.body.textContent).not.toContain('log in as');
 });

@@ -189,8 +189,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo', 'openssl'],
     await checkbox(review, 'Also change the descendants').click();
     await review.getByText('1 descendant will change.').waitFor();
     await captureScreenshotVariants(app, page, 'acl-restrict-review');
-    await clickButton(review, 'Save anyway');
+    await clickButton(review, 'Save and log in as keeper');
     await getToast(page, 'Changed the ACLs of 2 znodes').waitFor();
+    await navigateToNode(page, '/pay/password');
+    await selectNodeTab(page, 'ACL');
+    await getZnodeDetailPane(page, '/pay/password')
+      .getByRole('button', { name: 'Add user…', disabled: false })
+      .waitFor();
     for (const path of ['/pay', '/pay/password'])
       expect((await suite.other.getAcl(path)).acl).toMatchObject([{ scheme: 'digest', perms: 31 }]);
   });

@@ -42,6 +42,7 @@ import { mayCredentialsHelp } from '../../shared/view/components/base/failure-te
 import AclDescendantsChoice from './AclDescendantsChoice.vue';
 import NewPasswordNotes from './NewPasswordNotes.vue';
 import { useNewPasswordsStore } from './stores/new-passwords.ts';
+import { findLoginOffer, type LoginOffer } from './login-offer.ts';
 import { useApplySubtreeAcl } from './use-apply-subtree-acl.ts';
 import { getProductionConfirmation } from '../../connections/view/stores/connections.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
@@ -94,13 +95,20 @@ const subtreeChange = computed(() => {
   const applied = entries.value.filter(({ perms }) => perms !== 0 || !isIncremental.value);
   return applied.length === 0 ? null : { entries: applied, mode: subtreeMode.value, identities: session.value };
 });
+const loginOffer = computed(() => {
+  if (!dirty.value || blocked.value || current.value === null || session.value === null) return null;
+  return findLoginOffer(current.value.acl, entries.value, session.value, newPasswords.findIn(entries.value));
+});
+/** The session's identities after the review's main action. */
+const sessionAfterSave = computed(() => (loginOffer.value?.isRecommended ? loginOffer.value.session : session.value));
 /**
  * The consequences of the edited ACL for this znode, such as wider access or a lockout of the user. Descendants are not
  * considered. The list is empty until the ACL has been edited and is valid.
  */
 const changes = computed(() => {
-  if (!dirty.value || blocked.value || current.value === null || session.value === null) return [];
-  return [{ count: 1, paths: [path], assessment: assessAclChange(current.value.acl, entries.value, session.value) }];
+  if (!dirty.value || blocked.value || current.value === null || sessionAfterSave.value === null) return [];
+  const assessment = assessAclChange(current.value.acl, entries.value, sessionAfterSave.value);
+  return [{ count: 1, paths: [path], assessment }];
 });
 const isRisky = computed(() =>
   changes.value.some(({ assessment }) => risksLockout(assessment) || assessment.losesLastAdmin),
@@ -114,7 +122,9 @@ const hasRestrictionNotes = computed(
     lost.value.some(({ id, perms }) => equalIds(id, WORLD_ANYONE_ID) && (perms & Perms.READ) !== 0) &&
     keptChildCount.value + newPasswords.findIn(entries.value).length > 0,
 );
-const needsReview = computed(() => access.production || access.readOnly || isRisky.value || hasRestrictionNotes.value);
+const needsReview = computed(
+  () => access.production || access.readOnly || isRisky.value || hasRestrictionNotes.value || loginOffer.value !== null,
+);
 /** The number of descendants that the review includes, or null while they are being counted. */
 const descendantCount = ref<number | null>(0);
 const reviewedChanges = computed(() =>
@@ -137,8 +147,11 @@ const resolved = computed(() =>
 
 /** The warnings above the permissions describe the edited ACL, so the permissions must describe it too. */
 const permissions = computed(() => {
-  if (changes.value.length > 0 && session.value !== null)
-    return { label: t('node.acl.rightsAfter'), rights: getEffectivePermissions(resolved.value, session.value) };
+  if (changes.value.length > 0 && sessionAfterSave.value !== null)
+    return {
+      label: t('node.acl.rightsAfter'),
+      rights: getEffectivePermissions(resolved.value, sessionAfterSave.value),
+    };
   return base.value && { label: t(dirty.value ? 'node.acl.rightsNow' : 'node.acl.rights'), rights: base.value.rights };
 });
 
@@ -168,14 +181,17 @@ async function writeWithDescendants(count: number): Promise<void> {
   reload();
 }
 
-async function write(): Promise<void> {
+/** @param login The login that the review has just added to the session. */
+async function write(login: LoginOffer | null = null): Promise<void> {
   const includedCount = isReviewing.value ? descendantCount.value : 0;
   if (includedCount === null) return;
   isReviewing.value = false;
   subtreeJob.failure.value = null;
   if (includedCount > 0) return writeWithDescendants(includedCount);
   const saved = entries.value;
-  const offersUndo = !changes.value.some(({ assessment }) => assessment.adminLoss === 'certain');
+  const identitiesNow = login?.session ?? session.value;
+  const offersUndo =
+    identitiesNow === null || assessAclChange(current.value?.acl ?? [], saved, identitiesNow).adminLoss !== 'certain';
   if (!(await acls.save(connectionId, path, overwriting, () => isShown))) return;
   newPasswords.forget(saved);
   const undo = offersUndo ? undoAction(connectionId, path) : undefined;
@@ -257,6 +273,9 @@ useNodeSaveAction({
         </section>
         <AclForm v-model="entries" v-model:subtree-mode="subtreeMode" v-bind="form" :read-only="readOnly" />
         <AclHolders v-if="changes.length > 0" :acl="resolved" />
+        <p v-if="loginOffer?.isRecommended" class="text-note break-anywhere">
+          {{ t('aclEditor.login.planned', { user: loginOffer.user }) }}
+        </p>
         <AclWarnings class="warnings" :changes="changes" />
         <AclSessionPermissions
           v-if="access.capabilities.write && permissions"
@@ -287,6 +306,7 @@ useNodeSaveAction({
       :before="current?.acl ?? []"
       :after="resolved"
       :is-risky="isRisky"
+      :login="loginOffer"
       :disabled="descendantCount === null"
       :confirmation="descendantCount ? getProductionConfirmation(connectionId, getZnodeName(path) || '/') : undefined"
       @save="write"

@@ -54,6 +54,7 @@ const position = computed(() => {
       <div class="notes"><slot name="notes" /></div>
     </div>
     <template v-if="$slots['aside']" #aside><slot name="aside" /></template>
+    <template #buttons="controls"><slot name="buttons" v-bind="controls" /></template>
   </FormDialog>
 </template>
 

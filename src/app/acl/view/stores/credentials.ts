@@ -15,6 +15,11 @@ export const useCredentialsStore = defineStore('credentials', () => {
   const profiles = useProfilesStore();
   const nodes = useNodeStore();
 
+  /** Adds credentials to the session until the connection closes. @throws ApiError if they cannot be added. */
+  async function logIn(connectionId: string, credentials: CredentialsToAdd): Promise<void> {
+    await getBackend().call('connections.addAuth', { connectionId, ...credentials });
+  }
+
   /**
    * Adds credentials to the session.
    *
@@ -22,7 +27,7 @@ export const useCredentialsStore = defineStore('credentials', () => {
    * @throws ApiError if the credentials cannot be added.
    */
   async function add(connectionId: string, path: string, credentials: CredentialsToAdd): Promise<boolean> {
-    await getBackend().call('connections.addAuth', { connectionId, ...credentials });
+    await logIn(connectionId, credentials);
     await nodes.refresh(connectionId, path);
     return nodes.doc(connectionId, path)?.failure?.code !== 'NoAuth';
   }
@@ -57,5 +62,5 @@ export const useCredentialsStore = defineStore('credentials', () => {
       digestUsers,
     );
 
-  return { add, saveToProfile, digestUsersOf, findSaslAcl };
+  return { logIn, add, saveToProfile, digestUsersOf, findSaslAcl };
 });

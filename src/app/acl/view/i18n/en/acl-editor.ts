@@ -128,6 +128,14 @@ export const aclEditorMessages = {
     copy: 'Copy password',
     text: 'Keep the password of {user}, because it cannot be recovered from the ACL.',
   },
+  login: {
+    save: 'Save and log in as {user}',
+    unlockAndSave: 'Allow writes, save and log in as {user}',
+    saveWithout: 'Save without logging in',
+    planned: 'When you save, you can log in as {user}. The permissions below include that login.',
+    note: 'This session needs the login of {user} to keep its access. The login lasts until the connection closes, and is not stored.',
+    shared: 'Other owners who use this connection in “zooscope serve” get it too.',
+  },
   x509: {
     neverMatches: 'No certificate will match this ID, because the server writes a subject in another form.',
     twoOrders:

@@ -127,6 +127,14 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
     copy: '复制密码',
     text: '请妥善保存 {user} 的密码，它无法从 ACL 中找回。',
   },
+  login: {
+    save: '保存并以 {user} 登录',
+    unlockAndSave: '允许写入、保存并以 {user} 登录',
+    saveWithout: '保存但不登录',
+    planned: '保存时可以用 {user} 登录。下方的权限已计入该登录。',
+    note: '当前会话需要以 {user} 登录才能保留访问权限。该登录在连接关闭前有效，不会被保存。',
+    shared: '在“zooscope serve”中使用此连接的其他所有者也会获得该登录。',
+  },
   x509: {
     neverMatches: '服务器以另一种格式表示证书主题，因此没有证书能匹配此授权对象。',
     twoOrders:
