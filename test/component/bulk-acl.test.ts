@@ -40,3 +40,16 @@ test('a digest user that was typed but not added keeps the dialog from writing',
   await waitForText('Add this user, or cancel');
   expect(harness.ensemble.node('/a').stat.aversion).toBe(0);
 });
+
+test.each([
+  ['narrows', 'world:anyone:cdrwa', ['neutral', 'neutral']],
+  ['widens', 'world:anyone:cdra', ['neutral', 'widens']],
+])('a change that %s access is coloured accordingly', async (_, acl, variants) => {
+  const { connectionId, create, showDialog } = await openWindow();
+  create('/a', acl);
+  await showDialog({ kind: 'changeAcls', connectionId, paths: ['/a'] });
+  await click(/write perm/i);
+  await waitFor(() =>
+    expect([...document.querySelectorAll('mark')].map(({ className }) => className)).toEqual(variants),
+  );
+});

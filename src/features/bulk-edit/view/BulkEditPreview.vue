@@ -47,6 +47,12 @@ function rowAt(at: number): PreviewRow {
 const sideOf = ({ line }: PreviewRow): 'goes' | 'comes' => (line % 2 === 1 ? 'goes' : 'comes');
 const isIncluded = ({ node }: PreviewRow): boolean => isPreviewOfChangedZnode(node) && !leftOut.has(node.path);
 
+/** As in every review of an ACL, only wider access is coloured. */
+function getVariant({ widensAccess }: NodeChangePreview, side: 'goes' | 'comes') {
+  if (widensAccess === undefined) return side;
+  return widensAccess && side === 'comes' ? 'widens' : 'neutral';
+}
+
 function toggle(at: number): void {
   const node = at >= 0 && at < (rowEnds.value.at(-1) ?? 0) ? rowAt(at).node : null;
   if (node !== null && isPreviewOfChangedZnode(node)) emit('toggle', node.path);
@@ -88,7 +94,7 @@ function toggle(at: number): void {
     <span v-else-if="isPreviewOfChangedZnode(item.node)" class="line change">
       <span class="mono text-note">{{ sideOf(item) === 'goes' ? '-' : '+' }}</span>
       <HighlightedText
-        :variant="sideOf(item)"
+        :variant="getVariant(item.node, sideOf(item))"
         :text="
           formatSnippetForDisplay(
             isSecretZnode(connectionId, item.node.path),

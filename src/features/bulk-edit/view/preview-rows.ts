@@ -2,6 +2,7 @@
 
 import { sliceText, truncateText } from '#core/base/slice-text.ts';
 import type { BulkEditNode } from '../contract.ts';
+import { widensAccess } from '#core/model/acl-comparison.ts';
 import { equalAcls, formatAcl, type Acl } from '#core/model/acl.ts';
 import type { Stat } from '#core/model/stat.ts';
 import {
@@ -30,6 +31,8 @@ export interface NodeChangePreview {
   readonly stat: Stat;
   /** The number of changed places in this znode. The diff for each place is computed only when it scrolls into view. */
   readonly changeCount: number;
+  /** Whether the new ACL grants more than the old one. A change of data does not have this field. */
+  readonly widensAccess?: boolean;
   readonly getDiff: (index: number) => { readonly goes: HighlightedSnippet; readonly comes: HighlightedSnippet };
 }
 
@@ -207,6 +210,7 @@ export function previewAclChange(node: BulkEditNode, acl: readonly Acl[]): NodeC
     path,
     stat: node.stat,
     changeCount: 1,
+    widensAccess: widensAccess(node.acl, acl),
     getDiff: () => ({ goes: markDifferences(old, next), comes: markDifferences(next, old) }),
   };
 }

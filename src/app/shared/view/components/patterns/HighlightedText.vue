@@ -1,8 +1,8 @@
 <script setup lang="ts">
-/** A line of text with one highlighted part: a search match, removed text or inserted text. */
+/** A line of text with one highlighted part: a search match, removed or inserted text, or changed ACL entries. */
 import type { HighlightedSnippet } from './highlighted-snippet.ts';
 
-defineProps<{ text: HighlightedSnippet; variant: 'found' | 'goes' | 'comes' }>();
+defineProps<{ text: HighlightedSnippet; variant: 'found' | 'goes' | 'comes' | 'widens' | 'neutral' }>();
 </script>
 
 <template>
@@ -36,5 +36,15 @@ mark {
 .comes {
   background: var(--success-soft);
   color: var(--success);
+}
+
+.widens {
+  background: var(--warning-soft);
+  color: var(--warning);
+}
+
+.neutral {
+  background: none;
+  color: var(--text);
 }
 </style>
