@@ -92,6 +92,24 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the key/value table on the emb
     await review.waitFor({ state: 'detached' });
   });
 
+  test('a double click edits a value in its cell, also where the side editor would open', async () => {
+    const { page } = opened;
+    await otherClient.run("zk.create('/cell/port', b'5432', makepath=True)");
+    await clickTreeRowMenuItem(page, '/cell', 'Show as key/value table');
+    const cell = configurationView(page).getByRole('cell', { name: '5432' });
+    const { width = 0 } = (await cell.boundingBox()) ?? {};
+    await cell.dblclick({ position: { x: width - 4, y: 4 } });
+    await page.keyboard.type('6432');
+    await captureScreenshotVariants(app, page, 'configuration-cell');
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('F2');
+    await page.keyboard.type('discarded');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('ControlOrMeta+s');
+    await page.getByRole('button', { name: 'Change 1 value' }).click();
+    await retryUntilPasses(async () => expect((await otherClient.get('/cell/port')).data.toString()).toBe('6432'));
+  });
+
   test('saves and undoes two edits together, after resolving a conflict with another client', async () => {
     const { page } = opened;
     await getTreeRow(page, '/shop').waitFor();

@@ -26,6 +26,8 @@ import { useNodeSaveAction } from '#app/znodes/view/node-save-action.ts';
 import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
 import FilterField from '#app/shared/view/components/patterns/FilterField.vue';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
+import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
+import ConfigCellEditor from './ConfigCellEditor.vue';
 import ConfigCompareBar from './ConfigCompareBar.vue';
 import ConfigIncompleteNote from './ConfigIncompleteNote.vue';
 import ConfigLoadStatus from './ConfigLoadStatus.vue';
@@ -42,6 +44,7 @@ import {
   type ConfigTableRow,
 } from './config-rows.ts';
 import { useConfigSubscription } from './config-subtree.ts';
+import { useCellEditing } from './use-cell-editing.ts';
 
 const {
   connectionId,
@@ -56,7 +59,6 @@ const tableId = toConfigTableId(connectionId, root);
 const connections = useConnectionsStore();
 
 const filterText = ref<string>('');
-const selected = ref<string | null>(null);
 const comparing = ref<boolean>(store.of(tableId).beside !== null);
 const onlyDiffering = ref<boolean>(false);
 const reviewing = ref<boolean>(false);
@@ -126,13 +128,22 @@ const getComparedSummary = ({ there, ...row }: ConfigTableRow): ConfigValueSumma
     ? summarizeConfigValue(there.value.data, isMaskedSecret({ there, ...row }))
     : { kind: there?.value.kind ?? 'unread' };
 const differingRows = computed(() => allRows.value.filter(({ differs }) => differs === true));
-const rows = computed(() =>
-  filterConfigRows(
-    onlyDiffering.value && comparedSubtree.value ? differingRows.value : allRows.value,
-    filterText.value,
-    (row) => [getLocalSummary(row), getComparedSummary(row)],
-  ),
+const access = useZnodeEditRestrictions(
+  () => connectionId,
+  () => root,
 );
+const { selected, cellEdit, noteClick, select, edit } = useCellEditing(
+  () => edits.value,
+  (row) => access.value.canEdit && !isMaskedSecret(row),
+);
+const rows = computed(() => {
+  const candidates = onlyDiffering.value && comparedSubtree.value ? differingRows.value : allRows.value;
+  const matches = new Set(
+    filterConfigRows(candidates, filterText.value, (row) => [getLocalSummary(row), getComparedSummary(row)]),
+  );
+  // A row stays while the user types in it, even if its value no longer matches the filter.
+  return allRows.value.filter((row) => matches.has(row) || row.name === cellEdit.value?.name);
+});
 const selectedRow = computed(() => allRows.value.find(({ name }) => name === selected.value));
 
 const title = computed(() => {
@@ -236,19 +247,29 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
       />
       <DataTable
         v-if="allRows.length > 0"
-        v-model:selected="selected"
+        :selected="selected"
         :label="title"
         :columns="columns"
         :rows="rows"
         filtered
         :key-of="({ name }) => name"
+        @click.capture="noteClick"
+        @update:selected="select"
+        @edit="edit"
       >
         <template #path="{ row }">
           <template v-if="row.name === ''">{{ t('configuration.top') }}</template>
           <NodeName v-else :path="row.name" :neighbours="listNeighbours(rows, rows.indexOf(row), ({ name }) => name)" />
         </template>
         <template #value="{ row }">
-          <span v-if="row.here === null" class="faint" :class="{ edited: isEdited(row) }">
+          <ConfigCellEditor
+            v-if="cellEdit?.name === row.name"
+            :table-id="tableId"
+            :edit="cellEdit"
+            @open-side-editor="selected = row.name"
+            @close="cellEdit = null"
+          />
+          <span v-else-if="row.here === null" class="faint" :class="{ edited: isEdited(row) }">
             <Pencil v-if="isEdited(row)" :size="12" role="img" :aria-label="t('configuration.edited')" />
             {{ t(row.isUnread.here ? 'configuration.line.unread' : 'configuration.notHere') }}
           </span>

@@ -55,6 +55,8 @@ const {
   variantOf?: ((row: Row) => 'changed' | 'faint' | null) | undefined;
 }>();
 const selected = defineModel<string | null>('selected', { default: null });
+/** `edit` is emitted for a double click on a row, and for F2. */
+const emit = defineEmits<{ edit: [row: Row] }>();
 defineSlots<Record<string, (props: { row: Row }) => unknown>>();
 const { t, count } = useText();
 const { number } = useFormat();
@@ -164,6 +166,8 @@ function onKey(event: KeyboardEvent): void {
         :class="[variantOf?.(row), { selected: keyOf(row) === selected, within: groupOf }]"
         role="row"
         @click="toggleSelected(row)"
+        @dblclick="emit('edit', row)"
+        @keydown.f2.exact="emit('edit', row)"
       >
         <span
           v-for="(column, at) in columns"

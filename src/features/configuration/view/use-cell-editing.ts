@@ -1,0 +1,86 @@
+/** Decides whether a row of the key/value table is edited in its cell or in the side editor. */
+
+import { useTimeoutFn } from '@vueuse/core';
+import { ref, shallowRef } from 'vue';
+import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
+import { maskHiddenSecrets } from '#app/values/view/hidden-secrets.ts';
+import { decodeUtf8Text } from '#app/values/view/utf8-text.ts';
+import { decodeEscapesIfProperties } from '#core/values/properties-escapes.ts';
+import { decodeValueAsText } from '#core/values/value-text.ts';
+import {
+  toConfigZnodeDataAndStat,
+  type ConfigZnodeBytes,
+  type ConfigZnodeDataAndStat,
+  type PendingConfigEdits,
+} from './config-edits.ts';
+import type { ConfigTableRow } from './config-rows.ts';
+
+const MAX_CELL_BYTES = 1_000;
+const DOUBLE_CLICK_MS = 400;
+/** Matches what a text field drops or does not show, such as a line break or a zero-width space. */
+const INVISIBLE_CHARACTER = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u;
+
+export interface CellEdit {
+  readonly name: string;
+  readonly path: string;
+  /** The znode as the user saw it. A later change by another client is a conflict. */
+  readonly base: ConfigZnodeDataAndStat;
+  /** The value when the field opened, which Escape restores. */
+  readonly data: ConfigZnodeBytes;
+  readonly text: string;
+}
+
+/** Returns null for a value that needs the side editor, because of a mask, a line break, an encoding or its size. */
+function toCellText(data: ConfigZnodeBytes): string | null {
+  if (data === null || data.length === 0) return '';
+  const form = data.length > MAX_CELL_BYTES ? null : decodeUtf8Text(data);
+  if (form === null || form.bom || INVISIBLE_CHARACTER.test(form.text)) return null;
+
+  const { text } = form;
+  const isEncoded = decodeValueAsText(data).labels.length > 0 || decodeEscapesIfProperties(text) !== text;
+  const isMasked = maskHiddenSecrets(text, { isWholeValue: false }) !== text;
+  return isEncoded || isMasked ? null : text;
+}
+
+function toCellEdit({ name, here }: ConfigTableRow, edits: PendingConfigEdits): CellEdit | null {
+  if (here === null) return null;
+  const edit = edits.get(here.path);
+  const base = edit?.before ?? toConfigZnodeDataAndStat(here);
+  // The side editor explains a conflict. It also keeps masking a stored secret whose key has been edited.
+  if (base === null || edit?.theirs !== undefined || toCellText(base.data) === null) return null;
+
+  const { data } = edit ?? base;
+  const text = toCellText(data);
+  return text === null ? null : { name, path: here.path, base, data, text };
+}
+
+/** @param mayEditInCell Returns false for a row that is read-only or hidden as a secret. */
+export function useCellEditing(getEdits: () => PendingConfigEdits, mayEditInCell: (row: ConfigTableRow) => boolean) {
+  /** The name of the row in the side editor. */
+  const selected = ref<string | null>(null);
+  const cellEdit = shallowRef<CellEdit | null>(null);
+  const delayedSelection = useTimeoutFn((name: string | null) => (selected.value = name), DOUBLE_CLICK_MS, {
+    immediate: false,
+  });
+  let isClickBesideName = false;
+
+  function noteClick({ target }: MouseEvent): void {
+    isClickBesideName = (target as Element).closest('[data-row]') === null;
+  }
+
+  /** The side editor would open under the pointer and take the second click of a double click, so it waits for that. */
+  function select(name: string | null): void {
+    delayedSelection.stop();
+    if (isClickBesideName && name !== null && selected.value === null) delayedSelection.start(name);
+    else selected.value = name;
+  }
+
+  function edit(row: ConfigTableRow): void {
+    delayedSelection.stop();
+    flushPendingEdits();
+    cellEdit.value = mayEditInCell(row) ? toCellEdit(row, getEdits()) : null;
+    selected.value = cellEdit.value === null ? row.name : null;
+  }
+
+  return { selected, cellEdit, noteClick, select, edit };
+}
