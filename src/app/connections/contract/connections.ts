@@ -313,6 +313,11 @@ export const TEMPORARY_WRITE_ACCESS_MINUTES = 10;
 export const connectionCommands = {
   'profiles.list': defineCommand('read', v.object({}), v.array(ConnectionProfile)),
   'profiles.save': defineCommand('admin', ProfileDraft, ConnectionProfile),
+  'profiles.renameGroup': defineCommand(
+    'admin',
+    v.object({ from: v.string(), to: v.pipe(v.string(), v.trim(), v.minLength(1)) }),
+    v.null(),
+  ),
   'profiles.remove': defineCommand('admin', v.object({ id: v.string() }), v.null()),
   /** Tests the connection layer by layer. Emits `profiles.testStep` for each step and can be cancelled. */
   'profiles.test': defineCommand(

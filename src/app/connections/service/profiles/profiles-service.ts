@@ -85,6 +85,8 @@ export interface ProfilesService {
    * @throws UsageError StoreFailed.
    */
   restore(profiles: readonly ConnectionProfile[]): Promise<ConnectionProfile[]>;
+  /** Moves all stored profiles of a group to another, in one write. @throws UsageError StoreFailed. */
+  renameGroup(from: string, to: string): Promise<void>;
   /** Removes a profile and its secrets. An unknown id is ignored. */
   remove(id: string): Promise<void>;
   /**
@@ -152,6 +154,7 @@ export function createProfilesService(
       await document.checkWritable();
       return add(await createNewProfiles(drafts, secrets, random));
     },
+    renameGroup: async (from, to) => (await moveGroup(change, from, to)).forEach((event) => changed.emit(event)),
     async remove(id) {
       const removed = await find(id);
       if (removed === undefined) return;
@@ -174,6 +177,20 @@ export function createProfilesService(
       return change((profiles) => withLastOpened(profiles, id, atMs));
     },
   };
+}
+
+async function moveGroup(
+  change: (edit: (profiles: readonly ConnectionProfile[]) => ConnectionProfile[]) => Promise<void>,
+  from: string,
+  to: string,
+): Promise<ProfileChangeEvent[]> {
+  const move = (profile: ConnectionProfile) => (profile.group === from ? { ...profile, group: to } : profile);
+  let members: ConnectionProfile[] = [];
+  await change((profiles) => {
+    members = profiles.filter(({ group }) => group === from);
+    return profiles.map(move);
+  });
+  return members.map((before) => ({ before, now: move(before) }));
 }
 
 async function createNewProfiles(drafts: readonly ProfileDraft[], secrets: SecretStore, random: Random) {
@@ -313,11 +330,20 @@ export function createProfileHandlers(
   profiles: ProfilesService,
   needs: ConnectionSecretsProvider,
 ): CommandHandlersFor<
-  'profiles.list' | 'profiles.save' | 'profiles.remove' | 'connections.requiredSecrets' | 'connections.provideSecrets'
+  | 'profiles.list'
+  | 'profiles.save'
+  | 'profiles.renameGroup'
+  | 'profiles.remove'
+  | 'connections.requiredSecrets'
+  | 'connections.provideSecrets'
 > {
   return {
     'profiles.list': async () => [...(await profiles.list())],
     'profiles.save': ({ ...draft }) => profiles.save(draft),
+    'profiles.renameGroup': async ({ from, to }) => {
+      await profiles.renameGroup(from, to);
+      return null;
+    },
     'profiles.remove': async ({ id }) => {
       await profiles.remove(id);
       return null;

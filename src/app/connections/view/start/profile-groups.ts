@@ -7,8 +7,42 @@ import type { ConnectionProfile } from '../../contract/connections.ts';
 
 export interface ProfileGroup {
   readonly key: string;
+  /** The name that the connections store. It is null for Recent and Ungrouped. */
+  readonly name: string | null;
   readonly title: string;
   readonly profiles: readonly ConnectionProfile[];
+}
+
+/** The order that the user has chosen. Whatever it does not list follows, sorted by name. */
+export interface ManualOrder {
+  readonly groupNames: readonly string[];
+  readonly profileIds: readonly string[];
+}
+
+export const toGroupKey = (name: string): string => `group ${name}`;
+
+function sortManually<Item>(items: readonly Item[], order: readonly string[], keyOf: (item: Item) => string): Item[] {
+  const ranks = new Map(order.map((key, rank) => [key, rank]));
+  const getRank = (item: Item): number => ranks.get(keyOf(item)) ?? order.length;
+  return items.toSorted((one, other) => getRank(one) - getRank(other));
+}
+
+export function sortProfiles(
+  profiles: readonly ConnectionProfile[],
+  collator: Intl.Collator,
+  { profileIds }: ManualOrder,
+): ConnectionProfile[] {
+  const byName = profiles.toSorted((a, b) => collator.compare(a.name, b.name));
+  return sortManually(byName, profileIds, ({ id }) => id);
+}
+
+export function sortGroupNames(
+  profiles: readonly ConnectionProfile[],
+  collator: Intl.Collator,
+  { groupNames }: ManualOrder,
+): string[] {
+  const names = [...new Set(profiles.flatMap(({ group }) => group ?? []))].sort((a, b) => collator.compare(a, b));
+  return sortManually(names, groupNames, (name) => name);
 }
 
 const MAX_RECENT_PROFILES = 4;
@@ -45,18 +79,18 @@ export function groupProfiles(
   search: string,
   titles: ProfileGroupTitles,
   collator: Intl.Collator,
+  order: ManualOrder = { groupNames: [], profileIds: [] },
 ): ProfileGroup[] {
   const recent = search.trim() === '' ? findRecentProfiles(profiles) : [];
-  const matches = profiles
-    .filter((profile) => profileMatchesSearch(profile, search) && !recent.includes(profile))
-    .sort((a, b) => collator.compare(a.name, b.name));
-  const groups: ProfileGroup[] = recent.length === 0 ? [] : [{ key: 'recent', title: titles.recent, profiles: recent }];
-  const names = [...new Set(matches.flatMap(({ group }) => (group === null ? [] : [group])))].sort((a, b) =>
-    collator.compare(a, b),
+  const matches = sortProfiles(profiles, collator, order).filter(
+    (profile) => profileMatchesSearch(profile, search) && !recent.includes(profile),
   );
-  for (const name of names)
-    groups.push({ key: `group ${name}`, title: name, profiles: matches.filter(({ group }) => group === name) });
+
+  const groups: ProfileGroup[] = [];
+  if (recent.length > 0) groups.push({ key: 'recent', name: null, title: titles.recent, profiles: recent });
+  for (const name of sortGroupNames(matches, collator, order))
+    groups.push({ key: toGroupKey(name), name, title: name, profiles: matches.filter(({ group }) => group === name) });
   const ungrouped = matches.filter(({ group }) => group === null);
-  if (ungrouped.length > 0) groups.push({ key: 'ungrouped', title: titles.ungrouped, profiles: ungrouped });
+  if (ungrouped.length > 0) groups.push({ key: 'ungrouped', name: null, title: titles.ungrouped, profiles: ungrouped });
   return groups;
 }

@@ -169,6 +169,7 @@ export const useProfilesStore = defineStore('profiles', () => {
     load,
     save,
     remove,
+    renameGroup: (from: string, to: string) => getBackend().call('profiles.renameGroup', { from, to }),
     test: testConnection,
     byId,
     // A link must not depend on the language, so these use the untranslated names.

@@ -19,8 +19,10 @@ import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import type { MenuItem } from '#app/shared/view/components/base/menu-item.ts';
 import HealthSummaryLine from '#app/ensemble/view/status/HealthSummaryLine.vue';
 import { isViewer } from '#app/shared/view/base/viewer.ts';
+import type { RowMoves } from './use-row-moves.ts';
 
-const { profile } = defineProps<{
+const { profile, moves } = defineProps<{
+  moves: RowMoves;
   profile: ConnectionProfile;
   /** The group name to show in the row. It is null if the row is already listed under its group. */
   group: string | null;
@@ -55,7 +57,8 @@ const shareItem = computed(() => ({
   icon: Users,
   run: () => (isShared.value ? setShared(false) : (isConfirming.value = true)),
 }));
-const menu = computed(() => ownerMenu.value.filter(({ id }) => !isViewer() || id === 'open' || id === 'copy'));
+const VIEWER_ITEMS = ['open', 'copy', 'moveUp', 'moveDown'];
+const menu = computed(() => ownerMenu.value.filter(({ id }) => !isViewer() || VIEWER_ITEMS.includes(id)));
 const ownerMenu = computed<MenuItem[]>(() => [
   { id: 'open', label: t('start.open'), icon: FolderOpen, run: () => emit('open') },
   { kind: 'separator', id: 's1' },
@@ -63,6 +66,7 @@ const ownerMenu = computed<MenuItem[]>(() => [
   { id: 'duplicate', label: t('start.duplicate'), icon: Copy, run: () => emit('duplicate') },
   { id: 'copy', label: t('start.copyConnectString'), icon: Link2, run: () => emit('copy') },
   ...(sharing.isAvailable ? [shareItem.value] : []),
+  ...moves.menu,
   { kind: 'separator', id: 's2' },
   {
     id: 'remove',
@@ -77,7 +81,7 @@ const ownerMenu = computed<MenuItem[]>(() => [
 
 <template>
   <ContextMenu :items="menu">
-    <tr class="profile" @dblclick.prevent @click="emit('open')">
+    <tr class="profile" v-bind="moves.attributes" @dblclick.prevent @click="emit('open')">
       <td class="name">
         <button type="button" class="open" @click.stop="emit('open')">
           <Spinner v-if="busy" :size="10" />

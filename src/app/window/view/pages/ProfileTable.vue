@@ -1,11 +1,22 @@
 <script setup lang="ts">
-/** Lists the saved connections by group. */
+/** Lists the saved connections by group. The user can collapse and rename groups, and reorder both. */
+import { nextTick, ref, useTemplateRef } from 'vue';
 import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import ProfileRow from './ProfileRow.vue';
-import type { ProfileGroup } from '#app/connections/view/start/profile-groups.ts';
+import { toGroupKey, type ProfileGroup } from '#app/connections/view/start/profile-groups.ts';
+import { useConnectionListStore } from '#app/connections/view/stores/connection-list.ts';
+import ProfileGroupRow from './ProfileGroupRow.vue';
+import RenameGroupDialog from './RenameGroupDialog.vue';
+import { useRowMoves } from './use-row-moves.ts';
 
-defineProps<{ groups: readonly ProfileGroup[]; openIds: ReadonlySet<string>; busyId: string | null }>();
+const { groups, isFiltered } = defineProps<{
+  groups: readonly ProfileGroup[];
+  openIds: ReadonlySet<string>;
+  busyId: string | null;
+  /** A filtered list shows every match, so no group is collapsed. */
+  isFiltered: boolean;
+}>();
 const emit = defineEmits<{
   open: [profile: ConnectionProfile];
   edit: [profile: ConnectionProfile];
@@ -14,10 +25,27 @@ const emit = defineEmits<{
   copy: [profile: ConnectionProfile];
 }>();
 const { t } = useText();
+const list = useConnectionListStore();
+const table = useTemplateRef<HTMLElement>('table');
+const renamedGroup = ref<string | null>(null);
+const describeProfileMoves = useRowMoves(list.moveProfile);
+const describeGroupMoves = useRowMoves(list.moveGroup);
+
+const isCollapsed = ({ key }: ProfileGroup): boolean => !isFiltered && list.layout.collapsedKeys.includes(key);
+const getGroupMoves = ({ name }: ProfileGroup) =>
+  describeGroupMoves(name ?? '', name === null ? [] : groups.flatMap((group) => group.name ?? []));
+
+/** A renamed group has a new heading, so the dialog cannot return the focus. */
+async function focusGroup(name: string): Promise<void> {
+  renamedGroup.value = null;
+  await nextTick();
+  const headings = [...(table.value?.querySelectorAll<HTMLElement>('[data-group]') ?? [])];
+  headings.find(({ dataset }) => dataset['group'] === toGroupKey(name))?.focus();
+}
 </script>
 
 <template>
-  <table class="profiles">
+  <table ref="table" class="profiles">
     <colgroup>
       <col class="c-name" />
       <col />
@@ -35,14 +63,20 @@ const { t } = useText();
       </tr>
     </thead>
     <tbody v-for="group in groups" :key="group.key">
-      <tr>
-        <th class="group" colspan="5" scope="rowgroup">{{ group.title }}</th>
-      </tr>
+      <ProfileGroupRow
+        :group="group"
+        :moves="getGroupMoves(group)"
+        :is-filtered="isFiltered"
+        :collapsed="isCollapsed(group)"
+        @update:collapsed="list.setCollapsed(group.key, $event)"
+        @rename="renamedGroup = group.name"
+      />
       <ProfileRow
-        v-for="profile in group.profiles"
+        v-for="profile in isCollapsed(group) ? [] : group.profiles"
         :key="profile.id"
         :profile="profile"
         :group="group.key === 'recent' ? profile.group : null"
+        :moves="describeProfileMoves(profile, group.key === 'recent' ? [] : group.profiles)"
         :is-open="openIds.has(profile.id)"
         :busy="busyId === profile.id"
         @open="emit('open', profile)"
@@ -53,6 +87,12 @@ const { t } = useText();
       />
     </tbody>
   </table>
+  <RenameGroupDialog
+    v-if="renamedGroup !== null"
+    :group="renamedGroup"
+    @renamed="focusGroup"
+    @close="renamedGroup = null"
+  />
 </template>
 
 <style scoped>
@@ -77,14 +117,11 @@ const { t } = useText();
   width: 32px;
 }
 
-.group {
-  padding: var(--s-4) var(--s-2) var(--s-1) 12px;
-  border-bottom: 1px solid var(--line);
-  color: var(--text-muted);
-  font-size: var(--text-sm);
+:deep([data-drop='before'] > *) {
+  box-shadow: inset 0 2px var(--accent);
 }
 
-tbody:first-of-type .group {
-  padding-top: var(--s-1);
+:deep([data-drop='after'] > *) {
+  box-shadow: inset 0 -2px var(--accent);
 }
 </style>

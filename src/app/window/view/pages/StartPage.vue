@@ -19,6 +19,7 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { useConnectionListStore } from '#app/connections/view/stores/connection-list.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import {
   editProfile,
@@ -39,6 +40,7 @@ const dialogs = useDialogsStore();
 const previous = usePreviousConnectionsStore();
 const toasts = useToastsStore();
 const connections = useConnectionsStore();
+const list = useConnectionListStore();
 
 const search = ref<string>('');
 const busyId = ref<string | null>(null);
@@ -68,6 +70,7 @@ const groups = computed(() =>
     search.value,
     { recent: t('start.recent'), ungrouped: t('start.ungrouped') },
     localeCollator.value,
+    list.layout,
   ),
 );
 
@@ -174,6 +177,7 @@ async function copy(profile: ConnectionProfile): Promise<void> {
               :groups="groups"
               :open-ids="openIds"
               :busy-id="busyId"
+              :is-filtered="search.trim() !== ''"
               @open="open"
               @edit="(profile) => editProfile(profile)"
               @duplicate="duplicate"

@@ -7,6 +7,17 @@ export const startMessages = {
   connections: 'Connections',
   recent: 'Recent',
   ungrouped: 'Ungrouped',
+  moveUp: 'Move up',
+  moveDown: 'Move down',
+  group: {
+    actions: 'Actions for group {name}',
+    rename: 'Rename group…',
+    renameTitle: 'Rename group “{name}”',
+    renameNote:
+      'Scripts and links can name a connection as GROUP/NAME. Those that use “{name}/…” stop working until you update them.',
+    taken: 'Another group has this name. Choose a different one.',
+    renameFailed: 'Failed to rename the group',
+  },
   open: 'Open',
   opened: 'Currently open',
   edit: 'Edit…',
