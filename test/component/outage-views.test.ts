@@ -5,6 +5,7 @@ import { h } from 'vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster.ts';
 import { useHealthTextFormatter } from '#app/ensemble/view/status/use-health-text-formatter.ts';
+import ClusterView from '#app/ensemble/view/ClusterView.vue';
 import { useClusterStore } from '#app/ensemble/view/stores/cluster.ts';
 import { useEnsembleStatusStore } from '#app/ensemble/view/stores/status-store.ts';
 import ConnectionBanners from '#app/window/view/ConnectionBanners.vue';
@@ -96,4 +97,14 @@ test('a selected address that turns out to be a balancer has no stop checks', as
   useClusterStore().selectServer(connectionId, BALANCER);
   await show(() => h(StopChecksSection, { connectionId }));
   expect(document.body.textContent).not.toContain('Stop checks');
+});
+
+test("Cluster opens a server's details only on a click", async () => {
+  const { connectionId, show } = await openWithStatus(leader.server, 'connected', {});
+  await show(() => h(ClusterView, { connectionId }));
+  await waitForText('Members');
+  expect(document.querySelector('.inspector')).toBeNull();
+  document.querySelector<HTMLElement>(`[data-server="${leader.server}"]`)?.click();
+  await waitForText('Address');
+  expect(document.querySelector('.inspector')?.textContent).toContain(leader.server);
 });

@@ -185,7 +185,6 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     });
     await captureScreenshotVariants(app, page, 'lab-cluster-after');
     // "Leader (last known)" widens the table. The epoch shows the election, so other columns are omitted before it.
-    await page.getByRole('complementary').getByRole('button', { name: 'Close', exact: true }).click();
     const members = area.getByRole('region', { name: 'Members' });
     await members.getByRole('columnheader', { name: 'Epoch' }).waitFor();
     expect(await members.getByRole('columnheader', { name: 'Version' }).count()).toBe(0);

@@ -166,7 +166,6 @@ test('failover', async () => {
   const servers = cluster.getByRole('table', { name: /^Servers in/ }).getByRole('rowgroup');
   const leader = servers.filter({ has: page.getByText('Leader', { exact: true }) });
   await waitForText('3 of 3 servers online', cluster);
-  await clickButton('Close', page.getByRole('complementary'));
   await page.mouse.move(0, 0);
   await captureFrame(1);
 

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** The Cluster view: an ensemble's members, elections and dynamic configuration, and an inspector for one server. */
-import { computed, ref, useTemplateRef, watch } from 'vue';
-import { findReferenceServer } from '../core/server-rows.ts';
+import { computed, ref, useTemplateRef } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
@@ -64,14 +63,6 @@ function closeInspector(): void {
   cluster.selectServer(connectionId, null);
 }
 
-// The inspector starts with the leader, until the user selects a server or closes it.
-watch(
-  () => findReferenceServer(servers.value)?.address,
-  (address) => {
-    if (address !== undefined && state.value.selectedServer === undefined) cluster.selectServer(connectionId, address);
-  },
-  { immediate: true },
-);
 runWhileOnScreen(
   () => cluster.subscribe(connectionId),
   () => cluster.unsubscribe(connectionId),

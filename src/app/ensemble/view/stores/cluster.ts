@@ -25,7 +25,7 @@ export interface ClusterStatusLoadState {
   readonly receivedAtMs: number;
   readonly busy: boolean;
   readonly failure: Failure | null;
-  /** The server in the Cluster view's inspector. Null if the user closed it, and missing before the first choice. */
+  /** The server in the Cluster view's inspector. It is null or missing while the inspector is closed. */
   readonly selectedServer?: string | null;
 }
 
