@@ -87,3 +87,17 @@ test.each([
   await show(() => h(NodeDiff, { ...sides, path: '/a', labelA: 'Now', labelB: 'After' }));
   expect(document.querySelector('.acls pre:last-child')?.matches('.widens')).toBe(isColoured);
 });
+
+const MASKED = [{ perms: 31, id: { scheme: 'digest', id: 'app:x' } }];
+
+test.each([
+  ['equal', OPEN, OPEN, false],
+  ['different', OPEN, READ, true],
+  ['equal as far as they are visible', MASKED, MASKED, true],
+  ['unknown', null, null, true],
+])('a diff shows ACLs unless they are known to be the same: %s', async (_, before, after, isShown) => {
+  const { show } = await openWindow();
+  const sides = { a: { ...toNode('a'), acl: before }, b: { ...toNode('b'), acl: after } };
+  await show(() => h(NodeDiff, { ...sides, path: '/a', labelA: 'Now', labelB: 'After' }));
+  expect(document.querySelector('.acls') !== null).toBe(isShown);
+});

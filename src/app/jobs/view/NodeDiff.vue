@@ -72,6 +72,8 @@ const formatNodeAcl = (node: TransferZnodeDetails | null): string => {
   return node.acl === null ? t('jobs.compare.unknown') : node.acl.map(formatAcl).join('\n');
 };
 const acls = computed(() => ({ a: formatNodeAcl(a), b: formatNodeAcl(b) }));
+/** An ACL that is fully known and the same on both sides says nothing about the difference. */
+const showsAcls = computed(() => (a !== null || b !== null) && matchAcls(a?.acl ?? null, b?.acl ?? null) !== 'same');
 /** A new znode is compared with its source. An unknown ACL may have been stricter. */
 const mayWidenAccess = computed(() => {
   const before = a ? a.acl : sourceAcl;
@@ -92,7 +94,7 @@ const omittedAcl = computed(() =>
       :before-label="labels.a"
       :after-label="labels.b"
     />
-    <div v-if="acls.a !== '' || acls.b !== ''" class="acls" :class="{ differ: acls.a !== acls.b }">
+    <div v-if="showsAcls" class="acls" :class="{ differ: acls.a !== acls.b }">
       <p class="caption">{{ t('jobs.compare.acl') }}</p>
       <pre class="mono">{{ acls.a }}</pre>
       <pre class="mono" :class="{ widens: mayWidenAccess }">{{ acls.b }}</pre>

@@ -25,11 +25,12 @@ const emit = defineEmits<{ change: [work: ReviewableJobSpec]; refresh: [] }>();
 const { t, count, translateBackend } = useText();
 
 const reasonKey = computed(() => preview.job.failure?.reason?.key);
+/** The status line reports what could not be compared. */
+const WRITE_WARNINGS = JOB_WARNING_KINDS.filter((kind) => !isUncomparedKind(kind));
 const warnings = computed((): readonly JobWarning[] => {
-  if (preview.isCut) return preview.job.warnings ?? [];
-  return JOB_WARNING_KINDS.flatMap((kind) => {
-    if (isUncomparedKind(kind) || WHOLE_JOB_WARNINGS.includes(kind))
-      return preview.job.warnings?.find((each) => each.kind === kind) ?? [];
+  if (preview.isCut) return preview.job.warnings?.filter(({ kind }) => WRITE_WARNINGS.includes(kind)) ?? [];
+  return WRITE_WARNINGS.flatMap((kind) => {
+    if (WHOLE_JOB_WARNINGS.includes(kind)) return preview.job.warnings?.find((each) => each.kind === kind) ?? [];
     const rows = selectedRows.filter((row) => row.warnings?.includes(kind));
     const paths = rows.slice(0, MAX_WARNING_PATHS).map(({ path }) => toAbsolutePath(preview.work.path, path));
     return rows.length === 0 ? [] : { kind, count: rows.length, paths };
@@ -39,7 +40,7 @@ const heapWarning = computed(() =>
   describeWriteHeap(preview.isCut ? preview.job.serverHeapBytes : new WriteHeapEstimate(selectedRows).peakBytes),
 );
 const isLockedOut = computed(() => preview.work.acl && warnings.value.some(({ kind }) => kind === 'lockout'));
-/** Only a move loses a create mode for good. For other jobs, the status line mentions it. */
+/** Only a move loses a create mode for good. Most subtrees have none to lose, so this is no warning. */
 const losesModes = computed(
   () => preview.work.kind === 'move' && preview.rows.some(({ review }) => review?.isModeUnknown),
 );
@@ -80,7 +81,7 @@ function acceptEditedFile(): void {
   />
   <JobWarnings :warnings="warnings" :denials="preview.job.denials" />
   <NoticeBar v-if="isLockedOut" :text="t('jobReview.withoutAcls')" />
-  <NoticeBar v-if="losesModes" severity="warning" :text="t('jobReview.modeUnknown')" />
+  <p v-if="losesModes" class="text-note">{{ t('jobReview.modeUnknown') }}</p>
   <NoticeBar v-if="heapWarning" severity="warning" :text="translateBackend(heapWarning)" />
   <HistorySpaceWarning :bytes="preview.job.undoBytes ?? 0" />
   <JobCounterNotes v-if="showsCounters" :job="preview.job" />

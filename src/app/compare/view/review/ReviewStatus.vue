@@ -1,7 +1,12 @@
 <script setup lang="ts">
 /** The status line of a review: the source's consistency, the counts, and whether the job is atomic and undoable. */
-import { computed, watch } from 'vue';
-import { countUncompared, needsExplicitSelection } from '#core/model/job-warnings.ts';
+import { computed, ref, watch } from 'vue';
+import {
+  countUncompared,
+  formatWarningPaths,
+  isUncomparedKind,
+  needsExplicitSelection,
+} from '#core/model/job-warnings.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { ExportFileSummary } from '#app/jobs/contract/export-files.ts';
 import { countWrittenNodes, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
@@ -36,6 +41,13 @@ watch(
 const ephemerals = computed(() => preview.rows.length - preview.shownRows.length);
 const unproven = computed(() => countUncompared(preview.job.warnings));
 const uncompared = computed(() => preview.rows.filter(isUncomparedRow).length);
+/** Explains the znodes that are not proven identical. They have no rows. */
+const uncomparedDetails = computed(() =>
+  (preview.job.warnings ?? [])
+    .filter(({ kind }) => isUncomparedKind(kind))
+    .map((warning) => count(`jobs.warnings.${warning.kind}`, warning.count, { paths: formatWarningPaths(warning) })),
+);
+const showsDetails = ref<boolean>(false);
 /** These znodes differ too, although the job cannot write them. */
 const unwritable = computed(
   () =>
@@ -73,9 +85,18 @@ const isUndoable = computed(
   <span v-else-if="info?.format === 'zooscope'" class="text-warning">{{ t('jobs.consistency.unproven') }}</span>
   <span>{{ count('compare.differences', countWrittenNodes(preview.job) + unwritable) }}</span>
   <span>{{ count('jobReview.identical', preview.job.counts.same - unproven) }}</span>
-  <span v-if="unproven + uncompared > 0" class="text-warning">{{
-    count('compare.uncompared', unproven + uncompared)
-  }}</span>
+  <span v-if="unproven + uncompared > 0">
+    <span class="text-warning">{{ count('compare.uncompared', unproven + uncompared) }}</span>
+    <button
+      v-if="unproven > 0"
+      type="button"
+      class="link why"
+      :aria-expanded="showsDetails"
+      @click="showsDetails = !showsDetails"
+    >
+      {{ t('jobReview.showReasons') }}
+    </button>
+  </span>
   <span v-if="skipped > 0">{{ count('jobReview.skipped', skipped) }}</span>
   <span v-if="ephemerals > 0">{{ count('jobReview.ephemerals', ephemerals) }}</span>
   <span v-if="hidesModes" :title="t('jobReview.modeUnknown')">{{ t('jobReview.createsPersistent') }}</span>
@@ -87,4 +108,17 @@ const isUndoable = computed(
       t(isUndoable ? 'jobReview.undoable' : 'jobReview.partlyUndoable')
     }}</span>
   </template>
+  <span v-for="text in showsDetails ? uncomparedDetails : []" :key="text" class="reason selectable break-anywhere">{{
+    text
+  }}</span>
 </template>
+
+<style scoped>
+.why {
+  margin-inline-start: var(--s-1);
+}
+
+.reason {
+  flex-basis: 100%;
+}
+</style>

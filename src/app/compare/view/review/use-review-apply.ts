@@ -14,6 +14,7 @@ import { useJobOutcomeReporter, waitForQuickJob } from '#app/jobs/view/use-job-o
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { heldReviews } from './extensions.ts';
 import { findAtomicityObstacle, isSelectable, planReviewedJob } from './review-selection.ts';
+import { getReviewKind } from './review-text.ts';
 import { useReviewsStore, type ReviewRequest } from '#app/jobs/view/stores/reviews.ts';
 import type { useReviewPreview } from './use-review-preview.ts';
 import { useTypedConfirmation } from '#app/shared/view/components/base/use-typed-confirmation.ts';
@@ -43,6 +44,15 @@ function restoresFewValues({ preview }: PreviewState): boolean {
   );
 }
 
+/** A copy of one leaf to a new path is no riskier than creating a znode, unless the review warns of something. */
+function copiesOneLeaf({ preview }: PreviewState): boolean {
+  if (preview.value === null) return false;
+  const { work, job, rows } = preview.value;
+  const createsOneZnode = rows.length === 1 && rows[0]?.action === 'create' && job.counts.same === 0;
+  const hasWarning = Boolean(job.warnings?.length || job.denials?.length || job.counters?.behind.count);
+  return getReviewKind(work) === 'copy' && createsOneZnode && !hasWarning && !work.keepCounters;
+}
+
 /** Checks the connections that a job writes to. A move also writes to its source. */
 function useWriteConsent(getRequest: () => ReviewRequest, state: PreviewState) {
   const connections = useConnectionsStore();
@@ -51,7 +61,7 @@ function useWriteConsent(getRequest: () => ReviewRequest, state: PreviewState) {
     return work.kind === 'move' ? [work, work.from] : [work];
   });
   const confirmation = computed(() =>
-    (restoresFewValues(state) ? [] : sides.value)
+    (restoresFewValues(state) || copiesOneLeaf(state) ? [] : sides.value)
       .map(({ connectionId, path }) => getProductionConfirmation(connectionId, getZnodeName(path) || '/'))
       .find((each) => each !== undefined),
   );

@@ -11,6 +11,7 @@ export const jobReviewMessages = {
   identical: '{n} identical',
   skipped: '{n} skipped',
   ephemerals: '{n} ephemeral {n|znode|znodes} skipped',
+  showReasons: 'Details',
   extraOmitted: 'Extra znodes not listed',
   aclsOmitted: 'ACLs not compared',
   createsPersistent: 'New znodes are persistent',

@@ -14,6 +14,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   identical: '{n} 个相同',
   skipped: '{n} 个跳过',
   ephemerals: '跳过 {n} 个临时节点',
+  showReasons: '详情',
   extraOmitted: '未列出多余节点',
   aclsOmitted: '未比较 ACL',
   createsPersistent: '新节点为持久节点',

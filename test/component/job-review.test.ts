@@ -1,0 +1,58 @@
+/** Tests what the review of a copy or a move says and asks. */
+
+import { expect, test, vi } from 'vitest';
+import { h } from 'vue';
+import ReviewView from '#app/compare/view/review/ReviewView.vue';
+import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
+import { reviewTransfer } from '#app/tree/view/stores/paste.ts';
+import { click, findControl, isDisabled, waitFor, waitForText } from './support/controls.ts';
+import { openWindow } from './support/window.ts';
+
+vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
+  __esModule: true,
+  default: { inheritAttrs: false, render: () => null },
+}));
+
+const OTHER_USER = `digest:app:${'A'.repeat(27)}=:cdrwa`;
+
+async function review(kind: 'copy' | 'move', from: string, to: string) {
+  const { harness, connectionId, create, show } = await openWindow({ environment: 'production', readOnly: false });
+  for (const path of ['/leaf', '/taken', '/tree', '/tree/child']) harness.ensemble.put(path, `data of ${path}`);
+  for (const path of ['/masked', '/masked-too']) create(path, OTHER_USER, 'world:anyone:r');
+  reviewTransfer({ kind, connectionId, sourceConnectionId: connectionId, mappings: [{ from, to }], isDragged: false });
+  const [subject, request] = [...useReviewsStore().bySubject][0]!;
+  await show(() => h(ReviewView, { subject, request }));
+  await waitForText('identical');
+  return harness;
+}
+
+test('on production, one leaf is copied to a new path without a typed name', async () => {
+  const { ensemble } = await review('copy', '/leaf', '/new');
+  expect(document.body.textContent).not.toContain('to confirm');
+  await click('Copy 1 znode');
+  await waitFor(() => expect(ensemble.node('/new').data).toEqual(ensemble.node('/leaf').data));
+});
+
+test.each([
+  ['a copy of a subtree', 'copy', '/tree', '/new'],
+  ['a copy that overwrites', 'copy', '/leaf', '/taken'],
+  ['a copy with a warning', 'copy', '/masked', '/new'],
+  ['a move of a leaf', 'move', '/leaf', '/new'],
+] as const)('on production, %s needs the typed name', async (_, kind, from, to) => {
+  await review(kind, from, to);
+  await findControl(/to confirm/);
+  expect(await isDisabled(/^(Copy|Move) \d/)).toBe(true);
+});
+
+test('a move mentions containers and TTLs without a warning', async () => {
+  await review('move', '/leaf', '/new');
+  expect(document.querySelector('.notes .text-note')?.textContent).toContain('Container and TTL');
+  expect(document.querySelector('.note-bar')).toBeNull();
+});
+
+test('what could not be compared is counted once, and explained on request', async () => {
+  await review('copy', '/masked', '/masked-too');
+  expect(document.body.textContent.match(/could not be compared/g)).toHaveLength(1);
+  await click('Details');
+  await waitForText('digest hashes are hidden without ADMIN permission: /masked-too');
+});
