@@ -50,7 +50,8 @@ function splitRun(
   const changes: LineChange[] = [];
 
   for (let left = 0, right = 0; left < target.length || right < source.length;) {
-    let [leftEnd, rightEnd] = [left + 1, right + 1];
+    let leftEnd = left + 1;
+    let rightEnd = right + 1;
     if (removed.has(left)) [leftEnd, rightEnd] = [findBlockEnd(target, left, removed), right];
     else if (added.has(right)) [leftEnd, rightEnd] = [left, findBlockEnd(source, right, added)];
 
@@ -78,7 +79,8 @@ export function listLineChanges(targetText: string, sourceText: string): LineCha
 
   const runs: LineChange[][] = [];
   for (let left = 0, right = 0; left < target.length || right < source.length; left++, right++) {
-    const [leftStart, rightStart] = [left, right];
+    const leftStart = left;
+    const rightStart = right;
     while (before.has(left)) left++;
     while (after.has(right)) right++;
     if (left > leftStart || right > rightStart)

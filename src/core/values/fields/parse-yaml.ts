@@ -63,15 +63,17 @@ export function findYamlError(document: Document, text: string): YAMLError | und
   return document.errors.find(({ pos, code, message }) => !isToleratedError(text, pos[0], code, message));
 }
 
+/** Ends the composer early. It never leaves `composeValidYaml`. */
+class InvalidYamlError extends Error {}
+
 /** Returns null at the first such error, because the library needs seconds to collect those of a long broken text. */
 export function* composeValidYaml(tokens: readonly CST.Token[], text: string): TimeSlicedTask<Document[] | null> {
   if (tokens.some(({ type }) => type === 'error')) return null;
 
-  const invalid = new Error('The YAML is invalid.');
   const onError = (source: unknown, code: string, message: string, isWarning = false): void => {
     // The source of an error in a scalar is its offset.
     const offset = typeof source === 'number' ? source : text.length;
-    if (!isWarning && !isToleratedError(text, offset, code, message)) throw invalid;
+    if (!isWarning && !isToleratedError(text, offset, code, message)) throw new InvalidYamlError(message);
   };
   const composer = new Composer(OPTIONS);
   Object.assign(composer, { onError });
@@ -84,7 +86,7 @@ export function* composeValidYaml(tokens: readonly CST.Token[], text: string): T
       yield;
     }
   } catch (error) {
-    if (error === invalid) return null;
+    if (error instanceof InvalidYamlError) return null;
     throw error;
   }
   return documents;

@@ -26,7 +26,8 @@ export function findEdits(base: readonly string[], side: readonly string[]): Edi
   const edits: Edit[] = [];
 
   for (let end = 0, sideEnd = 0; end <= base.length; end++, sideEnd++) {
-    const [start, sideStart] = [end, sideEnd];
+    const start = end;
+    const sideStart = sideEnd;
     while (removed.has(end)) end++;
     while (added.has(sideEnd)) sideEnd++;
     if (end > start || sideEnd > sideStart) edits.push({ start, end, units: side.slice(sideStart, sideEnd) });
@@ -49,7 +50,8 @@ export function splitEditByName(edit: Edit, base: readonly string[], nameOf: (un
   const parts: Edit[] = [];
 
   for (let from = 0, to = 0; from <= replaced.length; from++, to++) {
-    const [start, firstUnit] = [edit.start + from, to];
+    const start = edit.start + from;
+    const firstUnit = to;
     while (removed.has(from)) from++;
     while (added.has(to)) to++;
 
@@ -135,12 +137,16 @@ export function findEditAtMove(
 
 /** Returns a unit of the base that is in the result, although one side removed it. */
 export function findReturnedUnit([base, mine, theirs]: Sides<readonly string[]>, merged: readonly string[]) {
-  const [inMine, inTheirs, inMerged] = [new Set(mine), new Set(theirs), new Set(merged)];
+  const inMine = new Set(mine);
+  const inTheirs = new Set(theirs);
+  const inMerged = new Set(merged);
   return base.find((unit) => inMerged.has(unit) && !(inMine.has(unit) && inTheirs.has(unit)));
 }
 
 /** Returns a unit that only the result repeats. */
 export function findDoubledUnit([, mine, theirs]: Sides<readonly string[]>, merged: readonly string[]) {
-  const [countMine, countTheirs, countMerged] = [countUnits(mine), countUnits(theirs), countUnits(merged)];
+  const countMine = countUnits(mine);
+  const countTheirs = countUnits(theirs);
+  const countMerged = countUnits(merged);
   return merged.find((unit) => countMerged(unit) > 1 && countMine(unit) <= 1 && countTheirs(unit) <= 1);
 }

@@ -87,7 +87,8 @@ function checkOrder([base, mine, theirs]: Three<string[]>, merged: string[]): vo
         return ids.includes(second) && distance > 0 && distance <= maxDistance;
       }
 
-      const [inMine, inTheirs] = [isReversedIn(mine), isReversedIn(theirs)];
+      const inMine = isReversedIn(mine);
+      const inTheirs = isReversedIn(theirs);
       const isLost = isReversedIn(base) ? inMine && inTheirs : inMine || inTheirs;
       if (isLost) throw new Error(`${second} must come before ${first}`);
     }
@@ -208,7 +209,8 @@ test.each<[string, Group, (value: unknown) => string, (text: string) => unknown]
   for (let seed = 1; seed <= ROUNDS; seed++) {
     const random = createSeededRandom(seed);
     const pick: Pick = (below) => randomIntBelow(random, below);
-    const [mine, theirs] = [structuredClone(base), structuredClone(base)];
+    const mine = structuredClone(base);
+    const theirs = structuredClone(base);
     for (const side of [mine, theirs]) for (let left = pick(3); left >= 0; left--) editAtRandom(side, pick);
 
     const texts = [write(toPlain(base)), write(toPlain(mine)), write(toPlain(theirs))] as const;

@@ -205,7 +205,9 @@ test('a conflict names its field, and its line unless the value has only one', a
 test('a one-line value with thousands of changed fields is merged', async () => {
   const render = (toValue: (partition: number) => number) =>
     JSON.stringify(Object.fromEntries(Array.from({ length: 3_000 }, (_, at) => [`p${at}`, toValue(at)])));
-  const [base, mine, theirs] = [render(() => 0), render((at) => at % 2), render((at) => (at === 10 ? 7 : 0))];
+  const base = render(() => 0);
+  const mine = render((at) => at % 2);
+  const theirs = render((at) => (at === 10 ? 7 : 0));
 
   expect(await merge(base, mine, theirs)).toBe(render((at) => (at === 10 ? 7 : at % 2)));
 });
