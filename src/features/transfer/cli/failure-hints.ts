@@ -93,10 +93,18 @@ export function formatConflictAdvice(
   result: JobResult,
   hasArchive: boolean,
 ): string {
-  const lacksAdmin = result.failure instanceof UsageError && result.failure.reason?.key === 'reason.moveAclMasked';
-  if (!hasStoppedOnConflict(result) || lacksAdmin) return '';
-  const skip = task.verb === 'move' ? '' : ', or --policy skip to skip them';
+  const reasonKey = result.failure instanceof UsageError ? result.failure.reason?.key : undefined;
+  if (!hasStoppedOnConflict(result) || reasonKey === 'reason.moveAclMasked') return '';
+
+  const overwrites = 'policy' in task && task.policy === 'overwrite';
   const archive = hasArchive && !hasAutomaticArchive ? ', with another --archive file' : '';
+  if (reasonKey === 'reason.moveIncomplete') {
+    const option = overwrites ? '--restart' : '--policy overwrite';
+    return `. If an application writes to the source, stop it first. Then run the move again with ${option}${archive}`;
+  }
+  if (overwrites) return '';
+
+  const skip = task.verb === 'move' ? '' : ', or --policy skip to skip them';
   return `. Use --policy overwrite to overwrite conflicting znodes${skip}${archive}`;
 }
 

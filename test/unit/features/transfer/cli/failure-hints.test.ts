@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
-import { addFailureHints } from '#features/transfer/cli/failure-hints.ts';
+import { addFailureHints, formatConflictAdvice } from '#features/transfer/cli/failure-hints.ts';
 import type { TransferCommand } from '#features/transfer/cli/parsed-command.ts';
 import type { TransferSourceAndTarget } from '#features/transfer/cli/transfer-sides.ts';
 
@@ -32,4 +32,17 @@ test.each([
   const message = await getMessage({ name: 'delete 1a2b3c4d' });
   expect(message).toContain(undoAdvice);
   expect(message).not.toContain(importAdvice);
+});
+
+const STOP_WRITER = '. If an application writes to the source, stop it first. Then run the move again';
+
+test.each([
+  ['stop', 'reason.moveIncomplete', `${STOP_WRITER} with --policy overwrite`],
+  ['overwrite', 'reason.moveIncomplete', `${STOP_WRITER} with --restart`],
+  ['stop', 'reason.moveWouldNot', '. Use --policy overwrite to overwrite conflicting znodes'],
+  ['overwrite', 'reason.moveWouldNot', ''],
+])('a move with the policy %s that ends with %s gets advice that can help', (policy, key, advice) => {
+  const failure = new UsageError('MoveIncomplete', 'incomplete', { key, params: {} });
+  const command = { task: { verb: 'move', policy } } as TransferCommand;
+  expect(formatConflictAdvice(command, { failure } as Partial<JobResult> as JobResult, false)).toBe(advice);
 });
