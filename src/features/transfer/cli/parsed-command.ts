@@ -158,6 +158,8 @@ export interface UndoneJob {
   readonly isPartial?: boolean | undefined;
   /** Such as `import 1a2b3c4d`. */
   readonly name: string;
+  /** The start of the summary, such as `undo import 1a2b3c4d`. */
+  readonly title: string;
   readonly network: string | undefined;
   readonly fingerprint: EnsembleFingerprint | undefined;
   /** The job's ID, and the index of this import among the steps of its undo. */

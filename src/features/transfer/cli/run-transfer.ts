@@ -296,7 +296,7 @@ function createTextReport(
   const { task, settings, undoes } = command;
   const write = exportsToStdout(task) ? stderr : stdout;
   const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
-  const undo = { undoes: undoes?.name, omitsUndo: undoes?.hasOtherSteps };
+  const undo = { undoTitle: undoes?.title, omitsUndo: undoes?.hasOtherSteps };
   return createTextTransferReport({ task, dryRun: settings.dryRun, ...undo, hasEarlierRun, isTty, write });
 }
 

@@ -31,8 +31,8 @@ export interface TransferReport {
 export interface TextTransferReportOptions {
   readonly task: TransferOperationAndOperands;
   readonly dryRun: boolean;
-  /** The name of the job that this one reverts. */
-  readonly undoes?: string | undefined;
+  /** Set if this job reverts another one. */
+  readonly undoTitle?: string | undefined;
   /** Set if the caller prints the undo command, together with those of other jobs. */
   readonly omitsUndo?: boolean | undefined;
   /** Whether the job continues an earlier run, whose writes its counts may miss. */
@@ -210,12 +210,12 @@ const isWrite = ({ task, dryRun }: TextTransferReportOptions): boolean =>
   !dryRun && task.verb !== 'export' && task.verb !== 'diff';
 
 function formatOutcome(end: JobResult, options: TextTransferReportOptions): string[] {
-  const { task, dryRun, undoes } = options;
+  const { task, dryRun, undoTitle } = options;
   const {
     state,
     progress: { nodes, bytes, elapsedMs },
   } = end;
-  const title = undoes !== undefined && 'to' in task ? `undo ${undoes} in ${formatSide(task.to)}` : formatTitle(task);
+  const title = undoTitle !== undefined && 'to' in task ? `${undoTitle} in ${formatSide(task.to)}` : formatTitle(task);
   const counts =
     formatCounts(task, end, state === 'done' && !dryRun) ||
     (state === 'done' ? 'nothing to do' : 'no znodes were processed');
@@ -301,9 +301,9 @@ function formatExpiredSessions({ progress: { sessionsLost } }: JobResult): strin
   return sessionsLost > 0 ? [`  sessions expired during the run: ${formatCount(sessionsLost)}`] : [];
 }
 
-function formatResumeHint(end: JobResult, { undoes }: TextTransferReportOptions): string[] {
+function formatResumeHint(end: JobResult, { undoTitle }: TextTransferReportOptions): string[] {
   if (hasStoppedOnConflict(end)) return [];
-  return [`  to continue, run the same command ${undoes === undefined ? 'with --resume' : 'again'}`];
+  return [`  to continue, run the same command ${undoTitle === undefined ? 'with --resume' : 'again'}`];
 }
 
 /**

@@ -21,6 +21,8 @@ import type { ParsedUndoCommand } from './parsed-command.ts';
 
 /** The state that the imports of one `zooscope undo` share. */
 interface UndoRun {
+  /** The job whose ID the user gave. The IDs of its other half and of its redo may never have been shown. */
+  readonly requested: ArchivedJob;
   readonly command: ParsedUndoCommand;
   readonly context: CliRunContext;
   /** Whether there are several imports. One undo command is then printed for all of them. */
@@ -45,7 +47,7 @@ export async function undoArchivedJob(
   // A job that was redone after an incomplete undo takes an import of each archive.
   const { steps, redoneBy } = job.record;
   const hasOtherSteps = halves.length > 1 || steps.length > 1 || redoneBy !== undefined;
-  const run: UndoRun = { command, context, hasOtherSteps, undoIds: [], restored: [] };
+  const run: UndoRun = { requested: job, command, context, hasOtherSteps, undoIds: [], restored: [] };
   try {
     for (const half of pending) {
       const exitCode = await undoJob(run, half);
@@ -59,6 +61,9 @@ export async function undoArchivedJob(
 }
 
 const formatName = ({ id, record }: ArchivedJob): string => `${record.kind} ${id}`;
+
+const formatTitle = (job: ArchivedJob): string =>
+  job.record.kind === 'undo' ? `redo what ${job.id} undid` : `undo ${formatName(job)}`;
 
 /** A script may run the ID of each half of a move, of which the first has done all the work. */
 function reportAlreadyUndone(job: ArchivedJob, { json }: ParsedUndoCommand, { deps }: CliRunContext): number {
@@ -121,7 +126,8 @@ async function importArchive(run: UndoRun, job: AvailableJob, step: number, trac
   const env = selectSide(run.context.env, half?.side ?? 'TO');
   const command = parseImport(run, file, recorded, env);
   const undoes = {
-    name: formatName(job),
+    name: formatName(run.requested),
+    title: formatTitle(run.requested),
     id,
     step,
     network: recorded.network,
