@@ -52,6 +52,32 @@ test('the copies of a stopped move stay until the run that completed it is undon
   expect(paths()).toEqual(['/t', '/t/a', '/t/b', '/t/a/x', '/t/a/z', '/t/b/z']);
 });
 
+test('the copy of an older value stays after the second run is undone, and the advice is to compare', async () => {
+  const { world, first, newest, undo } = await stopMoveAtConflict();
+  await world.run(world.other.setData('/t/a/x', encodeUtf8('newer'), -1));
+  await move(world, 'overwrite');
+  expect(await undo(await newest())).toEqual([]);
+
+  const { output } = await world.runConsole(`undo ${first.slice(0, 8)}`);
+  expect(output).toContain('the only copy of a value. Compare both sides');
+});
+
+test('the preview names the one znode that keeps the whole target', async () => {
+  const { world, create, newest } = await setUpOpen('/t', '/t/a', '/t/a/x', '/t/a/y', '/t/a/z');
+  await create('/t/b', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'old /t/a');
+  await create('/t/b/z');
+  await move(world, 'stop');
+  const request = { connectionId: world.connectionId, operationId: await newest(), indexes: null };
+  const preview = () => world.call('history.previewUndo', { ...request, conflicts: 'leave' });
+  expect((await preview()).onlyCopy).toBeUndefined();
+
+  await world.run(world.other.delete('/t/a/x', -1));
+  expect(await preview()).toMatchObject({
+    items: [{ reason: 'onlyCopy' }, { reason: 'onlyCopy' }],
+    onlyCopy: { path: '/t/b/x', originalPath: '/t/a/x' },
+  });
+});
+
 test('a stopped move is undone although the application has updated its source', async () => {
   const { world, first, undo, paths } = await stopMoveAtConflict();
   await world.run(world.other.setData('/t/a/x', encodeUtf8('newer'), -1));

@@ -147,7 +147,7 @@ async function undo(): Promise<void> {
       <p v-for="warning in listUndoWarnings(operation, preview)" :key="warning" class="warning text-warning">
         {{ warning }}
       </p>
-      <p v-for="sentence in describeUndo(operation, preview)" :key="sentence">{{ sentence }}</p>
+      <p v-for="sentence in describeUndo(operation, preview)" :key="sentence" class="sentence">{{ sentence }}</p>
     </div>
     <template v-if="targetMismatch">
       <ErrorNote :failure="targetMismatch" />
@@ -175,6 +175,7 @@ async function undo(): Promise<void> {
 </template>
 
 <style scoped>
+.sentence,
 .warning {
   overflow-wrap: anywhere;
 }

@@ -20,7 +20,10 @@ const items = computed(() => preview.items.toSorted((a, b) => Number(b.reason !=
     <li v-for="(item, at) in items" :key="item.index">
       <span class="text-sm" :class="item.action">{{ t(`history.previewActions.${item.action}`) }}</span>
       <NodeName :path="item.path" :neighbours="listNeighbours(items, at, ({ path }) => path)" />
-      <span class="text-note">{{ describeItem({ ...item, differences: [], message: null }) }}</span>
+      <!-- The dialog explains this reason once, above the list. -->
+      <span v-if="item.reason !== 'onlyCopy'" class="text-note">{{
+        describeItem({ ...item, differences: [], message: null })
+      }}</span>
     </li>
   </ul>
   <p v-if="preview.total > items.length" class="text-note">
@@ -44,6 +47,10 @@ li {
   gap: var(--s-2);
   min-height: var(--row);
   padding: 0 var(--s-3);
+}
+
+li > .text-note {
+  padding: var(--s-1) 0;
 }
 
 .remove,

@@ -23,6 +23,22 @@ export const mayHaveConflicts = (preview: UndoPreview): boolean =>
 
 /** Returns what the undo will do. */
 export function describeUndo(operation: HistoryOperation, preview: UndoPreview): string[] {
+  return [...describeChanges(operation, preview), ...describeOnlyCopy(preview)];
+}
+
+function describeOnlyCopy({ onlyCopy }: UndoPreview): string[] {
+  if (onlyCopy === undefined) return [];
+
+  const { t } = useText();
+  const path = formatPathsInText(onlyCopy.path);
+  const cause =
+    onlyCopy.originalPath === null
+      ? t('history.outcome.onlyCopyOfUnknown', { path })
+      : t('history.outcome.onlyCopy', { path, original: formatPathsInText(onlyCopy.originalPath) });
+  return [cause, t('history.outcome.onlyCopyAdvice')];
+}
+
+function describeChanges(operation: HistoryOperation, preview: UndoPreview): string[] {
   const { t, count } = useText();
   if (countUndoChanges(preview) === 0) return [t('history.outcome.nothing')];
   const countItems = (action: string): number => preview.items.filter((item) => item.action === action).length;

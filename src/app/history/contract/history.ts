@@ -98,10 +98,13 @@ export const UndoPreview = v.object({
   parents: v.optional(v.array(v.object({ path: NodePathSchema, acl: v.string() }))),
   /** Set if the operation was one transaction, but its undo cannot be. */
   isStepwise: v.optional(v.literal(true)),
+  /** A copy that keeps the whole target of a move in place. `originalPath` is null if the source is unknown. */
+  onlyCopy: v.optional(v.object({ path: NodePathSchema, originalPath: v.nullable(NodePathSchema) })),
   /** The estimated size of the undo's own record. */
   undoBytes: CountSchema,
 });
 export type UndoPreview = v.InferOutput<typeof UndoPreview>;
+export type OnlyCopy = NonNullable<UndoPreview['onlyCopy']>;
 
 export const hasSkippedEntries = ({ items }: UndoPreview): boolean => items.some(({ reason }) => reason !== null);
 

@@ -5,6 +5,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { ZooError } from '#core/model/errors.ts';
 import { holdsCopiedData, isCopiedZnode } from '#core/transfer/archive/originals.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
+import type { OnlyCopy } from '../contract/history.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 import type { MoveCopies, MoveLookup } from './move-route.ts';
@@ -33,21 +34,22 @@ interface Suspect {
 }
 
 /**
- * Whether the undo would delete or revert a copy whose original is gone, different or unreadable. The undo of a complete
- * move on one connection sends no request here.
+ * Finds a copy that the undo would delete or revert, and whose original is gone, different or unreadable. The undo of a
+ * complete move on one connection sends no request here.
  *
  * @param bulk The `bulk` client of the operation's own connection.
  */
-export async function hasOnlyCopies(check: OnlyCopyCheck, bulk: ZooKeeper): Promise<boolean> {
+export async function findOnlyCopy(check: OnlyCopyCheck, bulk: ZooKeeper): Promise<OnlyCopy | null> {
   const suspects = await listSuspects(check);
-  if (suspects.length === 0) return false;
+  if (suspects.length === 0) return null;
 
   const lacking = await selectWithoutOriginal(check, suspects, bulk);
-  let isFound = false;
+  let found: OnlyCopy | null = null;
   await bulk.scheduler.map(lacking, check.signal, async (suspect) => {
-    if (!isFound && (await wouldRemoveCopy(check, suspect, bulk))) isFound = true;
+    const { path, originalPath } = suspect;
+    if (found === null && (await wouldRemoveCopy(check, suspect, bulk))) found ??= { path, originalPath };
   });
-  return isFound;
+  return found;
 }
 
 async function* readImages(

@@ -19,7 +19,7 @@ import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
 import { listGuardedAcls } from './later-values.ts';
 import { MissingParentFinder } from './missing-parents.ts';
 import { MoveCopies, type MoveLookup } from './move-route.ts';
-import { hasOnlyCopies } from './only-copies.ts';
+import { findOnlyCopy } from './only-copies.ts';
 import { holdsOriginal, keepCopy } from './predict-undo.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
 import { UndoCounterRestorer } from './undo-counters.ts';
@@ -217,7 +217,7 @@ class UndoJob extends ControllableJob {
     const pending = entries.filter(({ index }) => !this.#undoneEarlier.has(index));
     const { tools } = this.jobRun.deps;
     const check = { journal, copies, lookup, tools, conflicts, pending, checked: pending, signal };
-    return this.#endpoint.read((client) => hasOnlyCopies(check, client));
+    return this.#endpoint.read(async (client) => (await findOnlyCopy(check, client)) !== null);
   }
 
   async #restoreCounters(context: UndoContext): Promise<void> {

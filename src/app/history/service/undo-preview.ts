@@ -7,7 +7,7 @@ import type { UndoJournal } from './journal.ts';
 import { listGuardedAcls } from './later-values.ts';
 import { MissingParentFinder } from './missing-parents.ts';
 import { MoveCopies, type MoveLookup } from './move-route.ts';
-import { hasOnlyCopies } from './only-copies.ts';
+import { findOnlyCopy } from './only-copies.ts';
 import { isUndoWrite, predictUndo } from './predict-undo.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
 import { findCommonRootOfOperation } from './undo-job.ts';
@@ -43,6 +43,7 @@ export async function previewUndo(
   const checked = isAtomicOperation(operation) ? pending : pending.slice(0, MAX_PREVIEW_ENTRIES);
 
   const check = copies && { journal, copies, lookup: moves, tools, conflicts, pending, checked, signal };
+  const onlyCopy = check && (await findOnlyCopy(check, client.bulk));
   const wasRestored = createRestoredByUndoPredicate(journal, operationId, findCommonRootOfOperation(operation));
   const input = {
     tools,
@@ -52,7 +53,7 @@ export async function previewUndo(
     contentPending: false,
     wasRestored,
     parents: new MissingParentFinder(journal, operationId, identities),
-    hasOnlyCopies: check !== null && (await hasOnlyCopies(check, client.bulk)),
+    hasOnlyCopies: onlyCopy !== null,
     guardedAcls: await listGuardedAcls(journal, operation, plan),
   };
 
@@ -76,6 +77,7 @@ export async function previewUndo(
       parents: parents.map(({ path, acl }) => ({ path, acl: acl.map(formatAcl).join(',') })),
     }),
     ...(isStepwise && { isStepwise }),
+    ...(onlyCopy !== null && { onlyCopy }),
     undoBytes: estimateUndoBytes(pending.length, (replacedBytes * pending.length) / Math.max(1, steps.length)),
   };
 }

@@ -51,12 +51,12 @@ export async function assertOriginalsExist(
     throw new UsageError('OnlyCopy', `${escapeForDisplay(task.to.path)} was left as it is, because ${reason}`);
 }
 
-function describeOnlyCopies({ count, first }: OnlyCopies, copiesRoot: string, originalsRoot: string): string {
+export function describeOnlyCopies({ count, first }: OnlyCopies, copiesRoot: string, originalsRoot: string): string {
   const copy = escapeForDisplay(toAbsolutePath(copiesRoot, first));
   const original = escapeForDisplay(toAbsolutePath(originalsRoot, first));
   const others = count === 2 ? '1 other znode' : `${formatCount(count - 1)} other znodes`;
   const subject = count === 1 ? copy : `${copy} and ${others}`;
-  return `${subject} may be the only copy: ${original} is missing, unreadable or different now. If a later command moved or deleted it, undo that one first. Otherwise compare both sides with "zooscope diff", ${LAST_RESORT}`;
+  return `${subject} may be the only copy: ${original} is missing, unreadable or different now. Compare both sides with "zooscope diff", ${LAST_RESORT}. If a later command moved or deleted the source and is not undone yet, you can undo that one first instead`;
 }
 
 const describeFailedCheck = ({ message }: ZooError, originalsRoot: string): string =>

@@ -32,3 +32,15 @@ test('a partial preview does not present its counts as those of the whole undo',
   expect(describeUndo(COPY, preview)[0]).toMatch(/^Reverts 500 changes/);
   expect(mayHaveConflicts(preview)).toBe(true);
 });
+
+test.each([
+  ['/a/x', '/b/x may be the only copy: /a/x is missing'],
+  [null, '/b/x may be the only copy: its source is unknown'],
+])('a kept target is explained once, with the copy of %s that causes it', (originalPath, cause) => {
+  const preview = createPreview(['leave', 'onlyCopy'], ['leave', 'onlyCopy']);
+  expect(describeUndo(COPY, { ...preview, onlyCopy: { path: '/b/x', originalPath } })).toEqual([
+    'This change cannot be undone as it is.',
+    expect.stringContaining(cause),
+    expect.stringMatching(/^Compare both sides/),
+  ]);
+});

@@ -48,6 +48,11 @@ export const historyMessages = {
     change: 'Restores {n} {n|znode to its|znodes to their} previous state.',
     same: '{n} {n|znode needs|znodes need} no change.',
     nothing: 'This change cannot be undone as it is.',
+    onlyCopy:
+      'The whole target stays, because {path} may be the only copy: {original} is missing, unreadable or different.',
+    onlyCopyOfUnknown: 'The whole target stays, because {path} may be the only copy: its source is unknown.',
+    onlyCopyAdvice:
+      'Compare both sides, copy back what you need, and delete the rest yourself. If the source’s connection is closed, or a later change to the source is not undone yet, resolve that and try again.',
     partial: 'This change was one transaction, but only a part of it can be undone now.',
     stepwise: 'This change was one transaction, but its undo needs several. Other clients can see a part of it.',
     parent:

@@ -48,6 +48,10 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
     change: '将 {n} 个节点恢复到之前的状态。',
     same: '{n} 个节点无需变更。',
     nothing: '此变更目前无法直接撤销。',
+    onlyCopy: '{original} 已不存在、无法读取或内容不同，{path} 可能是唯一的副本，因此整个目标将保持不变。',
+    onlyCopyOfUnknown: '{path} 的源未知，它可能是唯一的副本，因此整个目标将保持不变。',
+    onlyCopyAdvice:
+      '请比较两侧，将需要的内容复制回去，再自行删除其余节点。如果源连接已关闭，或之后对源的更改尚未撤销，也可以先处理后再重试。',
     partial: '此变更是一个事务，但现在只能撤销其中一部分。',
     stepwise: '此变更是一个事务，但撤销需要多个事务。其他客户端可能看到中间状态。',
     parent: '父节点 {path} 此后已被删除，将以空数据和 ACL {acl} 创建，该 ACL 可能与原来的不同。',

@@ -238,9 +238,9 @@ export const jobsMessages = {
     allOrNothing: 'Not undone, because another znode of the same transaction cannot be.',
     emptyParent: 'This parent was missing, and was created without data.',
     parentMissing: 'The parent does not exist. Restore the parent first.',
-    sourceNotRestored: 'The undo kept this copy, because the original znode could not be restored.',
+    sourceNotRestored: 'This copy stays, because the original znode cannot be restored.',
     onlyCopy:
-      'This may be the only copy, so the undo kept it. Undo the later changes to the source first, and keep its connection open. Otherwise compare both, and delete the copy yourself.',
+      'The target of the move may have the only copy of a value, so all of it stays. Compare both sides with the source’s connection open, and delete the copy if you do not need it.',
     notRecorded: 'No backup was recorded, because the znode was not readable.',
     ephemeral: 'ephemeral znode',
     system: 'system znode',

@@ -197,9 +197,8 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     allOrNothing: '同一事务中的其他节点无法撤销，因此未撤销',
     emptyParent: '此父节点已不存在，已以空数据创建',
     parentMissing: '父节点不存在，请先恢复父节点',
-    sourceNotRestored: '原节点未能恢复，因此撤销时保留了此副本',
-    onlyCopy:
-      '这可能是唯一的副本，因此撤销时予以保留。请先撤销之后对源的更改，并保持源连接处于打开状态；否则请比较两侧，再自行删除副本',
+    sourceNotRestored: '原节点无法恢复，因此保留此副本',
+    onlyCopy: '移动的目标可能持有某个值的唯一副本，因此全部保留。请打开源连接并比较两侧，如不再需要副本，请自行删除',
     notRecorded: '执行变更时无法读取该节点，因此没有备份',
     ephemeral: '临时节点',
     system: '系统节点',
