@@ -38,6 +38,7 @@ export class SequenceCounterCopier {
   /** The paths whose counters were advanced before their final ACL was set. That ACL may hide their stat. */
   readonly #advancedEarly = new Set<string>();
   readonly #notCreated = new Set<string>();
+  readonly #skipped = new Set<string>();
   #predictedSteps = 0;
   #created: { readonly keeper: CreatedCounterKeeper; readonly session: SessionIdentities } | null = null;
   /** Whether the job must keep every counter, or would in a real run. */
@@ -86,8 +87,14 @@ export class SequenceCounterCopier {
     if (this.#created !== null && this.#notCreated.size < MAX_REMEMBERED_PATHS) this.#notCreated.add(path);
   }
 
+  /** Notes that a znode was skipped or has failed. The job reports that, so its counter needs no note. */
+  markSkipped(path: string): void {
+    if (this.#created !== null && this.#skipped.size < MAX_REMEMBERED_PATHS) this.#skipped.add(path);
+  }
+
   /** Call this after the copy and its second pass. */
   async advanceCreatedCounters(): Promise<void> {
+    this.#created?.keeper.remove(this.#skipped);
     await this.#created?.keeper.advance(this.#notCreated);
   }
 

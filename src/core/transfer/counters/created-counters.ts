@@ -62,6 +62,10 @@ export class CreatedCounterKeeper {
     if (this.#pending.push(counter) > 2 * MAX_DEFAULT_COUNTER_STEPS) this.#dropUnaffordable();
   }
 
+  remove(paths: ReadonlySet<string>): void {
+    this.#pending = this.#pending.filter(({ path }) => !paths.has(path));
+  }
+
   /**
    * Call this when all children exist. A dry run only counts the steps.
    *

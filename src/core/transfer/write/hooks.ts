@@ -42,6 +42,8 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
         run.report.warn('undoLimit', toAbsolutePath(root, step.relative));
       } else run.report.undoBytes += estimateRecordedBytes(report);
       run.report.serverHeap.add(report);
+      const isUnwritten = report.action === 'leave' || report.action === 'fail';
+      if (isUnwritten && report.reason !== null) deps.counters?.markSkipped(toAbsolutePath(root, step.relative));
       if (report.reason === 'NoAuth' || report.warnings?.includes('needsAuth')) noteDenial(deps, step, report);
       const isLeftBehind = deps.isMoveSource === true && report.action === 'fail';
       reportZnode(run, root, step, isLeftBehind ? { ...report, message: describeKeptSource(root, step) } : report);
@@ -56,6 +58,7 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
     },
     onSuppressed(step) {
       if (step.second) return;
+      if (step.act.kind === 'create') deps.counters?.markSkipped(step.path);
       run.report.count('leave', 'below');
       run.count(step.relative, 0);
     },

@@ -280,3 +280,15 @@ describe('a write to the source while counters advance', () => {
     expect([end.failure?.code, readValue(), readValue('/src/status')]).toEqual(['MoveIncomplete', 'new', 'newest']);
   });
 });
+
+test.each([true, false])('an undo has no counter note for the znodes that it skips (dry run: %s)', async (dryRun) => {
+  const { ensemble, move } = setUp({ open: 7, queue: 40, 'queue/below': 5 });
+  // Without ADMIN permission, the server hides the hash.
+  ensemble.setAcl('/src/queue', [...READ_ONLY, { perms: 31, id: { scheme: 'digest', id: 'app:x' } }]);
+  const undo = { ...move, kind: 'write', only: null, removeExtra: false, isUndo: true } as const;
+
+  const planCheck = { acceptsAcls: false, asks: false, onItems: () => undefined, confirm: async () => false };
+  const { end } = await runTransferJob(undo, { dryRun }, { planCheck });
+  expect(end.progress.leftOut).toEqual({ aclNotStated: 1, below: 1 });
+  expect(end.counters).toMatchObject({ unknown: 0, advanced: 1, steps: 7 });
+});
