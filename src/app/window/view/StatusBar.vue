@@ -117,7 +117,7 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
     <span v-if="connection.sessionId !== 0n" class="own hstack gap-1">
       {{ t('workbench.ownSession') }}
       <Tooltip :text="sessionDetails" side="top">
-        <button type="button" class="session mono" @click="copySessionId">
+        <button type="button" class="session mono truncate" @click="copySessionId">
           {{ formatHexId(connection.sessionId) }}
         </button>
       </Tooltip>
@@ -212,10 +212,16 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
   color: var(--danger);
 }
 
-/* The session gives way to a notification before the servers do. */
-.own {
+/* The session and its identity give way to a notification before the servers do. */
+.own,
+.identity {
+  flex-shrink: 1000;
   min-width: 0;
   overflow: hidden;
+}
+
+.own > .session {
+  display: block;
 }
 
 .identity {
@@ -247,6 +253,31 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
   height: 100%;
   overflow: hidden;
   container: servers / inline-size;
+}
+
+/* A notification leaves the servers their room. The widths are just above the breakpoints of StatusBarServers. */
+.window-footer:has(.toast) .middle {
+  flex-basis: auto;
+  width: 252px;
+}
+
+@media (min-width: 1200px) {
+  .window-footer:has(.toast) .middle:has(.small .optional) {
+    width: 552px;
+  }
+}
+
+/* Beside the write lock, there is room for only a part of the session's ID. */
+@media (1200px <= width < 1500px) {
+  .window-footer:has(.toast) .status:has(.read-only):has(.small .optional) > .identity {
+    display: none;
+  }
+}
+
+@media (min-width: 1600px) {
+  .window-footer:has(.toast) .middle:has(.medium .optional) {
+    width: 912px;
+  }
 }
 
 button {

@@ -25,14 +25,24 @@ const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const list = useTemplateRef<HTMLElement>('list');
 
+const isAboutShownConnection = ({ connectionId }: Toast): boolean =>
+  connectionId === undefined || workbench.visibleIds.includes(connectionId);
+
+/** An old notification is only counted beside the bell, unless it holds work or is an error about what is on screen. */
+function isRetired(toast: Toast): boolean {
+  const mustStay = toast.action?.holdsWork === true || (toast.severity === 'error' && isAboutShownConnection(toast));
+  return toast.id <= store.lastOldId && !mustStay;
+}
+
 const current = computed(() =>
-  store.toasts.filter(
-    ({ connectionId, failure }) =>
-      connectionId === undefined || failure !== undefined || workbench.visibleIds.includes(connectionId),
-  ),
+  store.toasts.filter((toast) => isAboutShownConnection(toast) || toast.failure !== undefined),
 );
-const shown = computed(() => selectShownToasts(current.value));
+const shown = computed(() => selectShownToasts(current.value.filter((toast) => !isRetired(toast))));
 const hidden = computed(() => current.value.filter((toast) => !shown.value.includes(toast)));
+const countClass = computed(() => {
+  if (hidden.value.some(({ severity }) => severity === 'error')) return 'text-danger';
+  return hidden.value.some(({ severity }) => severity === 'warning') ? 'text-warning' : undefined;
+});
 const getConnectionName = ({ connectionId }: Toast): string | undefined =>
   connectionId === undefined || connections.list.length < 2 ? undefined : connections.byId.get(connectionId)?.name;
 
@@ -105,7 +115,7 @@ watch(
         </li>
       </ol>
     </div>
-    <span class="count numeric" :class="{ 'text-danger': hidden.some(({ severity }) => severity === 'error') }">
+    <span class="count numeric" :class="countClass">
       {{ hidden.length > 0 ? `+${hidden.length}` : '' }}
     </span>
     <IconButton

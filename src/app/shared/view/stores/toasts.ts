@@ -39,6 +39,8 @@ const MAX_TOASTS = 9;
 const MAX_RECENT = 30;
 const DURATION_MS = 4_000;
 const DURATION_WITH_ACTION_MS = 20_000;
+/** After this time, a toast that stays until it is dismissed counts as old. */
+const OLD_AFTER_MS = 30_000;
 /** A toast is not dismissed while the user interacts with the toasts. The dismissal is tried again after this delay. */
 const PAUSED_RECHECK_MS = 1_500;
 
@@ -59,6 +61,8 @@ export const useToastsStore = defineStore('toasts', () => {
   const recent = shallowRef<readonly Toast[]>([]);
   /** True while the user is interacting with the toasts. No toast is dismissed automatically during that time. */
   const isPaused = ref<boolean>(false);
+  /** The toasts up to this ID are old, and may leave the status bar for the list. */
+  const lastOldId = ref<number>(0);
   let lastId = 0;
 
   /** Adds a toast, replacing any earlier toast for the same kind of action. */
@@ -68,6 +72,7 @@ export const useToastsStore = defineStore('toasts', () => {
     toasts.value = [...toasts.value.filter((other) => other.action?.holdsWork || newest.includes(other)), added];
     // An error that is still shown stays in the list, however many confirmations follow it.
     recent.value = [added, ...recent.value].filter((each, index) => index < MAX_RECENT || toasts.value.includes(each));
+    if (added.isSticky) runAfter(OLD_AFTER_MS, () => (lastOldId.value = Math.max(lastOldId.value, added.id)));
     return added.id;
   }
 
@@ -75,8 +80,9 @@ export const useToastsStore = defineStore('toasts', () => {
     toasts.value = toasts.value.filter((toast) => toast.id !== id);
   }
 
-  function dismissAfter(id: number, ms: number): void {
-    setTimeout(() => (isPaused.value ? dismissAfter(id, PAUSED_RECHECK_MS) : dismiss(id)), ms);
+  /** Waits longer while the user interacts with the toasts. */
+  function runAfter(ms: number, action: () => void): void {
+    setTimeout(() => (isPaused.value ? runAfter(PAUSED_RECHECK_MS, action) : action()), ms);
   }
 
   /** Shows a toast that disappears automatically. */
@@ -87,7 +93,7 @@ export const useToastsStore = defineStore('toasts', () => {
     connectionId?: string,
   ): void {
     const id = add({ severity, text, action, connectionId });
-    dismissAfter(id, action === undefined ? DURATION_MS : DURATION_WITH_ACTION_MS);
+    runAfter(action === undefined ? DURATION_MS : DURATION_WITH_ACTION_MS, () => dismiss(id));
   }
 
   /** Shows a toast that stays until it is dismissed. Returns the ID to pass to `dismiss`. */
@@ -117,5 +123,5 @@ export const useToastsStore = defineStore('toasts', () => {
     if (action?.isRepeatable !== true) dismiss(id);
   }
 
-  return { toasts, recent, isPaused, show, showSticky, showError, dismiss, runAction };
+  return { toasts, recent, isPaused, lastOldId, show, showSticky, showError, dismiss, runAction };
 });
