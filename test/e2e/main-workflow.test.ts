@@ -43,6 +43,8 @@ const YAML = '/config/token-service/application.yml';
 const XML = '/config/orders/ds.xml';
 const CREATED = '/config/orders/banner';
 const RENAMED = '/config/orders/greeting';
+const FLAG = '/config/flags/checkout';
+const COPIED = '/config/flags/welcome';
 const OPERATOR = `digest:${hashDigestCredentials(RIG_USERS.operator)}`;
 
 let rig: ProductionRig;
@@ -258,6 +260,34 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
     await selectNodeTab(page, 'Data');
   });
 
+  job('copy a leaf', [`Copy to ${COPIED}`], async () => {
+    await other.create('/config/flags', null);
+    await other.create(FLAG, Buffer.from('enabled'));
+    await expandTreeRow(page, '/config/flags');
+    await clickTreeRowMenuItem(page, FLAG, 'Duplicate');
+    await page.locator('.name-field input').fill('welcome');
+    await page.keyboard.press('Enter');
+    await getReview(page).getByRole('button', { name: 'Copy 1 znode', disabled: false }).waitFor();
+    await capture('review');
+    await click('Copy 1 znode', getReview(page));
+    await getTreeRow(page, COPIED).and(page.locator('[aria-selected=true]')).waitFor();
+    expected[COPIED] = 'enabled';
+  });
+
+  job('protect with a new password', [`Save the ACL of ${COPIED}?`], async () => {
+    await getTreeRow(page, COPIED).click();
+    await selectNodeTab(page, 'ACL');
+    await click('Add user…');
+    await fillUser('ann:new-password');
+    await click('Restrict to this user');
+    await getSaveButton(page, COPIED).click();
+    await confirm('Save and log in as ann');
+    const acl = [`digest:${hashDigestCredentials('ann:new-password')}:cdrwa`];
+    await retryUntilPasses(async () => expect(await readAcl(COPIED)).toEqual(acl));
+    await selectNodeTab(page, 'Data');
+    await waitForEditorText(page, COPIED, 'enabled');
+  });
+
   job('watch', [], async () => {
     await getTreeRow(page, PROPERTIES).click();
     await click('Watch', getZnodeDetailPane(page, PROPERTIES));
@@ -298,6 +328,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
       expect(await table.locator('..').evaluate((frame) => frame.scrollWidth - frame.clientWidth)).toBe(0);
       for (const id of [1, 2, 3]) expect(await readRow(id)).toMatch(id === leader.id ? /Leader/ : /Follower/);
     });
+    expect(await page.getByRole('complementary', { name: rig.getAddress(leader.id) }).count()).toBe(0);
     const session = await readDisplayedSessionId(page);
     expect(session).toMatch(/^0x[0-9a-f]+$/);
 
@@ -323,6 +354,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'an ordinary day on
       return document.elementFromPoint(right - 2, y + height / 2) === server;
     };
     expect(await getStatusLine(page).getByText('Down').evaluate(isInSight)).toBe(true);
+    expect(await getStatusLine(page).getByText('Follower').evaluate(isInSight)).toBe(true);
   });
 
   job('take a snapshot', [], async () => {
