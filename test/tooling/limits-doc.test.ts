@@ -176,7 +176,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Lines in the console panel': formatNumber(MAX_CONSOLE_LINES),
   'Concurrent searches and size analyses': formatNumber(MAX_CONCURRENT_SCANS),
   'Search filter': `${formatNumber(MAX_FILTER_LENGTH)} characters`,
-  'Names that Go to path keeps from a search': `${formatNumber(MAX_PACKED_PATHS)}, or ${formatNumber(MAX_PACKED_CHARACTERS)} characters`,
+  'Names that Go to path keeps': `${formatNumber(MAX_PACKED_PATHS)}, or ${formatNumber(MAX_PACKED_CHARACTERS)} characters`,
   'Listed search results': formatNumber(MAX_SEARCH_HITS),
   'Bulk edit of data or ACLs': `${formatNumber(MAX_BULK_EDIT_NODES)} znodes, ${formatMebibytes(MAX_BULK_EDIT_BYTES)}`,
   'Znodes in a size analysis sample': formatNumber(MAX_ZNODES_IN_SPACE_USAGE_SAMPLE),
