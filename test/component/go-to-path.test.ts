@@ -8,6 +8,7 @@ import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import TitleBarNavigation from '#app/window/view/TitleBarNavigation.vue';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
+import { useSearchStore } from '#features/search/view/store.ts';
 import { click, fill, findControl, press, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
@@ -123,18 +124,39 @@ test('the names are read at most once in five minutes, and not for a path or a c
 test.for([5_001, null])('if the server reports %s znodes, a row reads the names into the same list', async (count) => {
   const { harness, type, expectEnterToOpen } = await openField(count);
   await type('orders state');
-  await waitFor(() => expect(getSelected()).toBe('Read all names'));
+  await findControl('Read all names');
   await waitForText('Only the names that the window has already loaded');
   expect(harness.client.count('getChildren')).toBe(0);
 
-  await press(FIELD, 'Enter');
+  await click('Read all names');
   await waitFor(() => expect(getSelected()).toBe(STATE));
   expect(listTexts('[role=option]')).not.toContain('Read all names');
   await expectEnterToOpen(STATE);
 });
 
-test('on production, Enter does not read the names of a large tree, and a read can be stopped', async () => {
-  const { harness, type } = await openField(5_001, { environment: 'production' });
+test.for([
+  ['kafka/brokers/idz/1', 'focus'],
+  ['orders state', 'run'],
+] as const)('without a match for %s, Enter opens Search with the action %s', async ([text, action]) => {
+  const { type, connectionId } = await openField(5_001);
+  const { search, names } = useSearchStore().of(connectionId);
+  await type(text);
+  await findControl('Read all names');
+
+  await press(FIELD, 'Enter');
+  await waitFor(() => expect(search.pendingAction).toBe(action));
+  expect(names.state.phase).toBe('idle');
+});
+
+test('Enter opens a typed path if the server does not say whether it exists', async () => {
+  const { harness, type, expectEnterToOpen } = await openField(5_001);
+  vi.spyOn(harness.client, 'exists').mockRejectedValue(new Error('no reply'));
+  await type('kafka/brokers/ids/1');
+  await expectEnterToOpen('/kafka/brokers/ids/1');
+});
+
+test('Enter does not read the names of a large tree, and a read can be stopped', async () => {
+  const { harness, type } = await openField(5_001);
   await type('orders state');
   await findControl('Read all names');
   expect(getSelected()).toBe('Search the whole tree for “orders state”');
@@ -176,7 +198,7 @@ test('a viewer gets the row, but no automatic read', async () => {
   const spy = vi.spyOn(viewer, 'isViewer').mockReturnValue(true);
   onTestFinished(() => spy.mockRestore());
   await type('orders state');
-  expect(getSelected()).toBe('Read all names');
+  await findControl('Read all names');
   expect(reads.count()).toBe(0);
 });
 

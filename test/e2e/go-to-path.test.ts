@@ -111,12 +111,5 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'Go to path on a ri
       expect((await client.exists('/')).stat, `server ${id}`).not.toBeNull();
       await client.close();
     }
-    console.log(
-      'TRAFFIC',
-      Math.max(...exchanges.map((e) => e.replyBytes)),
-      exchanges.length,
-      bytesToClient,
-      bytesToServer,
-    );
   }, 300_000);
 });

@@ -95,7 +95,7 @@ function findPaths(connectionId: string, query: string, typed: TypedPath | null)
 
   const isKnown = others.length < paths.length;
   if (typed?.state === 'exists' || (isKnown && typed !== null && typed.state !== 'missing')) sure.unshift(typed.path);
-  else if (typed?.state === 'unknown' && query.includes('/')) guesses.unshift(typed.path);
+  else if (typed?.state === 'unknown' && query.includes('/')) sure.push(typed.path);
   return { sure, guesses, more };
 }
 
@@ -110,7 +110,8 @@ function listScanActions(connectionId: string, text: string): PathFieldAction[] 
     id: 'search',
     label: t(isCovered ? provider.repeatLabel : provider.label, { text }),
     icon: Search,
-    run: () => provider.run(connectionId, toSearchFilter(text)),
+    // A typo in a path and Enter must not start a scan.
+    run: () => provider.open(connectionId, toSearchFilter(text), text.includes('/') ? 'focus' : 'run'),
   };
 
   const reader = provider.getNameReader(connectionId);
@@ -119,9 +120,8 @@ function listScanActions(connectionId: string, text: string): PathFieldAction[] 
     return [{ ...row, label: t('workbench.pathList.stop'), icon: Square, run: reader.stop }, search];
   if (isCovered || useAutomaticPathListsStore().isReading(connectionId)) return [search];
 
-  const read = { ...row, label: t('workbench.pathList.read'), icon: ListTree, run: reader.start };
-  // On production, Enter alone starts no scan. The Search view first shows its cost.
-  return useWorkbenchStore().shown?.environment === 'production' ? [search, read] : [read, search];
+  // Reading the names has no tab that shows its cost or pauses it, so it is never the default.
+  return [search, { ...row, label: t('workbench.pathList.read'), icon: ListTree, run: reader.start }];
 }
 
 /** Says how old and how complete the list of paths is. */

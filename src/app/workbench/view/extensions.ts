@@ -100,6 +100,7 @@ export const nodeNameSearchProviders = defineExtensionPoint<{
   readonly label: MessageKey;
   /** The label while the field suggests the paths of an earlier search. */
   readonly repeatLabel: MessageKey;
-  readonly run: (connectionId: string, filter: string) => void;
+  /** Shows the search. With `focus`, the user has to start it. */
+  readonly open: (connectionId: string, filter: string, action: 'run' | 'focus') => void;
   readonly getNameReader: (connectionId: string) => NodeNameReader;
 }>();

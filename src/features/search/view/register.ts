@@ -106,5 +106,5 @@ nodeNameSearchProviders.addForAll({
   label: 'search.wholeTree',
   repeatLabel: 'search.wholeTreeAgain',
   getNameReader,
-  run: (connectionId, filter) => useSearchStore().showSearch(connectionId, filter, 'run'),
+  open: (connectionId, filter, action) => useSearchStore().showSearch(connectionId, filter, action),
 });
