@@ -5,6 +5,7 @@ import { h } from 'vue';
 import ReviewView from '#app/compare/view/review/ReviewView.vue';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
 import { reviewTransfer } from '#app/tree/view/stores/paste.ts';
+import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { click, findControl, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
@@ -18,19 +19,21 @@ const OTHER_USER = `digest:app:${'A'.repeat(27)}=:cdrwa`;
 async function review(kind: 'copy' | 'move', from: string, to: string) {
   const { harness, connectionId, create, show } = await openWindow({ environment: 'production', readOnly: false });
   for (const path of ['/leaf', '/taken', '/tree', '/tree/child']) harness.ensemble.put(path, `data of ${path}`);
+  for (const path of ['/jobs', '/jobs/job-100', '/jobs/job-20', '/jobs/job-20/log']) harness.ensemble.put(path);
   for (const path of ['/masked', '/masked-too']) create(path, OTHER_USER, 'world:anyone:r');
   reviewTransfer({ kind, connectionId, sourceConnectionId: connectionId, mappings: [{ from, to }], isDragged: false });
   const [subject, request] = [...useReviewsStore().bySubject][0]!;
   await show(() => h(ReviewView, { subject, request }));
   await waitForText('identical');
-  return harness;
+  return { ensemble: harness.ensemble, connectionId };
 }
 
 test('on production, one leaf is copied to a new path without a typed name', async () => {
-  const { ensemble } = await review('copy', '/leaf', '/new');
+  const { ensemble, connectionId } = await review('copy', '/leaf', '/new');
   expect(document.body.textContent).not.toContain('to confirm');
   await click('Copy 1 znode');
-  await waitFor(() => expect(ensemble.node('/new').data).toEqual(ensemble.node('/leaf').data));
+  await waitFor(() => expect(useWorkbenchStore().activePath(connectionId)).toBe('/new'));
+  expect(ensemble.node('/new').data).toEqual(ensemble.node('/leaf').data);
 });
 
 test.each([
@@ -55,4 +58,10 @@ test('what could not be compared is counted once, and explained on request', asy
   expect(document.body.textContent.match(/could not be compared/g)).toHaveLength(1);
   await click('Details');
   await waitForText('digest hashes are hidden without ADMIN permission: /masked-too');
+});
+
+test('a review lists its rows in the order of the tree', async () => {
+  await review('copy', '/jobs', '/new');
+  const listNames = () => document.querySelector('.difference-table')?.textContent.match(/job-(?:100|20)(?:\/log)?/g);
+  await waitFor(() => expect(listNames()).toEqual(['job-20', 'job-20/log', 'job-100']));
 });
