@@ -66,15 +66,21 @@ export function* locateScalar(
   return field.kind === 'scalar' ? { settings, root, scalar: field } : { reason: 'notScalar' };
 }
 
+/**
+ * @param isFromFile Whether the input comes from a file or a pipe. Editors and `echo` add a final line break, so it is
+ * dropped unless the current value ends with one too.
+ */
 export function* replaceScalar(
   text: string,
   path: readonly FieldPathStep[],
-  value: string,
+  input: string,
+  isFromFile = false,
 ): TimeSlicedTask<FieldReplacement | FieldRefusal> {
   const located = yield* locateScalar(text, path);
   if ('reason' in located) return located;
 
   const { settings, root, scalar } = located;
+  const value = isFromFile && !scalar.value.endsWith('\n') ? input.replace(/\r?\n$/, '') : input;
   const oldType = scalar.type;
   if (scalar.value === value) return { text, oldType, newType: oldType };
 

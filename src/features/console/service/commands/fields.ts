@@ -72,6 +72,7 @@ export async function setField(
   path: string,
   input: Uint8Array,
   typedVersion = -1,
+  isFromFile = false,
 ): Promise<void> {
   const steps = readFieldPath(call);
   if (call.args.isEnabled('-p')) throw createUsageError('fieldAndCreate');
@@ -87,7 +88,8 @@ export async function setField(
   if (value === null) throw createCommandError('unknownEncoding', { path });
   if (value.assumedEncoding !== null) call.note('assumedEncoding', { encoding: value.assumedEncoding });
 
-  const { text: edited, oldType, newType } = await runFieldTask(call, path, replaceScalar(text, steps, value.text));
+  const replacement = replaceScalar(text, steps, value.text, isFromFile);
+  const { text: edited, oldType, newType } = await runFieldTask(call, path, replacement);
   if (edited === text) {
     call.printResult(null, { path, stat: toStatJson(stat), unchanged: true });
     call.printStat(stat);

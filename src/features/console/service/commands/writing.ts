@@ -34,6 +34,12 @@ import type { ChangeRecord } from '#app/writes/service/change-run.ts';
 /** How much larger than its value a file may be, if a flag converts it. */
 const MAX_CONVERSION_RATIO = 16;
 
+/** Whether the `data` argument is `@file` or `@-`. */
+function isValueFromFile(call: CommandInvocation): boolean {
+  const word = call.args.word('data');
+  return word?.plain === true && /^@./.test(word.text);
+}
+
 /**
  * Returns the bytes of the `data` argument, or of the file that it names as `@file`. With `-b`, they are decoded from
  * base64. Returns null if the argument is missing.
@@ -42,7 +48,7 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
   const word = call.args.word('data');
   if (word === undefined) return null;
 
-  const isFile = word.plain && /^@./.test(word.text);
+  const isFile = isValueFromFile(call);
   // Allow a larger input file with `-b` (base64), `--encode` or `--format`, because the converted value may be
   // much smaller than the file.
   const isConverted = call.args.isEnabled('-b', '--encode') || call.args.has('--format');
@@ -290,7 +296,11 @@ async function set(call: CommandInvocation): Promise<void> {
   const version = readVersionArgument(call);
   let data = await readValueArgument(call);
   if (call.args.isEnabled('--strict') && !call.args.has('--format')) throw createUsageError('strictNeedsFormat');
-  if (call.args.has('--field')) return setField(call, path, data ?? EMPTY_BYTES, version);
+  if (call.args.has('--field')) {
+    // Base64 specifies the exact bytes, including a final line break.
+    const isTextFile = isValueFromFile(call) && !call.args.isEnabled('-b');
+    return setField(call, path, data ?? EMPTY_BYTES, version, isTextFile);
+  }
 
   let decoded: DecodedWrite | undefined;
   if (call.args.has('--format')) ({ data, decoded } = await encodeWithNamedFormat(call, path, data ?? EMPTY_BYTES));

@@ -12,6 +12,19 @@ function read(text: string, path: string): string {
   return 'reason' in located ? located.reason : located.scalar.value;
 }
 
+it.each([
+  ['a=old', 'n3w\n', 'n3w'],
+  ['a: old', 'n3w\r\n', 'n3w'],
+  ['a: 5', '6\n', '6'],
+  ['a=same', 'same\n', 'same'],
+  ['a=old', 'n3w', 'n3w'],
+  ['a=old', 'one\ntwo\n\n', 'one\ntwo\n'],
+  ['a: |\n  old\n', 'n3w\n', 'n3w\n'],
+])('in %j, the content %j of a file sets the field to %j', (text, input, expected) => {
+  const result = runSlicedTaskWithoutPausing(replaceScalar(text, parseJsonPath('a')!, input, true));
+  expect('text' in result ? read(result.text, 'a') : result).toBe(expected);
+});
+
 describe('replacing a scalar', () => {
   it.each([
     ['{ "a" : "x", "n": 9007199254740993 }', '5', '{ "a" : "5", "n": 9007199254740993 }'],
