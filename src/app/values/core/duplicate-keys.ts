@@ -33,6 +33,7 @@ const PARSERS: Readonly<Record<SettingsSyntax, FieldParser>> = {
 /** Applications accept several merge keys in one map. */
 const YAML_MERGE_KEY = '<<';
 
+/** Lists a key once per map, because a further occurrence of a key that is already repeated is no new problem. */
 function listDuplicates(syntax: SettingsSyntax, text: string): NamedDuplicate[] {
   const duplicates: NamedDuplicate[] = [];
 
@@ -40,11 +41,13 @@ function listDuplicates(syntax: SettingsSyntax, text: string): NamedDuplicate[] 
     if (field.kind !== 'map') continue;
 
     const firstOffsets = new Map<string, number>();
+    const skippedKeys = new Set<string>(syntax === 'yaml' ? [YAML_MERGE_KEY] : []);
     for (const { key, keyRange, value } of field.entries) {
       const firstAt = firstOffsets.get(key);
       if (firstAt === undefined) {
         firstOffsets.set(key, keyRange.start);
-      } else if (syntax !== 'yaml' || key !== YAML_MERGE_KEY) {
+      } else if (!skippedKeys.has(key)) {
+        skippedKeys.add(key);
         const location = JSON.stringify(value.path.filter((step) => typeof step === 'string'));
         duplicates.push({ key, location, at: keyRange.start, firstAt });
       }
@@ -60,7 +63,7 @@ function countBy(duplicates: readonly NamedDuplicate[], field: 'key' | 'location
   return counts;
 }
 
-/** Returns the duplicates whose key or location is repeated more often than in the stored text. */
+/** Returns the duplicates whose key or location is repeated in more maps than in the stored text. */
 function keepAdded(
   edited: readonly NamedDuplicate[],
   stored: readonly NamedDuplicate[],

@@ -121,6 +121,7 @@ describe('a duplicate key', () => {
     ['{"a": 1}', '{"b": [{"a": 1,\n"\\u0061": 2}]}', 2, 1],
     ['a=1\nb=2', 'a=1\nb=2\nb = 3', 3, 2],
     ['', 'a: 1\n"a": 2', 2, 1],
+    ['a=1\na=2\nb=1', 'a=1\na=2\na=3\nb=1\nb=2', 5, 4],
     ['x:\n  a: 1\n  a: 2\ny:\n  a: 1\n', 'x:\n  a: 1\n  a: 2\ny:\n  a: 1\n  a: 2\n', 6, 5],
   ])('is marked if %j becomes %j', async (previous, text, line, firstLine) => {
     expect(await checkKeys(previous, text)).toMatchObject({ key: 'duplicateKey', line, firstLine, isNew: true });
@@ -133,6 +134,8 @@ describe('a duplicate key', () => {
     [YAML, 'a:\n- b: 1\n- b: 2\nb: 3\n'],
     [YAML, 'a: &a {x: 1}\nb:\n  <<: *a\n  <<: *a\n  x: 2\n'],
     ['a=1', 'a=1\n#a=2\nA=3'],
+    ['server=a\nserver=b\n', 'server=a\nserver=b\nserver=c\n'],
+    ['x:\n  a: 1\n  a: 2\n', 'x:\n  a: 0\n  a: 1\n  a: 2\n'],
     ['<a><b/></a>', '<a><b/><b/></a>'],
     [YAML, `a: 1\na: 2\n#${'x'.repeat(262_144)}`],
   ])('is not reported in case %#', async (previous, text) => {
