@@ -23,6 +23,8 @@ const PROPERTY_WORDS = /(?<!\bby) (?:time|seconds|count|length|size|head|prefix|
 /** After these words, a text such as that of `password.name` may be the password itself. */
 const PASSWORD_WORD = /pass|pw|secret|密/;
 const PUBLIC_KEY_WORDS = /(?<!\bno[nt] )\bpublic ?keys?$/;
+/** Matches the words of a name such as `secretAndPublicKey`, whose value is not only a public key. */
+const MORE_THAN_PUBLIC_KEY = /pass|pw|private|secret|credential|密|\b(?:and|or|with)\b/;
 const BELOW_SECRETS = /(?:^|[._])secrets[._]/i;
 const BOOLEAN = /^(?:true|false)$/i;
 const NUMBER = /^-?\d+(?:\.\d+)?$/;
@@ -61,7 +63,7 @@ const toWords = (name: string): string =>
 
 function isPublicKey(name: string): boolean {
   const words = toWords(name.slice(name.lastIndexOf('.') + 1));
-  return PUBLIC_KEY_WORDS.test(toWords(name)) && !/pass|pw|private/.test(words);
+  return PUBLIC_KEY_WORDS.test(toWords(name)) && !MORE_THAN_PUBLIC_KEY.test(words);
 }
 
 /** Everything below `secrets` is one, even a URL. */

@@ -45,7 +45,7 @@ const REST_OF_LINE = /\S.*/y;
 const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
 /** Matches secrets that are recognizable without a name: the password in a URL, and a PEM private key. */
 const INLINE_SECRET =
-  /(?<=:\\?\/\\?\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|(?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,2})[\w+/\\](?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
+  /(?<=:\\?\/\\?\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|[\w+/\\](?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,200}.)(?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
 
 export function matchEnd(pattern: RegExp, text: string, start: number): number | null {
   pattern.lastIndex = start;
