@@ -133,7 +133,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the fields of a value', () => 
 
   test.each([
     ['set --field db.user /t/json a', 'has no field db.user'],
-    ['set --field db.host /t/broken a', 'not valid JSON, YAML or properties'],
+    ['set --field db.host /t/broken a', 'not recognised as JSON, YAML or properties'],
     ['set --field $..host /t/json a', 'not the path of one field'],
     ['set -v 7 --field db.host /t/json a', 'version'],
     ['set -p --field db.host /t/json a', 'cannot be combined with -p'],

@@ -31,7 +31,7 @@ export const MATCH_SKIP_MESSAGES: Readonly<Record<string, string>> = {
   inUse: 'an application still needs the znode',
   hasChildren: 'the znode has descendants that do not match or were not deleted',
   undecodable: 'the compressed data is corrupt or too large, so the filter cannot be applied',
-  unparsed: 'the data is not valid JSON, YAML or properties, or is too large, so the filter cannot be applied',
+  unparsed: 'the data is not recognised as JSON, YAML or properties, or is too large, so the filter cannot be applied',
   hashHidden: 'the server hides digest hashes without ADMIN permission, so the filter cannot be applied',
 };
 const OBSTACLE_PROBLEMS: Readonly<Record<SubtreeObstacle['reason'], string>> = {

@@ -191,7 +191,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   hashHidden:
     'Skipped {count} {count|znode|znodes}, starting with {path}, because the server hides digest hashes without ADMIN permission. Use "addauth", or omit the hash from the filter.',
   unparsed:
-    'Skipped {count} {count|znode|znodes}, starting with {path}, whose data may have the field, but is not valid JSON, YAML or properties, or is too large. Use "value" to search it as text.',
+    'Skipped {count} {count|znode|znodes}, starting with {path}, whose data may have the field, but is not recognised as JSON, YAML or properties, or is too large. Use "value" to search it as text.',
   unreadable: 'Insufficient permission for {nodes} {nodes|znode|znodes}: {paths}',
   shownThrough: 'Decoded from {layers} ({bytes} {bytes|byte|bytes} stored)',
   notText: 'The data of {path} cannot be edited as text. Use "get -x" to view the bytes and "set -b" to write bytes.',
@@ -202,7 +202,8 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   noField: 'The JSON in {path} has no field {keys}.',
   badFieldPath: '"{field}" is not the path of one field. Use a path without wildcards, such as db.host or hosts[0].',
   fieldAndCreate: '--field changes only an existing field, so it cannot be combined with -p.',
-  fieldDataInvalid: 'The data of {path} is not valid JSON, YAML or properties. Use "get" without --field to view it.',
+  fieldDataInvalid:
+    'The data of {path} is not recognised as JSON, YAML or properties. Use "get" without --field to view it.',
   fieldDataTooLarge: 'The data of {path} is too large for --field. Use "get" and "set -v" on the whole value.',
   fieldMissing: 'The data of {path} has no field {field}. Use "get" without --field to view it.',
   fieldNotScalar: '{field} in {path} is a map or a list. Specify one of its fields.',

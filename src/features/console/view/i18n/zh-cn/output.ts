@@ -168,7 +168,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     hashHidden:
       '已跳过 {count} 个节点（例如 {path}），因为没有 ADMIN 权限时服务器会隐藏 digest 哈希。请使用“addauth”，或从筛选条件中去掉哈希。',
     unparsed:
-      '已跳过 {count} 个节点（例如 {path}）：其数据可能包含该字段，但不是有效的 JSON、YAML 或 properties，或者过大。可使用“value”按文本搜索。',
+      '已跳过 {count} 个节点（例如 {path}）：其数据可能包含该字段，但无法识别为 JSON、YAML 或 properties，或者过大。可使用“value”按文本搜索。',
     unreadable: '无权读取 {nodes} 个节点：{paths}',
     shownThrough: '已按 {layers} 解码（原始大小 {bytes} 字节）',
     notText: '{path} 的数据无法作为文本编辑。可使用“get -x”查看字节，使用“set -b”写入字节。',
@@ -178,7 +178,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     noField: '{path} 的 JSON 中没有字段 {keys}。',
     badFieldPath: '“{field}”不是单个字段的路径。请使用不含通配符的路径，例如 db.host 或 hosts[0]。',
     fieldAndCreate: '--field 只能修改已有字段，因此不能与 -p 一起使用。',
-    fieldDataInvalid: '{path} 的数据不是有效的 JSON、YAML 或 properties。可使用不带 --field 的“get”查看。',
+    fieldDataInvalid: '{path} 的数据无法识别为 JSON、YAML 或 properties。可使用不带 --field 的“get”查看。',
     fieldDataTooLarge: '{path} 的数据过大，无法使用 --field。请使用“get”和“set -v”处理整个值。',
     fieldMissing: '{path} 的数据中没有字段 {field}。可使用不带 --field 的“get”查看。',
     fieldNotScalar: '{path} 中的 {field} 是映射或列表。请指定其中的一个字段。',
