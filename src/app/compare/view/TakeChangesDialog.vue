@@ -44,6 +44,8 @@ const diff = useValueDiff(
     return { values, layers: within && getLayerNames(within), isEditable: true };
   },
   () => isSecret,
+  // The draft keeps the target's line endings and byte order mark.
+  ['lineEnding', 'bomAdded', 'bomRemoved'],
 );
 
 /** The target's layers and byte order mark, or null if its value cannot be edited as text. */

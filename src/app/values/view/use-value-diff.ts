@@ -17,8 +17,16 @@ function hasChangedSecret(sides: Pair<MaskableText>): boolean {
   return a.sort().join() !== b.sort().join() || sliceMasked(sides[0]) === sliceMasked(sides[1]);
 }
 
-/** @param isSecret Returns the result of `isSecretZnode`. */
-export function useValueDiff(path: () => string, input: () => DiffInput, isSecret: () => boolean) {
+/**
+ * @param isSecret Returns the result of `isSecretZnode`.
+ * @param omittedNotes The notes that do not apply to the caller's view.
+ */
+export function useValueDiff(
+  path: () => string,
+  input: () => DiffInput,
+  isSecret: () => boolean,
+  omittedNotes: readonly DiffNote['key'][] = [],
+) {
   const { t } = useText();
   // A comparison is slow for large values, so it is repeated only for other ones.
   const stableInput = computed<DiffInput>((previous) => {
@@ -43,6 +51,8 @@ export function useValueDiff(path: () => string, input: () => DiffInput, isSecre
     mapPair(difference.value.texts, (text) => ({ text, secrets: findHiddenSpans(text, secrets.forEditor.value) })),
   );
 
+  const notes = computed(() => difference.value.notes.filter(({ key }) => !omittedNotes.includes(key)));
+
   function describe(note: DiffNote): string {
     if (note.key !== 'lineEnding') return t(`value.diff.${note.key}`, note);
     const [from, to] = mapPair([note.from, note.to], (ending) => t(`node.data.lineEndings.${ending}`));
@@ -54,6 +64,6 @@ export function useValueDiff(path: () => string, input: () => DiffInput, isSecre
     maskable,
     secrets,
     hasChangedSecret: computed(() => hasChangedSecret(maskable.value)),
-    remark: computed(() => joinText(...difference.value.notes.map(describe))),
+    remark: computed(() => joinText(...notes.value.map(describe))),
   };
 }
