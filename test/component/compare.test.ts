@@ -8,8 +8,6 @@ import { openWindow } from './support/window.ts';
 
 vi.mock('#app/compare/view/DifferenceCard.vue', () => ({ __esModule: true, default: () => h('p') }));
 
-vi.mock('#app/compare/view/use-difference-summaries.ts', () => ({ useDifferenceSummaries: () => new Map() }));
-
 const NAMES = ['job-3', 'job-20', 'job-100'];
 
 const listRows = (selector = ''): string[] =>

@@ -29,7 +29,7 @@ export function useDifferenceSummaries(
     inFlight.add(path);
     const pair = await jobs.difference(jobId(), path).catch(() => null);
     inFlight.delete(path);
-    if (current === generation) {
+    if (current === generation && !isDisposed) {
       const hidden = app.settings.hideSecrets ? { isWholeValue: isSecretOnAnySide(sides(), path) } : null;
       if (summaries.size >= MAX_CACHED_SUMMARIES) summaries.clear();
       summaries.set(path, pair === null ? UNKNOWN : summarizeDifference(pair, differences, hidden));
