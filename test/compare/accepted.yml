@@ -5,6 +5,9 @@
   - scenarios: [find/dubbo, tree/irregular]
     aspects: ['step*.cost.requests']
     reason: A batch of lists is bounded in bytes, so it starts small.
+  - scenarios: [find/kafka]
+    aspects: [step2.cost.requests, step2.cost.bytes]
+    reason: The simpler survey reads about 500 more stats before a limit ends the search; no reply is larger.
   - scenarios: [find/limit-before-wide-parent]
     aspects: [server.survived]
     reason: A search with a limit no longer reads a heavy list ahead.
@@ -24,6 +27,27 @@
   - scenarios: [undo/deleted-queue]
     aspects: [tree, tree.counter, step2.end.counters.*, step2.cost.events, step3.otherClient.errors]
     reason: An undo gives recreated znodes their counters back, so later creates succeed.
+  - scenarios: [move/*, undo/*move*, deploy/promote-after-conflict]
+    aspects: ['*.end.archive.restoreWarning']
+    reason: The manual steps that undo a move warn that they do not check the source.
+  - scenarios: [undo/first-run-of-completed-move, undo/stopped-move-without-source]
+    aspects: [step3.exit, step3.item, step3.end.*, tree]
+    reason: An undo keeps the only copy of a value, and exits with 1.
+  - scenarios: [undo/redo-move-with-one-id]
+    aspects: [step3.*, tree, tree.counter]
+    reason: One ID redoes both sides of a move, where it deleted the source alone.
+  - scenarios: [undo/import-that-made-private]
+    aspects: [step4.exit, step4.item.*, step4.end.*, tree.acl]
+    reason: An undo keeps the ACL that protects a later value.
+  - scenarios: [undo/set]
+    aspects: [step7.exit]
+    reason: The flag --yes without an ID is a usage error.
+  - scenarios: [delete/child-denies-delete]
+    aspects: [step1.exit, '*.item', '*.item.*', '*.end.*', tree, tree.counter]
+    reason: A match that cannot be deleted whole is spared, and the dry run says so.
+  - scenarios: [delete/full-heap]
+    aspects: [server.survived]
+    reason: The automatic archive no longer reads a nearly full server to death.
 
 # Since 1.0.0-rc.6
 '25e49153':
