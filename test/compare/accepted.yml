@@ -81,3 +81,9 @@
   - scenarios: [deploy/without-credentials]
     aspects: ['*.end.denials']
     reason: A job explains each denial.
+  - scenarios: [ls/kafka, tree/irregular]
+    aspects: ['*.cost.counts']
+    reason: A name walk counts its subtree, so that it can list znodes without reading their stats.
+  - scenarios: [deploy/promote-after-conflict, move/interrupted-and-resumed]
+    aspects: [step1.cost.requests, step2.cost.counts]
+    reason: Rc.7 gave moves an archive and kept counters; a stopped move costs about 12 more requests since.
