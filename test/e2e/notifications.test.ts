@@ -8,6 +8,7 @@ import { captureScreenshotVariants } from './support/browser.ts';
 import { findScreenProblems, showLongNotification } from './support/screen-check.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
+  getStatusLine,
   getToast,
   getTreeWidget,
   navigateToNode,
@@ -17,6 +18,7 @@ import {
   saveNodeValue,
   selectNodeTab,
   waitForEditorText,
+  waitUntilConnected,
 } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'notifications', () => {
@@ -63,6 +65,23 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'notificat
     await getToast(page, 'Undid').waitFor();
     const next = await page.locator('.toast').boundingBox();
     expect(next!.x + next!.width).toBeLessThan(undo!.x + undo!.width / 2);
+  });
+
+  test('in a narrow window, only the newest of two is shown, and the write lock does not move', async () => {
+    const { page } = await suite.openShared(undefined, { readOnly: true }, { width: 1100 });
+    const lock = getStatusLine(page).getByRole('button', { name: 'Read-only' });
+    await waitUntilConnected(page);
+    const before = await lock.boundingBox();
+
+    await using _older = await showLongNotification(page);
+    await getTreeWidget(page).press('ControlOrMeta+z');
+    await getToast(page, 'There is no write to undo').waitFor();
+    expect(await page.locator('.toast').count()).toBe(1);
+    expect(await page.locator('.toast-area .count').innerText()).toBe('+1');
+    expect(await lock.boundingBox()).toEqual(before);
+
+    await page.setViewportSize({ width: 1920, height: 800 });
+    await getToast(page, 'A long notification').waitFor();
   });
 
   test('an error stays beside later confirmations, and F9 reaches it and Undo from a dialog', async () => {

@@ -114,14 +114,6 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
       <span v-if="connection.server && health === 'fine'" class="to">{{ t('workbench.toServer') }}</span>
       <span v-if="connection.server && health !== 'lost'" class="mono">{{ connection.server }}</span>
     </span>
-    <span v-if="connection.sessionId !== 0n" class="own hstack gap-1">
-      {{ t('workbench.ownSession') }}
-      <Tooltip :text="sessionDetails" side="top">
-        <button type="button" class="session mono truncate" @click="copySessionId">
-          {{ formatHexId(connection.sessionId) }}
-        </button>
-      </Tooltip>
-    </span>
     <span v-if="identities" class="identity mono truncate" :title="t('workbench.identity')">{{ identities }}</span>
     <!-- The sentence would repeat the servers' roles, but it gives their time once they are outdated. -->
     <button
@@ -162,6 +154,14 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
       <component :is="icon" :size="13" aria-hidden="true" />{{ label }}
     </button>
     <UnsavedEditsIndicator :connection-id="connection.connectionId" />
+    <span v-if="connection.sessionId !== 0n" class="own hstack gap-1">
+      <span class="truncate">{{ t('workbench.ownSession') }}</span>
+      <Tooltip :text="sessionDetails" side="top">
+        <button type="button" class="session mono truncate" @click="copySessionId">
+          {{ formatHexId(connection.sessionId) }}
+        </button>
+      </Tooltip>
+    </span>
     <div class="middle">
       <StatusBarServers v-if="ensemble && !hasHiddenFault" :connection-id="connection.connectionId" />
       <RunningJobsIndicator />
@@ -212,9 +212,8 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
   color: var(--danger);
 }
 
-/* The session and its identity give way to a notification before the servers do. */
-.own,
-.identity {
+/* The session gives way to a notification before the servers do. It follows the controls, so that they do not move. */
+.own {
   flex-shrink: 1000;
   min-width: 0;
   overflow: hidden;
@@ -222,9 +221,11 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
 
 .own > .session {
   display: block;
+  flex-shrink: 1000;
 }
 
 .identity {
+  flex: none;
   max-width: 200px;
 }
 
@@ -264,13 +265,6 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
 @media (min-width: 1200px) {
   .window-footer:has(.toast) .middle:has(.small .optional) {
     width: 552px;
-  }
-}
-
-/* Beside the write lock, there is room for only a part of the session's ID. */
-@media (1200px <= width < 1500px) {
-  .window-footer:has(.toast) .status:has(.read-only):has(.small .optional) > .identity {
-    display: none;
   }
 }
 

@@ -131,6 +131,17 @@ button:hover {
   }
 }
 
+/* The followers give up their zxids before their roles. */
+@container servers (380px <= width < 540px) {
+  .small .optional {
+    display: flex;
+  }
+
+  .small .optional .zxid {
+    display: none;
+  }
+}
+
 @container servers (width < 240px) {
   .zxid {
     display: none;

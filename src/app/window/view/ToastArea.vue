@@ -4,8 +4,8 @@
  * earlier ones open on request. They stay usable while a dialog is open.
  */
 import { Bell, X } from '@lucide/vue';
-import { useEventListener } from '@vueuse/core';
-import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue';
+import { useEventListener, useWindowSize } from '@vueuse/core';
+import { computed, defineAsyncComponent, nextTick, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { findCommandForKeyPress } from '../../shared/view/base/key-bindings.ts';
@@ -15,7 +15,7 @@ import { useCommandHandler } from '../../shared/view/components/base/use-command
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { isMac, useCommandsStore } from '../../shared/view/stores/commands.ts';
 import { useToastsStore, type Toast } from '../../shared/view/stores/toasts.ts';
-import { placeBesidePointer, selectShownToasts, TOAST_ICONS } from './toast-layout.ts';
+import { hasUnreadableToast, placeBesidePointer, selectShownToasts, TOAST_ICONS } from './toast-layout.ts';
 
 const ToastListDialog = defineAsyncComponent(() => import('./ToastListDialog.vue'));
 const { t } = useText();
@@ -37,7 +37,24 @@ function isRetired(toast: Toast): boolean {
 const current = computed(() =>
   store.toasts.filter((toast) => isAboutShownConnection(toast) || toast.failure !== undefined),
 );
-const shown = computed(() => selectShownToasts(current.value.filter((toast) => !isRetired(toast))));
+const candidates = computed(() => selectShownToasts(current.value.filter((toast) => !isRetired(toast))));
+
+// If two notifications leave each other too little room, the older one waits at the bell. They are measured before the
+// browser paints them.
+const isCrowded = ref<boolean>(false);
+const { width: windowWidth } = useWindowSize();
+watch(
+  [() => candidates.value.map(({ id }) => id).join(), () => workbench.shown?.connectionId, windowWidth],
+  async () => {
+    isCrowded.value = false;
+    await nextTick();
+    isCrowded.value = list.value !== null && hasUnreadableToast(list.value);
+  },
+);
+
+const shown = computed(() =>
+  isCrowded.value ? candidates.value.toSorted((a, b) => a.id - b.id).slice(-1) : candidates.value,
+);
 const hidden = computed(() => current.value.filter((toast) => !shown.value.includes(toast)));
 const countClass = computed(() => {
   if (hidden.value.some(({ severity }) => severity === 'error')) return 'text-danger';

@@ -8,6 +8,8 @@ export const TOAST_ICONS = { info: Info, success: CircleCheck, warning: Triangle
 const POINTER_GAP_PX = 12;
 /** The least width in which a notification and its buttons are still useful. */
 const MIN_WIDTH_PX = 280;
+/** The least width of a shortened text, which is about 20 letters. */
+const MIN_TEXT_WIDTH_PX = 120;
 
 const holdsWork = ({ action }: Toast): boolean => action?.holdsWork === true;
 const needsAttention = ({ isSticky, severity }: Toast): boolean =>
@@ -24,6 +26,10 @@ export const selectShownToasts = (toasts: readonly Toast[]): Toast[] =>
       toasts.some(holdsWork) ? (toast) => holdsWork(toast) || toast.severity === 'error' : needsAttention,
     ),
   ].flatMap((toast) => toast ?? []);
+
+/** Whether a notification in the list is shortened so much that it says nothing. */
+export const hasUnreadableToast = (list: HTMLElement): boolean =>
+  [...list.querySelectorAll('.text')].some((text) => text.clientWidth < Math.min(text.scrollWidth, MIN_TEXT_WIDTH_PX));
 
 /**
  * Returns the style that keeps notifications clear of a pointer in the status bar.
