@@ -143,6 +143,27 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await retryUntilPasses(async () => expect(await read('/app/config')).toEqual(changed));
   });
 
+  test('a review reports an unreadable znode in its row, and in a banner only once it is deleted', async () => {
+    await create({ '/partial/flag': 'on', '/partial/vault': 'secret' });
+    await suite.other.setAcl('/partial/vault', [{ perms: 31, scheme: 'auth', id: '' }]);
+    const { page, app } = await suite.openShared();
+    await clickTreeRowMenuItem(page, '/partial', 'Take snapshot');
+    await page.getByText('Saved a snapshot of /partial').waitFor();
+    await suite.other.set('/partial/flag', 'off');
+    const review = getReview(page);
+    const banner = review.getByText('1 unreadable znode is missing');
+
+    await clickTreeRowMenuItem(page, '/partial', 'Restore snapshot…');
+    await getDifferenceRow(page, 'vault').getByText('Not compared').waitFor();
+    await captureScreenshotVariants(app, page, 'snapshots-unreadable');
+    expect(await banner.count()).toBe(0);
+    await review.getByRole('button', { name: 'Cancel' }).click();
+
+    await suite.other.delete('/partial/vault');
+    await clickTreeRowMenuItem(page, '/partial', 'Restore snapshot…');
+    await banner.waitFor();
+  });
+
   test('a review omits ephemeral znodes, explains a newer znode, and lets a restore without a connection be cancelled', async () => {
     const { other, server } = suite;
     await using proxy = await startFaultProxy({ port: server.clientPort });

@@ -11,7 +11,11 @@ import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { findSnapshotOfJob } from './snapshot-jobs.ts';
 import { useOwnSnapshots, useSnapshotsStore } from './store.ts';
 
-const { subject, work } = defineProps<{ subject: string; work: ReviewableJobSpec }>();
+const { subject, work, uncomparedRows } = defineProps<{
+  subject: string;
+  work: ReviewableJobSpec;
+  uncomparedRows: number | null;
+}>();
 const { t, count } = useText();
 const store = useSnapshotsStore();
 const { candidates, own, isKnown, failure } = useOwnSnapshots(work.connectionId);
@@ -20,6 +24,9 @@ const confirmedId = ref<string | null>(null);
 const isOwn = computed(() => own.value.some((each) => each === snapshot.value));
 /** A snapshot from this address looks like the user's own, so it is applied only with evidence or a confirmation. */
 const needsConfirmation = computed(() => !isOwn.value && candidates.value.some((each) => each === snapshot.value));
+const unreadable = computed(() => snapshot.value?.content?.unreadable ?? 0);
+/** An unreadable znode has a row in the review, unless it was deleted after the snapshot or is in another subtree. */
+const hasUnlistedGaps = computed(() => uncomparedRows !== null && uncomparedRows < unreadable.value);
 
 watchEffect(() => {
   if (!needsConfirmation.value || confirmedId.value === snapshot.value?.id) return;
@@ -48,10 +55,6 @@ watchEffect(() => {
       />
     </NoticeBar>
     <NoticeBar v-if="snapshot.content?.mayBeOutdated" severity="warning" :text="t('snapshots.mayBeOutdated')" />
-    <NoticeBar
-      v-if="snapshot.content?.unreadable"
-      severity="warning"
-      :text="count('snapshots.unreadable', snapshot.content.unreadable)"
-    />
+    <NoticeBar v-if="hasUnlistedGaps" severity="warning" :text="count('snapshots.unreadable', unreadable)" />
   </template>
 </template>

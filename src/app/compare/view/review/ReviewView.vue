@@ -27,7 +27,13 @@ import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import { reviewNoticeSlot, reviewSourceSlot } from './extensions.ts';
 import { listReviewOptions } from './review-options.ts';
 import { isSelectable, predictZnode } from './review-selection.ts';
-import { formatApplyLabel, formatReviewTitle, formatSourceSideLabel, getReviewKind } from './review-text.ts';
+import {
+  formatApplyLabel,
+  formatReviewTitle,
+  formatSourceSideLabel,
+  getReviewKind,
+  isUncomparedRow,
+} from './review-text.ts';
 import ReviewNotes from './ReviewNotes.vue';
 import ReviewStatus from './ReviewStatus.vue';
 import ReviewTable from './ReviewTable.vue';
@@ -57,6 +63,7 @@ const slotProps = computed(() => ({ subject, work: work.value }));
 const change = (next: ReviewableJobSpec): void => reviews.update(subject, next);
 /** The rows of another source or other options are not shown while the new ones load. */
 const shown = computed(() => (preview.value?.work === work.value ? preview.value : null));
+const uncomparedRows = computed(() => shown.value?.rows.filter(isUncomparedRow).length ?? null);
 const activeRow = computed(() => shown.value?.shownRows[active.value]);
 /** Whether an empty list proves that the target equals the source. */
 const isFullyCompared = computed(
@@ -164,7 +171,7 @@ function goBack(): void {
         />
       </template>
       <div class="notes stack">
-        <SlotOutlet :of="reviewNoticeSlot" :props="slotProps" />
+        <SlotOutlet :of="reviewNoticeSlot" :props="{ ...slotProps, uncomparedRows }" />
         <ErrorNote v-if="applying.failure.value" :failure="applying.failure.value" />
         <JobProgress v-if="runningJob && !shown" :job="runningJob" />
         <ReviewNotes
