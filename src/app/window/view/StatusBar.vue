@@ -155,7 +155,7 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
     </button>
     <UnsavedEditsIndicator :connection-id="connection.connectionId" />
     <span v-if="connection.sessionId !== 0n" class="own hstack gap-1">
-      <span class="truncate">{{ t('workbench.ownSession') }}</span>
+      <span class="label truncate">{{ t('workbench.ownSession') }}</span>
       <Tooltip :text="sessionDetails" side="top">
         <button type="button" class="session mono truncate" @click="copySessionId">
           {{ formatHexId(connection.sessionId) }}
@@ -219,9 +219,13 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
   overflow: hidden;
 }
 
+.own > .label {
+  flex: none;
+  max-width: 100%;
+}
+
 .own > .session {
   display: block;
-  flex-shrink: 1000;
 }
 
 .identity {
