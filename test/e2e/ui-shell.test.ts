@@ -278,7 +278,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     const rows = page
       .getByRole('region', { name: 'Connections' })
       .getByRole('row')
-      .filter({ has: page.getByRole('button') });
+      .filter({ has: page.getByRole('button', { name: 'More actions' }) });
     await page.getByRole('row', { name: /orders/ }).click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Duplicate' }).click();
     const dialog = page.getByRole('dialog', { name: 'New connection' });
