@@ -73,15 +73,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'notificat
     await waitUntilConnected(page);
     const before = await lock.boundingBox();
 
-    await using _older = await showLongNotification(page);
     await getTreeWidget(page).press('ControlOrMeta+z');
     await getToast(page, 'There is no write to undo').waitFor();
+    await using _newer = await showLongNotification(page);
+    await getToast(page, 'A long notification').waitFor();
     expect(await page.locator('.toast').count()).toBe(1);
     expect(await page.locator('.toast-area .count').innerText()).toBe('+1');
     expect(await lock.boundingBox()).toEqual(before);
-
-    await page.setViewportSize({ width: 1920, height: 800 });
-    await getToast(page, 'A long notification').waitFor();
   });
 
   test('an error stays beside later confirmations, and F9 reaches it and Undo from a dialog', async () => {

@@ -15,7 +15,13 @@ import { useCommandHandler } from '../../shared/view/components/base/use-command
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { isMac, useCommandsStore } from '../../shared/view/stores/commands.ts';
 import { useToastsStore, type Toast } from '../../shared/view/stores/toasts.ts';
-import { hasUnreadableToast, placeBesidePointer, selectShownToasts, TOAST_ICONS } from './toast-layout.ts';
+import {
+  hasUnreadableToast,
+  placeBesidePointer,
+  selectOneToast,
+  selectShownToasts,
+  TOAST_ICONS,
+} from './toast-layout.ts';
 
 const ToastListDialog = defineAsyncComponent(() => import('./ToastListDialog.vue'));
 const { t } = useText();
@@ -39,7 +45,7 @@ const current = computed(() =>
 );
 const candidates = computed(() => selectShownToasts(current.value.filter((toast) => !isRetired(toast))));
 
-// If two notifications leave each other too little room, the older one waits at the bell. They are measured before the
+// If two notifications leave each other too little room, one of them waits at the bell. They are measured before the
 // browser paints them.
 const isCrowded = ref<boolean>(false);
 const { width: windowWidth } = useWindowSize();
@@ -52,9 +58,7 @@ watch(
   },
 );
 
-const shown = computed(() =>
-  isCrowded.value ? candidates.value.toSorted((a, b) => a.id - b.id).slice(-1) : candidates.value,
-);
+const shown = computed(() => (isCrowded.value ? selectOneToast(candidates.value) : candidates.value));
 const hidden = computed(() => current.value.filter((toast) => !shown.value.includes(toast)));
 const countClass = computed(() => {
   if (hidden.value.some(({ severity }) => severity === 'error')) return 'text-danger';

@@ -10,6 +10,8 @@ const POINTER_GAP_PX = 12;
 const MIN_WIDTH_PX = 280;
 /** The least width of a shortened text, which is about 20 letters. */
 const MIN_TEXT_WIDTH_PX = 120;
+/** Notifications that follow each other within this time are taken as results of one action. */
+const SAME_ACTION_MS = 1_000;
 
 const holdsWork = ({ action }: Toast): boolean => action?.holdsWork === true;
 const needsAttention = ({ isSticky, severity }: Toast): boolean =>
@@ -26,6 +28,14 @@ export const selectShownToasts = (toasts: readonly Toast[]): Toast[] =>
       toasts.some(holdsWork) ? (toast) => holdsWork(toast) || toast.severity === 'error' : needsAttention,
     ),
   ].flatMap((toast) => toast ?? []);
+
+/** Keeps the newer of a confirmation and a problem. If one action caused both, it keeps the problem. */
+export function selectOneToast(toasts: readonly Toast[]): Toast[] {
+  const [confirmation, problem] = toasts;
+  if (confirmation === undefined || problem === undefined) return [...toasts];
+
+  return [confirmation.atMs - problem.atMs > SAME_ACTION_MS ? confirmation : problem];
+}
 
 /** Whether a notification in the list is shortened so much that it says nothing. */
 export const hasUnreadableToast = (list: HTMLElement): boolean =>
