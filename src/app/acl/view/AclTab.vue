@@ -185,14 +185,17 @@ async function writeWithDescendants(count: number): Promise<void> {
 async function write(login: LoginOffer | null = null): Promise<void> {
   const includedCount = isReviewing.value ? descendantCount.value : 0;
   if (includedCount === null) return;
+
   isReviewing.value = false;
   subtreeJob.failure.value = null;
   if (includedCount > 0) return writeWithDescendants(includedCount);
+
   const saved = entries.value;
   const identitiesNow = login?.session ?? session.value;
   const offersUndo =
     identitiesNow === null || assessAclChange(current.value?.acl ?? [], saved, identitiesNow).adminLoss !== 'certain';
   if (!(await acls.save(connectionId, path, overwriting, () => isShown))) return;
+
   newPasswords.forget(saved);
   const undo = offersUndo ? undoAction(connectionId, path) : undefined;
   toasts.show(t('node.acl.saved', { path }), 'success', undo, connectionId);
