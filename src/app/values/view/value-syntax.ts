@@ -140,6 +140,10 @@ export async function findDuplicateKeyProblem(
   const syntax = chooseFormat(input);
   if (syntax === 'xml' || syntax === 'text') return null;
 
+  // Any text parses as properties. If prose has replaced them, two lines with the same first word are no duplicate.
+  const isNoLongerProperties = syntax === 'properties' && (input.selected ?? detectTextKind(text)) !== 'properties';
+  if (isNoLongerProperties) return null;
+
   const found = await checkKeys({ syntax, text, previous });
   if (found === null || found === 'unchecked') return null;
 

@@ -134,6 +134,7 @@ describe('a duplicate key', () => {
     [YAML, 'a:\n- b: 1\n- b: 2\nb: 3\n'],
     [YAML, 'a: &a {x: 1}\nb:\n  <<: *a\n  <<: *a\n  x: 2\n'],
     ['a=1', 'a=1\n#a=2\nA=3'],
+    ['a=1', 'the first line\nthe second line\n'],
     ['server=a\nserver=b\n', 'server=a\nserver=b\nserver=c\n'],
     ['x:\n  a: 1\n  a: 2\n', 'x:\n  a: 0\n  a: 1\n  a: 2\n'],
     ['<a><b/></a>', '<a><b/><b/></a>'],
