@@ -4,6 +4,8 @@ updates:
     directories: [/, /build]
     schedule:
       interval: weekly
+    cooldown:
+      default-days: 7
     groups:
       compatible:
         update-types: [minor, patch]
@@ -19,6 +21,8 @@ updates:
     directories: [/, /.github/actions/*]
     schedule:
       interval: monthly
+    cooldown:
+      default-days: 7
     groups:
       actions:
         patterns: ['*']

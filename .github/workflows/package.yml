@@ -28,12 +28,13 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           node-version: 22
+          package-manager-cache: false
       - run: npm ci
       - run: npm pack
       - run: docker build --file Containerfile --tag zooscope .
@@ -44,7 +45,7 @@ jobs:
           [[ $(docker logs zooscope 2>&1) =~ token=[[:alnum:]_-]+ ]]
           curl --fail --location --cookie '' "http://localhost:8080/?${BASH_REMATCH[0]}"
           docker exec zooscope sh -c 'ssh -V && kubectl version --client'
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: package-npm
           path: zooscope-*.tgz
@@ -58,12 +59,13 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           node-version: 22
+          package-manager-cache: false
       - if: runner.os != 'Linux'
         run: npm ci
       - if: runner.os == 'Linux'
@@ -94,7 +96,7 @@ jobs:
           AZURE_CLIENT_ID: ${{ inputs.sign && runner.os == 'Windows' && secrets.AZURE_CLIENT_ID || '' }}
           AZURE_CLIENT_SECRET: ${{ inputs.sign && runner.os == 'Windows' && secrets.AZURE_CLIENT_SECRET || '' }}
       - run: scripts/test-packages.sh
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: package-${{ runner.os }}
           if-no-files-found: error

@@ -1,5 +1,6 @@
 # Publishes a release when a version tag is pushed. It uploads all the packages or none. The npm package and the
 # container image are published only if the repository variables PUBLISH_NPM and PUBLISH_CONTAINER are true.
+# No job that builds or publishes a package uses a cache, because other runs can write to it.
 name: release
 
 on:
@@ -17,12 +18,13 @@ jobs:
   check:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           node-version: 22
+          package-manager-cache: false
       - run: node scripts/check-release.mjs "$GITHUB_REF_NAME"
         env:
           PUBLISH_NPM: ${{ vars.PUBLISH_NPM }}
@@ -48,7 +50,10 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           pattern: package-*
           path: release
@@ -57,7 +62,8 @@ jobs:
         run: |
           (cd release && sha256sum -- *) > SHA256SUMS
           mv SHA256SUMS release/
-      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes --prerelease=${{ contains(github.ref_name, '-') }} release/*
+      - run: node scripts/release-notes.mjs > release-notes.md
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --notes-file release-notes.md --prerelease=${{ contains(github.ref_name, '-') }} release/*
         env:
           GH_TOKEN: ${{ github.token }}
 
@@ -69,12 +75,13 @@ jobs:
       # This logs in as the package's trusted publisher, which is this file by name, and signs the provenance.
       id-token: write
     steps:
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           # Trusted publishing needs npm 11.5.1 or later.
           node-version: 24
           registry-url: https://registry.npmjs.org
-      - uses: actions/download-artifact@v7
+          package-manager-cache: false
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           name: package-npm
       - run: npm publish ./zooscope-*.tgz --provenance --access public --tag ${{ contains(github.ref_name, '-') && 'next' || 'latest' }}
@@ -87,14 +94,18 @@ jobs:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           name: package-npm
-      - uses: docker/setup-qemu-action@v4
-      - uses: docker/setup-buildx-action@v4
+      - uses: docker/setup-qemu-action@96fe6ef7f33517b61c61be40b68a1882f3264fb8 # v4.2.0
+        with:
+          cache-image: false
+      - uses: docker/setup-buildx-action@37fe631027851001ddb9b187196cc803df7f5f0e # v4.3.0
+        with:
+          cache-binary: false
       - name: Build and push the image
         run: |
           image=ghcr.io/${GITHUB_REPOSITORY,,}

@@ -33,6 +33,38 @@ test.each(readdirSync(DIRECTORY))('%s runs every step in bash', (name) => {
   expect(text.match(/shell: (?!bash|none).*/g)).toBeNull();
 });
 
+test.each(readdirSync(DIRECTORY))('%s pins each action to a commit, and names its version', (name) => {
+  const actions = readFileSync(join(DIRECTORY, name), 'utf8').match(/(?<=uses: )[^.].*/g) ?? [];
+  expect(actions).not.toEqual([]);
+  for (const action of actions) expect(action).toMatch(/@[\da-f]{40} # v\d+\.\d+\.\d+$/);
+});
+
+describe('the release notes', () => {
+  function printNotes(changelog: string): { status: number | null; stdout: string; stderr: string } {
+    const manifest = JSON.stringify({ version: '1.0.0', homepage: 'https://github.com/Acme/zk' });
+    const cwd = createRepository({ 'package.json': manifest, 'CHANGELOG.md': changelog });
+    return spawnSync(process.execPath, [join(ROOT, 'scripts/release-notes.mjs')], { cwd, encoding: 'utf8' });
+  }
+
+  test("are the version's section of the changelog, with its subsections", () => {
+    const changelog = '# Changelog\n\n## 1.0.0\n\n### Fixed\n\n- A fix.\n\n## 1.0.0-rc.1\n\n- An older fix.\n';
+    expect(printNotes(changelog)).toMatchObject({ status: 0, stdout: '### Fixed\n\n- A fix.\n' });
+  });
+
+  test.each([
+    ['docs/undo.md#limits', 'https://github.com/Acme/zk/blob/v1.0.0/docs/undo.md#limits'],
+    ['#100-rc1', 'https://github.com/Acme/zk/blob/v1.0.0/CHANGELOG.md#100-rc1'],
+    ['https://semver.org', 'https://semver.org/'],
+  ])('turn the link %s into %s', (link, url) => {
+    expect(printNotes(`## 1.0.0\n\nSee [this](${link}).\n`).stdout).toBe(`See [this](${url}).\n`);
+  });
+
+  test('are refused if only a pre-release of the version has a section', () => {
+    const { status, stderr } = printNotes('## 1.0.0-rc.1\n\n- A fix.\n');
+    expect([status, stderr]).toEqual([1, expect.stringContaining('no section 1.0.0')]);
+  });
+});
+
 // After the owner has set the address, the files no longer have the placeholders that these tests need.
 describe.runIf(read('package.json').includes('"private": true'))('before the first release', () => {
   const { version } = JSON.parse(read('package.json')) as { version: string };

@@ -4,7 +4,7 @@ runs:
   using: composite
   steps:
     # The script installs Node for Windows, kubectl and actionlint with micromamba.
-    - uses: mamba-org/setup-micromamba@v3
+    - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
       with:
         init-shell: none
     - name: Allow the user namespaces that Chromium's sandbox needs
