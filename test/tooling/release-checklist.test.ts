@@ -89,6 +89,9 @@ class ScratchClone {
     if (!changelog.includes('## Unreleased'))
       writeFileSync(join(this.root, 'CHANGELOG.md'), changelog.replace('## ', '## Unreleased\n\nA fix.\n\n## '));
     this.follow('Releasing a version', version);
+    this.follow('Retrying a failed tag', version);
+    expect(this.run('git ls-remote origin')).not.toContain(`refs/tags/v${version}\n`);
+    this.follow('Releasing a version', version);
     expect(this.run('git ls-remote origin')).toContain(`refs/tags/v${version}\n`);
     for (const file of ['package-lock.json', 'CHANGELOG.md', 'docs/install.md', 'src/server/admin/version.ts'])
       expect(this.read(file), file).toContain(version);
@@ -113,6 +116,8 @@ describeWithPrerequisites(['git'], 'the release checklist', () => {
     }
     clone.env['PUBLISH_NPM'] = 'true';
     clone.release('99.0.0');
+
+    expect(clone.run('node scripts/release-notes.mjs').trim()).not.toBe('');
 
     // No part has run for this commit, so the report must not approve it.
     expect(clone.run('npm run test:release -- --report', clone.root, 1)).toContain('ci/quick');
