@@ -76,14 +76,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'zooscope undo at a te
     },
   );
 
-  test.each(CASES)(
-    '%s the copy after a %s of the restored source during the second question',
-    async (_outcome, verb, rest, code, value) => {
-      await create(RESTORED);
-      const result = await runAtTerminal((await move()).undo, ['y', confirmAfter(verb, rest)]);
-      expect([result.code, (await readValues())['b/x']], result.out).toEqual([code, value]);
-    },
-  );
+  test.each([
+    ['delete', [], { a: 'root' }],
+    ['set', ['newer'], { a: 'root', 'a/x': 'newer' }],
+  ])('deletes the copy after a %s of the restored source during the second question', async (verb, rest, values) => {
+    await create(RESTORED);
+    const result = await runAtTerminal((await move()).undo, ['y', confirmAfter(verb, rest)]);
+    expect([result.code, await readValues()], result.out).toEqual([0, values]);
+  });
+
+  test('can bring back a value whose restored source was deleted during the second question', async () => {
+    await create(RESTORED);
+    const { out } = await runAtTerminal((await move()).undo, ['y', confirmAfter('delete', [])]);
+    const [, redoId = ''] = /zooscope undo (\w{8})/.exec(out) ?? [];
+    expect([(await run(['undo', redoId])).code, await readValues()]).toEqual([0, MOVED]);
+  });
 
   test('deletes the copy without further options once its source is back', async () => {
     const undo = await stopMoveAtConflict();

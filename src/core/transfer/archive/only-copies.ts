@@ -29,8 +29,6 @@ export interface OnlyCopySearch {
   readonly writes: ArchivedSubtree;
   /** What the earlier steps of the same undo have restored in full, or would have in a dry run. */
   readonly restored: readonly ArchivedSubtree[];
-  /** Whether time has passed since, so that a restored znode counts only if it still exists. */
-  readonly hasWaited: boolean;
   readonly originals: LiveSide;
   readonly copies: LiveSide;
   readonly copiedZxid: bigint | null;
@@ -56,8 +54,11 @@ export async function findOnlyCopies(search: OnlyCopySearch): Promise<OnlyCopies
     holdsCopiedData(tools, asNodeRecord(b), asNodeRecord(a)?.write?.dataHash);
 
   let suspects = selectEntries(readArchive(search.writes), ({ write }) => write?.dataHash !== undefined);
-  for (const archive of search.restored)
-    suspects = dropPairs(pairZnodeEntriesByPath(suspects, listRestored(search, archive)), hasSameData);
+  for (const archive of search.restored) {
+    // A restored znode is not read again, because its application may already have changed or consumed it.
+    const restored = selectEntries(readArchive(archive), isRestoredValue);
+    suspects = dropPairs(pairZnodeEntriesByPath(suspects, restored), hasSameData);
+  }
 
   if (copiedZxid !== null)
     suspects = dropPairs(lookUp(suspects, originals, false), ({ b }) => isCopiedZnode(asNodeRecord(b), copiedZxid));
@@ -74,17 +75,6 @@ export async function findOnlyCopies(search: OnlyCopySearch): Promise<OnlyCopies
     first ??= batch[0]?.path;
   }
   return first === undefined ? null : { count, first };
-}
-
-/** The application may already have written to a restored znode, so its data is not compared. */
-function listRestored({ originals, hasWaited }: OnlyCopySearch, archive: ArchivedSubtree): ZnodeEntryStream {
-  const restored = selectEntries(readArchive(archive), isRestoredValue);
-  if (!hasWaited) return restored;
-
-  return dropPairs(lookUp(restored, originals, false), ({ b }) => {
-    const original = asNodeRecord(b);
-    return original === null || original.kind === 'ephemeral';
-  });
 }
 
 const readArchive = ({ file, below }: ArchivedSubtree): ZnodeEntryStream =>

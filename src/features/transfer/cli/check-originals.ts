@@ -24,13 +24,11 @@ const LAST_RESORT = 'copy back what you need, and delete the rest yourself';
  * Makes an undo leave its whole target alone if it would destroy a value that exists only there. An original that
  * cannot be read counts as missing.
  *
- * @param hasWaited Whether a question has been open since the earlier steps of the undo restored the originals.
  * @throws UsageError OnlyCopy
  */
 export async function assertOriginalsExist(
   sides: TransferSourceAndTarget,
   options: OpenSourceAndTargetOptions,
-  { hasWaited }: { readonly hasWaited: boolean },
 ): Promise<void> {
   const { task, undoes } = sides.command;
   const originals = undoes?.originals;
@@ -39,7 +37,7 @@ export async function assertOriginalsExist(
   const source = originals.command.task.to.path;
   const check = new OriginalsCheck(sides, task, originals, options);
   const reason = await check
-    .run(hasWaited)
+    .run()
     .then((found) => found && describeOnlyCopies(found, task.to.path, source))
     .catch((error: unknown) => {
       if (error instanceof ZooError) return describeFailedCheck(error, source);
@@ -90,7 +88,7 @@ class OriginalsCheck {
     this.#options = options;
   }
 
-  async run(hasWaited: boolean): Promise<OnlyCopies | null> {
+  async run(): Promise<OnlyCopies | null> {
     const { from, to, policy } = this.#task;
     const writes = await openArchive(from);
     const restored: ArchivedSubtree[] = [];
@@ -104,7 +102,6 @@ class OriginalsCheck {
       tools,
       writes,
       restored,
-      hasWaited,
       originals: {
         path: this.#originals.command.task.to.path,
         connect: () => (this.#originalsConnection ??= this.#connectToOriginals()),

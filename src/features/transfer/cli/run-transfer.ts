@@ -128,7 +128,7 @@ const isRefusal = (error: unknown): error is UsageError =>
 async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
   await confirmIfDeleting(sides, options.terminal);
   await assertUndoTarget(sides);
-  await assertOriginalsExist(sides, options, { hasWaited: false });
+  await assertOriginalsExist(sides, options);
 
   warnAboutFormatLimits(options);
   const folder = await openFolderIfResumable(options);
@@ -321,7 +321,7 @@ async function executeJob(
 
   if (folder !== null) await saveUndoRecord(folder.home, folder.folder, command);
   const moveStart = await openMoveStartFile(folder?.home ?? options.dataDirectory, command);
-  const planOptions = { ...options, checkAgain: () => assertOriginalsExist(sides, options, { hasWaited: true }) };
+  const planOptions = { ...options, checkAgain: () => assertOriginalsExist(sides, options) };
   const isResuming = isResumedRun(command, folder);
 
   const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
