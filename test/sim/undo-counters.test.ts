@@ -29,7 +29,9 @@ test.each([
   ['deleteall /t', ['item-0000000005'], 6, undefined],
   ['deleteall /t', ['port'], 1, 1],
   ['mv /t /u', ['port'], 1, 1],
-  ['delete /t/q', [], 5, undefined],
+  ['delete /t/q', [], 0, undefined],
+  ['deleteall /t', ['run-1767225600'], 1, undefined],
+  ['mv /t /u', [], 5, undefined],
   ['txn "delete /t/q/item-0000000005" "delete /t/q"', ['item-0000000005'], 6, undefined],
   ['txn "delete /t/q/port" "delete /t/q"', ['port'], 1, 1],
 ])('the undo of %s with the children %j leaves the counter %i', async (command, children, counter, skipped) => {

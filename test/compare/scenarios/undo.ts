@@ -71,6 +71,11 @@ export const UNDO_SCENARIOS: readonly Scenario[] = [
     ],
   },
   {
+    name: 'undo/deleted-lock-parents',
+    tree: () => ({ 'app/leader': { counter: 900 }, 'app/runs': { counter: 800 }, 'app/runs/run-1767225600': 'ok' }),
+    steps: [DELETE, 'undo $ID1'],
+  },
+  {
     name: 'undo/import-that-made-private',
     tree: () => ({ 'template/token': { acl: PRIVATE }, 'app/token': '' }),
     steps: [

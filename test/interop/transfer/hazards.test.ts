@@ -41,6 +41,7 @@ const path = (relative: string): string => `${world.root}/${relative}`;
 const leaf = () => create({ a: 'old' });
 const subtree = () => create({ a: '', 'a/x': 'old' });
 const queue = (counter: number) => () => createWithCounter(world.superuser, path('a'), counter);
+const enqueue = () => world.superuser.create(path('a/n'), null, { mode: CreateMode.PERSISTENT_SEQUENTIAL });
 const setAcl = (relative: string, acl: string) => world.superuser.setACL(path(relative), parseAclList(acl), -1);
 const inOrder =
   (...steps: (() => Promise<unknown>)[]) =>
@@ -93,8 +94,11 @@ const HAZARDS: Record<string, { readonly warning?: RegExp; readonly rows: readon
       ends: 'done', tree: 'b', warns: true,
       differs: { rename: [{ ends: 'incomplete', tree: 'a#40 b', warns: false }, TAKEN] } },
     { job: 'copy', title: 'warns', arrange: queue(40), ends: 'done', tree: 'a#40 b', warns: true },
-    { job: 'delete', title: 'keeps it in its undo', arrange: queue(40), undo: {}, ends: 'done', tree: 'a#40', warns: false },
-    { job: 'delete', title: 'warns in its undo beyond the limit', arrange: queue(10_001), undo: {}, ends: 'done', tree: 'a', warns: true },
+    { job: 'delete', title: 'keeps that of a queue in its undo', arrange: inOrder(queue(40), enqueue), undo: {},
+      ends: 'done', tree: 'a#41 a/n0000000040', warns: false },
+    { job: 'delete', title: 'warns in its undo beyond the limit', arrange: inOrder(queue(10_001), enqueue), undo: {},
+      ends: 'done', tree: 'a a/n0000010001', warns: true },
+    { job: 'delete', title: 'warns in its undo about an empty parent', arrange: queue(40), undo: {}, ends: 'done', tree: 'a', warns: true },
   ] },
   'a private value that becomes readable': { rows: [
     { job: 'move', title: 'keeps the ACL', arrange: withPrivateChild, ends: 'done', tree: 'b b/x=old!' },

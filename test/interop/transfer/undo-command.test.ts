@@ -114,7 +114,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     const refusal = await run(child.undo);
     expect(refusal).toMatchObject({ code: 2, err: expect.stringContaining('Undo its deletion first') });
     const restored = await run(parent.undo);
-    expect(restored.out).toContain('advanced the sequence counter');
+    expect(restored.err).toContain('it skips znodes without sequential children');
     expect(refusal.err + restored.err).not.toContain('--');
     expect([(await run(child.undo)).code, await readValues()]).toEqual([0, { p: '', 'p/a': 'old' }]);
   });

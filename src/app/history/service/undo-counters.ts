@@ -33,7 +33,7 @@ export class UndoCounterRestorer {
 
   async restore(run: TransferJobRun, context: UndoContext): Promise<void> {
     const { endpoint } = context;
-    const keeper = new CreatedCounterKeeper(run, endpoint);
+    const keeper = new CreatedCounterKeeper(run, endpoint, context.isMove);
 
     await endpoint.scheduler.map(this.#finder.counters, endpoint.signal, async (counter) => {
       if (!(await this.#isCreatedByUndo(context, counter.path))) return reportExistingParent(run, context, counter);

@@ -18,7 +18,7 @@ import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
 import { listGuardedAcls } from './later-values.ts';
 import { MissingParentFinder } from './missing-parents.ts';
-import { MoveCopies, type MoveLookup } from './move-route.ts';
+import { findMoveRoute, MoveCopies, type MoveLookup } from './move-route.ts';
 import { findOnlyCopy } from './only-copies.ts';
 import { holdsOriginal, keepCopy } from './predict-undo.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
@@ -188,6 +188,7 @@ class UndoJob extends ControllableJob {
       wasRestored: createRestoredByUndoPredicate(journal, operationId, path),
       parents: new MissingParentFinder(journal, operationId, source.identities),
       hasOnlyCopies: copies !== null && (await this.#hasOnlyCopies(copies, plan)),
+      isMove: (await findMoveRoute(journal, operation, this.#request.moves)) !== undefined,
       guardedAcls: await listGuardedAcls(journal, operation, plan),
       startZxid: await this.#endpoint.getSyncedZxid(path),
     };

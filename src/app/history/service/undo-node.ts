@@ -41,6 +41,8 @@ export interface UndoContext extends UndoPredictionInput {
   readonly recorder: CreatedZnodeJournalWriter;
   /** The zxid of the last transaction before the undo began. */
   readonly startZxid: bigint;
+  /** Whether the operation is a move, or derived from one by undos. */
+  readonly isMove: boolean;
 }
 
 export const MAX_ATTEMPTS = 8;

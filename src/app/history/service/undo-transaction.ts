@@ -7,6 +7,7 @@ import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
 import type { ParentAcl } from '#core/model/inherited-acl.ts';
 import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import { cancellableSleep } from '#core/tasks/cancel.ts';
+import { justifiesSteps } from '#core/transfer/counters/counter-usage.ts';
 import {
   buildCounterSteps,
   isWorthKeeping,
@@ -149,13 +150,14 @@ export function toMultiOps(steps: readonly UndoStep[], juteMaxBuffer: number): M
  * @param operations The result of `toMultiOps`, which has one operation for each write.
  */
 async function addCounterSteps(
-  { endpoint }: UndoContext,
+  { endpoint, isMove }: UndoContext,
   steps: readonly UndoStep[],
   operations: MultiOp[],
 ): Promise<MultiOp[]> {
   const writes = steps.filter(isUndoWrite);
   const recreated = writes.map(({ entry, current }) => (current === null ? entry : null));
-  const { counters } = new LowerCounterFinder(recreated.filter((entry) => entry !== null));
+  const finder = new LowerCounterFinder(recreated.filter((entry) => entry !== null));
+  const counters = finder.counters.filter((counter) => justifiesSteps(counter, isMove));
   if (!counters.some(isWorthKeeping) || !endpoint.capabilities.cversionCountsChildren) return operations;
   const free = writes.reduce((room, step) => room - estimateRequestBytes(step), endpoint.juteMaxBuffer);
   const planned = planTransactionCounters(counters, await endpoint.readIdentities(), free / 2);

@@ -63,14 +63,19 @@ export class SequenceCounterCopier {
     if (keeps && !this.#isKnown) throw new UsageError('BadOptions', jobMessages.countersHidden());
   }
 
-  /** Keeps the counters of the znodes that the job creates, as far as possible. Call it before the first write. */
-  async keepCreatedCounters(): Promise<void> {
+  /**
+   * Keeps the counters of the znodes that the job creates, as far as possible. Call it before the first write.
+   *
+   * @param isMove Whether the job is a move, or the undo of one.
+   */
+  async keepCreatedCounters(isMove: boolean): Promise<void> {
     const run = this.#run;
     // A job that an older release has started continues as it would have there.
     if (!this.#isKnown || run.log.startZxid === undefined) return;
 
     const endpoint = run.endpoint(this.#to);
-    this.#created = { keeper: new CreatedCounterKeeper(run, endpoint), session: await endpoint.readIdentities() };
+    const keeper = new CreatedCounterKeeper(run, endpoint, isMove);
+    this.#created = { keeper, session: await endpoint.readIdentities() };
   }
 
   /** Lets a later run recognize the znodes that this one creates. Call it after `keepCreatedCounters`. */

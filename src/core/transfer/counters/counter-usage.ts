@@ -58,6 +58,13 @@ export function findCounterUsage({ path, childNames }: CounterParent): CounterSu
 export const isCounterUnused = ({ path, childNames, isFromClickHouse = false }: CounterParent): boolean =>
   childNames.kind === 'ordinary' && !isClickHousePath(path) && !isFromClickHouse;
 
+/**
+ * Only a move, or its undo, advances a counter without evidence of use. Most empty parents are those of locks and
+ * registries, and the undo of one deletion would send thousands of events to every recursive watcher.
+ */
+export const justifiesSteps = (parent: CounterParent, isMove: boolean): boolean =>
+  isMove || findCounterUsage(parent) !== undefined;
+
 /** Whether a counter would issue the number of an existing child again. */
 export const collidesWithChild = (counter: number, { highest }: ChildNames): boolean =>
   highest !== null && counter <= highest;

@@ -11,7 +11,7 @@ import type { TransferEnsembleConnection } from '../endpoint.ts';
 import type { TransferJobRun } from '../run.ts';
 import { getSessionPermissions } from '../write/acl-rules.ts';
 import { advanceSequenceCounter } from './advance-counter.ts';
-import { findCounterUsage, type CounterParent } from './counter-usage.ts';
+import { findCounterUsage, justifiesSteps, type CounterParent } from './counter-usage.ts';
 
 export const MAX_DEFAULT_COUNTER_STEPS = 10_000;
 
@@ -50,16 +50,19 @@ export function selectAffordableCounters(
 export class CreatedCounterKeeper {
   readonly #run: TransferJobRun;
   readonly #endpoint: TransferEnsembleConnection;
+  readonly #isMove: boolean;
   #pending: CreatedCounter[] = [];
 
-  constructor(run: TransferJobRun, endpoint: TransferEnsembleConnection) {
+  /** @param isMove Whether the job is a move, or the undo of one. */
+  constructor(run: TransferJobRun, endpoint: TransferEnsembleConnection, isMove: boolean) {
     this.#run = run;
     this.#endpoint = endpoint;
+    this.#isMove = isMove;
   }
 
   add(counter: CreatedCounter): void {
     // Each counter takes at least one step, so this bounds the memory.
-    if (this.#pending.push(counter) > 2 * MAX_DEFAULT_COUNTER_STEPS) this.#dropUnaffordable();
+    if (this.#pending.push(counter) > 2 * MAX_DEFAULT_COUNTER_STEPS) this.#selectPending();
   }
 
   remove(paths: ReadonlySet<string>): void {
@@ -75,7 +78,7 @@ export class CreatedCounterKeeper {
     const run = this.#run;
     for (const { path } of this.#pending) if (notCreated.has(path)) run.counters.addUnknown();
     this.#pending = this.#pending.filter(({ path }) => !notCreated.has(path));
-    this.#dropUnaffordable();
+    this.#selectPending();
 
     const counters = this.#pending.splice(0);
     if (run.options.dryRun) for (const counter of counters) run.counters.addAdvance(countSteps(counter));
@@ -102,9 +105,12 @@ export class CreatedCounterKeeper {
       .finally(() => run.begin(phase, nodesTotal, nodes));
   }
 
-  #dropUnaffordable(): void {
-    const { kept, dropped } = selectAffordableCounters(this.#pending, MAX_DEFAULT_COUNTER_STEPS);
+  #selectPending(): void {
+    const justified = this.#pending.filter((counter) => justifiesSteps(counter, this.#isMove));
+    const unjustified = this.#pending.filter((counter) => !justifiesSteps(counter, this.#isMove));
+    const { kept, dropped } = selectAffordableCounters(justified, MAX_DEFAULT_COUNTER_STEPS);
+
     this.#pending = kept;
-    for (const counter of dropped) this.#run.counters.addNotKept(counter);
+    for (const counter of [...dropped, ...unjustified]) this.#run.counters.addNotKept(counter);
   }
 }

@@ -305,7 +305,7 @@ function mayRevertLaterChanges(run: TransferJobRun, { spec, opened }: PreparedCo
 async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: PlanPass): Promise<void> {
   const { spec, opened, options, checkpoint } = copy;
   const counters = new SequenceCounterCopier(dryRun, spec.from, spec.to, copy.counters.keeps);
-  if (keepsCreatedCounters(copy)) await counters.keepCreatedCounters();
+  if (keepsCreatedCounters(copy)) await counters.keepCreatedCounters(isMoveOrItsUndo(copy));
 
   // A dry run must not make the postponed writes of the interrupted run.
   const from = checkpoint && { ...checkpoint, postponed: [] };
@@ -318,7 +318,7 @@ async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: Plan
 async function prepareCounters(copy: PreparedCopy, plan: CheckedPlan | null): Promise<void> {
   if (!keepsCreatedCounters(copy)) return;
 
-  await copy.counters.keepCreatedCounters();
+  await copy.counters.keepCreatedCounters(isMoveOrItsUndo(copy));
   if (mayAdvanceCounters(copy, plan)) await copy.counters.recordStart();
 }
 
@@ -381,11 +381,14 @@ async function readNamesAgain(run: TransferJobRun, { spec, opened, scope }: Prep
   return source.read(null);
 }
 
-function keepsCreatedCounters({ spec, opened }: PreparedCopy): boolean {
-  // An import of a move's archive is its undo, also if the user runs it without `zooscope undo`.
-  const isUndo = spec.isUndo === true || opened.file?.metadata.changes === 'move';
-  return spec.keepCounters === undefined && (spec.kind === 'move' || isUndo);
+function keepsCreatedCounters(copy: PreparedCopy): boolean {
+  const { keepCounters, isUndo } = copy.spec;
+  return keepCounters === undefined && (isUndo === true || isMoveOrItsUndo(copy));
 }
+
+/** An import of a move's archive is its undo, also if the user runs it without `zooscope undo`. */
+const isMoveOrItsUndo = ({ spec, opened }: PreparedCopy): boolean =>
+  spec.kind === 'move' || opened.file?.metadata.changes === 'move';
 
 function chooseMode({ options, deps }: TransferJobRun, { review }: CopySpec, acceptsAcls: boolean): WriteMode {
   if (review !== undefined) return review === 'list' ? { kind: 'review' } : { kind: 'reviewed', selection: review };

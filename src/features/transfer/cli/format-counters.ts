@@ -71,7 +71,8 @@ export function formatMoveCaveats(command: TransferCommand, counters: CounterSum
 function adviseOnLowerCounters({ task, undoes }: TransferCommand): string {
   const keepCounters = 'policy' in task ? task.keepCounters : undefined;
   const limit = `only on the znodes that it creates, within ${formatCount(MAX_DEFAULT_COUNTER_STEPS)} steps, and where ACLs and quotas allow it`;
-  if (undoes !== undefined) return `An undo keeps counters ${limit}.`;
+  if (undoes !== undefined)
+    return `An undo keeps counters ${limit}. After a deletion, it skips znodes without sequential children.`;
   if (keepCounters === true) return 'The counters of empty containers and of failed znodes are not advanced.';
   return task.verb === 'move' && keepCounters === undefined
     ? `Without --keep-counters, a move keeps counters ${limit}.`

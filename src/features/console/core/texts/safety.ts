@@ -97,7 +97,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'Warning: undo cannot restore {nodes} {nodes|znode|znodes}, starting with {path}, because this session cannot read the full ACL.',
   deleteUnconfirmed: "The server's reply was lost, so {path} may or may not have been deleted.",
   countersNotKept:
-    'The sequence counters of {paths} are not kept, so new sequential znodes there can repeat earlier numbers. A move or an undo keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it.',
+    'The sequence counters of {paths} are not kept, so new sequential znodes there can repeat earlier numbers. A move or an undo keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. The undo of a deletion skips znodes without sequential children.',
   countersAdvice: 'To keep them, use "zooscope move --keep-counters" instead.',
   countersSkipped: 'The sequence counters of {paths} are not advanced, because no child is sequential.',
   countersCollide:

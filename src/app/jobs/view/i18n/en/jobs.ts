@@ -79,7 +79,7 @@ export const jobsMessages = {
       'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not kept: {paths}. New sequential znodes there would repeat earlier numbers. A move keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. To keep more, select “Require all counters, without a limit” in Options.',
     lower: 'New sequential znodes below {paths} would repeat earlier numbers',
     notRestored:
-      'The sequence {n|counter of {n} znode was|counters of {n} znodes were} not restored: {paths}. New sequential znodes there would repeat earlier numbers. An undo restores counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it.',
+      'The sequence {n|counter of {n} znode was|counters of {n} znodes were} not restored: {paths}. New sequential znodes there would repeat earlier numbers. An undo restores counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. After a deletion, it skips znodes without sequential children.',
     skipped:
       'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not advanced, because no child is sequential: {paths}.',
     colliding:
@@ -176,7 +176,7 @@ export const jobsMessages = {
     undoLimit:
       'The job is too large to record completely. Undo cannot delete the last {n|znode|{n} znodes} that the job creates: {paths}.',
     counterReset:
-      'The deletion resets the sequence {n|counter of {n} znode|counters of {n} znodes}: {paths}. Undo restores counters within 10,000 steps in all.',
+      'The deletion resets the sequence {n|counter of {n} znode|counters of {n} znodes}: {paths}. Undo restores those of znodes with sequential children, within 10,000 steps in all.',
     inUse: 'The deletion includes {n} {n|entry|entries} that a ClickHouse replica still needs: {paths}.',
     inUseSkipped:
       '{n} {n|entry is|entries are} skipped, because a ClickHouse replica still needs {n|it|them}: {paths}.',

@@ -77,7 +77,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     deleteNotUndoable: '警告：当前会话无法读取 {nodes} 个节点（例如 {path}）的完整 ACL，撤销时无法恢复这些节点。',
     deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
     countersNotKept:
-      '{paths} 的顺序计数器不会保留，在其下新建的顺序节点可能重复使用之前的序号。移动和撤销只保留新建节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。',
+      '{paths} 的顺序计数器不会保留，在其下新建的顺序节点可能重复使用之前的序号。移动和撤销只保留新建节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。撤销删除时，会跳过没有顺序子节点的节点。',
     countersAdvice: '如需保留，请改用“zooscope move --keep-counters”。',
     countersSkipped: '{paths} 没有顺序子节点，因此不推进其顺序计数器。',
     countersCollide:
