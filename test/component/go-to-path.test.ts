@@ -169,15 +169,15 @@ test('Enter does not read the names of a large tree, and a read can be stopped',
 });
 
 test.for([
-  [1_800, true],
-  [2_000, false],
+  [450, true],
+  [451, false],
 ] as const)('a parent of %i children is listed automatically: %s', async ([children, isListed]) => {
   const { harness, type } = await openField();
   harness.ensemble.put('/queue');
   for (let n = 0; n < children; n++) harness.ensemble.put(`/queue/item-${n}`);
-  await type('item-1799');
+  await type('item-449');
   await waitForText(AGE_NOTE);
-  expect(listPaths()).toEqual(isListed ? ['/queue/item-1799'] : []);
+  expect(listPaths()).toEqual(isListed ? ['/queue/item-449'] : []);
   expect(listTexts('[role=option]').includes('Read all names')).toBe(!isListed);
 
   await type('orders state');
@@ -186,10 +186,10 @@ test.for([
 
 test('a tree that has outgrown the reported size is read only in part', async () => {
   const { harness, type, put } = await openField();
-  for (const parent of ['/a', '/b', '/c']) put(parent);
-  for (let n = 0; n < 5_100; n++) harness.ensemble.put(`/${'abc'[n % 3]}/item-${n}`);
+  for (let parent = 0; parent < 13; parent++) put(`/p${parent}`);
+  for (let n = 0; n < 5_200; n++) harness.ensemble.put(`/p${n % 13}/item-${n}`);
   await type('item');
-  await waitForText('3,392 more matches.');
+  await waitForText('4,792 more matches.');
   await findControl('Read all names');
 });
 

@@ -14,8 +14,11 @@ import { isSystemPath } from '#core/transfer/path-guards.ts';
 import type { CommandResult } from '../../shared/contract/contract.ts';
 
 const MAX_ZNODES = 5_000;
-/** A stat does not give the length of names, and Dubbo's are this long. */
-const LONGEST_NAME_BYTES = 1_100;
+/**
+ * A stat does not give the length of names. Even with Dubbo's, which have up to 1,100 bytes, such a list is smaller than
+ * a heavy value, which can end a server that is short of memory.
+ */
+const MAX_LIST_CHILDREN = 450;
 
 type PathListing = CommandResult<'tree.listPaths'>;
 
@@ -45,10 +48,8 @@ async function readChildPaths(walk: Walk, path: string): Promise<string[]> {
   const { stat } = await bulk.exists(path, { signal });
   if (stat === null || stat.numChildren === 0) return [];
 
-  // A debt in the budget would hold up the open znode. No heavy list fits, even into a full budget.
-  const mayOverdraw = stat.numChildren * LONGEST_NAME_BYTES > bulk.readPolicy.getAvailableBytes('openZnode');
   const hasTreeGrown = walk.names + stat.numChildren > MAX_ZNODES;
-  if (mayOverdraw || hasTreeGrown) {
+  if (stat.numChildren > MAX_LIST_CHILDREN || hasTreeGrown) {
     walk.isPartial = true;
     return [];
   }
