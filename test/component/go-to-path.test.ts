@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { h } from 'vue';
 import type { ProfileDraft } from '#app/connections/contract/connections.ts';
 import * as viewer from '#app/shared/view/base/viewer.ts';
+import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import TitleBarNavigation from '#app/window/view/TitleBarNavigation.vue';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
@@ -87,6 +88,19 @@ test.for([
   await waitFor(() => expect(listPaths()[0]).toBe(path));
   expect(getSelected()).toBe(`Search the whole tree again for “${text}”`);
   expect(listTexts('mark').join('')).toBe(text.repeat(listPaths().length));
+});
+
+test('a command precedes a znode that only the automatic read has found, but not a recent one', async () => {
+  const { type, put, connectionId, expectEnterToOpen } = await openField();
+  onTestFinished(useCommandsStore().register('themeDark', { run: vi.fn() }));
+  put('/services/dark-launch');
+  await type('dark');
+  await waitFor(() => expect(listPaths()[0]).toBe('/services/dark-launch'));
+  expect(getSelected()).toBe('Theme: dark');
+
+  for (const path of ['/services/dark-launch', STATE]) useWorkbenchStore().openNode(connectionId, path);
+  await type('dark');
+  await expectEnterToOpen('/services/dark-launch');
 });
 
 test('the field says how many more paths match, and a reply does not move the chosen row', async () => {

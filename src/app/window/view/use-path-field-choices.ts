@@ -87,8 +87,13 @@ function splitCommands(text: string) {
 }
 
 /** Separates the paths that Enter may open from the guesses. A long path has the scattered letters of many words. */
-function findPaths(connectionId: string, query: string, typed: TypedPath | null) {
-  const { paths, more } = usePathCompletionStore().findKnownPaths(connectionId, query, MAX_NAME_MATCHES);
+function findPaths(
+  connectionId: string,
+  query: string,
+  typed: TypedPath | null,
+  options = { skipsAutomaticList: false },
+) {
+  const { paths, more } = usePathCompletionStore().findKnownPaths(connectionId, query, MAX_NAME_MATCHES, options);
   const others = paths.filter((path) => path !== typed?.path);
   const sure = others.filter((path) => containsFragments(path, query));
   const guesses = others.filter((path) => !sure.includes(path));
@@ -144,7 +149,8 @@ function describeList(connectionId: string): string[] {
 
 function findNameOffer(connectionId: string, input: string, typed: TypedPath | null): PathFieldOffer {
   const text = input.trim();
-  const { sure, guesses, more } = findPaths(connectionId, unescapeDisplayText(input), typed);
+  const query = unescapeDisplayText(input);
+  const { sure, guesses, more } = findPaths(connectionId, query, typed);
   const { byTitle, others } = splitCommands(text);
   const scans = listScanActions(connectionId, text);
   const progress = nodeNameSearchProviders.items[0]?.getNameReader(connectionId).progress ?? null;
@@ -153,14 +159,16 @@ function findNameOffer(connectionId: string, input: string, typed: TypedPath | n
     ...(progress === null ? describeList(connectionId) : [progress]),
   ].join(' ');
 
-  const matches: PathFieldChoice[] = [...sure, ...byTitle.map(toAction)];
+  // A znode that only the automatic read has found, such as `health-checker`, must not take Enter from a command.
+  const leading = byTitle.length > 0 ? findPaths(connectionId, query, typed, { skipsAutomaticList: true }).sure : sure;
+  const matches: PathFieldChoice[] = [...new Set([...leading, ...byTitle.map(toAction), ...sure])];
   const rest = matches.length > 0 ? [...guesses, ...scans] : [...scans, ...guesses];
   const offer = { choices: [...matches, ...rest, ...others.map(toAction)], note };
 
   const isChecking = typed?.state === 'pending';
   // The tree keeps the root's children current, so a match for a single name need not wait.
-  const mayBeOutranked = isChecking && text.includes('/') && sure[0] !== typed.path;
-  if (sure.length > 0) return { ...offer, preselects: true, isPending: mayBeOutranked };
+  const mayBeOutranked = isChecking && text.includes('/') && leading[0] !== typed.path;
+  if (leading.length > 0) return { ...offer, preselects: true, isPending: mayBeOutranked };
   if (byTitle.length > 0) return { ...offer, preselects: isSafeDefault(byTitle[0]) };
   const isPending = isChecking || useAutomaticPathListsStore().isReading(connectionId);
   return { ...offer, preselects: scans.length > 0 && progress === null, isPending };

@@ -100,8 +100,14 @@ export const usePathCompletionStore = defineStore('paths', () => {
   }
 
   /** Returns the known paths that match a fuzzy query best. It sends no request. */
-  function findKnownPaths(connectionId: string, query: string, limit: number): KnownPathMatches {
-    const list = usePathListsStore().of(connectionId);
+  function findKnownPaths(
+    connectionId: string,
+    query: string,
+    limit: number,
+    { skipsAutomaticList = false } = {},
+  ): KnownPathMatches {
+    const stored = usePathListsStore().of(connectionId);
+    const list = skipsAutomaticList && stored?.isAutomatic === true ? undefined : stored;
     const containing = new Set<string>();
     let containingInList = 0;
 

@@ -37,6 +37,8 @@ export interface PathList {
   hasGaps: boolean;
   /** Whether an automatic read has left out names that a search would find. */
   readonly isPartial: boolean;
+  /** Whether the list was read although the user did not ask for it. */
+  readonly isAutomatic: boolean;
 }
 
 export interface SearchedPaths {
@@ -44,6 +46,7 @@ export interface SearchedPaths {
   readonly unreadable: number;
   readonly unlistedPath?: string | undefined;
   readonly isPartial?: boolean;
+  readonly isAutomatic?: boolean;
 }
 
 /** Whether a list has all names that a search of the whole tree could add to it, as of its time. */
@@ -104,7 +107,8 @@ function createList(
   const idle = listLoaded(connectionId).filter(({ path }) => tree.getChildList(path) === null);
   const isPartial = result.isPartial === true;
   const hasGaps = isPartial || result.unreadable > 0 || result.unlistedPath !== undefined;
-  return { ...read, hasGaps, isPartial, applied: new WeakSet(idle.map(({ names }) => names)) };
+  const isAutomatic = result.isAutomatic === true;
+  return { ...read, hasGaps, isPartial, isAutomatic, applied: new WeakSet(idle.map(({ names }) => names)) };
 }
 
 export const usePathListsStore = defineStore('pathLists', () => {
@@ -188,10 +192,12 @@ export const useAutomaticPathListsStore = defineStore('automaticPathLists', () =
     startedAtMs.set(connectionId, Date.now());
     reading.add(connectionId);
     const signal = AbortSignal.timeout(AUTOMATIC_READ_TIMEOUT_MS);
+    const read = async () => ({
+      ...(await getBackend().call('tree.listPaths', { connectionId }, { signal })),
+      isAutomatic: true,
+    });
     // After a failure, the field offers to read the names, and shows the error of that read.
-    await lists
-      .record(connectionId, '/', () => getBackend().call('tree.listPaths', { connectionId }, { signal }))
-      .catch(() => undefined);
+    await lists.record(connectionId, '/', read).catch(() => undefined);
     reading.delete(connectionId);
   }
 
