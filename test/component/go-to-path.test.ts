@@ -162,6 +162,17 @@ test.for([
   expect(names.state.phase).toBe('idle');
 });
 
+test('Enter on an abbreviation of a known path does not search a large tree', async () => {
+  const { type, connectionId, expectEnterToOpen } = await openField(5_001);
+  for (const path of ['/config/shop/application.yml', STATE]) useWorkbenchStore().openNode(connectionId, path);
+  await type('app.yml');
+  await findControl('Read all names');
+  expect(getSelected()).toBeUndefined();
+
+  await press(FIELD, 'ArrowDown');
+  await expectEnterToOpen('/config/shop/application.yml');
+});
+
 test('Enter opens a typed path if the server does not say whether it exists', async () => {
   const { harness, type, expectEnterToOpen } = await openField(5_001);
   vi.spyOn(harness.client, 'exists').mockRejectedValue(new Error('no reply'));

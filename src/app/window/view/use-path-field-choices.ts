@@ -162,7 +162,9 @@ function findNameOffer(connectionId: string, input: string, typed: TypedPath | n
   // A znode that only the automatic read has found, such as `health-checker`, must not take Enter from a command.
   const leading = byTitle.length > 0 ? findPaths(connectionId, query, typed, { skipsAutomaticList: true }).sure : sure;
   const matches: PathFieldChoice[] = [...new Set([...leading, ...byTitle.map(toAction), ...sure])];
-  const rest = matches.length > 0 ? [...guesses, ...scans] : [...scans, ...guesses];
+  // An abbreviation and Enter must not start the scan of a tree that may be large.
+  const prefersGuesses = guesses.length > 0 && !coversTree(usePathListsStore().of(connectionId));
+  const rest = matches.length > 0 || prefersGuesses ? [...guesses, ...scans] : [...scans, ...guesses];
   const offer = { choices: [...matches, ...rest, ...others.map(toAction)], note };
 
   const isChecking = typed?.state === 'pending';
@@ -171,7 +173,7 @@ function findNameOffer(connectionId: string, input: string, typed: TypedPath | n
   if (leading.length > 0) return { ...offer, preselects: true, isPending: mayBeOutranked };
   if (byTitle.length > 0) return { ...offer, preselects: isSafeDefault(byTitle[0]) };
   const isPending = isChecking || useAutomaticPathListsStore().isReading(connectionId);
-  return { ...offer, preselects: scans.length > 0 && progress === null, isPending };
+  return { ...offer, preselects: scans.length > 0 && progress === null && !prefersGuesses, isPending };
 }
 
 export function usePathFieldChoices() {
