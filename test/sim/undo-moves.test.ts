@@ -108,6 +108,29 @@ test.each([
   expect(items.map(({ path, reason }) => `${path} ${reason}`)).toEqual(skipped);
 });
 
+test('a move is undone although the parents of a lock, which it could not delete, are gone since', async () => {
+  const { world, create, newest, undo, paths } = await setUpOpen('/t', '/t/a', '/t/a/x');
+  for (const path of ['/t/a/locks', '/t/a/locks/job']) await create(path, OPEN_ACL_TEXT, CreateMode.PERSISTENT, '');
+  await create('/t/a/locks/job/lock-', OPEN_ACL_TEXT, CreateMode.EPHEMERAL_SEQUENTIAL);
+  await move(world, 'stop');
+  for (const path of ['/t/a/locks/job/lock-0000000000', '/t/a/locks/job', '/t/a/locks'])
+    await world.run(world.other.delete(path, -1));
+
+  expect([await undo(await newest()), paths()]).toEqual([[], ['/t', '/t/a', '/t/a/x']]);
+});
+
+test('the only copy of an empty leaf stays with its empty parent, because its name is the information', async () => {
+  const { world, create, newest, undo, paths } = await setUpOpen('/t', '/t/a', '/t/a/z');
+  for (const path of ['/t/a/hosts', '/t/a/hosts/h1']) await create(path, OPEN_ACL_TEXT, CreateMode.PERSISTENT, '');
+  await create('/t/b', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'old /t/a');
+  await create('/t/b/z');
+  await move(world, 'stop');
+  for (const path of ['/t/a/hosts/h1', '/t/a/hosts']) await world.run(world.other.delete(path, -1));
+
+  await undo(await newest());
+  expect(paths()).toContain('/t/b/hosts/h1');
+});
+
 test('a value that a move has overwritten stays until the source is restored', async () => {
   const { world, create, newest, undo } = await setUpOpen('/t', '/t/a', '/t/b');
   await move(world, 'overwrite');

@@ -3,6 +3,7 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ZooError } from '#core/model/errors.ts';
+import type { Stat } from '#core/model/stat.ts';
 import { holdsCopiedData, isCopiedZnode } from '#core/transfer/archive/originals.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
 import type { OnlyCopy } from '../contract/history.ts';
@@ -132,6 +133,12 @@ async function hasOriginal(
   return original !== null && !isPlaceholderBeforeImage(original) && holdsCopiedData(tools, original, hash);
 }
 
+/**
+ * Such a copy holds no value, and its children are checked themselves. Its original is often the container of a lock,
+ * which the move could not delete, and which the server has deleted since.
+ */
+const isEmptyParent = ({ dataLength, cversion }: Stat): boolean => dataLength === 0 && cversion > 0;
+
 /** The undo leaves a copy alone if it is gone, or if another client has changed it. */
 async function wouldRemoveCopy(
   { tools, conflicts, signal }: OnlyCopyCheck,
@@ -139,7 +146,7 @@ async function wouldRemoveCopy(
   bulk: ZooKeeper,
 ): Promise<boolean> {
   const copy = await readBeforeImageInBulk(bulk, path, 'delete', signal);
-  if (copy === null) return false;
+  if (copy === null || isEmptyParent(copy.stat)) return false;
   const isUnknown = hash === null || isPlaceholderBeforeImage(copy);
   return conflicts === 'overwrite' || isUnknown || holdsCopiedData(tools, copy, hash);
 }
