@@ -282,6 +282,8 @@ export interface ZooKeeper {
   /**
    * Returns the number of znodes on the whole server, also outside a chroot, from a `srvr` reply of the last minute. It
    * is null if the client is not connected or the server does not report it. The promise never rejects.
+   *
+   * @internal
    */
   readServerZnodeCount(): Promise<number | null>;
 

@@ -155,7 +155,9 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
       const { stat } = await (await connect('zk1')).getData('/');
       export const zxid: bigint = stat.mzxid;
       // @ts-expect-error An unresolved type would be \`any\`, and would accept this.
-      export const text: string = stat.mzxid;`,
+      export const text: string = stat.mzxid;
+      // @ts-expect-error An internal member is not declared.
+      await (await connect('zk1')).readServerZnodeCount();`,
     );
     const compiler = join(REPOSITORY, 'node_modules/typescript-native/bin/tsc');
     const options = ['--noEmit', '--strict', '--module', 'nodenext', '--target', 'es2023'];
