@@ -93,12 +93,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'haproxy'], 'a read that kills i
 
   test('waits on three voters, although two observers serve', async () => {
     await using ensemble = await startFragileEnsemble({ tree: FATAL_LIST, observers: 2 });
-    // The session must begin on a voter. The observers become reachable once it has.
-    const observers = ensemble.group.servers.slice(3);
-    await Promise.all(observers.map((server) => server.pause()));
-    const waiting = expectWait('export SERVERS / -o NEW', ensemble.group.connectString);
+    const { servers } = ensemble.group;
+
+    // The session must begin on a voter, so the observers become reachable only once it has. Paused observers would fall
+    // behind, and a new leader has no heap to send them snapshots.
+    const observers = await Promise.all(
+      servers.slice(3).map(({ clientPort }) => startFaultProxy({ port: clientPort })),
+    );
+    for (const proxy of observers) onTestFinished(() => proxy.close());
+    await Promise.all(observers.map((proxy) => proxy.reset()));
+
+    const addresses = [...servers.slice(0, 3), ...observers].map(({ connectString }) => connectString);
+    const waiting = expectWait('export SERVERS / -o NEW', addresses.join(','));
     await expect.poll(ensemble.countOutOfMemoryErrors, LONG).toBe(1);
-    for (const server of observers) server.resume();
+    await Promise.all(observers.map((proxy) => proxy.heal()));
     await waiting;
     expect(await ensemble.heal()).toEqual({ deaths: 1, fewestVoters: 2 });
   }, 600_000);
