@@ -5,9 +5,6 @@
   - scenarios: [find/dubbo, tree/irregular]
     aspects: ['step*.cost.requests']
     reason: A batch of lists is bounded in bytes, so it starts small.
-  - scenarios: [find/kafka]
-    aspects: [step2.cost.requests, step2.cost.bytes]
-    reason: The simpler survey reads about 500 more stats before a limit ends the search; no reply is larger.
   - scenarios: [find/limit-before-wide-parent]
     aspects: [server.survived]
     reason: A search with a limit no longer reads a heavy list ahead.

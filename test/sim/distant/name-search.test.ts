@@ -9,7 +9,9 @@ import { CancelledError } from '#core/model/errors.ts';
 import { JobController } from '#core/transfer/control.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { LiveSubtreeWalker } from '#core/transfer/walk/live-walk.ts';
+import type { SearchHit } from '#features/search/contract.ts';
 import { findMatchingNodes } from '#features/search/service/find-nodes.ts';
+import { listKafkaTopicPaths } from '../../support/kafka-topics.ts';
 import { listMixedTreePaths } from '../../support/mixed-tree.ts';
 import { DistantServer, listTreePaths } from './server.ts';
 
@@ -80,9 +82,11 @@ async function findUpTo(server: DistantServer, name: string, limit: number, read
   const filter = parseFilter(`below /t and name ${name}`).filter!;
   const startMs = clock.nowMs;
   const hits: string[] = [];
-  const search = findMatchingNodes(context, filter, { nowMs: 0, zoneMinutes: 0, sessionsOf: new Map() }, (hit) => {
+  const onHit = (hit: SearchHit): void => {
     if (hits.length < limit && hits.push(`${hit.path} ${hit.stat?.czxid}`) === limit) control.cancel();
-  });
+  };
+  const filterContext = { nowMs: 0, zoneMinutes: 0, sessionsOf: new Map() };
+  const search = findMatchingNodes(context, filter, filterContext, onHit, { mayStopEarly: true });
   await expect(search).rejects.toThrow(CancelledError);
   const roundTrips = Math.round((clock.nowMs - startMs) / ROUND_TRIP_MS);
   const { requests } = endpoint;
@@ -107,4 +111,15 @@ test('a search with a limit finds the same hits with fewer requests, and then se
     expect(names.requests, name).toBeLessThan(withStats.requests / 2);
     expect(names.roundTrips, name).toBeLessThanOrEqual(withStats.roundTrips + lag);
   }
+}, 120_000);
+
+test("a search that reaches its limit early in Kafka's topics reads few stats ahead", async () => {
+  const server = await DistantServer.start({ roundTripMs: ROUND_TRIP_MS });
+  await server.populate(listKafkaTopicPaths('/t', 3_000, 1));
+
+  const withStats = await server.run(findUpTo(server, 'state', 5, true));
+  const names = await server.run(findUpTo(server, 'state', 5, false));
+  expect(names.hits).toEqual(withStats.hits);
+  expect(names.requests).toBeLessThan(withStats.requests / 3);
+  expect(names.roundTrips).toBeLessThanOrEqual(withStats.roundTrips);
 }, 120_000);

@@ -173,12 +173,12 @@ export class NameSurvey {
     if (this.#finder !== null && isRoundDue && endpoint.control?.paused !== true) this.#beginRound(this.#finder);
   }
 
-  /** Sends the chosen stats that the scheduler has room for. */
-  send(): void {
+  /** Sends the chosen stats that the scheduler has room for, up to a share of its window. */
+  send(windowShare = Infinity): void {
     const { scheduler, control } = this.#walk.endpoint;
     if (control?.paused === true) return;
 
-    while (this.#queue.length > 0 && scheduler.hasRoom) {
+    while (this.#queue.length > 0 && scheduler.hasRoom && this.#outstanding < windowShare * scheduler.window) {
       const relative = this.#queue.pop() as string;
       if (!this.bound.isFinished(relative)) this.#trackInRound(this.readMetadata(relative));
     }

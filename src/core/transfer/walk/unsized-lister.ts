@@ -17,6 +17,8 @@ const MAX_BATCH_REQUEST_BYTES = 256 * 1024;
 const OP_OVERHEAD_BYTES = 24;
 /** Until this many results, the walk sends before the survey, so that the first hits come no later. */
 const FIRST_RESULTS = 128;
+/** A walk with a limit may end within those results, which would waste the survey's stats. */
+const EARLY_SURVEY_WINDOW_SHARE = 1 / 4;
 const GETCHILDREN = 8;
 const NO_NAMES = sortChildNames([]);
 
@@ -96,7 +98,9 @@ export class UnsizedLister {
 
   endPlan(): void {
     this.#flush();
-    this.survey.send();
+
+    const mayEndSoon = this.#walk.options.mayStopEarly === true && this.survey.finishedZnodes < FIRST_RESULTS;
+    this.survey.send(mayEndSoon ? EARLY_SURVEY_WINDOW_SHARE : Infinity);
   }
 
   /** Lets the walk read every further stat, and withdraws the batches that have not been sent. */
