@@ -60,6 +60,13 @@ test('a collapsed group hides its connections, except from the filter', async ()
   expect(readList()).toBe('dev a b prod c d');
 });
 
+test('the first control of a filtered list opens the first match', async () => {
+  await openStartPage();
+  await findControl('Actions for group prod');
+  await fill(/^Filter by name/, 'prod');
+  expect(document.querySelector('.profiles button:not([disabled])')?.textContent.trim()).toBe('c');
+});
+
 test('a rename warns about scripts, refuses a taken name, and keeps the position and folding', async () => {
   const { listSaved } = await openStartPage(
     '{"version":1,"groupNames":["prod","dev"],"profileIds":[],"collapsedKeys":["group dev"]}',

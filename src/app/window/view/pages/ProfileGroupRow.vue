@@ -41,7 +41,8 @@ const menu = computed(() => {
       </button>
     </th>
     <td>
-      <DropdownMenu v-if="menu.length > 0" :items="menu" align="end">
+      <!-- After the user has typed a filter, Tab and Enter must open the first match. -->
+      <DropdownMenu v-if="menu.length > 0 && !isFiltered" :items="menu" align="end">
         <IconButton size="small" :icon="Ellipsis" :label="t('start.group.actions', { name: group.title })" />
       </DropdownMenu>
     </td>
