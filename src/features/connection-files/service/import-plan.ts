@@ -163,8 +163,7 @@ function readAnyFormat(
   text: string,
   home: HomeFolderFiles | undefined,
 ): { readonly tool: ConnectionFileSourceApp; readonly found: ImportedConnection[] } {
-  const unwrapped = unwrapJson(text);
-  const json = /^[{[]/.test(unwrapped.trimStart()) ? parseJson(unwrapped) : undefined;
+  const json = readJson(text);
   const readers: readonly (readonly [ConnectionFileSourceApp, () => ImportedConnection[] | null])[] = [
     ['Zooscope', () => readTeamConnectionFile(json, home)],
     ['PrettyZoo', () => readPrettyZooConnections(json)],
@@ -192,6 +191,22 @@ function readAnyFormat(
   );
 }
 
+/** Returns undefined if the text has another format. */
+function readJson(text: string): unknown {
+  if (/^[{[]/.test(text.trimStart())) return parseJson(text);
+
+  const unwrapped = unwrapJson(text);
+  if (unwrapped === null) return undefined;
+
+  try {
+    return parseJson(unwrapped);
+  } catch (error) {
+    // A file such as devcontainer.json has further comments and trailing commas, but its variables can be read as text.
+    if (readZooNavigatorConnections(extractEnvFromText(text)) === null) throw error;
+    return undefined;
+  }
+}
+
 /** Whitespace, comments and the opening line of a Markdown code block, such as "```json". */
 const PREAMBLE = /^(?:\s+|(?:#|\/\/|```).*|\/\*[^]*?\*\/|<!--[^]*?-->)*/;
 /** This excludes an INI section such as `[Service]`, and a template such as `{{ if }}`. */
@@ -199,10 +214,10 @@ const JSON_START = /^(?:\{\s*"|\[\s*["{])/;
 const CLOSING_FENCE = /^```[^]*/m;
 
 /** Removes what surrounds JSON that was copied from a wiki or a chat. The lines keep their numbers for error messages. */
-function unwrapJson(text: string): string {
+function unwrapJson(text: string): string | null {
   const [preamble = ''] = PREAMBLE.exec(text) ?? [];
   const body = text.slice(preamble.length);
-  if (!JSON_START.test(body)) return text;
+  if (!JSON_START.test(body)) return null;
 
   return preamble.replace(/[^\n]/g, '') + body.replace(CLOSING_FENCE, '');
 }

@@ -241,6 +241,18 @@ test('an error in JSON below a comment names the line of the file', () => {
   expect(() => plan('# one\n# two\n{"servers":[] "x"}')).toThrow('line 3');
 });
 
+test('the variables of JSON with comments and trailing commas are read', () => {
+  const text = `// Our tools
+{
+  "containerEnv": {
+    // Production
+    "CONNECTION_PROD_NAME": "orders",
+    "CONNECTION_PROD_CONN": "zk1:2181",
+  },
+}`;
+  expect(plan(text).entries).toMatchObject([{ name: 'orders', state: 'new', draft: { connectString: 'zk1:2181' } }]);
+});
+
 test('a section below a comment is not taken for JSON', () => {
   expect(plan('# ZooInspector\n[connection]\nhosts=zk1:2181').entries).toMatchObject([{ state: 'new' }]);
 });
