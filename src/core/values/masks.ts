@@ -22,9 +22,6 @@ const DESCRIPTIVE_NAME =
 const PROPERTY_WORDS = /(?<!\bby) (?:time|seconds|count|length|size|head|prefix|type|name|(?:de)?serializer)$/;
 /** After these words, a text such as that of `password.name` may be the password itself. */
 const PASSWORD_WORD = /pass|pw|secret|密/;
-const PUBLIC_KEY_WORDS = /(?<!\bno[nt] )\bpublic ?keys?$/;
-/** Matches the words of a name such as `secretAndPublicKey`, whose value is not only a public key. */
-const MORE_THAN_PUBLIC_KEY = /pass|pw|private|secret|credential|密|\b(?:and|or|with)\b/;
 const BELOW_SECRETS = /(?:^|[._])secrets[._]/i;
 const BOOLEAN = /^(?:true|false)$/i;
 const NUMBER = /^-?\d+(?:\.\d+)?$/;
@@ -61,14 +58,9 @@ const toWords = (name: string): string =>
     .replace(/[^\p{L}\p{N}]+/gu, ' ')
     .toLowerCase();
 
-function isPublicKey(name: string): boolean {
-  const words = toWords(name.slice(name.lastIndexOf('.') + 1));
-  return PUBLIC_KEY_WORDS.test(toWords(name)) && !MORE_THAN_PUBLIC_KEY.test(words);
-}
-
 /** Everything below `secrets` is one, even a URL. */
 const isDescriptive = (name: string): boolean =>
-  isPublicKey(name) || (DESCRIPTIVE_NAME.test(name) && !namesOwner(name) && !BELOW_SECRETS.test(name));
+  DESCRIPTIVE_NAME.test(name) && !namesOwner(name) && !BELOW_SECRETS.test(name);
 
 /** `true` and `false` are no secrets under any name. */
 export const isBooleanText = (text: string): boolean => BOOLEAN.test(text.trim());

@@ -172,14 +172,10 @@ function* findInIniSections(text: string, isSecret: SecretTest): Generator<Found
   }
 }
 
-/**
- * The ranges are not sorted, and may overlap.
- *
- * @param includesLaterComments Whether all commented-out YAML directly after a secret counts as a part of it.
- */
-export function findNestedSecrets(text: string, isSecret: SecretTest, includesLaterComments: boolean): FoundSecret[] {
+/** The ranges are not sorted, and may overlap. */
+export function findNestedSecrets(text: string, isSecret: SecretTest): FoundSecret[] {
   return [
-    ...(/^\s*</.test(text) ? findInXml(text, isSecret) : findInYaml(text, isSecret, includesLaterComments)),
+    ...(/^\s*</.test(text) ? findInXml(text, isSecret) : findInYaml(text, isSecret)),
     ...findValuesAfterNames(text, isSecret),
     ...findValuesBeforeNames(text, isSecret),
     ...findInAssignments(text, isSecret),

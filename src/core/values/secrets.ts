@@ -87,7 +87,7 @@ export function findSecretSpans(text: string, rules?: MaskRules): SecretSpan[] {
       ? SECRET_HINT.test(name) && isSecretName(name) && !rules?.isExempt(name)
       : !rules?.isExempt(`${parent}.${name}`);
   const named = findNamedValues(text, (name) => isSecret(name), rules);
-  const nested = findNestedSecrets(text, isSecret, rules === undefined)
+  const nested = findNestedSecrets(text, isSecret)
     .filter((found) => !rules?.isReadable(found))
     .map(({ start, end }) => ({ start, end }));
 

@@ -30,12 +30,7 @@ interface Parent {
   readonly hasValue: boolean;
 }
 
-/** @param includesLaterComments Whether all commented-out settings directly after a secret count as secrets. */
-export function* findInYaml(
-  text: string,
-  isSecret: SecretTest,
-  includesLaterComments: boolean,
-): Generator<FoundSecret> {
+export function* findInYaml(text: string, isSecret: SecretTest): Generator<FoundSecret> {
   const parents: Parent[] = [];
   let comments: YamlLine[] = [];
 
@@ -45,7 +40,7 @@ export function* findInYaml(
       continue;
     }
 
-    if (comments.length > 0) yield* findInComments(text, comments, parents, line, isSecret, includesLaterComments);
+    if (comments.length > 0) yield* findInComments(text, comments, parents, line, isSecret);
     comments = [];
 
     closeParents(parents, line.indent);
@@ -53,7 +48,7 @@ export function* findInYaml(
     else yield* visitSetting(text, line, parents, isSecret);
   }
 
-  yield* findInComments(text, comments, parents, undefined, isSecret, includesLaterComments);
+  yield* findInComments(text, comments, parents, undefined, isSecret);
 }
 
 /** Skips empty lines. */
@@ -111,7 +106,6 @@ function* findInComments(
   parents: readonly Parent[],
   nextLine: YamlLine | undefined,
   isSecret: SecretTest,
-  includesLaterComments: boolean,
 ): Generator<FoundSecret> {
   const previous = parents.at(-1);
   const maps = parents.filter(({ hasValue }) => !hasValue);
@@ -126,7 +120,8 @@ function* findInComments(
       yield* visitSetting(text, line, maps, isSecret);
       if (maps.at(-1)?.hasValue) maps.pop();
 
-      if (includesLaterComments && previous) yield* visitSetting(text, line, [previous], isSecret);
+      // A comment directly after a secret may hold its old value, whatever its indentation.
+      if (previous) yield* visitSetting(text, line, [previous], isSecret);
     }
   }
 }

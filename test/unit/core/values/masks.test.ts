@@ -47,13 +47,13 @@ test.each([
   'metadata format version: 1\ndate column: \nprimary key: id\npartition key: day\nsorting key: id\nkey: «x»\n',
   'u?secrets.url=«x&u?password=[a, b]»&a=1',
   'account: a\nprimary key: «x»\n',
-  'db:\n  password: «x»\n#  redis:\n#    host: a\n#    password: «y»\n  # port: 1\n',
-  'secrets:\n  db: «x»\n#  old: «y»\n#redis:\n#  host: a\nport: 1',
-  'secrets:\n  db: «x»\n# old: «y»\n  api: «z»\n# host: a\n',
-  'password: «x»\n#tokens:\n#  - «y»\n#  old: «z»\n#host: a',
+  'db:\n  password: «x»\n  # previous: «y»\n  host: a\n  # port: 1\n',
+  'secrets:\n  db: «x»\n#  old: «y»\nport: 1\n#redis:\n#  host: a',
+  'secrets:\n  db: «x»\n# old: «y»\n  api: «z»\n# last: «w»\n',
+  'password: «x»\n#tokens:\n#  - «y»\n#  old: «z»\nport: 1\n#host: a',
   'secrets: «{}»\n  «# db: x»\n',
   'token.enabled=true\nsecrets.rotate=False\nsecrets.url=true\npassword=«true story»\npin.password=«123456»',
-  'jwt:\n  publicKey: |\n    MIIB\n  privateKey: «x»\n  nonPublicKey: «y»\n  passwordOfPublicKey: «z»',
+  'jwt:\n  publicKey: |\n    «MIIB»\n  privateKey: «x»\n  nonPublicKey: «y»\n  passwordOfPublicKey: «z»',
   'password.length=8\npassword.name=«x»\nsecrets.size=«8»\ntoken.account=«x»\ntokensByName=«a:x,b:y»',
   'token-name:\n  alice: «x»\ntoken-type:\n- «y»\ntoken-size: «[1, 2]»\npassword:\n  length: 8\n  type: «z»',
   'secrets:\n  token-type: «x»\n  count: «5»',
@@ -62,11 +62,11 @@ test.each([
   'storm.zookeeper.auth.payload: "«pw1»"\nauth:\n  scheme: digest\n  payload: «app:pw1»',
   'digest=md5\nacl=digest:app:hash:r\npayload=order:17\nzk.superDigest=«super:x»',
   'addauth digest app:«pw1»',
-  'jwt:\n  publicKey: |\n    -----BEGIN PRIVATE KEY-----\n    «MIIE\n    ab==»\n    -----END PRIVATE KEY-----\n  ttl: 5',
-  'jwt:\n  publicKey: |\n    -----BEGIN PUBLIC KEY-----\n    MIIB\n    -----END PUBLIC KEY-----',
-  '<publicKey>\r\n\t-----BEGIN EC PRIVATE KEY-----\r\n\t«MIIE»\r\n\t-----END EC PRIVATE KEY-----\r\n</publicKey>',
-  '{"publicKey":"-----BEGIN PRIVATE KEY-----«\\nMIIE\\n»-----END PRIVATE KEY-----"}',
-  'secretAndPublicKey=«x»\ntokenAndPublicKey=«y»\nAPI_KEY_AND_PUBLIC_KEY=«z»\ntokenPublicKey=MIIB',
+  'jwt:\n  pem: |\n    -----BEGIN PRIVATE KEY-----\n    «MIIE\n    ab==»\n    -----END PRIVATE KEY-----\n  ttl: 5',
+  'jwt:\n  pem: |\n    -----BEGIN PUBLIC KEY-----\n    MIIB\n    -----END PUBLIC KEY-----',
+  '<pem>\r\n\t-----BEGIN EC PRIVATE KEY-----\r\n\t«MIIE»\r\n\t-----END EC PRIVATE KEY-----\r\n</pem>',
+  '{"pem":"-----BEGIN PRIVATE KEY-----«\\nMIIE\\n»-----END PRIVATE KEY-----"}',
+  'publicKey: |\n  «-----BEGIN PGP PRIVATE KEY BLOCK-----\n  lQOY\n  -----END PGP PRIVATE KEY BLOCK-----»\nttl: 5',
   'Server { a.DigestLoginModule required\n  user_app="«pw1»";\n};',
   'user:\n  client-certificate-data: LS0t\n  client-key-data: «LS0u»\n',
   '[db]\nhost = a\n[secrets]\ndb = «a #b»\n  «more»\n; old = «x»\n; A note\napi: "«y»"\n\n[cache]\nhost = b',
@@ -82,11 +82,11 @@ test('a name that only describes a secret is not masked, unless it is below a se
   expect(names.filter(isMaskedName)).toEqual(['/secrets/db-url', 'service.token']);
 });
 
-test('a path such as passwordsByName stays masked, and that of a public key does not', () => {
-  expect(['/a/passwordsByName', '/a/token-type', '/a/publicKey'].map(isMaskedName)).toEqual([true, true, false]);
+test('a path such as passwordsByName or publicKey stays masked', () => {
+  expect(['/a/passwordsByName', '/a/token-type', '/a/publicKey'].map(isMaskedName)).toEqual([true, true, true]);
 });
 
-test.each(['password: x\n# host: v4lue', 'token.type=v4lue', 'publicKey=v4lue', 'token:\n  name: v4lue'])(
+test.each(['token.type=v4lue', 'token:\n  name: v4lue'])(
   'redaction still removes what the window shows in %j',
   (text) => {
     expect(maskText(text)).toContain('v4lue');
@@ -144,7 +144,7 @@ test.each([
   ['auth.token', true],
   ['password.name', true],
   ['secrets.type', true],
-  ['rsa.publicKey', false],
+  ['rsa.publicKey', true],
   ['db.host', false],
   ['pool.max', false],
   ['auth.token-uri', false],
