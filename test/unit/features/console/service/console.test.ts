@@ -172,6 +172,29 @@ test('a job is offered as a command only if an equivalent command exists', () =>
   const file = { kind: 'file', file: '/a.jsonl', below: '' } as const;
   const files = [file, { ...file, below: 'x' }, { ...file, edited: true }];
   expect(files.map((from) => jobToConsoleCommand({ ...work, from }))).toEqual(['cp -r json:///a.jsonl /z', null, null]);
+
+  const dataDirectory = { ...file, file: '/data', at: 7n };
+  const { connectionId, path, acl, ephemerals } = work;
+  const exported = {
+    kind: 'export',
+    connectionId,
+    path,
+    acl,
+    ephemerals,
+    file: '/a.jsonl',
+    compression: 'none',
+    overwriteFile: false,
+  } as const;
+  const moved = { ...work, kind: 'move', policy: 'stop' } as const;
+  expect([exported, moved].map(jobToConsoleCommand)).toEqual(['cp -r /z json:///a.jsonl', "mv '/x y' /z"]);
+  expect(
+    [
+      { ...work, reviewed: true },
+      { ...moved, reviewed: true },
+      { ...work, from: dataDirectory },
+      { ...exported, from: dataDirectory },
+    ].map(jobToConsoleCommand),
+  ).toEqual([null, null, null, null]);
 });
 
 test.each<[WriteRiskLevel, string, string | null, string]>([

@@ -17,8 +17,6 @@ type FieldRules<Spec> = {
 const FORMATTED = (): boolean => true;
 /** The field does not change which znodes the job reads or writes. */
 const IRRELEVANT = (): boolean => true;
-/** The field narrows or changes what the job writes, but the command is offered without it. */
-const OMITTED = (): boolean => true;
 const MUST_BE_UNSET = (value: unknown): boolean => value == null;
 const MUST_BE_ON = (value: boolean): boolean => value;
 const MUST_BE_OFF = (value: boolean | undefined): boolean => value !== true;
@@ -51,7 +49,7 @@ const EXPORT_RULES: FieldRules<JobSpec<'export'>> = {
   isSnapshot: IRRELEVANT,
   removeExtra: IRRELEVANT,
   confirmedDeletions: IRRELEVANT,
-  from: IRRELEVANT,
+  from: MUST_BE_UNSET,
   consistency: IRRELEVANT,
 };
 
@@ -73,7 +71,7 @@ const WRITE_RULES: FieldRules<JobSpec<'write'>> = {
   only: MUST_BE_UNSET,
   exclude: MUST_BE_UNSET,
   mappings: MUST_BE_UNSET,
-  reviewed: OMITTED,
+  reviewed: MUST_BE_OFF,
 };
 
 const MOVE_RULES: FieldRules<JobSpec<'move'>> = {
@@ -84,7 +82,7 @@ const MOVE_RULES: FieldRules<JobSpec<'move'>> = {
   keepCounters: MUST_BE_UNSET,
   children: MUST_BE_UNSET,
   mappings: MUST_BE_UNSET,
-  reviewed: OMITTED,
+  reviewed: MUST_BE_OFF,
 };
 
 /** `json://` names a whole, unedited export. */
@@ -94,12 +92,12 @@ const FILE_RULES: FieldRules<Extract<TransferSourceOrTarget, { kind: 'file' }>> 
   edited: MUST_BE_OFF,
   config: MUST_BE_UNSET,
   snapshot: IRRELEVANT,
-  at: OMITTED,
+  at: MUST_BE_UNSET,
 };
 
 /**
  * Returns the console command that is equivalent to a job. Returns null if there is none, for example if the job lists
- * the znodes that it covers, uses unsupported options or spans two ensembles.
+ * the znodes that it covers, writes a review's selection, uses unsupported options or spans two ensembles.
  */
 export function jobToConsoleCommand(spec: AnyTransferJobSpec): string | null {
   const { on: formatCommand, setAcl: formatSetAcl } = consoleCommandFormatters;
