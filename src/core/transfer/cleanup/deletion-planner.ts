@@ -41,7 +41,8 @@ const OBSTACLE_PROBLEMS: Readonly<Record<SubtreeObstacle['reason'], string>> = {
   changed: 'changed after the preview or the start of the job',
   excluded: 'is excluded by the filter',
   age: 'does not have the age that the filter requires',
-  denied: 'has an ACL that does not let this session delete its children',
+  denied:
+    'has an ACL that does not let this session delete its children. Add credentials. If the server runs with skipACL=yes, delete this match with "zooscope delete --recursive"',
 };
 const LOCK_ROLES: ReadonlySet<string | undefined> = new Set(['exclusive', 'candidate', 'read', 'write', 'lease']);
 

@@ -259,8 +259,9 @@ test('a server that masks the digest hash checks ACLs, so the match stays whole'
   const ensemble = createJobs();
   ensemble.node('/t/job-2/a').acl = READ_ONLY_WITH_OWNER;
 
-  const { end } = await runTransferJob(createSpec(ensemble));
+  const { end, items } = await runTransferJob(createSpec(ensemble));
 
   expect(end.progress.leftOut).toEqual({ denied: 1 });
+  expect(items.find(({ reason }) => reason === 'denied')?.message).toMatch(/skipACL=yes.*delete --recursive/);
   expect(listRemaining(ensemble)).toEqual(['job-2', 'job-2/a', 'job-2/a/b', 'other']);
 });
