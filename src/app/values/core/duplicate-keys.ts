@@ -1,7 +1,7 @@
 /** Finds a key that an edit has repeated. Applications then drop one of the values, or reject the text. */
 
 import { parseJsonFields } from '#core/values/fields/json-fields.ts';
-import { listAllFields, type FieldParser } from '#core/values/fields/model.ts';
+import { listAllFields, listPathSteps, type FieldParser } from '#core/values/fields/model.ts';
 import { parsePropertiesFields } from '#core/values/fields/properties-fields.ts';
 import { MAX_SETTINGS_LENGTHS, type SettingsSyntax } from '#core/values/fields/read-settings.ts';
 import { parseYamlFields } from '#core/values/fields/yaml-fields.ts';
@@ -59,7 +59,7 @@ function listDuplicates(syntax: SettingsSyntax, text: string): NamedDuplicate[] 
         firstOffsets.set(key, keyRange.start);
       } else if (!skippedKeys.has(key)) {
         skippedKeys.add(key);
-        const location = JSON.stringify(value.path.filter((step) => typeof step === 'string'));
+        const location = JSON.stringify(listPathSteps(value.path).filter((step) => typeof step === 'string'));
         duplicates.push({ key, location, at: keyRange.start, firstAt });
       }
     }

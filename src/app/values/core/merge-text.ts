@@ -5,7 +5,13 @@
 
 import { FIELD_PARSERS } from '#core/values/fields/parsers.ts';
 import { guessFieldSyntax, hasFields } from '#core/values/fields/read-settings.ts';
-import { listAllFields, type Field, type FieldParser, type FieldSyntax } from '#core/values/fields/model.ts';
+import {
+  listAllFields,
+  listPathSteps,
+  type Field,
+  type FieldParser,
+  type FieldSyntax,
+} from '#core/values/fields/model.ts';
 import { proposeMergedTexts } from './merge/candidates.ts';
 import {
   catchConflict,
@@ -75,7 +81,7 @@ function checkDottedKeys(sides: Sides<Documents>, merged: Documents): void {
     documents.flatMap((root, index) =>
       listAllFields([root])
         .filter(({ kind }) => kind !== 'map')
-        .map(({ path }) => `${index} ${path.join('.')}`),
+        .map(({ path }) => `${index} ${listPathSteps(path).join('.')}`),
     );
 
   const doubled = findDoubledUnit(mapSides(sides, listSettings), listSettings(merged));

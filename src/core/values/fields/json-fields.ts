@@ -3,10 +3,11 @@ import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../../tasks/ti
 import {
   catchDeepNestingInSteps,
   extendPath,
+  ROOT_PATH,
   type Field,
   type FieldEntry,
   type FieldParser,
-  type FieldPath,
+  type LinkedPath,
   type SourceRange,
 } from './model.ts';
 
@@ -21,12 +22,12 @@ export const parseJsonFieldsInSteps = (text: string): TimeSlicedTask<readonly Fi
 function* readDocument(text: string): TimeSlicedTask<Field[] | null> {
   const errors: ParseError[] = [];
   const root = parseTree(text, errors);
-  return root === undefined || errors.length > 0 ? null : [yield* readField(text, root, [])];
+  return root === undefined || errors.length > 0 ? null : [yield* readField(text, root, ROOT_PATH)];
 }
 
 const rangeOf = ({ offset, length }: Node): SourceRange => ({ start: offset, end: offset + length });
 
-function* readField(text: string, node: Node, path: FieldPath): TimeSlicedTask<Field> {
+function* readField(text: string, node: Node, path: LinkedPath): TimeSlicedTask<Field> {
   const { type, children = [] } = node;
   const range = rangeOf(node);
 
@@ -59,7 +60,7 @@ function* readChildren<Result>(
   return results;
 }
 
-function* readEntry(text: string, property: Node, parent: FieldPath): TimeSlicedTask<FieldEntry> {
+function* readEntry(text: string, property: Node, parent: LinkedPath): TimeSlicedTask<FieldEntry> {
   const [name, value] = property.children as [Node, Node];
   const key = name.value as string;
   return { key, keyRange: rangeOf(name), value: yield* readField(text, value, extendPath(parent, key)) };

@@ -10,6 +10,16 @@ export type FieldSyntax = 'json' | 'yaml' | 'properties' | 'xml';
 /** The keys and list indexes that lead from the root of a document to a field. A dotted key is one step. */
 export type FieldPath = readonly (string | number)[];
 
+/** The path of a field in the tree. It shares its parent's steps, so a deep field needs no more memory than another. */
+export interface LinkedPath {
+  /** Both are undefined for the root of a document. */
+  readonly parent?: LinkedPath;
+  readonly step?: string | number;
+  readonly length: number;
+}
+
+export const ROOT_PATH: LinkedPath = { length: 0 };
+
 /** Offsets in UTF-16 code units. The end is exclusive. */
 export interface SourceRange {
   readonly start: number;
@@ -17,7 +27,7 @@ export interface SourceRange {
 }
 
 interface FieldBase {
-  readonly path: FieldPath;
+  readonly path: LinkedPath;
   /** The value with its quotes or brackets, but without its key, anchor and YAML tag. */
   readonly range: SourceRange;
   readonly anchor?: string;
@@ -71,10 +81,15 @@ export type FieldParser = (text: string) => readonly Field[] | null;
 /** A deeper value counts as unparsable, so code that uses the tree may be recursive. */
 export const MAX_FIELD_DEPTH = 200;
 
-export function extendPath(path: FieldPath, step: string | number): FieldPath {
+export function extendPath(path: LinkedPath, step: string | number): LinkedPath {
   if (path.length >= MAX_FIELD_DEPTH) throw new RangeError('The value is nested too deeply.');
-  // A spread would reserve room for more steps, in every field.
-  return path.concat(step);
+  return { parent: path, step, length: path.length + 1 };
+}
+
+export function listPathSteps(path: LinkedPath): FieldPath {
+  const steps: (string | number)[] = [];
+  for (let at: LinkedPath | undefined = path; at?.step !== undefined; at = at.parent) steps.push(at.step);
+  return steps.reverse();
 }
 
 /** Returns null if `extendPath` or a recursive parser finds that the value is nested too deeply. */

@@ -1,5 +1,5 @@
 import { readPropertyLines, splitPropertyLine, unescapeProperty } from '../properties-text.ts';
-import type { FieldEntry, FieldParser } from './model.ts';
+import { extendPath, ROOT_PATH, type FieldEntry, type FieldParser } from './model.ts';
 
 /** Matches the line continuations at an offset, with the indentation that follows them. */
 const CONTINUATIONS = /(?:\\(?:\r\n?|\n)[ \t\f]*)*/y;
@@ -17,7 +17,7 @@ export const parsePropertiesFields: FieldParser = (text) => {
     entries.push(entry);
   }
 
-  return [{ kind: 'map', path: [], range: { start: 0, end: text.length }, entries }];
+  return [{ kind: 'map', path: ROOT_PATH, range: { start: 0, end: text.length }, entries }];
 };
 
 /** @param joined The entry that begins at `start`, without its line continuations. */
@@ -35,7 +35,7 @@ function readEntry(text: string, start: number, joined: string): FieldEntry | nu
   return {
     key,
     keyRange: { start, end: keyEnd },
-    value: { kind: 'scalar', path: [key], range, type: 'string', style: 'plain', value },
+    value: { kind: 'scalar', path: extendPath(ROOT_PATH, key), range, type: 'string', style: 'plain', value },
   };
 }
 

@@ -10,6 +10,7 @@ import {
   type Field,
   type FieldEntry,
   type FieldPath,
+  type LinkedPath,
   type MapField,
   type SourceRange,
 } from './model.ts';
@@ -83,12 +84,37 @@ const toPosition = (field: Field): Position => ({ field, keyStart: field.range.s
 function dropPrefixesWithValue(positions: readonly Position[]): readonly Position[] {
   if (positions.every(({ remaining }) => remaining.length === 0)) return positions;
 
-  const getName = ({ field, remaining }: Position): string => {
-    const steps = field.path.flatMap((step) => splitDottedKey(String(step)));
-    return steps.slice(0, steps.length - remaining.length).join('.');
-  };
+  const names = new DottedNameIds();
+  const getName = ({ field, remaining }: Position): number => names.getId(field.path, remaining.length);
   const namesWithValue = new Set(positions.filter(({ remaining }) => remaining.length === 0).map(getName));
   return positions.filter((each) => each.remaining.length === 0 || !namesWithValue.has(getName(each)));
+}
+
+/** Gives equal dotted names the same number. The names themselves would repeat a long key for each field below it. */
+class DottedNameIds {
+  readonly #byParentAndStep = new Map<string, number>();
+  /** For each path, the ID of its parent, and then that of each step of its last key. */
+  readonly #byPath = new Map<LinkedPath, number[]>();
+
+  /** @param omittedCount The number of steps to leave out at the end of the last key. */
+  getId(path: LinkedPath, omittedCount = 0): number {
+    const ids = this.#byPath.get(path) ?? this.#listIds(path);
+    this.#byPath.set(path, ids);
+    return ids.at(-1 - omittedCount) ?? 0;
+  }
+
+  #listIds({ parent, step }: LinkedPath): number[] {
+    if (parent === undefined) return [0];
+
+    const ids = [this.getId(parent)];
+    for (const each of splitDottedKey(String(step))) {
+      const key = `${ids.at(-1)}.${each}`;
+      const id = this.#byParentAndStep.get(key) ?? this.#byParentAndStep.size + 1;
+      this.#byParentAndStep.set(key, id);
+      ids.push(id);
+    }
+    return ids;
+  }
 }
 
 class PositionSet {

@@ -4,7 +4,14 @@
  */
 
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
-import { listAllFields, listChildFields, type Field, type ScalarField, type ScalarType } from './model.ts';
+import {
+  listAllFields,
+  listChildFields,
+  listPathSteps,
+  type Field,
+  type ScalarField,
+  type ScalarType,
+} from './model.ts';
 import { readSettings, type Settings, type SettingsProblem } from './read-settings.ts';
 import { resolveAliases, selectFields, type FieldPathStep } from './select-fields.ts';
 import { listScalarSpellings } from './spell-scalar.ts';
@@ -103,9 +110,9 @@ export function* replaceScalar(
 function listEnclosingFields(root: Field, field: Field): Field[] {
   if (root === field) return [field];
 
-  const step = field.path[root.path.length];
+  const step = listPathSteps(field.path)[root.path.length];
   for (const child of listChildFields(root)) {
-    const inner = child.path.at(-1) === step ? listEnclosingFields(child, field) : [];
+    const inner = child.path.step === step ? listEnclosingFields(child, field) : [];
     if (inner.length > 0) return [root, ...inner];
   }
   return [];
@@ -114,7 +121,7 @@ function listEnclosingFields(root: Field, field: Field): Field[] {
 /** A duplicate parent counts too, because parsers then drop one of the blocks or fail. */
 function findDuplicateKeyAbove(root: Field, field: Field): string | undefined {
   for (const parent of listEnclosingFields(root, field)) {
-    const step = field.path[parent.path.length];
+    const step = listPathSteps(field.path)[parent.path.length];
     const namesakes = parent.kind === 'map' ? parent.entries.filter(({ key }) => key === step) : [];
     if (namesakes.length > 1) return String(step);
   }
@@ -144,7 +151,7 @@ function findOnlyChange(before: Settings, after: Settings, target: ScalarField):
 
 /** Compares two fields without their children. */
 function haveSameMeaning(a: Field, b: Field): boolean {
-  const hasSamePlace = a.path.length === b.path.length && a.path.at(-1) === b.path.at(-1);
+  const hasSamePlace = a.path.length === b.path.length && a.path.step === b.path.step;
   if (!hasSamePlace || a.anchor !== b.anchor || a.tag !== b.tag) return false;
 
   if (a.kind === 'scalar' && b.kind === 'scalar') return a.value === b.value && a.type === b.type;

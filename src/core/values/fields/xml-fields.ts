@@ -8,11 +8,12 @@ import { parseXml, XmlElement, XmlError, XmlText } from '@rgrove/parse-xml';
 import {
   catchDeepNesting,
   extendPath,
+  ROOT_PATH,
   XML_CONTENT_KEY,
   type Field,
   type FieldEntry,
   type FieldParser,
-  type FieldPath,
+  type LinkedPath,
 } from './model.ts';
 
 /** Matches the next attribute of a well-formed start tag, such as ` id = "a"`. */
@@ -23,14 +24,14 @@ export const parseXmlFields: FieldParser = (text) =>
     try {
       // The parser needs quadratic time for CRLF line endings, so each CR is read as a space. That keeps the offsets.
       const { root } = parseXml(text.replaceAll('\r', ' '), { includeOffsets: true, ignoreUndefinedEntities: true });
-      return root === null ? null : [readElement(text, root, [])];
+      return root === null ? null : [readElement(text, root, ROOT_PATH)];
     } catch (error) {
       if (error instanceof XmlError) return null;
       throw error;
     }
   });
 
-function readElement(text: string, element: XmlElement, path: FieldPath): Field {
+function readElement(text: string, element: XmlElement, path: LinkedPath): Field {
   // The parser gives Infinity for the end of a text that contains a surrogate pair.
   const range = { start: element.start, end: Math.min(element.end, text.length) };
   const nameRange = { start: range.start + 1, end: range.start + 1 + element.name.length };
@@ -46,7 +47,7 @@ function readElement(text: string, element: XmlElement, path: FieldPath): Field 
 }
 
 /** The parser gives the values of attributes, but not their offsets. */
-function readAttributes(text: string, element: XmlElement, from: number, parent: FieldPath): FieldEntry[] {
+function readAttributes(text: string, element: XmlElement, from: number, parent: LinkedPath): FieldEntry[] {
   ATTRIBUTE.lastIndex = from;
 
   return Array.from(text.matchAll(ATTRIBUTE), ({ 0: whole, 1: gap = '', 2: name = '', 3: quoted = '', index }) => {
@@ -65,7 +66,7 @@ function readAttributes(text: string, element: XmlElement, from: number, parent:
   });
 }
 
-function readContent(text: string, { children }: XmlElement, parent: FieldPath): Field[] {
+function readContent(text: string, { children }: XmlElement, parent: LinkedPath): Field[] {
   const items: Field[] = [];
 
   for (const child of children) {

@@ -3,10 +3,11 @@ import { runSlicedTaskWithoutPausing, type TimeSlicedTask } from '../../tasks/ti
 import {
   catchDeepNestingInSteps,
   extendPath,
+  ROOT_PATH,
   type Field,
   type FieldEntry,
   type FieldParser,
-  type FieldPath,
+  type LinkedPath,
   type ScalarStyle,
   type ScalarType,
 } from './model.ts';
@@ -41,7 +42,7 @@ function* readDocuments(text: string): TimeSlicedTask<Field[] | null> {
   for (const document of documents) {
     yield;
     const reader = new DocumentReader(text);
-    roots.push(reader.read(document.contents, [], document.range?.[0] ?? 0));
+    roots.push(reader.read(document.contents, ROOT_PATH, document.range?.[0] ?? 0));
     if (reader.hasUnresolvedAlias) return null;
   }
 
@@ -63,7 +64,7 @@ class DocumentReader {
   }
 
   /** @param fallbackOffset The position of a node that is not written at all, such as the value in `{ key }`. */
-  read(item: unknown, path: FieldPath, fallbackOffset: number): Field {
+  read(item: unknown, path: LinkedPath, fallbackOffset: number): Field {
     const node: Node | undefined = isNode(item) ? item : undefined;
     const [start = fallbackOffset, end = start] = node?.range ?? [];
     const { anchor, tag } = node ?? {};
@@ -88,7 +89,7 @@ class DocumentReader {
     return { kind: 'scalar', ...base, type: 'null', style: 'plain', value: '' };
   }
 
-  #readEntry(pair: Pair, parent: FieldPath, fallbackOffset: number): FieldEntry {
+  #readEntry(pair: Pair, parent: LinkedPath, fallbackOffset: number): FieldEntry {
     const name = this.read(pair.key, extendPath(parent, ''), fallbackOffset);
     const keyRange = name.range;
     const key = name.kind === 'scalar' ? name.value : this.#text.slice(keyRange.start, keyRange.end);

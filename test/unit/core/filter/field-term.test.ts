@@ -1,3 +1,5 @@
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 import { listFilterConditions } from '#core/filter/filter.ts';
 import { createFieldMatcher } from '#core/filter/field-matcher.ts';
@@ -5,7 +7,7 @@ import { evaluateFilterInSteps } from '#core/filter/matcher.ts';
 import { findNearMiss } from '#core/filter/near-misses/find-near-miss.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
-import { MAX_SETTINGS_LENGTHS } from '#core/values/fields/read-settings.ts';
+import { MAX_SETTINGS_LENGTHS, readSettings } from '#core/values/fields/read-settings.ts';
 
 const CLOCK = { nowMs: 0, zoneMinutes: 0 };
 
@@ -107,5 +109,37 @@ describe('the term "field"', () => {
 
   it('is the only term that needs the parsers', () => {
     expect(createFieldMatcher(parseFilter('field value $.host = a').filter!)).toBeUndefined();
+  });
+});
+
+describe('the memory of a search for a field', () => {
+  setFlagsFromString('--expose-gc');
+  const collectGarbage = runInNewContext('gc') as () => void;
+
+  function measureHeap(): number {
+    collectGarbage();
+    return process.memoryUsage().heapUsed;
+  }
+
+  function measureFields(depth: number): number {
+    const text = `${'{"a":'.repeat(depth)}[${'0,'.repeat(50_000)}0]${'}'.repeat(depth)}`;
+    const before = measureHeap();
+    const settings = runSlicedTaskWithoutPausing(readSettings(text));
+    const bytes = measureHeap() - before;
+
+    expect(settings).toMatchObject({ syntax: 'json' });
+    return bytes;
+  }
+
+  it('does not grow with the depth of the fields', () => {
+    expect(measureFields(190)).toBeLessThan(2 * measureFields(1));
+  });
+
+  it('does not repeat a long key for each field below it', () => {
+    const text = `{"${'k'.repeat(100_000)}":[${'{"a":1},'.repeat(2_000)}{"a.b":2}]}`;
+    const before = measureHeap();
+
+    expect(evaluate('field $..a = 1', text)).toBe(true);
+    expect(process.memoryUsage().heapUsed - before).toBeLessThan(50_000_000);
   });
 });

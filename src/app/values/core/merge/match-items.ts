@@ -3,7 +3,7 @@
  * same item, or it would receive the other side's changes. So only a name, or all of its scalars, identify an item.
  */
 
-import { XML_CONTENT_KEY, type Field } from '#core/values/fields/model.ts';
+import { listPathSteps, XML_CONTENT_KEY, type Field } from '#core/values/fields/model.ts';
 import { mapSides, type Sides } from './conflict.ts';
 import { findDoubledUnit } from './edits.ts';
 import { getFingerprint, groupBy } from './meaning.ts';
@@ -47,7 +47,7 @@ function listScalars(item: Field): NamedScalar[] {
 }
 
 function listNestedScalars(field: Field): NamedScalar[] {
-  if (field.kind === 'scalar') return [[field.path.join('.'), field.value]];
+  if (field.kind === 'scalar') return [[listPathSteps(field.path).join('.'), field.value]];
   return field.kind === 'map' ? field.entries.flatMap(({ value }) => listNestedScalars(value)) : [];
 }
 
@@ -106,8 +106,8 @@ export function hasDoubledName(sides: Sides<readonly Field[]>, merged: readonly 
 
 function describeScalars(item: Field): string {
   // A text between XML elements has only its position.
-  const isXmlText = item.kind === 'scalar' && item.path.at(-2) === XML_CONTENT_KEY;
-  if (isXmlText) return String(item.path.at(-1));
+  const isXmlText = item.kind === 'scalar' && item.path.parent?.step === XML_CONTENT_KEY;
+  if (isXmlText) return String(item.path.step);
 
   const scalars = listScalars(item);
   return scalars.length > 0 ? toLabel(item, scalars) : '';

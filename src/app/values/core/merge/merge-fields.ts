@@ -117,7 +117,7 @@ function mergeList(lists: Sides<ListField>, location: FieldLocation): ListField 
   if (items.flat().some(isCollection)) return { ...lists[0], items: mergeItems(items, location) };
 
   // The hosts or replicas in a list only make sense together.
-  const isXmlText = lists[0].path.at(-1) === XML_CONTENT_KEY;
+  const isXmlText = lists[0].path.step === XML_CONTENT_KEY;
   if (!isXmlText) throw conflictAt('scalarList', location);
 
   const texts = mapSides(items, ([text]) => text);

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { listAllFields, splitDottedKey, type Field, type FieldSyntax } from '#core/values/fields/model.ts';
+import {
+  listAllFields,
+  listPathSteps,
+  splitDottedKey,
+  type Field,
+  type FieldSyntax,
+} from '#core/values/fields/model.ts';
 import { parseJsonFieldsInSteps } from '#core/values/fields/json-fields.ts';
 import { FIELD_PARSERS } from '#core/values/fields/parsers.ts';
 import { guessFieldSyntax } from '#core/values/fields/read-settings.ts';
@@ -10,7 +16,7 @@ const parse = (syntax: FieldSyntax, text: string): readonly Field[] | null => FI
 function listScalars(syntax: FieldSyntax, text: string): string[][] {
   return listAllFields(parse(syntax, text) ?? [])
     .filter((field) => field.kind === 'scalar')
-    .map(({ path, value, range }) => [path.join('/'), value, text.slice(range.start, range.end)]);
+    .map(({ path, value, range }) => [listPathSteps(path).join('/'), value, text.slice(range.start, range.end)]);
 }
 
 describe('the fields of a value', () => {
