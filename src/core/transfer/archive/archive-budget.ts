@@ -1,6 +1,7 @@
 /**
  * Makes a job's archive a best effort, which never changes what the job does. The archive ends at the first znode that
- * does not fit, so every saved znode has its ancestors, and a restore never has to invent their data or ACLs.
+ * does not fit, and skips only leaves before that. So every saved znode has its ancestors, and a restore never has to
+ * invent their data or ACLs.
  */
 
 import { isLargeValue } from '../cleanup/large-value-gate.ts';
@@ -39,6 +40,7 @@ export class ArchiveBudget {
   readonly #expectedPaths = new Set<string>();
   #expectedBytes = 0;
   #hasLostValue = false;
+  #hasSkippedLeaf = false;
   #recording: Promise<void> = Promise.resolve();
 
   constructor(options: ArchiveBudgetOptions) {
@@ -47,7 +49,7 @@ export class ArchiveBudget {
   }
 
   get isPartial(): boolean {
-    return this.#gaps.size > 0;
+    return this.#gaps.size > 0 || this.#hasSkippedLeaf;
   }
 
   get hasEnded(): boolean {
@@ -72,8 +74,8 @@ export class ArchiveBudget {
   }
 
   /**
-   * Counts a value that the job will delete, as soon as its stat is known. Once these exceed the limit, the archive ends
-   * at its next large value, which is not worth the risk to a full server if the undo is partial anyway.
+   * Counts a value that the job will delete, as soon as its stat is known. Once these exceed the limit, no further large
+   * value is read, which is not worth the risk to a full server if the undo is partial anyway.
    */
   expect(path: string, dataLength: number): void {
     if (this.hasEnded || this.#willOverflow || this.#expectedPaths.has(path)) return;
@@ -87,7 +89,7 @@ export class ArchiveBudget {
     return this.#expectedBytes > MAX_BEST_EFFORT_ARCHIVE.bytes;
   }
 
-  /** Whether a value of this size is worth reading. If it is not, `admit` never accepts its deletion either. */
+  /** Whether a value of this size is worth reading. If it is not, `admit` never accepts it unread either. */
   hasRoomFor(dataLength: number): boolean {
     if (this.hasEnded || (this.#willOverflow && isLargeValue(dataLength))) return false;
     return fits(this.#deleted, dataLength);
@@ -95,21 +97,51 @@ export class ArchiveBudget {
 
   /** Returns the first records, as far as they fit. Their data may still be unread, because their stats have its size. */
   async admit(records: readonly NodeRecord[]): Promise<readonly NodeRecord[]> {
-    for (const [index, record] of records.entries()) {
-      const dataLength = record.stat?.dataLength ?? 0;
-      const isCopy = isCopyLine(record);
-      if (isCopy ? this.#gaps.has('copyLimit') || !fits(this.#copied, dataLength) : !this.hasRoomFor(dataLength)) {
-        await this.addGap(isCopy ? 'copyLimit' : 'limit');
-        return records.slice(0, index);
+    const admitted: NodeRecord[] = [];
+
+    for (const record of records) {
+      if (this.#accepts(record)) {
+        this.count(record);
+        admitted.push(record);
+      } else if (this.#canSkip(record)) {
+        await this.#recordSkippedLeaf();
+      } else {
+        await this.addGap(isCopyLine(record) ? 'copyLimit' : 'limit');
+        break;
       }
-      this.count(record);
     }
-    return records;
+
+    return admitted;
+  }
+
+  #accepts(record: NodeRecord): boolean {
+    const dataLength = record.stat?.dataLength ?? 0;
+    if (isCopyLine(record)) return !this.#gaps.has('copyLimit') && fits(this.#copied, dataLength);
+    return record.data === null ? this.hasRoomFor(dataLength) : !this.hasEnded && fits(this.#deleted, dataLength);
+  }
+
+  /** A large leaf that stays unread need not cost the small znodes after it. */
+  #canSkip({ stat }: NodeRecord): boolean {
+    return !this.hasEnded && this.#willOverflow && stat?.numChildren === 0 && isLargeValue(stat.dataLength);
+  }
+
+  /** It is recorded as the limit, so a resumed job saves nothing more. */
+  #recordSkippedLeaf(): Promise<void> {
+    if (this.#hasSkippedLeaf) return this.#recording;
+    this.#hasSkippedLeaf = true;
+    return this.#record('limit');
   }
 
   addGap(gap: ArchiveGap): Promise<void> {
     if (this.hasEnded || this.#gaps.has(gap)) return this.#recording;
     this.#gaps.add(gap);
+
+    // A skipped leaf has already recorded the limit, which a gap that lets the archive continue must not replace.
+    const isCovered = this.#hasSkippedLeaf && (gap === 'limit' || !ENDING_GAPS.includes(gap));
+    return isCovered ? this.#recording : this.#record(gap);
+  }
+
+  #record(gap: ArchiveGap): Promise<void> {
     return (this.#recording = this.#recording.then(() => this.#options.onGap(gap)));
   }
 }

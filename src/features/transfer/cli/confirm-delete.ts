@@ -29,7 +29,8 @@ export async function confirmIfDeleting(
     );
   if (task.where !== undefined) return;
   const { connect, path } = task.at;
-  const limit = task.archive === undefined ? ` An undo restores at most ${BEST_EFFORT_LIMIT_TEXT}.` : '';
+  const partialUndo = ` An undo restores at most ${BEST_EFFORT_LIMIT_TEXT}. If there is more, it may restore no large value, unless you use --archive FILE.`;
+  const limit = task.archive === undefined ? partialUndo : '';
   const undo = settings.noArchive ? ' You cannot undo this.' : limit;
   const effect = `This deletes ${escapeForDisplay(path)} and all its descendants on ${connect}.${undo}`;
   await promptForZnodeName(terminal, path, effect);

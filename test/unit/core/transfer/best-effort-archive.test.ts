@@ -229,16 +229,32 @@ describe.each([
 ] as const)('the large values of %s with %j', (kind, options) => {
   const keptCount = 'keepNewest' in options ? 1 : 0;
 
-  test('are not read if they exceed the limit, and the archive holds the znodes before them', async () => {
-    const ensemble = createTree(['n0'], 'small');
+  test('are not read if they exceed the limit, and the archive holds the small znodes', async () => {
+    const ensemble = createTree(['n0', 'n5a', 'n5b'], 'small');
     for (const name of numbered(110)) ensemble.put(`/t/${name}`, LARGE_VALUE);
     const file = new MemoryExportFile();
 
     const reads = await deleteAndCountReads(ensemble, { ...createSpec(kind, ensemble, file), ...options });
 
-    expect(reads).toMatchObject({ count: 0, gaps: ['limit'], deleted: (kind === 'delete' ? 112 : 111) - keptCount });
+    expect(reads).toMatchObject({ count: 0, gaps: ['limit'], deleted: (kind === 'delete' ? 114 : 113) - keptCount });
     await undo(kind, ensemble, file);
-    expect([...ensemble.dump('/t').keys()].slice(0, 2)).toEqual(['', 'n0']);
+    const restored = [...ensemble.dump('/t').keys()];
+    expect(restored).toEqual(expect.arrayContaining(['', 'n0', 'n5a', 'n5b']));
+    expect(restored).toHaveLength(4 + keptCount);
+  });
+
+  test('end the archive at a parent, whose children could not be restored without it', async () => {
+    const ensemble = createTree(['n0'], 'small');
+    for (const name of numbered(20)) ensemble.put(`/t/${name}`, LARGE_VALUE);
+    ensemble.put('/t/n0a', LARGE_VALUE);
+    for (const name of ['n1', 'n2']) ensemble.put(`/t/n0a/${name}`, 'small');
+    ensemble.put('/t/n99', 'small');
+    const file = new MemoryExportFile();
+
+    const reads = await deleteAndCountReads(ensemble, { ...createSpec(kind, ensemble, file), ...options });
+
+    expect(reads).toMatchObject({ count: 0, gaps: ['limit'] });
+    expect(new TextDecoder().decode(file.bytes)).not.toContain('n0a');
   });
 
   test('are read 1 MiB at a time if they fit, and are restored', async () => {
