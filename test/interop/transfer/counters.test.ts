@@ -69,6 +69,17 @@ describeWithPrerequisites(['java', 'zookeeper'], 'sequence counters', () => {
     expect(out + err).not.toContain('warning');
   });
 
+  test('a copy warns about the counter of an empty parent, but not of one with ordinary children', async () => {
+    await createParent('a', 300);
+    const copyTo = (path: string) => run(['copy', ...at('/a'), ...at(path)]);
+    expect((await copyTo('/b')).err).toContain('Use --keep-counters');
+
+    await create({ 'a/port': '5432' });
+    const { code, out, err } = await copyTo('/c');
+    expect([code, err]).toEqual([0, '']);
+    expect(out).not.toContain('sequence counter');
+  });
+
   test('a move copies a value that is written while its counters advance, and its undo deletes that copy', async () => {
     await create({ a: '', 'a/status': 'old' });
     await createParent('a/ids', 60);

@@ -54,7 +54,7 @@ const notes = computed(() => {
           },
           { isWarning: true, text: usage === 'clickhouse' && t('jobs.counters.clickhouse') },
           { isWarning: true, text: unknownText },
-          { isWarning: false, text: describe('skipped', skipped) },
+          { isWarning: false, text: work.kind !== 'write' && describe('skipped', skipped) },
           { isWarning: false, text: describe('ahead', ahead) },
           {
             isWarning: false,

@@ -194,8 +194,10 @@ export class SequenceCounterCopier {
 
     const parent = this.#describeParent(pair);
     const difference = { path: parent.path, source: pair.source, target };
-    if (this.#created === null) counters.compare(difference, findCounterUsage(parent));
-    else counters.addNotKept({ ...parent, ...difference });
+    const isPlainCopy = !this.keeps && this.copies === undefined;
+    if (this.#created !== null || (isPlainCopy && isCounterUnused(parent)))
+      counters.addNotKept({ ...parent, ...difference });
+    else counters.compare(difference, findCounterUsage(parent));
   }
 
   /** Advances a counter, and counts each step as a processed znode at the relative path `shownPath`. */

@@ -44,7 +44,7 @@ export class CounterTally {
     if (usage !== undefined && this.#summary.usage !== 'clickhouse') this.#summary = { ...this.#summary, usage };
   }
 
-  /** Records a counter that a move or an undo has not advanced. */
+  /** Records a counter that the job has not advanced. */
   addNotKept(counter: CounterDifference & CounterParent): void {
     const { path, source, target, childNames } = counter;
     const difference = { path, source, target };

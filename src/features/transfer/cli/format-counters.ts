@@ -30,7 +30,7 @@ function listSkippedCounters(counters: CounterSummary | undefined): string[] {
 export function formatCounterSummary(
   task: TransferOperationAndOperands,
   counters: CounterSummary | undefined,
-  dryRun: boolean,
+  { dryRun, isUndo }: { readonly dryRun: boolean; readonly isUndo: boolean },
 ): string[] {
   if (counters === undefined) return [];
   const { behind, ahead, unknown, advanced, steps } = counters;
@@ -39,8 +39,8 @@ export function formatCounterSummary(
     const verb = dryRun ? 'would advance' : 'advanced';
     const advances =
       advanced === 0 ? [] : [`${verb} the sequence counter of ${formatNodeCount(advanced)} with ${cost}`];
-    // A move names them before it deletes its source.
-    return task.verb === 'move' ? advances : [...advances, ...listSkippedCounters(counters)];
+    // A move names them before it deletes its source, and a copy or an import does not try to keep them.
+    return isUndo && task.verb !== 'move' ? [...advances, ...listSkippedCounters(counters)] : advances;
   }
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
   const hint = task.counters === true ? '' : '. Use --counters to count this as a difference';

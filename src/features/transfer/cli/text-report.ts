@@ -230,6 +230,7 @@ function formatOutcome(end: JobResult, options: TextTransferReportOptions): stri
 
 function formatSummary(end: JobResult, options: TextTransferReportOptions, isResumable: boolean): string[] {
   const { task, dryRun } = options;
+  const isUndo = options.undoTitle !== undefined;
   return [
     ...formatOutcome(end, options),
     ...(dryRun ? formatFilterPreview(end) : []),
@@ -238,7 +239,7 @@ function formatSummary(end: JobResult, options: TextTransferReportOptions, isRes
     ...formatSkipReasons(end),
     ...formatUncompared(end, task),
     ...(task.verb === 'export' ? formatLocalFileChanges(end.localFiles, task.file) : []),
-    ...formatCounterSummary(task, end.counters, dryRun).map((line) => `  ${line}`),
+    ...formatCounterSummary(task, end.counters, { dryRun, isUndo }).map((line) => `  ${line}`),
     ...formatZxids(end, options),
     ...formatChangesDuringRun(end, task),
     ...formatExpiredSessions(end),

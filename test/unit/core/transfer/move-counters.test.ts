@@ -168,6 +168,18 @@ describe('a parent with children', () => {
     expect(read()).toEqual([expected]);
   });
 
+  test.each([
+    ['settings', 'port', 1],
+    ['queue', 'item-0000000007', undefined],
+    ['block_numbers', 'all', undefined],
+  ])('%s with the child %s has %s skipped counters in a copy', async (parent, child, skipped) => {
+    const { ensemble, move } = setUp({ [parent]: 300 });
+    ensemble.put(`/src/${parent}/${child}`);
+
+    const { counters } = (await runTransferJob({ ...move, kind: 'write', only: null, removeExtra: false })).end;
+    expect([counters?.behind.count, counters?.skipped]).toEqual([1, skipped]);
+  });
+
   test('keeps its counter with keepCounters, whatever their names', async () => {
     const { ensemble, move, read } = setUp({ settings: 300 });
     ensemble.put('/src/settings/port');
