@@ -14,6 +14,9 @@
   - scenarios: [move/former-ordinary-children]
     aspects: [tree.counter, step1.end.counters.*]
     reason: A move skips the counter of a parent whose children are not sequential.
+  - scenarios: [copy/unreadable]
+    aspects: [step1.end.counters.skipped]
+    reason: A copy does not warn about the counter of a parent whose children are not sequential.
   - scenarios: [move/application-writes]
     aspects:
       [tree, tree.data, tree.version, step1.exit, step1.end.*, step1.item, step1.cost.requests, step1.cost.counts]
