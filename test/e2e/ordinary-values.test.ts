@@ -250,6 +250,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'ordinary 
     await page.keyboard.type('30');
     await suite.other.set('/routes', render(8001, 9002, 40));
 
+    const buttonPositions = await page.evaluateHandle(() => {
+      const seen = new Set<number>();
+      new MutationObserver(() => {
+        const button = document.querySelector('[role=dialog] [data-cancel]');
+        if (button !== null) seen.add(Math.round(button.getBoundingClientRect().y));
+      }).observe(document.body, { childList: true, subtree: true });
+      return seen;
+    });
     await click(pane, 'Compare');
     await dialog.getByText('both sides changed the same setting. See “max”, at line 6 of the original.').waitFor();
     await retryUntilPasses(async () => expect(await countLabels()).toEqual([2, 1]));
@@ -258,6 +266,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'ordinary 
     await doubleClickEditorText(dialog.locator('.editor.modified'), '30');
     await page.keyboard.type('40');
     await retryUntilPasses(async () => expect(await countLabels()).toEqual([1, 1]));
+    await dialog.getByRole('button', { name: 'Merge changes' }).waitFor();
+    // The merge's results arrive late, and must not move the buttons under the pointer.
+    expect(await buttonPositions.evaluate((seen) => [...seen])).toHaveLength(1);
     await click(dialog, 'Merge changes');
     await waitForEditorText(page, '/routes', 'shop:9002');
     await click(pane, 'Save');

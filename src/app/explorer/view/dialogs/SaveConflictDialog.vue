@@ -232,7 +232,7 @@ const problems = computed(() => {
       />
       <span class="note">{{ note }}</span>
     </template>
-    <div class="frame">
+    <div class="frame conflict-frame">
       <MonacoDiff
         :key="diffKey"
         :modified="shown.texts[1]"
@@ -264,8 +264,13 @@ const problems = computed(() => {
   font-size: var(--text-sm);
 }
 
+/* Notices arrive late, such as the merge's result. They take their room from the diff, so that no button moves. */
+:global(.review-layout:has(.conflict-frame)) {
+  height: calc(min(460px, 52vh) + 116px);
+}
+
 .frame {
-  height: min(460px, 52vh);
+  height: 100vh;
   overflow: hidden;
   border: 1px solid var(--line);
   border-radius: var(--radius-m);

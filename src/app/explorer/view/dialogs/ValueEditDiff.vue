@@ -166,4 +166,9 @@ header {
 .choices {
   margin-top: var(--s-2);
 }
+
+/* The merge's result arrives late and may need two lines, which must not move the buttons below it. */
+.choices.note-bar {
+  min-height: calc(2lh + 7px);
+}
 </style>
