@@ -208,11 +208,13 @@ async function restrictToAnn(...args: Parameters<typeof openAclTab>) {
   return opened;
 }
 
-test('a session without a login saves and logs in, without a warning and without storing the password', async () => {
+test('a session without a login is warned, because the login may not match, and can log in without storing the password', async () => {
   const { harness, readAcl, listLogins } = await restrictToAnn({}, '/pay', false);
   await click('Save');
   expect((await findControl('Save and log in as ann')).classes()).toContain('primary');
-  expect(document.querySelector('.callout')).toBeNull();
+  expect(document.querySelector('[role=dialog] .callout')?.textContent).toContain('You lose ADMIN');
+  expect(document.activeElement?.textContent).toContain('Keep editing');
+  await waitForText('only if the servers’ digestAlg is SHA-1');
   await waitForText('lasts until the connection closes');
   await waitForText('keep their own ACLs');
   await findControl('Copy password');
@@ -230,7 +232,6 @@ test('the review still warns of what the login does not keep, and can save witho
   await click('Admin permission for entry 1');
   await click('Save');
   await waitForText('No client keeps ADMIN');
-  expect(document.body.textContent).not.toContain('You lose READ');
   expect((await findControl('Save and log in as ann')).classes()).toContain('danger');
   await click('Save without logging in');
   await waitForText('Saved the ACL of /leaf');

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /**
  * The one question before an ACL is saved. It has a row for each identity, with its permissions now and after saving.
- * Enter saves only if there is no risk of a lockout and writes are allowed. If a new user's login would prevent a
+ * Enter saves only if there is no risk of a lockout and writes are allowed. If a new user's login may prevent a
  * lockout, the user can save with or without it.
  */
 import { computed } from 'vue';
+import { risksLockout } from '#core/model/acl-change.ts';
 import type { Acl } from '#core/model/acl.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
@@ -13,6 +14,8 @@ import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import ReviewDialog from '#app/znodes/view/ReviewDialog.vue';
 import Button from '#app/shared/view/components/base/Button.vue';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import AclChangeTable from './AclChangeTable.vue';
 import type { LoginOffer } from './login-offer.ts';
@@ -34,13 +37,18 @@ const app = useAppStore();
 const credentials = useCredentialsStore();
 const unlock = computed(() => getWriteUnlock(connectionId));
 
+function describeLogin({ user }: LoginOffer): string {
+  const note = t('aclEditor.login.note', { user });
+  return app.info?.host === 'web' ? joinText(note, t('aclEditor.login.shared')) : note;
+}
+
 /** The parent closes the dialog. */
 function save(): false {
   emit('save', null);
   return false;
 }
 
-/** The login comes first, so that the session never loses access and a failed login writes nothing. */
+/** The login comes first, so that a failed login writes nothing. */
 async function logInAndSave(offer: LoginOffer, signal: AbortSignal): Promise<false> {
   await credentials.logIn(connectionId, { scheme: 'digest', user: offer.user, secret: offer.password });
   if (!signal.aborted) emit('save', offer);
@@ -69,6 +77,10 @@ const choices = computed((): { main: Choice; other: Choice | null } => {
     return { main: toLoginChoice(login), other: toSaveChoice(t('aclEditor.login.saveWithout')) };
   return { main: toSaveChoice(t(isRisky ? 'review.saveAnyway' : 'review.save')), other: login && toLoginChoice(login) };
 });
+/** The safer choice must not look more dangerous than saving without the login. */
+const isMainChoiceDangerous = computed(() =>
+  login?.isRecommended ? risksLockout(login.assessment) || login.assessment.losesLastAdmin === true : isRisky,
+);
 const mainUnlock = computed(
   () => unlock.value && { ...unlock.value, extendLabel: () => choices.value.main.unlockingLabel ?? '' },
 );
@@ -87,7 +99,7 @@ async function runOtherChoice(signal: AbortSignal): Promise<false> {
     :title="t('review.aclTitle', { name: formatZnodePath(path) })"
     :submit="choices.main.label"
     :disabled="disabled"
-    :danger="isRisky"
+    :danger="isMainChoiceDangerous"
     :has-warning="isRisky || unlock !== undefined"
     :unlock="mainUnlock"
     :action="choices.main.run"
@@ -96,15 +108,12 @@ async function runOtherChoice(signal: AbortSignal): Promise<false> {
   >
     <template #problems>
       <slot name="problems" />
+      <NoticeBar v-if="login" :text="describeLogin(login)" />
       <HistorySpaceWarning :bytes="estimateUndoBytes(1)" />
     </template>
     <AclChangeTable :before="before" :after="after" />
     <template #notes>
       <slot />
-      <p v-if="login" class="text-note break-anywhere">
-        {{ t('aclEditor.login.note', { user: login.user }) }}
-        {{ app.info?.host === 'web' ? t('aclEditor.login.shared') : '' }}
-      </p>
     </template>
     <template #buttons="{ run, blocked }">
       <Button
