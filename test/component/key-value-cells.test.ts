@@ -31,27 +31,31 @@ async function openTable(name = 'port', value = '5432') {
   };
 }
 
-test('a double click edits the value in its cell, and only the review writes it', async () => {
-  const { read } = await openTable();
-  const cell = new DOMWrapper(document.querySelector('.item .value'));
-  for (const type of ['click', 'click', 'dblclick']) {
-    await cell.trigger(type);
+const clickElement = (selector: string, detail: number) =>
+  new DOMWrapper(document.querySelector(selector)).trigger('click', { detail });
+
+test.each(['.item .value', 'aside button'])(
+  'a double click that ends on %s edits the value in its cell, and only the review writes it',
+  async (target) => {
+    const { read } = await openTable();
+    await clickElement('.item .value', 1);
+    await clickElement(target, 2);
     expect(document.querySelector('aside')).toBeNull();
-  }
-  await fill(FIELD, '6432');
-  await press(FIELD, 'Enter');
-  expect(document.activeElement).toBe((await findControl('port')).element);
-  expect(read()).toBe('5432');
+    await fill(FIELD, '6432');
+    await press(FIELD, 'Enter');
+    expect(document.activeElement).toBe((await findControl('port')).element);
+    expect(read()).toBe('5432');
 
-  await click('Review 1 change…');
-  await click('Change 1 value');
-  await waitFor(() => expect(read()).toBe('6432'));
-});
+    await click('Review 1 change…');
+    await click('Change 1 value');
+    await waitFor(() => expect(read()).toBe('6432'));
+  },
+);
 
-test('a single click on a value still opens the side editor', async () => {
+test('a single click on a value opens the side editor immediately', async () => {
   await openTable();
-  await new DOMWrapper(document.querySelector('.item .value')).trigger('click');
-  await waitFor(() => expect(document.querySelector('aside')).not.toBeNull());
+  await clickElement('.item .value', 1);
+  expect(document.querySelector('aside')).not.toBeNull();
 });
 
 test('Escape takes the edit back, and the row stays while it does not match the filter', async () => {

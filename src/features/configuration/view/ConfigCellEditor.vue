@@ -72,7 +72,6 @@ onMounted(() => {
     @keydown.escape.stop.prevent="cancel"
     @keydown.f2.stop
     @click.stop
-    @dblclick.stop
     @blur="onBlur"
   />
 </template>

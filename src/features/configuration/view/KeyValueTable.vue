@@ -132,7 +132,8 @@ const access = useZnodeEditRestrictions(
   () => connectionId,
   () => root,
 );
-const { selected, cellEdit, noteClick, select, edit } = useCellEditing(
+const { selected, cellEdit, select, edit, captureClick } = useCellEditing(
+  () => allRows.value,
   () => edits.value,
   (row) => access.value.canEdit && !isMaskedSecret(row),
 );
@@ -215,7 +216,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
 </script>
 
 <template>
-  <div class="key-values">
+  <div class="key-values" @click.capture="captureClick">
     <section class="page" tabindex="0" :aria-label="t('configuration.label')">
       <div class="bar">
         <FilterField v-if="allRows.length > 0" v-model="filterText" :label="t('configuration.filter')" />
@@ -253,7 +254,6 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
         :rows="rows"
         filtered
         :key-of="({ name }) => name"
-        @click.capture="noteClick"
         @update:selected="select"
         @edit="edit"
       >

@@ -1,6 +1,5 @@
 /** Decides whether a row of the key/value table is edited in its cell or in the side editor. */
 
-import { useTimeoutFn } from '@vueuse/core';
 import { ref, shallowRef } from 'vue';
 import { flushPendingEdits } from '#app/shared/view/base/pending-edits.ts';
 import { maskHiddenSecrets } from '#app/values/view/hidden-secrets.ts';
@@ -16,7 +15,6 @@ import {
 import type { ConfigTableRow } from './config-rows.ts';
 
 const MAX_CELL_BYTES = 1_000;
-const DOUBLE_CLICK_MS = 400;
 /** Matches what a text field drops or does not show, such as a line break or a zero-width space. */
 const INVISIBLE_CHARACTER = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u;
 
@@ -55,32 +53,40 @@ function toCellEdit({ name, here }: ConfigTableRow, edits: PendingConfigEdits): 
 }
 
 /** @param mayEditInCell Returns false for a row that is read-only or hidden as a secret. */
-export function useCellEditing(getEdits: () => PendingConfigEdits, mayEditInCell: (row: ConfigTableRow) => boolean) {
+export function useCellEditing(
+  getRows: () => readonly ConfigTableRow[],
+  getEdits: () => PendingConfigEdits,
+  mayEditInCell: (row: ConfigTableRow) => boolean,
+) {
   /** The name of the row in the side editor. */
   const selected = ref<string | null>(null);
   const cellEdit = shallowRef<CellEdit | null>(null);
-  const delayedSelection = useTimeoutFn((name: string | null) => (selected.value = name), DOUBLE_CLICK_MS, {
-    immediate: false,
-  });
-  let isClickBesideName = false;
+  /** The name of the row that the last click has selected or deselected. */
+  let clickedName: string | null = null;
 
-  function noteClick({ target }: MouseEvent): void {
-    isClickBesideName = (target as Element).closest('[data-row]') === null;
-  }
-
-  /** The side editor would open under the pointer and take the second click of a double click, so it waits for that. */
   function select(name: string | null): void {
-    delayedSelection.stop();
-    if (isClickBesideName && name !== null && selected.value === null) delayedSelection.start(name);
-    else selected.value = name;
+    clickedName = name ?? selected.value;
+    selected.value = name;
   }
 
   function edit(row: ConfigTableRow): void {
-    delayedSelection.stop();
     flushPendingEdits();
     cellEdit.value = mayEditInCell(row) ? toCellEdit(row, getEdits()) : null;
     selected.value = cellEdit.value === null ? row.name : null;
   }
 
-  return { selected, cellEdit, noteClick, select, edit };
+  /**
+   * The first click of a double click opens the side editor, which may then be under the pointer. The second click
+   * therefore edits the row of the first, wherever it lands.
+   */
+  function captureClick(event: MouseEvent): void {
+    const row = event.detail === 2 ? getRows().find(({ name }) => name === clickedName) : undefined;
+    clickedName = null;
+    if (row === undefined) return;
+
+    event.stopPropagation();
+    edit(row);
+  }
+
+  return { selected, cellEdit, select, edit, captureClick };
 }

@@ -55,7 +55,7 @@ const {
   variantOf?: ((row: Row) => 'changed' | 'faint' | null) | undefined;
 }>();
 const selected = defineModel<string | null>('selected', { default: null });
-/** `edit` is emitted for a double click on a row, and for F2. */
+/** `edit` is emitted for F2 on a row. */
 const emit = defineEmits<{ edit: [row: Row] }>();
 defineSlots<Record<string, (props: { row: Row }) => unknown>>();
 const { t, count } = useText();
@@ -166,7 +166,6 @@ function onKey(event: KeyboardEvent): void {
         :class="[variantOf?.(row), { selected: keyOf(row) === selected, within: groupOf }]"
         role="row"
         @click="toggleSelected(row)"
-        @dblclick="emit('edit', row)"
         @keydown.f2.exact="emit('edit', row)"
       >
         <span
