@@ -12,6 +12,11 @@ test('paths sort as in the tree: numbers by value, sequential znodes last, and d
       expect(Math.sign(comparePathsNaturally(path, other)), `${path}, ${other}`).toBe(Math.sign(at - otherAt));
 });
 
+test('numbers that differ in their leading zeros or beyond 15 digits have a stable order', () => {
+  const ordered = ['a/007', 'a/007/z', 'a/7', 'a/1000000000000009', 'a/2000000000000001'];
+  expect(ordered.toReversed().sort(comparePathsNaturally)).toEqual(ordered);
+});
+
 test('search hits have the order of the tree', () => {
   const paths = ORDERED.map((path) => `/${path}`);
   const hits = paths.toSorted().map((path) => ({ path, stat: null, excerpt: null }));
