@@ -2,6 +2,7 @@
 /** Previews a deletion. It shows the counts, the affected znodes, and the data of the selected znode. */
 import { computed, ref } from 'vue';
 import { isWriteWarningKind } from '#core/model/job-warnings.ts';
+import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { isJobActive, type TransferAction, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
@@ -31,6 +32,11 @@ const hasUndoWarning = computed(
       isWriteWarningKind(kind) ? kind !== 'widensAccess' : kind === 'notRestorable',
     ) === true,
 );
+/** The limit of `hasManyLargeValues`. The job reports only the size of its undo record, so small values count too. */
+const HEAP_WARNING_BYTES = 16_000_000;
+const readsLargeValues = computed(
+  () => (job.undoBytes ?? 0) > estimateUndoBytes(job.counts.remove, HEAP_WARNING_BYTES),
+);
 </script>
 
 <template>
@@ -44,6 +50,7 @@ const hasUndoWarning = computed(
       <ErrorNote v-if="job.failure" :failure="job.failure" :title="t('jobReview.failed')" />
       <FilterPreviewNotes v-if="job.filterPreview" :preview="job.filterPreview" source="deletion" />
       <JobWarnings :warnings="job.warnings" :denials="job.denials" />
+      <p v-if="readsLargeValues" class="text-warning selectable">{{ t('transfer.preview.readsLargeValues') }}</p>
       <HistorySpaceWarning :bytes="job.undoBytes ?? 0" />
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
       <p v-if="changeCount === 0 && skippedCount === 0 && !job.failure" class="nothing">
