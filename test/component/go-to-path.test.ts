@@ -6,6 +6,7 @@ import type { ProfileDraft } from '#app/connections/contract/connections.ts';
 import * as viewer from '#app/shared/view/base/viewer.ts';
 import { useCommandsStore } from '#app/shared/view/stores/commands.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
+import StatusBar from '#app/window/view/StatusBar.vue';
 import TitleBarNavigation from '#app/window/view/TitleBarNavigation.vue';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
@@ -191,6 +192,21 @@ test('Enter does not read the names of a large tree, and a read can be stopped',
   expect(getSelected()).toBeUndefined();
   await click('Stop reading names');
   await findControl('Read all names');
+});
+
+test('the status bar shows and stops a read of the names after the field has closed', async () => {
+  const { harness, connectionId, show, type } = await openField(5_001);
+  const connection = useWorkbenchStore().shown ?? expect.unreachable();
+  await show(() => h(StatusBar, { connection }));
+  await type('orders state');
+  await findControl('Read all names');
+  harness.ensemble.before = () => new Promise(() => undefined);
+  await click('Read all names');
+  await (await findControl(FIELD)).trigger('blur');
+
+  await click('Stop reading names (0 read)');
+  expect(useSearchStore().of(connectionId).names.state.phase).toBe('stopped');
+  expect(document.querySelector('.status-bar')?.textContent).not.toContain('Stop reading names');
 });
 
 test.for([

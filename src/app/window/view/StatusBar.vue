@@ -143,9 +143,10 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
         t('connection.permit.until', { time: time(connection.writableUntilMs) })
       }}
     </button>
+    <!-- A label can contain progress, and a button that is replaced would lose its click and focus. -->
     <button
-      v-for="{ icon, label, tooltip, run } in warnings"
-      :key="label"
+      v-for="({ icon, label, tooltip, run }, at) in warnings"
+      :key="at"
       type="button"
       class="read-only text-warning"
       :title="tooltip"

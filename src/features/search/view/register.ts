@@ -5,13 +5,13 @@ import { defineAsyncComponent } from 'vue';
 import { hasCommandTargetZnode } from '#app/shared/view/base/app-commands.ts';
 import { registerNodeCommand } from '#app/shared/view/base/commands.ts';
 import { registerView } from '#app/shared/view/base/views.ts';
-import { nodeNameSearchProviders } from '#app/workbench/view/extensions.ts';
+import { nodeNameSearchProviders, statusBarWarningProviders } from '#app/workbench/view/extensions.ts';
 import { pathSuggestionProviders } from '#app/tree/view/stores/path-completion.ts';
 import { usePathListsStore } from '#app/tree/view/stores/path-lists.ts';
 import { pointInTimeChangedListeners } from '#app/sources/view/stores/source-events.ts';
 import { quoteFilterTextIfNeeded } from '#core/filter/tokenizer.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { getNameReader } from './name-reader.ts';
+import { findNameReadStatus, getNameReader } from './name-reader.ts';
 import { useSearchStore } from './store.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
 import { searchMessages } from './i18n/en/search.ts';
@@ -108,3 +108,5 @@ nodeNameSearchProviders.addForAll({
   getNameReader,
   open: (connectionId, filter, action) => useSearchStore().showSearch(connectionId, filter, action),
 });
+
+statusBarWarningProviders.addForAll(({ connectionId }) => findNameReadStatus(connectionId));

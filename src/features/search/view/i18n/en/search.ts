@@ -125,6 +125,7 @@ export const searchMessages = {
   rawBytesText: 'Text that only {names} can decode is not found.',
   outdatedText: 'The results may be out of date.',
   again: 'Search again',
+  stopNames: 'Stop reading names ({n} read)',
   namesFailed: 'The names could not be read',
   wholeTreeAgain: 'Search the whole tree again for “{text}”',
   wholeTree: 'Search the whole tree for “{text}”',

@@ -125,6 +125,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
     incomplete: '树中仅显示部分匹配项。',
     showAll: '在“搜索”中打开',
   },
+  stopNames: '停止读取名称（已读取 {n} 个）',
   namesFailed: '无法读取名称',
   wholeTreeAgain: '重新在整棵树中搜索“{text}”',
   wholeTree: '在整棵树中搜索“{text}”',
