@@ -1,7 +1,8 @@
 /** Tests where notifications appear, and the check for covered controls and unreadable text that the sheet uses. */
 
 import type { Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { startApacheEnsemble } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
@@ -80,6 +81,23 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'notificat
     expect(await page.locator('.toast').count()).toBe(1);
     expect(await page.locator('.toast-area .count').innerText()).toBe('+1');
     expect(await lock.boundingBox()).toEqual(before);
+  });
+
+  test('at 1,280 px, a notification has room for 60 letters beside the roles of three servers', async () => {
+    const ensemble = await startApacheEnsemble({ servers: 3 });
+    onTestFinished(() => ensemble.stopAll());
+    const { page } = await suite.openShared(ensemble.connectString, { readOnly: true }, { width: 1280 });
+    const roles = getStatusLine(page).getByText(/^(Leader|Follower)$/);
+    await roles.nth(2).waitFor();
+
+    await using _notification = await showLongNotification(page);
+    const text = await page.locator('.toast .text').boundingBox();
+    expect(text?.width).toBeGreaterThan(330);
+    const isInSight = (role: Element): boolean => {
+      const { right, y, height } = role.getBoundingClientRect();
+      return document.elementFromPoint(right - 2, y + height / 2) === role;
+    };
+    for (const role of await roles.all()) expect(await role.evaluate(isInSight)).toBe(true);
   });
 
   test('an error stays beside later confirmations, and F9 reaches it and Undo from a dialog', async () => {

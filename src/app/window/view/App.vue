@@ -193,4 +193,11 @@ for (const { tag } of languages) useCommandHandler(`language.${tag}`, () => chan
 .window-footer:has(.toast) > .status-bar {
   max-width: calc(100% - 320px);
 }
+
+/* This is room for about 60 letters and an action. */
+@media (min-width: 1200px) {
+  .window-footer:has(.toast) > .status-bar {
+    max-width: calc(100% - 480px);
+  }
+}
 </style>

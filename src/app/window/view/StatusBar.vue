@@ -167,7 +167,7 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
       <StatusBarServers v-if="ensemble && !hasHiddenFault" :connection-id="connection.connectionId" />
       <RunningJobsIndicator />
       <span v-if="connection.load.queued > 0">{{ t('workbench.queued', { n: number(connection.load.queued) }) }}</span>
-      <span v-if="connection.load.inFlight > 0">{{
+      <span v-if="connection.load.inFlight > 0" class="in-flight">{{
         t('workbench.inFlight', { n: number(connection.load.inFlight) })
       }}</span>
     </div>
@@ -261,21 +261,16 @@ const hasHiddenFault = computed(() => ensemble.value?.health.notes.some(({ via }
   container: servers / inline-size;
 }
 
-/* A notification leaves the servers their room. The widths are just above the breakpoints of StatusBarServers. */
-.window-footer:has(.toast) .middle {
+/* A notification leaves room for the roles of three servers, but not for their zxids. */
+.window-footer:has(.toast) .middle:has(.small .optional) {
   flex-basis: auto;
-  width: 252px;
+  width: 280px;
 }
 
-@media (min-width: 1200px) {
-  .window-footer:has(.toast) .middle:has(.small .optional) {
-    width: 552px;
-  }
-}
-
-@media (min-width: 1600px) {
-  .window-footer:has(.toast) .middle:has(.medium .optional) {
-    width: 912px;
+/* Each request would push the last role out of sight. */
+@container servers (width < 420px) {
+  .window-footer:has(.toast) .middle:has(.small .optional) .in-flight {
+    display: none;
   }
 }
 

@@ -142,6 +142,17 @@ button:hover {
   }
 }
 
+/* Beside a notification, the leader gives up its zxid too. */
+@container servers (255px <= width < 380px) {
+  .window-footer:has(.toast) .small .optional {
+    display: flex;
+  }
+
+  .window-footer:has(.toast) .small:has(.optional) .zxid {
+    display: none;
+  }
+}
+
 @container servers (width < 240px) {
   .zxid {
     display: none;
