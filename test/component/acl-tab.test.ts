@@ -208,13 +208,15 @@ async function restrictToAnn(...args: Parameters<typeof openAclTab>) {
   return opened;
 }
 
-test('a session without a login is warned, because the login may not match, and can log in without storing the password', async () => {
+test('a session without a login saves and logs in, is warned only of another digestAlg, and stores no password', async () => {
   const { harness, readAcl, listLogins } = await restrictToAnn({}, '/pay', false);
   await click('Save');
   expect((await findControl('Save and log in as ann')).classes()).toContain('primary');
-  expect(document.querySelector('[role=dialog] .callout')?.textContent).toContain('You lose ADMIN');
+  const warnings = [...document.querySelectorAll('[role=dialog] :is(.callout, .warning)')].map(
+    ({ textContent }) => textContent,
+  );
+  expect(warnings).toEqual([expect.stringContaining('digestAlg is not SHA-1')]);
   expect(document.activeElement?.textContent).toContain('Keep editing');
-  await waitForText('only if the servers’ digestAlg is SHA-1');
   await waitForText('lasts until the connection closes');
   await waitForText('keep their own ACLs');
   await findControl('Copy password');
@@ -232,6 +234,7 @@ test('the review still warns of what the login does not keep, and can save witho
   await click('Admin permission for entry 1');
   await click('Save');
   await waitForText('No client keeps ADMIN');
+  expect(document.body.textContent).not.toContain('You lose READ');
   expect((await findControl('Save and log in as ann')).classes()).toContain('danger');
   await click('Save without logging in');
   await waitForText('Saved the ACL of /leaf');

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 /**
  * The one question before an ACL is saved. It has a row for each identity, with its permissions now and after saving.
- * Enter saves only if there is no risk of a lockout and writes are allowed. If a new user's login may prevent a
- * lockout, the user can save with or without it.
+ * Enter saves only if there is no risk of a lockout and writes are allowed. If a new user's login would prevent a
+ * lockout, the user can save with or without it. A risk then remains, because the servers' `digestAlg` is unknown.
  */
 import { computed } from 'vue';
-import { risksLockout } from '#core/model/acl-change.ts';
 import type { Acl } from '#core/model/acl.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
@@ -77,10 +76,6 @@ const choices = computed((): { main: Choice; other: Choice | null } => {
     return { main: toLoginChoice(login), other: toSaveChoice(t('aclEditor.login.saveWithout')) };
   return { main: toSaveChoice(t(isRisky ? 'review.saveAnyway' : 'review.save')), other: login && toLoginChoice(login) };
 });
-/** The safer choice must not look more dangerous than saving without the login. */
-const isMainChoiceDangerous = computed(() =>
-  login?.isRecommended ? risksLockout(login.assessment) || login.assessment.losesLastAdmin === true : isRisky,
-);
 const mainUnlock = computed(
   () => unlock.value && { ...unlock.value, extendLabel: () => choices.value.main.unlockingLabel ?? '' },
 );
@@ -99,8 +94,8 @@ async function runOtherChoice(signal: AbortSignal): Promise<false> {
     :title="t('review.aclTitle', { name: formatZnodePath(path) })"
     :submit="choices.main.label"
     :disabled="disabled"
-    :danger="isMainChoiceDangerous"
-    :has-warning="isRisky || unlock !== undefined"
+    :danger="isRisky"
+    :has-warning="isRisky || login !== null || unlock !== undefined"
     :unlock="mainUnlock"
     :action="choices.main.run"
     :failure-title="t('node.acl.saveFailed')"
@@ -108,7 +103,7 @@ async function runOtherChoice(signal: AbortSignal): Promise<false> {
   >
     <template #problems>
       <slot name="problems" />
-      <NoticeBar v-if="login" :text="describeLogin(login)" />
+      <NoticeBar v-if="login" severity="warning" :text="describeLogin(login)" />
       <HistorySpaceWarning :bytes="estimateUndoBytes(1)" />
     </template>
     <AclChangeTable :before="before" :after="after" />

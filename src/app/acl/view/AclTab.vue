@@ -99,15 +99,16 @@ const loginOffer = computed(() => {
   if (!dirty.value || blocked.value || current.value === null || session.value === null) return null;
   return findLoginOffer(current.value.acl, entries.value, session.value, newPasswords.findIn(entries.value));
 });
+/** The session's identities after the review's main action. */
+const sessionAfterSave = computed(() => (loginOffer.value?.isRecommended ? loginOffer.value.session : session.value));
 /**
  * The consequences of the edited ACL for this znode, such as wider access or a lockout of the user. Descendants are not
  * considered. The list is empty until the ACL has been edited and is valid.
- *
- * An offered login is not counted. It matches only if the servers' `digestAlg` is SHA-1, which whoAmI does not reveal.
  */
 const changes = computed(() => {
-  if (!dirty.value || blocked.value || current.value === null || session.value === null) return [];
-  return [{ count: 1, paths: [path], assessment: assessAclChange(current.value.acl, entries.value, session.value) }];
+  if (!dirty.value || blocked.value || current.value === null || sessionAfterSave.value === null) return [];
+  const assessment = assessAclChange(current.value.acl, entries.value, sessionAfterSave.value);
+  return [{ count: 1, paths: [path], assessment }];
 });
 const isRisky = computed(() =>
   changes.value.some(({ assessment }) => risksLockout(assessment) || assessment.losesLastAdmin),
@@ -121,7 +122,9 @@ const hasRestrictionNotes = computed(
     lost.value.some(({ id, perms }) => equalIds(id, WORLD_ANYONE_ID) && (perms & Perms.READ) !== 0) &&
     keptChildCount.value + newPasswords.findIn(entries.value).length > 0,
 );
-const needsReview = computed(() => access.production || access.readOnly || isRisky.value || hasRestrictionNotes.value);
+const needsReview = computed(
+  () => access.production || access.readOnly || isRisky.value || hasRestrictionNotes.value || loginOffer.value !== null,
+);
 /** The number of descendants that the review includes, or null while they are being counted. */
 const descendantCount = ref<number | null>(0);
 const reviewedChanges = computed(() =>
@@ -144,8 +147,11 @@ const resolved = computed(() =>
 
 /** The warnings above the permissions describe the edited ACL, so the permissions must describe it too. */
 const permissions = computed(() => {
-  if (changes.value.length > 0 && session.value !== null)
-    return { label: t('node.acl.rightsAfter'), rights: getEffectivePermissions(resolved.value, session.value) };
+  if (changes.value.length > 0 && sessionAfterSave.value !== null)
+    return {
+      label: t('node.acl.rightsAfter'),
+      rights: getEffectivePermissions(resolved.value, sessionAfterSave.value),
+    };
   return base.value && { label: t(dirty.value ? 'node.acl.rightsNow' : 'node.acl.rights'), rights: base.value.rights };
 });
 

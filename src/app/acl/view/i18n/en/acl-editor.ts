@@ -132,8 +132,8 @@ export const aclEditorMessages = {
     save: 'Save and log in as {user}',
     unlockAndSave: 'Allow writes, save and log in as {user}',
     saveWithout: 'Save without logging in',
-    planned: 'When you save, you can log in as {user}. The warnings and permissions below do not include that login.',
-    note: 'These warnings do not include the login as {user}. It gives this session that user’s permissions, but only if the servers’ digestAlg is SHA-1, the default. The login lasts until the connection closes, and is not stored.',
+    planned: 'When you save, you can log in as {user}. The permissions below include that login.',
+    note: 'This session needs the login of {user} to keep its access. If the servers’ digestAlg is not SHA-1, the default, the login does not match and you lose access. The login lasts until the connection closes, and is not stored.',
     shared: 'Other owners who use this connection in “zooscope serve” get it too.',
   },
   x509: {

@@ -131,8 +131,8 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
     save: '保存并以 {user} 登录',
     unlockAndSave: '允许写入、保存并以 {user} 登录',
     saveWithout: '保存但不登录',
-    planned: '保存时可以用 {user} 登录。下方的警告和权限未计入该登录。',
-    note: '以上警告未计入新的登录。以 {user} 登录后，当前会话将获得该用户的权限，前提是服务器的 digestAlg 为默认的 SHA-1。该登录在连接关闭前有效，不会被保存。',
+    planned: '保存时可以用 {user} 登录。下方的权限已计入该登录。',
+    note: '当前会话需要以 {user} 登录才能保留访问权限。如果服务器的 digestAlg 不是默认的 SHA-1，该登录将无法匹配，您将失去访问权限。该登录在连接关闭前有效，不会被保存。',
     shared: '在“zooscope serve”中使用此连接的其他所有者也会获得该登录。',
   },
   x509: {
