@@ -11,6 +11,8 @@ const LOGIN_NAME = /(?:auth[._-]?payload|client[._-]?key[._-]?data)$/i;
 const POSSIBLE_LOGIN_NAME = /(?:^|[._-])(?:digest|auth|DIGEST|AUTH)$|(?:Digest|Auth|[aA]uth[._-]?[iI]nfo)$/;
 /** Matches the start of `app:pw1`, but not of `sha256:9f86` or of a URL. */
 const USER_AND_PASSWORD = /(?:\\?["'])?(?!(?:sha-?\d+|md5):)[\p{L}\w.@-]{1,200}\\?:(?!\\?\/\\?\/)[^\s"']/iuy;
+/** Matches `sso:8443`, and the `2888:3888` after a server named `zk-auth`. */
+const HOST_AND_PORT = /(?:\\?["'])?[\w.-]{1,200}\\?:\d{2,5}(?![^\s"'\\,;:/}<])/y;
 /** Matches a user of a JAAS file, whose value is the password, as in `user_app="pw1"`. */
 const JAAS_USER = /^user_./;
 /** Storm's `payload` can also be nested below `auth`, at most this many characters later. */
@@ -29,6 +31,10 @@ export function createLoginTest(text: string): (name: string, nameStart: number,
     // An ACL entry such as `digest:app:hash:r` is not a setting.
     const isAclEntry = text.slice(nameStart, valueStart) === 'digest:';
     if (isAclEntry || !(isAuthPayload || POSSIBLE_LOGIN_NAME.test(name))) return false;
+
+    // After `digest`, a short number is a password.
+    HOST_AND_PORT.lastIndex = valueStart;
+    if (/auth$/i.test(name) && HOST_AND_PORT.test(text)) return false;
 
     USER_AND_PASSWORD.lastIndex = valueStart;
     return USER_AND_PASSWORD.test(text);

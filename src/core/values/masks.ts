@@ -18,13 +18,18 @@ import { detectTextKind, type TextValueKind } from './text-kind.ts';
 /** A name such as `token-uri` or `tokenTtl` describes a secret, but does not hold it. */
 const DESCRIPTIVE_NAME =
   /(?:[\W_](?:ttl|ur[il]|timeout|service)|Ttl|Ur[il]|Timeout|Service|TTL|UR[IL]|TIMEOUT|SERVICE)$/;
-/** Matches the words of a name such as `token.expireTime`, whose scalar is a property of a secret. `tokensByName` is a map. */
-const PROPERTY_WORDS = /(?<!\bby) (?:time|seconds|count|length|size|head|prefix|type|name|(?:de)?serializer)$/;
+/** Matches the words of a name such as `jwt.tokenHead`, whose scalar is a property of a secret. */
+const PROPERTY_WORDS = / (?:head|prefix|type|name|(?:de)?serializer)$/;
+/** Matches the words of a name such as `token.expireTime`, whose number is a property of a secret. `one-time` is not. */
+const QUANTITY_WORDS = / (?:(?:expir\w+|valid\w*|refresh|life) time|seconds|count|length|size)$/;
+/** In a map such as `api-keys` or `tokensByName`, any name may be that of a secret's owner. */
+const MAP_WORD = /(?:keys|passwords|secrets|tokens|credentials|\bby) /;
 /** After these words, a text such as that of `password.name` may be the password itself. */
 const PASSWORD_WORD = /pass|pw|secret|密/;
 const BELOW_SECRETS = /(?:^|[._])secrets[._]/i;
 const BOOLEAN = /^(?:true|false)$/i;
-const NUMBER = /^-?\d+(?:\.\d+)?$/;
+/** Matches a number, or a duration such as `30m`. */
+const QUANTITY = /^-?\d+(?:\.\d+)?(?:ms|[smhd])?$/;
 /** Matches a map, a list, or a text of several lines. */
 const NOT_ONE_SCALAR = /^[[{]|\n/;
 /** Matches the text in double, single or escaped quotes, or in a CDATA section, if the value ends with it. */
@@ -68,10 +73,11 @@ export const isBooleanText = (text: string): boolean => BOOLEAN.test(text.trim()
 /** Other numbers stay masked, because `123456` is a common password. */
 function isReadableValue(value: string, name: string | undefined): boolean {
   if (isBooleanText(value)) return true;
-  if (name === undefined || BELOW_SECRETS.test(name) || NOT_ONE_SCALAR.test(value)) return false;
+  if (name === undefined || NOT_ONE_SCALAR.test(value)) return false;
 
   const words = toWords(name);
-  return PROPERTY_WORDS.test(words) && (NUMBER.test(value) || !PASSWORD_WORD.test(words));
+  if (MAP_WORD.test(words)) return false;
+  return QUANTITY_WORDS.test(words) ? QUANTITY.test(value) : PROPERTY_WORDS.test(words) && !PASSWORD_WORD.test(words);
 }
 
 /** Whether the window masks the whole value of a setting or a path. */

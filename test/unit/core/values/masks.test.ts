@@ -56,6 +56,9 @@ test.each([
   'jwt:\n  publicKey: |\n    «MIIB»\n  privateKey: «x»\n  nonPublicKey: «y»\n  passwordOfPublicKey: «z»',
   'password.length=8\npassword.name=«x»\nsecrets.size=«8»\ntoken.account=«x»\ntokensByName=«a:x,b:y»',
   'token-name:\n  alice: «x»\ntoken-type:\n- «y»\ntoken-size: «[1, 2]»\npassword:\n  length: 8\n  type: «z»',
+  'api-keys:\n  real-time: «x»\n  count: «5»\n  by-type: «y»\npasswords:\n  count: «1234»\n  name: «z»',
+  'token.one-time=«123456»\ntoken.head-count=«x»\ntoken.expire-time=30m\ntoken.size=32',
+  'auth: sso:8443\nzk.auth: «app:123456»\nauth: «app:1234x»\ndigest: «app:1234»',
   'secrets:\n  token-type: «x»\n  count: «5»',
   '{"tokenName":«{"a":"x"}»,"tokenType":"u?password=«y»"}',
   'zk:\n  digest: «app:pw1»\n  auth: "«digest:app:pw1»"\nimage:\n  digest: sha256:9f86\n  auth: http://sso\n',
@@ -93,6 +96,11 @@ test.each(['token.type=v4lue', 'token:\n  name: v4lue'])(
     expect(maskSecretsInText(text)).not.toContain('v4lue');
   },
 );
+
+test('redaction keeps the ports of a server whose name ends in auth', () => {
+  const text = 'server.1=zk-auth:2888:3888;2181\nserver.2=zk-auth:2888:3888:participant\nto zk-auth:2181:2182';
+  expect(maskSecretsInText(text)).toBe(text);
+});
 
 const toVariable = (name: string): string =>
   name
@@ -164,7 +172,7 @@ test.each([
   ['token.expire-time', ['nested JSON', 'YAML list', 'properties list']],
 ])('the setting %s is masked only as a list, or within a JSON object that is masked whole', (name, expected) => {
   const masked = Object.keys(SYNTAXES).filter(
-    (syntax) => !maskText(SYNTAXES[syntax]!(name, 'v4lue')).includes('v4lue'),
+    (syntax) => !maskText(SYNTAXES[syntax]!(name, '3600')).includes('3600'),
   );
   expect(masked).toEqual(expected);
 });
