@@ -3,6 +3,7 @@
 import { mapSides, MergeConflictError, type ConflictReason, type Sides } from './conflict.ts';
 import {
   applyEdits,
+  byPosition,
   combineEdits,
   countUnits,
   findDoubledUnit,
@@ -66,17 +67,29 @@ export function mergePlainText(texts: Sides<string>): string {
   if (overlap) throw conflictAt('sameLines', overlap[1].start);
 
   const isValueChange = createValueChangeTest(base, names);
-  const unordered = adjoining.find((pair) => !pair.some(isValueChange));
+  const unordered = adjoining.find((pair) => !pair.some(isValueChange) && !isEditBeforeNewComment(pair));
   if (unordered) throw conflictAt('adjacentLines', Math.min(unordered[1].start, base.length - 1));
 
   const countInBase = countUnits(base);
   const atMove = findEditAtMove(base, edits, (line) => DISTINCTIVE.test(line) && countInBase(line) === 1);
   if (atMove) throw conflictAt('moved', Math.min(atMove.start, base.length - 1));
 
-  const merged = applyEdits(base, all);
+  const merged = applyEdits(base, all.toSorted(byPositionWithCommentsLast));
   checkLines(lines, merged);
   checkNames(names, qualifyNames(merged));
   return join(merged);
+}
+
+const isNewComment = ({ start, end, units }: Edit): boolean =>
+  start === end && units.every((line) => BLANK_OR_COMMENT.test(line)) && units.at(-1)?.trim() !== '';
+
+/** A new comment describes the next line, so the other side's insertion must not come between them. */
+const byPositionWithCommentsLast = (a: Edit, b: Edit): number =>
+  byPosition(a, b) || Number(isNewComment(a)) - Number(isNewComment(b));
+
+function isEditBeforeNewComment(pair: readonly [Edit, Edit]): boolean {
+  const [first, second] = pair.toSorted(byPositionWithCommentsLast) as [Edit, Edit];
+  return isNewComment(second) && !first.units.some((line) => second.units.includes(line)) && !isNewComment(first);
 }
 
 /** An edit that changes only the value of a unique name leaves the order clear, whatever happens next to it. */

@@ -127,6 +127,8 @@ test.each<Case>([
   ['solr', 'two elements with names in single quotes', ['int', 'date'], ['long', 'text']],
   ['ini', 'one name in two sections', ['port=1\n[', 'port=2\n['], ['port=1\nmax', 'port=3\nmax']],
   ['ini', 'one new name in two sections', ['[a]\n', '[a]\nttl=1\n'], ['max', 'ttl=2\nmax']],
+  ['ini', 'a new setting and a comment on the next', ['max', 'ttl=5\nmax'], ['max', '; at most\nmax']],
+  ['ini', 'a deleted setting and a comment on the next', ['port=1\nmax', 'max'], ['max', '# at most\nmax']],
   ['tsv', 'adjacent rows', ['1.0', '2.0'], ['1.1', '2.1']],
   ['hosts', 'a moved line and a distant one', ['web1 1\nweb2 1', 'web2 1\nweb1 1'], ['web5 1', 'web5 2']],
 ])('%s with edits of %s is merged exactly', async (base, _case, first, second) => {
@@ -175,6 +177,8 @@ test.each<[...Case, ConflictReason]>([
   ['hadoop', 'one value', ['v1', 'x'], ['v1', 'y'], 'bothChanged'],
   ['hadoop', 'the name and the value of one property', ['>a<', '>z<'], ['v1', 'y'], 'changedAndRemoved'],
   ['hadoop', 'one removed and changed property', [toHadoop('a', 'v1'), ''], ['v1', 'y'], 'changedAndRemoved'],
+  ['ini', 'a deleted setting and its new comment', ['max=2\n', ''], ['max', '# at most\nmax'], 'adjacentLines'],
+  ['ini', 'two new comments on one setting', ['max', '# limit\nmax'], ['max', '# at most\nmax'], 'adjacentLines'],
   ['hosts', 'a line beside a moved one', [/(web1 1\n)([^]*)/, '$2$1'], ['web2 1', 'web2 2'], 'moved'],
 ])('%s with edits of %s is a conflict', async (base, _case, first, second, reason) => {
   expect(await mergeBothWays(base, first, second)).toEqual([reason, reason]);
