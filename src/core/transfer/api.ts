@@ -138,6 +138,8 @@ export type JobSpec =
       readonly archive?: ExportOutput | undefined;
       /** Whether the job undoes the one that wrote its source, instead of importing all of that file. */
       readonly isUndo?: boolean;
+      /** Whether the undone job is a move, or derived from one by undos. Only a move's own archive says so itself. */
+      readonly undoesMove?: boolean;
     })
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
   | (CopyOptions & {

@@ -8,6 +8,7 @@ import { OPEN_ACL_TEXT, parseAclList } from '../../sim/undo/choices.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import {
+  ANONYMOUS,
   at,
   create,
   FOREIGN,
@@ -156,6 +157,24 @@ describeWithPrerequisites(['java', 'zookeeper'], 'zooscope undo', () => {
     const redone = await run(redo);
     expect([redone.code, await readValues()]).toEqual([0, MOVED]);
     expect([(await run(redone.undo)).code, await readValues()]).toEqual([0, RESTORED]);
+  });
+
+  test('says that a redo needs the same credentials, unless the undo had none', async () => {
+    await create(RESTORED);
+    const undone = await run((await move()).undo);
+    expect(undone.out).toContain('to undo this, run with the same credentials:');
+    expect((await run(undone.undo, ANONYMOUS)).out).toContain('to undo this, run:');
+  });
+
+  test('keeps the counter of an empty parent through the redo of a move, and its undo', async () => {
+    const readCversion = async (path: string) => (await world.superuser.exists(`${world.root}/${path}`)).stat?.cversion;
+    await create({ a: '', 'a/x': '', 'a/y': '' });
+    await remove('a/x', 'a/y');
+
+    const redone = await run((await run((await move()).undo)).undo);
+    expect(await readCversion('b')).toBe(4);
+    await run(redone.undo);
+    expect(await readCversion('a')).toBe(4);
   });
 
   test.each([

@@ -388,7 +388,7 @@ function keepsCreatedCounters(copy: PreparedCopy): boolean {
 
 /** An import of a move's archive is its undo, also if the user runs it without `zooscope undo`. */
 const isMoveOrItsUndo = ({ spec, opened }: PreparedCopy): boolean =>
-  spec.kind === 'move' || opened.file?.metadata.changes === 'move';
+  spec.kind === 'move' || spec.undoesMove === true || opened.file?.metadata.changes === 'move';
 
 function chooseMode({ options, deps }: TransferJobRun, { review }: CopySpec, acceptsAcls: boolean): WriteMode {
   if (review !== undefined) return review === 'list' ? { kind: 'review' } : { kind: 'reviewed', selection: review };

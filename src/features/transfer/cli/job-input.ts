@@ -87,6 +87,7 @@ export async function prepareTransferJobSpec(
         ...pickWriteOptions(task),
         archive,
         isUndo: sides.command.undoes !== undefined,
+        undoesMove: sides.command.undoes?.moveHalf !== undefined,
       };
     }
     case 'move':

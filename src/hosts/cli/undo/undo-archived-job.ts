@@ -82,7 +82,9 @@ async function printRedoCommand({ undoIds, command, context }: UndoRun, homes: r
 
   const printedIds = isLinked ? undoIds.slice(0, 1) : undoIds;
   const commands = printedIds.map((undoId) => `    zooscope undo ${undoId}\n`).join('');
-  context.deps.stdout(`  to undo this, run${printedIds.length > 1 ? ' these, in this order' : ''}:\n${commands}`);
+  const order = printedIds.length > 1 ? ' these in this order' : '';
+  const credentials = command.auth.length > 0 ? ' with the same credentials' : '';
+  context.deps.stdout(`  to undo this, run${order}${credentials}:\n${commands}`);
 }
 
 function undoJob(run: UndoRun, job: ArchivedJob): Promise<number> {
