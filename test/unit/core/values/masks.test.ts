@@ -171,9 +171,7 @@ test.each([
   ['jwt.tokenHead', ['YAML list', 'properties list']],
   ['token.expire-time', ['nested JSON', 'YAML list', 'properties list']],
 ])('the setting %s is masked only as a list, or within a JSON object that is masked whole', (name, expected) => {
-  const masked = Object.keys(SYNTAXES).filter(
-    (syntax) => !maskText(SYNTAXES[syntax]!(name, '3600')).includes('3600'),
-  );
+  const masked = Object.keys(SYNTAXES).filter((syntax) => !maskText(SYNTAXES[syntax]!(name, '3600')).includes('3600'));
   expect(masked).toEqual(expected);
 });
 
