@@ -14,7 +14,7 @@
   - scenarios: [move/former-ordinary-children]
     aspects: [tree.counter, step1.end.counters.*]
     reason: A move skips the counter of a parent whose children are not sequential.
-  - scenarios: [copy/unreadable]
+  - scenarios: [copy/unreadable, copy/former-ordinary-children]
     aspects: [step1.end.counters.skipped]
     reason: A copy does not warn about the counter of a parent whose children are not sequential.
   - scenarios: [move/application-writes]
@@ -36,6 +36,15 @@
   - scenarios: [undo/redo-move-with-one-id]
     aspects: [step3.*, tree, tree.counter]
     reason: One ID redoes both sides of a move, where it deleted the source alone.
+  - scenarios: [undo/redo-move-of-empty-parent]
+    aspects: [tree.counter, step3.cost.events]
+    reason: The redo of a move keeps the counters that the move had kept.
+  - scenarios: [undo/console-move-with-lock]
+    aspects: [step4.cost.requests]
+    reason: The undo of an incomplete move reads the originals before it deletes their copies.
+  - scenarios: [undo/deletion-above-archive-limit]
+    aspects: [tree, tree.counter, step2.item, step2.end.progress.*, step2.end.counters.behind.*]
+    reason: An archive that cannot hold all the data skips the large values, and keeps the small ones after them.
   - scenarios: [undo/import-that-made-private]
     aspects: [step4.exit, step4.item.*, step4.end.*, tree.acl]
     reason: An undo keeps the ACL that protects a later value.

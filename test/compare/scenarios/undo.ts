@@ -1,7 +1,7 @@
 /** Histories of several jobs, of which one is undone. */
 
 import type { Scenario, Step, Tree } from '../scenario.ts';
-import { configuration, createQueue, plainApp, PRIVATE } from '../trees.ts';
+import { below, configuration, createQueue, largeValues, plainApp, PRIVATE } from '../trees.ts';
 
 const MOVE = 'move $ZK $ROOT/app $ZK $ROOT/moved';
 const DELETE = 'delete $ZK $ROOT/app --recursive --yes';
@@ -17,6 +17,16 @@ const lateConflict = (): Tree => ({
   'app/zone': 'eu',
   'moved/zone': 'us',
 });
+
+const lockParents = (): Tree => ({ 'app/locks/orders': { counter: 3 }, 'app/url': 'v1' });
+
+/** The move cannot delete the parents of a held lock. They are containers, which vanish after its release. */
+const undoAfterLockRelease = (move: string): Step[] => [
+  { otherClient: [['createEphemeral', 'app/locks/orders/lock-0000000003']] },
+  move,
+  { otherClient: ['/orders/lock-0000000003', '/orders', ''].map((path) => ['delete', `app/locks${path}`] as const) },
+  { run: 'undo $ID2', output: 'none' },
+];
 
 export const UNDO_SCENARIOS: readonly Scenario[] = [
   {
@@ -41,6 +51,17 @@ export const UNDO_SCENARIOS: readonly Scenario[] = [
     steps: [MOVE, UNDO_AS_TEXT, { run: 'undo $EACH_ID2', output: 'none' }],
   },
   { name: 'undo/redo-move-with-one-id', tree: smallApp, steps: [MOVE, 'undo $ID1', 'undo $ID2'] },
+  {
+    name: 'undo/redo-move-of-empty-parent',
+    tree: () => ({ 'app/ids': { counter: 40 } }),
+    steps: [MOVE, UNDO_AS_TEXT, { run: 'undo $EACH_ID2', output: 'none' }],
+  },
+  { name: 'undo/move-with-lock', tree: lockParents, steps: undoAfterLockRelease(MOVE) },
+  {
+    name: 'undo/console-move-with-lock',
+    tree: lockParents,
+    steps: undoAfterLockRelease("sh $ZK --yes -c 'mv $ROOT/app $ROOT/moved'"),
+  },
   { name: 'undo/stopped-move', tree: lateConflict, steps: [MOVE, 'undo $ID1'] },
   { name: 'move/completed-by-second-run', tree: lateConflict, steps: [MOVE, `${MOVE} --policy overwrite`] },
   {
@@ -74,6 +95,12 @@ export const UNDO_SCENARIOS: readonly Scenario[] = [
     name: 'undo/deleted-lock-parents',
     tree: () => ({ 'app/leader': { counter: 900 }, 'app/runs': { counter: 800 }, 'app/runs/run-1767225600': 'ok' }),
     steps: [DELETE, 'undo $ID1'],
+  },
+  {
+    name: 'undo/deletion-above-archive-limit',
+    tree: () => below('app', { active: 'v1', ...largeValues(19), 'zones/eu': 'on' }),
+    // The large values may differ, but the small ones must return.
+    steps: [DELETE, 'undo $ID1', { run: 'get $ZK $ROOT/app/active', output: 'text' }],
   },
   {
     name: 'undo/import-that-made-private',

@@ -51,6 +51,11 @@ export const WRITING_SCENARIOS: readonly Scenario[] = [
   { name: 'copy/plain', tree: plainApp, steps: [`${COPY} --dry-run`, COPY, COPY] },
   { name: 'copy/growing-values', tree: () => below('app', growingValues()), steps: [COPY] },
   { name: 'copy/unreadable', tree: restricted, steps: [COPY] },
+  {
+    name: 'copy/former-ordinary-children',
+    tree: () => ({ 'app/hosts': { counter: 300 }, 'app/hosts/web-300': 'up' }),
+    steps: [COPY],
+  },
   { name: 'copy/keep-counters', tree: () => createQueue('app/jobs', 1_200, 1_230), steps: [`${COPY} --keep-counters`] },
   { name: 'move/plain', tree: plainApp, steps: [`${MOVE} --dry-run`, MOVE] },
   {
