@@ -4,7 +4,7 @@
  */
 
 import { defineStore } from 'pinia';
-import { computed, reactive, shallowRef, watch, type Ref } from 'vue';
+import { computed, onScopeDispose, reactive, shallowRef, watch, type Ref } from 'vue';
 import type { ConnectionState } from '#app/connections/contract/connections.ts';
 import {
   addConnection,
@@ -76,6 +76,9 @@ function createWorkspaces(groups: Ref<EditorGroups>) {
     workspaces.delete(connectionId);
     restoredPaths.delete(connectionId);
   }
+
+  // The autosave has a detached scope, and would otherwise write the layout after the store has been disposed of.
+  onScopeDispose(() => autosaveStoppers.forEach((stop) => stop()));
 
   const update = (connectionId: string, fields: Partial<MutableLayout>): void =>
     void Object.assign(getWorkspace(connectionId) ?? {}, fields);
