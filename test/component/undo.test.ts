@@ -4,6 +4,7 @@ import { useConnectionsStore } from '#app/connections/view/stores/connections.ts
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
 import DeletionPreviewPane from '#features/transfer/view/DeletionPreviewPane.vue';
@@ -28,6 +29,26 @@ test("a toast's Undo of a rename shows the preview if a child has changed since"
   expect(() => harness.ensemble.node('/old')).toThrow();
   await click(/^Undo 2/);
   await waitFor(() => harness.ensemble.node('/old/a'));
+});
+
+test.each([
+  ['port', false],
+  [null, true],
+])('the undo of a deletion with the child %s warns of a lower counter: %s', async (child, warns) => {
+  const { harness, connectionId, create, show } = await openWindow();
+  for (const name of ['', '/gone', ...(child === null ? [] : [`/${child}`])])
+    create(`/old${name}`, 'world:anyone:cdrwa');
+  harness.ensemble.remove('/old/gone');
+  const history = useHistoryStore();
+  await show();
+  const target = { connectionId, path: '/old' };
+  const { token } = await harness.call('node.deletePreview', { ...target, limit: 100, jobId: 'preview' });
+  await harness.call('node.delete', { ...target, token, jobId: 'delete' });
+  await waitFor(() => expect(history.newest).not.toBeNull());
+
+  useUndoToastAction()(connectionId, '/old', true)?.run();
+  const toast = await waitFor(() => useToastsStore().toasts.at(-1) ?? expect.unreachable());
+  expect(JSON.stringify(toast).includes('earlier numbers')).toBe(warns);
 });
 
 test("a toast's Undo opens its review if the connection has become read-only", async () => {

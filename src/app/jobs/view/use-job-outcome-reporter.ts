@@ -60,8 +60,10 @@ function needsAttention(job: TransferJob): boolean {
 }
 
 function listCountersNotRestored({ work, counters }: TransferJob): string[] {
-  if (work.kind !== 'undo' || !counters?.behind.count) return [];
-  const { count, examples } = counters.behind;
+  if (work.kind !== 'undo' || counters === undefined) return [];
+  const { count, examples } = splitLowerCounters(counters).lost;
+  if (count === 0) return [];
+
   const paths = formatWarningPaths({ count, paths: examples.map(({ path }) => path) });
   return [useText().t('jobs.counters.lower', { paths })];
 }

@@ -334,7 +334,7 @@ export const nodeCommands = {
       ephemerals: v.optional(CountSchema),
       resetCounters: v.optional(CountSchema),
     }),
-    v.object({ nodes: CountSchema, resetCounters: v.optional(ResetCounters) }),
+    v.object({ nodes: CountSchema }),
   ),
   /**
    * Copies or moves subtrees in one transaction, if `chooseTransferConfirmation` allows that. Otherwise it writes

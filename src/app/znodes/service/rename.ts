@@ -10,7 +10,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import type { CommandParams, CommandResult } from '../../shared/contract/contract.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { isInSubtree, getParentPath, getInvalidPathText, rebasePath } from '#core/model/znode-path.ts';
+import { isInSubtree, getParentPath, getInvalidPathText } from '#core/model/znode-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import { getSessionIdentities } from '../../connections/service/identities.ts';
 import { scanForDeletion } from './delete-scan.ts';
@@ -97,7 +97,7 @@ export async function renameNode(
 
   const change = toTransferChange('rename', [{ from: path, to }], images, counters);
   await writer.apply(toWriteSession(connection), change, { signal, images });
-  return { nodes, ...summarizeResetCounters(counters.skipped.map((counter) => rebasePath(counter.path, path, to))) };
+  return { nodes };
 }
 
 function throwIfSystemZnode({ client }: ActiveEnsembleConnection, path: string): void {

@@ -225,9 +225,7 @@ export async function transferIfSmall(
   }
 
   const reset = mappings.flatMap(({ from, to }) =>
-    [...counters.lost, ...counters.skipped].flatMap(({ path }) =>
-      isInSubtree(path, from) ? rebasePath(path, from, to) : [],
-    ),
+    counters.lost.flatMap(({ path }) => (isInSubtree(path, from) ? rebasePath(path, from, to) : [])),
   );
   return { kind: 'done', nodes, historyPath: toChangeLabel(change).path, ...summarizeResetCounters(reset) };
 }

@@ -17,9 +17,8 @@ const MAX_LISTED_PATHS = 3;
 export interface TransferCounterPlan {
   /** The number of steps by which the copy of each source path is advanced. */
   readonly steps: ReadonlyMap<string, number>;
+  /** The counters that are reset. That of a parent with only ordinary children does not count. */
   readonly lost: readonly CreatedCounter[];
-  /** The counters that are reset without a question, because nothing suggests that they are used. */
-  readonly skipped: readonly CreatedCounter[];
 }
 
 /**
@@ -33,13 +32,12 @@ export function planTransferCounters(
 ): TransferCounterPlan {
   const { counters } = new LowerCounterFinder(znodes);
   // On ClickHouse Keeper, a write to any child looks like a step of the counter.
-  if (!client.capabilities.cversionCountsChildren)
-    return { steps: new Map(), lost: counters.filter(appearsInUse), skipped: [] };
+  if (!client.capabilities.cversionCountsChildren) return { steps: new Map(), lost: counters.filter(appearsInUse) };
 
   // The znodes themselves take at most half of the request.
   const steps = session === null ? new Map() : planTransactionCounters(counters, session, profile.juteMaxBuffer / 4);
   const lost = counters.filter((counter) => !steps.has(counter.path) && !isCounterUnused(counter));
-  return { steps, lost, skipped: counters.filter(isCounterUnused) };
+  return { steps, lost };
 }
 
 export const summarizeResetCounters = (paths: readonly string[]): { resetCounters?: ResetCounters } =>

@@ -98,8 +98,8 @@ async function submit(signal: AbortSignal): Promise<boolean> {
   }
   const report = prepareToReportTransfer(transfer);
   try {
-    const { resetCounters } = await jobs.rename(connectionId, path, target.value.path, preview.value);
-    report(nodes, path, resetCounters);
+    await jobs.rename(connectionId, path, target.value.path, preview.value);
+    report(nodes, path);
     return true;
   } catch (thrown) {
     // The subtree may have changed, and the next attempt must rest on what the dialog shows.

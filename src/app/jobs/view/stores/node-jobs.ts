@@ -3,7 +3,7 @@
 import { defineStore } from 'pinia';
 import { shallowRef } from 'vue';
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
-import type { DeletePreview, RenamePreview, ResetCounters } from '#app/znodes/contract/nodes.ts';
+import type { DeletePreview, RenamePreview } from '#app/znodes/contract/nodes.ts';
 import type { Stat } from '#core/model/stat.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { callWrite } from '#app/shared/view/stores/write-guards.ts';
@@ -57,16 +57,15 @@ const renamePreview = (connectionId: string, path: string, signal: AbortSignal):
  *
  * @param to The full new path.
  * @param preview Limits the ephemeral descendants that the rename may delete, and the counters that it may reset.
- * @returns The counters that the rename has reset without a question.
  * @throws ApiError if the call fails.
  */
-const rename = (
+const rename = async (
   connectionId: string,
   path: string,
   to: string,
   { ephemerals, resetCounters }: RenamePreview,
-): Promise<{ readonly resetCounters?: ResetCounters | undefined }> =>
-  callWrite(
+): Promise<void> =>
+  void (await callWrite(
     'node.rename',
     {
       connectionId,
@@ -76,7 +75,7 @@ const rename = (
       resetCounters: resetCounters?.count ?? 0,
     },
     { subtrees: [path, to] },
-  );
+  ));
 
 /**
  * The store for creating, renaming and deleting znodes. It tracks the progress of each operation by a job ID that the

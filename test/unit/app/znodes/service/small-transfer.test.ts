@@ -120,7 +120,9 @@ test('a parent that has lost an ordinary child, or a queue that has lost none, n
   const { h, transfer } = await setUp();
   consumeChild(h, '/t/a/settings', 'port');
   h.ensemble.put('/t/a/queue/item-0000000000');
-  expect(await transfer()).toMatchObject({ kind: 'done', resetCounters: { count: 1, paths: ['/t/to/a/settings'] } });
+  const result = await transfer();
+  expect(result.kind).toBe('done');
+  expect(result).not.toHaveProperty('resetCounters');
 });
 
 test.each([300, 1_001])(
@@ -131,8 +133,7 @@ test.each([300, 1_001])(
     raiseCounter(h, '/t/a/settings', counter);
     expect((await h.call('node.renamePreview', { connectionId, path: '/t/a' })).resetCounters).toBeUndefined();
 
-    const { resetCounters } = await h.call('node.rename', { connectionId, path: '/t/a', to: '/t/renamed' });
-    expect(resetCounters).toEqual({ count: 1, paths: ['/t/renamed/settings'] });
+    expect(await h.call('node.rename', { connectionId, path: '/t/a', to: '/t/renamed' })).toEqual({ nodes: 4 });
     expect(h.ensemble.node('/t/renamed/settings').stat.cversion).toBe(1);
   },
 );
@@ -142,7 +143,8 @@ test('a small move skips the counter of a parent with ordinary children, and nee
   consumeChild(h, '/t/a/settings', 'port');
 
   const result = await transfer({ kind: 'move', confirmedNodes: 4 });
-  expect(result).toMatchObject({ kind: 'done', resetCounters: { count: 1, paths: ['/t/to/a/settings'] } });
+  expect(result.kind).toBe('done');
+  expect(result).not.toHaveProperty('resetCounters');
   expect(h.ensemble.node('/t/to/a/settings').stat.cversion).toBe(1);
 });
 
