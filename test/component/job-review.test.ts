@@ -3,10 +3,12 @@
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
 import ReviewView from '#app/compare/view/review/ReviewView.vue';
+import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useReviewsStore } from '#app/jobs/view/stores/reviews.ts';
+import { jobToConsoleCommand } from '#app/shared/view/components/base/job-command.ts';
 import { reviewTransfer } from '#app/tree/view/stores/paste.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import { click, findControl, isDisabled, waitFor, waitForText } from './support/controls.ts';
+import { click, fill, findControl, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 vi.mock('#app/values/view/editor/MonacoDiff.vue', () => ({
@@ -64,4 +66,19 @@ test('a review lists its rows in the order of the tree', async () => {
   await review('copy', '/jobs', '/new');
   const listNames = () => document.querySelector('.difference-table')?.textContent.match(/job-(?:100|20)(?:\/log)?/g);
   await waitFor(() => expect(listNames()).toEqual(['job-20', 'job-20/log', 'job-100']));
+});
+
+test.each([
+  ['copy', 2, 'cp -r -f /tree /new'],
+  ['move', 2, 'mv -f /tree /new'],
+  ['copy', 1, null],
+] as const)('a reviewed %s of %i of 2 rows is offered as the command %s', async (kind, selected, command) => {
+  const { connectionId } = await review(kind, '/tree', '/new');
+  if (selected === 1) [...document.querySelectorAll<HTMLElement>('.difference-table .check')].at(-1)?.click();
+  await fill(/to confirm/, 'new');
+  await click(new RegExp(`^(Copy|Move) ${selected} `));
+  await waitFor(() => expect(useWorkbenchStore().activePath(connectionId)).toBe('/new'));
+
+  const job = useJobsStore().list.find(({ dryRun }) => !dryRun) ?? expect.unreachable();
+  expect(jobToConsoleCommand(job.work)).toBe(command);
 });

@@ -110,6 +110,8 @@ export const WriteJobSpecSchema = v.object({
   ...transferOptionFields,
   /** If true, a dry run prepares a review, and the real job makes only the writes that were selected in it. */
   reviewed: v.optional(v.boolean()),
+  /** Whether the review's selection has every write of the job. It does not affect what the job writes. */
+  selectsAll: v.optional(v.boolean()),
   only: v.nullable(v.pipe(v.array(SelectedPathSchema), v.maxLength(100_000))),
   mappings: MappingsSchema,
 });
@@ -124,6 +126,7 @@ export const MoveJobSpecSchema = v.object({
   policy,
   keepCounters,
   reviewed: v.optional(v.boolean()),
+  selectsAll: v.optional(v.boolean()),
 });
 export const DeleteJobSpecSchema = v.object({ kind: v.literal('delete'), ...targetFields, ...includeFields });
 /**

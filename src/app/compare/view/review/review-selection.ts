@@ -4,7 +4,7 @@ import { needsExplicitSelection } from '#core/model/job-warnings.ts';
 import { getRelativeParent } from '#core/model/relative-path.ts';
 import { setDifferencesChecked } from '../difference-selection.ts';
 import type { ReviewableJobSpec, TransferZnodeDetails, TransferZnodeResult } from '#app/jobs/contract/jobs.ts';
-import type { ReviewSelection } from '#app/jobs/contract/review.ts';
+import { MAX_REVIEW_ROWS, type ReviewSelection } from '#app/jobs/contract/review.ts';
 
 export type ReviewRow = TransferZnodeResult;
 
@@ -141,10 +141,14 @@ export function planReviewedJob(
   settings: ReviewSettings,
 ): { readonly work: ReviewableJobSpec; readonly selection: ReviewSelection } {
   const chosen = rows.filter(({ path }) => selected.has(path));
-  const { work } = settings;
+  // Without deletions, the job need not scan the whole target.
+  const removeExtra = chosen.some(({ action }) => action === 'remove');
+
+  const writes = rows.filter((row) => isSelectable(row) && (removeExtra || row.action !== 'remove'));
+  const selectsAll = rows.length < MAX_REVIEW_ROWS && writes.every(({ path }) => selected.has(path));
+  const work = { ...settings.work, selectsAll };
   return {
-    // Without deletions, the job need not scan the whole target.
-    work: work.kind === 'write' ? { ...work, removeExtra: chosen.some(({ action }) => action === 'remove') } : work,
+    work: work.kind === 'write' ? { ...work, removeExtra } : work,
     selection: {
       rows: chosen.map(({ path, review }) => ({ path, token: review?.token ?? '' })),
       createsAfter: unlistedCreates > 0 ? (rows.at(-1)?.path ?? null) : null,

@@ -71,7 +71,8 @@ const WRITE_RULES: FieldRules<JobSpec<'write'>> = {
   only: MUST_BE_UNSET,
   exclude: MUST_BE_UNSET,
   mappings: MUST_BE_UNSET,
-  reviewed: MUST_BE_OFF,
+  reviewed: FORMATTED,
+  selectsAll: FORMATTED,
 };
 
 const MOVE_RULES: FieldRules<JobSpec<'move'>> = {
@@ -82,7 +83,8 @@ const MOVE_RULES: FieldRules<JobSpec<'move'>> = {
   keepCounters: MUST_BE_UNSET,
   children: MUST_BE_UNSET,
   mappings: MUST_BE_UNSET,
-  reviewed: MUST_BE_OFF,
+  reviewed: FORMATTED,
+  selectsAll: FORMATTED,
 };
 
 /** `json://` names a whole, unedited export. */
@@ -97,7 +99,7 @@ const FILE_RULES: FieldRules<Extract<TransferSourceOrTarget, { kind: 'file' }>> 
 
 /**
  * Returns the console command that is equivalent to a job. Returns null if there is none, for example if the job lists
- * the znodes that it covers, writes a review's selection, uses unsupported options or spans two ensembles.
+ * the znodes that it covers, writes only a part of a review, uses unsupported options or spans two ensembles.
  */
 export function jobToConsoleCommand(spec: AnyTransferJobSpec): string | null {
   const { on: formatCommand, setAcl: formatSetAcl } = consoleCommandFormatters;
@@ -137,7 +139,7 @@ function chooseCopyCommand({ removeExtra, policy }: JobSpec<'write'>): string | 
 }
 
 function formatTransfer(command: string | undefined, spec: JobSpec<'write' | 'move'>): string | null {
-  if (command === undefined) return null;
+  if (command === undefined || (spec.reviewed === true && spec.selectsAll !== true)) return null;
   return formatWithSides(command, [spec.from, { kind: 'live', connectionId: spec.connectionId, path: spec.path }]);
 }
 
