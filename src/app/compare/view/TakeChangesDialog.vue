@@ -3,7 +3,7 @@
  * Takes single changes from one side of a comparison into a draft of the other. It writes nothing. The target is read
  * as its editor reads it, so the changes apply to its current value, or to the draft that it already has.
  */
-import { computed, shallowRef, watch } from 'vue';
+import { computed, onUnmounted, shallowRef, watch } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import FormDialog from '../../shared/view/components/base/FormDialog.vue';
@@ -16,6 +16,8 @@ import { sliceMasked, type MaskableText } from '../../values/view/hidden-secrets
 import { getLayerNames, reencodeEditedValue } from '../../values/view/layered-value.ts';
 import { useValueDiff } from '../../values/view/use-value-diff.ts';
 import { decodeUtf8Text, encodeUtf8Text, isEditableLineEnding } from '../../values/view/utf8-text.ts';
+import { focusEditor } from '../../workbench/view/editor-focus.ts';
+import type { EditorSide } from '../../workbench/view/editor-groups.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { getCurrentNodeData, useNodeStore } from '../../znodes/view/stores/node.ts';
 import { applyLineChanges, listLineChanges, type LineChange, type LineRange } from './line-changes.ts';
@@ -92,6 +94,8 @@ function select(change: LineChange, isSelected: boolean): void {
   selected.value = changes.value.filter((each) => (each === change ? isSelected : selected.value.includes(each)));
 }
 
+let draftSide: EditorSide | null = null;
+
 function openDraft(): void {
   if (target.value === null) return;
 
@@ -104,7 +108,17 @@ function openDraft(): void {
   workbench.openBeside(connectionId, path);
   nodes.edit(connectionId, path, data, edit);
   workbench.setDirty(connectionId, path, nodes.isNodeDirty(connectionId, path));
+  draftSide = workbench.groups.focus;
 }
+
+function focusDraft(): void {
+  if (draftSide === null) return;
+  workbench.focusGroup(draftSide);
+  focusEditor();
+}
+
+// A closed dialog first returns the focus to the comparison, in a timer of its own.
+onUnmounted(() => setTimeout(focusDraft));
 </script>
 
 <template>
