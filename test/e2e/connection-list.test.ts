@@ -46,6 +46,14 @@ describeWithPrerequisites(['chromium'], 'the list of saved connections', () => {
     await page.reload();
     await getButton('Start page').click();
     await expectList('prod solr-prod kafka-prod orders-prod ci');
+
+    // The browser turns a click that slips into a drag.
+    const { x, y } = (await getButton('ci 3').boundingBox()) ?? expect.unreachable();
+    await page.mouse.move(x + 20, y + 8);
+    await page.mouse.down();
+    await page.mouse.move(x + 28, y + 8, { steps: 4 });
+    await page.mouse.up();
+    await expectList('prod solr-prod kafka-prod orders-prod ci orders-dev solr-dev kafka-dev');
     expect(opened.complaints).toEqual([]);
   });
 });

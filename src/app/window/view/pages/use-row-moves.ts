@@ -12,6 +12,9 @@ const MOVES = [
   { id: 'moveDown', step: 1, icon: ArrowDown, shortcut: 'Shift+Alt+ArrowDown' },
 ] as const;
 
+/** A browser starts a drag after about 4 px, and then sends no click. A shorter drag than this was meant as one. */
+const MIN_DRAG_PX = 12;
+
 export interface RowMoves {
   readonly menu: readonly MenuItem[];
   /** The attributes and listeners of the row's element. */
@@ -27,6 +30,17 @@ export function useRowMoves<Row>(move: (moved: Row, target: Row) => void) {
   const { t } = useText();
   const dragged = shallowRef<Row | null>(null);
   const hovered = shallowRef<Row | null>(null);
+  let dragStart: DragEvent | null = null;
+
+  const isSlippedClick = ({ clientX, clientY }: DragEvent): boolean =>
+    dragStart !== null && Math.hypot(clientX - dragStart.clientX, clientY - dragStart.clientY) < MIN_DRAG_PX;
+
+  function onDragend(event: DragEvent): void {
+    dragged.value = hovered.value = null;
+    if (dragStart === null || !isSlippedClick(event)) return;
+
+    document.elementFromPoint(dragStart.clientX, dragStart.clientY)?.closest<HTMLElement>('button, tr')?.click();
+  }
 
   function describeDragging(row: Row, siblings: readonly Row[]): RowMoves['attributes'] {
     const from = dragged.value === null ? -1 : siblings.indexOf(dragged.value);
@@ -35,14 +49,17 @@ export function useRowMoves<Row>(move: (moved: Row, target: Row) => void) {
     return {
       draggable: true,
       'data-drop': acceptsDrop && hovered.value === row ? side : undefined,
-      onDragstart: () => (dragged.value = row),
-      onDragend: () => (dragged.value = hovered.value = null),
+      onDragstart(event: DragEvent) {
+        dragged.value = row;
+        dragStart = event;
+      },
+      onDragend,
       onDragleave: () => (hovered.value = null),
       onDragover(event: DragEvent) {
         hovered.value = row;
         if (acceptsDrop) event.preventDefault();
       },
-      onDrop: () => acceptsDrop && move(dragged.value as Row, row),
+      onDrop: (event: DragEvent) => acceptsDrop && !isSlippedClick(event) && move(dragged.value as Row, row),
     };
   }
 
