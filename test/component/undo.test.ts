@@ -153,5 +153,5 @@ test.each([
 
   await show(() => h(DeletionPreviewPane, { job: job ?? expect.unreachable() }));
   await waitForText('deleted afterwards');
-  expect(document.body.textContent.includes('whose heap is almost full')).toBe(warns);
+  expect(document.body.textContent.includes('zooscope delete --where FILTER --no-archive')).toBe(warns);
 });
