@@ -101,8 +101,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'Go to path on a ri
     expect(await enter('conf token')).toBe('/config/token-service');
     const { exchanges, bytesToClient, bytesToServer } = traffic;
     expect(bytesToClient + bytesToServer).toBeLessThan(2e6);
-    // The second list of long names no longer fits, and no value is read.
-    expect(exchanges.filter(({ replyBytes }) => replyBytes > 100_000).length).toBeLessThanOrEqual(1);
+    // No list of 1,000 long names and no value is read.
+    expect(exchanges.filter(({ replyBytes }) => replyBytes > 100_000).length).toBe(0);
 
     await getPathField(page).fill('orders');
     await page.getByRole('option', { name: 'Read all names' }).waitFor();
