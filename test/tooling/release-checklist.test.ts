@@ -16,6 +16,13 @@ const CHECKLIST = readFileSync(join(REPOSITORY_ROOT, 'RELEASING.md'), 'utf8');
 const LOCAL_COMMAND = /^(node scripts\/|npm version |git (commit|tag|push origin) )/;
 /** These take hours or need an account. */
 const OMITTED_COMMAND = /^npm (run test:release|login|publish|trust|dist-tag)\b/;
+const FILES_WITH_VERSION = [
+  'package-lock.json',
+  'CHANGELOG.md',
+  'docs/install.md',
+  'docs/reference/cli/version.md',
+  'src/server/admin/version.ts',
+];
 /** The tests that read a file which the checklist rewrites. */
 const DEPENDENT_TESTS = ['tooling/terminology', 'tooling/manual', 'tooling/workflows'];
 const DEPENDENT_TITLES = 'the manual uses|relative link|every code block|inline command|tarball|ID of its package';
@@ -93,8 +100,7 @@ class ScratchClone {
     expect(this.run('git ls-remote origin')).not.toContain(`refs/tags/v${version}\n`);
     this.follow('Releasing a version', version);
     expect(this.run('git ls-remote origin')).toContain(`refs/tags/v${version}\n`);
-    for (const file of ['package-lock.json', 'CHANGELOG.md', 'docs/install.md', 'src/server/admin/version.ts'])
-      expect(this.read(file), file).toContain(version);
+    for (const file of FILES_WITH_VERSION) expect(this.read(file), file).toContain(version);
   }
 }
 
