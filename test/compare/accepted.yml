@@ -72,7 +72,13 @@
   - scenarios: [undo/*move*, undo/plain-delete, undo/deleted-queue]
     aspects: [step2.*, step3.*, tree, tree.counter]
     reason: Rc.6 printed no ID with which to undo a move or a recursive deletion.
-  - scenarios: [move/queue-and-empty-parent, move/clickhouse, move/application-*]
+  - scenarios: [undo/deleted-lock-parents, undo/deletion-above-archive-limit]
+    aspects: [step1.cost.requests, step2.*, step3.exit, step3.text, tree, tree.counter]
+    reason: Rc.6 kept no archive of a recursive deletion, and so could not undo it.
+  - scenarios: [undo/*move-with-lock]
+    aspects: [step4.*]
+    reason: Rc.6 printed no ID with which to undo an incomplete move.
+  - scenarios: [move/queue-and-empty-parent, move/clickhouse, move/application-*, undo/redo-move-of-empty-parent]
     aspects: ['*.end.counters.*', tree.counter, '*.cost.bytes', '*.cost.largestReply', '*.cost.writes', '*.cost.events']
     reason: A move keeps the sequence counters that are in use.
   - scenarios: [move/application-writes]
