@@ -41,6 +41,12 @@ async function holdSearchView(page: Page): Promise<() => Promise<Locator>> {
   };
 }
 
+/** A menu runs its action a few milliseconds after the click, and no user types within that time. */
+async function openSearchFromMenu(page: Page): Promise<void> {
+  await clickTreeRowMenuItem(page, '/zookeeper', 'Find in subtree…');
+  await page.getByRole('tab', { name: 'Search' }).waitFor();
+}
+
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus and the clipboard', () => {
   const suite = setUpBrowserSuite();
 
@@ -85,7 +91,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
 
   test.for([
     ['its shortcut', '', (page: Page) => type(page, '{Mod+Shift+F}')],
-    ['the menu', 'below /zookeeper ', (page: Page) => clickTreeRowMenuItem(page, '/zookeeper', 'Find in subtree…')],
+    ['the menu', 'below /zookeeper ', openSearchFromMenu],
   ] as const)('keys that are typed while Search loads from %s go to its filter', async ([, prefix, openSearch]) => {
     const { page, app } = await suite.open();
     const load = await holdSearchView(page);
@@ -124,6 +130,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the focus
     const api = await app.api();
     const { connectionId } = (await api.call('connections.list', {})).at(-1)!;
     await api.call('connections.allowWrites', { connectionId, allowed: true });
+    await page.getByText('Writable until').waitFor();
     await type(page, '{Mod+1}{End}1{Mod+s}');
     await page.getByRole('dialog').locator('.primary:focus').waitFor();
     await api.call('connections.allowWrites', { connectionId, allowed: false });

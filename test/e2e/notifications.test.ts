@@ -87,6 +87,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'notificat
     const ensemble = await startApacheEnsemble({ servers: 3 });
     onTestFinished(() => ensemble.stopAll());
     const { page } = await suite.openShared(ensemble.connectString, { readOnly: true }, { width: 1280 });
+    // Until their IDs are known, the servers have longer labels.
+    await getStatusLine(page).getByText('#3').waitFor();
     const roles = getStatusLine(page).getByText(/^(Leader|Follower)$/);
     await roles.nth(2).waitFor();
 

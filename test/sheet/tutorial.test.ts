@@ -8,6 +8,8 @@ import { captureScreen, openSheetWindow, writeIndexPage, type SheetWindow } from
 import { clickButton, clickRole, fill, waitForVisibleText, type Step } from './steps.ts';
 
 const FEATURES = '/config/app/features.json';
+/** The sample clients pass their lock on every 15 to 30 seconds. */
+const TWO_HANDOVERS_MS = 90_000;
 
 const clickZnode =
   (path: string): Step =>
@@ -23,7 +25,8 @@ const SCREENS: Readonly<Record<string, readonly Step[]>> = {
   watches: [
     clickZnode('/locks'),
     clickButton('Watch'),
-    ({ page }) => page.getByRole('region', { name: 'Panel' }).getByText('Created').nth(1).waitFor(),
+    ({ page }) =>
+      page.getByRole('region', { name: 'Panel' }).getByText('Created').nth(1).waitFor({ timeout: TWO_HANDOVERS_MS }),
   ],
   connection: [clickRole('button', 'New connection'), fill('Name', 'orders')],
 };

@@ -441,9 +441,13 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name }) => TOPOLOGY_NAMES.inc
       await Promise.all(paths.map((path) => client.create(path, encodeUtf8(path))));
       const session = await connect();
       const multi = session.bulk.multi.bind(session.bulk);
-      const contested = '/topics-copy/topic-0120';
+      // The batches depend on timing, so the contested znode is the first late topic that is in one.
+      let contested: string | undefined;
       vi.spyOn(session.bulk, 'multi').mockImplementation((ops) => {
-        if (ops.some(({ request }) => request.path === contested)) void session.bulk.create(contested, null);
+        if (contested === undefined) {
+          contested = ops.map(({ request }) => request.path).find((path) => /\/topic-01[2-5]\d$/.test(path));
+          if (contested !== undefined) void session.bulk.create(contested, null);
+        }
         return multi(ops);
       });
       const from = createLiveEnsembleSubtreeRef(createUserSource(), '/topics');
