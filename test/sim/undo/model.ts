@@ -210,6 +210,7 @@ function isSkipJustified(path: string, reason: string, { operation, undo, histor
   const others = [...undo.reported].filter(([other]) => other !== path);
   if (reason === 'sourceNotRestored' || reason === 'allOrNothing')
     return others.some(([, why]) => why !== reason && why !== 'ephemeral');
+  if (reason === 'onlyCopy' && lacksOriginal({ operation, undo, history })) return true;
   const related = (other: string): boolean => isInSubtree(other, path) || isInSubtree(path, other);
   if (reason === 'hasChildren') {
     const hasChild = [...undo.tree.keys()].some((other) => getParentPath(other) === path);
@@ -229,6 +230,24 @@ function isSkipJustified(path: string, reason: string, { operation, undo, histor
   // Undo may skip a path that another client has changed. If a later operation of the app was not fully undone, its
   // changes also count as another client's changes.
   return history.some((change) => change.author === 'other' && change.path === path);
+}
+
+/**
+ * Whether a move has written a value that is no longer at any path from which it can have come. The undo then keeps
+ * the move's whole target.
+ */
+function lacksOriginal({ operation, undo: { tree }, history }: Evidence): boolean {
+  const copies = operation.changes.filter(({ author, after }) => author === 'app' && after !== undefined);
+  const isCopy = (path: string): boolean => copies.some((copy) => copy.path === path);
+  const isNew = (path: string): boolean => {
+    const firstChange = history.find((change) => change.path === path);
+    return firstChange !== undefined && firstChange.before === undefined;
+  };
+  const originalValues = [...tree].filter(([path]) => !isCopy(path) && !isNew(path)).map(([, { data }]) => data);
+
+  return copies.some(
+    ({ path, after }) => tree.get(path)?.data === after!.data && !originalValues.includes(after!.data),
+  );
 }
 
 function restrictsApp(znode: ZnodeState | undefined): boolean {

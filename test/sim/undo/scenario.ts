@@ -28,7 +28,15 @@ const LOW_BATCHING_THRESHOLDS: typeof BATCHING_THRESHOLDS = {
 };
 /** The operations whose writes are batched above a threshold. */
 export const BATCHED_OPERATIONS = ['delete', 'deleteJob', 'undo'];
-const REASONS = ['unconfirmed', 'sourceNotRestored', 'hasChildren', 'parentMissing', 'ephemeral', 'allOrNothing'];
+const REASONS = [
+  'unconfirmed',
+  'sourceNotRestored',
+  'hasChildren',
+  'parentMissing',
+  'ephemeral',
+  'allOrNothing',
+  'onlyCopy',
+];
 type Interference = 'setData' | 'setAcl' | 'createChild' | 'delete' | 'recreate';
 
 interface PerformedOperation extends ObservedOperation {
