@@ -114,6 +114,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     try {
       for (;;) {
         this.#plan();
+        const plannedFirst = this.#list.first;
         const batch = this.#takeCompleted();
         this.#isConsumerBusy = true;
         if (batch.length > 0) yield batch;
@@ -122,7 +123,10 @@ export class LiveSubtreeWalker implements NodeRecordSource {
         if (this.#list.first === null) return;
         if (this.#failure !== null) throw this.#failure.error;
         if (this.#options.mayStopEarly === true) throwIfCancelled(this.#endpoint.signal);
-        if (batch.length === 0) await new Promise<void>((resolve) => (this.#wake = resolve));
+
+        // A resumed walk passes znodes without yielding them, and some reads start only when their znode is next.
+        const hasAdvanced = this.#list.first !== plannedFirst;
+        if (!hasAdvanced) await new Promise<void>((resolve) => (this.#wake = resolve));
       }
     } finally {
       this.#finished = true;

@@ -152,6 +152,15 @@ test('reads a znode that exceeds every read-ahead limit when its turn comes', as
   );
 });
 
+test('resumes directly before a znode that is read only when its turn comes', async () => {
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+  ensemble.put('/src');
+  ensemble.put('/src/a');
+  ensemble.put('/src/b', new Uint8Array(9_000_000));
+
+  expect(pathsOf(await readEntries(await createWalk(ensemble), 'a'))).toEqual(['b']);
+});
+
 test('reports znodes that are deleted, recreated or changed while they are read', async () => {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   ensemble.put('/src');
