@@ -44,6 +44,7 @@ describeWithPrerequisites(['chromium'], 'the list of saved connections', () => {
     await captureScreenshotVariants(app, page, 'connection-list');
 
     await page.reload();
+    await waitUntilConnected(page);
     await getButton('Start page').click();
     await expectList('prod solr-prod kafka-prod orders-prod ci');
 

@@ -90,6 +90,7 @@ describeWithPrerequisites(
       // wait until the page has rendered, because only then has it stored its login key.
       await opened.page.getByRole('button', { name: 'Start page' }).waitFor({ timeout: 60_000 });
       await opened.page.reload();
+      await waitUntilConnected(opened.page);
     }, 120_000);
     afterAll(async () => {
       delete process.env['ZOOSCOPE_SSH_CONFIG'];

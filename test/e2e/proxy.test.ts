@@ -193,6 +193,8 @@ describeWithPrerequisites(
       // This first connection stays unused. Without one, the app would start a local ensemble.
       app = await startWebApp(`127.0.0.1:${ports.http}`);
       ({ page } = await openAppPage(app.url));
+      // The first connection replaces the start page when it opens.
+      await page.getByRole('tab', { name: `127.0.0.1:${ports.http}` }).waitFor();
       await clickButton('Start page');
       await clickButton('New connection');
       await dialog().getByRole('radio', { name: 'Proxy' }).click();

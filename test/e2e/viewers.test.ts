@@ -140,6 +140,7 @@ describeWithPrerequisites(['chromium', 'java', 'jcmd', 'zookeeper', 'nginx', 'op
     await ui.getTreeRow(viewer, CONFIG).click({ button: 'right' });
     await expectOnlyViewerControls('menu');
     await viewer.getByRole('menuitem', { name: /^Watch/ }).click();
+    await ui.getTreeRow(viewer, CONFIG).getByLabel('Watched').waitFor();
     const other = await connect(monitor.rig.ensemble.connectString);
     await other.addAuth('digest', Buffer.from(RIG_USERS.operator));
     await other.setData(CONFIG, Buffer.from('changed'), -1).finally(() => other.close());
