@@ -63,8 +63,12 @@ interface Change {
   readonly job: HistoryJob;
   readonly isUndo: boolean;
   readonly broughtValues: Set<string>;
+  /** The `broughtValues` of all undos of this change. They share them, because one ID redoes a whole move. */
+  readonly valuesOfUndos: Set<string>;
   /** The state to which an undo must return each path. */
   readonly promised: Map<string, Znode | undefined>;
+  /** The paths whose state before the job's first write is unknown, also if the job is resumed. */
+  readonly racedPaths: Set<string>;
   /** A repeated undo does not look at what it has restored before. */
   isUntouched: boolean;
 }
@@ -165,7 +169,7 @@ class History {
     await interference;
     await this.#observe(`${mode} ${JSON.stringify(job)} stopAt=${stopAt} raceAt=${raceAt}: done=${isDone}`);
 
-    const added = await this.#addChanges(job, false);
+    const added = await this.#addChanges(job, null);
     const ids = added.length > 0 ? added : (await this.#route.list()).filter(({ id }) => earlierIds.includes(id));
     const racedPaths = interference === undefined ? [] : [racedPath, `${job.to}/z`];
     for (const listed of ids) this.#recordWrites(listed, before, racedPaths);
@@ -188,7 +192,7 @@ class History {
     if (!overwrites) this.#checkValues(change, before);
     if (succeeded && change.isUntouched) this.#checkRestored(change, before);
 
-    for (const listed of await this.#addChanges(change.job, true)) this.#recordWrites(listed, before, []);
+    for (const listed of await this.#addChanges(change.job, change)) this.#recordWrites(listed, before, []);
     // One ID may undo others too.
     for (const each of listedBefore) {
       const other = this.#changes.get(each.id);
@@ -227,18 +231,26 @@ class History {
     }
   }
 
-  async #addChanges(job: HistoryJob, isUndo: boolean): Promise<ListedId[]> {
+  /** @param undone The change that the new IDs have undone, or null if they belong to a job. */
+  async #addChanges(job: HistoryJob, undone: Change | null): Promise<ListedId[]> {
     const added = (await this.#route.list()).filter(({ id }) => !this.#changes.has(id));
     for (const { id, path } of added) {
-      this.#changes.set(id, { job, isUndo, broughtValues: new Set(), promised: new Map(), isUntouched: true });
+      this.#changes.set(id, {
+        job,
+        isUndo: undone !== null,
+        broughtValues: undone?.valuesOfUndos ?? new Set(),
+        valuesOfUndos: new Set(),
+        promised: new Map(),
+        racedPaths: new Set(),
+        isUntouched: true,
+      });
       this.trace.push(`  recorded ${id} ${path}`);
     }
     return added;
   }
 
-  /** @param racedPaths The paths whose state before the job's write is unknown. */
-  #recordWrites({ id, path: subtree }: ListedId, before: Tree, racedPaths: readonly string[]): void {
-    const { job, isUndo, broughtValues, promised } = this.#changes.get(id)!;
+  #recordWrites({ id, path: subtree }: ListedId, before: Tree, newlyRaced: readonly string[]): void {
+    const { job, isUndo, broughtValues, promised, racedPaths } = this.#changes.get(id)!;
     const earlierValues = listValues(before);
     for (const path of new Set([...before.keys(), ...this.#tree.keys()])) {
       const old = before.get(path);
@@ -251,6 +263,8 @@ class History {
       const isFromRecord = isUndo && (old !== undefined || !earlierValues.has(written.value));
       if (job.verb !== 'move' || isFromRecord) broughtValues.add(written.value);
     }
+
+    for (const path of newlyRaced) racedPaths.add(path);
     for (const path of racedPaths) promised.delete(path);
   }
 
