@@ -62,6 +62,15 @@ export const UNDO_SCENARIOS: readonly Scenario[] = [
     tree: lockParents,
     steps: undoAfterLockRelease("sh $ZK --yes -c 'mv $ROOT/app $ROOT/moved'"),
   },
+  {
+    name: 'undo/queue-beside-held-lock',
+    tree: () => ({ 'app/locks': '', ...createQueue('app/jobs', 5, 8) }),
+    steps: [
+      { otherClient: [['createEphemeral', 'app/locks/lock-0000000000']] },
+      MOVE,
+      { run: 'undo $ID2', output: 'none' },
+    ],
+  },
   { name: 'undo/stopped-move', tree: lateConflict, steps: [MOVE, 'undo $ID1'] },
   { name: 'move/completed-by-second-run', tree: lateConflict, steps: [MOVE, `${MOVE} --policy overwrite`] },
   {

@@ -152,6 +152,35 @@ describeWithPrerequisites(['java', 'zookeeper'], 'sequence counters', () => {
     },
   );
 
+  test.each([
+    ['a move', () => move()],
+    ['a deletion', () => ['delete', ...at('/a'), '--recursive', '--yes']],
+  ])('the undo of %s restores the counter of a queue beside a znode that has stayed', async (_name, getCommand) => {
+    await create({ a: '', 'a/locks': '' });
+    await createParent('a/q', 5);
+    await world.superuser.create(absolute('a/q/item-'), null, { mode: CreateMode.PERSISTENT_SEQUENTIAL });
+    await world.superuser.create(absolute('a/locks/held'), null, { mode: CreateMode.EPHEMERAL });
+    const { undo } = await run(getCommand());
+    expect(await readValues()).not.toHaveProperty('a/q');
+
+    const { code, out } = await run(undo);
+
+    expect([code, await readCounter('a/q')]).toEqual([0, 6]);
+    expect(out).toContain('advanced the sequence counter of 1 znode');
+  });
+
+  test('an undo names the counter of an empty parent that it does not restore beside a znode that has stayed', async () => {
+    await create({ a: '', 'a/locks': '' });
+    await createParent('a/ids', 5);
+    await world.superuser.create(absolute('a/locks/held'), null, { mode: CreateMode.EPHEMERAL });
+    const { undo } = await run(['delete', ...at('/a'), '--recursive', '--yes']);
+
+    const { code, out, err } = await run(undo);
+
+    expect([code, await readCounter('a/ids')]).toEqual([0, 0]);
+    expect(out + err).toContain(`${absolute('a/ids')} (source 5, target 0)`);
+  });
+
   test('an undo prints an import that repairs a counter beyond its limit', async () => {
     await createQueue(10_001);
     const undo = await DELETIONS['the command']();

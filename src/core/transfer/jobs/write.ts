@@ -310,6 +310,7 @@ async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: Plan
   // A dry run must not make the postponed writes of the interrupted run.
   const from = checkpoint && { ...checkpoint, postponed: [] };
   await writeSubtree(dryRun, opened, { ...options, from, counters, ...pass });
+  await counters.advanceCreatedCounters();
 
   // After a checkpoint, the plan covers only a part of the target, and the first run has confirmed the deletions.
   if (checkpoint === null) recordTargetSize(dryRun, copy);
