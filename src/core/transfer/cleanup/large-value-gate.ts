@@ -22,10 +22,6 @@ export class LargeValueGate {
   readonly #waiting = new FifoQueue<{ readonly dataLength: number; readonly start: () => void }>();
   #bytesInFlight = 0;
 
-  get isIdle(): boolean {
-    return this.#bytesInFlight === 0;
-  }
-
   /** Runs the read of a value when its turn has come. One above the limit is read alone. */
   async run<T>(dataLength: number, read: () => Promise<T>): Promise<T> {
     await new Promise<void>((start) => {
@@ -43,7 +39,7 @@ export class LargeValueGate {
 
   #startWaiting(): void {
     for (let next = this.#waiting.peek(); next !== undefined; next = this.#waiting.peek()) {
-      if (!this.isIdle && this.#bytesInFlight + next.dataLength > MAX_BYTES_IN_FLIGHT) return;
+      if (this.#bytesInFlight > 0 && this.#bytesInFlight + next.dataLength > MAX_BYTES_IN_FLIGHT) return;
 
       this.#waiting.shift();
       this.#bytesInFlight += next.dataLength;

@@ -5,7 +5,6 @@
 
 import type { CallOptions, ZooKeeper } from '../../client/api.ts';
 import { ServerAtRiskError } from '../../client/read-policy.ts';
-import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { estimateListBytes } from '../../model/read-cost.ts';
 import type { Stat } from '../../model/stat.ts';
 import type { ArchiveBudget } from '../archive/archive-budget.ts';
@@ -34,10 +33,10 @@ export const createPermissionProbe = (endpoint: WalkSession): LargeValueReader =
 });
 
 export class OptionalValueReader implements LargeValueReader {
+  readonly isReadLast = true;
   readonly #endpoint: WalkSession;
   readonly #options: OptionalValueOptions;
   readonly #gate = new LargeValueGate();
-  #statsRead: Promise<unknown> = Promise.resolve();
 
   constructor(endpoint: WalkSession, options: OptionalValueOptions) {
     this.#endpoint = endpoint;
@@ -47,14 +46,9 @@ export class OptionalValueReader implements LargeValueReader {
   async read(path: string, stat: Stat, options: CallOptions): Promise<ZnodeDataReadResult> {
     if (!this.#isNeeded(stat)) return withoutData(stat);
 
-    // Replies keep their order, so this one follows the stats in flight. Those may show that the archive is too small.
-    if (this.#gate.isIdle && this.#options.isAdmitted !== true)
-      this.#statsRead = this.#endpoint.read((client) => getStatIfReadable(client, path, options)).catch(() => null);
-
-    return this.#gate.run(stat.dataLength, async () => {
-      await this.#statsRead;
-      return this.#endpoint.read((client) => this.#readOnce(client, path, stat, options));
-    });
+    return this.#gate.run(stat.dataLength, () =>
+      this.#endpoint.read((client) => this.#readOnce(client, path, stat, options)),
+    );
   }
 
   #isNeeded({ dataLength }: Stat): boolean {

@@ -51,6 +51,8 @@ interface ReadAhead {
   dataBytes: number;
   /** The children of the znodes that are listed, or will be. */
   names: number;
+  /** The unrequested values that are read last. See `LargeValueReader.isReadLast`. */
+  readonly lastValues: { readonly slot: PrefetchedZnode; readonly stat: Stat }[];
 }
 
 export class LiveSubtreeWalker implements NodeRecordSource {
@@ -187,19 +189,28 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     if (this.#finished || this.#failure !== null) return;
 
     const maxNodes = this.#lister?.beginPlan() ?? getReadAheadNodes(this.#endpoint);
-    this.#requestAhead(maxNodes);
+    const { lastValues } = this.#requestAhead(maxNodes);
     this.#flushBatches();
+    this.#requestLastValues(lastValues);
 
     this.#evict(this.#lister?.survey.maxReadAheadNodes ?? maxNodes);
     this.#resumeWhenRoomIsFree();
   }
 
-  #requestAhead(maxNodes: number): void {
-    const ahead: ReadAhead = { maxNodes, nodes: 0, dataBytes: 0, names: 0 };
+  #requestAhead(maxNodes: number): ReadAhead {
+    const ahead: ReadAhead = { maxNodes, nodes: 0, dataBytes: 0, names: 0, lastValues: [] };
     for (let entry = this.#list.first; entry !== null && ahead.nodes < maxNodes; entry = entry.next) {
       if (entry.isSlot) this.#requestMissingParts(entry, ahead);
       else ahead.nodes += this.#expandChildren(entry, maxNodes - ahead.nodes);
     }
+    return ahead;
+  }
+
+  #requestLastValues(values: ReadAhead['lastValues']): void {
+    const isRestRead = this.#inFlight === 0 && this.#endpoint.scheduler.hasRoom;
+    if (!isRestRead || values[0]?.slot !== this.#list.first) return;
+
+    for (const { slot, stat } of values) this.#queueDataRead(slot, stat);
   }
 
   /** Requests those parts of a znode that fit into the read-ahead, and adds the znode to `ahead`. */
@@ -214,7 +225,10 @@ export class LiveSubtreeWalker implements NodeRecordSource {
 
     ahead.dataBytes += stat.dataLength;
     const mayReadData = isNext || ahead.dataBytes <= READ_AHEAD_DATA_BYTES;
-    if (slot.dataPart === 'none' && mayReadData) this.#queueDataRead(slot, stat);
+    if (slot.dataPart === 'none' && mayReadData) {
+      if (this.#reader.isReadLast(stat)) ahead.lastValues.push({ slot, stat });
+      else this.#queueDataRead(slot, stat);
+    }
 
     if (slot.namesPart === 'none' && this.#mayList(stat.numChildren, isNext, ahead)) this.#requestChildren(slot, stat);
     if (slot.namesPart !== 'have' || slot.cursor !== null) ahead.names += stat.numChildren;

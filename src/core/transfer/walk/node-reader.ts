@@ -32,6 +32,11 @@ export type AclReadMode = boolean | 'ifPermitted';
 
 /** Reads the large values of a walk that can do without them. The data is null if it was not read. */
 export interface LargeValueReader {
+  /**
+   * Whether a walk requests a value only when it is next, and everything else in the read-ahead has arrived. The stats
+   * that follow it may show that it is not needed.
+   */
+  readonly isReadLast?: boolean;
   read(path: string, stat: Stat, options: CallOptions): Promise<ZnodeDataReadResult>;
 }
 
@@ -157,6 +162,10 @@ export class NodeReader {
     } catch (error) {
       return toUnavailableNode(error);
     }
+  }
+
+  isReadLast({ dataLength }: Stat): boolean {
+    return this.#largeValues?.isReadLast === true && dataLength > MAX_BATCH_REPLY_BYTES;
   }
 
   /** Like `readData`, but leaves a large value to the `LargeValueReader`, if there is one. */

@@ -270,6 +270,22 @@ describe.each([
   });
 });
 
+test.each([500, 1_015, 1_020])(
+  'a deletion reads no large value before it has seen those that follow %i small znodes',
+  async (smallCount) => {
+    const ensemble = createTree(numbered(smallCount), 'small');
+    for (const name of numbered(20)) {
+      ensemble.put(`/t/z${name}`);
+      ensemble.put(`/t/z${name}/model`, LARGE_VALUE);
+    }
+    ensemble.put('/t/y', LARGE_VALUE);
+
+    const reads = await deleteAndCountReads(ensemble, createSpec('delete', ensemble, new MemoryExportFile()));
+
+    expect(reads).toMatchObject({ count: 0, gaps: ['limit'], deleted: smallCount + 42 });
+  },
+);
+
 describe('a filtered deletion of large values', () => {
   test('counts only the matches that it deletes against the limit', async () => {
     const ensemble = createTree(numbered(20), LARGE_VALUE);
