@@ -2,6 +2,7 @@
 
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { ServerGroupHandle } from './server-group.ts';
 
 export interface RestartControl {
@@ -16,7 +17,8 @@ export interface RestartControl {
   [Symbol.dispose](): void;
 }
 
-export async function startRestartControl(ensemble: ServerGroupHandle): Promise<RestartControl> {
+/** @param downtimeMs The time between the stop of a server and its start. */
+export async function startRestartControl(ensemble: ServerGroupHandle, downtimeMs = 0): Promise<RestartControl> {
   const restarts: RestartControl['restarts'][number][] = [];
   let running = 0;
   const restart = async (id: number): Promise<void> => {
@@ -25,7 +27,9 @@ export async function startRestartControl(ensemble: ServerGroupHandle): Promise<
     if (!isAlone || modes.some((mode, index) => mode === undefined && index !== id - 1)) control.hasOverlapped = true;
     restarts.push({ id, mode: modes[id - 1] });
     await control.beforeStop();
-    await ensemble.server(id).restart({ waitServing: false });
+    await ensemble.server(id).stop();
+    await delay(downtimeMs);
+    await ensemble.server(id).start({ waitServing: false });
     running--;
   };
   const listener = createServer((socket) => {

@@ -15,6 +15,8 @@ import { startRestartControl } from '../../support/restart-control.ts';
 
 const LONG_WAIT = { timeout: 120_000, interval: 500 };
 const PODS = 'zk-0,zk-1,zk-2';
+/** Unlike a pod, the embedded server can restart between two polls of its port, which proves no restart. */
+const POD_DOWNTIME_MS = 1_000;
 /** Records where the real kubectl would send the request. */
 const KUBECTL_STAND_IN = `#!/bin/sh
 scope=$("$ZOOSCOPE_KUBECTL" config view --minify -o 'jsonpath={.current-context} {..namespace}')
@@ -41,7 +43,7 @@ async function setUp(ports: readonly number[]) {
 describeWithPrerequisites(['kubectl'], 'a restart command on a Kubernetes connection', () => {
   test('stays in the checked context and namespace in the window, after a reconnect and on resume', async () => {
     await using ensemble = await startEmbeddedEnsemble({ servers: 3 });
-    using control = await startRestartControl(ensemble);
+    using control = await startRestartControl(ensemble, POD_DOWNTIME_MS);
     const { home, useContext } = await setUp(ensemble.servers.map(({ clientPort }) => clientPort));
     const standIn = join(home, 'kubectl');
     writeFileSync(standIn, KUBECTL_STAND_IN, { mode: 0o755 });
