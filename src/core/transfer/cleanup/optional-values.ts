@@ -33,7 +33,7 @@ export const createPermissionProbe = (endpoint: WalkSession): LargeValueReader =
 });
 
 export class OptionalValueReader implements LargeValueReader {
-  readonly isReadLast = true;
+  readonly isDeferred = true;
   readonly #endpoint: WalkSession;
   readonly #options: OptionalValueOptions;
   readonly #gate = new LargeValueGate();

@@ -51,8 +51,8 @@ interface ReadAhead {
   dataBytes: number;
   /** The children of the znodes that are listed, or will be. */
   names: number;
-  /** The unrequested values that are read last. See `LargeValueReader.isReadLast`. */
-  readonly lastValues: { readonly slot: PrefetchedZnode; readonly stat: Stat }[];
+  /** The large values that have not been requested yet. See `LargeValueReader.isDeferred`. */
+  readonly deferredValues: { readonly slot: PrefetchedZnode; readonly stat: Stat }[];
 }
 
 export class LiveSubtreeWalker implements NodeRecordSource {
@@ -189,16 +189,16 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     if (this.#finished || this.#failure !== null) return;
 
     const maxNodes = this.#lister?.beginPlan() ?? getReadAheadNodes(this.#endpoint);
-    const { lastValues } = this.#requestAhead(maxNodes);
+    const { deferredValues } = this.#requestAhead(maxNodes);
     this.#flushBatches();
-    this.#requestLastValues(lastValues);
+    this.#requestDeferredValues(deferredValues);
 
     this.#evict(this.#lister?.survey.maxReadAheadNodes ?? maxNodes);
     this.#resumeWhenRoomIsFree();
   }
 
   #requestAhead(maxNodes: number): ReadAhead {
-    const ahead: ReadAhead = { maxNodes, nodes: 0, dataBytes: 0, names: 0, lastValues: [] };
+    const ahead: ReadAhead = { maxNodes, nodes: 0, dataBytes: 0, names: 0, deferredValues: [] };
     for (let entry = this.#list.first; entry !== null && ahead.nodes < maxNodes; entry = entry.next) {
       if (entry.isSlot) this.#requestMissingParts(entry, ahead);
       else ahead.nodes += this.#expandChildren(entry, maxNodes - ahead.nodes);
@@ -206,9 +206,9 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     return ahead;
   }
 
-  #requestLastValues(values: ReadAhead['lastValues']): void {
-    const isRestRead = this.#inFlight === 0 && this.#endpoint.scheduler.hasRoom;
-    if (!isRestRead || values[0]?.slot !== this.#list.first) return;
+  #requestDeferredValues(values: ReadAhead['deferredValues']): void {
+    const hasReadEverythingElse = this.#inFlight === 0 && this.#endpoint.scheduler.hasRoom;
+    if (!hasReadEverythingElse || values[0]?.slot !== this.#list.first) return;
 
     for (const { slot, stat } of values) this.#queueDataRead(slot, stat);
   }
@@ -226,7 +226,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     ahead.dataBytes += stat.dataLength;
     const mayReadData = isNext || ahead.dataBytes <= READ_AHEAD_DATA_BYTES;
     if (slot.dataPart === 'none' && mayReadData) {
-      if (this.#reader.isReadLast(stat)) ahead.lastValues.push({ slot, stat });
+      if (this.#reader.isDeferred(stat)) ahead.deferredValues.push({ slot, stat });
       else this.#queueDataRead(slot, stat);
     }
 

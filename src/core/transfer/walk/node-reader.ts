@@ -33,10 +33,10 @@ export type AclReadMode = boolean | 'ifPermitted';
 /** Reads the large values of a walk that can do without them. The data is null if it was not read. */
 export interface LargeValueReader {
   /**
-   * Whether a walk requests a value only when it is next, and everything else in the read-ahead has arrived. The stats
-   * that follow it may show that it is not needed.
+   * Whether a walk requests these values only when the first one is next, and the rest of the read-ahead has arrived.
+   * The stats that follow may show that they are not needed.
    */
-  readonly isReadLast?: boolean;
+  readonly isDeferred?: boolean;
   read(path: string, stat: Stat, options: CallOptions): Promise<ZnodeDataReadResult>;
 }
 
@@ -164,8 +164,8 @@ export class NodeReader {
     }
   }
 
-  isReadLast({ dataLength }: Stat): boolean {
-    return this.#largeValues?.isReadLast === true && dataLength > MAX_BATCH_REPLY_BYTES;
+  isDeferred({ dataLength }: Stat): boolean {
+    return this.#largeValues?.isDeferred === true && dataLength > MAX_BATCH_REPLY_BYTES;
   }
 
   /** Like `readData`, but leaves a large value to the `LargeValueReader`, if there is one. */
