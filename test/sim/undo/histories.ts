@@ -63,7 +63,7 @@ interface Change {
   readonly job: HistoryJob;
   readonly isUndo: boolean;
   readonly broughtValues: Set<string>;
-  /** The `broughtValues` of all undos of this change. They share them, because one ID redoes a whole move. */
+  /** The `broughtValues` that all undos of a move share, because one ID redoes the whole move. */
   readonly valuesOfUndos: Set<string>;
   /** The state to which an undo must return each path. */
   readonly promised: Map<string, Znode | undefined>;
@@ -238,7 +238,7 @@ class History {
       this.#changes.set(id, {
         job,
         isUndo: undone !== null,
-        broughtValues: undone?.valuesOfUndos ?? new Set(),
+        broughtValues: undone !== null && job.verb === 'move' ? undone.valuesOfUndos : new Set(),
         valuesOfUndos: new Set(),
         promised: new Map(),
         racedPaths: new Set(),
