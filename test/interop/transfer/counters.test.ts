@@ -2,9 +2,11 @@
 
 import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
-import { CreateMode } from '#hosts/library/client.ts';
+import { connect, CreateMode } from '#hosts/library/client.ts';
+import { parseAclList } from '../../sim/undo/choices.ts';
+import { startApacheStandalone } from '../../support/apache.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { createWithCounter } from './cleanup-suite.ts';
 import {
@@ -167,6 +169,23 @@ describeWithPrerequisites(['java', 'zookeeper'], 'sequence counters', () => {
 
     expect([code, await readCounter('a/q')]).toEqual([0, 6]);
     expect(out).toContain('advanced the sequence counter of 1 znode');
+  });
+
+  test.each(['/a', '/a/q'])('the undo of a move keeps a counter if the server ignores the ACL of %s', async (path) => {
+    const lax = await startApacheStandalone({ config: { forceSync: 'no' }, jvm: ['-Dzookeeper.skipACL=yes'] });
+    onTestFinished(() => lax.stopAll());
+    const client = await connect(lax.connectString);
+    onTestFinished(() => client.close());
+    for (const parent of ['/a', '/a/locks']) await client.create(parent, null);
+    await createWithCounter(client, '/a/q', 5);
+    await client.create('/a/locks/held', null, { mode: CreateMode.EPHEMERAL });
+    await client.setACL(path, parseAclList('ip:192.0.2.1:cdrwa,world:anyone:r'), -1);
+    const { undo } = await run(['move', lax.connectString, '/a', lax.connectString, '/b']);
+    expect((await client.getChildren('/a')).children).toEqual(['locks']);
+
+    await run(undo);
+
+    expect(getSequenceCounter((await client.getData('/a/q')).stat)).toBe(5);
   });
 
   test('an undo names the counter of an empty parent that it does not restore beside a znode that has stayed', async () => {

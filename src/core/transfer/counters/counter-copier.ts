@@ -45,6 +45,8 @@ export class SequenceCounterCopier {
   readonly keeps: boolean;
   /** The number of counters that the job failed to advance. */
   failures = 0;
+  /** Whether a new znode has a counter that the job may have to keep, even if an ACL appears to forbid that. */
+  hasCountersToKeep = false;
   /** Set for a move, which updates its copies after it has advanced counters. */
   readonly copies: FreshCopies | undefined;
 
@@ -170,13 +172,15 @@ export class SequenceCounterCopier {
     const { source, children, acl, isCreated } = pair;
     if (this.#created === null || !isCreated || isEmptyContainer(pair) || source <= children) return false;
 
+    const parent = this.#describeParent(pair);
+    if (isCounterUnused(parent)) return false;
+    this.hasCountersToKeep = true;
+
     const { keeper, session } = this.#created;
     const { options } = this.#run;
     // A real run asks the server, which may ignore ACLs.
     if (options.dryRun && options.acl && acl !== null && mayAdvanceCounter(acl, session) === false) return false;
 
-    const parent = this.#describeParent(pair);
-    if (isCounterUnused(parent)) return false;
     keeper.add({ ...parent, source, target: children });
     return true;
   }

@@ -81,8 +81,8 @@ interface CopyResult {
 interface CheckedPlan {
   /** Whether the job may write ACLs that nobody has stated. */
   readonly acceptsAcls: boolean;
-  /** The number of steps by which the job would advance counters. It is absent unless the plan is complete. */
-  readonly counterSteps?: number;
+  /** Absent unless the plan is complete. */
+  readonly hasCountersToKeep?: boolean;
   /** Set if the plan is complete and current. */
   readonly reusable?: { readonly differences: PlannedDifferences; readonly counters: CounterTally };
 }
@@ -301,8 +301,8 @@ function mayRevertLaterChanges(run: TransferJobRun, { spec, opened }: PreparedCo
   return spec.policy === 'unchanged' && lacksVersions && !run.resumed && !isReviewed(spec);
 }
 
-/** Plans the remaining writes in `dryRun`. */
-async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: PlanPass): Promise<void> {
+/** Plans the remaining writes in `dryRun`, and returns what it has found out about their counters. */
+async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: PlanPass): Promise<SequenceCounterCopier> {
   const { spec, opened, options, checkpoint } = copy;
   const counters = new SequenceCounterCopier(dryRun, spec.from, spec.to, copy.counters.keeps);
   if (keepsCreatedCounters(copy)) await counters.keepCreatedCounters(isMoveOrItsUndo(copy));
@@ -310,10 +310,10 @@ async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: Plan
   // A dry run must not make the postponed writes of the interrupted run.
   const from = checkpoint && { ...checkpoint, postponed: [] };
   await writeSubtree(dryRun, opened, { ...options, from, counters, ...pass });
-  await counters.advanceCreatedCounters();
 
   // After a checkpoint, the plan covers only a part of the target, and the first run has confirmed the deletions.
   if (checkpoint === null) recordTargetSize(dryRun, copy);
+  return counters;
 }
 
 async function prepareCounters(copy: PreparedCopy, plan: CheckedPlan | null): Promise<void> {
@@ -326,7 +326,7 @@ async function prepareCounters(copy: PreparedCopy, plan: CheckedPlan | null): Pr
 /** Only a complete plan can show that there is no counter to keep. */
 function mayAdvanceCounters(copy: PreparedCopy, plan: CheckedPlan | null): boolean {
   if (copy.counters.keeps) return true;
-  return keepsCreatedCounters(copy) && plan?.counterSteps !== 0;
+  return keepsCreatedCounters(copy) && plan?.hasCountersToKeep !== false;
 }
 
 /** @returns For a dry run, the znodes that would not be copied. */
@@ -487,21 +487,20 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
   }, readsEnsemble);
 
   const mode = { kind: 'plan', acceptsAcls: check.acceptsAcls || check.asks } as const;
-  const isComplete = await finishAfter(planWrites(dryRun, copy, { mode, recorder }), exclusions).then(
-    () => true,
+  const planned = await finishAfter(planWrites(dryRun, copy, { mode, recorder }), exclusions).catch(
     (error: unknown) => {
       // Released scripts rely on the writes before the conflict, at which the real job stops too.
       if (!isConflict(error) || check.asks) throw error;
-      return false;
+      return null;
     },
   );
 
   const { report, warnings, targetNodes, counters } = dryRun;
   report.flush();
   const acceptsAcls = (await check.confirm({ counts: report.counts, warnings, targetNodes })) || check.acceptsAcls;
-  if (!isComplete) return { acceptsAcls };
+  if (planned === null) return { acceptsAcls };
 
-  const checked = { acceptsAcls, counterSteps: counters.summary?.steps ?? 0 };
+  const checked = { acceptsAcls, hasCountersToKeep: planned.hasCountersToKeep };
   const differences = check.hasWaitedForUser === true ? null : recorder.finish();
   return differences === null ? checked : { ...checked, reusable: { differences, counters } };
 }
