@@ -97,8 +97,12 @@ function checkOrder([base, mine, theirs]: Three<string[]>, merged: string[]): vo
 
 const findItemId = (item: object) => Object.values(item).find((field) => typeof field === 'string') as string;
 
-/** Throws unless the parsed result has both sides' changes, and nothing else. */
-function checkMerge(sides: Three<Value | undefined>, merged: unknown): void {
+/**
+ * Throws unless the parsed result has both sides' changes, and nothing else.
+ *
+ * @param hasFlatKeys Whether a map is only the prefix of its keys, so that removing it means removing each of them.
+ */
+function checkMerge(sides: Three<Value | undefined>, merged: unknown, hasFlatKeys: boolean): void {
   const [base, mine, theirs] = sides.map(toPlain);
   if (isSame(base, mine)) return expect(merged).toEqual(theirs);
   if (isSame(base, theirs) || isSame(mine, theirs)) return expect(merged).toEqual(mine);
@@ -115,7 +119,10 @@ function checkMerge(sides: Three<Value | undefined>, merged: unknown): void {
 
   for (const id of new Set([...ids.flat(), ...byId.keys()])) {
     const versions = groups.map((group) => group.entries.find((entry) => entry.id === id)?.value);
-    checkMerge(versions as unknown as Three<Value | undefined>, byId.get(id));
+    const isMap = versions.every((each) => each === undefined || (isGroup(each) && !each.isList));
+    const missing = hasFlatKeys && isMap && !groups[0].isList ? toMap({}) : undefined;
+    const filled = versions.map((each) => each ?? missing);
+    checkMerge(filled as unknown as Three<Value | undefined>, byId.get(id) ?? toPlain(missing), hasFlatKeys);
   }
 }
 
@@ -203,7 +210,7 @@ test.each<[string, Group, (value: unknown) => string, (text: string) => unknown]
   ['XML', toMap(SETTINGS), toXml, fromXml],
   ['one-line XML', ROUTES, (value) => toXml(value).replace(/\s/g, ''), fromXml],
   ['plain text', LINES, toPlainText, fromPlainText],
-])('no accepted merge of random edits of %s loses a change', async (_syntax, base, write, read) => {
+])('no accepted merge of random edits of %s loses a change', async (syntax, base, write, read) => {
   let accepted = 0;
 
   for (let seed = 1; seed <= ROUNDS; seed++) {
@@ -219,7 +226,7 @@ test.each<[string, Group, (value: unknown) => string, (text: string) => unknown]
 
     accepted++;
     const story = [`seed ${seed}`, ...texts, merged.text].join('\n\n');
-    expect(() => checkMerge([base, mine, theirs], read(merged.text)), story).not.toThrow();
+    expect(() => checkMerge([base, mine, theirs], read(merged.text), syntax === 'properties'), story).not.toThrow();
   }
 
   expect(accepted).toBeGreaterThan(ROUNDS / 4);
