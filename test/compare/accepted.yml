@@ -78,7 +78,14 @@
   - scenarios: [undo/*move-with-lock]
     aspects: [step4.*]
     reason: Rc.6 printed no ID with which to undo an incomplete move.
-  - scenarios: [move/queue-and-empty-parent, move/clickhouse, move/application-*, undo/redo-move-of-empty-parent]
+  - scenarios:
+      [
+        move/queue-and-empty-parent,
+        move/clickhouse,
+        move/application-*,
+        undo/redo-move-of-empty-parent,
+        undo/queue-move-with-lock,
+      ]
     aspects: ['*.end.counters.*', tree.counter, '*.cost.bytes', '*.cost.largestReply', '*.cost.writes', '*.cost.events']
     reason: A move keeps the sequence counters that are in use.
   - scenarios: [move/application-writes]
@@ -99,6 +106,6 @@
   - scenarios: [ls/kafka, tree/irregular]
     aspects: ['*.cost.counts']
     reason: A name walk counts its subtree, so that it can list znodes without reading their stats.
-  - scenarios: [deploy/promote-after-conflict, move/interrupted-and-resumed]
+  - scenarios: [deploy/promote-after-conflict, move/interrupted-and-resumed, undo/*stopped-move*]
     aspects: [step1.cost.requests, step2.cost.counts]
     reason: Rc.7 gave moves an archive and kept counters; a stopped move costs about 12 more requests since.

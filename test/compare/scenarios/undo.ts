@@ -63,7 +63,7 @@ export const UNDO_SCENARIOS: readonly Scenario[] = [
     steps: undoAfterLockRelease("sh $ZK --yes -c 'mv $ROOT/app $ROOT/moved'"),
   },
   {
-    name: 'undo/queue-beside-held-lock',
+    name: 'undo/queue-move-with-lock',
     tree: () => ({ 'app/locks': '', ...createQueue('app/jobs', 5, 8) }),
     steps: [
       { otherClient: [['createEphemeral', 'app/locks/lock-0000000000']] },
