@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from 'vitest';
 import { apacheLauncher } from '../../support/apache.ts';
 import {
@@ -21,6 +22,9 @@ const EXEC_SCRIPT = `
 const [url, file] = process.argv.slice(2);
 fetch(url, { method: 'POST', body: require('node:fs').readFileSync(file) }).then(({ ok }) => process.exit(ok ? 0 : 7));
 `;
+
+/** Lets another server win the election. A leader that wins it at its start reports outdated members without `conf`. */
+const LEADER_DOWNTIME_MS = 1_000;
 
 export interface MembershipFixture extends ChangingEnsemble {
   /** The options that apply a change without a user. */
@@ -62,7 +66,9 @@ export async function startMembershipFixture(
     ],
     onExec: (id, lines) => fixture.restart(id, lines),
     async restart(id, lines) {
+      const wasLeader = (await ensemble.server(id).mode()) === 'leader';
       await ensemble.stopAndConfigure(id, lines);
+      if (wasLeader) await delay(LEADER_DOWNTIME_MS);
       await ensemble.server(id).start({ waitServing: false });
     },
     spawn: (verb, ...args) =>
