@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 const DIRECTORY = join(import.meta.dirname, '../../vectors/interface');
 
 /** The recorded releases, oldest first. Each recording has only the entries that the earlier ones lack. */
-const RELEASES = ['30fd990d', '8cececce', 'bce83a69', '71799958', 'b38d5c57', '31b51295', 'c20a31a3', 'd9242824'];
+const RELEASES = ['30fd990d', '8cececce', 'bce83a69', '71799958', 'b38d5c57', '31b51295', 'c20a31a3', '6bc0b530'];
 
 const getRecordingFile = (release: string, name: string): string => join(DIRECTORY, release, `${name}.txt`);
 
