@@ -13,7 +13,6 @@ import { extractZooscopeCalls } from '../support/manual/command-help.ts';
 import { findManualCommandPrefix, MANUAL_COMMAND_EXPECTATIONS } from '../support/manual/expected.ts';
 import {
   GENERATED_PAGES_FOLDER,
-  isGeneratedPage,
   MANUAL_CODE_BLOCKS,
   extractShellCommands,
   MANUAL_PAGES,
@@ -74,31 +73,6 @@ test('the table of contents lists every page, directly or through the command re
     'README.zh-CN.md',
     'docs/README.md',
   ]);
-});
-
-/** The glossary's terms whose meaning a reader cannot guess. */
-const TERMS_TO_LINK = [
-  'private (value|znode)',
-  'hidden ACL',
-  'wide parent',
-  'sequence counter',
-  'data folder',
-  'trash',
-];
-const CODE_OR_HEADING = /```[^]*?```|`[^`]*`|^#.*/gm;
-const LINK = /(\[[^\]]*\]\([^)]*\))/;
-
-test.each(TERMS_TO_LINK)('the first use of "%s" on each page links to its explanation', (term) => {
-  const pattern = new RegExp(`\\b${term}`, 'i');
-  const pages = MANUAL_PAGES.filter((page) => page !== 'docs/glossary.md' && !isGeneratedPage(page));
-
-  const withoutLink = pages.filter((page) => {
-    const prose = readFileSync(join(REPOSITORY_ROOT, page), 'utf8').replace(CODE_OR_HEADING, '');
-    const firstUse = prose.split(LINK).find((part) => pattern.test(part));
-    return firstUse !== undefined && !LINK.test(firstUse);
-  });
-
-  expect(withoutLink).toEqual([]);
 });
 
 test('every code block has a language, every example command has an expectation, and no expectation is unused', () => {

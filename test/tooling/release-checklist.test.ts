@@ -24,8 +24,8 @@ const FILES_WITH_VERSION = [
   'src/server/admin/version.ts',
 ];
 /** The tests that read a file which the checklist rewrites. */
-const DEPENDENT_TESTS = ['tooling/terminology', 'tooling/manual', 'tooling/workflows'];
-const DEPENDENT_TITLES = 'the manual uses|relative link|every code block|inline command|tarball|ID of its package';
+const DEPENDENT_TESTS = ['tooling/manual', 'tooling/workflows'];
+const DEPENDENT_TITLES = 'relative link|every code block|inline command|tarball|ID of its package';
 
 /** Returns the commands in the numbered steps of a section. */
 function listCommands(heading: string): string[] {

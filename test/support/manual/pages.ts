@@ -8,7 +8,7 @@ import { lexer, walkTokens, type MarkedToken } from 'marked';
 export const REPOSITORY_ROOT = process.env['ZOOSCOPE_CHECKED_ROOT'] ?? join(import.meta.dirname, '../../..');
 /** The pages in this folder are generated from the help. test/tooling/cli-reference.test.ts checks their examples. */
 export const GENERATED_PAGES_FOLDER = 'docs/reference/cli';
-export const isGeneratedPage = (page: string): boolean => page.startsWith(`${GENERATED_PAGES_FOLDER}/`);
+const isGeneratedPage = (page: string): boolean => page.startsWith(`${GENERATED_PAGES_FOLDER}/`);
 export const MANUAL_PAGES = [
   'README.md',
   'README.zh-CN.md',
