@@ -9,7 +9,6 @@ import { createPlainTcpAccessSettings } from '../../app/connections/contract/acc
 import { CancelledError, UsageError } from '../../core/model/errors.ts';
 import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '../../platform/runtime/node-random.ts';
-import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
 import { parseProxyUrl } from '../../core/model/proxy-url.ts';
 import { createNodeJsRouteFactory } from '../../platform/routes/node-route.ts';
 import { processWarningLogger } from './logger.ts';
@@ -101,7 +100,6 @@ export async function connect(
   connectString: string,
   { tls, proxy, signal, inFlightMax, maxInFlight = inFlightMax, ...options }: ConnectOptions = {},
 ): Promise<ZooKeeper> {
-  installNodeUtf8Codec();
   const { trustFile = null, certificateFile = null, keyFile = null, passwords = {} } = tls ?? {};
   const proxyUrl = proxy === undefined ? undefined : parseProxyUrl(proxy);
   if (proxyUrl?.ok === false) throw new UsageError('BadOptions', proxyUrl.problem);

@@ -31,7 +31,6 @@ import { ListenError, listenTcpWithNode } from '../../platform/server/node-liste
 import { startNodeJsHttpListener } from '../../platform/server/node-http-listener.ts';
 import { createNodeJsQuorumNetwork } from '../../platform/server/node-quorum-network.ts';
 import { cryptoRandomGenerator } from '../../platform/runtime/node-random.ts';
-import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
 import { QuorumTls } from '../../platform/tls/quorum-tls.ts';
 import { parseLogLevel, createStreamLogger } from '../../app/shared/node/stream-logger.ts';
 import { checkDigestAlgorithm, warnAboutCipherSuites } from './check-algorithms.ts';
@@ -66,7 +65,6 @@ export async function runServerMain(argv: readonly string[]): Promise<number> {
       process.stdout.write(`${SERVER_HELP_TEXT}\n`);
       return EXIT_OK;
     }
-    installNodeUtf8Codec();
     setNativeCrc32(crc32);
     return await runServer(commandLine, await readServerConfiguration(commandLine, logger), logger);
   } catch (error) {

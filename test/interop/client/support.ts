@@ -11,12 +11,9 @@ import { ZooError } from '#core/model/errors.ts';
 import { getWatchEventName } from '#core/model/watch.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { createNodeTcpTransport } from '#platform/network/node-transport.ts';
 import { getEmbeddedServerScriptPath, type ServerTopology } from '../../support/embedded.ts';
 import { describeWithPrerequisites, arePrerequisitesMandatory } from '../../support/requirements.ts';
-
-installNodeUtf8Codec();
 
 export const testTransport = createNodeTcpTransport({ random: cryptoRandomGenerator });
 export { nodeJsClock, cryptoRandomGenerator };

@@ -24,7 +24,6 @@ import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { createSystemDnsResolver } from '#platform/network/node-resolver.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
 import { listSetAsideFiles } from '#platform/files/set-aside-files.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { findEnvironmentProxy } from '#core/model/proxy-url.ts';
 import { createNodeTcpTransport } from '#platform/network/node-transport.ts';
 import { kubectlContextAndServerLister } from '#platform/routes/kubernetes/lookups.ts';
@@ -165,7 +164,6 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
     );
   }
 
-  installNodeUtf8Codec();
   // One API call can have hundreds of requests in flight, and each request adds a listener to the call's abort signal.
   // Raise the limit, because by default Node warns about a leak above 10 listeners.
   setMaxListeners(MAX_SIGNAL_LISTENERS);

@@ -6,7 +6,6 @@
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '#core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '../../shared/node/exit-codes.ts';
 import type { CliEnsembleConnection, OpenEnsembleDeps } from './ensemble-connection.ts';
 import { describeMissingZnode, type ErrorReporter } from '../../shared/cli/report-error.ts';
@@ -40,7 +39,6 @@ export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
   { stderr, reportError, signal }: QueryCommandDeps,
   query: Query<Ensemble>,
 ): Promise<number> {
-  installNodeUtf8Codec();
   const printMessage = (message: string): void => stderr(`zooscope: ${toSingleLine(message)}\n`);
   try {
     const ensemble = await query.open();

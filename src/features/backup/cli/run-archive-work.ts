@@ -3,7 +3,6 @@
 import { createTerminationSignal, EXIT_FAILED, type CliRunContext } from '#app/shared/cli/run-context.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { DamagedArchiveError } from '../core/restore/restore-plan.ts';
 
 /** The command has finished, but the archive lacks data. */
@@ -21,7 +20,6 @@ export async function runArchiveWork(
   { deps: { stderr, reportError } }: CliRunContext,
   work: (control: ArchiveWorkControl) => Promise<number>,
 ): Promise<number> {
-  installNodeUtf8Codec();
   const signal = createTerminationSignal();
   let progress = 0;
   const timer = setInterval(() => stderr(`${activity}: ${Math.floor(progress * 100)}%\n`), PROGRESS_INTERVAL_MS);

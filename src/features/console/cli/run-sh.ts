@@ -11,7 +11,6 @@ import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-e
 import { createNodeJsConsoleEnvironment, readStreamWithLimit } from '../node/console-machine.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeSha1Hasher } from '#platform/runtime/node-hash.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { Trash } from '#platform/files/trash.ts';
 import { chooseWritableDirectory } from '#platform/files/writable-directory.ts';
 import { toFileError } from '#platform/files/file-error.ts';
@@ -256,7 +255,6 @@ export async function runShCommand(requested: RunShOptions): Promise<number> {
   const options = isTyped ? { ...requested, terminal: { ...requested.terminal, isTty: true } } : requested;
   const { command, terminal, stderr, reportError } = options;
 
-  installNodeUtf8Codec();
   const interrupts = new InterruptHandler();
   const { signal } = interrupts;
   const output = new TerminalOutput(terminal, command.kind === 'basic' ? reportError : undefined);

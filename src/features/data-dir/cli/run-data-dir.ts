@@ -31,7 +31,6 @@ import {
 import { formatLocalIsoTime } from '#platform/runtime/local-time.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { createLogFolderOnDisk } from '#platform/transfer/log-folder.ts';
 import { PastSessionResolver } from '../service/past-sessions.ts';
 import { SessionHistory } from '../../sessions/service/session-history.ts';
@@ -93,7 +92,6 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
     stderr,
     signal,
   } = options;
-  installNodeUtf8Codec();
   const print = (text: string): Promise<void> =>
     new Promise((done, fail) =>
       stdout.write(escapeControlCharacters(text), (error) => (error ? fail(new CancelledError()) : done())),

@@ -14,7 +14,6 @@ import {
 } from '../core/rules/rules-file.ts';
 import { DEFAULT_ALERT_RULES, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { formatWebhook, isWebhookUrl } from '../core/webhooks/webhook.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '#core/wire/framing.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
@@ -51,7 +50,6 @@ export async function runHealthCommand(run: HealthCommandDeps): Promise<number> 
     stderr,
     signal,
   } = run;
-  installNodeUtf8Codec();
   const printMessage = (message: string): void => stderr(`zooscope: ${toSingleLine(message)}\n`);
   try {
     const rules = await loadRules(options);

@@ -13,7 +13,6 @@ import { UsageError, ZooError } from '#core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
 import { createCustomLensFolder } from '../node/lens-folder.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { createEndpointReadOperations } from '#app/shared/service/znodes/budgeted-reader.ts';
@@ -74,7 +73,6 @@ export async function runLensCommand(run: LensCommandRunOptions): Promise<number
     stderr,
     signal,
   } = run;
-  installNodeUtf8Codec();
   const { lenses: allLenses, own: custom } = await loadLenses(createCustomLensFolder(run.dataDirectory));
   for (const { file, problem } of custom.problems)
     stderr(`zooscope: ${escapeForDisplay(join(custom.folder, file))}: ${toSingleLine(problem)}\n`);

@@ -6,7 +6,6 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import type { AppFilePaths } from '#app/shared/node/app-files.ts';
 import { createApacheLaunchSpec, createEmbeddedLaunchSpec } from '../node/engines.ts';
 import { createGuardProcessCommand } from '../node/guard-command.ts';
@@ -25,7 +24,6 @@ export interface RunEnsembleCommandOptions extends Pick<
 /** Runs `zooscope ensemble` and returns the exit code. */
 export async function runEnsembleCommand(options: RunEnsembleCommandOptions): Promise<number> {
   const { command, dataDirectory, signal } = options;
-  installNodeUtf8Codec();
   const defaultRoot = join(dataDirectory, 'ensembles');
   const directory = resolveEnsembleDirectory(command, defaultRoot);
   if (command.mode?.kind === 'stop') return stopLocalEnsemble(directory, options);

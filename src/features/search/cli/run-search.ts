@@ -14,7 +14,6 @@ import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-e
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { openFileScanSource } from '../service/file-scan-source.ts';
@@ -81,7 +80,6 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
     stderr(filter.excerpt);
     return EXIT_USAGE;
   }
-  installNodeUtf8Codec();
   const control = new JobController(nodeJsClock, rate, () => undefined);
   onCancel(signal, () => control.cancel());
   try {

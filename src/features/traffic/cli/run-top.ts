@@ -6,7 +6,6 @@ import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts
 import { KeyedError } from '#core/base/keyed-message.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { CancelledError, UsageError, ZooError } from '#core/model/errors.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { toTrafficJson } from '../core/report-json.ts';
 import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 import type { TopCommand, TxnLogInput } from './command.ts';
@@ -38,7 +37,6 @@ function measure(command: TopCommand, deps: TopDeps): Promise<Measurement | null
 
 /** Returns the exit code. */
 export async function runTopCommand(command: TopCommand, deps: TopDeps): Promise<number> {
-  installNodeUtf8Codec();
   try {
     const measurement = await measure(command, deps);
     if (measurement === null) return EXIT_FAILED;

@@ -1,6 +1,5 @@
 /** The entry point of the transfer commands. It connects a transfer to the signals and the terminal of this process. */
 
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import { createProcessTerminal } from '#app/shared/cli/terminal.ts';
@@ -16,7 +15,6 @@ export function runTransferCommand(
     'command' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'reportError' | 'env'
   >,
 ): Promise<number> {
-  installNodeUtf8Codec();
   return runTransfer({
     ...options,
     createJob: createTransferJob,

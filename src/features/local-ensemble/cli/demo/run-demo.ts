@@ -2,7 +2,6 @@
 
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { CancelledError, UsageError } from '#core/model/errors.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { createCancelSource } from '#core/tasks/cancel.ts';
 import { checkIfEnsembleIsProduction } from '#app/connections/cli/access/production-warning.ts';
 import { startPrintingWaitStatus } from '#app/connections/cli/access/wait-reporter.ts';
@@ -32,7 +31,6 @@ export async function runDemoCommand({
   stderr,
   signal,
 }: RunDemoOptions): Promise<number> {
-  installNodeUtf8Codec();
   (await checkIfEnsembleIsProduction(dataDirectory, { connect, advice: PRODUCTION_ADVICE }, stderr)).warn();
   const end = createCancelSource(signal);
   const stop = (): void => end.cancel();

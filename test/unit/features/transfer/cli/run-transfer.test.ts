@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseCliArguments } from '#test/support/command-line.ts';
 import { runTransfer, type TransferCliRunOptions } from '#features/transfer/cli/run-transfer.ts';
-import { installNodeUtf8Codec } from '#platform/runtime/node-text.ts';
 import { pickFreePort } from '#test/support/ports.ts';
 import { UsageError, KeeperError, type ZooError } from '#core/model/errors.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
@@ -471,7 +470,6 @@ describe('an unreachable ensemble', () => {
   const unusedJob: FakeJobRun = () => createJobResult();
 
   test('is reported with its reason once while waiting, and again at the end', async () => {
-    installNodeUtf8Codec();
     const server = `127.0.0.1:${await pickFreePort()}`;
     const refused = `${server}: connection refused`;
     const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], unusedJob, shortTimeout);
@@ -484,7 +482,6 @@ describe('an unreachable ensemble', () => {
   });
 
   test('is identified as the first or the second ensemble', async () => {
-    installNodeUtf8Codec();
     const one = `127.0.0.1:${await pickFreePort()}`;
     const other = `127.0.0.1:${await pickFreePort()}`;
     const { err } = await run(['diff', one, '/x', other, '/x'], unusedJob, { ...shortTimeout, columns: 200 });
