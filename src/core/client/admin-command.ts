@@ -30,7 +30,7 @@ interface AdminCommandOptions extends OneShotRequestOptions {
  * @param options `timeoutMs` limits only connecting, which is where a firewall shows.
  * @returns The response body, which is JSON if the peer really is an AdminServer.
  * @throws WireError if the response is too long or is not an HTTP 200 response.
- * @throws UsageError (BadWord) if the command name is invalid.
+ * @throws UsageError (BadCommandName) if the command name is invalid.
  * @throws ConnectionLostError or CancelledError if the request does not complete.
  */
 export function sendAdminServerCommand(
@@ -41,7 +41,7 @@ export function sendAdminServerCommand(
   options: AdminCommandOptions,
 ): Promise<string> {
   if (!/^[a-z_]+$/.test(command))
-    return Promise.reject(new UsageError('BadWord', `'${command}' is not a valid AdminServer command`));
+    return Promise.reject(new UsageError('BadCommandName', `'${command}' is not a valid AdminServer command`));
   const server = formatServer(address);
   const limits = { responseTimeoutMs: RESPONSE_TIMEOUT_MS, ...options };
   return runOneShotRequest<string>(transport, clock, address, limits, ({ write, succeed, fail }) => {

@@ -36,7 +36,7 @@ export interface FourLetterOptions extends Partial<OneShotRequestOptions> {
  * @param command A command such as `srvr`, `mntr` or `isro`.
  * @throws ConnectionLostError if the connection fails. Its `retrySafe` is true if no connection was established.
  * @throws WireError if the response is too long.
- * @throws UsageError (BadWord) if the command is not four lowercase letters.
+ * @throws UsageError (BadCommandName) if the command is not four lowercase letters.
  * @throws CancelledError if the signal is aborted.
  */
 export function sendFourLetterCommand(
@@ -47,7 +47,7 @@ export function sendFourLetterCommand(
   options: FourLetterOptions = {},
 ): Promise<string> {
   if (!/^[a-z]{4}$/.test(command))
-    return Promise.reject(new UsageError('BadWord', clientMessages.notFourLetters({ command })));
+    return Promise.reject(new UsageError('BadCommandName', clientMessages.notFourLetters({ command })));
   const bytesMax = options.bytesMax ?? DEFAULT_MAX_COMMAND_RESPONSE_BYTES;
   const limits = { ...options, timeoutMs: options.timeoutMs ?? DEFAULT_TIMEOUT_MS };
   return runOneShotRequest<string>(transport, clock, address, limits, ({ write, succeed, fail }) => {

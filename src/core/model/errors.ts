@@ -13,37 +13,19 @@ import { KeyedError, joinMessages, prefixMessage, type KeyedMessage, type Messag
 import { clientMessages } from '../messages/client.ts';
 import { networkMessages } from '../messages/network.ts';
 import { getErrorCodeName, getServerErrorText, type ErrorCode, type ServerErrorName } from './error-code.ts';
-import type { FailureCode, NonUiErrorCode, LibraryCompatibilityErrorCode } from './failure-codes.ts';
+import type { FailureCode, NonUiErrorCode } from './failure-codes.ts';
 
-/** The released name of each category. Only `error.kind` in `zooscope/client` and stored jobs use these names. */
-export const RELEASED_KIND = {
-  server: 'answer',
-  usage: 'usage',
-  transient: 'weather',
-  cancelled: 'cancelled',
-} as const;
-
-export type ErrorCategory = keyof typeof RELEASED_KIND;
-export type ZooErrorKind = (typeof RELEASED_KIND)[ErrorCategory];
-
-export const CATEGORY_BY_RELEASED_KIND = Object.fromEntries(
-  Object.entries(RELEASED_KIND).map(([category, kind]) => [kind, category]),
-) as Readonly<Record<ZooErrorKind, ErrorCategory>>;
+export type ErrorCategory = 'server' | 'usage' | 'transient' | 'cancelled';
 
 export abstract class ZooError extends KeyedError {
-  /** The released form of `category`. Read `category` instead. */
-  abstract readonly kind: ZooErrorKind;
+  abstract readonly category: ErrorCategory;
   /**
    * A machine-readable identifier: the name of the ZooKeeper error code for server errors, and a Zooscope code
    * otherwise.
    */
-  abstract readonly code: FailureCode | NonUiErrorCode | LibraryCompatibilityErrorCode | ServerErrorName;
+  abstract readonly code: FailureCode | NonUiErrorCode | ServerErrorName;
   /** True when the request certainly had no effect, so that sending it again is safe. */
   abstract readonly retrySafe: boolean;
-
-  get category(): ErrorCategory {
-    return CATEGORY_BY_RELEASED_KIND[this.kind];
-  }
 }
 
 /** Returns the description of an error code, followed by the affected path if there is one. */
@@ -61,7 +43,7 @@ export interface AccessDenial {
 /** The server replied with an error code (KeeperException in Apache's client). */
 export class KeeperError extends ZooError {
   override readonly name = 'KeeperError';
-  readonly kind = RELEASED_KIND.server;
+  readonly category = 'server';
   readonly code: ServerErrorName;
   readonly retrySafe = true;
   readonly number: number;
@@ -97,17 +79,13 @@ export interface TranslatableMessage {
  */
 export class UsageError extends ZooError {
   override readonly name = 'UsageError';
-  readonly kind = RELEASED_KIND.usage;
+  readonly category = 'usage';
   readonly retrySafe = true;
-  readonly code: FailureCode | NonUiErrorCode | LibraryCompatibilityErrorCode;
+  readonly code: FailureCode | NonUiErrorCode;
   readonly reason: TranslatableMessage | null;
 
   /** @param reason The translatable form of `message`. */
-  constructor(
-    code: FailureCode | NonUiErrorCode | LibraryCompatibilityErrorCode,
-    message: MessageText,
-    reason: TranslatableMessage | null = null,
-  ) {
+  constructor(code: FailureCode | NonUiErrorCode, message: MessageText, reason: TranslatableMessage | null = null) {
     super(message);
     this.code = code;
     this.reason = reason;
@@ -117,7 +95,7 @@ export class UsageError extends ZooError {
 /** The received bytes violate the protocol: they are truncated, too large or malformed. */
 export class WireError extends ZooError {
   override readonly name = 'WireError';
-  readonly kind = RELEASED_KIND.transient;
+  readonly category = 'transient';
   readonly code = 'Malformed';
   readonly retrySafe = false;
 }
@@ -125,7 +103,7 @@ export class WireError extends ZooError {
 /** The connection was lost before the reply arrived. */
 export class ConnectionLostError extends ZooError {
   override readonly name = 'ConnectionLostError';
-  readonly kind = RELEASED_KIND.transient;
+  readonly category = 'transient';
   readonly code = 'ConnectionLoss';
   readonly retrySafe: boolean;
 
@@ -146,7 +124,7 @@ export class ResponseTimeoutError extends ConnectionLostError {
 /** The session has expired. Its ephemeral znodes and watches are gone, and a new session is needed. */
 export class SessionExpiredError extends ZooError {
   override readonly name = 'SessionExpiredError';
-  readonly kind = RELEASED_KIND.transient;
+  readonly category = 'transient';
   readonly code = 'SessionExpired';
   readonly retrySafe = false;
 }
@@ -154,7 +132,7 @@ export class SessionExpiredError extends ZooError {
 /** The server refused the credentials and closed the connection. */
 export class AuthFailedError extends ZooError {
   override readonly name = 'AuthFailedError';
-  readonly kind = RELEASED_KIND.server;
+  readonly category = 'server';
   readonly code = 'AuthFailed';
   readonly retrySafe = true;
 }
@@ -162,7 +140,7 @@ export class AuthFailedError extends ZooError {
 /** The caller cancelled the operation. A request that was already sent may still take effect. */
 export class CancelledError extends ZooError {
   override readonly name = 'CancelledError';
-  readonly kind = RELEASED_KIND.cancelled;
+  readonly category = 'cancelled';
   readonly code = 'Cancelled';
   readonly retrySafe: boolean;
 

@@ -63,7 +63,7 @@ export type SshTunnelErrorCode =
   | 'TooManyKeys'
   | 'NoCommonAlgorithm'
   | 'BadConfiguration'
-  | 'NobodyToAsk'
+  | 'PromptUnavailable'
   | 'ForwardingForbidden'
   | 'ServerRefused'
   | 'ServerUnknown'
@@ -115,7 +115,7 @@ type RequestCode =
   | 'InvalidPath'
   | 'BadTtl'
   | 'BadOptions'
-  | 'BadWord'
+  | 'BadCommandName'
   | 'RequestTooLarge'
   | 'QueueFull'
   | 'ReadWithheld'
@@ -152,7 +152,7 @@ type FileCode =
   | 'StoreFailed'
   | 'HistoryDamaged'
   | 'NotCopied'
-  | 'TooLargeAtOnce'
+  | 'TransactionTooLarge'
   | 'LogMismatch'
   | 'BadDataDirectory';
 
@@ -181,7 +181,7 @@ type AppCode =
   | 'UnknownWatch'
   | 'TooManyJobs'
   | 'UnknownJob'
-  | 'JobRuns'
+  | 'JobRunning'
   | 'NotResumable'
   | 'UnknownOperation'
   | 'TargetUnconfirmed'
@@ -191,7 +191,6 @@ type AppCode =
 export type NonUiErrorCode =
   | 'AlreadyRunning'
   | 'AmbiguousProfile'
-  | 'BadOption'
   | 'Interrupted'
   | 'NoQuorum'
   | 'NotConfirmed'
@@ -213,27 +212,3 @@ export type NonUiErrorCode =
   | 'Misplaced'
   | 'ReadFailed'
   | 'WriteFailed';
-
-/**
- * These error codes belong to individual features, but earlier releases of the `zooscope/client` library included them
- * in its types. The library contains no features. Without this list, a program that compares `error.code` with one of
- * these codes would no longer compile. Do not add codes to this list.
- */
-export type LibraryCompatibilityErrorCode =
-  | 'BadLabId'
-  | 'BadLabScript'
-  | 'BadSampleTree'
-  | 'ClientsUnknown'
-  | 'EnsembleDirectory'
-  | 'KindsUnknown'
-  | 'LabRuns'
-  | 'LabStepFailed'
-  | 'NameMismatch'
-  | 'NoFreePort'
-  | 'NoJava'
-  | 'NoSuchMoment'
-  | 'NoZooKeeper'
-  | 'NothingToPutBack'
-  | 'TooManyLabs'
-  | 'TooManyParticipants'
-  | 'UnknownLab';

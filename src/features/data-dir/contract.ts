@@ -279,8 +279,8 @@ declare module '../../app/shared/contract/contract.ts' {
 }
 
 export const dataDirFailures = {
-  NoSuchMoment: { layer: 'request', hint: 'hint.otherMoment' },
-  NothingToPutBack: { layer: 'request', hint: 'hint.otherMoment' },
+  BadPointInTime: { layer: 'request', hint: 'hint.otherMoment' },
+  NothingToRestore: { layer: 'request', hint: 'hint.otherMoment' },
 } as const satisfies FailureAdviceByCode;
 
 declare module '../../core/model/failure-codes.ts' {

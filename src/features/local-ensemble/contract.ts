@@ -173,10 +173,10 @@ declare module '../../app/shared/contract/contract.ts' {
 
 export const localEnsembleFailures = {
   LabStepFailed: { layer: 'request', hint: null },
-  UnknownLab: { layer: 'app', hint: null },
-  BadLabId: { layer: 'app', hint: 'hint.report' },
-  TooManyLabs: { layer: 'app', hint: null },
-  LabRuns: { layer: 'request', hint: null },
+  UnknownEnsemble: { layer: 'app', hint: null },
+  BadEnsembleId: { layer: 'app', hint: 'hint.report' },
+  TooManyEnsembles: { layer: 'app', hint: null },
+  EnsembleRunning: { layer: 'request', hint: null },
   NameMismatch: { layer: 'request', hint: null },
   NoFreePort: { layer: 'app', hint: null },
   NoZooKeeper: { layer: 'request', hint: null },

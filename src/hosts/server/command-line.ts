@@ -52,26 +52,27 @@ export function parseServerCommandLine(argv: readonly string[]): ServerCommandLi
       exitWithParent = true;
     } else if (argument === '--events') {
       labOptions.events = argv[++i] ?? '';
-      if (labOptions.events === '') throw new UsageError('BadOption', `--events requires a file or tcp:PORT; ${USAGE}`);
+      if (labOptions.events === '')
+        throw new UsageError('BadOptions', `--events requires a file or tcp:PORT; ${USAGE}`);
     } else if (argument === '--lab-proxy') {
       labOptions.proxyPort = Number.parseInt(argv[++i] ?? '', 10);
       if (!(labOptions.proxyPort > 0 && labOptions.proxyPort <= 65_535))
-        throw new UsageError('BadOption', '--lab-proxy requires a port');
+        throw new UsageError('BadOptions', '--lab-proxy requires a port');
     } else if (argument === '-D') {
       i++;
       addSystemProperty(defines, argv[i] ?? '');
     } else if (argument.startsWith('-D')) {
       addSystemProperty(defines, argument.slice(2));
     } else if (argument.startsWith('-') && argument !== '-') {
-      throw new UsageError('BadOption', `unknown option ${maskUnknownOption(argument)}; ${USAGE}`);
+      throw new UsageError('BadOptions', `unknown option ${maskUnknownOption(argument)}; ${USAGE}`);
     } else {
       files.push(argument);
     }
   }
   const [configFile, ...extraFiles] = files;
-  if (configFile === undefined) throw new UsageError('BadOption', `no configuration file specified; ${USAGE}`);
+  if (configFile === undefined) throw new UsageError('BadOptions', `no configuration file specified; ${USAGE}`);
   if (extraFiles.length > 0)
-    throw new UsageError('BadOption', `expected one configuration file, but got ${files.length}; ${USAGE}`);
+    throw new UsageError('BadOptions', `expected one configuration file, but got ${files.length}; ${USAGE}`);
   return { configFile, defines, exitWithParent, ...labOptions };
 }
 
@@ -79,6 +80,6 @@ export function parseServerCommandLine(argv: readonly string[]): ServerCommandLi
 function addSystemProperty(defines: Map<string, string>, text: string): void {
   const at = text.indexOf('=');
   const name = at < 0 ? text : text.slice(0, at);
-  if (name === '') throw new UsageError('BadOption', `-D requires name=value; ${USAGE}`);
+  if (name === '') throw new UsageError('BadOptions', `-D requires name=value; ${USAGE}`);
   defines.set(name, at < 0 ? '' : text.slice(at + 1));
 }

@@ -18,11 +18,11 @@ const MAX_BUFFERED_BYTES = 4 * 1024 * 1024;
  * Opens the event stream and writes the `started` event.
  *
  * @param target A file to append to, or `tcp:PORT` for a listener on 127.0.0.1.
- * @throws UsageError BadOption if the target cannot be opened.
+ * @throws UsageError BadOptions if the target cannot be opened.
  */
 export async function openServerEventStream(target: string, server: number, logger: Logger): Promise<ServerEventSink> {
   const out = await openTarget(target).catch((error: Error) => {
-    throw new UsageError('BadOption', `cannot open --events ${target}: ${error.message}`);
+    throw new UsageError('BadOptions', `cannot open --events ${target}: ${error.message}`);
   });
   out.on('error', (error) => logger.log('warn', `the event stream was closed: ${error.message}`));
   const now = createHighResolutionWallClock();

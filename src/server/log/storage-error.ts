@@ -1,6 +1,6 @@
 /** Errors in a data directory. Each one names the file, the position in it, and what the user can do. */
 
-import { RELEASED_KIND, ZooError } from '../../core/model/errors.ts';
+import { ZooError } from '../../core/model/errors.ts';
 
 export type StorageErrorCode =
   /** A log entry is corrupt. */
@@ -22,7 +22,7 @@ export type StorageErrorCode =
 
 export class StorageError extends ZooError {
   override readonly name = 'StorageError';
-  readonly kind = RELEASED_KIND.transient;
+  readonly category = 'transient';
   readonly retrySafe = false;
   readonly code: StorageErrorCode;
   /** The name of the affected file, or null if the error does not concern a specific file. */

@@ -138,7 +138,7 @@ describeWithPrerequisites(['sshd', 'kubectl', 'busybox'], 'files on another mach
     const target = await startPasswordBastion(join(sshd.folder, 'host'), 'secret', null);
     const host = sshd.addHost('asks', { port: target.port });
     const files = open(host, { ssh: { destination: 'zk1', port: null }, secrets: { ssh: 'secret' } });
-    await expect(files.list(folder).finally(() => target.stop())).rejects.toMatchObject({ code: 'NobodyToAsk' });
+    await expect(files.list(folder).finally(() => target.stop())).rejects.toMatchObject({ code: 'PromptUnavailable' });
     expect(target.given).not.toContain('secret');
   });
 

@@ -221,7 +221,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
     await expect(
       api.call('localEnsemble.setEngine', { ensembleId, engine: 'apache', zookeeper: null }),
     ).rejects.toMatchObject({
-      failure: { code: 'LabRuns' },
+      failure: { code: 'EnsembleRunning' },
     });
     await api.call('localEnsemble.stop', { ensembleId });
     await expect(

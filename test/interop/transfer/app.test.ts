@@ -492,7 +492,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       }),
     ).toMatchObject({ code: 'TooManyJobs', reason: { key: 'reason.limit.jobs', params: { most: 4 } } });
     expect((await app.callExpectingFailure('jobs.control', { jobId: running[0]!, action: 'forget' })).code).toBe(
-      'JobRuns',
+      'JobRunning',
     );
     for (const jobId of running) await app.call('jobs.control', { jobId, action: 'cancel' });
     for (const jobId of running)

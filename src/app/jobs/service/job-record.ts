@@ -7,7 +7,6 @@ import * as v from 'valibot';
 import { TransferZnodeResult, TransferJob, type AnyTransferJobSpec } from '../contract/jobs.ts';
 import { ReviewSelection } from '../contract/review.ts';
 import { ListDeclinedError } from '#core/client/read-policy.ts';
-import { CATEGORY_BY_RELEASED_KIND, RELEASED_KIND } from '#core/model/errors.ts';
 import { ADDED_WARNING_KINDS } from '#core/model/job-warnings.ts';
 import { limitFileLists } from '#core/model/local-file-changes.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
@@ -125,11 +124,20 @@ const REVIEWED_PREFIX = 'reviewed:';
 /** Precedes the stored kind of a job with `mappings`. An older release would transfer their whole common parent. */
 const MAPPED_PREFIX = 'mapped:';
 
-/** Renames the kind of a failure. A stored job has the released names, because an older release rejects any other. */
-function renameFailureKind(failure: unknown, names: Readonly<Record<string, string>>): unknown {
-  return v.is(v.object({ kind: v.string() }), failure)
-    ? { ...failure, kind: names[failure.kind] ?? failure.kind }
-    : failure;
+/** The stored names of the failure kinds that differ from the error categories. */
+const STORED_FAILURE_KINDS = { server: 'answer', transient: 'weather' };
+const FAILURE_KINDS_BY_STORED_KIND = { answer: 'server', weather: 'transient' };
+/** The error codes that a stored job may have under another name. */
+const FAILURE_CODES_BY_STORED_CODE = { NobodyToAsk: 'PromptUnavailable', NoSuchMoment: 'BadPointInTime' };
+
+/** Renames the kind and the code of a failure. */
+function renameFailure(
+  failure: unknown,
+  kinds: Readonly<Record<string, string>>,
+  codes: Readonly<Record<string, string>> = {},
+): unknown {
+  if (!v.is(v.object({ kind: v.string(), code: v.string() }), failure)) return failure;
+  return { ...failure, kind: kinds[failure.kind] ?? failure.kind, code: codes[failure.code] ?? failure.code };
 }
 
 /** Serializes a job as one line of JSON, without a line ending. */
@@ -140,7 +148,7 @@ export function serializeStoredJob(job: StoredJob): string {
   const mapped = 'mappings' in work && work.mappings !== undefined ? MAPPED_PREFIX : '';
   // An older release rejects a record that has an unknown kind of warning, but ignores an unknown field.
   const warnings = job.record.warnings?.filter((each) => !ADDED_WARNING_KINDS.some((added) => added === each.kind));
-  const failure = renameFailureKind(job.record.failure, RELEASED_KIND);
+  const failure = renameFailure(job.record.failure, STORED_FAILURE_KINDS);
   const record = { ...job.record, warnings, failure, work: { ...work, kind: prefix + mapped + kind } };
   const stored = {
     ...job,
@@ -160,7 +168,7 @@ const StoredJobSchema = v.object({
 export function parseStoredJob(text: string): StoredJob | null {
   try {
     const value: unknown = JSON.parse(text, (key, field: unknown) => {
-      if (key === 'failure') return renameFailureKind(field, CATEGORY_BY_RELEASED_KIND);
+      if (key === 'failure') return renameFailure(field, FAILURE_KINDS_BY_STORED_KIND, FAILURE_CODES_BY_STORED_CODE);
       if (key === 'kind' && typeof field === 'string')
         return field.replace(REVIEWED_PREFIX, '').replace(MAPPED_PREFIX, '').replace(MOVE_CHILDREN_KIND, 'move');
       const match = typeof field === 'string' ? BIGINT_PATTERN.exec(field) : null;

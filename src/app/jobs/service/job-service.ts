@@ -373,7 +373,7 @@ export class JobService {
   async #forget(entry: JobEntry): Promise<void> {
     const { jobId } = entry.record;
     const isStarting = entry.record.endedAtMs === null && entry.record.state !== 'interrupted';
-    if (entry.job !== null || isStarting) throw new UsageError('JobRuns', jobMessages.stillRunning());
+    if (entry.job !== null || isStarting) throw new UsageError('JobRunning', jobMessages.stillRunning());
     this.#entries.delete(jobId);
     if (isPersisted(entry.record)) await this.#store.remove(jobId);
     this.#deps.emit('jobs.forgotten', { jobId });

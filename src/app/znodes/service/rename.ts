@@ -67,8 +67,8 @@ export async function previewRename(
  * Renames a znode within its parent. Ephemeral descendants are deleted and not recreated, because they belong to other
  * sessions. If the function throws one of the errors below, nothing has changed.
  *
- * @throws UsageError BadPath, TooLargeAtOnce, NotCopied if a znode cannot be copied or there are more ephemeral ones
- *   or reset counters than the user has seen, or FileFailed if the undo journal cannot be written.
+ * @throws UsageError BadPath, TransactionTooLarge, NotCopied if a znode cannot be copied or there are more ephemeral
+ *   ones or reset counters than the user has seen, or FileFailed if the undo journal cannot be written.
  * @throws KeeperError NodeExists. Also BadVersion or NotEmpty if the subtree changed in the meantime.
  */
 export async function renameNode(
@@ -83,7 +83,7 @@ export async function renameNode(
   throwIfSystemZnode(connection, path);
 
   const { nodes, images, isReadable } = await readSmallSubtrees(connection, [path], MAX_RENAME_NODES, signal);
-  if (images === null) throw new UsageError('TooLargeAtOnce', serviceMessages.renameTooLarge({ path }));
+  if (images === null) throw new UsageError('TransactionTooLarge', serviceMessages.renameTooLarge({ path }));
 
   const znodes = [...images.values()];
   if (!isReadable || znodes.some(({ acl, aclMasked }) => acl === null || aclMasked) || znodes[0]?.kind === 'ephemeral')

@@ -164,8 +164,8 @@ async function* stopWhenCancelled(chunks: ByteChunks, signal: CancelSignal): Asy
  * sufficient: if the process is killed before the epoch files exist, a server derives them from the snapshot's name.
  *
  * @throws DamagedArchiveError if a needed file is damaged.
- * @throws UsageError NoSuchMoment if the point cannot be restored, FileExists if the target has data, BadOptions if the
- *   epoch is too low, or another code if the archive or the target cannot be used.
+ * @throws UsageError BadPointInTime if the point cannot be restored, FileExists if the target has data, BadOptions if
+ *   the epoch is too low, or another code if the archive or the target cannot be used.
  * @throws CancelledError if the signal is cancelled.
  */
 export async function restoreArchive(

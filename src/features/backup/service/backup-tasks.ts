@@ -27,11 +27,12 @@ export class BackupTasks {
     return [...this.#states.values()];
   }
 
-  /** @throws UsageError JobRuns if such a task is already running. */
+  /** @throws UsageError JobRunning if such a task is already running. */
   start(ref: TaskRef, work: (options: BackupWorkerOptions) => Promise<unknown>): void {
     const { archive } = ref;
     const id = toId(ref);
-    if (this.#states.get(id)?.isRunning === true) throw new UsageError('JobRuns', errors.alreadyRunning({ archive }));
+    if (this.#states.get(id)?.isRunning === true)
+      throw new UsageError('JobRunning', errors.alreadyRunning({ archive }));
     const title = ref.kind === 'verify' ? errors.verifyTitle({ archive }) : errors.backupTitle({ archive });
     const task = this.#app.tasks.start({ title, group: BACKUP_TASKS, id, isContinuous: ref.kind === 'follow' });
     let state: BackupTask = { ...ref, isRunning: true, progress: null, copiedBytes: 0, warning: null, failure: null };

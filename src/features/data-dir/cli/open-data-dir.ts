@@ -63,7 +63,7 @@ export async function withDataDir<T>(
 /**
  * Returns the zxid that a zxid or time argument refers to.
  *
- * @throws UsageError with code NoSuchMoment if the files do not cover that time.
+ * @throws UsageError with code BadPointInTime if the files do not cover that time.
  */
 export const resolvePointInTimeToZxid = async (
   dir: DataDir,

@@ -19,7 +19,7 @@ import type { DataDirContentByPath } from './ports.ts';
  * Returns the files of a new data directory whose snapshot contains the tree in `replayed`. The caller must not use
  * `replayed` afterwards.
  *
- * @throws UsageError NoSuchMoment if the tree is incomplete.
+ * @throws UsageError BadPointInTime if the tree is incomplete.
  */
 export function createDataDirFiles(replayed: ReplayedTree): Map<string, ByteChunks> {
   throwIfPartialTree(replayed);
@@ -41,7 +41,7 @@ export function createDataDirFiles(replayed: ReplayedTree): Map<string, ByteChun
  * standalone server ignores them, and a follower keeps its old zxid until the first write.
  *
  * @param highestEpoch The highest epoch that the original servers are known to have reached.
- * @throws UsageError BadOptions if `epoch` is not above `highestEpoch`, or NoSuchMoment if the tree is incomplete.
+ * @throws UsageError BadOptions if `epoch` is not above `highestEpoch`, or BadPointInTime if the tree is incomplete.
  */
 export function createDataDirFilesAtEpoch(
   replayed: ReplayedTree,

@@ -21,14 +21,14 @@ async function findZxidAtOrBefore(dir: DataDir, zxid: bigint, readOptions: DataD
 /**
  * Returns the zxid of the last transaction at or before a time.
  *
- * @throws UsageError NoSuchMoment if the logs have no transaction that early.
+ * @throws UsageError BadPointInTime if the logs have no transaction that early.
  */
 export async function findZxidAtTime(dir: DataDir, atMs: number, readOptions: DataDirReadOptions): Promise<bigint> {
   const range = dir.files.history?.findZxidsAtTime(atMs);
   if (range !== undefined && range.firstZxid === range.lastZxid) return range.firstZxid;
   const found = await findFirstTransaction(dir, { ...range, untilMs: atMs, back: true }, readOptions);
   if (found === null && range !== undefined) throw createDamagedPointError(range.firstZxid);
-  if (found === null) throw new UsageError('NoSuchMoment', dataDirErrors.beforeFirstTxn());
+  if (found === null) throw new UsageError('BadPointInTime', dataDirErrors.beforeFirstTxn());
   return found.header.zxid;
 }
 
@@ -57,7 +57,7 @@ export async function rebuildLatestTree(dir: DataDir, readOptions: DataDirReadOp
 /**
  * Rebuilds the tree as it was after a transaction.
  *
- * @throws UsageError NoSuchMoment if the files lack the zxid, or FileFailed if a file cannot be read.
+ * @throws UsageError BadPointInTime if the files lack the zxid, or FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
 export async function rebuildTreeAtZxid(
@@ -127,7 +127,7 @@ const createDamagedPointError = (zxid: bigint): UsageError =>
 
 function createZxidNotFoundError(wanted: bigint, nearest: bigint | null): UsageError {
   return new UsageError(
-    'NoSuchMoment',
+    'BadPointInTime',
     nearest === null
       ? dataDirErrors.zxidNotFound({ zxid: formatHexId(wanted) })
       : dataDirErrors.zxidNotFoundAfter({ zxid: formatHexId(wanted), nearest: formatHexId(nearest) }),
@@ -137,9 +137,9 @@ function createZxidNotFoundError(wanted: bigint, nearest: bigint | null): UsageE
 /**
  * Throws if the tree lacks znode values and ACLs. Call this before the tree is written to a file or an ensemble.
  *
- * @throws UsageError NoSuchMoment if the tree was built without a snapshot and is incomplete.
+ * @throws UsageError BadPointInTime if the tree was built without a snapshot and is incomplete.
  */
 export function throwIfPartialTree({ precision, zxid }: ReplayedTree): void {
   if (precision === 'partial')
-    throw new UsageError('NoSuchMoment', dataDirErrors.partialTree({ zxid: formatHexId(zxid) }));
+    throw new UsageError('BadPointInTime', dataDirErrors.partialTree({ zxid: formatHexId(zxid) }));
 }

@@ -54,13 +54,13 @@ export interface RecordedHistory {
   /**
    * Returns the state at a zxid, or the newest state for null.
    *
-   * @throws UsageError NoSuchMoment if the files cannot reproduce that state.
+   * @throws UsageError BadPointInTime if the files cannot reproduce that state.
    */
   findPoint(zxid: bigint | null): RecordedPoint;
   /**
    * Returns a range of zxids, one of which is the state at a time.
    *
-   * @throws UsageError NoSuchMoment if the files cannot reproduce that state.
+   * @throws UsageError BadPointInTime if the files cannot reproduce that state.
    */
   findZxidsAtTime(atMs: number): { readonly firstZxid: bigint; readonly lastZxid: bigint };
   /** Returns what a user must know about the state at a zxid, which may have been requested by a time. */

@@ -31,8 +31,8 @@ export interface StateBeforeSessionChanges {
 /**
  * Rebuilds the state of each znode just before the session first changed it.
  *
- * @throws UsageError NothingToPutBack if the session changed nothing, NoSuchMoment if the files lack the earlier state,
- *   or FileFailed if a file cannot be read.
+ * @throws UsageError NothingToRestore if the session changed nothing, BadPointInTime if the files lack the earlier
+ *   state, or FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
 export async function rebuildStateBeforeSessionChanges(
@@ -48,7 +48,7 @@ export async function rebuildStateBeforeSessionChanges(
   const last = await findFirstTransaction(dir, { ...query, back: true }, readOptions);
 
   const noChangesError = new UsageError(
-    'NothingToPutBack',
+    'NothingToRestore',
     dataDirErrors.noSessionChanges({ session: formatHexId(sessionChanges.session), path: sessionChanges.path }),
   );
   if (first === null || last === null) throw noChangesError;
@@ -83,7 +83,7 @@ export async function rebuildStateBeforeSessionChanges(
   });
 
   if (running.zxid !== last.header.zxid)
-    throw new UsageError('NoSuchMoment', dataDirErrors.gapInSession({ zxid: formatHexId(running.zxid) }));
+    throw new UsageError('BadPointInTime', dataDirErrors.gapInSession({ zxid: formatHexId(running.zxid) }));
   if (touched.size === 0) throw noChangesError;
   return { past, touched };
 }

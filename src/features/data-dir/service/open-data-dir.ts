@@ -68,7 +68,7 @@ export class OpenedDataDir {
    * Moves the tree to another point in time.
    *
    * @returns False if there is no next or previous change to step to.
-   * @throws UsageError (NoSuchMoment, FileFailed) or CancelledError. The position is then unchanged.
+   * @throws UsageError (BadPointInTime, FileFailed) or CancelledError. The position is then unchanged.
    */
   seek(target: PointInTimeRequest, readOptions: DataDirReadOptions): Promise<boolean> {
     return this.runExclusive(async (shown) => {

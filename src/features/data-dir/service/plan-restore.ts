@@ -21,7 +21,7 @@ import type { OpenedDataDir } from './open-data-dir.ts';
 /**
  * Returns the specification of a transfer job that performs the requested restore.
  *
- * @throws UsageError (NoSuchMoment, NothingToPutBack, TooManyNodes, or BadPath if the znodes are outside the target's
+ * @throws UsageError (BadPointInTime, NothingToRestore, TooManyNodes, or BadPath if the znodes are outside the target's
  *   chroot).
  */
 export async function planRestoreFromDataDir(
@@ -35,7 +35,7 @@ export async function planRestoreFromDataDir(
   throwIfPartialTree(past);
   if (request.what === 'node' && !past.tree.has(request.path))
     throw new UsageError(
-      'NothingToPutBack',
+      'NothingToRestore',
       dataDirErrors.noZnode({ path: request.path, zxid: formatHexId(request.zxid) }),
     );
 

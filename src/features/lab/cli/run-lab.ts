@@ -132,7 +132,7 @@ async function writeJunitError(
 async function checkOutputFiles({ file, junit, events }: LabCommand): Promise<void> {
   const outputs = [junit, events].filter((each) => each !== undefined);
   if (new Set([file, ...outputs].map((each) => resolve(each))).size <= outputs.length)
-    throw new UsageError('BadOption', 'the script, --junit and --events must be different files');
+    throw new UsageError('BadOptions', 'the script, --junit and --events must be different files');
   for (const output of outputs) {
     await mkdir(dirname(output), { recursive: true })
       .then(() => appendFile(output, ''))

@@ -198,7 +198,7 @@ async function resolveFirstClientPort(
   if (requested === 0) return findConsecutiveFreePorts(count, new Set(peerPorts));
   if (requested + count - 1 > 65_535)
     throw new UsageError(
-      'BadOption',
+      'BadOptions',
       localEnsembleErrors.portsTooHigh({ first: requested, last: requested + count - 1 }),
     );
   return requested;

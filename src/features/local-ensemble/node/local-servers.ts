@@ -112,7 +112,7 @@ class NodeLocalServerManager implements LocalServerManager {
     { servers, observers, clientPort }: Parameters<LocalServerManager['create']>[1],
   ): Promise<{ dir: string }> {
     if (!ENSEMBLE_ID_PATTERN.test(ensembleId))
-      throw new UsageError('BadLabId', localEnsembleErrors.invalidId({ id: ensembleId }));
+      throw new UsageError('BadEnsembleId', localEnsembleErrors.invalidId({ id: ensembleId }));
     if (clientPort !== null) await checkClientPortRangeFree(clientPort, servers + observers);
     const dir = join(this.#options.directory, ensembleId);
     const isNew = !existsSync(dir);

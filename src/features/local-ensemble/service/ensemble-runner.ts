@@ -234,12 +234,12 @@ export class LocalEnsembleRunner {
 
   #member(id: number): LocalEnsembleMember {
     const found = this.#members.get(id);
-    if (found === undefined) throw new UsageError('UnknownLab', localEnsembleErrors.serverNotInEnsemble({ id }));
+    if (found === undefined) throw new UsageError('UnknownEnsemble', localEnsembleErrors.serverNotInEnsemble({ id }));
     return found;
   }
 
   #throwIfClosed(): void {
-    if (this.#closed) throw new UsageError('UnknownLab', localEnsembleErrors.beingDeleted());
+    if (this.#closed) throw new UsageError('UnknownEnsemble', localEnsembleErrors.beingDeleted());
   }
 
   async #readMembers(): Promise<void> {

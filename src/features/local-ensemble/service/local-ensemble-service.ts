@@ -182,7 +182,7 @@ class EnsembleManager implements LocalEnsembleService {
   ): Promise<LocalEnsembleStatus> {
     const entry = await this.#find(ensembleId);
     const folder = await checkEngineInstalled(this.#deps.ports.localServers, engine, zookeeper);
-    if (entry.run.isActive) throw new UsageError('LabRuns', localEnsembleErrors.stillRunning());
+    if (entry.run.isActive) throw new UsageError('EnsembleRunning', localEnsembleErrors.stillRunning());
     await this.#store(entry, { engine, zookeeper: folder });
     return this.#publish(entry);
   }
@@ -293,7 +293,7 @@ class EnsembleManager implements LocalEnsembleService {
   async #find(ensembleId: string): Promise<EnsembleEntry> {
     const found = (await this.#document.get()).servers.find((server) => server.labId === ensembleId);
     if (found === undefined)
-      throw new UsageError('UnknownLab', localEnsembleErrors.ensembleNotFound({ id: ensembleId }));
+      throw new UsageError('UnknownEnsemble', localEnsembleErrors.ensembleNotFound({ id: ensembleId }));
     return this.#load(found);
   }
 

@@ -53,7 +53,7 @@ export function openLocalEnsembleListDocument(
  * Saves a newly created ensemble and a profile for it. If that fails, its directory and profile are removed.
  *
  * @returns The ensemble, with the id of its profile.
- * @throws UsageError (StoreFailed, TooManyLabs).
+ * @throws UsageError (StoreFailed, TooManyEnsembles).
  */
 export async function saveNewEnsemble(
   {
@@ -111,7 +111,7 @@ export function findFreeEnsembleName(ensembles: readonly StoredLocalEnsemble[], 
 export function assertBelowLocalEnsembleLimit(servers: readonly StoredLocalEnsemble[]): void {
   if (servers.length < MAX_LOCAL_ENSEMBLES) return;
   throw new UsageError(
-    'TooManyLabs',
+    'TooManyEnsembles',
     `the limit of ${MAX_LOCAL_ENSEMBLES} local ensembles has been reached. Delete one first`,
     {
       key: 'reason.limit.ensembles',

@@ -281,7 +281,7 @@ export class SshLoginResponder {
     const why = isWithheld
       ? sshMessages.passphraseWithheld()
       : explainNonInteractiveFailure(prompt, this.#destination, refused);
-    return createSshTunnelError(this.#destination, 'NobodyToAsk', why);
+    return createSshTunnelError(this.#destination, 'PromptUnavailable', why);
   }
 
   /**

@@ -163,7 +163,7 @@ test('indexing reports progress and can be cancelled', async () => {
       progress.push(nodes);
       if (nodes > 20) cancel.cancel();
     }),
-  ).rejects.toMatchObject({ kind: 'cancelled' });
+  ).rejects.toMatchObject({ category: 'cancelled' });
   expect(progress.at(-1)).toBeGreaterThan(20);
   expect(progress.at(-1)).toBeLessThan(200);
 });

@@ -51,6 +51,11 @@ test.each([
   expect(JSON.parse(serializeStoredJob(job!))).toMatchObject({ record: { failure: { kind: stored } } });
 });
 
+test('a failure that is stored with the code NobodyToAsk loads as PromptUnavailable', () => {
+  const job = parseStoredJob(readFixture('job.json', '8297b212').replace('"code":"NoAuth"', '"code":"NobodyToAsk"'));
+  expect(job?.record.failure?.code).toBe('PromptUnavailable');
+});
+
 test('a stored copy job keeps the profile IDs of its connections', () => {
   const profiles = parseStoredJob(readFixture('job.json', 'c5ef2939'))?.record.profiles;
   expect(Object.values(profiles ?? {}).sort()).toEqual(['f7669ffed002c36c', 'fc954a6ec6e6270a']);

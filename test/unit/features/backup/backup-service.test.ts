@@ -95,7 +95,7 @@ test('a continuous backup restarts with new settings, and stops when its connect
   const { app, backups, profileId, running } = await createApp();
   await app.call('backup.setSetup', { profileId, setup: SETUP });
   await app.call('backup.start', { profileId, follow: true });
-  expect((await app.fail('backup.start', { profileId, follow: false })).code).toBe('JobRuns');
+  expect((await app.fail('backup.start', { profileId, follow: false })).code).toBe('JobRunning');
   await app.call('backup.setSetup', { profileId, setup: { ...SETUP, keepDays: 30 } });
   expect([...running]).toMatchObject([{ follow: true, setup: { keepDays: 30 } }]);
   await app.call('profiles.remove', { id: profileId });

@@ -63,12 +63,3 @@ test.each(['maxInFlight', 'inFlightMax'])('%s limits the outstanding requests', 
   }
   await expect(library.connect(server.connectString, { [option]: 0 })).rejects.toThrow('maxInFlight');
 });
-
-test.each([
-  [new library.KeeperError(-101), 'answer', 'server'],
-  [new library.ConnectionLostError('lost', true), 'weather', 'transient'],
-  [new library.UsageError('Closed', 'closed'), 'usage', 'usage'],
-  [new library.CancelledError(), 'cancelled', 'cancelled'],
-])('%o has the kind %s and the category %s', (error, kind, category) => {
-  expect([error.kind, error.category]).toEqual([kind, category]);
-});

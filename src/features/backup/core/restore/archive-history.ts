@@ -30,7 +30,7 @@ function createRefusal(
   if (previous && next) message = between({ requested, previous: format(previous), next: format(next) });
   else if (previous) message = messages.afterWindow({ requested, previous: format(previous) });
   else if (next) message = messages.beforeWindow({ requested, next: format(next) });
-  return new UsageError('NoSuchMoment', message);
+  return new UsageError('BadPointInTime', message);
 }
 
 /** Returns the time from which a window applies. The time of a copied snapshot file can be later than its logs. */

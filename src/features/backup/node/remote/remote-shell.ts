@@ -36,7 +36,8 @@ const BACKOFF_MS = [1_000, 15_000] as const;
 /** Refused logins are repeated less often, because many hosts ban a client after a few of them. */
 const REFUSED_BACKOFF_MS = [30_000, 300_000] as const;
 /** The failures that a user has to fix. Any other failure to connect is transient. */
-const REFUSED_CODE_PATTERN = /^(?:Login|HostKey|TooManyKeys|NobodyToAsk|KubeDenied|KubeLogin|KubeConfig|Bad|No[A-Z])/;
+const REFUSED_CODE_PATTERN =
+  /^(?:Login|HostKey|TooManyKeys|PromptUnavailable|KubeDenied|KubeLogin|KubeConfig|Bad|No[A-Z])/;
 const MAX_BANNER_BYTES = 1024 * 1024;
 const MAX_ERROR_BYTES = 1024 * 1024;
 const MAX_DETAIL_LENGTH = 300;

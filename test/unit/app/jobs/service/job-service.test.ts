@@ -141,7 +141,7 @@ test('a job stays resumable after a failed attempt to resume it', async () => {
   fixture.onReopen(() => Promise.resolve(fixture.connection));
   await fixture.service.control(jobId, 'resume');
   expect(fixture.started).toHaveLength(2);
-  await expect(fixture.service.control(jobId, 'forget')).rejects.toMatchObject({ code: 'JobRuns' });
+  await expect(fixture.service.control(jobId, 'forget')).rejects.toMatchObject({ code: 'JobRunning' });
   await fixture.tasks.close();
   expect((await fixture.service.get(jobId)).resumable).toBe(true);
 });

@@ -70,7 +70,7 @@ describe('toFailure', () => {
   test('a registered code of a feature gets its layer and hint, and cannot replace another code', () => {
     registerFailures(dataDirFailures);
     registerFailures(dataDirFailures);
-    expect(toFailure(new UsageError('NoSuchMoment', 'no'))).toMatchObject({
+    expect(toFailure(new UsageError('BadPointInTime', 'no'))).toMatchObject({
       layer: 'request',
       hint: 'hint.otherMoment',
     });

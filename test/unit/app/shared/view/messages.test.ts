@@ -75,7 +75,7 @@ describe('messages', () => {
   });
 
   test('the failure texts of features join those of the app', () => {
-    for (const key of ['error.NoSuchMoment', 'hint.otherMoment', 'reason.limit.ensembles', 'reason.limit.jobs'])
+    for (const key of ['error.BadPointInTime', 'hint.otherMoment', 'reason.limit.ensembles', 'reason.limit.jobs'])
       expect(english.has(key) && chinese.has(key), key).toBe(true);
     expect([...english.keys()].filter((key) => /^\w+\.failures\./.test(key))).toEqual([]);
   });

@@ -106,7 +106,7 @@ test('a rename is rejected for an invalid target, an unreadable descendant or a 
   expect(await getErrorCode('/t/a', '/t/new')).toBe('NotCopied');
   for (let i = 0; i < 600; i++) h.ensemble.put(`/t/wide/n${i}`);
   expect(await h.call('node.renamePreview', { connectionId, path: '/t/wide' })).toMatchObject({ isAtomic: false });
-  expect(await getErrorCode('/t/wide', '/t/new')).toBe('TooLargeAtOnce');
+  expect(await getErrorCode('/t/wide', '/t/new')).toBe('TransactionTooLarge');
   for (const name of ['a', 'b']) h.ensemble.put(`/t/heavy/${name}`, new Uint8Array(200_000));
-  expect(await getErrorCode('/t/heavy', '/t/new')).toBe('TooLargeAtOnce');
+  expect(await getErrorCode('/t/heavy', '/t/new')).toBe('TransactionTooLarge');
 });

@@ -126,7 +126,7 @@ describe('local servers', () => {
   });
 
   test.each(['', '..', 'a/b', 'a.b'])('are not created with the invalid id %j', async (ensembleId) => {
-    await expect(testServers().create(ensembleId, ensembleOfSize(1))).rejects.toMatchObject({ code: 'BadLabId' });
+    await expect(testServers().create(ensembleId, ensembleOfSize(1))).rejects.toMatchObject({ code: 'BadEnsembleId' });
   });
 
   test('start on their configured port, and can be stopped or killed', async () => {
@@ -225,7 +225,7 @@ describe('local servers', () => {
     const manager = testServers('console.error("zooscope: the data directory is damaged"); process.exit(2)');
     const { dir } = await manager.create('abc', ensembleOfSize(1));
     await expect(manager.start(dir, 1, START_OPTIONS, () => undefined)).rejects.toMatchObject({
-      kind: 'usage',
+      category: 'usage',
       code: 'LocalServerFailed',
       message: expect.stringMatching(/exited with code 2: zooscope: the data directory is damaged$/),
       reason: { key: 'reason.startCode', params: { id: 1, code: 2, cause: 'the data directory is damaged' } },

@@ -177,7 +177,7 @@ describe('the server engine', () => {
     h.localServers.apache = installedApache;
     const { ensembleId } = await h.call('localEnsemble.create', ONE_SERVER);
     const toApache = { ensembleId, engine: 'apache', zookeeper: null } as const;
-    expect(await h.fail('localEnsemble.setEngine', toApache)).toMatchObject({ code: 'LabRuns' });
+    expect(await h.fail('localEnsemble.setEngine', toApache)).toMatchObject({ code: 'EnsembleRunning' });
     await h.call('localEnsemble.stop', { ensembleId });
     expect(await h.call('localEnsemble.setEngine', toApache)).toMatchObject({ engine: 'apache', state: 'stopped' });
     const restarted = createServiceHarness({ stores: h.stores });

@@ -275,7 +275,7 @@ describe('local servers', () => {
       labId: ensembleId,
     });
     expect((await restarted.call('localEnsemble.list', {}))[0]?.profileId).toBe(started.profileId);
-    expect((await restarted.fail('localEnsemble.start', { ensembleId: 'none' })).code).toBe('UnknownLab');
+    expect((await restarted.fail('localEnsemble.start', { ensembleId: 'none' })).code).toBe('UnknownEnsemble');
   });
 
   test('from an earlier release are listed, and marked as failed if their files are missing', async () => {
@@ -527,6 +527,6 @@ describe('local ensembles', () => {
       await h.call('profiles.list', {}),
       await h.call('connections.list', {}),
     ]).toEqual([[], [], []]);
-    expect((await h.fail('localEnsemble.start', { ensembleId })).code).toBe('UnknownLab');
+    expect((await h.fail('localEnsemble.start', { ensembleId })).code).toBe('UnknownEnsemble');
   });
 });

@@ -203,8 +203,8 @@ export const dataDirMessages = {
   },
   failures: {
     error: {
-      NoSuchMoment: 'The tree cannot be rebuilt for that point in time',
-      NothingToPutBack: 'There is nothing to restore',
+      BadPointInTime: 'The tree cannot be rebuilt for that point in time',
+      NothingToRestore: 'There is nothing to restore',
     },
     hint: {
       otherMoment: 'Select another point in time, or open older snapshots and logs.',

@@ -257,8 +257,8 @@ export const dataDirMessages: TranslationOf<typeof en> = {
   },
   failures: {
     error: {
-      NoSuchMoment: '无法重建该时间点的节点树',
-      NothingToPutBack: '没有可恢复的内容',
+      BadPointInTime: '无法重建该时间点的节点树',
+      NothingToRestore: '没有可恢复的内容',
     },
     hint: {
       otherMoment: '请选择其他时间点，或打开更早的快照和事务日志。',

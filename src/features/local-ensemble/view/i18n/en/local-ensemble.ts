@@ -172,10 +172,10 @@ export const localEnsembleMessages = {
   failures: {
     error: {
       LabStepFailed: 'A Lab step failed',
-      UnknownLab: 'This local ensemble no longer exists',
-      BadLabId: 'The ID of the local ensemble is invalid',
-      TooManyLabs: 'There are too many local ensembles',
-      LabRuns: 'The servers are still running',
+      UnknownEnsemble: 'This local ensemble no longer exists',
+      BadEnsembleId: 'The ID of the local ensemble is invalid',
+      TooManyEnsembles: 'There are too many local ensembles',
+      EnsembleRunning: 'The servers are still running',
       NameMismatch: 'The name does not match',
       NoFreePort: 'No free port was found',
       NoZooKeeper: 'Apache ZooKeeper was not found',

@@ -157,10 +157,10 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   failures: {
     error: {
       LabStepFailed: '实验室步骤执行失败',
-      UnknownLab: '该本地集群已不存在',
-      BadLabId: '本地集群的 ID 无效',
-      TooManyLabs: '本地集群数量已达上限',
-      LabRuns: '服务器仍在运行',
+      UnknownEnsemble: '该本地集群已不存在',
+      BadEnsembleId: '本地集群的 ID 无效',
+      TooManyEnsembles: '本地集群数量已达上限',
+      EnsembleRunning: '服务器仍在运行',
       NameMismatch: '名称不一致',
       NoFreePort: '没有空闲端口',
       NoZooKeeper: '未找到 Apache ZooKeeper',
