@@ -32,11 +32,6 @@ export function resolveCommit(name: string): string {
   return stdout.trim();
 }
 
-/** Whether `commit` has changes that `release` lacks. */
-export function isNewerThan(commit: string, release: string): boolean {
-  return runGit('merge-base', '--is-ancestor', commit, resolveCommit(release)).status !== 0;
-}
-
 function readLockedPackages(checkout: string): string {
   const { packages } = JSON.parse(readFileSync(join(checkout, 'package-lock.json'), 'utf8')) as { packages: object };
   // The entry without a name is the project itself, whose version always differs.

@@ -4,8 +4,8 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setup as prepareApache } from '../support/apache-setup.ts';
 import { requirePrerequisites } from '../support/requirements.ts';
-import { buildCommit, isNewerThan, REPOSITORY_ROOT, resolveCommit, WORKING_TREE_CLI } from './builds.ts';
-import { judge, parseAccepted, selectAccepted, type AcceptedEntry, type Attempt } from './judge.ts';
+import { buildCommit, REPOSITORY_ROOT, resolveCommit, WORKING_TREE_CLI } from './builds.ts';
+import { judge, parseAccepted, type AcceptedEntry, type Attempt } from './judge.ts';
 import { formatOutcome, getStatus, type ScenarioOutcome } from './report.ts';
 import { runScenario } from './run-scenario.ts';
 import type { Scenario, ServerSpec } from './scenario.ts';
@@ -112,10 +112,7 @@ export async function compare(options: CompareOptions): Promise<boolean> {
   const startMs = performance.now();
   const base = resolveCommit(options.base ?? readOwnFile('base-commit.txt').trim());
   const candidate = options.candidate === undefined ? undefined : resolveCommit(options.candidate);
-  const accepted = selectAccepted(parseAccepted(readOwnFile('accepted.yml')), (build, release) => {
-    const commit = build === 'base' ? base : candidate;
-    return commit === undefined || isNewerThan(commit, release);
-  });
+  const accepted = parseAccepted(readOwnFile('accepted.yml'));
 
   await prepareApache();
   const { zookeeper } = requirePrerequisites('java', 'zookeeper');

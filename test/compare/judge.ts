@@ -48,7 +48,6 @@ const acceptedEntry = v.strictObject({
   aspects: patterns,
   reason: v.pipe(v.string(), v.trim(), v.nonEmpty()),
 });
-const acceptedFile = v.record(v.string(), v.array(acceptedEntry));
 
 export type AcceptedEntry = v.InferOutput<typeof acceptedEntry>;
 
@@ -56,22 +55,11 @@ const ABSENT = '(absent)';
 /** A difference in these matters even if only some runs show it, as a race that loses data does. */
 const CRITICAL_ASPECT = /^(server|tree|step\d+\.exit)\b/;
 
-/** Returns the entries by the release after which their changes were made. Throws if the text is invalid. */
-export function parseAccepted(text: string): Record<string, AcceptedEntry[]> {
-  // Other schemas would read a commit such as 25e49153 as a number.
-  const result = v.safeParse(acceptedFile, parse(text, { schema: 'failsafe' }) ?? {});
+/** Throws if the text is invalid. */
+export function parseAccepted(text: string): AcceptedEntry[] {
+  const result = v.safeParse(v.array(acceptedEntry), parse(text) ?? []);
   if (!result.success) throw new Error(`accepted.yml is invalid:\n${v.summarize(result.issues)}`);
   return result.output;
-}
-
-/** Returns the entries for the changes that the candidate has and the base lacks. */
-export function selectAccepted(
-  entriesByRelease: Record<string, AcceptedEntry[]>,
-  isNewerThan: (build: keyof Attempt, release: string) => boolean,
-): AcceptedEntry[] {
-  return Object.entries(entriesByRelease)
-    .filter(([release]) => isNewerThan('candidate', release) && !isNewerThan('base', release))
-    .flatMap(([, entries]) => entries);
 }
 
 /** In a pattern, `*` stands for any text. */

@@ -5,14 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { expandCommandLine } from '../compare/command-line.ts';
 import { measureCosts, type Costs } from '../compare/costs.ts';
-import {
-  judge,
-  matchesPattern,
-  parseAccepted,
-  selectAccepted,
-  type AcceptedEntry,
-  type ScenarioRun,
-} from '../compare/judge.ts';
+import { judge, matchesPattern, parseAccepted, type AcceptedEntry, type ScenarioRun } from '../compare/judge.ts';
 import { formatDifference, formatOutcome } from '../compare/report.ts';
 import { findUndoIds, normalizeText, toJsonRecords, toTreeRecords, type FinalZnode } from '../compare/results.ts';
 import { SCENARIOS } from '../compare/scenarios/all.ts';
@@ -220,25 +213,14 @@ describe('accepted differences', () => {
     expect(judge('undo/move/plain', attempts, [entry('Counters are kept.')]).accepted).toEqual([]);
   });
 
-  test.each([
-    [7, 8, ['after 7']],
-    [6, 8, ['after 6', 'after 7']],
-    [6, 7, ['after 6']],
-    [7, 7, []],
-  ])('between releases %d and %d, the entries %j apply', (base, candidate, reasons) => {
-    const file = { 6: [entry('after 6')], 7: [entry('after 7')] };
-    const selected = selectAccepted(file, (build, release) => ({ base, candidate })[build] > Number(release));
-    expect(selected.map(({ reason }) => reason)).toEqual(reasons);
-  });
-
-  test('a commit that looks like a number stays a commit, and an entry needs a reason', () => {
-    expect(parseAccepted('25e49153: []')).toEqual({ '25e49153': [] });
-    expect(() => parseAccepted('25e49153: [{ scenarios: [a], aspects: [b] }]')).toThrow(/accepted\.yml.*reason/s);
+  test('the file may be empty, and an entry needs a reason', () => {
+    expect(parseAccepted('# No differences.')).toEqual([]);
+    expect(() => parseAccepted('[{ scenarios: [a], aspects: [b] }]')).toThrow(/accepted\.yml.*reason/s);
   });
 
   test('each entry of accepted.yml names existing scenarios', () => {
-    const file = parseAccepted(readFileSync(join(import.meta.dirname, '../compare/accepted.yml'), 'utf8'));
-    const patterns = Object.values(file).flatMap((entries) => entries.flatMap(({ scenarios }) => scenarios));
+    const entries = parseAccepted(readFileSync(join(import.meta.dirname, '../compare/accepted.yml'), 'utf8'));
+    const patterns = entries.flatMap(({ scenarios }) => scenarios);
     expect(patterns.filter((pattern) => !SCENARIOS.some(({ name }) => matchesPattern(pattern, name)))).toEqual([]);
   });
 });
