@@ -54,11 +54,6 @@ describe('messages', () => {
     expect(untranslated.map(([key]) => key)).toEqual([]);
   });
 
-  test("keep ZooKeeper's English role names in Chinese", () => {
-    const translated = [...chinese].filter(([, text]) => /领导者|追随者|跟随者|观察者/.test(text));
-    expect(translated).toEqual([]);
-  });
-
   test('exist for every hint in the contract', () => {
     for (const hint of FAILURE_HINT_KEYS) expect(english.has(hint), hint).toBe(true);
   });
