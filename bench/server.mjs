@@ -7,7 +7,7 @@
  * - Only some loads and connection counts: `node bench/server.mjs --loads=set --at=1,64`
  * - Larger values: `node bench/server.mjs --loads=set --bytes=1000`
  * - Only start, memory and restart, with a given tree size: `node bench/server.mjs --loads= --nodes=100000`
- * - Another built checkout instead of Apache's server: `node bench/server.mjs --against=../zooscope-1.0.0-rc.1`
+ * - Another built checkout instead of Apache's server: `node bench/server.mjs --against=../zooscope-base`
  * - CPU profile of Zooscope's server under one load: `node bench/server.mjs --profile=set`
  *
  * Latencies are in ms. CPU is the CPU time per request in µs, which other programs on the machine do not affect. Each
