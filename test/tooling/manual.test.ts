@@ -22,6 +22,7 @@ import {
   readMarkdownTokens,
 } from '../support/manual/pages.ts';
 
+const ROOT_PAGES = readdirSync(REPOSITORY_ROOT).filter((name) => name.endsWith('.md'));
 const COMMANDS = MANUAL_CODE_BLOCKS.flatMap(extractShellCommands);
 
 const listLinks = (page: string): { file: string; anchor: string | undefined }[] =>
@@ -46,7 +47,8 @@ function getParserOutput(args: readonly string[]): { readonly out: string; reado
 }
 
 test('every relative link points to an existing file and heading', () => {
-  const links = [...MANUAL_PAGES, 'CHANGELOG.md'].flatMap((page) => listLinks(page).map((link) => ({ page, ...link })));
+  const pages = [...new Set([...MANUAL_PAGES, ...ROOT_PAGES])];
+  const links = pages.flatMap((page) => listLinks(page).map((link) => ({ page, ...link })));
   expect(
     links.filter(
       ({ file, anchor }) =>

@@ -34,6 +34,13 @@ function listCommands(heading: string): string[] {
   return [...steps.matchAll(/`((?:node|npm|git) [^`]+)`/g)].map(([, command]) => command!);
 }
 
+/** Does the first step of a release. Only a final release, such as `## 1.2.3`, keeps its own section. */
+function startUnreleasedSection(changelog: string): string {
+  return changelog.replace(/^## .*/m, (heading) =>
+    /^## [\d.]+$/.test(heading) ? `## Unreleased\n\nA fix.\n\n${heading}` : '## Unreleased',
+  );
+}
+
 class ScratchClone {
   readonly #folder = createTempWorkspace({ gitconfig: '[user]\nname = Test\nemail = test@example.com\n' });
   readonly root = join(this.#folder, 'clone');
@@ -92,9 +99,7 @@ class ScratchClone {
   }
 
   release(version: string): void {
-    const changelog = this.read('CHANGELOG.md');
-    if (!changelog.includes('## Unreleased'))
-      writeFileSync(join(this.root, 'CHANGELOG.md'), changelog.replace('## ', '## Unreleased\n\nA fix.\n\n## '));
+    writeFileSync(join(this.root, 'CHANGELOG.md'), startUnreleasedSection(this.read('CHANGELOG.md')));
     this.follow('Releasing a version', version);
     this.follow('Retrying a failed tag', version);
     expect(this.run('git ls-remote origin')).not.toContain(`refs/tags/v${version}\n`);
@@ -124,6 +129,7 @@ describeWithPrerequisites(['git'], 'the release checklist', () => {
     clone.release('99.0.0');
 
     expect(clone.run('node scripts/release-notes.mjs').trim()).not.toBe('');
+    expect(clone.read('CHANGELOG.md')).not.toMatch(/^## (Unreleased|\S+-)/m);
 
     // No part has run for this commit, so the report must not approve it.
     expect(clone.run('npm run test:release -- --report', clone.root, 1)).toContain('ci/quick');

@@ -63,6 +63,11 @@ describe('the release notes', () => {
     const { status, stderr } = printNotes('## 1.0.0-rc.1\n\n- A fix.\n');
     expect([status, stderr]).toEqual([1, expect.stringContaining('no section 1.0.0')]);
   });
+
+  test('are refused while the version is named only by the upgrade steps of unreleased changes', () => {
+    const { status, stderr } = printNotes('## Unreleased\n\n### Upgrading from 1.0.0\n\nA step.\n');
+    expect([status, stderr]).toEqual([1, expect.stringContaining('no section 1.0.0')]);
+  });
 });
 
 // After the owner has set the address, the files no longer have the placeholders that these tests need.
