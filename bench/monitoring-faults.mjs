@@ -1,5 +1,5 @@
 /**
- * Injects faults into three real servers, and prints which alerts `zooscope watch` raises with its default rules, and
+ * Injects faults into three real servers, and prints which alerts `zooscope monitor` raises with its default rules, and
  * when. A run takes 20 minutes.
  *
  * node bench/monitoring-faults.mjs apache|ours [--srvr-only] [--prometheus]

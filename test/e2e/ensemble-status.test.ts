@@ -57,7 +57,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     const { page, complaints } = await openAppPage(app.url, { width: 1440, height: 900 });
     await waitUntilConnected(page);
 
-    const diverged = spawnCli(folder, ['check', ensemble.connectString, '--fail-on', 'wrong']);
+    const diverged = spawnCli(folder, ['check', ensemble.connectString, '--fail-on', 'error']);
     expect(await diverged.ended, diverged.out()).toBe(3);
     expect(diverged.out()).toMatch(/^Errors\n +consistency +Servers have different data at the same zxid\n/);
     await page.getByRole('region', { name: 'Findings' }).getByText('Servers have different data').waitFor();
@@ -78,7 +78,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
       .waitFor();
     await page.getByRole('navigation').getByRole('button', { name: 'Overview' }).click();
     await paused.pause();
-    const watch = spawnCli(folder, ['watch', ensemble.connectString, '--count', '1']);
+    const watch = spawnCli(folder, ['monitor', ensemble.connectString, '--count', '1']);
     const check = spawnCli(folder, ['check', ensemble.connectString]);
     const sentence = `2 of 3 servers online. ${paused.connectString} is not responding.`;
     await page.getByRole('region', { name: 'Overview', exact: true }).getByText(sentence).waitFor();

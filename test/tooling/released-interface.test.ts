@@ -37,8 +37,6 @@ test('zooscope/client exports every released type, with its released options and
       client.CreateOptions,
       client.ErrorCategory,
       client.Feature,
-      client.Held,
-      client.Hold,
       client.Instance,
       client.Lock,
       client.LockOptions,
@@ -47,7 +45,6 @@ test('zooscope/client exports every released type, with its released options and
       client.MultiReadOp,
       client.MultiResult,
       client.NodeOptions,
-      client.PlaceOptions,
       client.Queue,
       client.QueueEntry,
       client.ReadOptions,
@@ -63,11 +60,11 @@ test('zooscope/client exports every released type, with its released options and
       client.ZooKeeper,
     ]
   >().toBeArray();
-  expectTypeOf<client.Hold>().toEqualTypeOf<'held' | 'unsure' | 'lost' | 'released'>();
-  expectTypeOf<
-    'sessionTimeoutMs' | 'auth' | 'tls' | 'canBeReadOnly' | 'inFlightMax' | 'maxInFlight' | 'signal'
-  >().toExtend<keyof client.ConnectOptions>();
+  expectTypeOf<client.LockState>().toEqualTypeOf<'held' | 'suspended' | 'lost' | 'released'>();
+  expectTypeOf<'sessionTimeoutMs' | 'auth' | 'tls' | 'canBeReadOnly' | 'proxy' | 'maxInFlight' | 'signal'>().toExtend<
+    keyof client.ConnectOptions
+  >();
   expectTypeOf<'trustFile' | 'certificateFile' | 'keyFile' | 'passwords'>().toExtend<keyof client.TlsOptions>();
-  expectTypeOf<'signal' | 'data'>().toExtend<keyof client.PlaceOptions>();
+  expectTypeOf<'signal' | 'data'>().toExtend<keyof client.LockOptions>();
   expectTypeOf<'id' | 'address' | 'port' | 'payload'>().toExtend<keyof client.Instance>();
 });

@@ -245,23 +245,40 @@ export interface ZooKeeper {
   readonly watchEvents: Event<WatchedEvent>;
   /** The current numbers of outstanding requests, queued requests and registered watchers. */
   readonly load: { readonly inFlight: number; readonly queued: number; readonly watches: number };
-  /** Whether a request with a watch is unanswered. The server may then have a watch that `load` does not count. */
+  /**
+   * Whether a request with a watch is unanswered. The server may then have a watch that `load` does not count.
+   *
+   * @internal
+   */
   readonly isSettingWatch: boolean;
   /**
    * The same session, for work with many requests. They wait for the connection's scheduler, and keep their order among
    * themselves. Other requests overtake them while they wait. In the app, a read of unknown size first reads a stat,
    * and so loses its place.
+   *
+   * @internal
    */
   readonly bulk: ZooKeeper;
+  /** @internal */
   readonly scheduler: BulkScheduler;
   /**
    * The same session, for the requests of one purpose. A read that the policy withholds rejects with ReadWithheldError.
    * Work that repeats passes its own account, and waits for `readPolicy.getWaitMs` between its runs.
+   *
+   * @internal
    */
   forPurpose(purpose: ReadPurpose | ReadAccount): ZooKeeper;
-  /** The policy that this session shares with the others of its connection. */
+  /**
+   * The policy that this session shares with the others of its connection.
+   *
+   * @internal
+   */
   readonly readPolicy: ReadPolicy;
-  /** The last time that this session lost its connection during large reads. */
+  /**
+   * The last time that this session lost its connection during large reads.
+   *
+   * @internal
+   */
   readonly largeReadLoss: LargeReadLoss | null;
 
   /**

@@ -1,7 +1,6 @@
 /** Parses the arguments of `zooscope` into a command to run, or into text to print and an exit code. */
 
 import type { EnvironmentVariables } from '../../app/shared/cli/run-context.ts';
-import { DEPRECATED_COMMANDS } from '../../app/shared/cli/deprecated-aliases.ts';
 import { formatUnknownCommandError } from './usage-help.ts';
 import { maskSecretsInUsageError } from '../../app/shared/cli/mask-arguments.ts';
 import type { NamedCommandSyntax } from '../../app/shared/cli/registration.ts';
@@ -18,6 +17,9 @@ import { hasConnectionOption } from '../../app/connections/cli/access/access-opt
 import { scanArguments } from '../../app/shared/cli/scan-arguments.ts';
 
 export type CliCommand = Parameters<Parameters<LoadedCommand['define']>[1]>[0] | EarlyExitParseResult;
+
+const WATCH_WITHOUT_PATH =
+  'zooscope: watch needs a znode path, as in "zooscope watch HOST:PORT /app". To monitor the servers, use "zooscope monitor".\n';
 
 /**
  * Parses the command line.
@@ -37,9 +39,11 @@ export function parseCliArguments(
   // The server parses its own arguments, because commander does not support Java's -Dname=value syntax.
   if (argv[0] === 'server') return { kind: 'server', argv: argv.slice(1) };
   const [commandName = 'open'] = argv;
-  const replacement =
-    commandName === 'watch' && hasPathToWatch(syntaxes, argv) ? 'tail' : DEPRECATED_COMMANDS.get(commandName);
-  if (replacement !== undefined) return parseCliArguments(syntaxes, [replacement, ...argv.slice(1)], version, env);
+  if (commandName === 'watch') {
+    const tail = ['tail', ...argv.slice(1)];
+    if (isCompleteWatchCommand(syntaxes, tail)) return parseCliArguments(syntaxes, tail, version, env);
+    return createUsageErrorResult(WATCH_WITHOUT_PATH, argv.includes('--json'), argv);
+  }
   if (isEnsembleArgument(commandName)) return parseCliArguments(syntaxes, ['open', ...argv], version, env);
   if (!commandName.startsWith('-') && !syntaxes.some(({ names }) => names.includes(commandName))) {
     const err = maskSecretsInUsageError(formatUnknownCommandError(commandName, syntaxes), argv);
@@ -48,8 +52,12 @@ export function parseCliArguments(
   return parseCommandLineArguments(syntaxes, argv, version, env) ?? { kind: 'open' };
 }
 
-/** Whether `zooscope watch` is given a znode to follow. Without one, it is the former name of `monitor`. */
-function hasPathToWatch(syntaxes: readonly NamedCommandSyntax<CliCommand>[], [, ...args]: readonly string[]): boolean {
-  const { positionals } = scanArguments(createProgram(syntaxes, args, ''), ['monitor', ...args]);
-  return positionals.slice(hasConnectionOption(args) ? 0 : 1).some((argument) => argument.startsWith('/'));
+/**
+ * Whether the arguments of `tail` are enough for its alias `watch`. The alias has no default path, because a user who
+ * watches an ensemble may mean its health, and would instead put a recursive watch on its whole tree.
+ */
+function isCompleteWatchCommand(syntaxes: readonly NamedCommandSyntax<CliCommand>[], tail: readonly string[]): boolean {
+  const { positionals, flags } = scanArguments(createProgram(syntaxes, tail, ''), tail);
+  if (flags.includes('--help') || flags.includes('-h')) return true;
+  return positionals.slice(hasConnectionOption(tail) ? 0 : 1).some((argument) => argument.startsWith('/'));
 }

@@ -3,7 +3,6 @@
 import { Command, CommanderError } from 'commander';
 import { EXIT_USAGE } from '../../app/shared/node/exit-codes.ts';
 import type { EnvironmentVariables } from '../../app/shared/cli/run-context.ts';
-import { addDeprecatedOptions } from '../../app/shared/cli/deprecated-aliases.ts';
 import { groupCommandsInHelp, formatUsageError } from './usage-help.ts';
 import { createPasswordMasker, maskSecretsInUsageError } from '../../app/shared/cli/mask-arguments.ts';
 import type { NamedCommandSyntax, ParsedCommand } from '../../app/shared/cli/registration.ts';
@@ -59,7 +58,6 @@ export function parseCommandLineArguments<Parsed extends ParsedCommand>(
   const program = createProgram(syntaxes, argv, version, env, (parsed) => (command = parsed));
 
   for (const each of [program, ...program.commands.flatMap((verb) => [verb, ...verb.commands])]) {
-    addDeprecatedOptions(each);
     reportUnknownOptionsFirst(each);
     each.exitOverride().configureOutput({
       writeOut: (text) => {

@@ -29,7 +29,6 @@ export type {
   WithStat,
   ZooKeeper,
 } from '../../core/client/api.ts';
-export * from './deprecated.ts';
 export * from './recipes.ts';
 export type { ErrorCategory } from '../../core/model/errors.ts';
 export type { Acl } from '../../core/model/acl.ts';
@@ -84,8 +83,6 @@ export interface ConnectOptions {
   readonly canBeReadOnly?: boolean;
   /** The maximum number of requests in flight. Further requests are queued in the client. Defaults to 128. */
   readonly maxInFlight?: number;
-  /** @deprecated Use `maxInFlight`. */
-  readonly inFlightMax?: number;
   readonly signal?: CancelSignal;
 }
 
@@ -98,7 +95,7 @@ export interface ConnectOptions {
  */
 export async function connect(
   connectString: string,
-  { tls, proxy, signal, inFlightMax, maxInFlight = inFlightMax, ...options }: ConnectOptions = {},
+  { tls, proxy, signal, ...options }: ConnectOptions = {},
 ): Promise<ZooKeeper> {
   const { trustFile = null, certificateFile = null, keyFile = null, passwords = {} } = tls ?? {};
   const proxyUrl = proxy === undefined ? undefined : parseProxyUrl(proxy);
@@ -120,7 +117,6 @@ export async function connect(
     random: cryptoRandomGenerator,
     logger: processWarningLogger,
     isVerbatim: true,
-    ...(maxInFlight === undefined ? {} : { maxInFlight }),
     ...options,
   });
   const reasons: string[] = [];

@@ -199,7 +199,7 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
     }),
   async rules(sandbox, { text }) {
     sandbox.write('a.rules', text);
-    await sandbox.run('zooscope watch zk1 --rules a.rules --test');
+    await sandbox.run('zooscope monitor zk1 --rules a.rules --test');
     expect(sandbox.fixtures.posted).toContain('/hooks/abc');
   },
   // The example addresses belong to other machines, so the test does not connect to them. The test only parses the

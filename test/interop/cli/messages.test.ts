@@ -58,7 +58,7 @@ describe.runIf(existsSync('/dev/full'))('when output cannot be written', () => {
   test.each([
     'find $ZK /',
     'rules',
-    'watch $ZK --count 1',
+    'monitor $ZK --count 1',
     'export $ZK /zookeeper -o -',
     'server --help',
     'sh --help',

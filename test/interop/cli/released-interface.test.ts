@@ -32,7 +32,7 @@ const COMMANDS = [
   'sh ZK --json -c `set /copied/config changed`',
   'diff ZK /app ZK /copied --json',
   'copy ZK /app ZK /copied --policy stop --json',
-  'copy ZK /app ZK /copied --policy overwrite --anew --json',
+  'copy ZK /app ZK /copied --policy overwrite --restart --json',
   'move ZK /copied ZK /moved --json',
   'delete ZK /moved --json',
   'delete ZK /moved --recursive --yes --json',
@@ -46,7 +46,7 @@ const COMMANDS = [
   'lens ZK --json',
   'check ZK --json',
   'check CLOSED --timeout 1 --json',
-  'watch ZK --count 1 --json',
+  'monitor ZK --count 1 --json',
   'rules',
   'log data --limit 20 --values --json',
   'inspect data --json',
@@ -160,9 +160,9 @@ test('each command keeps its exit code, its JSON keys and their types', async ()
   await zk.create('/app/config', Buffer.from('{"host":"db-7"}'));
   await zk.create('/owned', null, { mode: library.CreateMode.EPHEMERAL });
   await zk.getData('/app/config', { watch: () => undefined });
-  await library.takeLock(zk, '/locks/report', { data: Buffer.from('worker-1') });
-  await library.standForElection(zk, '/locks/leader');
-  await library.standForElection(zk, '/locks/leader');
+  await library.acquireLock(zk, '/locks/report', { data: Buffer.from('worker-1') });
+  await library.joinElection(zk, '/locks/leader');
+  await library.joinElection(zk, '/locks/leader');
   cpSync(join(servers.servers[0]!.dataDir, 'version-2'), join(directory, 'data/version-2'), { recursive: true });
   cpSync(join(REPOSITORY, 'test/vectors/stored/e4e35dc/zooscope-connections.json'), join(directory, 'team.json'));
   cpSync(join(REPOSITORY, 'test/vectors/traffic/java-client-3.8.0.pcap'), join(directory, 'client.pcap'));
@@ -202,13 +202,13 @@ test('the objects of zooscope/client keep their members', async () => {
     stat: (await zk.getData('/')).stat,
     getChildren: await zk.getChildren('/'),
     create: await zk.create('/created', null),
-    candidate: await library.standForElection(zk, '/election'),
+    candidate: await library.joinElection(zk, '/election'),
     queue,
     entry: await queue.take(),
-    registration: await library.register(zk, '/services', 'mail', { address: 'host', port: 1 }),
+    registration: await library.registerService(zk, '/services', 'mail', { address: 'host', port: 1 }),
     error: await zk.getData('/missing').catch((error: unknown) => error as object),
   };
-  const lock = await library.takeLock(zk, '/lock');
+  const lock = await library.acquireLock(zk, '/lock');
   const entries = Object.entries(objects).flatMap(([name, value]) => listMembers(name, value));
   expect(findReleasedApiEntriesNowMissing('objects', [...entries, ...listMembers('lock', lock)])).toEqual([]);
 });

@@ -375,6 +375,6 @@ function defineScriptingTests(context: SuiteContext): void {
     await runCliExpectingSuccess(options, 'import', file, server.connectString, '/cli-copy');
     expect(await user.read('/cli-copy/a')).toBe('value');
     await runCliExpectingSuccess(options, 'locks', server.connectString, '/cli');
-    await runCliExpectingSuccess(options, 'check', server.connectString, '--fail-on', 'wrong');
+    await runCliExpectingSuccess(options, 'check', server.connectString, '--fail-on', 'error');
   });
 }

@@ -33,7 +33,7 @@ async function sendTestAlert(
   const url = `https://bob:p%40ss@127.0.0.1:${(server.address() as AddressInfo).port}/hook`;
   const [program = '', ...args] = [
     ...command,
-    'watch',
+    'monitor',
     `127.0.0.1:${await pickFreePort()}`,
     '--webhook',
     url,

@@ -1,5 +1,5 @@
 /**
- * Tests `zooscope check` and `zooscope watch` on an ensemble of Apache and embedded servers. Fault scenarios that take
+ * Tests `zooscope check` and `zooscope monitor` on an ensemble of Apache and embedded servers. Fault scenarios that take
  * a long time are in the benchmarks.
  */
 
@@ -96,7 +96,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
       '--rules',
       writeHomeFile('paths.rules', PATH_RULES),
     ]);
-    const lenient = spawnCli(home, ['check', group.connectString, '--fail-on', 'wrong', '--skip', 'acl']);
+    const lenient = spawnCli(home, ['check', group.connectString, '--fail-on', 'error', '--skip', 'acl']);
     expect(await Promise.all([run.ended, lenient.ended])).toEqual([3, 0]);
     const points = run
       .out()
@@ -193,15 +193,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
     const proxyAddress = await listen(createEventDroppingProxy(silentFollower?.clientPort ?? 0));
     mkdirSync(join(home, 'alarm-commands'));
     writeHomeFile('paged', '');
-    writeHomeFile('alarm-commands/page', '#!/bin/sh\necho "$ZOOSCOPE_ALARM_TITLE" >> "$ZOOSCOPE_HOME/paged"\n');
+    writeHomeFile('alarm-commands/page', '#!/bin/sh\necho "$ZOOSCOPE_ALERT_TITLE" >> "$ZOOSCOPE_HOME/paged"\n');
     const rules = writeHomeFile(
       'quick.rules',
       `down for 2 s\ndelivery > 9 s for 0 s\ncommand page\nwebhook http://${webhook}/\n${PATH_RULES}`,
     );
     const run = spawnCli(home, [
-      'watch',
+      'monitor',
       `${proxyAddress},127.0.0.1:${healthyFollower?.clientPort},127.0.0.1:${leader.clientPort}`,
-      '--every',
+      '--interval',
       '1',
       '--probe',
       '/app',
@@ -212,7 +212,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
       '--name',
       'orders',
       '--exec',
-      'printf "%s %s\\n" "$ZOOSCOPE_ALARM_TEXT" "$(cat)" >> "$ZOOSCOPE_HOME/executed"',
+      'printf "%s %s\\n" "$ZOOSCOPE_ALERT_TEXT" "$(cat)" >> "$ZOOSCOPE_HOME/executed"',
     ]);
     onTestFinished(() => void run.child.kill('SIGKILL'));
 
@@ -252,9 +252,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
 
   test("path gauges are absent during an outage, which ends when inspect has repaired a member's epoch file", async () => {
     const run = spawnCli(home, [
-      'watch',
+      'monitor',
       group.connectString,
-      '--every',
+      '--interval',
       '1',
       '--listen',
       '0',

@@ -23,7 +23,7 @@ test(
     const run = spawnCli(home, [
       'lab',
       'run',
-      '--story',
+      '--timeline',
       join(import.meta.dirname, '../../../examples/lock-service/leader-dies.lab'),
     ]);
     expect(await run.ended, run.out() + run.err()).toBe(0);

@@ -71,7 +71,7 @@ for path, data in (('/app/db', b'host=db-7\\n'), ('/app/bytes', bytes(range(256)
     writeFileSync(edited, readFileSync(file, 'utf8').replace('db-7', 'db-number-8'));
     const refused = await runCliCommand({ home }, 'import', edited, connect, '/edited');
     expect(refused).toMatchObject({ code: 2, err: expect.stringContaining('use --allow-edited') });
-    await runCliExpectingSuccess({ home }, 'import', edited, connect, '/edited', '--edited');
+    await runCliExpectingSuccess({ home }, 'import', edited, connect, '/edited', '--allow-edited');
     expect((await zk.get('/edited/db')).data.toString()).toBe('host=db-number-8\n');
     const compared = await runCliCommand({ home }, 'diff', file, edited);
     expect(compared.err).toContain(`${edited}: line`);

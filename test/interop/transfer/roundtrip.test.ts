@@ -320,7 +320,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
           4,
         ),
       );
-      await runCliExpectingSuccess({ home }, 'import', zkShell, connect, '/foreign/shell', '--part', '/foreign');
+      await runCliExpectingSuccess({ home }, 'import', zkShell, connect, '/foreign/shell', '--subpath', '/foreign');
       expect((await zk.get('/foreign/shell/b')).data).toStrictEqual(Buffer.of(0, 1));
       expect((await zk.getAcl('/foreign/shell/b')).acl).toStrictEqual([{ perms: 1, scheme: 'world', id: 'anyone' }]);
       expect(await zk.exists('/foreign/shell/b/c d')).not.toBeNull();

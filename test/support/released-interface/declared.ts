@@ -2,16 +2,12 @@
 
 import { Command } from 'commander';
 import { vi } from 'vitest';
-import { DEPRECATED_COMMANDS, DEPRECATED_VALUES } from '#app/shared/cli/deprecated-aliases.ts';
 import { parseCliArguments } from '../command-line.ts';
 import * as library from '#hosts/library/client.ts';
 import { parseCommandUsage } from '#features/console/service/usage.ts';
 import { ALL_CONSOLE_COMMANDS } from '#features/console/service/commands/registry.ts';
 
-/**
- * Lists the CLI's commands and options. Hidden options and aliases are included, because a renamed flag remains as a
- * hidden alias.
- */
+/** Lists the CLI's commands, and the options that their help shows. */
 export function listCliCommandsAndOptions(): string[] {
   const parse = vi.spyOn(Command.prototype, 'parse');
   try {
@@ -28,17 +24,16 @@ function listCommandEntries(command: Command, prefix: string): string[] {
     entries.push(`${prefix} argument ${index + 1}`);
     if (!argument.required) entries.push(`${prefix} argument ${index + 1} is optional`);
   });
-  for (const option of command.options) {
+  for (const option of command.options.filter(({ hidden }) => !hidden)) {
     const value = option.required ? ' <value>' : option.optional ? ' [value]' : '';
     for (const flag of [option.short, option.long].filter((name) => name !== undefined)) {
       entries.push(`${prefix} ${flag}${value}`);
-      const choices = [...(option.argChoices ?? []), ...(DEPRECATED_VALUES.get(flag)?.keys() ?? [])];
+      const choices = option.argChoices ?? [];
       entries.push(...choices.map((choice) => `${prefix} ${flag} ${choice}`));
     }
   }
   for (const subcommand of command.commands) {
-    const deprecated = [...DEPRECATED_COMMANDS].flatMap(([old, name]) => (name === subcommand.name() ? [old] : []));
-    for (const name of [subcommand.name(), ...subcommand.aliases(), ...deprecated]) {
+    for (const name of [subcommand.name(), ...subcommand.aliases()]) {
       entries.push(...listCommandEntries(subcommand, `${prefix} ${name}`));
     }
   }

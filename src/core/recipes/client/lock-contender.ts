@@ -41,11 +41,6 @@ import {
  */
 export type LockState = 'held' | 'suspended' | 'lost' | 'released';
 
-/** The values of the deprecated `hold` and `onChange`, which report `suspended` as `unsure`. */
-export type DeprecatedLockState = 'held' | 'unsure' | 'lost' | 'released';
-
-const toDeprecatedState = (state: LockState): DeprecatedLockState => (state === 'suspended' ? 'unsure' : state);
-
 export interface LockOptions {
   readonly signal?: CancelSignal | undefined;
   /** The data to store in the lock znode, such as a host name that helps operators identify the holder. */
@@ -70,23 +65,12 @@ export interface Lock {
   onStateChange(listener: (state: LockState) => void): () => void;
   /** Releases the lock. Resolves when the next contender can acquire it. */
   release(): Promise<void>;
-  /** @deprecated Use `fencingToken`. */
-  readonly fence: bigint;
-  /** @deprecated Use `state`, which reports `unsure` as `suspended`. */
-  readonly hold: DeprecatedLockState;
-  /** @deprecated Use `onStateChange`, which reports `unsure` as `suspended`. */
-  onChange(listener: (hold: DeprecatedLockState) => void): () => void;
 }
 
-/**
- * This client's position in the wait queue of a lock or election, whether it is first or still waiting. The
- * `zooscope/client` library returns this object to its users as the lock. Its public members are therefore public API
- * and must not be renamed.
- */
+/** This client's position in the wait queue of a lock or election, whether it is first or still waiting. */
 export class LockContender implements Lock {
   readonly path: string;
   readonly fencingToken: bigint;
-  readonly fence: bigint;
   readonly #deps: RecipeDeps;
   readonly #parentPath: string;
   readonly #namePrefix: string;
@@ -108,7 +92,6 @@ export class LockContender implements Lock {
   ) {
     this.path = path;
     this.fencingToken = czxid;
-    this.fence = czxid;
     this.#deps = deps;
     this.#parentPath = parentPath;
     this.#namePrefix = namePrefix;
@@ -147,14 +130,6 @@ export class LockContender implements Lock {
   onStateChange(listener: (state: LockState) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
-  }
-
-  get hold(): DeprecatedLockState {
-    return toDeprecatedState(this.#state);
-  }
-
-  onChange(listener: (hold: DeprecatedLockState) => void): () => void {
-    return this.onStateChange((state) => listener(toDeprecatedState(state)));
   }
 
   /**

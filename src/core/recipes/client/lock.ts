@@ -38,10 +38,6 @@ export interface ElectionCandidate extends Lock {
   awaitLeadership(options?: Pick<LockOptions, 'signal'>): Promise<void>;
   /** Returns the number of candidates that are ahead of this one. */
   position(options?: Pick<LockOptions, 'signal'>): Promise<number>;
-  /** @deprecated Use `awaitLeadership`. */
-  leads(options?: Pick<LockOptions, 'signal'>): Promise<void>;
-  /** @deprecated Use `position`. */
-  ahead(options?: Pick<LockOptions, 'signal'>): Promise<number>;
 }
 
 /**
@@ -54,8 +50,6 @@ export async function joinElection(
   options: LockOptions = {},
 ): Promise<ElectionCandidate> {
   const contender = await joinWaitQueue(deps, path, 'election', options);
-  const awaitLeadership: ElectionCandidate['awaitLeadership'] = ({ signal } = {}) => contender.first(signal);
-  const position: ElectionCandidate['position'] = ({ signal } = {}) => contender.ahead(signal);
   return {
     path: contender.path,
     fencingToken: contender.fencingToken,
@@ -64,15 +58,7 @@ export async function joinElection(
     },
     onStateChange: (listener) => contender.onStateChange(listener),
     release: () => contender.release(),
-    awaitLeadership,
-    position,
-    // The remaining members are deprecated aliases.
-    fence: contender.fencingToken,
-    get hold() {
-      return contender.hold;
-    },
-    onChange: (listener) => contender.onChange(listener),
-    leads: awaitLeadership,
-    ahead: position,
+    awaitLeadership: ({ signal } = {}) => contender.first(signal),
+    position: ({ signal } = {}) => contender.ahead(signal),
   };
 }

@@ -1,7 +1,6 @@
 /** Finds the completions of an unfinished command line in the commands' own definitions. */
 
 import type { Argument, Command, Option } from 'commander';
-import { DEPRECATED_COMMANDS } from '#app/shared/cli/deprecated-aliases.ts';
 import type { NamedCommandSyntax, ParsedCommand, Suggestion } from '#app/shared/cli/registration.ts';
 import { findOption, scanArguments } from '#app/shared/cli/scan-arguments.ts';
 import { createProgram } from '../program.ts';
@@ -60,7 +59,7 @@ export async function suggestCompletions(
 ): Promise<readonly Suggestion[] | 'files'> {
   const argv = before
     .slice(before[0] === 'help' ? 1 : 0)
-    .map((each, at) => (at === 0 && DEPRECATED_COMMANDS.get(each)) || each);
+    .map((each, at) => (at === 0 && each === 'watch' ? 'tail' : each));
   const syntaxes = await loadSyntaxes((name) => (argv.length > 0 ? name === argv[0] : name.startsWith(typed)));
   const { command, positionals, pendingOption, hasTerminator } = scanArguments(createProgram(syntaxes, argv, ''), argv);
   const keepMatches = (all: readonly Suggestion[]): Suggestion[] =>

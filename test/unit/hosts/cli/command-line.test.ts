@@ -107,7 +107,7 @@ describe('a usage error', () => {
     [['du', 'zk1', '--ssl'], /'--ssl'\. Did you mean --tls\?/],
     [['delete', 'zk1', '/a', '--force'], /Did you mean --yes\?/],
     [['export', 'zk1', '/a', '-o', 'a', '--force=1'], /Did you mean --overwrite-file or --yes\?/],
-    [['export', 'zk1', '/a', '-o', 'a', '--anev'], /^(?!.*--anew)/],
+    [['export', 'zk1', '/a', '-o', 'a', '--anew'], /unknown option '--anew'/],
     [['export', 'zk1', '/a', '--ouput', 'a'], /'--ouput'\. Did you mean --output\?/],
     [['export', 'zk1', '/a'], /required option '-o, --output <file>' not specified/],
     [['connections', 'lst'], /'lst'\. Did you mean list\?/],
@@ -191,8 +191,10 @@ describe('the read-only query commands', () => {
 test.each([
   [['watch', 'zk1', '/a'], { words: ['tail', '/a'] }],
   [['watch', '-n', '1', '--connection', 'orders', '/a'], { words: ['tail', '-n', '1', '/a'] }],
-  [['watch', 'zk1', '--probe', '/a'], { verb: 'monitor' }],
-  [['watch', 'zk1/chroot'], { verb: 'monitor' }],
+  [['watch', 'zk1', '--probe', '/a'], { exitCode: 2, err: expect.stringContaining("unknown option '--probe'") }],
+  [['watch', 'zk1/chroot'], { exitCode: 2, err: expect.stringContaining('use "zooscope monitor"') }],
+  [['watch', '--connection', 'orders'], { exitCode: 2, err: expect.stringContaining('needs a znode path') }],
+  [['help', 'watch'], { exitCode: 0, out: expect.stringContaining('Usage: zooscope tail') }],
 ])('%j follows a znode only if it names one', (argv, command) => expect(parse(...argv)).toMatchObject(command));
 
 test.each([

@@ -27,7 +27,7 @@ const parseTask = (...argv: string[]) => {
 const live = (connect: string, path: string) => ({ kind: 'live', connect, path });
 
 test.each([
-  [['--request-bytes-max', '1048575'], 4_194_304, 1_048_575],
+  [['--jute-maxbuffer', '1048575'], 4_194_304, 1_048_575],
   [[], 4_194_304, 4_194_304],
   [[], null, 1_048_575],
 ])('the options %j and a saved limit of %s give a request size limit of %d', (options, juteMaxBuffer, expected) => {
@@ -76,7 +76,7 @@ test('diff identifies its sides by the number of arguments and by a leading slas
   expect(sides('a:1', '/x', 'b:2/root', '/y')).toMatchObject({ a: live('a:1', '/x'), b: live('b:2/root', '/y') });
   expect(sides('a:1', '/x', '/tmp/f')).toMatchObject({ a: live('a:1', '/x'), b: file('/tmp/f') });
   expect(sides('/tmp/f', 'a:1', '/x')).toMatchObject({ a: file('/tmp/f'), b: live('a:1', '/x') });
-  expect(sides('--part', 'app/db', '/tmp/f', 'g')).toMatchObject({
+  expect(sides('--subpath', 'app/db', '/tmp/f', 'g')).toMatchObject({
     a: file('/tmp/f', 'app/db'),
     b: file('g', 'app/db'),
   });
@@ -107,7 +107,7 @@ test('the optional flags of the transfer commands are parsed', () => {
       'ip:',
       '--timeout',
       '2.5',
-      '--request-bytes-max',
+      '--jute-maxbuffer',
       '4194304',
       '--json',
       '--quiet',
@@ -137,8 +137,8 @@ test('the optional flags of the transfer commands are parsed', () => {
     overwriteFile: true,
   });
   expect(parseTask('export', 'a', '/x', '-o', 'F.JSONL.GZ')).toMatchObject({ compression: 'gzip' });
-  expect(parseTask('import', 'f', 'a', '/', '--part', '/app')).toMatchObject({ from: file('f', 'app') });
-  expect(parse(['delete', 'a', '/x', '--recursive', '--yes', '--anew', '--ephemerals'])).toMatchObject({
+  expect(parseTask('import', 'f', 'a', '/', '--subpath', '/app')).toMatchObject({ from: file('f', 'app') });
+  expect(parse(['delete', 'a', '/x', '--recursive', '--yes', '--restart', '--ephemerals'])).toMatchObject({
     task: { yes: true },
     settings: { resume: 'restart', ephemerals: true },
   });
@@ -176,7 +176,7 @@ describe('a usage error', () => {
     [['import', 'f', 'a', '/x', '--policy', 'ask'], /one of skip, unchanged, overwrite, stop/],
     [['import', 'f', 'a', '/x', '--remove-extra'], /--remove-extra requires --policy overwrite or --policy unchanged/],
     [['copy', 'a', '/x', 'b', '/y', '--rate', '0'], /positive number/],
-    [['copy', 'a', '/x', 'b', '/y', '--resume', '--anew'], /cannot be used with/],
+    [['copy', 'a', '/x', 'b', '/y', '--resume', '--restart'], /cannot be used with/],
     [['copy', 'a', '/x', 'b', '/y', '--timeout', 'x'], /must be a duration/],
     [['delete', 'a', '/x', '--keep-newest', '1'], /require --where/],
     [['diff', 'f'], /requires two operands/],

@@ -273,7 +273,7 @@ describe('an interrupted run', () => {
     );
     await run([...COPY, '--resume', '--rate', '5'], captureLog);
     expect(lines).toStrictEqual(['job', 'progress', 'begun']);
-    await run([...COPY, '--anew'], captureLog);
+    await run([...COPY, '--restart'], captureLog);
     expect(lines).toStrictEqual(['job', 'progress']);
     await run(COPY, stop);
     expect((await run([...COPY, '--resume'], () => createJobResult())).code).toBe(0);
