@@ -1,10 +1,10 @@
 /**
  * Stores a health timeline as JSON lines, with one file per day and kind. Files are only appended to or deleted whole.
- * A corrupt line is skipped, and files of another format version are left untouched.
+ * A corrupt line is skipped, and files of a newer format version are left untouched.
  */
 
 import * as v from 'valibot';
-import { findSeverityOfTone, TONE_BY_SEVERITY } from '#core/model/severity.ts';
+import { findSeverityOfTone } from '#core/model/severity.ts';
 import { MS_PER_DAY, MS_PER_SECOND } from '#core/base/units.ts';
 import { FORECAST_KINDS, HealthEvent } from '../contract.ts';
 import { GrowthHistory, type GrowthRecord } from '../core/forecasts/growth-history.ts';
@@ -30,7 +30,26 @@ const RETENTION_MS = {
   growth: DOWNSAMPLED_RETENTION_MS,
 };
 type FileKind = keyof typeof RETENTION_MS;
-const FILE_NAME_PATTERN = /^(.+)\.(thin|raw|events|growth)\.(\d+)\.v1\.jsonl$/;
+const FORMAT_VERSIONS: Readonly<Record<FileKind, number>> = { thin: 1, raw: 1, events: 2, growth: 1 };
+/** For example, `c1.events.20002.v2.jsonl`, whose number counts the days since 1970. */
+const FILE_NAME_PATTERN = /^(.+)\.(thin|raw|events|growth)\.(\d+)\.v(\d+)\.jsonl$/;
+
+interface TimelineFile {
+  readonly name: string;
+  readonly key: string;
+  readonly kind: FileKind;
+  readonly day: number;
+  readonly version: number;
+}
+
+/** Returns null for any other file, and for one of a newer version. */
+function parseFileName(name: string): TimelineFile | null {
+  const [, key, kind, day, version] = FILE_NAME_PATTERN.exec(name) ?? [];
+  if (key === undefined) return null;
+
+  const file = { name, key, kind: kind as FileKind, day: Number(day), version: Number(version) };
+  return file.version > FORMAT_VERSIONS[file.kind] ? null : file;
+}
 
 const StoredSampleSchema = v.tuple([
   v.number(),
@@ -47,14 +66,8 @@ const StoredGrowthRecordSchema = v.object({
   ),
 });
 
-/** The file format has a finding's released `tone` instead of its severity. */
-function serializeEvent(event: HealthEvent): string {
-  if (!('finding' in event)) return JSON.stringify(event);
-  const { severity, ...finding } = event.finding;
-  return JSON.stringify({ ...event, finding: { ...finding, tone: TONE_BY_SEVERITY[severity] } });
-}
-
-const StoredEventSchema = v.pipe(
+/** In version 1, a finding has `tone` instead of `severity`. */
+const Version1EventSchema = v.pipe(
   v.looseObject({ finding: v.optional(v.looseObject({ tone: v.string() })) }),
   v.transform(({ finding, ...event }): unknown => ({
     ...event,
@@ -110,12 +123,10 @@ export class StoredHealthTimeline {
 
   /** Loads the stored files. Call it once, before anything is added. */
   async load(): Promise<void> {
-    const names = [...(await this.#folder.names())].sort();
-    for (const kind of Object.keys(RETENTION_MS) as FileKind[]) {
-      for (const name of names.filter(
-        (each) => FILE_NAME_PATTERN.test(each) && each.startsWith(`${this.#key}.${kind}.`),
-      )) {
-        for await (const line of this.#folder.log(name).read()) this.#loadLine(kind, line);
+    const files = await this.#listFiles();
+    for (const kind of Object.keys(RETENTION_MS)) {
+      for (const file of files.filter((each) => each.key === this.#key && each.kind === kind)) {
+        for await (const line of this.#folder.log(file.name).read()) this.#loadLine(file, line);
       }
     }
   }
@@ -138,7 +149,7 @@ export class StoredHealthTimeline {
 
   addEvent(event: HealthEvent): void {
     this.timeline.addEvent(event);
-    if (this.#eventsToday++ < MAX_HEALTH_EVENTS) this.#queue('events', event.atMs, serializeEvent(event));
+    if (this.#eventsToday++ < MAX_HEALTH_EVENTS) this.#queue('events', event.atMs, JSON.stringify(event));
   }
 
   addGrowthRecord(record: GrowthRecord): void {
@@ -159,8 +170,12 @@ export class StoredHealthTimeline {
     return write;
   }
 
-  #loadLine(kind: FileKind, line: string): void {
-    const event = kind === 'events' ? parseLine(StoredEventSchema, line) : null;
+  async #listFiles(): Promise<TimelineFile[]> {
+    return (await this.#folder.names()).toSorted().flatMap((name) => parseFileName(name) ?? []);
+  }
+
+  #loadLine({ kind, version }: TimelineFile, line: string): void {
+    const event = kind === 'events' ? parseLine(version === 1 ? Version1EventSchema : HealthEvent, line) : null;
     const record = kind === 'growth' ? parseLine(StoredGrowthRecordSchema, line) : null;
     const stored = kind === 'thin' || kind === 'raw' ? parseLine(StoredSampleSchema, line) : null;
     if (event !== null) this.timeline.addEvent(event);
@@ -175,7 +190,7 @@ export class StoredHealthTimeline {
   }
 
   #queue(kind: FileKind, atMs: number, line: string): void {
-    const name = `${this.#key}.${kind}.${Math.floor(atMs / MS_PER_DAY)}.v1.jsonl`;
+    const name = `${this.#key}.${kind}.${Math.floor(atMs / MS_PER_DAY)}.v${FORMAT_VERSIONS[kind]}.jsonl`;
     if (this.#pendingLines.get(name)?.push(line) === undefined) this.#pendingLines.set(name, [line]);
   }
 
@@ -187,10 +202,8 @@ export class StoredHealthTimeline {
     if (this.#day === Math.floor(nowMs / MS_PER_DAY)) return;
     this.#day = Math.floor(nowMs / MS_PER_DAY);
     this.#eventsToday = 0;
-    for (const name of await this.#folder.names()) {
-      const [, , kind, day] = FILE_NAME_PATTERN.exec(name) ?? [];
-      if (kind !== undefined && (Number(day) + 1) * MS_PER_DAY <= nowMs - RETENTION_MS[kind as FileKind])
-        await this.#folder.remove(name);
+    for (const { name, kind, day } of await this.#listFiles()) {
+      if ((day + 1) * MS_PER_DAY <= nowMs - RETENTION_MS[kind]) await this.#folder.remove(name);
     }
   }
 }

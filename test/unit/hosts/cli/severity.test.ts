@@ -69,18 +69,19 @@ test.each(LEVELS)('an alert with the tone %s has the severity %s, also in the en
   });
 });
 
-test.each(LEVELS)('an event is stored with the tone %s, and loaded with the severity %s', async (tone, severity) => {
-  const folder = createInMemoryLogFolder();
+test.each(LEVELS)('an event of version 1 with the tone %s loads beside a new %s', async (tone, severity) => {
   const event = { kind: 'firing', atMs: 5, finding: createHealthFinding('test', severity) } as const;
+  const version1 = JSON.stringify({ ...event, finding: { ...event.finding, severity: undefined, tone } });
+  const folder = createInMemoryLogFolder(new Map([['k.events.0.v1.jsonl', [version1]]]));
+  const later = { ...event, atMs: 6 };
   const writer = new StoredHealthTimeline(folder, 'k');
-  writer.addEvent(event);
+  writer.addEvent(later);
   await writer.flush();
-  const stored: unknown[] = [];
-  for await (const line of folder.log('k.events.0.v1.jsonl').read()) stored.push(JSON.parse(line));
-  expect(stored).toEqual([{ ...event, finding: { ...event.finding, severity: undefined, tone } }]);
+  expect(folder.files.get('k.events.0.v2.jsonl')).toEqual([JSON.stringify(later)]);
+
   const reader = new StoredHealthTimeline(folder, 'k');
   await reader.load();
-  expect(reader.timeline.getTimeSeries(0, 10, 10).events).toEqual([event]);
+  expect(reader.timeline.getTimeSeries(0, 10, 10).events).toEqual([event, later]);
 });
 
 test.each(LEVELS)('the metrics page labels an alert with the tone %s', (tone, severity) => {

@@ -14,7 +14,6 @@ import { parseMetricValue, formatExactMetricValue, type MetricUnit } from '../un
 import { formatWebhook, isWebhookUrl, parseWebhook } from '../webhooks/webhook.ts';
 import { RULE_SYNTAX_ERROR_TEXTS } from '../messages/rule-syntax.ts';
 import {
-  isBackupRule,
   DEFAULT_ALERT_RULES,
   ALERT_RULE_NAMES,
   BUILT_IN_ALERT_RULES,
@@ -29,11 +28,9 @@ export const MAX_ALERT_RECEIVERS = 10;
 /** The maximum size of a rules file. The code that reads the file must enforce it. */
 export const MAX_RULES_FILE_BYTES = 200_000;
 const MAX_LINE_LENGTH = 2_000;
-/**
- * The supported versions of the file format. Version 2 adds webhook formats, and version 3 the backup rules. Rules are
- * written with the lowest version that can express them, so that older releases can read them.
- */
-const VERSIONS = ['1', '2', '3'];
+/** Version 2 adds webhook formats, and version 3 the backup rules. */
+const VERSION = 3;
+const SUPPORTED_VERSIONS = ['1', '2', '3'];
 
 type ExpectationKey = keyof typeof RULE_SYNTAX_ERROR_TEXTS;
 
@@ -102,7 +99,7 @@ export function parseAlertRulesFile(bytes: Uint8Array): ReturnType<typeof parseA
 
 /** Returns the message for the lines of a rules file that a newer release wrote, and otherwise null. */
 export const describeNewerRulesFile = (file: string, lines: readonly string[]): KeyedMessage | null =>
-  describeNewerFile(file, Number(/^\s*version\s+(\d+)/im.exec(lines.join('\n'))?.[1]), Number(VERSIONS.at(-1)));
+  describeNewerFile(file, Number(/^\s*version\s+(\d+)/im.exec(lines.join('\n'))?.[1]), VERSION);
 
 /** Returns whether the text is a plain file name, which cannot refer to a program outside the commands folder. */
 const isCommandName = (text: string): boolean => /^\w[\w.-]*$/.test(text);
@@ -114,7 +111,7 @@ function parseLine(line: string, rules: AlertRulesConfig): Partial<AlertRulesCon
     list.length < MAX_ALERT_RECEIVERS ? [...new Set([...list, entry])] : throwSyntaxError('fewer');
   switch (keyword) {
     case 'version':
-      return VERSIONS.includes(rest) ? {} : throwSyntaxError('version');
+      return SUPPORTED_VERSIONS.includes(rest) ? {} : throwSyntaxError('version');
     case 'desktop':
       return /^(on|off)$/i.test(rest) ? { desktop: /^on$/i.test(rest) } : throwSyntaxError('onOff');
     case 'probe':
@@ -202,19 +199,15 @@ function formatSettingLines(name: AlertRuleName, { on, limit, forMs }: AlertRule
  * Formats rules in the syntax that `parseAlertRules` accepts.
  *
  * @param includeDefaults Whether to also write the rules that have default values. A rule that is written to the file
- *   keeps its value even if a later release changes the default. Default backup rules are written as comments,
- *   because they would need version 3.
+ *   keeps its value even if a later release changes the default.
  */
 export function formatAlertRules(rules: AlertRulesConfig, includeDefaults: boolean): string {
   const settings = ALERT_RULE_NAMES.flatMap((name) => {
     const [defaultLine] = formatSettingLines(name, DEFAULT_ALERT_RULES.settings[name]);
-    return formatSettingLines(name, rules.settings[name]).flatMap((line) =>
-      line !== defaultLine ? [line] : includeDefaults ? [isBackupRule(name) ? `# ${line}` : line] : [],
-    );
+    return formatSettingLines(name, rules.settings[name]).filter((line) => includeDefaults || line !== defaultLine);
   });
-  const usesWebhookFormats = rules.webhooks.some((webhook) => parseWebhook(webhook)?.format !== 'json');
   return [
-    `version ${settings.some(isBackupRule) ? 3 : usesWebhookFormats ? 2 : 1}`,
+    `version ${VERSION}`,
     ...settings,
     ...rules.paths.map(({ text }) => text),
     ...(rules.probe === null ? [] : [`probe ${/\s/.test(rules.probe) ? `"${rules.probe}"` : rules.probe}`]),

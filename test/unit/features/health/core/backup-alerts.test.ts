@@ -154,11 +154,11 @@ test.each([
   expect(await poll()).toEqual([`firing ${code}`]);
 });
 
-test('older rules get the backup rules, and stay version 1 until a backup rule is changed', () => {
+test('rules of version 1 get the backup rules, and are written as version 3', () => {
   const { rules } = parseAlertRules('version 1\nwatches off\n');
   expect(rules.settings['backup-stale'].on).toBe(true);
-  expect(formatAlertRules(rules, false)).toBe('version 1\nwatches off\n');
-  expect(formatAlertRules(rules, true)).toMatch(/^version 1\n[^]*\n# backup-gap for 0 s\n$/);
+  expect(formatAlertRules(rules, false)).toBe('version 3\nwatches off\n');
+  expect(formatAlertRules(rules, true)).toMatch(/^version 3\n[^]*\nbackup-gap for 0 s\n$/);
   expect(formatAlertRules(parseAlertRules('Backup-Overdue > 2 h').rules, false)).toBe(
     'version 3\nbackup-overdue > 2 h for 0 s\n',
   );

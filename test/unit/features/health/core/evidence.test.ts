@@ -237,7 +237,7 @@ test('stored events about servers outside the quorum are loaded', async () => {
   expect(stored.timeline.getTimeSeries(0, 10, 10).events.map((event) => JSON.stringify(event))).toEqual(lines);
 });
 
-test('an alert stored by an older release is loaded as inferred', async () => {
+test('an alert stored without a confidence is loaded as inferred', async () => {
   const folder = createInMemoryLogFolder();
   const finding = { code: 'down', facts: {}, paths: [], servers: ['a:1'] };
   await folder

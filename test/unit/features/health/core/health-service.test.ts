@@ -104,7 +104,7 @@ test('rules and metrics survive reopening the connection, and invalid rules chan
   const [open] = await harness.call('connections.list', {});
   await harness.call('connections.close', { connectionId: first });
   const { connectionId } = await harness.call('connections.open', { profileId: open?.profileId ?? '' });
-  expect((await harness.call('health.state', { connectionId })).rules).toBe('version 1\nwatches off\n');
+  expect((await harness.call('health.state', { connectionId })).rules).toBe('version 3\nwatches off\n');
   expect(
     (await harness.call('health.span', { connectionId, fromMs: 0, toMs: MS_PER_DAY, pointsMax: 99 })).lines[
       'requests'

@@ -83,7 +83,7 @@ describe('alert rules', () => {
 
   test('have their defaults listed in the manual', () => {
     const manual = readFileSync(join(ROOT, 'docs/reference/alert-rules.md'), 'utf8');
-    for (const line of formatAlertRules(DEFAULT_ALERT_RULES, true).replaceAll('# ', '').trim().split('\n').slice(1))
+    for (const line of formatAlertRules(DEFAULT_ALERT_RULES, true).trim().split('\n').slice(1))
       expect(manual).toContain(`\`${line}\``);
   });
 });
@@ -141,7 +141,14 @@ describe('the health history', () => {
     ]);
   });
 
-  test('and the rules stored by an earlier version load completely', async () => {
+  test('deletes expired events of both versions, and keeps those of a newer one', async () => {
+    const names = [1, 2, 3].map((version) => `k.events.1.v${version}.jsonl`);
+    const folder = createInMemoryLogFolder(new Map(names.map((name) => [name, ['{}']])));
+    await new StoredHealthTimeline(folder, 'k').add(sample(0, 0), []);
+    expect((await folder.names()).filter((name) => name.includes('events'))).toEqual(['k.events.1.v3.jsonl']);
+  });
+
+  test('and the rules of version 1 load completely', async () => {
     const folder = join(ROOT, 'test/vectors/stored/bbddf0b/health');
     const stored = new StoredHealthTimeline(createLogFolderOnDisk(folder), 'c1');
     await stored.load();
@@ -150,7 +157,7 @@ describe('the health history', () => {
       events: [{ leaderlessMs: 2_400 }],
     });
     const text = readFileSync(join(folder, 'c1.rules'), 'utf8');
-    expect(formatAlertRules(parseAlertRules(text).rules, false)).toBe(text);
+    expect(formatAlertRules(parseAlertRules(text).rules, false)).toBe(text.replace('version 1', 'version 3'));
   });
 
   test('loads stored measurements for forecasts, and rules of version 3', async () => {

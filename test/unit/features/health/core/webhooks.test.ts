@@ -173,15 +173,16 @@ describe('a failure', () => {
 });
 
 describe('stored rules', () => {
-  test('of version 2 are read and written unchanged', () => {
+  test('of version 2 keep their webhooks', () => {
     const text = readFileSync('test/vectors/stored/4914d80d/c1.rules', 'utf8');
     const { rules, problems } = parseAlertRules(text);
-    expect([problems, rules.webhooks.length, formatAlertRules(rules, false)]).toEqual([[], 3, text]);
+    expect([problems, rules.webhooks.length]).toEqual([[], 3]);
+    expect(formatAlertRules(rules, false)).toBe(text.replace('version 2', 'version 3'));
   });
 
-  test('stay at version 1 while no webhook has a chat format', () => {
+  test('omit the default format of a webhook', () => {
     expect(formatAlertRules(parseAlertRules('webhook https://a.example/x json').rules, false)).toBe(
-      'version 1\nwebhook https://a.example/x\n',
+      'version 3\nwebhook https://a.example/x\n',
     );
   });
 });
