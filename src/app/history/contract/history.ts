@@ -33,7 +33,7 @@ export const HistoryOperation = v.object({
   /** The name of the connection, for display. */
   ensemble: v.string(),
   profileId: v.string(),
-  /** Where the operation wrote. Operations recorded by older releases lack it. */
+  /** Where the operation wrote. Without it, an undo cannot check the ensemble. */
   target: v.optional(EnsembleTarget),
   /** The arguments with which a command reached the target, for `zooscope undo`. They contain no credentials. */
   connectArguments: v.optional(v.array(v.string())),
@@ -46,11 +46,11 @@ export const HistoryOperation = v.object({
   renamedTo: v.optional(NodePathSchema),
   /** The paths of a move that has no job record. */
   moved: v.optional(MovedPaths),
-  /** Set for the job of a move, and for the undo of any move. Operations recorded by older releases lack it. */
+  /** Set for the job of a move, and for the undo of any move. `findMoveRoute` infers it for an operation without it. */
   route: v.optional(MoveRoute),
   /** Set if the operation changed several znodes in one transaction. */
   atomic: v.optional(v.literal(true)),
-  /** The `TransferJobKind` of a transfer. Operations recorded by older releases lack it. */
+  /** The `TransferJobKind` of a transfer, if it was recorded. */
   job: v.optional(v.string()),
   /** The job that wrote this operation. A resumed job, or a move between ensembles, has several operations. */
   jobId: v.optional(v.string()),
@@ -67,7 +67,7 @@ export const HistoryOperation = v.object({
 });
 export type HistoryOperation = v.InferOutput<typeof HistoryOperation>;
 
-/** Older releases did not set `atomic`, but their renames and moves without a job were transactions too. */
+/** A rename, and a move without a job, are transactions even if they lack `atomic`. */
 export const isAtomicOperation = ({ atomic, renamedTo, moved }: HistoryOperation): boolean =>
   (atomic ?? renamedTo ?? moved) !== undefined;
 

@@ -47,9 +47,7 @@ const EntrySchema = v.object({
   restores: v.optional(v.string()),
 });
 
-/**
- * The last field of a line is the CRC-32 of the text before it. Lines written by older releases do not have this field.
- */
+/** The last field of a line is the CRC-32 of the text before it. A line without this field is accepted unchecked. */
 const CHECKSUM_FIELD = ',"crc":';
 
 /** The state of one znode before a write, as recorded in the undo journal. */
@@ -116,7 +114,7 @@ export function parseJournalEntry(text: string, base64: Base64Codec): JournalEnt
 /** Matches an `auth` entry that has an ID, in `acl` or in the quoted list of `after`. */
 const AUTH_ID_PATTERN = /"scheme":"auth","id":"(?!")|\\"auth\\",\\"(?!\\"\])/;
 
-/** Rewrites an operation's file if an older release has stored a password in it. Damaged lines stay as they are. */
+/** Rewrites an operation's file if an `auth` entry in it has a password. Damaged lines stay as they are. */
 export async function removeStoredPasswords(log: AppendOnlyLog, base64: Base64Codec): Promise<void> {
   let isAffected = false;
   for await (const line of log.read()) isAffected ||= AUTH_ID_PATTERN.test(line);

@@ -9,24 +9,24 @@ import { HistoryOperation } from '../contract/history.ts';
 
 const INDEX_VERSION = 1;
 
+/** A create may be stored as a transfer whose `job` is `create`. */
+const StoredOperationSchema = v.pipe(
+  HistoryOperation,
+  v.transform((stored): HistoryOperation => {
+    const { job, ...operation } = stored;
+    return job === 'create' ? { ...operation, kind: 'create' } : stored;
+  }),
+);
+
 const IndexLineSchema = v.union([
-  // An operation of an older release lacks `clean`, and may contain a password until a `cleaned` line names it.
-  v.object({ op: HistoryOperation, clean: v.optional(v.boolean()) }),
+  // An operation without `clean` may contain a password until a `cleaned` line names it.
+  v.object({ op: StoredOperationSchema, clean: v.optional(v.boolean()) }),
   v.object({ cleaned: v.array(v.string()) }),
   v.object({ end: v.object({ operationId: v.string(), nodes: v.number(), bytes: v.number(), fileBytes: v.number() }) }),
   v.object({ undone: v.object({ operationId: v.string(), indexes: v.array(v.number()), whole: v.boolean() }) }),
   v.object({ forget: v.array(v.string()) }),
 ]);
 export type IndexLine = v.InferOutput<typeof IndexLineSchema>;
-
-/** Converts an operation for the index. A create is stored as a transfer job, so that older releases can undo it. */
-export const toStored = (operation: HistoryOperation): HistoryOperation =>
-  operation.kind === 'create' ? { ...operation, kind: 'transfer', job: 'create' } : operation;
-
-export function fromStored(stored: HistoryOperation): HistoryOperation {
-  const { job, ...operation } = stored;
-  return job === 'create' ? { ...operation, kind: 'create' } : stored;
-}
 
 export const toLogFileName = (operationId: string): string => `${operationId}.log`;
 

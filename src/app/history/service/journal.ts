@@ -15,7 +15,7 @@ import type { LogFolder } from '../../shared/service/ports.ts';
 import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
 import { createRandomId } from '../../shared/service/util/ids.ts';
 import { parseJournalEntry, removeStoredPasswords, type JournalEntry } from './journal-entry.ts';
-import { fromStored, parseIndexLine, toLogFileName, toStored, type IndexLine } from './journal-index.ts';
+import { parseIndexLine, toLogFileName, type IndexLine } from './journal-index.ts';
 import { JournalOperationWriter } from './operation-writer.ts';
 import {
   forecastEvictions,
@@ -163,7 +163,7 @@ export class UndoJournal {
       ({ operation: other }) =>
         other.undoes === operationId && other.operationId !== undoId && other.state !== 'undone',
     );
-    await this.#write({ op: toStored(operation), clean: !this.#uncleanedIds.has(operationId) });
+    await this.#write({ op: operation, clean: !this.#uncleanedIds.has(operationId) });
     await this.#write({ end: { operationId, nodes, bytes, fileBytes } });
     if (!whole || isStillUndone) await this.#write({ undone: { operationId, indexes: [], whole: false } });
     const reopened = this.#operations.get(operationId)?.operation;
@@ -204,7 +204,7 @@ export class UndoJournal {
   /** Adds an operation to the index and returns its log file. Only JournalOperationWriter calls this. */
   async start(operation: Operation): Promise<AppendOnlyLog> {
     this.#openOperationIds.add(operation.operationId);
-    await this.#write({ op: toStored(operation), clean: true }).catch((error: unknown) => {
+    await this.#write({ op: operation, clean: true }).catch((error: unknown) => {
       this.#openOperationIds.delete(operation.operationId);
       throw error;
     });
@@ -223,7 +223,7 @@ export class UndoJournal {
     this.#deps.onChanged(operation);
     try {
       await log.close();
-      if (pathChanged) await this.#write({ op: toStored(operation), clean: true });
+      if (pathChanged) await this.#write({ op: operation, clean: true });
       await this.#write({ end: { operationId, nodes, bytes, fileBytes } });
       await (nodes === 0 ? this.forget([operationId]) : this.#evictAfter(operationId));
     } catch (error) {
@@ -327,7 +327,7 @@ export class UndoJournal {
       for (const id of line.cleaned) this.#uncleanedIds.delete(id);
     } else if ('op' in line) {
       if (line.clean !== true && line.op.kind !== 'delete') this.#uncleanedIds.add(line.op.operationId);
-      this.#operations.set(line.op.operationId, { operation: fromStored(line.op), fileBytes: 0, undone: new Set() });
+      this.#operations.set(line.op.operationId, { operation: line.op, fileBytes: 0, undone: new Set() });
     } else if ('end' in line) {
       const indexed = this.#operations.get(line.end.operationId);
       if (indexed === undefined) return;
@@ -367,7 +367,7 @@ export class UndoJournal {
   async #compact(): Promise<void> {
     const lines: IndexLine[] = [];
     for (const [operationId, { operation, fileBytes, undone }] of this.#operations) {
-      lines.push({ op: toStored(operation), clean: !this.#uncleanedIds.has(operationId) });
+      lines.push({ op: operation, clean: !this.#uncleanedIds.has(operationId) });
       const { nodes, bytes, state } = operation;
       if (state !== 'kept') lines.push({ end: { operationId, nodes, bytes, fileBytes } });
       if (state === 'undone' || state === 'partly')

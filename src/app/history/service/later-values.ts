@@ -20,7 +20,7 @@ export async function listGuardedAcls(
   operation: HistoryOperation,
   { aclOnlyPaths, hasUnreadValues }: UndoPlan,
 ): Promise<ReadonlySet<string>> {
-  // Up to 1.0.0-rc.7, the console named the job of neither `cp` nor `setAcl -R`. Only a copy reads the values.
+  // A transfer without `job` is the console's `cp` or `setAcl -R`. Only a copy reads the values.
   const isUnnamedAclJob = operation.kind === 'transfer' && operation.job === undefined && hasUnreadValues;
   if (isUnnamedAclJob) return new Set();
 

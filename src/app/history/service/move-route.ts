@@ -10,7 +10,7 @@ import type { UndoJournal } from './journal.ts';
 
 /** What only the app knows about a move. The console has neither jobs nor other connections. */
 export interface MoveLookup {
-  /** Releases up to 1.0.0-rc.7 stored the route of a job only in the job's own record. */
+  /** Reads the route from the job's own record, for an operation without `route`. */
   findJobRoute(jobId: string): Promise<MoveRoute | undefined>;
   /** Returns the `bulk` client of an open connection to that ensemble, or null if there is none. */
   findClient(end: MoveEnd): Promise<ZooKeeper | null>;

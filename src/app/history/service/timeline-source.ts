@@ -31,7 +31,7 @@ export const getLiveFingerprint = ({ binding, target }: ActiveEnsembleConnection
 /**
  * Whether a stored record is proven to be from the connection's ensemble, by what the connection has already read.
  *
- * @param recorded Undefined for a record of an older release.
+ * @param recorded Undefined for a record without a target.
  * @param stat The recorded stat of the queried znode.
  */
 export function isFromSameEnsemble(

@@ -152,7 +152,7 @@ function hasCreatedAcl(
   entry: JournalEntry,
   { image, identity }: CurrentZnodeAtUndoPath,
 ): boolean {
-  // Journal entries from older releases do not record the ACL. In that case, assume that the ACL is unchanged.
+  // If the entry does not record the ACL, assume that the ACL is unchanged.
   if (entry.acl === null || (identity === 'same' && image.stat.aversion === 0)) return true;
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
 }

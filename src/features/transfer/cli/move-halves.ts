@@ -14,7 +14,7 @@ export async function findMoveHalf({ id, home, record }: ArchivedJob, step: numb
   if (record.kind === 'move') return describeMoveStep(record, step);
   if (record.kind !== 'undo' || record.moveHalf !== undefined) return record.moveHalf;
 
-  // 1.0.0-rc.7 recorded only the step that an undo reverts, and 1.0.0-rc.6 not even that.
+  // Without `moveHalf`, the half follows from the step that the undo reverts, which a record may also lack.
   const undoes = record.undoes ?? inferUndoneStep(await listArchivedJobs(home), id);
   if (undoes === undefined) return undefined;
 
@@ -53,7 +53,7 @@ function describeMoveStep(record: UndoRecord, step: number): MoveHalf | undefine
   return { side: 'FROM', hasCopies: false, otherSide: target ?? record.moveTarget ?? guessTarget(record, source) };
 }
 
-/** 1.0.0-rc.7 recorded no connection options for the target of a move whose archive is partial. */
+/** A move with a partial archive has no step for its target. Without `moveTarget`, its options are unknown. */
 function guessTarget({ ensemble, path }: UndoRecord, source: RecordedStep): RecordedStep {
   const isSameEnsemble = source.connect[0] === ensemble;
   return { ...source, side: 'TO', connect: [ensemble], path, options: isSameEnsemble ? source.options : [] };
