@@ -22,8 +22,6 @@ export const storedFileMessages = defineMessages('storedFile', {
   newerFile:
     '{file} was written by a newer release, in format version {found}. This release reads up to version {known}, and leaves the file unchanged. Update Zooscope',
   unavailable: 'Cannot show or change the saved {title}: {cause}.',
-  recoverable:
-    'Choose "Import connections…" to recover {n} saved {n|connection|connections} that an older release could not read. If you do not need {n|it|them}, delete {file}.',
   setAsideForRepair:
     'Cannot read the saved {title}: {cause}. The file was renamed to {copy}. To restore the {title}, quit Zooscope, repair that file and rename it to {file}.',
   emptied: 'Cannot read the saved {title}: {cause}. The file was emptied.',

@@ -35,10 +35,7 @@ export const ConnectionImportPreview = v.object({
 export type ConnectionImportPreview = v.InferOutput<typeof ConnectionImportPreview>;
 
 export const connectionFileCommands = {
-  /**
-   * Lists the connection files that other tools store in the user's home directory on the backend machine, and those
-   * that an older release of Zooscope has set aside.
-   */
+  /** Lists the connection files that other tools store in the user's home directory on the backend machine. */
   'connectionFiles.installed': defineCommand(
     'read',
     v.object({}),

@@ -23,7 +23,6 @@ import { nodeSha1Hasher } from '#platform/runtime/node-hash.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { createSystemDnsResolver } from '#platform/network/node-resolver.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
-import { listSetAsideFiles } from '#platform/files/set-aside-files.ts';
 import { findEnvironmentProxy } from '#core/model/proxy-url.ts';
 import { createNodeTcpTransport } from '#platform/network/node-transport.ts';
 import { kubectlContextAndServerLister } from '#platform/routes/kubernetes/lookups.ts';
@@ -243,7 +242,6 @@ function createPorts({
       ...(viewerAccess && { hasViewers: true }),
     },
     openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),
-    listSetAside: (name) => listSetAsideFiles(join(dataDirectory, `${name}.json`)),
     secrets: withConfiguredSecrets(secrets, configured),
     configuredProfiles: configured.map(({ profile }) => profile),
     transport: createNodeTcpTransport({ random: cryptoRandomGenerator }),

@@ -18,7 +18,6 @@ import type { MonitoringCommandSender, PlatformAdapters } from '../../shared/ser
 import { RecentSshLogins } from '../../connections/service/testing/recent-ssh-logins.ts';
 import { createConnectionSecretsProvider } from '../../connections/service/profiles/required-secrets.ts';
 import { createProfilesService } from '../../connections/service/profiles/profiles-service.ts';
-import { offerProfileRecovery } from '../../connections/service/profiles/set-aside-profiles.ts';
 import { createRoutePromptService } from '../../connections/service/prompt-service.ts';
 import { NodeSourceRegistry } from '../../sources/service/source-registry.ts';
 import { JobService } from '../../jobs/service/job-service.ts';
@@ -128,10 +127,6 @@ function createCoreServices(ports: PlatformAdapters, emit: ServiceEventEmitFn, h
     emit,
     ports.configuredProfiles,
   );
-  ports
-    .listSetAside?.('profiles')
-    .then((stores) => offerProfileRecovery(stores, profiles, notices))
-    .catch((error: unknown) => logger.log('warn', 'cannot look for connections to recover', { error }));
 
   const needs = createConnectionSecretsProvider(secrets);
   const questions = createRoutePromptService(random, emit);

@@ -223,8 +223,6 @@ export interface ConnectionRoute {
 export interface PlatformAdapters extends ConnectionPlatformAdapters {
   readonly app: AppRuntimeInfo;
   readonly openStore: (name: string) => DocumentStore;
-  /** Lists the files of a document that were set aside, latest first. */
-  readonly listSetAside?: (name: string) => Promise<DocumentStore[]>;
   readonly secrets: SecretStore;
   /** The plain TCP transport, for local servers and for connections without access settings. */
   readonly transport: Transport;

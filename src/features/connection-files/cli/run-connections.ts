@@ -18,17 +18,10 @@ import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
-import { listSetAsideFiles } from '#platform/files/set-aside-files.ts';
-import { readSetAsideProfiles } from '#app/connections/service/profiles/set-aside-profiles.ts';
 import { Trash } from '#platform/files/trash.ts';
 import type { SecretVault } from '#platform/secrets/vault.ts';
 import { getProfileByName } from '#app/connections/service/profiles/find-profile.ts';
-import {
-  selectDraftsToSave,
-  selectProfilesToRestore,
-  planConnectionImport,
-  planConnectionRecovery,
-} from '../service/import-plan.ts';
+import { selectDraftsToSave, planConnectionImport } from '../service/import-plan.ts';
 import { findConnectionFilesOfOtherTools } from '../service/installed.ts';
 import { planCredentialReplacement } from '../service/replace-credentials.ts';
 import { formatTeamConnectionFile } from '../service/team-file.ts';
@@ -204,15 +197,11 @@ async function importFile(
   { dryRun, passwords, replace = false }: ConnectionImportArguments,
   deps: ImportDeps,
 ): Promise<number> {
-  const { profiles, vault, stdout, stderr, dataDirectory } = deps;
-  const setAside = await findSetAsideProfiles(dataDirectory, file);
+  const { profiles, vault, stdout, stderr } = deps;
   const saved = await profiles.list();
-  const plan =
-    setAside === undefined
-      ? planConnectionImport(bytes, saved, localHomeDirectoryAccess)
-      : planConnectionRecovery(setAside, saved, localHomeDirectoryAccess);
+  const plan = planConnectionImport(bytes, saved, localHomeDirectoryAccess);
 
-  const replacements = replace && setAside === undefined ? planReplacements(bytes, saved) : [];
+  const replacements = replace ? planReplacements(bytes, saved) : [];
   const updates = replacements.filter((draft) => draft !== null);
   if (updates.length > 0) await replaceCredentials(updates, dryRun, deps);
 
@@ -220,10 +209,7 @@ async function importFile(
   const hasPasswordsToImport =
     !dryRun && passwords && entries.some((entry) => entry.state === 'new' && entry.passwords > 0);
   const storesPasswords = hasPasswordsToImport && (await vault.storage.state()).kind !== 'memory';
-  if (!dryRun) {
-    if (setAside === undefined) await profiles.addAll(selectDraftsToSave(entries, storesPasswords));
-    else await profiles.restore(selectProfilesToRestore(setAside, plan));
-  }
+  if (!dryRun) await profiles.addAll(selectDraftsToSave(entries, storesPasswords));
 
   stdout(`${toSingleLine(file)} (${plan.tool})\n`);
   printImportedConnections(deps, updates, entries, dryRun);
@@ -285,17 +271,6 @@ async function replaceCredentials(
       'cannot replace passwords, because no keychain or passphrase is available. Set ZOOSCOPE_PASSPHRASE_FILE (see docs/saved-connections.md)',
     );
   for (const draft of updates) await profiles.save(draft);
-}
-
-/** Returns the connections of `file` if it is one that an older release has set aside in this data folder. */
-async function findSetAsideProfiles(
-  dataDirectory: string,
-  file: string,
-): Promise<readonly ConnectionProfile[] | undefined> {
-  const wanted = await realpath(localHomeDirectoryAccess.expand(file)).catch(() => null);
-  for (const each of await readSetAsideProfiles(await listSetAsideFiles(join(dataDirectory, 'profiles.json'))))
-    if ((await realpath(each.file)) === wanted) return each.profiles;
-  return undefined;
 }
 
 async function readInputFiles(file: string | null): Promise<InputFile[]> {

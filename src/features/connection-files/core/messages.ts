@@ -10,8 +10,7 @@ export const connectionFileMessages = defineMessages('connectionFile', {
   unknownFormat:
     "no connections were found. The supported formats are prettyZoo.cfg, ZooInspector's defaultConnectionSettings.cfg, ZooNavigator's CONNECTION_ variables and Zooscope's connection export",
   thisFile: 'this list of connections',
-  savedConnections:
-    'this is the list of connections from a data folder. Zooscope recovers it only in its own data folder, under a name such as profiles.json-1.bad. Choose "Recover from" in the window, or pass that path to "zooscope connections import"',
+  passwordsNotInFile: 'the saved passwords are not in this file, so you must enter them again',
   unsupportedVersion: 'this release can read the connection file format only up to version {version}. Update Zooscope',
   invalidJson: 'the file contains invalid or truncated JSON',
   invalidJsonAtLine: 'the file contains invalid JSON at line {line}',

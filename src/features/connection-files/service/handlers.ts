@@ -6,17 +6,10 @@
 import { connectionFileMessages } from '../core/messages.ts';
 import type { connectionFileCommands, ConnectionImportPreview, ConnectionImportSource } from '../contract.ts';
 import type { PlatformAdapters } from '#app/shared/service/ports.ts';
-import { readSetAsideProfiles } from '#app/connections/service/profiles/set-aside-profiles.ts';
 import type { CommandHandlersFor } from '#app/shared/service/context.ts';
 import type { ProfilesService } from '#app/connections/service/profiles/profiles-service.ts';
 import { createBadConnectionFileError } from './import-helpers.ts';
-import {
-  selectDraftsToSave,
-  selectProfilesToRestore,
-  planConnectionImport,
-  planConnectionRecovery,
-  stripDraftSecrets,
-} from './import-plan.ts';
+import { selectDraftsToSave, planConnectionImport, stripDraftSecrets } from './import-plan.ts';
 import { findConnectionFilesOfOtherTools } from './installed.ts';
 import { formatTeamConnectionFile } from './team-file.ts';
 
@@ -26,15 +19,9 @@ import { formatTeamConnectionFile } from './team-file.ts';
  */
 export function createProfileImportExportHandlers(
   profiles: ProfilesService,
-  { home, listSetAside }: Pick<PlatformAdapters, 'home' | 'listSetAside'>,
+  { home }: Pick<PlatformAdapters, 'home'>,
 ): CommandHandlersFor<keyof typeof connectionFileCommands> {
-  const readSetAside = async () => readSetAsideProfiles(await listSetAside?.('profiles'));
-  const findSetAside = async (source: ConnectionImportSource) =>
-    'installed' in source ? (await readSetAside()).find(({ file }) => file === source.installed)?.profiles : undefined;
-
   async function plan(source: ConnectionImportSource): Promise<ConnectionImportPreview> {
-    const setAside = await findSetAside(source);
-    if (setAside !== undefined) return planConnectionRecovery(setAside, await profiles.list(), home);
     const bytes =
       'bytes' in source
         ? source.bytes
@@ -43,10 +30,8 @@ export function createProfileImportExportHandlers(
     return planConnectionImport(bytes, await profiles.list(), home);
   }
   return {
-    'connectionFiles.installed': async () => [
-      ...(await readSetAside()).map(({ file }) => ({ tool: 'Zooscope' as const, file })),
-      ...(await findConnectionFilesOfOtherTools(home)).map(({ tool, file }) => ({ tool, file })),
-    ],
+    'connectionFiles.installed': async () =>
+      (await findConnectionFilesOfOtherTools(home)).map(({ tool, file }) => ({ tool, file })),
     'connectionFiles.preview': async ({ source }) => {
       const { tool, entries } = await plan(source);
       return {
@@ -56,11 +41,6 @@ export function createProfileImportExportHandlers(
     },
     'connectionFiles.import': async ({ source, indexes, passwords }) => {
       const wanted = new Set(indexes);
-      const setAside = await findSetAside(source);
-      if (setAside !== undefined) {
-        const preview = planConnectionRecovery(setAside, await profiles.list(), home);
-        return profiles.restore(selectProfilesToRestore(setAside, preview, (index) => wanted.has(index)));
-      }
       const { entries } = await plan(source);
       return profiles.addAll(
         selectDraftsToSave(

@@ -31,14 +31,9 @@ import {
 } from '#core/model/connect-string.ts';
 import { decodeValueForTextEditing } from '#core/values/editable-text.ts';
 import type { HomeFolderFiles } from '#app/shared/service/access-ports.ts';
-import { describeNewerProfiles } from '#app/connections/service/profiles/profiles-service.ts';
-import {
-  createBadConnectionFileError,
-  describeSettingIssue,
-  getProperty,
-  type ImportedConnection,
-} from './import-helpers.ts';
+import { createBadConnectionFileError, describeSettingIssue, type ImportedConnection } from './import-helpers.ts';
 import { readPrettyZooConnections } from './prettyzoo.ts';
+import { readSavedConnections } from './saved-connections.ts';
 import { toShareableAccessSettings, readTeamConnectionFile } from './team-file.ts';
 import { extractEnvFromJson, extractEnvFromText } from './container-env.ts';
 import { readZooInspectorConnections } from './zooinspector.ts';
@@ -66,50 +61,20 @@ export function planConnectionImport(
   return { tool, entries: compareWithSaved(connections.map(toImportEntry), tool, saved, home, encodingNotes) };
 }
 
-/** Determines which of the connections that an older release set aside are missing. The entries are in their order. */
-export function planConnectionRecovery(
-  setAside: readonly ConnectionProfile[],
-  saved: readonly ConnectionProfile[],
-  home: HomeFolderFiles | undefined,
-): ConnectionImportPreview {
-  const entries = setAside.map((profile): ConnectionImportEntry => {
-    // A connection that was recovered and then edited is still the same one.
-    const recovered = saved.find(({ id }) => id === profile.id);
-    const entry = { name: profile.name, draft: v.parse(ProfileDraft, recovered ?? profile), passwords: 0 };
-    if (recovered === undefined) return { ...entry, state: 'new', notes: [] };
-    return { ...entry, state: 'saved', notes: [connectionFileMessages.alreadySaved({ name: recovered.name })] };
-  });
-  // Two connections of the file can have the same servers and users, such as a read-only and a writable one.
-  const addedSince = saved.filter(({ id }) => !setAside.some((each) => each.id === id));
-  return { tool: 'Zooscope', entries: compareWithSaved(entries, 'Zooscope', saved, home, [], addedSince) };
-}
-
-/** Returns the missing connections of a recovery plan, with their IDs and their unique names. */
-export const selectProfilesToRestore = (
-  setAside: readonly ConnectionProfile[],
-  { entries }: ConnectionImportPreview,
-  isWanted: (index: number) => boolean = () => true,
-): ConnectionProfile[] =>
-  setAside.flatMap((profile, index) => {
-    const entry = entries[index];
-    return entry?.state === 'new' && isWanted(index) ? { ...profile, name: entry.name } : [];
-  });
-
-/** Marks the new entries that equal one of `comparable`, and gives each of the others a unique name and `notes`. */
+/** Marks the entries that are already saved, and gives each of the others a unique name. */
 function compareWithSaved(
   entries: readonly ConnectionImportEntry[],
   tool: ConnectionFileSourceApp,
   saved: readonly ConnectionProfile[],
   home: HomeFolderFiles | undefined,
   notes: readonly KeyedMessage[],
-  comparable = saved,
 ): ConnectionImportEntry[] {
   const known = new Map(
-    comparable.filter(({ labId }) => labId === null).map((profile) => [toIdentityKey(profile, home), profile]),
+    saved.filter(({ labId }) => labId === null).map((profile) => [toIdentityKey(profile, home), profile]),
   );
   const names = new Set(saved.map(({ group, name }) => nameKey(group, name)));
   return entries.map((entry): ConnectionImportEntry => {
-    if (entry.draft === null || entry.state === 'saved') return entry;
+    if (entry.draft === null) return entry;
     const same = known.get(toIdentityKey(entry.draft, home));
     if (same !== undefined) return { ...entry, state: 'saved', notes: describeAlreadySaved(same, entry.draft, tool) };
     const name = reserveUniqueName(entry.draft, names);
@@ -166,6 +131,7 @@ function readAnyFormat(
   const json = readJson(text);
   const readers: readonly (readonly [ConnectionFileSourceApp, () => ImportedConnection[] | null])[] = [
     ['Zooscope', () => readTeamConnectionFile(json, home)],
+    ['Zooscope', () => readSavedConnections(json)],
     ['PrettyZoo', () => readPrettyZooConnections(json)],
     [
       'ZooNavigator',
@@ -182,13 +148,7 @@ function readAnyFormat(
     const connections = read();
     if (connections !== null) return { tool, found: connections };
   }
-  const schema = getProperty(json, 'schema');
-  if (typeof schema !== 'number' || getProperty(json, 'profiles') === undefined)
-    throw createBadConnectionFileError(connectionFileMessages.unknownFormat());
-  // The IDs in such a file select saved passwords, so it is trusted only in the data folder.
-  throw createBadConnectionFileError(
-    describeNewerProfiles(connectionFileMessages.thisFile(), schema) ?? connectionFileMessages.savedConnections(),
-  );
+  throw createBadConnectionFileError(connectionFileMessages.unknownFormat());
 }
 
 /** Returns undefined if the text has another format. */

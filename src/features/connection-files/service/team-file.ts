@@ -17,7 +17,7 @@ import {
 } from './import-helpers.ts';
 
 const FORMAT = 'zooscope-connections';
-/** Version 2 added the proxy, which an older release would drop. A file without a proxy still has version 1. */
+/** Version 2 adds the proxy. A file without a proxy has version 1. */
 const VERSION = 2;
 
 /**

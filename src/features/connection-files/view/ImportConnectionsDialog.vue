@@ -65,7 +65,6 @@ function onPastedText(text: string): void {
   else previewRequest.loadDebounced(fetchPreview);
 }
 
-const getFileName = (path: string): string => path.replace(/.*[\\/]/, '');
 const chooseFile = async (): Promise<void> => loadPreview(await pickLocalFile());
 
 async function importChecked(): Promise<void> {
@@ -100,11 +99,7 @@ async function importChecked(): Promise<void> {
           :key="file"
           :title="file"
           @click="loadPreview(file)"
-          >{{
-            tool === 'Zooscope'
-              ? t('connectionFiles.recover', { file: getFileName(file) })
-              : t('connectionFiles.installed', { tool })
-          }}</Button
+          >{{ t('connectionFiles.installed', { tool }) }}</Button
         >
       </div>
       <TextField

@@ -106,7 +106,7 @@ test('the connection test does not send a password that was entered for one prox
   expect(await resolve()).toEqual({});
 });
 
-test('saved and shared connections get a version that older releases refuse, but only while they have a proxy', async () => {
+test('saved connections always have version 4, and exported ones version 2 only with a proxy', async () => {
   const store = createMemoryDocumentStore();
   const { call } = createServiceHarness({ stores: { profiles: store } });
   const direct = await call('profiles.save', createProfileDraft());
@@ -122,7 +122,7 @@ test('saved and shared connections get a version that older releases refuse, but
   const { entries } = planConnectionImport(new TextEncoder().encode(file), [direct], undefined);
   expect(entries).toMatchObject([{ state: 'new', draft: { access } }]);
   await call('profiles.remove', { id: saved.id });
-  expect(store.stored).toMatchObject({ value: { schema: 3 } });
+  expect(store.stored).toMatchObject({ value: { schema: 4 } });
 });
 
 test('the proxy is part of the target, but its login is not', () => {

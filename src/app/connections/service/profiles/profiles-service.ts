@@ -28,21 +28,11 @@ import { parseConnectString } from '#core/client/connect-string.ts';
 import { getDraftAccessSecret, toAccessPasswordStoreKey, toAuthEntrySecretStoreKey } from './credentials.ts';
 import type { ConnectionSecretsProvider } from './required-secrets.ts';
 
-/**
- * The version of the file format. Version 2 added `access`, and version 3 added Kerberos and Kubernetes settings to
- * `access`. Version 4 added the proxy, and is written only while a connection has one. An older release must refuse a
- * newer file. If that release ignored the new settings, it could send passwords in plaintext, or to a different server
- * with the same name.
- */
+/** Version 2 added `access`, version 3 its Kerberos and Kubernetes settings, and version 4 the proxy. */
 const PROFILES_VERSION = 4;
-const PROFILES_VERSION_WITHOUT_PROXY = 3;
 const PROFILES_DOCUMENT: StoredDocumentSpec<{ profiles: ConnectionProfile[] }> = {
   title: storedFileMessages.connections(),
   version: PROFILES_VERSION,
-  getRequiredVersion: ({ profiles }) =>
-    profiles.some(({ access, keptSecrets }) => access.proxy !== undefined || keptSecrets.includes('proxy'))
-      ? PROFILES_VERSION
-      : PROFILES_VERSION_WITHOUT_PROXY,
   schema: v.object({ profiles: v.array(ConnectionProfile) }),
   empty: { profiles: [] },
 };
@@ -79,12 +69,6 @@ export interface ProfilesService {
    * @throws UsageError BadConnectString, StoreFailed or SecretsLocked.
    */
   addAll(drafts: readonly ProfileDraft[]): Promise<ConnectionProfile[]>;
-  /**
-   * Adds profiles that were saved here before. They keep their IDs, and so their passwords. A saved ID is skipped.
-   *
-   * @throws UsageError StoreFailed.
-   */
-  restore(profiles: readonly ConnectionProfile[]): Promise<ConnectionProfile[]>;
   /** Moves all stored profiles of a group to another, in one write. @throws UsageError StoreFailed. */
   renameGroup(from: string, to: string): Promise<void>;
   /** Removes a profile and its secrets. An unknown id is ignored. */
@@ -125,17 +109,9 @@ export function createProfilesService(
   };
   const find = async (id: string) => (await list()).find((profile) => profile.id === id);
   const get = async (id: string): Promise<ConnectionProfile> => (await find(id)) ?? throwUnknownProfile(id);
-  const add = async (candidates: readonly ConnectionProfile[]): Promise<ConnectionProfile[]> => {
-    let added: ConnectionProfile[] = [];
-    if (candidates.length > 0)
-      await change((all) => [...all, ...(added = candidates.filter(({ id }) => !all.some((each) => each.id === id)))]);
-    for (const now of added) changed.emit({ before: null, now });
-    return added;
-  };
 
   return {
     changed,
-    restore: add,
     list,
     get,
     checkWritable: () => document.checkWritable(),
@@ -152,7 +128,10 @@ export function createProfilesService(
     },
     async addAll(drafts) {
       await document.checkWritable();
-      return add(await createNewProfiles(drafts, secrets, random));
+      const added = await createNewProfiles(drafts, secrets, random);
+      if (added.length > 0) await change((profiles) => [...profiles, ...added]);
+      for (const now of added) changed.emit({ before: null, now });
+      return added;
     },
     renameGroup: async (from, to) => (await moveGroup(change, from, to)).forEach((event) => changed.emit(event)),
     async remove(id) {
@@ -244,7 +223,7 @@ function draftToProfile(
   const { accessSecrets: _typed, saslPasswordFrom: _moved, ...plain } = draft;
   return {
     ...plain,
-    // Store the standard form, which older releases and other clients can also parse.
+    // Store the standard form, which other clients can also parse.
     connectString: normalizeConnectString(draft.connectString),
     id: before?.id ?? createRandomId(random),
     auth,

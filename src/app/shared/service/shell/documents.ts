@@ -17,8 +17,6 @@ export interface StoredDocumentSpec<T> {
   readonly title: MessageText;
   /** The format version, saved in the field `schema`. A document with a higher version is not loaded. */
   readonly version: number;
-  /** Returns the lowest version that has all of the content, so that older releases can still read what they know. */
-  readonly getRequiredVersion?: (document: T) => number;
   readonly schema: BackendApiSchema<T>;
   readonly empty: T;
   /** Whether an update that returns the current document leaves the file alone. */
@@ -83,7 +81,7 @@ export function openStoredDocument<T>(
     const next = change(current);
     if (next === current && spec.skipsUnchanged === true) return next;
     try {
-      await store.save({ schema: spec.getRequiredVersion?.(next) ?? spec.version, ...(next as object) });
+      await store.save({ schema: spec.version, ...(next as object) });
     } catch (error) {
       throw new UsageError('StoreFailed', storedFileMessages.saveFailed({ title, cause: getErrorText(error) }));
     }

@@ -326,7 +326,6 @@ export interface ServiceHarnessOptions {
   readonly monitoring?: TestBackendPorts['monitoring'];
   readonly backup?: TestBackendPorts['backup'];
   readonly runFilter?: TestBackendPorts['runFilter'];
-  readonly listSetAside?: TestBackendPorts['listSetAside'];
 }
 
 export function createProfileDraft(draft: Partial<ProfileDraft> = {}): ProfileDraft {
@@ -400,7 +399,6 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
     // AdminServer replies come from the same map as four-letter commands, keyed by address and command.
     askAdmin: askServer,
     ...(options.monitoring && { monitoring: options.monitoring }),
-    ...(options.listSetAside && { listSetAside: options.listSetAside }),
     ...(options.backup && { backup: options.backup }),
     openClient(clientOptions) {
       const client = new FakeZooKeeper(ensemble, clientOptions);

@@ -7,7 +7,6 @@ export const connectionFilesMessages = {
     'Import connections from PrettyZoo, ZooInspector, ZooNavigator or a Zooscope export. Existing connections are not changed.',
   choose: 'Choose file…',
   installed: '{tool} on this computer',
-  recover: 'Recover from {file}',
   paste: 'Or paste the file’s contents',
   pasteHint:
     'You can paste prettyZoo.cfg or ZooInspector’s defaultConnectionSettings.cfg. You can also paste ZooNavigator’s CONNECTION_ variables from a Compose file, env file, Kubernetes manifest or docker run command.',

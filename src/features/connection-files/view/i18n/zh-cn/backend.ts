@@ -11,8 +11,7 @@ export const connectionFile: BackendTranslations<typeof connectionFileMessages> 
     unknownFormat:
       '未找到任何连接。支持的格式有：prettyZoo.cfg、ZooInspector 的 defaultConnectionSettings.cfg、ZooNavigator 的 CONNECTION_ 变量，以及 Zooscope 导出的连接文件',
     thisFile: '此连接列表',
-    savedConnections:
-      '这是数据文件夹中的连接列表。只有当它位于 Zooscope 自己的数据文件夹中，且文件名形如 profiles.json-1.bad 时才能恢复。请在窗口中选择“从 … 恢复”，或将该路径传给 "zooscope connections import"',
+    passwordsNotInFile: '此文件不包含已保存的密码，需要重新输入',
     unsupportedVersion: '当前版本只能读取格式版本不高于 {version} 的连接文件。请升级 Zooscope',
     invalidJson: '文件中的 JSON 无效或不完整',
     invalidJsonAtLine: '文件第 {line} 行的 JSON 无效',

@@ -10,7 +10,6 @@ export const connectionFilesMessages: TranslationOf<typeof en> = {
     '从 PrettyZoo、ZooInspector 或 ZooNavigator 的配置中导入连接，也可以使用 Zooscope 的导出文件。现有连接保持不变。',
   choose: '选择文件…',
   installed: '本机上的 {tool}',
-  recover: '从 {file} 恢复',
   paste: '或粘贴文件内容',
   pasteHint:
     '支持 prettyZoo.cfg，以及 ZooInspector 的 defaultConnectionSettings.cfg。也可以从 Compose 文件、env 文件、Kubernetes 清单或 docker run 命令中复制 ZooNavigator 的 CONNECTION_ 变量并粘贴到此处。',

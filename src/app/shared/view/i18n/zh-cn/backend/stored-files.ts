@@ -22,7 +22,6 @@ export const storedFile: BackendTranslations<typeof storedFileMessages> = {
     repairAdvice: '文件未被修改。请修复该文件，或将其移到其他位置后重新配置',
     newerFile: '{file} 由较新版本写入，格式版本为 {found}。当前版本最高支持 {known}，不会修改该文件。请升级 Zooscope',
     unavailable: '无法显示或修改已保存的{title}：{cause}。',
-    recoverable: '选择“导入连接…”可恢复较旧版本无法读取的 {n} 个连接。如果不再需要，请删除 {file}。',
     setAsideForRepair:
       '无法读取已保存的{title}：{cause}。原文件已重命名为 {copy}。如需恢复，请退出 Zooscope，修复该文件后重命名为 {file}。',
     emptied: '无法读取已保存的{title}：{cause}。该文件已被清空。',
