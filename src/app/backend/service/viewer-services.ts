@@ -127,7 +127,7 @@ function followOwner(owner: SharedBackendServices, viewer: SharedBackendServices
       await viewer.profiles.remove(id);
       await viewer.connections.closeByProfile(id);
     }
-    await viewer.profiles.restore(shared.map(toViewerProfile));
+    await viewer.profiles.addWithIds(shared.map(toViewerProfile));
     const { theme, language } = await owner.settings.get();
     const shown = await viewer.settings.get();
     if (theme !== shown.theme || language !== shown.language) await viewer.settings.set({ theme, language });

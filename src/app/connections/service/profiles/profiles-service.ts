@@ -69,6 +69,12 @@ export interface ProfilesService {
    * @throws UsageError BadConnectString, StoreFailed or SecretsLocked.
    */
   addAll(drafts: readonly ProfileDraft[]): Promise<ConnectionProfile[]>;
+  /**
+   * Adds profiles that keep their IDs, and so their passwords. An ID that is already saved is skipped.
+   *
+   * @throws UsageError StoreFailed.
+   */
+  addWithIds(profiles: readonly ConnectionProfile[]): Promise<ConnectionProfile[]>;
   /** Moves all stored profiles of a group to another, in one write. @throws UsageError StoreFailed. */
   renameGroup(from: string, to: string): Promise<void>;
   /** Removes a profile and its secrets. An unknown id is ignored. */
@@ -109,9 +115,17 @@ export function createProfilesService(
   };
   const find = async (id: string) => (await list()).find((profile) => profile.id === id);
   const get = async (id: string): Promise<ConnectionProfile> => (await find(id)) ?? throwUnknownProfile(id);
+  const addWithIds = async (candidates: readonly ConnectionProfile[]): Promise<ConnectionProfile[]> => {
+    let added: ConnectionProfile[] = [];
+    if (candidates.length > 0)
+      await change((all) => [...all, ...(added = candidates.filter(({ id }) => !all.some((each) => each.id === id)))]);
+    for (const now of added) changed.emit({ before: null, now });
+    return added;
+  };
 
   return {
     changed,
+    addWithIds,
     list,
     get,
     checkWritable: () => document.checkWritable(),
@@ -128,10 +142,7 @@ export function createProfilesService(
     },
     async addAll(drafts) {
       await document.checkWritable();
-      const added = await createNewProfiles(drafts, secrets, random);
-      if (added.length > 0) await change((profiles) => [...profiles, ...added]);
-      for (const now of added) changed.emit({ before: null, now });
-      return added;
+      return addWithIds(await createNewProfiles(drafts, secrets, random));
     },
     renameGroup: async (from, to) => (await moveGroup(change, from, to)).forEach((event) => changed.emit(event)),
     async remove(id) {
