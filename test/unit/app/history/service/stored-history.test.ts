@@ -74,7 +74,8 @@ test('a full history drops old creates before the copies of deleted data', async
     const info = { ensemble: 'e', profileId: 'p', path: '/a', atMs: 0, nodes: 1, bytes: 0, state: 'done' };
     return JSON.stringify({ op: { operationId: `id${number}`, ...kind, ...info } });
   });
-  const journal = openJournal(new Map([[HISTORY_INDEX_FILE, index]]));
+  const files = new Map([[HISTORY_INDEX_FILE, index]]);
+  const journal = openJournal(files);
   const operation = await journal.beginOperation({ ensemble: 'e', profileId: 'p', kind: 'create', path: '/b' });
   await operation.save([
     createNewZnodeJournalEntry(tools, '/b', { data: null, acl: null, kind: 'persistent', ttlMs: null }, null),
@@ -82,6 +83,7 @@ test('a full history drops old creates before the copies of deleted data', async
   await operation.end();
   const oldest = (await journal.operations()).slice(-2);
   expect(oldest.map(({ operationId }) => operationId)).toEqual(['id2', 'id0']);
+  expect(files.get(HISTORY_INDEX_FILE)).toContainEqual(expect.stringContaining('"kind":"create"'));
 });
 
 test('the history stored by commit 8ba91d99 keeps the route of a move between connections', async () => {
