@@ -45,12 +45,10 @@ async function setUp(acls: Record<string, string>) {
   return { simulation, edit, snapshot, target, live, review };
 }
 
-test('a snapshot says which ACLs it cannot restore, in a record that older releases can still read', async () => {
+test('a snapshot says which ACLs it cannot restore, also in its stored record', async () => {
   const { snapshot } = await setUp({ '/t/a': LOCKED, '/t/b': OPEN_ACL_TEXT });
   expect(snapshot.warnings).toEqual([{ kind: 'aclNotSaved', count: 1, paths: ['/t/a'] }]);
-  const stored = serializeStoredJob({ record: snapshot, profiles: {} });
-  expect(JSON.parse(stored)).toMatchObject({ record: { warnings: [] } });
-  expect(parseStoredJob(stored)?.record.warnings).toEqual(snapshot.warnings);
+  expect(parseStoredJob(serializeStoredJob(snapshot))?.warnings).toEqual(snapshot.warnings);
 });
 
 test('an opened ACL is a difference, and an ACL with hidden hashes is not called identical', async () => {

@@ -15,7 +15,15 @@ export const UNCOMPARED_KINDS = ['aclNotCompared', 'childrenNotCompared', 'dataN
 export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
 
 /**
- * The kinds of warning that older releases do not know.
+ * The kinds of warning that any job that writes can report.
+ * - lockout: with the new ACL, the job's own session loses ADMIN permission, and also READ or WRITE.
+ * - possibleLockout: the new ACL may cause a lockout. This is uncertain, because some of the session's identities are
+ *   unknown.
+ * - widensAccess: an existing znode becomes accessible to more clients.
+ * - temporaryAcl: the job ended early, and a znode still has a temporary ACL instead of its final one.
+ * - notUndoable: the write cannot be undone, because the session lacks permission to read the znode's data or its whole
+ *   ACL.
+ * - undoLimit: the job creates more znodes than can be recorded for undo.
  * - widerThanParent: the ACL of a new znode may grant access that its parent's ACL does not.
  * - aclNotCopied: the source's ACL cannot be written. A new znode gets a substitute, and an existing one keeps its ACL.
  * - aclNotSaved: an export lacks the digest hashes of the znode's ACL.
@@ -33,7 +41,13 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - pathNotKept: a configuration file has the znode's key, but does not say which of its dots are slashes.
  * - tableVersionReset: a ClickHouse replica's `metadata_version` is above the version of its table's `metadata`.
  */
-export const ADDED_WARNING_KINDS = [
+const WRITE_WARNING_KINDS = [
+  'lockout',
+  'possibleLockout',
+  'widensAccess',
+  'temporaryAcl',
+  'notUndoable',
+  'undoLimit',
   'widerThanParent',
   'aclNotCopied',
   'aclNotSaved',
@@ -51,27 +65,6 @@ export const ADDED_WARNING_KINDS = [
   'pathNotKept',
   'tableVersionReset',
   ...UNCOMPARED_KINDS,
-] as const;
-
-/**
- * The kinds of warning that any job that writes can report.
- * - lockout: with the new ACL, the job's own session loses ADMIN permission, and also READ or WRITE.
- * - possibleLockout: the new ACL may cause a lockout. This is uncertain, because some of the session's identities are
- *   unknown.
- * - widensAccess: an existing znode becomes accessible to more clients.
- * - temporaryAcl: the job ended early, and a znode still has a temporary ACL instead of its final one.
- * - notUndoable: the write cannot be undone, because the session lacks permission to read the znode's data or its whole
- *   ACL.
- * - undoLimit: the job creates more znodes than can be recorded for undo.
- */
-const WRITE_WARNING_KINDS = [
-  'lockout',
-  'possibleLockout',
-  'widensAccess',
-  'temporaryAcl',
-  'notUndoable',
-  'undoLimit',
-  ...ADDED_WARNING_KINDS,
 ] as const;
 
 /**

@@ -129,10 +129,7 @@ export const MoveJobSpecSchema = v.object({
   selectsAll: v.optional(v.boolean()),
 });
 export const DeleteJobSpecSchema = v.object({ kind: v.literal('delete'), ...targetFields, ...includeFields });
-/**
- * Deletes the matches of a filter below `path`. It has its own kind, because an older release would ignore an unknown
- * field of a stored `delete` job, and could then delete the whole subtree.
- */
+/** Deletes the matches of a filter below `path`. */
 const DeleteMatchesJobSpecSchema = v.object({
   kind: v.literal('deleteMatches'),
   ...targetFields,
@@ -243,7 +240,7 @@ export const TransferJob = v.object({
   toName: v.nullable(v.string()),
   /** Maps the connection IDs in `work` to profile IDs, which remain valid after the connections close. */
   profiles: v.optional(v.record(v.string(), v.string())),
-  /** Maps the connection IDs in `work` to their targets. Jobs of older releases lack it. */
+  /** Maps the connection IDs in `work` to their targets. Without it, a resume needs a confirmation. */
   targets: v.optional(v.record(v.string(), EnsembleTarget)),
   state: TransferJobStatus,
   phase: v.picklist(['checking', 'running', 'ranking', 'counters', 'verifying', 'removing', 'finished']),

@@ -7,11 +7,13 @@ import * as v from 'valibot';
 import { TransferZnodeResult, TransferJob, type AnyTransferJobSpec } from '../contract/jobs.ts';
 import { ReviewSelection } from '../contract/review.ts';
 import { ListDeclinedError } from '#core/client/read-policy.ts';
-import { ADDED_WARNING_KINDS } from '#core/model/job-warnings.ts';
 import { limitFileLists } from '#core/model/local-file-changes.ts';
 import type { JobResult, JobProgress } from '#core/transfer/api.ts';
 import { toFailure } from '../../shared/service/failure.ts';
+import { upgradeJobRecord } from './upgrade-job-record.ts';
 
+/** The version of a stored record. Version 1 has no field `version`. */
+export const JOB_RECORD_VERSION = 2;
 /** A record is sent with every event and stored, so its lists of files are limited. */
 const MAX_LISTED_FILES = 1_000;
 
@@ -108,74 +110,24 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
   };
 }
 
-/** A job as it is stored on disk: the job record, and the ids of the saved connections that the job uses. */
-export interface StoredJob {
-  readonly record: TransferJob;
-  /** Maps the job's connection ids to profile ids, because connection ids are not valid after the app restarts. */
-  readonly profiles: Readonly<Record<string, string>>;
-}
-
 const BIGINT_PATTERN = /^bigint:(-?\d+)$/;
 
-/** The stored kind of a move with `children`. An older release would ignore that field, and move the whole parent. */
-const MOVE_CHILDREN_KIND = 'moveChildren';
-/** Precedes the stored kind of a reviewed job. An older release would ignore its selection, and write every znode. */
-const REVIEWED_PREFIX = 'reviewed:';
-/** Precedes the stored kind of a job with `mappings`. An older release would transfer their whole common parent. */
-const MAPPED_PREFIX = 'mapped:';
+const encodeBigInt = (_key: string, value: unknown): unknown => (typeof value === 'bigint' ? `bigint:${value}` : value);
 
-/** The stored names of the failure kinds that differ from the error categories. */
-const STORED_FAILURE_KINDS = { server: 'answer', transient: 'weather' };
-const FAILURE_KINDS_BY_STORED_KIND = { answer: 'server', weather: 'transient' };
-/** The error codes that a stored job may have under another name. */
-const FAILURE_CODES_BY_STORED_CODE = { NobodyToAsk: 'PromptUnavailable', NoSuchMoment: 'BadPointInTime' };
-
-/** Renames the kind and the code of a failure. */
-function renameFailure(
-  failure: unknown,
-  kinds: Readonly<Record<string, string>>,
-  codes: Readonly<Record<string, string>> = {},
-): unknown {
-  if (!v.is(v.object({ kind: v.string(), code: v.string() }), failure)) return failure;
-  return { ...failure, kind: kinds[failure.kind] ?? failure.kind, code: codes[failure.code] ?? failure.code };
+function decodeBigInt(_key: string, value: unknown): unknown {
+  const digits = typeof value === 'string' ? BIGINT_PATTERN.exec(value)?.[1] : undefined;
+  return digits === undefined ? value : BigInt(digits);
 }
 
 /** Serializes a job as one line of JSON, without a line ending. */
-export function serializeStoredJob(job: StoredJob): string {
-  const { work } = job.record;
-  const kind = work.kind === 'move' && work.children !== undefined ? MOVE_CHILDREN_KIND : work.kind;
-  const prefix = 'reviewed' in work && work.reviewed === true ? REVIEWED_PREFIX : '';
-  const mapped = 'mappings' in work && work.mappings !== undefined ? MAPPED_PREFIX : '';
-  // An older release rejects a record that has an unknown kind of warning, but ignores an unknown field.
-  const warnings = job.record.warnings?.filter((each) => !ADDED_WARNING_KINDS.some((added) => added === each.kind));
-  const failure = renameFailure(job.record.failure, STORED_FAILURE_KINDS);
-  const record = { ...job.record, warnings, failure, work: { ...work, kind: prefix + mapped + kind } };
-  const stored = {
-    ...job,
-    record,
-    ...(warnings?.length !== job.record.warnings?.length && { warnings: job.record.warnings }),
-  };
-  return JSON.stringify(stored, (_key, value: unknown) => (typeof value === 'bigint' ? `bigint:${value}` : value));
-}
+export const serializeStoredJob = (record: TransferJob): string =>
+  JSON.stringify({ version: JOB_RECORD_VERSION, record }, encodeBigInt);
 
-const StoredJobSchema = v.object({
-  record: TransferJob,
-  profiles: v.record(v.string(), v.string()),
-  warnings: TransferJob.entries.warnings,
-});
-
-/** Parses a stored job. Returns null if the line is not valid. */
-export function parseStoredJob(text: string): StoredJob | null {
+/** Parses a stored job of any version up to the current one. Returns null if the line is not valid. */
+export function parseStoredJob(text: string): TransferJob | null {
   try {
-    const value: unknown = JSON.parse(text, (key, field: unknown) => {
-      if (key === 'failure') return renameFailure(field, FAILURE_KINDS_BY_STORED_KIND, FAILURE_CODES_BY_STORED_CODE);
-      if (key === 'kind' && typeof field === 'string')
-        return field.replace(REVIEWED_PREFIX, '').replace(MAPPED_PREFIX, '').replace(MOVE_CHILDREN_KIND, 'move');
-      const match = typeof field === 'string' ? BIGINT_PATTERN.exec(field) : null;
-      return match === null ? field : BigInt(match[1] as string);
-    });
-    const { record, profiles, warnings } = v.parse(StoredJobSchema, value);
-    return { record: { ...record, ...(warnings && { warnings }) }, profiles };
+    const line = JSON.parse(text, decodeBigInt) as { version?: unknown; record?: unknown };
+    return v.parse(TransferJob, line.version === undefined ? upgradeJobRecord(line) : line.record);
   } catch {
     return null;
   }

@@ -359,13 +359,8 @@ export class JobService {
 
   async #read(): Promise<void> {
     const jobs = await this.#store.load((notice) => this.#deps.notices.add('error', 'StoredDocumentNewer', notice));
-    for (const { record, profiles } of jobs) {
-      const entry: JobEntry = {
-        record: { ...record, profiles },
-        items: new TransferJobItemList(),
-        itemsOnDisk: true,
-        job: null,
-      };
+    for (const record of jobs) {
+      const entry: JobEntry = { record, items: new TransferJobItemList(), itemsOnDisk: true, job: null };
       this.#entries.set(record.jobId, entry);
     }
   }

@@ -13,17 +13,15 @@ import type { LogFolder } from '../../shared/service/ports.ts';
 import type { AppendOnlyLog } from '#core/transfer/ports.ts';
 import type { ReviewSelection } from '../contract/review.ts';
 import {
+  JOB_RECORD_VERSION,
   parseStoredJobItem,
   parseStoredJob,
   parseStoredSelection,
   serializeStoredJob,
-  type StoredJob,
 } from './job-record.ts';
 
 /** The maximum number of skipped and failed items that are stored for one job. */
 export const MAX_STORED_PROBLEM_ITEMS = 10_000;
-/** A record of this version has no field `version`. */
-const RECORD_VERSION = 1;
 const RECORD_SUFFIX = '.job';
 const LOG_SUFFIX = '.log';
 const ITEMS_SUFFIX = '.items';
@@ -46,23 +44,23 @@ export class JobStore {
    *
    * @param onNewerJob Receives a notice for each job of a newer release. Such a job is omitted, so its files stay.
    */
-  async load(onNewerJob?: (notice: KeyedMessage) => void): Promise<StoredJob[]> {
-    const jobs: StoredJob[] = [];
+  async load(onNewerJob?: (notice: KeyedMessage) => void): Promise<TransferJob[]> {
+    const jobs: TransferJob[] = [];
     for (const name of await this.#folder.names()) {
       if (!name.endsWith(RECORD_SUFFIX)) continue;
       const log = this.#folder.log(name);
       const file = storedFileMessages.inDataFolder({ name: `jobs/${name}` });
-      let job: StoredJob | null = null;
+      let job: TransferJob | null = null;
       let cause: KeyedMessage | null = null;
       for await (const line of log.read()) {
         job = parseStoredJob(line) ?? job;
-        cause ??= describeNewerFile(file, readJsonVersion(line), RECORD_VERSION);
+        cause ??= describeNewerFile(file, readJsonVersion(line), JOB_RECORD_VERSION);
       }
       await log.close();
       if (cause !== null || job === null) this.omittedIds.add(name.slice(0, -RECORD_SUFFIX.length));
       if (cause !== null) onNewerJob?.(storedFileMessages.unavailable({ title: storedFileMessages.job(), cause }));
       else if (job === null) this.#logger.log('warn', 'cannot read the record of a job', { name });
-      else jobs.push({ ...job, record: markInterruptedIfUnfinished(job.record) });
+      else jobs.push(markInterruptedIfUnfinished(job));
     }
     return jobs;
   }
@@ -86,7 +84,7 @@ export class JobStore {
   /** @throws UsageError FileFailed if the record cannot be written. */
   async save(record: TransferJob): Promise<void> {
     const log = this.#folder.log(record.jobId + RECORD_SUFFIX);
-    await log.replace([serializeStoredJob({ record, profiles: record.profiles ?? {} })]);
+    await log.replace([serializeStoredJob(record)]);
     await log.close();
   }
 

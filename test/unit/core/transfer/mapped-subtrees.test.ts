@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseStoredJob, serializeStoredJob } from '#app/jobs/service/job-record.ts';
+import { parseStoredJob } from '#app/jobs/service/job-record.ts';
 import { jobToConsoleCommand } from '#app/shared/view/components/base/job-command.ts';
 import { concatenateSubtrees, toSourcePath, toTargetPaths } from '#core/transfer/mapped-subtrees.ts';
 import {
@@ -82,11 +82,10 @@ test('paths convert between the source and the target', () => {
   expect([...toTargetPaths(MAPPINGS, new Set(['p', 'p/z/deep', 'p/zz', 'q/a']))]).toEqual(['z/deep', 'a']);
 });
 
-test('neither an older release nor the console can mistake it for a move of the common parent', () => {
+test('its record of version 1 opens, and the console cannot mistake it for a move of the common parent', () => {
   const job = parseStoredJob(
     readFileSync(new URL('../../../vectors/stored/7a8eb77f/job.json', import.meta.url), 'utf8'),
   )!;
-  expect(job.record.work).toMatchObject({ kind: 'move', mappings: MAPPINGS });
-  expect(serializeStoredJob(job)).toContain('"kind":"mapped:move"');
-  expect(jobToConsoleCommand(job.record.work)).toBeNull();
+  expect(job.work).toMatchObject({ kind: 'move', mappings: MAPPINGS });
+  expect(jobToConsoleCommand(job.work)).toBeNull();
 });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseStoredJob, serializeStoredJob } from '#app/jobs/service/job-record.ts';
+import { parseStoredJob } from '#app/jobs/service/job-record.ts';
 import { jobToConsoleCommand } from '#app/shared/view/components/base/job-command.ts';
 import {
   createLiveEnsembleSubtreeRef,
@@ -49,11 +49,10 @@ test('a znode that changes just before its deletion stays', async () => {
   expect(list('/src')).toBe('b twin');
 });
 
-test('neither an older release nor the console can mistake it for a move of the parent', () => {
+test('its record of version 1 opens, and the console cannot mistake it for a move of the parent', () => {
   const job = parseStoredJob(
     readFileSync(new URL('../../../vectors/stored/0baff444/job.json', import.meta.url), 'utf8'),
   )!;
-  expect(job.record).toMatchObject({ work: { kind: 'move', children: ['a', 'b'] }, counters: { usage: 'sequential' } });
-  expect(serializeStoredJob(job)).toContain('"kind":"moveChildren"');
-  expect(jobToConsoleCommand(job.record.work)).toBeNull();
+  expect(job).toMatchObject({ work: { kind: 'move', children: ['a', 'b'] }, counters: { usage: 'sequential' } });
+  expect(jobToConsoleCommand(job.work)).toBeNull();
 });

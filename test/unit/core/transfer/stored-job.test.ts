@@ -1,4 +1,4 @@
-/** Tests that job records and logs from earlier versions still load, including their warnings and temporary ACLs. */
+/** Tests that the stored samples of job records and logs load, including their warnings and temporary ACLs. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -17,24 +17,24 @@ const readFixture = (name: string, commit = '2cee356'): string =>
   readFileSync(new URL(`../../../vectors/stored/${commit}/${name}`, import.meta.url), 'utf8').trimEnd();
 
 test('a stored job keeps its warnings', () => {
-  expect(parseStoredJob(readFixture('job.json'))?.record.warnings).toEqual(LOCKOUT);
+  expect(parseStoredJob(readFixture('job.json'))?.warnings).toEqual(LOCKOUT);
 });
 
 test('a stored import of a configuration file keeps its format, its document and its warning', () => {
-  expect(parseStoredJob(readFixture('job.json', 'b6a53738'))?.record).toMatchObject({
+  expect(parseStoredJob(readFixture('job.json', 'b6a53738'))).toMatchObject({
     work: { from: { config: { format: 'yaml', document: 1 } } },
     warnings: [{ kind: 'keptAsTyped', count: 5 }],
   });
 });
 
 test('a stored setAcl job keeps its excluded paths', () => {
-  expect(parseStoredJob(readFixture('job.json', '8fc1e71'))?.record.work).toMatchObject({
+  expect(parseStoredJob(readFixture('job.json', '8fc1e71'))?.work).toMatchObject({
     excludePaths: ['/a/secret'],
   });
 });
 
 test('a stored job keeps its failure in English and with its message key', () => {
-  expect(parseStoredJob(readFixture('job.json', '8297b212'))?.record.failure).toMatchObject({
+  expect(parseStoredJob(readFixture('job.json', '8297b212'))?.failure).toMatchObject({
     code: 'NoAuth',
     message: 'permission denied by the ACL (NoAuth): /a',
     messageKeyed: { key: expect.any(String), text: 'permission denied by the ACL (NoAuth): /a' },
@@ -45,19 +45,36 @@ test.each([
   ['answer', 'server'],
   ['weather', 'transient'],
   ['bug', 'bug'],
-])('a failure that is stored as %s loads as %s, and is stored unchanged', (stored, kind) => {
+])('a failure that is stored as %s in version 1 loads and is stored again as %s', (stored, kind) => {
   const job = parseStoredJob(readFixture('job.json', '8297b212').replace('"kind":"answer"', `"kind":"${stored}"`));
-  expect(job?.record.failure?.kind).toBe(kind);
-  expect(JSON.parse(serializeStoredJob(job!))).toMatchObject({ record: { failure: { kind: stored } } });
+  expect(job?.failure?.kind).toBe(kind);
+  expect(JSON.parse(serializeStoredJob(job!))).toMatchObject({ version: 2, record: { failure: { kind } } });
+});
+
+test.each([
+  ['e92f4f9e', 'reviewed.job', 'write'],
+  ['b6a53738', 'job.json', 'write'],
+  ['0baff444', 'job.json', 'move'],
+  ['7a8eb77f', 'job.json', 'move'],
+  ['8297b212', 'job.json', 'setAcl'],
+])('the job of commit %s is stored again in version 2, exactly as it is in memory', (commit, name, kind) => {
+  const job = parseStoredJob(readFixture(name, commit))!;
+  const line = serializeStoredJob(job);
+  expect(JSON.parse(line)).toEqual({ version: 2, record: expect.objectContaining({ work: { ...job.work, kind } }) });
+  expect(parseStoredJob(line)).toEqual(job);
+});
+
+test('a job of version 1 gets the profile IDs that are stored beside its record', () => {
+  expect(parseStoredJob(readFixture('job.json', '8297b212'))?.profiles).toEqual({ c2: 'p2' });
 });
 
 test('a failure that is stored with the code NobodyToAsk loads as PromptUnavailable', () => {
   const job = parseStoredJob(readFixture('job.json', '8297b212').replace('"code":"NoAuth"', '"code":"NobodyToAsk"'));
-  expect(job?.record.failure?.code).toBe('PromptUnavailable');
+  expect(job?.failure?.code).toBe('PromptUnavailable');
 });
 
 test('a stored copy job keeps the profile IDs of its connections', () => {
-  const profiles = parseStoredJob(readFixture('job.json', 'c5ef2939'))?.record.profiles;
+  const profiles = parseStoredJob(readFixture('job.json', 'c5ef2939'))?.profiles;
   expect(Object.values(profiles ?? {}).sort()).toEqual(['f7669ffed002c36c', 'fc954a6ec6e6270a']);
 });
 
@@ -69,7 +86,7 @@ test('a stored checkpoint keeps its warnings and the final ACL that is still to 
 });
 
 test('a stored filtered deletion resumes with the deletions that its last checkpoint lists', async () => {
-  const work = parseStoredJob(readFixture('job.json', 'ef49ec13'))?.record.work;
+  const work = parseStoredJob(readFixture('job.json', 'ef49ec13'))?.work;
   if (work?.kind !== 'deleteMatches') return expect.unreachable('the job was not parsed');
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   for (const path of ['/t', '/t/job-1', '/t/job-2', '/t/job-3']) ensemble.put(path);
@@ -82,11 +99,11 @@ test('a stored filtered deletion resumes with the deletions that its last checkp
 });
 
 test('a job stored by commit d9a99a5e keeps its target', () => {
-  const targets = parseStoredJob(readFixture('job.json', 'd9a99a5e'))?.record.targets;
+  const targets = parseStoredJob(readFixture('job.json', 'd9a99a5e'))?.targets;
   expect(Object.values(targets ?? {})).toMatchObject([{ servers: ['127.0.0.1:17161'], fingerprint: { pzxid: '12' } }]);
 });
 
-test('a copy with every option has the fingerprint that earlier releases stored', async () => {
+test('a copy with every option has the fingerprint that its stored logs have', async () => {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   ensemble.put('/a');
   const at = (path: string) => createLiveEnsembleSubtreeRef(ensemble.source({ name: 'orders' }), path);

@@ -99,7 +99,7 @@ test.each(['e92f4f9e', '6bccec18'])('the list that commit %s stored opens', asyn
 });
 
 test('the stored sample of a reviewed job opens', () => {
-  expect(parseStoredJob(readSample('reviewed.job'))?.record.work).toMatchObject({ kind: 'write', reviewed: true });
+  expect(parseStoredJob(readSample('reviewed.job'))?.work).toMatchObject({ kind: 'write', reviewed: true });
   expect(parseStoredSelection(readSample('reviewed.selection'))?.rows).toHaveLength(1);
 });
 
@@ -122,6 +122,6 @@ test.each([
 
 test('the job of a snapshot is named as one, also once it is stored', async () => {
   const { job } = await (await setUp()).take('/t');
-  const stored = parseStoredJob(readSample('snapshot.job', '56f751fd'))!.record;
+  const stored = parseStoredJob(readSample('snapshot.job', '56f751fd'))!;
   expect([job.work, stored.work].map(getTransferJobKind)).toEqual(['snapshot', 'snapshot']);
 });

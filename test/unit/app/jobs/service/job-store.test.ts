@@ -30,6 +30,6 @@ test('a stored deletion opens although its filter is a near miss', async () => {
   const folder = createInMemoryLogFolder();
   await folder.log(`${job.record.jobId}.job`).replace([JSON.stringify(job)]);
   expect(await new JobStore(folder, silentLogger).load()).toMatchObject([
-    { record: { work: { kind: 'deleteMatches', filter: 'name != keep-*' } } },
+    { work: { kind: 'deleteMatches', filter: 'name != keep-*' } },
   ]);
 });
