@@ -3,8 +3,13 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { DataDir } from '../core/data-dir.ts';
-import { countTransactionsAfter } from '../core/summary.ts';
-import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
+import { isFollowedByLoss } from '../core/lost-transactions.ts';
+import {
+  createLostTransactionsError,
+  rebuildLatestTree,
+  rebuildTreeAtZxid,
+  findZxidAtTime,
+} from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { openReplayedTreeForJobs } from '../core/tree-session.ts';
@@ -75,17 +80,25 @@ export const resolvePointInTimeToZxid = async (
  * Rebuilds the tree at the given point in time, or the latest tree if `at` is undefined. Prints the zxid of the tree
  * and any accuracy warnings on standard error.
  *
- * @throws UsageError if the files cannot be opened or do not cover that point in time.
+ * @throws UsageError if the files cannot be opened or do not cover that point in time. With `refusesLoss`, also if
+ *   transactions up to that point may be lost.
  */
 export function readTreeFromDataDir(
   path: string,
   at: PointInTimeArgument | undefined,
-  deps: OpenDataDirDeps,
+  deps: OpenDataDirDeps & { readonly refusesLoss?: boolean },
 ): Promise<ReplayedTree> {
   return withDataDir(path, deps, async (dir, readOptions) => {
     const tree = await (at === undefined
       ? rebuildLatestTree(dir, readOptions)
       : rebuildTreeAtZxid(dir, await resolvePointInTimeToZxid(dir, at, readOptions), readOptions));
+
+    // Unlike a zxid, a time or the latest state may lie beyond the last readable transaction.
+    const isOpenEnded = at === undefined || 'atMs' in at;
+    const mayEndEarly = isOpenEnded && (await isFollowedByLoss(dir, tree.zxid, readOptions));
+    const lastGoodZxid = tree.lastGoodZxid ?? (mayEndEarly ? tree.zxid : null);
+    if (lastGoodZxid !== null && deps.refusesLoss) throw createLostTransactionsError(lastGoodZxid);
+
     const notes = {
       exact: '',
       about: '. The tree is approximate, because it cannot be verified from the files',
@@ -97,7 +110,7 @@ export function readTreeFromDataDir(
     if (suspect !== undefined) deps.stderr(formatForeignTxnLogWarning(suspect, 'tree'));
     const requestedMs = at !== undefined && 'atMs' in at ? at.atMs : undefined;
     for (const { text } of dir.files.history?.listCaveats(tree.zxid, requestedMs) ?? []) deps.stderr(`${text}\n`);
-    if (at === undefined && (await countTransactionsAfter(dir, tree.zxid, readOptions)) > 0)
+    if (lastGoodZxid !== null)
       deps.stderr(
         'the transactions after a gap or a corrupt log entry were not applied. Run zooscope inspect for details\n',
       );

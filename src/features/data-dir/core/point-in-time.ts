@@ -135,7 +135,7 @@ function createZxidNotFoundError(wanted: bigint, nearest: bigint | null): UsageE
 }
 
 /**
- * Throws if the tree lacks znode values and ACLs. Call this before the tree is written to a file or an ensemble.
+ * Throws if the tree lacks znode values and ACLs.
  *
  * @throws UsageError BadPointInTime if the tree was built without a snapshot and is incomplete.
  */
@@ -143,3 +143,16 @@ export function throwIfPartialTree({ precision, zxid }: ReplayedTree): void {
   if (precision === 'partial')
     throw new UsageError('BadPointInTime', dataDirErrors.partialTree({ zxid: formatHexId(zxid) }));
 }
+
+/**
+ * Throws unless the tree may be exported or restored.
+ *
+ * @throws UsageError BadPointInTime if it is partial, or BadDataDirectory if its replay has skipped transactions.
+ */
+export function throwIfIncompleteTree(tree: ReplayedTree): void {
+  throwIfPartialTree(tree);
+  if (tree.lastGoodZxid !== null) throw createLostTransactionsError(tree.lastGoodZxid);
+}
+
+export const createLostTransactionsError = (lastGoodZxid: bigint): UsageError =>
+  new UsageError('BadDataDirectory', dataDirErrors.lostTransactions({ zxid: formatHexId(lastGoodZxid) }));

@@ -18,6 +18,7 @@ import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import type { TxnLogBlock } from './log/index-format.ts';
 import type { IndexedTxnLog } from './log/indexed-log.ts';
 import { listTxnOperations } from './log/txn-operations.ts';
+import { isFollowedByLoss } from './lost-transactions.ts';
 import type { DataDirReadOptions } from './ports.ts';
 import { parseZxidFromFileName } from './data-file-names.ts';
 import { MAX_UNDO_TXNS, UndoJournal } from './undo-journal.ts';
@@ -81,6 +82,8 @@ export class ReplayedTree {
   #lastDigest: bigint | null | undefined;
   readonly #journal = new UndoJournal<ReplayPosition>(this.database);
   #rewoundFromZxid = 0n;
+  /** The zxid after which the replay first skipped a damaged end of an epoch, or null. */
+  #skippedAfterZxid: bigint | null = null;
   /**
    * Whether a closeSession without a list of znodes was replayed, as servers write it before 3.6. If a fuzzy snapshot
    * already lacks those znodes, the replay cannot notice that, and misses their parents' new pzxid.
@@ -157,6 +160,14 @@ export class ReplayedTree {
     return this.#rewoundFromZxid;
   }
 
+  /** The last zxid before the transactions that this tree lacks, or null if it lacks none or its digest is right. */
+  get lastGoodZxid(): bigint | null {
+    const skippedAfter = this.#skippedAfterZxid;
+    return skippedAfter === null || skippedAfter >= this.zxid || this.#lastDigest === this.tree.digest
+      ? null
+      : skippedAfter;
+  }
+
   get nodes(): number {
     return this.tree.allChildrenNumber('/') + 1;
   }
@@ -210,6 +221,8 @@ export class ReplayedTree {
     let firstZxidToRecord = 0n;
     for await (const [block, log] of dir.blocks(this.zxid, zxid, false, readOptions)) {
       if (!dir.hasNoGapBetween(this.zxid, block.firstZxid)) return;
+      if (block.firstZxid > this.zxid + 1n && (await isFollowedByLoss(dir, this.zxid, readOptions)))
+        this.#skippedAfterZxid ??= this.zxid;
       if (log !== currentLog)
         firstZxidToRecord = findFirstZxidToRecord((await log.index(readOptions.signal)).blocks, zxid);
       currentLog = log;

@@ -14,7 +14,7 @@ import { toRelativePath } from '#core/model/relative-path.ts';
 import { findFirstTransaction, operationMatchesQuery, type TxnLogSearchOptions } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import { isEphemeralCreateTxn, listTxnOperations } from './log/txn-operations.ts';
-import { throwIfPartialTree, rebuildTreeAtZxid } from './point-in-time.ts';
+import { throwIfIncompleteTree, rebuildTreeAtZxid } from './point-in-time.ts';
 import { ReplayedTree } from './replayed-tree.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
@@ -54,7 +54,7 @@ export async function rebuildStateBeforeSessionChanges(
   if (first === null || last === null) throw noChangesError;
 
   const running = await rebuildTreeAtZxid(dir, first.header.zxid - 1n, readOptions);
-  throwIfPartialTree(running);
+  throwIfIncompleteTree(running);
 
   const past = new ReplayedTree();
   past.atMs = running.atMs;

@@ -4,7 +4,7 @@ import { toZnodeForTransferUi } from '#app/jobs/service/node-difference.ts';
 import type { PlatformAdapters } from '#app/shared/service/ports.ts';
 import type { HistoricalTree } from '#app/sources/service/source-provider.ts';
 import { getZnodeKindFromEphemeralOwner } from '../core/node-history.ts';
-import { throwIfPartialTree } from '../core/point-in-time.ts';
+import { throwIfIncompleteTree } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import { openReplayedTreeForJobs } from '../core/tree-session.ts';
 import { createScanSourceForReplayedTree } from './tree-scan-source.ts';
@@ -28,7 +28,7 @@ export function toHistoricalTree(
             stat: replayed.tree.stat(path) ?? null,
           });
     },
-    requireComplete: () => throwIfPartialTree(replayed),
+    requireComplete: () => throwIfIncompleteTree(replayed),
     toJobSide: (path) =>
       openReplayedTreeForJobs(file, replayed, path, {
         clock,

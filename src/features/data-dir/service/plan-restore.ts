@@ -12,7 +12,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { isInSubtree, listPathsFromRoot } from '#core/model/znode-path.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { getCommonAncestorPath } from '../core/log/deletion-bursts.ts';
-import { throwIfPartialTree } from '../core/point-in-time.ts';
+import { throwIfIncompleteTree } from '../core/point-in-time.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { toRestoreSelections, MAX_ZNODES_PER_RESTORE_JOB } from '../core/undo-session.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
@@ -32,7 +32,7 @@ export async function planRestoreFromDataDir(
 ): Promise<CommandResult<'dataDir.planRestore'>> {
   const at = request.what === 'node' ? request.zxid : request.sessionChanges;
   const { past, touched } = await open.borrowTree(at, readOptions);
-  throwIfPartialTree(past);
+  throwIfIncompleteTree(past);
   if (request.what === 'node' && !past.tree.has(request.path))
     throw new UsageError(
       'NothingToRestore',

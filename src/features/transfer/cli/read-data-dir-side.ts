@@ -34,7 +34,10 @@ export async function readDataDirAsTransferSource(
 ): Promise<DataDirTransferSource> {
   const { past, touched } =
     session === undefined
-      ? { past: await readTreeFromDataDir(connect, moment, { ...deps, identityFile }), touched: null }
+      ? {
+          past: await readTreeFromDataDir(connect, moment, { ...deps, identityFile, refusesLoss: requireCompleteTree }),
+          touched: null,
+        }
       : await withDataDir(connect, { ...deps, identityFile }, async (dir, readOptions) => {
           const firstZxid = moment && (await resolvePointInTimeToZxid(dir, moment, readOptions)) + 1n;
           return rebuildStateBeforeSessionChanges(dir, { session, path, firstZxid, onlyDeletions: false }, readOptions);
