@@ -310,6 +310,8 @@ export interface JobResult {
   readonly changed: number;
   /** Present after an export that tried to be consistent. */
   readonly consistency?: ExportConsistency;
+  /** Set if that was not proved and the subtree changed, so that the file may show a state that never existed. */
+  readonly mayMixStates?: true;
   /** Present after an export to a folder, or over an existing file. */
   readonly localFiles?: LocalFileChanges | undefined;
   readonly cautions?: readonly TransferJobNotice[];

@@ -75,6 +75,7 @@ class EngineJob extends ControllableJob {
       zxidAfter: run.zxidAfter,
       changed: run.report.changed,
       ...(run.consistency !== null && { consistency: run.consistency }),
+      ...(run.mayMixStates && { mayMixStates: true }),
       localFiles: this.#spec.kind === 'export' ? this.#spec.to.getLocalChanges?.() : undefined,
       cautions: run.cautions.finish(),
       warnings: state === 'done' ? run.warnings : run.report.warnings,

@@ -62,6 +62,8 @@ export class TransferJobRun {
   zxidBefore: bigint | null = null;
   zxidAfter: bigint | null = null;
   consistency: ExportConsistency | null = null;
+  /** See `JobResult.mayMixStates`. */
+  mayMixStates = false;
   targetNodes: number | undefined;
   readonly createdParents: string[] = [];
   readonly deletedParents: string[] = [];

@@ -16,6 +16,8 @@ import { KeeperError } from '../../model/errors.ts';
 import type { InconsistencyReason } from '../../model/export-consistency.ts';
 import { isEphemeralStat, type Stat } from '../../model/stat.ts';
 import { AddWatchMode, EventType, WatcherType } from '../../model/watch.ts';
+import { getZnodeName } from '../../model/znode-path.ts';
+import { parseRecipeNodeName } from '../../recipes/recipe-node-names.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { isRetryableError, type TransferEnsembleConnection } from '../endpoint.ts';
 import { isSystemPath } from '../path-guards.ts';
@@ -56,6 +58,7 @@ export class SubtreeWatch {
   syncedZxid: bigint | null = null;
   /** Why consistency can no longer be proved, or null while it still can. */
   problem: InconsistencyReason | null = null;
+  #hasSeenChange = false;
 
   private constructor(run: TransferJobRun, from: LiveSubtreeRef, client: ZooKeeper, within: (path: string) => boolean) {
     this.#run = run;
@@ -90,6 +93,11 @@ export class SubtreeWatch {
   /** The number of znodes in the subtree, or null if it is unknown. */
   get nodesTotal(): number | null {
     return this.problem === null ? this.#descendants + 1 : null;
+  }
+
+  /** Whether no exported znode has changed so far, except that locks were acquired and released. */
+  get isQuiet(): boolean {
+    return this.problem === null && !this.#hasSeenChange;
   }
 
   /** Call this for each entry of the walk. */
@@ -157,6 +165,7 @@ export class SubtreeWatch {
     const change = type === EventType.NodeCreated ? 'created' : type === EventType.NodeDeleted ? 'deleted' : 'changed';
     if (relative !== '' && change !== 'changed') this.#descendants += change === 'created' ? 1 : -1;
     this.#tracker.recordChange(relative, change);
+    this.#hasSeenChange ||= this.#tracker.isOutdated(relative) && !this.#isSkippedContender(relative);
     this.#checkMemory();
   }
 
@@ -235,6 +244,13 @@ export class SubtreeWatch {
     const body = head.absent === null ? await this.#reader.readData(absolute, head.stat.dataLength) : head;
     if (body.absent === 'unreadable') this.#giveUp('unreadable');
     if (this.problem !== null) return false;
+
+    // A contender of a busy lock is often gone before it can be read, which would fail every round.
+    if (this.#isSkippedContender(path) && (body.absent !== null || isEphemeralStat(body.stat))) {
+      this.#tracker.setPatch(path, null);
+      return true;
+    }
+
     const hasChanged = this.#tracker.isOutdated(path);
     if (body.absent !== null) this.#tracker.setPatch(path, null);
     else if (head.absent === null && (head.acl === null || haveSameAcl(head.stat, body.stat)))
@@ -306,6 +322,13 @@ export class SubtreeWatch {
 
   #isSkipped(stat: Stat): boolean {
     return isEphemeralStat(stat) && !this.#run.options.ephemerals;
+  }
+
+  /** Whether the name is that of an ephemeral znode of a lock or an election, which the export leaves out. */
+  #isSkippedContender(path: string): boolean {
+    if (path === '' || this.#run.options.ephemerals) return false;
+    const rule = parseRecipeNodeName(getZnodeName(this.#toAbsolute(path)))?.row;
+    return rule != null && rule.ephemeral && rule.sequential;
   }
 
   #toAbsolute(path: string): string {

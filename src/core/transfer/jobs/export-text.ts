@@ -18,6 +18,7 @@ import type { NodeRecord } from '../record.ts';
 import { createSelectionWalkFilter, openSubtreeForReading } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry } from '../source.ts';
+import { hasReadChanges, triesConsistency } from './export.ts';
 import { reportSkippedNode } from './report-skipped.ts';
 
 type ExportSpec = Extract<JobSpec, { kind: 'export' }>;
@@ -59,6 +60,7 @@ export async function runTextExportJob(run: TransferJobRun, spec: ExportSpec): P
     const hasUnreadable = (run.report.leftOut['unreadable'] ?? 0) > 0;
     await write(writer.end(only !== null || run.options.exclude !== undefined || hasUnreadable));
     run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
+    run.mayMixStates = !dryRun && triesConsistency(spec) && hasReadChanges(run);
     if (!dryRun) await finish(run, to);
   } finally {
     await to.close();

@@ -33,15 +33,25 @@ export async function runExportJob(
   try {
     if (spec.consistency === 'require') return await exportOrFail(run, spec);
     const partial = await resumePartialExport(run, spec.to, checkpoint);
-    // A tree that was rebuilt from files does not change, and its files determine whether it is exact.
-    const isTried = spec.consistency === 'try' && spec.from.source.asOfMs === undefined;
-    const obstacle = partial !== null ? 'resumed' : spec.to.rewrite === undefined ? 'unsupported' : null;
-    const reason = (await writeExport(run, spec, partial, isTried && obstacle === null)) ?? obstacle;
-    if (isTried && reason !== null) run.consistency = { consistent: false, reason };
+    const isTried = triesConsistency(spec);
+    const problem = await writeExport(run, spec, partial, isTried && partial === null);
+    const reason = partial === null ? problem : 'resumed';
+    if (isTried && reason !== null) {
+      run.consistency = { consistent: false, reason };
+      run.mayMixStates = hasReadChanges(run);
+    }
   } finally {
     await spec.to.close();
   }
 }
+
+/** A tree that was rebuilt from files does not change, and its files determine whether it is exact. */
+export const triesConsistency = ({ consistency, from }: ExportSpec): boolean =>
+  consistency === 'try' && from.source.asOfMs === undefined;
+
+/** A walk that has met no changed or vanished znode shows the subtree as it was at its start. */
+export const hasReadChanges = ({ report }: TransferJobRun): boolean =>
+  report.changed + (report.leftOut['vanished'] ?? 0) > 0;
 
 async function previewExport(run: TransferJobRun, spec: ExportSpec): Promise<void> {
   const { from, only = null } = spec;
@@ -94,6 +104,8 @@ export const describeInconsistency = (reason: InconsistencyReason) =>
 /**
  * Walks the subtree and completes the file. If consistency is required and not proved, the file stays unfinished.
  *
+ * An output that cannot be rewritten, such as a pipe, has the watch only to learn that nothing has changed.
+ *
  * @returns Why the watch could not prove consistency. It is null if it could, or if there was no watch.
  */
 async function writeExport(
@@ -120,8 +132,9 @@ async function writeExport(
       await writer.writeNodes(batch);
       if (hasFailed()) break;
     }
-    if (watch?.problem === null) run.phase = 'verifying';
-    const settled = (await watch?.settle()) ?? null;
+    const canRewrite = spec.to.rewrite !== undefined;
+    if (canRewrite && watch?.problem === null) run.phase = 'verifying';
+    const settled = canRewrite && watch !== null ? await watch.settle() : null;
     if (settled !== null) {
       await writer.rewrite(source.kinds, settled);
       run.consistency = { consistent: true, zxid: settled.zxid };
@@ -129,7 +142,9 @@ async function writeExport(
       run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
       await writer.finish();
     }
-    return watch?.problem ?? null;
+
+    if (watch === null || settled !== null || watch.isQuiet) return null;
+    return watch.problem ?? 'unsupported';
   } finally {
     watch?.stop();
     if (spec.consistency !== 'require') writer.listChangedNodes();

@@ -118,7 +118,14 @@ function addReadCommands(add: AddTransferCommand): void {
         createSkipIgnoredOption(),
         new Option('--ephemerals', 'include ephemeral znodes'),
         new Option('--counters', 'count differing sequence counters as differences'),
-        new Option('--strict', 'list the znodes that could not be compared in full, and exit with code 1 for them'),
+        new Option(
+          '--strict',
+          'list all znodes that could not be compared in full, and exit with code 1 for them (default: only those with hidden digest hashes)',
+        ),
+        new Option(
+          '--no-strict',
+          'accept ACLs whose digest hashes are hidden, if their users and permissions are equal',
+        ),
         createDataDirOption(),
         createPointInTimeOption(),
         createIdentityOption(),
@@ -133,7 +140,7 @@ function addReadCommands(add: AddTransferCommand): void {
         a,
         b,
         ...(options.counters && { counters: true }),
-        ...(options.strict && { strict: true }),
+        strict: options.strict,
         ...parseExclusionOptions(options, a, b),
       };
     },

@@ -1,7 +1,7 @@
 /** Maps the result of a transfer job to the exit code of the command. */
 
 import { UsageError, type ZooError } from '#core/model/errors.ts';
-import { countUncompared } from '#core/model/job-warnings.ts';
+import { failsComparison } from '#core/model/strict-comparison.ts';
 import type { JobNodeResult, JobResult } from '#core/transfer/api.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
@@ -61,8 +61,8 @@ const isNotRegularFile = (failure: ZooError): boolean =>
 export interface TransferExitCodeInput {
   readonly end: JobResult;
   readonly isDiff: boolean;
-  /** Whether a znode that could not be compared in full counts as a difference. */
-  readonly isStrict?: boolean;
+  /** See `failsComparison`. */
+  readonly isStrict?: boolean | undefined;
   readonly isFilteredDeletion: boolean;
   readonly dryRun: boolean;
   /** Whether the job reads an export file. If so, an unreadable file counts as a usage error. */
@@ -82,7 +82,7 @@ export function getTransferExitCode(input: TransferExitCodeInput): number {
   if (dryRun && end.failure?.code === 'BadOptions') return EXIT_USAGE;
 
   if (end.state === 'stopped' || end.state === 'cancelled') return getEarlyStopExitCode(input);
-  return hasFoundDifferences(input) || isIncomplete(input) ? EXIT_TRANSFER_INCOMPLETE : EXIT_DONE;
+  return hasFoundDifferences(input) || isIncomplete(input) || end.mayMixStates ? EXIT_TRANSFER_INCOMPLETE : EXIT_DONE;
 }
 
 function getEarlyStopExitCode({ end, readsFile }: TransferExitCodeInput): number {
@@ -103,12 +103,12 @@ function isUsageFailure(failure: ZooError, readsFile: boolean): boolean {
 }
 
 /** Whether the job is a diff, and its sides differ or may differ. */
-function hasFoundDifferences({ end, isDiff, isStrict = false }: TransferExitCodeInput): boolean {
+function hasFoundDifferences({ end, isDiff, isStrict }: TransferExitCodeInput): boolean {
   if (!isDiff) return false;
 
   const { create, change, remove } = end.progress.counts;
-  const unknown = (end.counters?.unknown ?? 0) + (isStrict ? countUncompared(end.warnings) : 0);
-  return create + change + remove + unknown > 0;
+  const hasUncompared = (end.warnings ?? []).some(({ kind }) => failsComparison(kind, isStrict));
+  return hasUncompared || create + change + remove + (end.counters?.unknown ?? 0) > 0;
 }
 
 /** Whether a znode failed, was written without its ACL, or was skipped unexpectedly. */
@@ -159,7 +159,7 @@ export function chooseExitCode(
   const exitCode = getTransferExitCode({
     end: jobResult,
     isDiff: task.verb === 'diff',
-    isStrict: task.verb === 'diff' && task.strict === true,
+    isStrict: task.verb === 'diff' ? task.strict : undefined,
     isFilteredDeletion: task.verb === 'delete' && task.where !== undefined,
     dryRun: settings.dryRun,
     readsFile: task.verb === 'import' || task.verb === 'diff',

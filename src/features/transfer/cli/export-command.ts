@@ -23,7 +23,11 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
         ).makeOptionMandatory(),
         new Option(
           '--consistent',
-          'export the subtree as it was at one zxid, or fail with the reason (requires ZooKeeper 3.6 or later)',
+          'write no file unless it shows the subtree at one zxid (requires ZooKeeper 3.6 or later). By default, such a file is kept, with exit code 1 if the subtree changed',
+        ),
+        new Option(
+          '--no-consistent',
+          'read the znodes one after another, and exit with 0 even if they change meanwhile',
         ),
         new Option('--gzip', 'compress with gzip (default if the file name ends with .gz)'),
         new Option(
@@ -60,7 +64,7 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
         compression: selectExportCompression(output, gzip === true, zstd === true),
         overwriteFile: overwriteFile === true,
         ...(format === undefined ? {} : { format }),
-        ...(consistent && { consistent }),
+        ...(consistent !== undefined && { consistent }),
         ...(removeExtra && { removeExtra }),
         ...(options.yes && { yes: true }),
         ...parseExclusionOptions(options, from),

@@ -4,8 +4,10 @@ import { omitRepeatedAddresses, withLikelyCause } from '#app/connections/cli/acc
 import { toEnglish } from '#core/base/keyed-message.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { failsComparison } from '#core/model/strict-comparison.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { EXPORT_WAS_EDITED_MESSAGE_KEY } from '#core/transfer/format/layout.ts';
+import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { hasStoppedOnConflict } from './exit-code.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
@@ -106,6 +108,30 @@ export function formatConflictAdvice(
 
   const skip = task.verb === 'move' ? '' : ', or --policy skip to skip them';
   return `. Use --policy overwrite to overwrite conflicting znodes${skip}${archive}`;
+}
+
+/** Explains the exit code 1 of a finished export or diff whose result is not certain. */
+export function describeUnprovedResult(task: TransferOperationAndOperands, result: JobResult): string[] {
+  if (result.state !== 'done') return [];
+
+  if (task.verb === 'export' && result.mayMixStates) {
+    const { consistency } = result;
+    const isStream = task.file === STANDARD_STREAM_ARGUMENT;
+    const reason = consistency?.consistent === false && !isStream ? ` (${consistency.reason})` : '';
+    const advice =
+      isStream && task.format === undefined
+        ? 'Use --consistent to wait for one state'
+        : 'Export it again when it is quiet';
+    return [
+      `the export was written, but the subtree changed meanwhile and consistency was not proved${reason}, so znodes may be missing or outdated. ${advice}, or accept such an export with --no-consistent`,
+    ];
+  }
+
+  const usesDefault = task.verb === 'diff' && task.strict === undefined;
+  if (!usesDefault || !result.warnings?.some(({ kind }) => failsComparison(kind, undefined))) return [];
+  return [
+    'the passwords in some ACLs may differ, because their digest hashes are hidden. Use credentials with ADMIN permission, or accept hidden hashes with --no-strict',
+  ];
 }
 
 export async function addFailureHints(

@@ -6,7 +6,7 @@ import { addHelpExamples, type HelpExample } from '#app/shared/cli/help-examples
 const EXAMPLES: Readonly<Record<string, readonly HelpExample[]>> = {
   export: [
     ['Back up /app to a compressed file', 'zooscope export zk-1:2181 /app -o app.jsonl.gz'],
-    ['Export one state of a busy subtree', 'zooscope export zk-1:2181 /app -o app.jsonl --consistent'],
+    ['Keep no file unless it shows one state', 'zooscope export zk-1:2181 /app -o app.jsonl --consistent'],
     ['Download a Solr configset', 'zooscope export zk-1:2181 /solr/configs/shop --format dir -o shop'],
     ['Export an earlier state from a data directory', 'zooscope export ./data /app -o app.jsonl --at yesterday'],
   ],
@@ -50,8 +50,8 @@ const EXIT_CODES = `Exit codes: 0 success, 1 some znodes failed or were skipped 
 progress), 4 stopped and cannot be resumed, 130 interrupted.`;
 
 const DIFF_EXIT_CODES = `Exit codes: 0 no visible differences, 1 differences found, some znodes are
-unreadable or, with --strict, could not be compared in full, 2 usage error,
-4 stopped early, 130 interrupted.`;
+unreadable, have hidden digest hashes or, with --strict, could not be compared
+in full, 2 usage error, 4 stopped early, 130 interrupted.`;
 
 const ADVANCED_FLAGS = new Set(
   `--accept-acl --inherit-acl --no-acl --keep-counters --archive --no-archive --skip-ignored --subpath --allow-edited

@@ -196,8 +196,10 @@ async function hasLines(log: AppendOnlyLog, minLines: number): Promise<boolean> 
 async function computeJobKey({ task, settings, networks = [] }: TransferCommand): Promise<string> {
   const { acl, ephemerals, inheritAcl } = settings;
   const files = await Promise.all(listTaskFiles(task).map(fingerprint));
+  // `--no-consistent` writes the same unfinished file, so it can be added to `--resume`.
+  const isUnchecked = task.verb === 'export' && task.consistent === false;
   const identity = [
-    { ...task, yes: undefined, ignoresRecursive: undefined },
+    { ...task, yes: undefined, ignoresRecursive: undefined, ...(isUnchecked && { consistent: undefined }) },
     { acl, ephemerals, inheritAcl },
     files,
     ...(networks.some((network) => network !== undefined) ? networks : []),

@@ -5,6 +5,7 @@ import { stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { Readable } from 'node:stream';
 import { UsageError } from '#core/model/errors.ts';
+import type { ConsistencyMode } from '#core/model/export-consistency.ts';
 import { Trash } from '#platform/files/trash.ts';
 import { wrapOutputWithDraft } from '#platform/transfer/draft-output.ts';
 import { createFolderExportOutput, rejectNonEmptyFolder } from '#platform/transfer/folder-output.ts';
@@ -73,7 +74,7 @@ export async function prepareTransferJobSpec(
         from: await openSource(task.from),
         to: isResuming ? output : wrapOutputToIgnorePartialExport(output),
         format: task.format,
-        consistency: task.consistent ? 'require' : 'off',
+        consistency: toConsistencyMode(task.consistent),
       };
     }
     case 'import':
@@ -124,6 +125,11 @@ export async function prepareTransferJobSpec(
   }
 }
 
+function toConsistencyMode(consistent: boolean | undefined): ConsistencyMode {
+  if (consistent === undefined) return 'try';
+  return consistent ? 'require' : 'off';
+}
+
 async function createExportOutput(
   task: Extract<TransferOperationAndOperands, { verb: 'export' }>,
   dryRun: boolean,
@@ -142,7 +148,7 @@ async function createExportOutput(
       overwrite: overwriteFile,
       removeExtra,
       trash,
-      isRewritable: task.consistent === true,
+      isRewritable: task.consistent !== false,
     });
   }
   if (dryRun && !overwriteFile) await rejectExistingFile(file);

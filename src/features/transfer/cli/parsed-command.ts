@@ -68,7 +68,8 @@ export type TransferOperationAndOperands =
         readonly compression: ExportCompression;
         readonly overwriteFile: boolean;
         readonly format?: ExportFormat;
-        readonly consistent?: true;
+        /** True requires consistency, and false does not try for it. */
+        readonly consistent?: boolean;
         readonly yes?: true;
       })
   | (TransferOptions & WriteOperands<'import', ExportFileArgument>)
@@ -91,8 +92,8 @@ export type TransferOperationAndOperands =
       readonly a: SubtreeOrExportFileArgument;
       readonly b: SubtreeOrExportFileArgument;
       readonly counters?: true;
-      /** Whether a znode that is not proven identical causes exit code 1. */
-      readonly strict?: true;
+      /** Whether a znode that is not proven identical causes exit code 1. See `failsComparison`. */
+      readonly strict?: boolean | undefined;
     });
 
 export interface TransferCommandSettings {

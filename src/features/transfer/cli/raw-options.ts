@@ -14,7 +14,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly format?: ExportFormat;
   readonly document?: number;
   readonly keys?: KeyLayout;
-  readonly consistent?: true;
+  readonly consistent?: boolean;
   readonly subpath?: string;
   readonly allowEdited?: true;
   readonly recursive?: true;
@@ -26,7 +26,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly acceptAcl?: true;
   readonly includeInUse?: true;
   readonly counters?: true;
-  readonly strict?: true;
+  readonly strict?: boolean;
   readonly yes?: true;
   readonly dryRun?: true;
   /** False if `--no-acl` is given. */

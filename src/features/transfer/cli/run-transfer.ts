@@ -22,7 +22,7 @@ import { assertOriginalsExist } from './check-originals.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { createPlanCheck } from './confirm-plan.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
-import { addFailureHints, formatConflictAdvice } from './failure-hints.ts';
+import { addFailureHints, describeUnprovedResult, formatConflictAdvice } from './failure-hints.ts';
 import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
@@ -218,6 +218,7 @@ function printWarningsAndFailure(
       stderr(`zooscope: warning: ${text}\n`);
   if (!settings.quiet) for (const text of listCautions(command, jobResult, hasArchive)) stderr(`zooscope: ${text}\n`);
   for (const text of listSkippedAclHints(jobResult)) stderr(`zooscope: ${text}\n`);
+  for (const text of describeUnprovedResult(task, jobResult)) stderr(`zooscope: ${text}\n`);
   if (failure !== null && state === 'stopped')
     stderr(`zooscope: ${toSingleLine(failure.message)}${formatConflictAdvice(command, jobResult, hasArchive)}\n`);
 }

@@ -5,6 +5,7 @@
 import { formatByteSize, formatCount, formatElapsedTime } from '#core/base/units.ts';
 import { countUncompared, formatWarningPaths, type JobWarningKind } from '#core/model/job-warnings.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
+import { failsComparison } from '#core/model/strict-comparison.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
@@ -156,8 +157,9 @@ export function formatTransferItem(
   if (action === 'leave')
     return isListedSkip(item, task, dryRun) ? `skipped  ${name}  ${formatReason(reason, message)}` : null;
   if (action === 'same') {
-    const unknown = item.warnings?.map((each) => UNCOMPARED_REASONS[each]).join();
-    return unknown && task.verb === 'diff' && task.strict ? `unknown    ${name}  ${unknown}` : null;
+    const unknown =
+      task.verb === 'diff' ? item.warnings?.find((each) => failsComparison(each, task.strict)) : undefined;
+    return unknown === undefined ? null : `unknown    ${name}  ${UNCOMPARED_REASONS[unknown]}`;
   }
   const detail = [
     differences.map((each) => DIFFERENCE_LABELS[each]).join(', '),
@@ -241,7 +243,7 @@ function formatSummary(end: JobResult, options: TextTransferReportOptions, isRes
     ...(task.verb === 'export' ? formatLocalFileChanges(end.localFiles, task.file) : []),
     ...formatCounterSummary(task, end.counters, { dryRun, isUndo }).map((line) => `  ${line}`),
     ...formatZxids(end, options),
-    ...formatChangesDuringRun(end, task),
+    ...formatChangesDuringRun(end),
     ...formatExpiredSessions(end),
     ...(isResumable ? formatResumeHint(end, options) : []),
   ];
@@ -290,12 +292,9 @@ function formatZxids({ consistency, zxidBefore, zxidAfter }: JobResult, options:
   return [`  read from zxid ${formatHexId(zxidBefore)} to ${formatHexId(zxidAfter)}`];
 }
 
-function formatChangesDuringRun({ changed }: JobResult, task: TransferOperationAndOperands): string[] {
+function formatChangesDuringRun({ changed }: JobResult): string[] {
   if (changed === 0) return [];
-
-  const suggestsConsistent = task.verb === 'export' && (task.format ?? 'dir') === 'dir';
-  const hint = suggestsConsistent ? '. Use --consistent to get one' : '';
-  return [`  ${formatNodeCount(changed)} changed during the run, so the result is not a consistent snapshot${hint}`];
+  return [`  ${formatNodeCount(changed)} changed during the run, so the result is not a consistent snapshot`];
 }
 
 function formatExpiredSessions({ progress: { sessionsLost } }: JobResult): string[] {
