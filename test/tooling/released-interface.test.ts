@@ -1,5 +1,5 @@
 /**
- * Checks that the public interface of each release still exists. The interop test of the same name also runs the
+ * Checks that the documented interface of the last release still exists. The interop test of the same name also runs the
  * commands.
  */
 
@@ -10,18 +10,18 @@ import {
   listConsoleCommandsAndOptions,
   listLibraryExports,
 } from '../support/released-interface/declared.ts';
-import { findReleasedApiEntriesNowMissing } from '../support/released-interface/recording.ts';
+import { findMissingLines } from '../support/released-interface/recording.ts';
 
 test('the command line accepts every released command, argument, flag and choice', () => {
-  expect(findReleasedApiEntriesNowMissing('cli', listCliCommandsAndOptions())).toEqual([]);
+  expect(findMissingLines('cli', listCliCommandsAndOptions())).toEqual([]);
 });
 
 test('the console accepts every released command, argument and flag', () => {
-  expect(findReleasedApiEntriesNowMissing('console', listConsoleCommandsAndOptions())).toEqual([]);
+  expect(findMissingLines('console', listConsoleCommandsAndOptions())).toEqual([]);
 });
 
 test('zooscope/client exports every released function, class and constant', () => {
-  expect(findReleasedApiEntriesNowMissing('library', listLibraryExports())).toEqual([]);
+  expect(findMissingLines('library', listLibraryExports())).toEqual([]);
 });
 
 /** This test has no effect at run time. If a type is missing, the type checker reports an error. */

@@ -1,7 +1,4 @@
-/**
- * Tests backward compatibility. Scripts and programs written for a release must get the same exit codes, JSON keys and
- * object members.
- */
+/** Checks that the documented exit codes, JSON keys and object members of the last release still exist. */
 
 import { execFile } from 'node:child_process';
 import { cpSync, writeFileSync } from 'node:fs';
@@ -11,105 +8,29 @@ import * as library from '#hosts/library/client.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone, type ServerGroupHandle } from '../../support/embedded.ts';
 import { pickFreePort } from '../../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
-import { findReleasedApiEntriesNowMissing, listJsonShapeEntries } from '../../support/released-interface/recording.ts';
+import {
+  findMissingLines,
+  listJsonShape,
+  readRecording,
+  saveCurrentInterface,
+} from '../../support/released-interface/recording.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../../..');
 
-/**
- * The CLI commands to run, in order. ZK stands for the server's address, ENSEMBLE for those of three servers,
- * MEMBER for a fourth that is not running, and CLOSED for a closed port. Backticks enclose an argument that contains
- * spaces. The recordings refer to positions in this list, so only append to it.
- */
-const COMMANDS = [
-  'export ZK /app -o app.jsonl --json',
-  'export ZK /app -o app.jsonl --json',
-  'export ZK /missing -o missing.jsonl --json',
-  'import app.jsonl ZK /imported --dry-run --json',
-  'import app.jsonl ZK /imported --json',
-  'import nothing.jsonl ZK /imported --json',
-  'diff app.jsonl ZK /imported --json',
-  'copy ZK /app ZK /copied --json',
-  'sh ZK --json -c `set /copied/config changed`',
-  'diff ZK /app ZK /copied --json',
-  'copy ZK /app ZK /copied --policy stop --json',
-  'copy ZK /app ZK /copied --policy overwrite --restart --json',
-  'move ZK /copied ZK /moved --json',
-  'delete ZK /moved --json',
-  'delete ZK /moved --recursive --yes --json',
-  'find ZK /app --value db-7 --json',
-  'find ZK /app --value nowhere --json',
-  'du ZK /app --json',
-  'locks ZK /locks --json',
-  'sessions ZK --watches --json',
-  'who ZK /owned --json',
-  'who ZK /missing --json',
-  'lens ZK --json',
-  'check ZK --json',
-  'check CLOSED --timeout 1 --json',
-  'monitor ZK --count 1 --json',
-  'rules',
-  'log data --limit 20 --values --json',
-  'inspect data --json',
-  'connections import team.json',
-  'connections list --json',
-  'lab check wrong.lab',
-  'sh ZK --json -c `ls /app` -c `ls -s /app` -c `get -s /app/config` -c `stat /app` -c `getAcl /app`',
-  'sh ZK --json -c `create /new 1` -c `set /new 2` -c `setAcl /new world:anyone:cdra` -c `delete /new`',
-  'sh ZK --json -c `json_get /app/config host` -c `json_set /app/config port 1 int` -c `undo --list` -c undo',
-  'sh ZK --json --yes -c `cp -r /app /cp` -c `mv /cp /mv` -c `deleteall /mv`',
-  'sh ZK --json get /missing',
-  'sh ZK --read-only create /refused',
-  'sh ZK unknown_command',
-  'sh CLOSED --timeout 1 ls /',
-  'export --unknown-flag',
-  'unknown-command',
-  '--version',
-  'sh ZK --json -c `create /undone 1` -c undo',
-  'sh ZK --json --yes -c `create -p /undone/a/b 1` -c undo',
-  'sh ZK --json -c `create -s /undone- 1` -c undo',
-  'sh ZK --json -c `create -e /undone 1` -c undo',
-  'sh ZK --json --yes -c `set -p /undone/a 1` -c undo',
-  'sh ZK --json --yes -c `cp -r /app /undone` -c undo',
-  'sh ZK --json --yes -c `txn "create /undone 1" "set /app 2"` -c undo',
-  'sh ZK --json --yes -c `mv /app /undone` -c undo',
-  'backup run data --to archive --json',
-  'backup run ZK --to exports --json',
-  'backup list archive --json',
-  'backup list missing --json',
-  'backup verify archive --json',
-  'backup restore archive --to restored --json',
-  'backup restore archive --to restored --json',
-  'cluster status ENSEMBLE --json',
-  'cluster can-stop ENSEMBLE --server 1 --json',
-  'cluster restart ENSEMBLE --dry-run --json',
-  'cluster add ENSEMBLE --member MEMBER --dry-run --json',
-  'cluster remove ENSEMBLE --server 3 --dry-run --json',
-  'cluster status CLOSED --timeout 1 --json',
-  'top --pcap client.pcap --json',
-  'top --data-dir data --json',
-  'diagnose logs.tar.gz --json',
-  'diagnose wrong.lab --json',
-  'create ZK /basic/key 1 -p --json',
-  'create ZK /basic/key 1 --json',
-  'set ZK /basic/key 2 --json',
-  'get ZK /basic/key --json',
-  'get ZK /missing --json',
-  'stat ZK /basic/key --json',
-  'ls ZK /basic -l --json',
-  'tree ZK /basic --json',
-  'export ZK /basic --format dir -o basic --json',
-  'export ZK /basic --format yaml -o basic.yml --json',
-  'export ZK /basic --consistent -o basic.jsonl --json',
-  'import basic.yml ZK /config/basic --format yaml -p --json',
-  'create ZK /imported/key 1',
-  'import basic ZK /imported --policy overwrite --remove-extra --exclude *.tmp --yes --archive undo.jsonl --json',
-  'import undo.jsonl ZK /imported --policy unchanged --remove-extra --yes --json',
-  'du ZK / --sample --json',
-  'formats add plain --decoder cat --encoder cat',
-  'formats list --json',
-  'get ZK /basic/key --format plain --json',
-  'formats remove plain',
-];
+interface RecordedCommand {
+  readonly command: string;
+  /** The indented lines below the command, which are its exit code and its JSON keys. */
+  readonly expected: string[];
+}
+
+function readRecordedCommands(): RecordedCommand[] {
+  const commands: RecordedCommand[] = [];
+  for (const line of readRecording('commands')) {
+    if (line.startsWith(' ')) commands.at(-1)!.expected.push(line.trim());
+    else commands.push({ command: line, expected: [] });
+  }
+  return commands;
+}
 
 let servers: ServerGroupHandle;
 let ensemble: ServerGroupHandle;
@@ -175,14 +96,22 @@ test('each command keeps its exit code, its JSON keys and their types', async ()
     ['CLOSED', `127.0.0.1:${await pickFreePort()}`],
   ]);
 
-  const entries: string[] = [];
-  for (const [index, command] of COMMANDS.entries()) {
+  const current: string[] = [];
+  for (const { command, expected } of readRecordedCommands()) {
     const args = [...command.matchAll(/`([^`]*)`|\S+/g)].map(([arg, quoted]) => quoted ?? arg);
     const { exitCode, stdout } = await runCli(args.map((arg) => addresses.get(arg) ?? arg));
-    const keys = args.includes('--json') ? parseDocuments(stdout).flatMap((value) => listJsonShapeEntries(value)) : [];
-    entries.push(`#${index} ${command} exits with ${exitCode}`, ...keys.map((key) => `#${index} ${args[0]} ${key}`));
+    const keys = args.includes('--json') ? parseDocuments(stdout).flatMap((value) => listJsonShape(value)) : [];
+    const actual = [`exits with ${exitCode}`, ...new Set(keys.toSorted())];
+
+    expect
+      .soft(
+        expected.filter((line) => !actual.includes(line)),
+        `missing from "${command}"`,
+      )
+      .toEqual([]);
+    current.push(command, ...actual.map((line) => `  ${line}`));
   }
-  expect(findReleasedApiEntriesNowMissing('commands', entries)).toEqual([]);
+  saveCurrentInterface('commands', current);
 });
 
 function listMembers(name: string, value: object): string[] {
@@ -210,5 +139,5 @@ test('the objects of zooscope/client keep their members', async () => {
   };
   const lock = await library.acquireLock(zk, '/lock');
   const entries = Object.entries(objects).flatMap(([name, value]) => listMembers(name, value));
-  expect(findReleasedApiEntriesNowMissing('objects', [...entries, ...listMembers('lock', lock)])).toEqual([]);
+  expect(findMissingLines('objects', [...entries, ...listMembers('lock', lock)])).toEqual([]);
 });

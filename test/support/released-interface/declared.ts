@@ -7,7 +7,6 @@ import * as library from '#hosts/library/client.ts';
 import { parseCommandUsage } from '#features/console/service/usage.ts';
 import { ALL_CONSOLE_COMMANDS } from '#features/console/service/commands/registry.ts';
 
-/** Lists the CLI's commands, and the options that their help shows. */
 export function listCliCommandsAndOptions(): string[] {
   const parse = vi.spyOn(Command.prototype, 'parse');
   try {
@@ -24,7 +23,7 @@ function listCommandEntries(command: Command, prefix: string): string[] {
     entries.push(`${prefix} argument ${index + 1}`);
     if (!argument.required) entries.push(`${prefix} argument ${index + 1} is optional`);
   });
-  for (const option of command.options.filter(({ hidden }) => !hidden)) {
+  for (const option of command.options) {
     const value = option.required ? ' <value>' : option.optional ? ' [value]' : '';
     for (const flag of [option.short, option.long].filter((name) => name !== undefined)) {
       entries.push(`${prefix} ${flag}${value}`);

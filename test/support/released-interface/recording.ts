@@ -1,46 +1,33 @@
-/**
- * Compares the public interface of this checkout with the recordings of the releases in test/vectors/interface.
- * Commands, flags and exports may be added, but none may be removed.
- */
+/** Reads the recording of the last release's documented interface. test/vectors/README.md describes it. */
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 
-const DIRECTORY = join(import.meta.dirname, '../../vectors/interface');
+const RECORDING_FOLDER = join(import.meta.dirname, '../../vectors/interface');
+const CURRENT_FOLDER = join(import.meta.dirname, '../../../out/interface');
 
-/** The recorded releases, oldest first. Each recording has only the entries that the earlier ones lack. */
-const RELEASES = ['30fd990d', '8cececce', 'bce83a69', '71799958', 'b38d5c57', '31b51295', 'c20a31a3', '6bc0b530'];
+export const readRecording = (name: string): string[] =>
+  readFileSync(join(RECORDING_FOLDER, `${name}.txt`), 'utf8')
+    .split('\n')
+    .filter(Boolean);
 
-const getRecordingFile = (release: string, name: string): string => join(DIRECTORY, release, `${name}.txt`);
-
-const readEntries = (releases: readonly string[], name: string): string[] =>
-  releases.flatMap((release) => readFileSync(getRecordingFile(release, name), 'utf8').split('\n').filter(Boolean));
-
-/**
- * Checks backward compatibility. It compares `entries` with the recorded public interface of the releases, and returns
- * the recorded entries that are now missing. test/vectors/README.md explains how to make a recording.
- */
-export function findReleasedApiEntriesNowMissing(name: string, entries: readonly string[]): string[] {
-  const current = new Set(entries);
-  const recordedRelease = process.env['ZOOSCOPE_RECORD_INTERFACE'];
-  if (recordedRelease === undefined) return readEntries(RELEASES, name).filter((entry) => !current.has(entry));
-
-  if (!RELEASES.includes(recordedRelease)) throw new Error(`Add ${recordedRelease} to RELEASES before you record it.`);
-  const earlier = new Set(readEntries(RELEASES.slice(0, RELEASES.indexOf(recordedRelease)), name));
-  const file = getRecordingFile(recordedRelease, name);
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, [...current].flatMap((entry) => (earlier.has(entry) ? [] : `${entry}\n`)).join(''));
-  return [...earlier].filter((entry) => !current.has(entry));
+/** Saves the interface of this checkout, from which a release takes the lines for its new names. */
+export function saveCurrentInterface(name: string, lines: readonly string[]): void {
+  mkdirSync(CURRENT_FOLDER, { recursive: true });
+  writeFileSync(join(CURRENT_FOLDER, `${name}.txt`), `${lines.join('\n')}\n`);
 }
 
-/**
- * Describes the shape of a JSON value. It lists the path of every key, and the type of every value that is not null.
- */
-export function listJsonShapeEntries(value: unknown, path = '$'): string[] {
+/** Returns the lines of the recording that `current` lacks. */
+export function findMissingLines(name: string, current: readonly string[]): string[] {
+  saveCurrentInterface(name, current.toSorted());
+  return readRecording(name).filter((line) => !current.includes(line));
+}
+
+/** Lists the path of every key in a JSON value, and the type of every value that is neither null nor an object. */
+export function listJsonShape(value: unknown, path = '$'): string[] {
   if (value === null) return [path];
-  if (Array.isArray(value)) {
-    return [path, `${path}: array`, ...value.flatMap((item) => listJsonShapeEntries(item, `${path}[]`))];
-  }
+  if (Array.isArray(value))
+    return [path, `${path}: array`, ...value.flatMap((item) => listJsonShape(item, `${path}[]`))];
   if (typeof value !== 'object') return [path, `${path}: ${typeof value}`];
-  return [path, ...Object.entries(value).flatMap(([key, item]) => listJsonShapeEntries(item, `${path}.${key}`))];
+  return [path, ...Object.entries(value).flatMap(([key, item]) => listJsonShape(item, `${path}.${key}`))];
 }
