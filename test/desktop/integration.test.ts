@@ -251,7 +251,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     // a minute.
     await retryUntilPasses(async () => {
       await callBackend(page, 'cluster.status', { connectionId });
-      expect((await callBackend(page, 'health.state', { connectionId })).alarms).toHaveLength(1);
+      expect((await callBackend(page, 'health.state', { connectionId })).alerts).toHaveLength(1);
     }, 90_000);
     expect(await notifications.click('orders')).toContain('/zookeeper');
     await expectWindowInFront(session);

@@ -117,7 +117,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     await click('Silence for 1 hour');
     await page.getByText('Unsilence (silenced until').waitFor();
     expect(await findAxeViolations(page)).toEqual([]);
-    await captureScreenshotVariants(app, page, 'health-alarm');
+    await captureScreenshotVariants(app, page, 'health-alert');
 
     await showSection('Metrics');
     await page.getByRole('slider').waitFor();

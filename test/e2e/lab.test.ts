@@ -111,7 +111,7 @@ describeWithPrerequisites(['chromium'], 'the Lab', () => {
       await waitForServing('3 of 3');
       const api = await app.api();
       const [{ connectionId = '' } = {}] = await api.call('connections.list', {});
-      expect((await api.call('health.state', { connectionId })).alarms.map(({ code }) => code)).not.toContain(
+      expect((await api.call('health.state', { connectionId })).alerts.map(({ code }) => code)).not.toContain(
         'elections',
       );
       expect(await findAxeViolations(page)).toEqual([]);

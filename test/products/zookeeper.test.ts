@@ -40,16 +40,16 @@ async function listFindings(recorder: ProductZnodeRecorder): Promise<string[] | 
 
 test.each([
   ['3.4.14', 'unknown release 3.5', 'unknown release 3.5'],
-  ['3.5.10', 'fine', 'fine'],
+  ['3.5.10', 'ok', 'ok'],
 ])(
   'the check-up of a healthy %s ensemble passes only what that release reports',
   async (version, memory, voters) => {
     await using group = await startApacheReleaseEnsemble(version, { servers: 3 });
     const results = await runLiveHealthCheck(group.connectString);
-    expect(results).toMatchObject({ leader: 'fine', down: 'fine', lag: 'fine', consistency: 'fine', memory, voters });
+    expect(results).toMatchObject({ leader: 'ok', down: 'ok', lag: 'ok', consistency: 'ok', memory, voters });
     for (const point of ['errors', 'fsync', 'sessions', 'snapshots'])
       expect(results[point]).toBe('unknown release 3.6');
-    expect(results).toMatchObject({ settings: 'fine', words: 'fine', version: 'warning inferred' });
+    expect(results).toMatchObject({ settings: 'ok', words: 'ok', version: 'warning inferred' });
   },
   TIMEOUT_MS,
 );
@@ -104,9 +104,9 @@ test(
     const leader = await group.leader();
     expect(await leader.fourLetterWord('envi')).not.toContain('os.memory');
     expect(await runLiveHealthCheck(group.connectString)).toMatchObject({
-      memory: 'fine',
-      errors: 'fine',
-      sessions: 'fine',
+      memory: 'ok',
+      errors: 'ok',
+      sessions: 'ok',
       fsync: expect.stringMatching(/^(fine|warning)/),
       version: 'unknown advisories',
     });

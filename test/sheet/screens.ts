@@ -96,7 +96,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       clickButton(traffic.analyse),
       waitForVisibleText(traffic.paths.title),
     ],
-    alerts: [({ page }) => page.getByRole('tab', { name: englishMessages.health.alarms.title }).click()],
+    alerts: [({ page }) => page.getByRole('tab', { name: englishMessages.health.alerts.title }).click()],
     checks: [
       ({ page }) => page.getByRole('tab', { name: englishMessages.health.checkup.title }).click(),
       clickButton(englishMessages.health.checkup.run),

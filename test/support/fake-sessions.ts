@@ -9,9 +9,9 @@ const createSession = (session: bigint, overrides: Partial<ClientSession>): Clie
   who: null,
   whoFromPath: false,
   address: null,
-  says: null,
+  hostFromData: null,
   server: 'zk1:2181',
-  beganOn: 'zk1:2181',
+  originServer: 'zk1:2181',
   connected: true,
   sinceMs: nowMs() - 3_600_000,
   lastOperation: 'PING',
@@ -31,7 +31,7 @@ const createSession = (session: bigint, overrides: Partial<ClientSession>): Clie
 export const createFakeClientSessions = (): ClientSession[] => [
   createSession(0x1000a1f3c5e0041n, {
     who: 'worker-7',
-    says: '10.0.5.21',
+    hostFromData: '10.0.5.21',
     server: null,
     connected: false,
     sinceMs: null,

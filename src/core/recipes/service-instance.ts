@@ -22,7 +22,7 @@ export interface DiscoveredServiceInstance {
   /** The registration time as Unix time in milliseconds, or null if it is not recorded. */
   readonly registeredMs: number | null;
   /** The fields of the payload, or the query parameters of a Dubbo URL, as text. */
-  readonly says: readonly (readonly [name: string, value: string])[];
+  readonly metadata: readonly (readonly [name: string, value: string])[];
 }
 
 /** Parses a znode as a service instance. Returns null if it is not a service registration. */
@@ -49,7 +49,7 @@ export function parseServiceInstance({ name, value }: RecipeChildNode): Discover
     // Spring Cloud and Dubbo ignore the `enabled` field. Only Curator's own ServiceProvider reads it.
     enabled: framework === 'Spring Cloud' ? isUp(attributes) : framework === 'Dubbo' || enabled !== false,
     registeredMs: typeof at === 'number' ? at : null,
-    says: attributes,
+    metadata: attributes,
   };
 }
 
@@ -64,7 +64,7 @@ function identifyFramework(payload: unknown): DiscoveredServiceInstance['framewo
  * Whether a Spring Cloud instance accepts requests. ZookeeperServiceInstanceListSupplier skips an instance with any
  * status other than UP.
  */
-function isUp(attributes: DiscoveredServiceInstance['says']): boolean {
+function isUp(attributes: DiscoveredServiceInstance['metadata']): boolean {
   const [, status = ''] = attributes.find(([name]) => name === 'metadata.instance_status') ?? [];
   return status.trim() === '' || status.toUpperCase() === 'UP';
 }
@@ -88,7 +88,7 @@ function parseGenericInstance(
     address: `${host}:${String(port)}`,
     enabled: true,
     registeredMs: null,
-    says: flattenPayload(payload),
+    metadata: flattenPayload(payload),
   };
 }
 
@@ -125,6 +125,6 @@ function parseDubboUrl(name: string): DiscoveredServiceInstance | null {
     address,
     enabled,
     registeredMs: Number.isFinite(stamp) ? stamp : null,
-    says: attributes,
+    metadata: attributes,
   };
 }

@@ -48,7 +48,7 @@ export const RecipeParticipantDetails = v.object({
       address: v.string(),
       /** Whether the instance currently accepts requests. */
       enabled: v.boolean(),
-      says: v.array(v.object({ name: v.string(), value: v.string() })),
+      metadata: v.array(v.object({ name: v.string(), value: v.string() })),
       /** The framework that registered the instance through Curator. */
       framework: v.optional(v.picklist(['Spring Cloud', 'Dubbo'])),
     }),

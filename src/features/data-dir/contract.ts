@@ -165,7 +165,7 @@ export const DataDirInspection = v.object({
       name: v.string(),
       kind: v.picklist(['snapshot', 'log']),
       bytes: CountSchema,
-      sound: v.boolean(),
+      valid: v.boolean(),
       firstZxid: Int64Schema,
       lastZxid: v.nullable(Int64Schema),
       /** The number of znodes in a snapshot, or of transactions in a log. */

@@ -37,7 +37,7 @@ export type HealthAlert = v.InferOutput<typeof HealthAlert>;
 export const AlertTransition = v.object({
   state: v.picklist(['firing', 'resolved']),
   atMs: v.number(),
-  alarm: HealthAlert,
+  alert: HealthAlert,
 });
 export type AlertTransition = v.InferOutput<typeof AlertTransition>;
 
@@ -104,7 +104,7 @@ export const HealthMonitorState = v.object({
   atMs: v.nullable(v.number()),
   /** The time since which the ensemble has been monitored without interruption and without any alert. */
   quietSinceMs: v.nullable(v.number()),
-  alarms: v.array(HealthAlert),
+  alerts: v.array(HealthAlert),
   /** The alerts whose threshold is exceeded, but not yet for the required duration. */
   pending: v.array(HealthAlert),
   /** The servers that do not report their metrics. */
@@ -152,8 +152,8 @@ export type Forecast = v.InferOutput<typeof Forecast>;
 
 export const HealthCheckResult = v.object({
   point: v.string(),
-  /** The highest severity among the findings, or `fine` or `unknown` if there are none. */
-  state: v.picklist([...SEVERITIES, 'fine', 'unknown']),
+  /** The highest severity among the findings, or `ok` or `unknown` if there are none. */
+  state: v.picklist([...SEVERITIES, 'ok', 'unknown']),
   /** Why `state` is `unknown`. */
   reason: v.optional(
     v.picklist([

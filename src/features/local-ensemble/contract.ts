@@ -1,8 +1,7 @@
 /**
  * Defines the backend calls for local ensembles, which are ensembles that this app creates and runs.
  *
- * In released error codes and in the stored field `labId`, the word "lab" means a local ensemble. The fault injection
- * feature that is named Lab is a separate thing.
+ * The stored field `labId` is the ID of a local ensemble. The fault injection feature named Lab is a separate thing.
  */
 
 import * as v from 'valibot';

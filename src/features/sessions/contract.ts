@@ -47,13 +47,13 @@ export const ClientSession = v.object({
   /** The client's address, such as `10.0.5.17:40112`. Null if it is disconnected or no server reports it. */
   address: v.nullable(v.string()),
   /** The client's host according to the data of one of its ephemeral znodes, or null if the data names no host. */
-  says: v.nullable(v.string()),
+  hostFromData: v.nullable(v.string()),
   /** The server to which the client is connected, as `host:port` from the connect string. */
   server: v.nullable(v.string()),
   /**
    * The server that created the session, taken from the first byte of the session ID. The client may have moved since.
    */
-  beganOn: v.nullable(v.string()),
+  originServer: v.nullable(v.string()),
   /**
    * Whether the session is connected to a server. Null if this is unknown, because the servers' connection lists may be
    * incomplete.

@@ -30,7 +30,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a continuous backup of an Apac
       return [state, ...findings.map(({ code }) => code)].join(' ');
     };
     const patience = { timeout: 90_000, interval: 1_000 };
-    await expect.poll(check, patience).toBe('fine');
+    await expect.poll(check, patience).toBe('ok');
     await source.kill();
     expect(await check()).toBe('wrong backupSourceDown');
     await source.start();

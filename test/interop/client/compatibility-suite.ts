@@ -253,8 +253,8 @@ function defineReadingTests(context: SuiteContext): void {
     expect(takesWrites).toBe(true);
     const { points } = await user.app.call('health.check', { connectionId: user.connectionId });
     expect(points.filter(({ state }) => state === 'error')).toEqual([]);
-    expect(points.filter(({ state }) => state === 'fine').length).toBeGreaterThan(3);
-    expect((await user.app.call('health.state', { connectionId: user.connectionId })).alarms).toEqual([]);
+    expect(points.filter(({ state }) => state === 'ok').length).toBeGreaterThan(3);
+    expect((await user.app.call('health.state', { connectionId: user.connectionId })).alerts).toEqual([]);
   });
 }
 

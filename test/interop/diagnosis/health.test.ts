@@ -217,7 +217,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
     onTestFinished(() => void run.child.kill('SIGKILL'));
 
     await pollUntilValueAvailable(
-      'the alarm of the probe',
+      'the alert of the probe',
       () => titles.includes(`${proxyAddress} appears to be online but does not deliver watch events`),
       40_000,
     );
@@ -230,7 +230,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health ch
 
     await leader.kill();
     await pollUntilValueAvailable(
-      'the alarm of the leader',
+      'the alert of the leader',
       () =>
         readFileSync(join(home, 'paged'), 'utf8').includes(`:${leader.clientPort} is down`) &&
         run.out().includes('was elected leader'),

@@ -58,7 +58,7 @@ function createClient({ acls = {}, product = 'zookeeper', czxid = 0n }: HealthCh
   } as unknown as ZooKeeper;
 }
 
-/** Returns the result of each check as text, such as `fine`, `error inferred` or `unknown release 3.6`. */
+/** Returns the result of each check as text, such as `ok`, `error inferred` or `unknown release 3.6`. */
 export function summarizeHealthCheckReport({ points }: HealthCheckReport): Record<string, string> {
   return Object.fromEntries(
     points.map(({ point, state, reason, needs, confidence }) => [

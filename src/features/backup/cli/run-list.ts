@@ -9,9 +9,13 @@ import { backupArchiveErrors } from '../contract/archive-errors.ts';
 import { isDamaged, isFileSourceKind, lacksLogs, listArchivedFiles } from '../core/manifest.ts';
 import { computeRecoveryOverview, type RecoveryOverview } from '../core/recovery-windows.ts';
 import { readArchiveState, type ArchiveState } from '../node/archive-documents.ts';
+import type { RunStatus } from '../core/run-status.ts';
 import { isRunActive } from '../node/run-liveness.ts';
 import { formatArchive } from './format-archive.ts';
 import type { ListTask } from './list-command.ts';
+
+/** Leaves out the hook's progress, which only the next run needs. */
+const toStatusReport = ({ hookedSerial: _forTheNextRun, ...status }: RunStatus) => status;
 
 function toReport({ manifest, status, verification }: ArchiveState, overview: RecoveryOverview) {
   const files = listArchivedFiles(manifest);
@@ -47,7 +51,7 @@ function toReport({ manifest, status, verification }: ArchiveState, overview: Re
       consistentZxid,
     })),
     running: isRunActive(status, Date.now()),
-    status,
+    status: status && toStatusReport(status),
     lastVerification: verification?.results.at(-1) ?? null,
     lastVerifiedRestore: verification?.lastVerified ?? null,
   };

@@ -9,7 +9,6 @@ import type { Finding } from '#app/shared/contract/finding.ts';
 import { formatIncompleteLines } from '#core/model/completeness.ts';
 import { formatConfidenceLabel } from '#core/model/confidence.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { TONE_BY_SEVERITY } from '#core/model/severity.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { explainIncompleteConnectionList } from '../../sessions/cli/format-sessions.ts';
@@ -92,7 +91,6 @@ export function toLockJson(item: DetectedRecipe, findings: readonly Finding[]): 
     findingDetails: related.map(({ code, severity, confidence }) => ({
       code,
       severity,
-      tone: TONE_BY_SEVERITY[severity],
       confidence,
     })),
   };

@@ -282,18 +282,18 @@ const toNameTableEntry = (node: string, read: NodeValues): RecipeParticipantDeta
   id: getZnodeName(node),
   address: parseAddressList(read.get(node)?.data)?.join(', ') ?? '',
   enabled: true,
-  says: [],
+  metadata: [],
 });
 
 function toServiceInstance(node: string, read: NodeValues): RecipeParticipantDetails['instance'] {
   const found = parseServiceInstance({ name: getZnodeName(node), value: read.get(node)?.data });
   if (found === null) return null;
-  const { id, address, enabled, says, framework } = found;
+  const { id, address, enabled, metadata, framework } = found;
   return {
     id,
     address,
     enabled,
-    says: says.map(([name, value]) => ({ name, value })),
+    metadata: metadata.map(([name, value]) => ({ name, value })),
     ...(framework && { framework }),
   };
 }

@@ -78,12 +78,12 @@ function formatProblem({
 /** Formats the inspection report: first whether a server would start, then the problems and the files. */
 export function formatDataDirInspection(inspection: DataDirInspection, spans: readonly ContiguousTxnRange[]): string {
   const { files, problems, skipped, whole } = inspection;
-  const rows = files.map(({ name, kind, bytes, sound, count, lastZxid }) => [
+  const rows = files.map(({ name, kind, bytes, valid, count, lastZxid }) => [
     escapeForDisplay(name),
     formatByteSize(bytes),
     kind === 'log' ? formatQuantity(count, 'transaction') : formatNodeCount(count),
     lastZxid === null ? '' : formatHexId(lastZxid),
-    sound ? 'valid' : 'CORRUPT',
+    valid ? 'valid' : 'CORRUPT',
   ]);
   return [
     formatVerdict(inspection),

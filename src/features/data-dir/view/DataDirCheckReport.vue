@@ -36,7 +36,7 @@ const columns = computed<TableColumn<DataDirInspection['files'][number]>[]>(() =
     mono: true,
     text: ({ name }) => escapeForDisplay(name),
   },
-  { key: 'sound', label: t('dataDir.columns.checksums'), width: '90px' },
+  { key: 'valid', label: t('dataDir.columns.checksums'), width: '90px' },
   {
     key: 'last',
     label: t('dataDir.changes.until'),
@@ -110,9 +110,9 @@ async function repair(): Promise<void> {
       :rows="inspection.files"
       :key-of="(file) => file.name"
     >
-      <template #sound="{ row }"
-        ><span :class="{ 'text-danger': !row.sound }">{{
-          t(row.sound ? 'dataDir.health.sound' : 'dataDir.health.damaged')
+      <template #valid="{ row }"
+        ><span :class="{ 'text-danger': !row.valid }">{{
+          t(row.valid ? 'dataDir.health.valid' : 'dataDir.health.damaged')
         }}</span></template
       >
     </DataTable>

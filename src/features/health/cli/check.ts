@@ -12,12 +12,11 @@ import {
   getHealthCheckDocsUrl,
 } from '../core/messages/format-findings.ts';
 import { runHealthCheck } from '../service/run-health-check.ts';
-import { TONE_BY_SEVERITY } from '#core/model/severity.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import type { HealthCommandOptions } from './command.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';
 
-const EXIT_CODES = { fine: 0, warning: 1, error: 3, unreachable: 4 };
+const EXIT_CODES = { ok: 0, warning: 1, error: 3, unreachable: 4 };
 
 export interface HealthCheckCommandDeps {
   readonly rules: AlertRulesConfig;
@@ -33,9 +32,8 @@ const formatCheckResultJson = (
 ): string =>
   toJsonOutputLine({
     point,
-    ...(state === 'fine' || state === 'unknown'
-      ? { state, severity: null }
-      : { state: TONE_BY_SEVERITY[state], severity: state }),
+    state,
+    severity: state === 'ok' || state === 'unknown' ? null : state,
     confidence,
     verified,
     checks: HEALTH_CHECK_TITLES[point as HealthCheckName],
@@ -44,7 +42,6 @@ const formatCheckResultJson = (
     source: findings[0] === undefined ? getHealthCheckDocsUrl(point) : getFindingDocsUrl(point, findings[0]),
     findings: findings.map(({ reasonKeyed: _forTheUi, ...finding }) => ({
       ...finding,
-      tone: TONE_BY_SEVERITY[finding.severity],
       ...formatHealthFinding(finding),
     })),
     ...(forecasts !== undefined && {
@@ -78,7 +75,7 @@ export async function runCheckCommand(
 
   const points = checkup.points.filter(({ point }) => !skip.includes(point));
   const count = (wanted: HealthCheckResult['state']): number => points.filter(({ state }) => state === wanted).length;
-  const summary = `Errors: ${count('error')}, warnings: ${count('warning')}, info: ${count('info')}, not checked: ${count('unknown')}, passed: ${count('fine')}`;
+  const summary = `Errors: ${count('error')}, warnings: ${count('warning')}, info: ${count('info')}, not checked: ${count('unknown')}, passed: ${count('ok')}`;
   const visiblePoints = points.filter(({ state }) => !isUnreachable || state !== 'unknown');
   const caveat = points.some(({ reason }) => reason === 'tolerance') ? 'Fault tolerance is not confirmed.\n' : '';
 
@@ -92,5 +89,5 @@ export async function runCheckCommand(
   if (count('error') > 0) return EXIT_CODES.error;
   const failsOnWarning = failOn !== 'error' && count('warning') > 0;
   const failsOnInfo = failOn === 'info' && count('info') > 0;
-  return failsOnWarning || failsOnInfo ? EXIT_CODES.warning : EXIT_CODES.fine;
+  return failsOnWarning || failsOnInfo ? EXIT_CODES.warning : EXIT_CODES.ok;
 }

@@ -239,10 +239,9 @@ export class HealthMonitorOutput {
     { firing, pending }: AlertTracker,
   ): string {
     const { sample, status, health, states } = evidence;
-    const servers = status.servers.map(({ server, reach, role, zxid }) => ({
+    const servers = status.servers.map(({ server, role, zxid }) => ({
       server,
-      reach,
-      // In the released `state`, only the role shows read-only mode.
+      // The manual defines `state` as `memberState` without the read-only mode.
       state: states.get(server) === 'readOnly' ? 'up' : states.get(server),
       memberState: states.get(server),
       role,

@@ -123,7 +123,7 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
       for (const rule of unmeasured) reportedUnmeasuredRules.add(rule);
       for (const change of outcome.notifications)
         outbox.send(createReceivers(deps), toAlertMessage(ensemble.name, change));
-      output.print(outcome, monitor.alarms, count !== Infinity);
+      output.print(outcome, monitor.alerts, count !== Infinity);
       if (sampleNumber >= count || output.isClosed) return 0;
       await cancellableSleep(nodeJsClock, interval, signal);
     }
@@ -139,7 +139,7 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
  * these problems, so they must be shown to the user immediately.
  */
 function findMonitoringGaps(
-  { serversWithoutMetrics, alarms }: HealthMonitor,
+  { serversWithoutMetrics, alerts }: HealthMonitor,
   { status }: AlertRuleInput,
 ): HealthFinding[] {
   const { members, servers } = status;
@@ -154,7 +154,7 @@ function findMonitoringGaps(
         ]
       : []),
     ...(members !== null && members.length > servers.length ? [createUnlistedFinding(status, members.length)] : []),
-    ...alarms.pending.filter(({ code }) =>
+    ...alerts.pending.filter(({ code }) =>
       ['probeRefused', 'noPath', 'unchecked', 'backupMissing', 'backupUnreadable'].includes(code),
     ),
   ];
@@ -171,11 +171,11 @@ export async function startMetricsServer(
   printMessage: HealthMonitorCommandDeps['printMessage'],
 ): Promise<Server> {
   const server = createServer(({ url = '' }, response) => {
-    const { rules, last, alarms } = monitor;
+    const { rules, last, alerts } = monitor;
     response.setHeader('content-type', 'text/plain; version=0.0.4; charset=utf-8');
     if (url.split('?')[0] !== '/metrics') response.writeHead(404).end('Not found. Metrics are served at /metrics\n');
     else if (last === null) response.writeHead(503).end('No metrics have been collected yet\n');
-    else response.end(formatHealthMetricsPage(rules, last, alarms.firing));
+    else response.end(formatHealthMetricsPage(rules, last, alerts.firing));
   });
   const port = await listenExclusively(server, { host: address.host, port: address.port }).catch((error: unknown) => {
     throw new UsageError(

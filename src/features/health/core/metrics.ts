@@ -37,7 +37,7 @@ const METRIC_TABLE = {
   elections: { unit: 'count', thin: 'sum', overall: 'total' },
   leaderless: { unit: 'ms', thin: 'sum', overall: 'total' },
   errors: { unit: 'count', thin: 'max', overall: 'total' },
-  processor: { unit: 'percent', thin: 'mean', overall: 'max' },
+  cpu: { unit: 'percent', thin: 'mean', overall: 'max' },
 } as const satisfies Record<string, HealthMetricDefinition>;
 
 export type HealthMetricName = keyof typeof METRIC_TABLE;

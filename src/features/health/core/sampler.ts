@@ -84,7 +84,7 @@ function computeMetricValues(
     packet: (100 * maxOrNaN(withoutNaN(packets))) / juteMaxBuffer,
     expired: getIncrease('stale_sessions_expired'),
     errors: sumOrNaN(withoutNaN(MNTR_ERROR_METRIC_NAMES.map(getMetric))),
-    processor: (100 * getIncrease('process_cpu_seconds_total')) / seconds,
+    cpu: (100 * getIncrease('process_cpu_seconds_total')) / seconds,
   };
 }
 

@@ -9,7 +9,6 @@ import type { Clock } from '#core/base/clock.ts';
 import type { AlertTransition, TestDeliveryResult } from '../contract.ts';
 import { formatConfidenceLabel } from '#core/model/confidence.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
-import { TONE_BY_SEVERITY } from '#core/model/severity.ts';
 import { createHealthFinding } from '../core/rules/create-finding.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { formatMetricValue } from '../core/units.ts';
@@ -33,7 +32,7 @@ class DeliveryError extends KeyedError {}
 /**
  * Builds the documented JSON payload that receivers get for an alert. Slack and Mattermost display its `text` field.
  */
-export function toAlertMessage(ensemble: string, { state, atMs, alarm: alert }: AlertTransition) {
+export function toAlertMessage(ensemble: string, { state, atMs, alert }: AlertTransition) {
   const { key, rule, code, severity, confidence, servers, paths, facts, sinceMs } = alert;
   const { title, why, next } = formatHealthFinding(alert);
   const duration = formatMetricValue(Math.max(0, atMs - sinceMs), 'ms');
@@ -54,7 +53,6 @@ export function toAlertMessage(ensemble: string, { state, atMs, alarm: alert }: 
     rule,
     code,
     severity,
-    tone: TONE_BY_SEVERITY[severity],
     confidence,
     servers,
     paths,
@@ -83,15 +81,14 @@ export function toAlertEnvironmentVariables({
   state,
   rule,
   severity,
-  tone,
   title,
   text,
 }: AlertMessage): Record<string, string> {
   return Object.fromEntries(
-    Object.entries({ ensemble, state, rule, severity, tone, title, text }).flatMap(([name, value]) =>
-      // `ZOOSCOPE_ALARM_` is the released prefix.
-      ['ZOOSCOPE_ALERT_', 'ZOOSCOPE_ALARM_'].map((prefix) => [prefix + name.toUpperCase(), toSingleLine(value)]),
-    ),
+    Object.entries({ ensemble, state, rule, severity, title, text }).map(([name, value]) => [
+      `ZOOSCOPE_ALERT_${name.toUpperCase()}`,
+      toSingleLine(value),
+    ]),
   );
 }
 
@@ -158,7 +155,7 @@ export async function sendTestAlerts(
     sinceMs: atMs,
     silentUntilMs: null,
   };
-  const message = toAlertMessage(ensemble, { state: 'firing', atMs, alarm: alert });
+  const message = toAlertMessage(ensemble, { state: 'firing', atMs, alert });
   const results = await Promise.all(receivers.map((receiver) => sendOnce(receiver, message)));
   return {
     delivered: receivers.filter((_, index) => results[index] === null).map(({ name }) => name),

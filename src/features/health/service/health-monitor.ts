@@ -34,7 +34,7 @@ export interface HealthPollResult {
 
 /** Evaluates the status polls of one ensemble. Calls to `processPoll` must not overlap. */
 export class HealthMonitor {
-  readonly alarms = new AlertTracker();
+  readonly alerts = new AlertTracker();
   readonly #target: () => HealthMonitorTarget;
   readonly #sampler = new HealthSampler();
   readonly #backgroundChecks: BackgroundHealthChecks;
@@ -148,11 +148,11 @@ export class HealthMonitor {
     let rules = this.#rules;
     if (stopped) rules = keepOnlyBackupRules(rules);
     else if (deliberateOutage) rules = disableOutageRules(rules);
-    const { changes, notifications } = this.alarms.evaluate(rules, ruleInput);
+    const { changes, notifications } = this.alerts.evaluate(rules, ruleInput);
     for (const {
       state,
       atMs,
-      alarm: { code, severity, confidence, servers, facts, paths },
+      alert: { code, severity, confidence, servers, facts, paths },
     } of changes)
       events.push({ kind: state, atMs, finding: { code, severity, confidence, servers, facts, paths } });
 

@@ -117,7 +117,7 @@ export class HealthService {
     },
     'health.silence': async ({ connectionId, key, forMs }) => {
       const monitored = await this.#get(connectionId);
-      monitored.monitor.alarms.silence(key, forMs === 0 ? null : this.#deps.ports.clock.wallMs() + forMs);
+      monitored.monitor.alerts.silence(key, forMs === 0 ? null : this.#deps.ports.clock.wallMs() + forMs);
       monitored.emitState();
       return null;
     },

@@ -83,7 +83,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
 
   state(): HealthMonitorState {
     const {
-      alarms: { firing, pending },
+      alerts: { firing, pending },
       last,
       rules,
       serversWithoutMetrics,
@@ -92,7 +92,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
     return {
       connectionId: this.#deps.connectionId,
       atMs: last?.sample.atMs ?? null,
-      alarms: firing,
+      alerts: firing,
       pending,
       serversWithoutMetrics,
       unmeasured,
@@ -108,7 +108,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
   }
 
   getMaxIntervalMs(): number {
-    return this.monitor.alarms.pending.length > 0 ? PENDING_ALERT_POLL_MS : MS_PER_MINUTE;
+    return this.monitor.alerts.pending.length > 0 ? PENDING_ALERT_POLL_MS : MS_PER_MINUTE;
   }
 
   async onStatus(status: ClusterStatus): Promise<void> {

@@ -12,7 +12,7 @@ const { connectionId, archive } = defineProps<{ connectionId: string; archive: s
 const { t } = useText();
 const healthStore = useHealthStore();
 const alerts = computed(() =>
-  (healthStore.of(connectionId)?.alarms ?? [])
+  (healthStore.of(connectionId)?.alerts ?? [])
     .filter(({ code, facts }) => CODES.includes(code) && facts['archive'] === archive)
     .map((alert) => ({ key: alert.key, ...localizeHealthFinding(alert, []) })),
 );

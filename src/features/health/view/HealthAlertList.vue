@@ -26,9 +26,7 @@ function isRecovered(alert: HealthAlert): boolean {
   const status = ensembleStatus.of(state.connectionId);
   return status !== null && hasAlertRecovered(alert, status);
 }
-const alerts = computed(() =>
-  state.alarms.map((alert) => ({ alarm: alert, ...localizeHealthFinding(alert, servers) })),
-);
+const alerts = computed(() => state.alerts.map((alert) => ({ alert, ...localizeHealthFinding(alert, servers) })));
 const pending = computed(() => state.pending.filter((alert) => !isRecovered(alert)));
 const unmeasured = computed(() =>
   state.unmeasured.map((rule) => t(`health.rules.names.${rule as AlertRuleName}`)).join(t('common.between')),
@@ -48,24 +46,24 @@ function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
     compact
     :icon="BellOff"
     :title="t('health.quiet')"
-    :text="t('health.alarms.none')"
+    :text="t('health.alerts.none')"
   />
   <ul>
-    <template v-for="{ alarm: alert, title, why, next } in alerts" :key="alert.key">
+    <template v-for="{ alert, title, why, next } in alerts" :key="alert.key">
       <FindingRow
         :severity="isRecovered(alert) ? 'info' : alert.severity"
         :confidence="alert.confidence"
         :title="title"
-        :text="isRecovered(alert) ? t('health.alarms.recovered') : why"
+        :text="isRecovered(alert) ? t('health.alerts.recovered') : why"
         >{{ title }}
-        <span class="text-note since">{{ t('health.alarms.since', toTimeParam(alert.sinceMs)) }}</span></FindingRow
+        <span class="text-note since">{{ t('health.alerts.since', toTimeParam(alert.sinceMs)) }}</span></FindingRow
       >
       <HealthFindingAdvice :connection-id="state.connectionId" :finding="alert" :point="alert.rule" :advice="next">
         <button type="button" class="link" @click="toggleSilence(alert)">
           {{
             alert.silentUntilMs === null
-              ? t('health.alarms.silence')
-              : t('health.alarms.silent', toTimeParam(alert.silentUntilMs))
+              ? t('health.alerts.silence')
+              : t('health.alerts.silent', toTimeParam(alert.silentUntilMs))
           }}
         </button>
       </HealthFindingAdvice>
@@ -76,9 +74,9 @@ function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
       :key="`pending ${alert.key}`"
       severity="info"
       :title="localizeHealthFinding(alert, servers).title"
-      :text="t('health.alarms.pending', { time: time(alert.sinceMs) })"
+      :text="t('health.alerts.pending', { time: time(alert.sinceMs) })"
     />
-    <FindingRow v-if="unmeasured" severity="info" :title="t('health.alarms.unmeasured')" :text="unmeasured" />
+    <FindingRow v-if="unmeasured" severity="info" :title="t('health.alerts.unmeasured')" :text="unmeasured" />
     <FindingRow
       v-for="({ part, reason, reasonKeyed }, index) in state.troubles"
       :key="index"

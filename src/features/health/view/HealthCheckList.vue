@@ -25,7 +25,7 @@ import HealthFindingAdvice from './HealthFindingAdvice.vue';
 import HealthForecasts from './HealthForecasts.vue';
 import { saveTextAsFile } from './save-files.ts';
 
-const COLLAPSED_STATES = ['unknown', 'fine'] as const;
+const COLLAPSED_STATES = ['unknown', 'ok'] as const;
 
 const { connectionId, name, servers } = defineProps<{
   connectionId: string;
@@ -67,7 +67,7 @@ const formatter: HealthReportFormatter = {
 };
 const forecasts = computed(() => report.value?.points.flatMap((point) => point.forecasts ?? []) ?? []);
 const isFiringAlert = ({ code, facts }: HealthFinding): boolean =>
-  healthStore.of(connectionId)?.alarms.some((alert) => alert.code === code && alert.facts['rule'] === facts['rule']) ??
+  healthStore.of(connectionId)?.alerts.some((alert) => alert.code === code && alert.facts['rule'] === facts['rule']) ??
   false;
 const rows = computed(() =>
   report.value?.points.flatMap(({ point, findings }) =>
@@ -121,7 +121,7 @@ function saveReport(completedReport: HealthCheckReport): void {
             :confidence="finding.confidence"
             :severity="finding.severity"
             :title="title"
-            :text="t('health.checkup.asAlarm')"
+            :text="t('health.checkup.asAlert')"
           />
           <FindingRow
             v-else

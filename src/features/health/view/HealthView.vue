@@ -50,11 +50,11 @@ const section = computed({
   set: (next: HealthSection) => healthStore.setSection(connectionId, next),
 });
 const sections = computed(() => {
-  const alertCount = state.value?.alarms.length ?? 0;
+  const alertCount = state.value?.alerts.length ?? 0;
   return [
     { value: 'metrics', label: t('health.metricsTitle') },
     ...healthTabExtensions.items.map(({ id, label }) => ({ value: id, label: t(label) })),
-    { value: 'alerts', label: t('health.alarms.title'), note: alertCount > 0 ? format.number(alertCount) : undefined },
+    { value: 'alerts', label: t('health.alerts.title'), note: alertCount > 0 ? format.number(alertCount) : undefined },
     { value: 'checks', label: t('health.checkup.title') },
   ] as const;
 });
@@ -63,8 +63,8 @@ const toolbar = computed(() => healthTabExtensions.items.find(({ id }) => id ===
 /** The alerts that have not recovered, most severe first. */
 const activeAlerts = computed(() => {
   const status = ensembleStatus.of(connectionId);
-  const { alarms = [], pending = [] } = state.value ?? {};
-  return [...alarms, ...pending.filter(({ rule }) => AVAILABILITY_RULE_NAMES.includes(rule))].filter(
+  const { alerts = [], pending = [] } = state.value ?? {};
+  return [...alerts, ...pending.filter(({ rule }) => AVAILABILITY_RULE_NAMES.includes(rule))].filter(
     (alert) => status === null || !hasAlertRecovered(alert, status),
   );
 });
@@ -78,8 +78,8 @@ const worstAlertText = computed(() => {
 const quietText = computed(() => {
   if (app.settings.clusterPollMs === 0) return t('health.pollingOff');
   if (state.value?.atMs == null) return t('health.reading');
-  const { alarms, atMs, quietSinceMs } = state.value;
-  if (alarms.length > 0) return t('health.recovered');
+  const { alerts, atMs, quietSinceMs } = state.value;
+  if (alerts.length > 0) return t('health.recovered');
   const quietMs = atMs - (quietSinceMs ?? atMs);
   return quietMs < 2 * MS_PER_MINUTE ? t('health.quiet') : t('health.quietFor', { time: format.span(quietMs) });
 });

@@ -5,7 +5,7 @@ import type { HealthAlert } from '../contract.ts';
 import { hasAlertRecovered, isCriticalAlert, isAlertImpliedByEnsembleHealth } from '../core/alert-status.ts';
 import { useHealthStore } from './store.ts';
 
-const listFiring = (connectionId: string): readonly HealthAlert[] => useHealthStore().of(connectionId)?.alarms ?? [];
+const listFiring = (connectionId: string): readonly HealthAlert[] => useHealthStore().of(connectionId)?.alerts ?? [];
 
 export const listStatusIndicatorAlerts = (connectionId: string): FiringHealthAlert[] =>
   listFiring(connectionId).map((alert) => ({

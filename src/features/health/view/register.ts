@@ -67,7 +67,7 @@ appStartHooks.add(() => void useHealthStore());
 
 viewListBadgeProviders.add((connection) =>
   computed(() => {
-    const alertCount = useHealthStore().of(connection().connectionId)?.alarms.length ?? 0;
+    const alertCount = useHealthStore().of(connection().connectionId)?.alerts.length ?? 0;
     return alertCount > 0
       ? {
           health: {

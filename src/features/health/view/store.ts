@@ -28,7 +28,7 @@ export const getNotificationPermission = (): NotificationPermission =>
 function notifyAboutAlert({
   connectionId,
   desktop,
-  transition: { state, alarm: alert },
+  transition: { state, alert },
 }: EventPayload<'health.alertChanged'>): void {
   const { t } = useText();
   const workbench = useWorkbenchStore();
@@ -51,7 +51,7 @@ function notifyAboutAlert({
   // The system may drop a notification silently, as macOS does for an unsigned app.
   if (state === 'firing') {
     useToastsStore().show(t('status.announcement', { name: connection.name, text: title }), alert.severity, {
-      label: t('health.alarms.show'),
+      label: t('health.alerts.show'),
       run: show,
     });
   }

@@ -229,7 +229,7 @@ function createLabSessionController(ensembleId: string) {
   };
 }
 
-export const useLabStore = defineStore('stage', () => {
+export const useLabStore = defineStore('lab', () => {
   const controllers = new Map<string, ReturnType<typeof createLabSessionController>>();
   function of(ensembleId: string): ReturnType<typeof createLabSessionController> {
     const controller = controllers.get(ensembleId) ?? createLabSessionController(ensembleId);

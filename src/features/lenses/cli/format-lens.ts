@@ -16,7 +16,6 @@ import { formatInEnglish } from '../core/kit/phrases.ts';
 import type { IncompleteReasons } from '#core/model/completeness.ts';
 import { formatConfidenceLabel } from '#core/model/confidence.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
-import { TONE_BY_SEVERITY } from '#core/model/severity.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
 
@@ -176,7 +175,6 @@ export const toLensReportJson = ({
   atMs,
   findings: findings.map((each) => ({
     ...each,
-    tone: TONE_BY_SEVERITY[each.severity],
     title: formatInEnglish(each.title),
     text: formatInEnglish(each.text),
     paths: each.paths.map(maskZnodeNames),

@@ -179,7 +179,7 @@ function findServer(
   return ensemble === undefined || server === undefined ? null : { ensemble, server };
 }
 
-export const useLocalEnsemblesStore = defineStore('lab', () => {
+export const useLocalEnsemblesStore = defineStore('localEnsembles', () => {
   const storedById = shallowRef<ReadonlyMap<string, LocalEnsembleStatus>>(new Map());
   /** The ensembles, with default names in the user's language. */
   const byId = computed<ReadonlyMap<string, LocalEnsembleStatus>>(

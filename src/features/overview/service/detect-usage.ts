@@ -215,7 +215,7 @@ async function areDubboInstances(reader: UsageReader, paths: readonly string[]):
     const instance = parseServiceInstance({ name: getZnodeName(path), value: nodes[index]?.data ?? null });
     return isDubboInstance(
       instance?.framework,
-      instance?.says.map(([name]) => name),
+      instance?.metadata.map(([name]) => name),
     );
   });
 }

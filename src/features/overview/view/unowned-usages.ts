@@ -32,7 +32,7 @@ const isDubboService = ({ madeBy, holders }: DetectedRecipe): boolean =>
     holders.every(({ instance }) =>
       isDubboInstance(
         instance?.framework,
-        instance?.says.map(({ name }) => name),
+        instance?.metadata.map(({ name }) => name),
       ),
     ));
 

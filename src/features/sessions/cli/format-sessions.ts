@@ -48,7 +48,7 @@ export function formatSessionsTable({ sessions, atMs }: Pick<SessionsReport, 'se
       formatClientName(clientSession),
       formatClientAddress(clientSession),
       clientSession.server ?? (clientSession.connected === false ? 'not connected' : 'unknown'),
-      clientSession.server === null ? (clientSession.beganOn ?? '') : '',
+      clientSession.server === null ? (clientSession.originServer ?? '') : '',
       formatOrEmpty(clientSession.sinceMs, (ms) => formatTimeSpan(atMs - ms)),
       clientSession.lastOperation ?? '',
       formatOrEmpty(clientSession.requests, formatCount),
@@ -70,8 +70,8 @@ const formatClientName = ({ who, whoFromPath }: Pick<ClientSession, 'who' | 'who
 export const formatSessionLastSeen = ({ address, who, server, atMs }: SessionLastSeen): string =>
   `${address}${who === null ? '' : ` (${formatClientName({ who, whoFromPath: true })})`} to ${server} until ${new Date(atMs).toISOString()}`;
 
-const formatClientAddress = ({ address, says }: ClientSession): string =>
-  address ?? (says === null ? '' : `${escapeForDisplay(says)} (from znode data)`);
+const formatClientAddress = ({ address, hostFromData }: ClientSession): string =>
+  address ?? (hostFromData === null ? '' : `${escapeForDisplay(hostFromData)} (from znode data)`);
 
 const GAP_REASONS: Readonly<Record<IncompleteConnectionListReason, string>> = {
   noList: 'a server did not return a valid list of its connections',
@@ -189,10 +189,10 @@ function describeUnlistedNodes({ ephemerals, countsAllEphemerals }: ClientSessio
   return ephemerals !== null && ephemerals > listed ? `(and ${formatCount(ephemerals - listed)} more)` : '';
 }
 
-function formatServer({ server, beganOn, sinceMs, connected }: ClientSession, nowMs: number): string {
+function formatServer({ server, originServer, sinceMs, connected }: ClientSession, nowMs: number): string {
   if (server !== null)
     return `${server}${sinceMs === null ? '' : `, since ${new Date(sinceMs).toISOString()} (${formatTimeSpan(nowMs - sinceMs)})`}`;
-  const origin = beganOn === null ? '' : `session created on ${beganOn}`;
+  const origin = originServer === null ? '' : `session created on ${originServer}`;
   if (connected === false) return ['not connected to any server', origin].filter((text) => text !== '').join('; ');
   return origin === '' ? 'unknown' : `unknown; ${origin}`;
 }

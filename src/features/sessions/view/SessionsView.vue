@@ -94,7 +94,7 @@ const coverageText = computed(() => {
 const groupOf = computed(() => {
   if (grouping.value === 'load') return undefined;
   if (grouping.value === 'server')
-    return ({ server, beganOn }: ClientSession): string => server ?? beganOn ?? t('sessions.elsewhere');
+    return ({ server, originServer }: ClientSession): string => server ?? originServer ?? t('sessions.elsewhere');
   return (clientSession: ClientSession): string => {
     const machine = getSessionHost(clientSession);
     const share = percent(loadShareByHost.value.get(machine ?? '') ?? 0);

@@ -7,8 +7,8 @@ import { formatHexId } from '#core/model/zxid.ts';
  * Returns the client's address without the port. If the address is unknown, returns the host that is named in one of
  * the session's znodes. If there is no such host either, returns the session's last known address.
  */
-export const getSessionHost = ({ address, says, last }: ClientSession): string | null =>
-  stripPort(address) ?? says ?? stripPort(last?.address ?? null);
+export const getSessionHost = ({ address, hostFromData, last }: ClientSession): string | null =>
+  stripPort(address) ?? hostFromData ?? stripPort(last?.address ?? null);
 
 const stripPort = (address: string | null): string | null => address?.replace(/:\d+$/, '') ?? null;
 
@@ -21,9 +21,9 @@ export function matchesSessionFilter(session: ClientSession, filterText: string)
   const searchableTexts = [
     session.who,
     session.address,
-    session.says,
+    session.hostFromData,
     session.server,
-    session.beganOn,
+    session.originServer,
     session.last?.address,
     formatHexId(session.session),
     ...session.nodes,

@@ -76,7 +76,7 @@ function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
       width: 'minmax(90px, .9fr)',
       mono: true,
       spare: true,
-      text: ({ server, beganOn }) => server ?? beganOn ?? '',
+      text: ({ server, originServer }) => server ?? originServer ?? '',
       compare: compareByText((row) => row.server),
     },
     {
@@ -111,18 +111,18 @@ function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
     createClientColumn(),
     {
       key: 'machine',
-      label: t('sessions.column.says'),
+      label: t('sessions.column.hostFromData'),
       width: 'minmax(130px, 1fr)',
       mono: true,
-      compare: compareByText((row) => row.says),
+      compare: compareByText((row) => row.hostFromData),
     },
     {
       key: 'began',
       label: t('sessions.column.began'),
       width: 'minmax(90px, .9fr)',
       mono: true,
-      text: ({ beganOn }) => (beganOn === null ? '' : getShortServerName(beganOn, addresses)),
-      compare: compareByText((row) => row.beganOn),
+      text: ({ originServer }) => (originServer === null ? '' : getShortServerName(originServer, addresses)),
+      compare: compareByText((row) => row.originServer),
     },
     {
       key: 'session',
@@ -142,7 +142,7 @@ function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
       path: ({ nodes }) => nodes[0] ?? '',
     },
   ];
-  const knowsFirstServer = sessionsReport.sessions.some(({ beganOn }) => beganOn !== null);
+  const knowsFirstServer = sessionsReport.sessions.some(({ originServer }) => originServer !== null);
   return columns.filter(({ key }) => key !== 'began' || knowsFirstServer);
 }
 

@@ -1,4 +1,4 @@
-/** Tests that `severity` agrees with the released field `tone` in output, input and stored events. */
+/** Tests that all output has `severity`, and that the field `tone` of stored files is read as it. */
 
 import { expect, test, vi } from 'vitest';
 import { createInMemoryLogFolder } from '../../app/shared/service/memory-logs.ts';
@@ -13,6 +13,7 @@ import { createCustomLens } from '#features/lenses/core/custom/custom-lens.ts';
 import { parseCustomLensFile, type CustomLensDefinition } from '#features/lenses/core/custom/lens-file.ts';
 import { LENS_READ_BUDGETS, LensReader } from '#features/lenses/core/kit/reader.ts';
 import { readLensReport } from '#features/lenses/core/read-report.ts';
+import { SEVERITIES } from '#core/model/severity.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 import { createFixtureLensSource } from '#test/support/products/tree-fixture.ts';
 import { CANAL_TREE } from '#test/support/products/trees.ts';
@@ -41,7 +42,7 @@ test.each(LEVELS)('a lens file with the tone %s equals one with the severity %s'
   const reader = new LensReader(createFixtureLensSource(CANAL_TREE), LENS_READ_BUDGETS.first);
   const lens = createCustomLens('mine', definition as CustomLensDefinition);
   const report = await readLensReport(reader, lens, '/otter/canal');
-  expect(toLensReportJson(report!).findings).toMatchObject([{ tone, severity }]);
+  expect(toLensReportJson(report!).findings).toMatchObject([{ severity }]);
 });
 
 test.each([{}, { tone: 'wrong', severity: 'info' }, { severity: 'risky' }])(
@@ -51,21 +52,23 @@ test.each([{}, { tone: 'wrong', severity: 'info' }, { severity: 'risky' }])(
   },
 );
 
-test.each(LEVELS)('an alert with the tone %s has the severity %s, also in the environment', (tone, severity) => {
-  const alarm = {
+test.each(SEVERITIES)('an alert has the severity %s, also in the environment', (severity) => {
+  const alert = {
     ...createHealthFinding('test', severity, [], {}),
     key: 'test',
     rule: 'test',
     sinceMs: 0,
     silentUntilMs: null,
   };
-  const message = toAlertMessage('orders', { state: 'firing', atMs: 0, alarm });
-  expect(message).toMatchObject({ tone, severity });
-  expect(toAlertEnvironmentVariables(message)).toMatchObject({
+  const message = toAlertMessage('orders', { state: 'firing', atMs: 0, alert });
+  expect(message.severity).toBe(severity);
+  expect(toAlertEnvironmentVariables(message)).toEqual({
+    ZOOSCOPE_ALERT_ENSEMBLE: 'orders',
+    ZOOSCOPE_ALERT_STATE: 'firing',
+    ZOOSCOPE_ALERT_RULE: 'test',
+    ZOOSCOPE_ALERT_TITLE: message.title,
     ZOOSCOPE_ALERT_SEVERITY: severity,
-    ZOOSCOPE_ALARM_TONE: tone,
     ZOOSCOPE_ALERT_TEXT: message.text,
-    ZOOSCOPE_ALARM_TEXT: message.text,
   });
 });
 
@@ -84,7 +87,7 @@ test.each(LEVELS)('an event of version 1 with the tone %s loads beside a new %s'
   expect(reader.timeline.getTimeSeries(0, 10, 10).events).toEqual([event, later]);
 });
 
-test.each(LEVELS)('the metrics page labels an alert with the tone %s', (tone, severity) => {
+test.each(SEVERITIES)('the metrics page labels an alert with the severity %s', (severity) => {
   const alert = { ...createHealthFinding('test', severity), key: 'k', rule: 'r', sinceMs: 0, silentUntilMs: null };
   const input = {
     sample: { servers: [] },
@@ -98,39 +101,36 @@ test.each(LEVELS)('the metrics page labels an alert with the tone %s', (tone, se
     backup: null,
   };
   expect(formatHealthMetricsPage({ paths: [] } as never, input as never, [alert])).toContain(
-    `zooscope_alarm{key="k",rule="r",tone="${tone}"} 1\n`,
+    `zooscope_alarm{key="k",rule="r",severity="${severity}"} 1\n`,
   );
 });
 
 test.each([
-  ['wrong', 'error', { error: 3, warning: 3, info: 3 }],
-  ['risky', 'warning', { error: 0, warning: 1, info: 1 }],
-  ['note', 'info', { error: 0, warning: 0, info: 1 }],
-] as const)(
-  'check prints the tone %s with the severity %s, and --fail-on applies to it',
-  async (tone, severity, codes) => {
-    const points = [
-      {
-        point: 'acl',
-        state: severity,
-        confidence: 'confirmed',
-        findings: [createHealthFinding('test', severity, [], {})],
-      },
-      { point: 'version', state: 'fine', confidence: 'confirmed', findings: [] },
-    ];
-    vi.mocked(runHealthCheck).mockResolvedValue({ points, requests: 0 } as never);
-    for (const [level, exitCode] of Object.entries(codes)) {
-      const command = parseCliArguments(['check', 'zk1', '--fail-on', level], '0');
-      if (command.kind !== 'monitoring') throw new TypeError(JSON.stringify(command));
-      const lines: string[] = [];
-      const stdout = { write: (text: string) => lines.push(...text.trim().split('\n')) };
-      expect(await runCheckCommand({} as never, { options: command.options, json: true, stdout } as never)).toBe(
-        exitCode,
-      );
-      expect(lines.map((line): unknown => JSON.parse(line))).toMatchObject([
-        { state: tone, severity, findings: [{ tone, severity }] },
-        { state: 'fine', severity: null },
-      ]);
-    }
-  },
-);
+  ['error', { error: 3, warning: 3, info: 3 }],
+  ['warning', { error: 0, warning: 1, info: 1 }],
+  ['info', { error: 0, warning: 0, info: 1 }],
+] as const)('check prints the state %s, and --fail-on applies to it', async (severity, codes) => {
+  const points = [
+    {
+      point: 'acl',
+      state: severity,
+      confidence: 'confirmed',
+      findings: [createHealthFinding('test', severity, [], {})],
+    },
+    { point: 'version', state: 'ok', confidence: 'confirmed', findings: [] },
+  ];
+  vi.mocked(runHealthCheck).mockResolvedValue({ points, requests: 0 } as never);
+  for (const [level, exitCode] of Object.entries(codes)) {
+    const command = parseCliArguments(['check', 'zk1', '--fail-on', level], '0');
+    if (command.kind !== 'monitoring') throw new TypeError(JSON.stringify(command));
+    const lines: string[] = [];
+    const stdout = { write: (text: string) => lines.push(...text.trim().split('\n')) };
+    expect(await runCheckCommand({} as never, { options: command.options, json: true, stdout } as never)).toBe(
+      exitCode,
+    );
+    expect(lines.map((line): unknown => JSON.parse(line))).toMatchObject([
+      { state: severity, severity, findings: [{ severity }] },
+      { state: 'ok', severity: null },
+    ]);
+  }
+});

@@ -111,7 +111,7 @@ export function useHealthTextFormatter(): HealthTextFormatter {
   function compose(view: EnsembleHealthSummary, remarks: readonly string[]): string {
     if (view.isStopped) return t('status.stopped');
     // The count is omitted if the verdict covers every alert. Otherwise it includes all of them, as the bell does.
-    const alertCount = view.alarms.every(({ isInVerdict }) => isInVerdict) ? 0 : view.alarms.length;
+    const alertCount = view.alerts.every(({ isInVerdict }) => isInVerdict) ? 0 : view.alerts.length;
     const partial = getPartialVerdict(view.health);
     const text = [
       t(

@@ -41,7 +41,7 @@ export const firingAlertProviders = defineExtensionPoint<(connectionId: string) 
 
 export interface EnsembleHealthSummary extends EnsembleStatus {
   /** The firing alerts, except those whose servers have already recovered. */
-  readonly alarms: readonly FiringHealthAlert[];
+  readonly alerts: readonly FiringHealthAlert[];
   /**
    * The severity that determines the status colour. It reflects the quorum, lag and alerts, whereas `health.severity`
    * reflects only the quorum.
@@ -80,7 +80,7 @@ const listLaggingVoters = (servers: readonly ServerStatus[]): string[] =>
 
 function summarizeStopped(ensemble: EnsembleStatus): EnsembleHealthSummary {
   const health: EnsembleHealth = { ...ensemble.health, severity: 'unknown', confidence: 'confirmed', notes: [] };
-  return { ...ensemble, health, alarms: [], severity: 'unknown', oldSinceMs: null, isStopped: true };
+  return { ...ensemble, health, alerts: [], severity: 'unknown', oldSinceMs: null, isStopped: true };
 }
 
 /** Whether servers reply, but none has a leader, and the user has not caused that. */
@@ -114,7 +114,7 @@ export const useEnsembleStatusStore = defineStore('health', () => {
       const isDeliberate = isOutageDeliberate(localEnsemble?.servers ?? []);
       summaries.set(connectionId, {
         ...ensemble,
-        alarms: alerts,
+        alerts,
         severity: getStatusSeverity(ensemble.health, alerts, laggingVoters, isDeliberate),
         isDeliberate,
         oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
@@ -144,11 +144,11 @@ export const useEnsembleStatusStore = defineStore('health', () => {
     const pollResult = app.link.kind === 'open' ? toLocalEnsemblePollResult(localEnsemble) : null;
     if (pollResult === null) return null;
     const ensemble = deriveEnsembleStatus(pollResult);
-    const { alarms = [], laggingVoters = [] } = ofProfile(localEnsemble.profileId) ?? {};
-    const alerts = alarms.filter((alert) => !alert.hasRecovered(ensemble));
+    const { alerts: firing = [], laggingVoters = [] } = ofProfile(localEnsemble.profileId) ?? {};
+    const alerts = firing.filter((alert) => !alert.hasRecovered(ensemble));
     return {
       ...ensemble,
-      alarms: alerts,
+      alerts,
       severity: getStatusSeverity(ensemble.health, alerts, laggingVoters, isOutageDeliberate(localEnsemble.servers)),
       laggingVoters,
       oldSinceMs: null,

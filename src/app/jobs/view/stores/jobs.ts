@@ -190,7 +190,7 @@ function createJobRegistry() {
   return { byId, start, waitForEnd, getLatestState };
 }
 
-export const useJobsStore = defineStore('transfers', () => {
+export const useJobsStore = defineStore('jobs', () => {
   const { byId, start, waitForEnd, getLatestState } = createJobRegistry();
   /**
    * The jobs to display, active ones first and then newest first. Dry runs are omitted, because their dialogs show

@@ -80,7 +80,8 @@ async function listOperations(call: CommandInvocation): Promise<void> {
   const filterPath = call.args.has('id|path') ? call.path(call.args.text('id|path')) : null;
   const all = (await loadOperations(call)).filter((operation) => operationAffectsPath(operation, filterPath, true));
   const shown = filterPath !== null || call.output.piped ? all : all.slice(0, MAX_LISTED_OPERATIONS);
-  for (const { operationId, atMs, kind, path, nodes, state } of shown) {
+  for (const { operationId, atMs, kind, path, nodes, state: storedState } of shown) {
+    const state = storedState === 'kept' ? 'unfinished' : storedState;
     const id = operationId.slice(0, UNDO_ID_LENGTH);
     const summary = `${id}  ${call.host.machine.timeText(atMs)}  ${kind.padEnd(8)} ${String(nodes).padStart(6)}  ${state.padEnd(6)}  `;
     call.printResult([summary, toZnodeLinkSegment(path)], { id, atMs, kind, path, nodes, state });

@@ -67,7 +67,7 @@ export function filterRecipes(found: readonly DetectedRecipe[], filterText: stri
     one.address ?? '',
     one.instance?.address ?? '',
     one.instance?.id ?? '',
-    ...(one.instance?.says.map(({ value }) => value) ?? []),
+    ...(one.instance?.metadata.map(({ value }) => value) ?? []),
   ];
   return found.filter(({ path, holders, waiting }) =>
     [path, ...holders.flatMap(getSearchableTexts), ...waiting.flatMap(getSearchableTexts)].some((word) =>

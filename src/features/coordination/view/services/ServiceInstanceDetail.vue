@@ -87,7 +87,7 @@ const loadBalancingText = computed(() => {
       : 'coordination.services.choice.springCloud',
   );
 });
-const metadata = computed(() => instance.instance?.says ?? []);
+const metadata = computed(() => instance.instance?.metadata ?? []);
 const isHidden = (name: string): boolean => isMaskedName(name) && !revealedSecrets.value.has(name);
 </script>
 
@@ -103,7 +103,7 @@ const isHidden = (name: string): boolean => isMaskedName(name) && !revealedSecre
       </button></template
     >
     <DetailSection :fields="details" />
-    <DetailSection v-if="metadata.length > 0" :title="t('coordination.services.detail.says')">
+    <DetailSection v-if="metadata.length > 0" :title="t('coordination.services.detail.metadata')">
       <dl>
         <template v-for="{ name, value } in metadata" :key="name">
           <dt class="muted">{{ escapeForDisplay(name) }}</dt>

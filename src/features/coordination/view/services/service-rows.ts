@@ -36,7 +36,7 @@ export function getUniqueServiceNames(services: readonly DetectedRecipe[]): Read
 }
 
 const getMetadataValue = ({ instance }: RecipeParticipantDetails, key: string): string | undefined =>
-  instance?.says.find(({ name }) => name === key)?.value;
+  instance?.metadata.find(({ name }) => name === key)?.value;
 const DUBBO_DEFAULT_WEIGHT = 100;
 const DUBBO_DEFAULT_WARMUP_MS = 600_000;
 
@@ -101,4 +101,4 @@ export function getServiceInstanceState({
 }
 
 export const getServiceInstanceVersion = ({ instance }: RecipeParticipantDetails): string =>
-  instance?.says.find(({ name }) => /^(?:default\.|metadata\.)?version$/i.test(name))?.value ?? '';
+  instance?.metadata.find(({ name }) => /^(?:default\.|metadata\.)?version$/i.test(name))?.value ?? '';

@@ -126,9 +126,9 @@ async function checkLog(
   const [damage] = damages;
   const lastZxid = blocks.at(-1)?.lastZxid ?? null;
   const isEmpty = damage === undefined && hasLogHeader(await readDataFileRange(log.file, 0, LOG_HEADER_BYTES)) !== true;
-  const sound = !isEmpty && (damage === undefined || (damage.torn && damage.entriesAfter === 0));
+  const valid = !isEmpty && (damage === undefined || (damage.torn && damage.entriesAfter === 0));
   const count = blocks.reduce((sum, block) => sum + block.count, 0);
-  report.files.push({ name, kind: 'log', bytes, sound, firstZxid: log.zxid, lastZxid, count });
+  report.files.push({ name, kind: 'log', bytes, valid, firstZxid: log.zxid, lastZxid, count });
 
   if (isEmpty && bytes === 0 && log === read.at(-1))
     report.problems.push(createDataDirProblem('lastLogEmpty', { fatal: true, file: name, confidence: 'inferred' }));

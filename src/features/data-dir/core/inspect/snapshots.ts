@@ -73,9 +73,9 @@ export async function checkSnapshotFilesForDamage(context: DataDirCheckContext):
       target.addNode?.(node);
     };
     const error = await dir.readSnapshot(snapshot, { ...target, addNode }, readOptions);
-    const sound = error === null;
-    report.files.push({ name, kind: 'snapshot', bytes, sound, firstZxid: snapshot.zxid, lastZxid: null, count });
-    if (!sound)
+    const valid = error === null;
+    report.files.push({ name, kind: 'snapshot', bytes, valid, firstZxid: snapshot.zxid, lastZxid: null, count });
+    if (!valid)
       report.problems.push(await classifyDamage(context, snapshot, error.replace(`${name} is damaged at `, '')));
     if (snapshot !== past?.snapshot) continue;
     report.records.push({ file: name, bytes: valueBytes, detail: '', valueBytes });

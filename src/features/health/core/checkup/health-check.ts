@@ -83,7 +83,7 @@ const REQUIREMENTS: Readonly<Record<HealthCheckName, CheckRequirements>> = {
   words: { command: 'mntr, conf, cons', everyServer: true },
 };
 
-const STATE_ORDER = [...SEVERITIES, 'unknown', 'fine'] as const;
+const STATE_ORDER = [...SEVERITIES, 'unknown', 'ok'] as const;
 const ENSEMBLE_ONLY_CHECKS: readonly HealthCheckName[] = [
   'leader',
   'lag',
@@ -270,7 +270,7 @@ function toCheckResult(check: HealthCheckName, result: HealthCheckOutcome, input
   }
   if (REQUIREMENTS[check].everyServer && lacksServers(input, input.status.servers.length))
     return { ...unknown, reason: 'partial' };
-  return { point: check, state: 'fine', confidence: getPassConfidence(check, input), findings: [] };
+  return { point: check, state: 'ok', confidence: getPassConfidence(check, input), findings: [] };
 }
 
 function getPassConfidence(check: HealthCheckName, { status: { members }, details }: HealthCheckInput): Confidence {

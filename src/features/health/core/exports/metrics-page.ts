@@ -3,7 +3,6 @@
  * expose themselves.
  */
 
-import { TONE_BY_SEVERITY } from '#core/model/severity.ts';
 import { MS_PER_SECOND } from '#core/base/units.ts';
 import { computeRecoveryOverview } from '#features/backup/core/recovery-windows.ts';
 import { isEnsembleLeaderless } from '#app/ensemble/core/ensemble-status.ts';
@@ -33,7 +32,7 @@ const formatAlertGauges = (alerts: readonly HealthAlert[]): string[] => [
   formatGauge(
     'alarm',
     'One series with the value 1 for each firing alert.',
-    alerts.map(({ key, rule, severity }) => [{ key, rule, tone: TONE_BY_SEVERITY[severity] }, 1]),
+    alerts.map(({ key, rule, severity }) => [{ key, rule, severity }, 1]),
   ),
 ];
 

@@ -88,7 +88,7 @@ export function buildPrometheusQueries(target: PrometheusRuleExportOptions): Par
     ...commonQueries,
     latency: `(${rate('readlatency_sum')} + ${rate('updatelatency_sum')}) / (${rate('readlatency_count')} + ${rate('updatelatency_count')})`,
     fsync: `${rate('fsynctime_sum')} / ${rate('fsynctime_count')}`,
-    processor: `100 * ${rate('process_cpu_seconds_total')}`,
+    cpu: `100 * ${rate('process_cpu_seconds_total')}`,
     memory: `100 * ${heap('used')} / ${heap('max')}`,
     packet: `100 * max by (job) (${write} > ${reply} or ${reply} or ${write}) / ${target.juteMaxBuffer}`,
     expired: `sum by (job) (increase(${counter('stale_sessions_expired')}${window}))`,

@@ -1,6 +1,5 @@
 /** Exports a time range of metrics as a table, with one row per sample time and server. */
 
-import { TONE_BY_SEVERITY } from '#core/model/severity.ts';
 import type { HealthTimeSeries } from '../../contract.ts';
 import { HEALTH_METRIC_NAMES, HEALTH_METRICS, type HealthMetricName } from '../metrics.ts';
 
@@ -51,7 +50,6 @@ export function formatTimeSeriesJson(series: HealthTimeSeries, formatTime: TimeF
   const events = series.events.map(({ atMs, ...event }) => ({
     time: formatTime(atMs),
     ...event,
-    ...('finding' in event && { finding: { ...event.finding, tone: TONE_BY_SEVERITY[event.finding.severity] } }),
   }));
   return `${JSON.stringify({ version: 1, from: formatTime(series.fromMs), to: formatTime(series.toMs), readings, events })}\n`;
 }

@@ -226,7 +226,7 @@ export const HEALTH_REPORT_HEADINGS = {
   warning: 'Warnings',
   info: 'Info',
   unknown: 'Not checked',
-  fine: 'Passed',
+  ok: 'Passed',
 };
 
 /** Explains in English why the result of a check is unknown. */

@@ -19,5 +19,5 @@ export const HEALTH_METRIC_LABELS = {
   elections: { name: 'Elections', unit: 'count' },
   leaderless: { name: 'Leader downtime', unit: 'per election' },
   errors: { name: 'Errors', unit: 'since server start' },
-  processor: { name: 'CPU', unit: '% of one core' },
+  cpu: { name: 'CPU', unit: '% of one core' },
 };

@@ -111,11 +111,11 @@ export class AlertTracker {
       this.#tracked.set(violation.key, Object.assign(tracked, { breach: violation, seenMs: atMs }));
       if (!tracked.firing && (atMs - tracked.sinceMs < violation.forMs || this.#isSuppressedByCause(violation)))
         continue;
-      const firingTransition: AlertTransition = { state: 'firing', atMs, alarm: this.#toAlert(tracked) };
+      const firingTransition: AlertTransition = { state: 'firing', atMs, alert: this.#toAlert(tracked) };
       if (!tracked.firing) result.changes.push(firingTransition);
       tracked.firing = true;
       if (tracked.notifiedAlert || this.#silences.has(violation.key)) continue;
-      tracked.notifiedAlert = firingTransition.alarm;
+      tracked.notifiedAlert = firingTransition.alert;
       result.notifications.push(firingTransition);
     }
     return result;
@@ -123,7 +123,7 @@ export class AlertTracker {
 
   #resolve(tracked: TrackedAlert, atMs: number, result: AlertTransitionsAndNotifications): void {
     this.#tracked.delete(tracked.breach.key);
-    const end: AlertTransition = { state: 'resolved', atMs, alarm: tracked.notifiedAlert ?? this.#toAlert(tracked) };
+    const end: AlertTransition = { state: 'resolved', atMs, alert: tracked.notifiedAlert ?? this.#toAlert(tracked) };
     if (tracked.firing) result.changes.push(end);
     if (tracked.notifiedAlert) result.notifications.push(end);
   }

@@ -148,7 +148,7 @@ const CustomLensDefinition = objectSchema({
         objectSchema({
           ...selectorFields,
           severity: v.optional(v.picklist(SEVERITIES, toIssue('invalidSeverity'))),
-          // `tone` is the released name of `severity`.
+          // A stored lens file may have `tone` instead of `severity`.
           tone: v.optional(v.picklist(Object.values(TONE_BY_SEVERITY), toIssue('invalidTone'))),
           title: TemplateSchema,
           text: v.optional(TemplateSchema, ''),

@@ -50,7 +50,7 @@ async function createMonitorPrinter(): Promise<() => void> {
   const { read, monitor } = createSimulatedHealthMonitor(new SimulatedHealthEnsemble(1), undefined, 0);
   const output = new HealthMonitorOutput(process.stdout, true, { name: '', requests: 0 });
   const reading = await read(10_000);
-  return () => output.print(reading, monitor.alarms, false);
+  return () => output.print(reading, monitor.alerts, false);
 }
 const REPAIRED = { event: 'repaired', path: 'log.1' } as const;
 

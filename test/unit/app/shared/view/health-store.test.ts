@@ -140,7 +140,7 @@ describe('the health of a connection', () => {
         sinceMs: 0,
         silentUntilMs: null,
       };
-      api.emit('health.changed', { connectionId: 'c', alarms: [alert] } as HealthMonitorState);
+      api.emit('health.changed', { connectionId: 'c', alerts: [alert] } as HealthMonitorState);
       const view = health.of('c')!;
       return [view.severity, useHealthTextFormatter().formatSentence(view)];
     };
@@ -178,8 +178,8 @@ describe('the health of a connection', () => {
   it('counts the same alerts as the bell, unless the verdict covers all of them', async () => {
     await openConnection();
     api.emit('cluster.changed', status(['up', 'up', 'down']));
-    const formatStatus = (...alarms: HealthAlert[]): string => {
-      api.emit('health.changed', { connectionId: 'c', alarms } as HealthMonitorState);
+    const formatStatus = (...alerts: HealthAlert[]): string => {
+      api.emit('health.changed', { connectionId: 'c', alerts } as HealthMonitorState);
       return useHealthTextFormatter().formatSentence(useEnsembleStatusStore().of('c')!);
     };
     expect(formatStatus(createAlert('down'))).not.toContain('alert');
@@ -188,7 +188,7 @@ describe('the health of a connection', () => {
 
   it.each(SEVERITIES)('shows a new alert with the severity %s in a toast with that severity', (severity) => {
     api.emit('connections.changed', { connectionId: 'c', name: 'orders', servers: [] } as unknown as ConnectionState);
-    const transition = { state: 'firing', atMs: 0, alarm: createAlert('down', severity) } as const;
+    const transition = { state: 'firing', atMs: 0, alert: createAlert('down', severity) } as const;
     api.emit('health.alertChanged', { connectionId: 'c', desktop: false, transition });
     expect(useToastsStore().toasts).toMatchObject([{ severity }]);
   });
@@ -199,7 +199,7 @@ describe('the health of a connection', () => {
     vi.stubGlobal('document', { hasFocus: () => false });
     onTestFinished(() => void vi.unstubAllGlobals());
     api.emit('connections.changed', { connectionId: 'c', name: 'orders', servers: [] } as unknown as ConnectionState);
-    const transition = { state: 'firing', atMs: 0, alarm: createAlert('down') } as const;
+    const transition = { state: 'firing', atMs: 0, alert: createAlert('down') } as const;
     api.emit('health.alertChanged', { connectionId: 'c', desktop: true, transition });
     expect(notify).toHaveBeenCalledOnce();
     expect(useToastsStore().toasts).toHaveLength(1);
@@ -337,7 +337,7 @@ describe('a voter that begins to lag', () => {
     expect(findings.value).toMatchObject([{ severity: 'warning', title: 'zk3 is 1,500 transactions behind' }]);
     const finding = createHealthFinding('lag', 'warning', ['zk3.orders.internal:2181']);
     const alert: HealthAlert = { ...finding, key: 'lag', rule: 'lag', sinceMs: 0, silentUntilMs: null };
-    api.emit('health.changed', { connectionId: 'c', alarms: [alert] } as HealthMonitorState);
+    api.emit('health.changed', { connectionId: 'c', alerts: [alert] } as HealthMonitorState);
     expect(findings.value.map(({ key }) => key)).toEqual(['alert lag']);
   });
 

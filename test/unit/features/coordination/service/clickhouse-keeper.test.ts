@@ -47,7 +47,7 @@ test.each(['old', 'new'] as const)('the %s release shows a lock with its connect
     for (const path of [[], ['/app']])
       expect(await runJson('locks', keeper.connectString, ...path)).toMatchObject([{ path: '/app/nightly', holder }]);
     expect(await runJson('sessions', keeper.connectString)).toContainEqual(
-      expect.objectContaining({ ...holder, ephemerals: 1, beganOn: null }),
+      expect.objectContaining({ ...holder, ephemerals: 1, originServer: null }),
     );
     expect(keeper.unknownOperations).toEqual([]);
   } finally {

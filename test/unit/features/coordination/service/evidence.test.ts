@@ -75,7 +75,7 @@ describe('recognition', () => {
       confidence: 'inferred',
       product: null,
       findings: ['lastingNode'],
-      findingDetails: [{ code: 'lastingNode', severity: 'warning', tone: 'risky', confidence: 'inferred' }],
+      findingDetails: [{ code: 'lastingNode', severity: 'warning', confidence: 'inferred' }],
     });
   });
 

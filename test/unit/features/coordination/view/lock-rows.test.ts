@@ -103,7 +103,7 @@ test('traffic shares are equal for Curator, weighted per version for Dubbo, and 
       id: '',
       address: 'h:1',
       enabled,
-      says: Object.entries(metadata).map(([name, value]) => ({ name, value })),
+      metadata: Object.entries(metadata).map(([name, value]) => ({ name, value })),
     },
   });
   const holders = [

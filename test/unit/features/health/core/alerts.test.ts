@@ -17,8 +17,8 @@ async function createMonitoredEnsemble(count = 3) {
   async function reported(seconds: number, step = 5): Promise<string[]> {
     const lines: string[] = [];
     for (let second = step; second <= seconds; second += step) {
-      for (const { state, alarm } of (await simulated.read(step * 1000)).notifications)
-        lines.push(`${second} ${state}: ${formatHealthFinding(alarm).title}`);
+      for (const { state, alert } of (await simulated.read(step * 1000)).notifications)
+        lines.push(`${second} ${state}: ${formatHealthFinding(alert).title}`);
     }
     return lines;
   }
@@ -82,10 +82,10 @@ test.each([
   [{ figures: { digest_mismatches_count: 1 } }, '5 firing: zk-1:2181 reports a digest mismatch or a serious error'],
   [{ figures: { open_file_descriptor_count: 4_000 } }, '65 firing: zk-1:2181 is using 98% of its file descriptors'],
   [{ figures: { stale_sessions_expired: 80 } }, '5 firing: Frequent session expiry: 80 in 15 minutes'],
-])('the server condition %j fires exactly one alert', async (changes, alarm) => {
+])('the server condition %j fires exactly one alert', async (changes, alert) => {
   const { reported, set } = await createMonitoredEnsemble();
   set(1, changes);
-  expect(await reported(600)).toEqual([alarm]);
+  expect(await reported(600)).toEqual([alert]);
 });
 
 test('with only srvr allowed, a slow disk shows as latency, and mntr is retried after a restart', async () => {
@@ -160,7 +160,7 @@ test('the alert for a single leaderless server does not blame the ensemble', asy
   const { read, set } = await createMonitoredEnsemble(1);
   set(1, { state: 'looking' });
   await read(5_000);
-  expect((await read(20_000)).notifications.map(({ alarm }) => formatHealthFinding(alarm).why)).toEqual([
+  expect((await read(20_000)).notifications.map(({ alert }) => formatHealthFinding(alert).why)).toEqual([
     expect.stringMatching(/unknown whether the other members have a quorum/),
   ]);
 });
@@ -168,7 +168,7 @@ test('the alert for a single leaderless server does not blame the ensemble', asy
 test('the alert for a digest mismatch does not claim that the data differs', async () => {
   const { read, set } = await createMonitoredEnsemble();
   set(1, { figures: { digest_mismatches_count: 1 } });
-  expect((await read(5_000)).notifications.map(({ alarm }) => formatHealthFinding(alarm).why)).toEqual([
+  expect((await read(5_000)).notifications.map(({ alert }) => formatHealthFinding(alert).why)).toEqual([
     expect.stringMatching(/can mean that the server’s data differs.* snapshot .* harmless mismatches/),
   ]);
 });
@@ -190,7 +190,7 @@ test('a stopped local ensemble fires no alert and resolves its existing ones', a
   for (const id of [2, 3]) set(id, { state: 'down' });
   Object.assign(target, { stopped: true });
   expect(await reported(600)).toEqual(['5 resolved: zk-1:2181 is down']);
-  expect(monitor.alarms.pending).toEqual([]);
+  expect(monitor.alerts.pending).toEqual([]);
   Object.assign(target, { stopped: false });
   expect(await reported(600)).toEqual(['65 firing: No server is reachable from here']);
 });
@@ -207,7 +207,7 @@ test('local servers that the user halts fire no alert, even if the quorum is los
   Object.assign(target, { deliberateOutage: true });
   for (const id of [1, 2, 3]) {
     set(id, { state: 'down' });
-    expect([...(await reported(120)), ...monitor.alarms.pending]).toEqual([]);
+    expect([...(await reported(120)), ...monitor.alerts.pending]).toEqual([]);
   }
 });
 
@@ -230,7 +230,7 @@ test('a silenced alert that recurs fires when the silence ends, and disabling it
   const { reported, set, monitor, clock } = await createMonitoredEnsemble();
   set(1, { state: 'down' });
   await reported(70);
-  monitor.alarms.silence('down zk-1:2181', clock.wallMs() + 10 * MS_PER_MINUTE);
+  monitor.alerts.silence('down zk-1:2181', clock.wallMs() + 10 * MS_PER_MINUTE);
   set(1, { state: 'up' });
   await reported(60);
   set(1, { state: 'down' });

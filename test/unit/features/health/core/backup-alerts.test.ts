@@ -63,8 +63,8 @@ function monitorBackup() {
     for (const stepMs of [afterMs || 1, 30_000, MS_PER_MINUTE, 30_000])
       notifications.push(...(await read(stepMs)).notifications);
     return notifications
-      .filter(({ alarm }) => alarm.rule.startsWith('backup'))
-      .map(({ state, alarm }) => `${state} ${alarm.code}`);
+      .filter(({ alert }) => alert.rule.startsWith('backup'))
+      .map(({ state, alert }) => `${state} ${alert.code}`);
   }
   return { servers, monitor, target, archive, poll };
 }
@@ -93,7 +93,7 @@ test('a local ensemble that was stopped on purpose raises only backup alerts', a
   Object.assign(target, { stopped: true });
   archive.status = { state: 'stopped' };
   await poll();
-  expect(monitor.alarms.firing.map(({ code }) => code)).toEqual(['backupStopped']);
+  expect(monitor.alerts.firing.map(({ code }) => code)).toEqual(['backupStopped']);
 });
 
 test('a healthy run whose source server has fallen behind raises an alert until it catches up', async () => {
@@ -122,7 +122,7 @@ test('an error, a failed hook and a failed verification are separate alerts, and
   const results = [createResult('verified'), createResult('failed'), createResult('checksumsOnly')];
   archive.verification = { version: 1, results, lastVerified: createResult('verified') };
   expect(await poll()).toEqual(['firing backupFailed', 'firing backupHookFailed', 'firing backupVerificationFailed']);
-  expect(formatHealthFinding(monitor.alarms.firing[0]!).why).toMatch(/orders failed: disk [ -~]+\[2Jfull\.$/);
+  expect(formatHealthFinding(monitor.alerts.firing[0]!).why).toMatch(/orders failed: disk [ -~]+\[2Jfull\.$/);
 });
 
 test('checksums alone do not count as a verification, and a verification of older data expires', async () => {
@@ -192,7 +192,7 @@ function createCronBackup(sourceState: RunStatus['sourceState'], created: number
 }
 
 test.each([
-  ['its source has confirmed it', 'serving', 1, 'fine'],
+  ['its source has confirmed it', 'serving', 1, 'ok'],
   ['its source may have stopped', 'unknown', 1, 'unknown backupFreshness'],
   ['it shares no znode with the ensemble', 'serving', null, 'unknown backupUncompared'],
 ] as const)('the check of a verified backup from cron, if %s', async (_name, sourceState, created, result) => {
@@ -229,5 +229,5 @@ test.each([
   const { monitor, archive, poll } = monitorBackup();
   archive.manifest = { snapshots: [{ ...createSnapshot(0, START_MS), path: 'a', damagedMs: START_MS }, ...intact] };
   await poll();
-  expect(monitor.alarms.firing.find(({ code }) => code === 'backupDamaged')?.severity).toBe(severity);
+  expect(monitor.alerts.firing.find(({ code }) => code === 'backupDamaged')?.severity).toBe(severity);
 });

@@ -23,7 +23,7 @@ function startMonitor(servers: BalancedEnsemble) {
   async function run(seconds: number): Promise<string[]> {
     const notifications = [];
     for (let elapsed = 0; elapsed < seconds; elapsed += 5) notifications.push(...(await read(5_000)).notifications);
-    return notifications.map(({ state, alarm }) => `${state} ${alarm.rule} ${alarm.facts['via']}`);
+    return notifications.map(({ state, alert }) => `${state} ${alert.rule} ${alert.facts['via']}`);
   }
   return { monitor, run };
 }
@@ -42,7 +42,7 @@ test('healthy replies pass only the checks that hold for the whole ensemble', as
   const servers = new BalancedEnsemble();
   servers.allowed = ['srvr'];
   expect((await check(servers)).results).toMatchObject({
-    nodes: 'fine',
+    nodes: 'ok',
     outstanding: 'unknown sampled',
     watches: 'unknown untold mntr',
     lag: 'unknown partial',

@@ -18,10 +18,10 @@ function createServers(change: (servers: SimulatedHealthEnsemble) => void = () =
 
 test('a healthy ensemble that allows every command passes every check', async () => {
   const { results } = await simulateHealthCheck(createServers((each) => (each.at(3).figures = { uptime: 600_000 })));
-  expect(Object.entries(results).filter(([, result]) => result !== 'fine')).toEqual(
+  expect(Object.entries(results).filter(([, result]) => result !== 'ok')).toEqual(
     ['packet', 'rollover', 'sequences', 'growth', 'version', 'purge', 'snapshots'].map((point) => [
       point,
-      'fine inferred',
+      'ok inferred',
     ]),
   );
 });
@@ -96,7 +96,7 @@ describe('servers with different znode counts', () => {
     const servers = diverged();
     const { read } = createSimulatedHealthMonitor(servers);
     const next = async (): Promise<string[]> =>
-      (await read(60_000)).notifications.map(({ state, alarm }) => `${state} ${alarm.code} ${alarm.confidence}`);
+      (await read(60_000)).notifications.map(({ state, alert }) => `${state} ${alert.code} ${alert.confidence}`);
     expect([await next(), await next()]).toEqual([[], ['firing diverged confirmed']]);
     servers.at(2).counter = 2;
     expect(await next()).toEqual([]);
@@ -109,7 +109,7 @@ describe('a reply that cannot be parsed', () => {
   test('to srvr is neither a hung server nor a serving one', async () => {
     const servers = createServers((each) => (each.at(2).answers = { srvr: 'HTTP/1.1 400 Bad Request\n' }));
     const { results } = await simulateHealthCheck(servers);
-    expect(results).toMatchObject({ leader: 'fine', down: 'unknown noReply srvr', latency: 'unknown partial' });
+    expect(results).toMatchObject({ leader: 'ok', down: 'unknown noReply srvr', latency: 'unknown partial' });
     expect(Object.values(results).filter((result) => /error|warning/.test(result))).toEqual([]);
   });
 
@@ -139,7 +139,7 @@ test.each([[[1]], [[3]], [[1, 2]]])(
   'with only servers %j reachable, nothing is claimed about all servers',
   async (listed) => {
     const { results } = await simulateHealthCheck(createServers(), { listed });
-    expect(results).toMatchObject({ lag: 'unknown epoch', errors: 'unknown partial', nodes: 'fine', listed: 'info' });
+    expect(results).toMatchObject({ lag: 'unknown epoch', errors: 'unknown partial', nodes: 'ok', listed: 'info' });
     expect(results['consistency']).toMatch(/^unknown/);
   },
 );
@@ -147,7 +147,7 @@ test.each([[[1]], [[3]], [[1, 2]]])(
 test('ACLs that were not read do not pass', async () => {
   const check = async (acls: object): Promise<string | undefined> =>
     (await simulateHealthCheck(createServers(), { acls: { ...acls } })).results['acl'];
-  expect(await check({ a: READ_ACL })).toBe('fine');
+  expect(await check({ a: READ_ACL })).toBe('ok');
   expect(await check({ a: null })).toBe('unknown nodes');
   expect(await check({ a: null, b: [{ perms: Perms.WRITE, id: WORLD_ANYONE_ID }] })).toBe('warning');
 });
@@ -178,7 +178,7 @@ test('on ZooKeeper 3.4, each unavailable check names the release it needs, and d
   );
   const { results, sent } = await simulateHealthCheck(servers, { config: '' });
   expect(results).toMatchObject({
-    consistency: 'fine',
+    consistency: 'ok',
     errors: 'unknown release 3.6',
     fsync: 'unknown release 3.6',
     memory: 'unknown release 3.5',

@@ -30,7 +30,7 @@ function describeOutcome(forecast: Forecast): string {
 
 test.each(['unknown', 'flat'])('the report says how to get a rate only if one is missing (trend %s)', (trend) => {
   const forecast = { kind: 'zxid', path: null, used: 1, limit: LIMIT, trend, periodMs: 0, confidence: 'unknown' };
-  const point = { point: 'rollover', state: 'fine', confidence: 'confirmed', findings: [], forecasts: [forecast] };
+  const point = { point: 'rollover', state: 'ok', confidence: 'confirmed', findings: [], forecasts: [forecast] };
   const text = formatHealthCheckReport({ points: [point] } as unknown as HealthCheckReport);
   expect(text.includes('Keep this connection open in the Zooscope app')).toBe(trend === 'unknown');
 });

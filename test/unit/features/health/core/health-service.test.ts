@@ -144,12 +144,12 @@ test('when mntr is refused, the AdminServer is used if it belongs to the same se
 test('the health check finds misconfigurations, and marks checks without data as unknown', async () => {
   const { servers, check } = await openMonitoredConnection();
   expect((await check()).states).toMatchObject({
-    settings: 'fine',
-    purge: 'fine',
-    snapshots: 'fine',
-    clients: 'fine',
-    sessions: 'fine',
-    version: 'fine',
+    settings: 'ok',
+    purge: 'ok',
+    snapshots: 'ok',
+    clients: 'ok',
+    sessions: 'ok',
+    version: 'ok',
   });
   servers.at(1).answers = { conf: 'maxClientCnxns=1\n', dirs: 'datadir_size: 40000000000\nlogdir_size: 40000000000\n' };
   servers.at(3).figures = { uptime: 30 * MS_PER_DAY, stale_sessions_expired: 90_000 };
@@ -163,7 +163,7 @@ test('the health check finds misconfigurations, and marks checks without data as
   ]);
   servers.allowed = ['srvr'];
   expect((await check()).states).toMatchObject({
-    leader: 'fine',
+    leader: 'ok',
     words: 'info',
     settings: 'unknown',
     purge: 'unknown',

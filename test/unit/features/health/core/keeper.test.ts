@@ -44,7 +44,7 @@ test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands
     ...Object.fromEntries(
       ['errors', 'fsync', 'memory', 'sessions', 'snapshots'].map((each) => [each, 'unknown keeper']),
     ),
-    ...Object.fromEntries(fine.split(' ').map((each) => [each, 'fine'])),
+    ...Object.fromEntries(fine.split(' ').map((each) => [each, 'ok'])),
   });
   expect(sent).toEqual(['conf', 'dirs', 'lgif', 'mntr', 'srvr']);
   expect(text).toContain('Anyone can modify /clickhouse\n');
@@ -56,7 +56,7 @@ test('an old Keeper without lgif has unknown lag, and a disabled mntr names Keep
     useKeeperReplies(new SimulatedHealthEnsemble(), { lgif: '', mntr: '' }),
     keeperOptions,
   );
-  expect(results).toMatchObject({ down: 'fine', lag: 'unknown untold lgif', words: 'info' });
+  expect(results).toMatchObject({ down: 'ok', lag: 'unknown untold lgif', words: 'info' });
   expect(text).toContain('four_letter_word_white_list');
 });
 
@@ -65,7 +65,7 @@ test('a Keeper that holds our session and has srvr disabled is not reported as f
     useKeeperReplies(new SimulatedHealthEnsemble(), { srvr: '' }),
     keeperOptions,
   );
-  expect(results).toMatchObject({ leader: 'unknown noServer', down: 'unknown noServer', voters: 'fine' });
+  expect(results).toMatchObject({ leader: 'unknown noServer', down: 'unknown noServer', voters: 'ok' });
   expect(results).not.toHaveProperty('quotas');
 });
 
@@ -81,7 +81,7 @@ test('lag comes from lgif, zxids have no epoch, and a new leader is an election'
   servers.leader = 2;
   useKeeperReplies(servers).at(1).answers['lgif'] = 'last_committed_log_idx\t100\nleader_committed_log_idx\t600\n';
   expect((await read(5_000)).events).toMatchObject([{ kind: 'election', server: 'zk-2:2181' }]);
-  expect((await read(120_000)).notifications.map(({ alarm }) => formatHealthFinding(alarm))).toMatchObject([
+  expect((await read(120_000)).notifications.map(({ alert }) => formatHealthFinding(alert))).toMatchObject([
     { title: 'zk-1:2181 is 500 transactions behind the leader', why: 'Clients of this server read stale data.' },
   ]);
 });
@@ -106,10 +106,10 @@ test.each(['old', 'new'] as const)(
   'the health check of the fake %s Keeper keeps its connection, and finds a stopped member',
   async (release) => {
     await using keeper = await startFakeKeeper(release, { servers: 3 });
-    const healthy = { leader: 'fine', down: 'fine', lag: 'fine', voters: 'fine', settings: 'fine', acl: 'warning' };
+    const healthy = { leader: 'ok', down: 'ok', lag: 'ok', voters: 'ok', settings: 'ok', acl: 'warning' };
     expect(await runLiveHealthCheck(keeper.connectString)).toMatchObject(healthy);
     await keeper.members[2]?.stop();
-    expect(await runLiveHealthCheck(keeper.connectString)).toMatchObject({ leader: 'fine', down: 'error' });
+    expect(await runLiveHealthCheck(keeper.connectString)).toMatchObject({ leader: 'ok', down: 'error' });
     expect(keeper.unknownOperations).toEqual([]);
     expect([...new Set(keeper.receivedCommands)].sort()).toEqual(['conf', 'dirs', 'lgif', 'mntr', 'srvr']);
   },

@@ -61,7 +61,7 @@ test.each([1, 3])('monitor --json prints down and back for each of %i servers if
   const stdout = new PassThrough();
   const output = new HealthMonitorOutput(stdout as unknown as NodeJS.WriteStream, true, { name: '', requests: 0 });
   async function poll(): Promise<object[]> {
-    output.print(await read(10_000), monitor.alarms, false);
+    output.print(await read(10_000), monitor.alerts, false);
     const lines = String(stdout.read()).trim().split('\n');
     return lines.map((line) => JSON.parse(line) as { type: string }).filter(({ type }) => type === 'event');
   }
@@ -91,7 +91,7 @@ test('check does not pass "all servers are online" if members are not reachable 
 });
 
 test.each([
-  [2, 'fine'],
+  [2, 'ok'],
   [1, 'error'],
 ])('check with only the leader, which has %i synced followers, gives %s', async (followers, result) => {
   const servers = new SimulatedHealthEnsemble();

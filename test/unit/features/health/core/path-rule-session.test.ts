@@ -15,7 +15,7 @@ function startMonitor() {
   async function run(seconds: number) {
     for (let elapsed = 5; elapsed < seconds; elapsed += 5) await read(5_000);
     const { evidence } = await read(5_000);
-    const { firing } = monitor.alarms;
+    const { firing } = monitor.alerts;
     return {
       alerts: firing.filter(({ rule }) => rule === 'path').map(formatHealthFinding),
       gauges: formatHealthMetricsPage(rules, evidence, firing).match(/^zooscope_path_rule.*/gm) ?? [],

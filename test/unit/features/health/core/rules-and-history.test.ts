@@ -215,12 +215,12 @@ describe('the health history', () => {
     ]);
   });
 
-  test('is exported as JSON with the released tone of each alert', () => {
+  test('is exported as JSON with the severity of each alert', () => {
     const finding = createHealthFinding('test', 'warning');
     const events = [{ kind: 'firing', atMs: 1, finding } as const, { kind: 'down', atMs: 2, server: 'a:1' } as const];
     const json = formatTimeSeriesJson({ ...readFullSpan(new HealthTimeline()), events }, () => 'T');
     expect((JSON.parse(json) as { events: unknown }).events).toEqual([
-      { time: 'T', kind: 'firing', finding: { ...finding, severity: 'warning', tone: 'risky' } },
+      { time: 'T', kind: 'firing', finding: { ...finding, severity: 'warning' } },
       { time: 'T', kind: 'down', server: 'a:1' },
     ]);
   });

@@ -37,7 +37,7 @@ test('the status sentence names a missing server, and the details give the fault
     quorum: 'present',
     leader: null,
     observers: 0,
-    alarms: [],
+    alerts: [],
     severity: 'ok',
     oldSinceMs: null,
     isStopped: false,

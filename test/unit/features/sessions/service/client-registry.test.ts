@@ -107,8 +107,8 @@ test("with Apache's default whitelist, sessions are derived from znodes and sess
   expect(report.sessions).toMatchObject([
     {
       session: 0x200000000000041n,
-      says: '10.0.5.17',
-      beganOn: 'zk2:2181',
+      hostFromData: '10.0.5.17',
+      originServer: 'zk2:2181',
       server: null,
       connected: null,
       ephemerals: 1,
@@ -160,7 +160,7 @@ test("sessions.who returns a znode's owner and watchers, and no owner for a pers
     who: 'Kafka broker 2',
     address: owner?.address,
     server: 'zk2:2181',
-    says: '10.0.5.18',
+    hostFromData: '10.0.5.18',
     nodes: ['/brokers/ids/2'],
   });
   expect(result.watchers?.map(({ address }) => address)).toContain(owner?.address);

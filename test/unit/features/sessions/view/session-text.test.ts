@@ -17,7 +17,7 @@ test("a client's host comes from its connection, or else from its znode or its l
   expect(
     getSessionHost({
       ...disconnected,
-      says: null,
+      hostFromData: null,
       last: { address: '10.0.3.7:1', server: 'zk1:2181', who: null, atMs: 0 },
     }),
   ).toBe('10.0.3.7');

@@ -183,7 +183,7 @@ export const serviceRegistryMessages = {
     madeBy: 'Framework',
     dynamic: 'ephemeral',
     persistent: 'persistent',
-    says: 'Metadata',
+    metadata: 'Metadata',
     hidden: 'hidden',
     show: 'Show',
     takeOut: 'Deregister…',

@@ -167,7 +167,7 @@ const serviceRegistryMessages: TranslationOf<typeof enServices> = {
     madeBy: '所用框架',
     dynamic: '临时',
     persistent: '持久',
-    says: '元数据',
+    metadata: '元数据',
     hidden: '已隐藏',
     show: '显示',
     takeOut: '注销…',

@@ -181,7 +181,7 @@ export const dataDirMessages = {
     checking: 'Verifying checksums: {part}%',
     whole: 'The last recoverable state is at zxid {zxid} ({time}) and has {n} znodes.',
     lost: '{n} later {n|transaction|transactions} cannot be applied.',
-    sound: 'Valid',
+    valid: 'Valid',
     damaged: 'Corrupt',
     remedies: RECOVERY_ADVICE_MESSAGES,
     folder: 'Output folder',

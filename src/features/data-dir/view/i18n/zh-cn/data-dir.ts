@@ -168,7 +168,7 @@ export const dataDirMessages: TranslationOf<typeof en> = {
     checking: '正在校验：{part}%',
     whole: '最后一个可恢复的状态位于 zxid {zxid}（{time}），共 {n} 个节点。',
     lost: '之后的 {n} 个事务无法应用。',
-    sound: '完好',
+    valid: '完好',
     damaged: '已损坏',
     remedies: {
       resync:

@@ -85,7 +85,7 @@ export const healthMessages = {
     resolved: 'Resolved: {title}',
     all: 'Show all {n} events',
   },
-  alarms: {
+  alerts: {
     title: 'Alerts',
     since: '(first seen {time})',
     none: 'Alert rules are evaluated while the connection is open.',
@@ -116,7 +116,7 @@ export const healthMessages = {
     repair: 'Show fix',
     report: 'Save report',
     group: '{heading}: {count}',
-    asAlarm: 'An alert is firing for this problem. See the Alerts tab.',
+    asAlert: 'An alert is firing for this problem. See the Alerts tab.',
   },
   rules: {
     open: 'Alert rules…',

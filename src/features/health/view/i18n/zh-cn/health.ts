@@ -37,7 +37,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     elections: { name: '选举次数', unit: '次' },
     leaderless: { name: '无 Leader 时长', unit: '单次选举期间' },
     errors: { name: '错误数', unit: '启动以来累计' },
-    processor: { name: 'CPU', unit: '占单核的比例' },
+    cpu: { name: 'CPU', unit: '占单核的比例' },
   },
   backupAlert: '{title}。',
   verifiedRestore: { zxid: '{title}（{age}前恢复至 zxid {zxid}）', export: '{title}（{age}前恢复了一份导出）' },
@@ -121,7 +121,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     fewer: '不超过 50 条路径规则、10 个 Webhook 和 10 个命令',
     version: '版本 1、2 或 3。这些规则由更高版本的 Zooscope 生成',
   },
-  headings: { error: '错误', warning: '警告', info: '提示', unknown: '未检查', fine: '通过' },
+  headings: { error: '错误', warning: '警告', info: '提示', unknown: '未检查', ok: '通过' },
   reading: '正在读取指标',
   pollingOff: '轮询已关闭',
   sections: '“健康”视图的标签页',
@@ -169,7 +169,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     resolved: '已恢复：{title}',
     all: '显示全部 {n} 条',
   },
-  alarms: {
+  alerts: {
     title: '告警',
     since: '（{time} 首次发现）',
     none: '连接打开期间会持续评估告警规则。',
@@ -200,7 +200,7 @@ export const healthMessages: TranslationOf<typeof en> = {
     repair: '查看处理建议',
     report: '保存报告',
     group: '{heading}：{count} 项',
-    asAlarm: '此问题已触发告警，详见“告警”页签。',
+    asAlert: '此问题已触发告警，详见“告警”页签。',
   },
   rules: {
     open: '告警规则…',

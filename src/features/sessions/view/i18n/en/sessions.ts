@@ -22,7 +22,7 @@ export const sessionsMessages = {
   column: {
     who: 'Client',
     machine: 'Address',
-    says: 'Host in znode data',
+    hostFromData: 'Host in znode data',
     server: 'Server',
     began: 'Created on server',
     session: 'Session',
@@ -75,7 +75,7 @@ export const sessionsMessages = {
     timeout: 'Timeout',
     last: 'Last operation',
     requests: 'Requests',
-    says: 'Host in znode data',
+    hostFromData: 'Host in znode data',
     was: 'Last seen',
     wasAt: '{address}, connected to {server} until {time}',
     nodes: 'Ephemeral znodes',

@@ -25,7 +25,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
   column: {
     who: '客户端',
     machine: '地址',
-    says: '节点数据中的主机',
+    hostFromData: '节点数据中的主机',
     server: '服务器',
     began: '创建会话的服务器',
     session: '会话',
@@ -77,7 +77,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     timeout: '超时时间',
     last: '最近操作',
     requests: '请求数',
-    says: '节点数据中的主机',
+    hostFromData: '节点数据中的主机',
     was: '最近一次连接',
     wasAt: '曾从 {address} 连接到 {server}（截至 {time}）',
     nodes: '临时节点',
