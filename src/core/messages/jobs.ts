@@ -55,6 +55,10 @@ export const jobMessages = defineMessages('job', {
     'the exclusion {pattern} matches no znode, but nearly matches {path}. Patterns are case-sensitive and relative to the root of the subtree. To exclude that znode, use {path}',
   importWithoutVersions:
     'this source has no znode versions, so it cannot show which znodes have changed since the export. Preview the differences, and then overwrite or skip the existing znodes',
+  widensAccess:
+    "the source's ACLs would give more clients access to {paths}. Use --inherit-acl to keep the target's ACLs, or --accept-acl to write those of the source",
+  strayFiles:
+    'these new znodes would come from files that git ignores, or that an editor or the system created: {paths}. Use --skip-ignored to skip them, or --no-skip-ignored to upload them',
   importMayRecreate:
     'another client may have deleted {path}: its parent may have lost children, and this source has no znode versions to show which. To create it anyway, use the policy "skip"',
   importPartial:

@@ -189,6 +189,7 @@ type AppCode =
 
 /** The error codes that appear only in CLI output or in the server log, and never in the UI. */
 export type NonUiErrorCode =
+  | 'AclNotAccepted'
   | 'AlreadyRunning'
   | 'AmbiguousProfile'
   | 'Interrupted'

@@ -196,6 +196,11 @@ export interface JobOptions extends ExclusionOptions {
   readonly acl: boolean;
   /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL. It applies only if `acl` is false. */
   readonly openAcl?: boolean;
+  /**
+   * Whether the job ends before a write that widens access (see `WideningGuard`). The window does not set it, because
+   * its review makes such a write only if the user selects it.
+   */
+  readonly refusesWidening?: boolean;
   /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
 }
@@ -324,6 +329,10 @@ export interface JobResult {
   readonly serverHeapBytes?: number;
   /** The number of znodes below the target's root before the job. It is set if the job removed extra znodes. */
   readonly targetNodes?: number | undefined;
+  /** Whether the source is a change archive, which deletes only the znodes that its own job created. */
+  readonly restoresArchive?: true;
+  /** In a dry run, the error with which `refusesWidening` would end the real job. */
+  readonly refusal?: ZooError;
   /** The absolute paths of the target's ancestors that the job created. */
   readonly createdParents?: readonly string[] | undefined;
   /** The ancestors that a restore deleted, because the archived job had created them. */
@@ -393,13 +402,16 @@ export interface WritePlanSummary {
   readonly warnings: readonly JobWarning[];
   /** See `JobResult.targetNodes`. */
   readonly targetNodes: number | undefined;
+  readonly restoresArchive: boolean;
+  /** Whether the job needs consent to widen access. If it does, `confirm` must ask, and throw unless the user agrees. */
+  readonly widensAccess: boolean;
 }
 
 /** The job is planned like a dry run, and skips each znode that would be harmed by an ACL that nobody has stated. */
 export interface WritePlanCheck {
   /** Whether the user has accepted such ACLs in advance. */
   readonly acceptsAcls: boolean;
-  /** Whether `confirm` asks the user. The plan then includes those znodes, and a conflict ends the job. */
+  /** Whether `confirm` asks the user. The plan then includes those znodes. */
   readonly asks: boolean;
   /** Whether to plan even a script's large job into an empty target. */
   readonly isRequired?: boolean;

@@ -3,6 +3,7 @@
  * failed, or has a `reason`, its result is also saved for the job's log.
  */
 
+import type { UsageError } from '../model/errors.ts';
 import { JOB_WARNING_KINDS, type JobWarning, type JobWarningKind } from '../model/job-warnings.ts';
 import { JOB_NODE_ACTIONS, type TransferZnodeAction, type JobCounts, type JobNodeResult } from './api.ts';
 import { WriteHeapEstimate } from '../model/write-heap.ts';
@@ -34,6 +35,10 @@ export class JobResultCollector {
   changed = 0;
   /** In a dry run, the estimated size of the record that the real job would add to the undo history. */
   undoBytes = 0;
+  /** See `JobResult.refusal`. */
+  refusal: UsageError | undefined;
+  /** See `JobResult.restoresArchive`. */
+  restoresArchive = false;
   readonly serverHeap = new WriteHeapEstimate();
 
   constructor(onItems: (items: readonly JobNodeResult[]) => void) {

@@ -81,6 +81,8 @@ class EngineJob extends ControllableJob {
       warnings: state === 'done' ? run.warnings : run.report.warnings,
       ...(run.options.dryRun && { undoBytes: run.report.undoBytes, serverHeapBytes: run.report.serverHeap.peakBytes }),
       ...(run.targetNodes !== undefined && { targetNodes: run.targetNodes }),
+      ...(run.report.restoresArchive && { restoresArchive: true }),
+      ...(run.report.refusal !== undefined && { refusal: run.report.refusal }),
       ...(run.createdParents.length > 0 && { createdParents: run.createdParents }),
       ...(run.deletedParents.length > 0 && { deletedParents: run.deletedParents }),
       counters: run.counters.summary,

@@ -19,7 +19,10 @@ export const policyAllowsRemoval = (policy: ConflictPolicy): boolean =>
 export interface ExclusionOptions {
   /** The subtrees to skip. See `createExclusionMatcher` for the syntax. */
   readonly exclude?: readonly string[] | undefined;
-  /** Whether to skip a folder's stray files, and the znodes that the folder lacks because git ignores them. */
+  /**
+   * Whether to skip a folder's stray files, and the znodes that the folder lacks because git ignores them. If it is
+   * undefined, `confirmStrayFiles` decides.
+   */
   readonly skipIgnored?: boolean | undefined;
 }
 
@@ -42,7 +45,7 @@ export interface CopyOptions {
 export interface WriteOptions extends CopyOptions, RemovalOptions {
   /** Whether to create the missing ancestors of the target. */
   readonly parents?: boolean | undefined;
-  /** Whether to delete the items that the lists of a configuration file no longer have. */
+  /** Whether to delete the items that the lists of a configuration file no longer have. `overwrite` does by default. */
   readonly trimLists?: boolean | undefined;
 }
 

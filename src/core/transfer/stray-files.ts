@@ -27,8 +27,8 @@ export async function excludeStrayFiles(
   if (strays === undefined || side.kind !== 'file') return;
 
   const toFilePath = (path: string): string => [side.below, path].filter((each) => each !== '').join('/');
-  const { skipIgnored = false } = run.options;
-  const { confirmStrayFiles } = run.deps;
+  const { skipIgnored } = run.options;
+  const confirmStrayFiles = skipIgnored === undefined ? run.deps.confirmStrayFiles : undefined;
   const unreadable = new Map<string, Error>();
   async function* readStrays(): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
     for await (const batch of source.read(null)) {
@@ -41,10 +41,10 @@ export async function excludeStrayFiles(
     }
   }
 
-  const needsLookup = skipIgnored || confirmStrayFiles !== undefined;
+  const needsLookup = skipIgnored === true || confirmStrayFiles !== undefined;
   const missing = await findMissingRoots(run, readStrays(), needsLookup ? other : null);
   const paths = [...missing].map((path) => toAbsolutePath(other.kind === 'live' ? other.path : '/', path));
-  const skips = skipIgnored || (paths.length > 0 && (await confirmStrayFiles?.(paths)) === false);
+  const skips = skipIgnored === true || (paths.length > 0 && (await confirmStrayFiles?.(paths)) === false);
 
   const [firstError] = unreadable.values();
   if (firstError !== undefined && !skips && !isReviewed) throw firstError;

@@ -10,8 +10,11 @@ import { openTestConsole } from '../console/support.ts';
 import { pollUntilValueAvailable, type InteropTestApp } from '../services/app.ts';
 import { run, runAtTerminal, world } from './script-support.ts';
 
-/** `deleteOne` and `set` change one znode. `deleteMatches` deletes the descendants named `x`. */
-export type JobName = 'set' | 'deleteOne' | 'delete' | 'deleteMatches' | 'move' | 'copy';
+/**
+ * `deleteOne` and `set` change one znode. `deleteMatches` deletes the descendants named `x`. `overwrite` is a copy that
+ * replaces existing znodes.
+ */
+export type JobName = 'set' | 'deleteOne' | 'delete' | 'deleteMatches' | 'move' | 'copy' | 'overwrite';
 
 export interface RouteResult {
   /** `asks` means that the user has declined a question. `incomplete` includes a refusal. */
@@ -75,6 +78,7 @@ async function review(setup: RouteSetup, job: 'move' | 'copy'): Promise<RouteRes
   const { items: rows } = await app.call('jobs.items', { jobId: preview.jobId, actions: null, from: 0, count: 100 });
   const settings = { work, nodesPerSecondMax: null, juteMaxBuffer: 1_048_575 };
   const plan = planReviewedJob({ rows, unlistedCreates: 0 }, preselectRows(rows), settings);
+  if (plan.selection.rows.length === 0) return ending(isComplete(preview), ...listCodes(preview));
   const params = { connectionId, ...plan, previewId: preview.jobId, nodesPerSecondMax: null };
   const ended = await waitForJob(setup, await app.call('jobs.write', params));
   return ending(isComplete(ended) && isComplete(preview), ...listCodes(preview));
@@ -91,6 +95,7 @@ async function deleteMatches(setup: RouteSetup): Promise<RouteResult> {
 async function runInDialog(setup: RouteSetup, job: JobName): Promise<RouteResult> {
   const { app, connectionId, from: path } = setup;
   if (job === 'move' || job === 'copy') return review(setup, job);
+  if (job === 'overwrite') return review(setup, 'copy');
   if (job === 'deleteMatches') return deleteMatches(setup);
   if (job === 'set') {
     const { stat } = await app.call('node.read', { connectionId, path });
@@ -144,6 +149,7 @@ function createConsoleRoute({ app, connectionId, from, to }: RouteSetup): Route 
     deleteMatches: `deleteall --name x ${from}`,
     move: `mv ${from} ${to}`,
     copy: `cp -r ${from} ${to}`,
+    overwrite: `cp -r -f ${from} ${to}`,
   };
   async function type(text: string, agrees: boolean): Promise<RouteResult> {
     let wasAsked = false;
@@ -170,6 +176,7 @@ function createCommandRoute({ profile, from, to }: RouteSetup): Route {
     deleteMatches: ['delete', from, '--where', 'name x'],
     move: ['move', from, to],
     copy: ['copy', from, to],
+    overwrite: ['copy', from, to, '--policy', 'overwrite'],
   };
   async function type(args: readonly string[], agrees: boolean): Promise<RouteResult> {
     const yes = args[0] === 'move' ? [] : ['--yes'];

@@ -55,6 +55,8 @@ const withEphemeralChild = inOrder(subtree, () =>
 );
 const withOtherTarget = () => create({ a: 'old', b: 'theirs' });
 
+const withPrivateTarget = inOrder(subtree, () => create({ b: 'theirs' }, PRIVATE));
+
 const IN_VIEW = [null, "The dialog itself asks, which the journey's list of questions checks."] as const;
 const production = { profile: { environment: 'production', readOnly: false }, declines: true, ends: 'asks' } as const;
 const readOnly = { profile: { environment: 'production', readOnly: true }, ends: 'incomplete' } as const;
@@ -63,6 +65,8 @@ const ALL_OR_NOTHING =
   'The console writes nothing if its preview is incomplete, because a script cannot review the rest.';
 const UNTOUCHED = { tree: 'a a/x=old a/y! a/y/z=key!' };
 const REVIEWED = 'The review shows the difference, and the user applies it.';
+const UNSELECTED = 'The review does not select the row, and applies the others.';
+const MIXED = 'The review leaves an open child of a private znode for the user to select.';
 const TAKEN = 'A rename refuses a name that is taken.';
 
 // prettier-ignore
@@ -107,6 +111,18 @@ const HAZARDS: Record<string, { readonly warning?: RegExp; readonly rows: readon
     { job: 'set', title: 'is not undone into an open znode', arrange: () => create({ a: 'password' }, PRIVATE),
       undo: { meanwhile: () => setAcl('a', OPEN_ACL_TEXT), overwrites: true }, declines: true, ends: 'incomplete', tree: 'a=new',
       differs: { console: [{ ends: 'asks' }, 'A terminal asks instead.'], command: [{ ends: 'asks' }, 'A terminal asks instead.'] } },
+  ] },
+  'wider access': { warning: /widensAccess|widerThanParent|more permissive|--accept-acl/, rows: [
+    { job: 'overwrite', title: 'keeps the ACL of a private target', arrange: withPrivateTarget, declines: true,
+      ends: 'asks', tree: 'a a/x=old b=theirs!', warns: true,
+      differs: { dialog: [{ ends: 'done' }, UNSELECTED] } },
+    { job: 'overwrite', title: 'narrows an ACL', arrange: inOrder(() => create({ a: 'old' }, PRIVATE), () => create({ b: 'theirs' })),
+      ends: 'done', tree: 'a=old! b=old!', warns: false },
+    ...(['copy', 'move'] as const).map((job) =>
+      ({ job, title: 'keeps the mixed ACLs of a tree at a new path', ends: 'done' as const,
+        arrange: inOrder(() => create({ a: '' }, PRIVATE), () => create({ 'a/x': 'old' })),
+        tree: `${job === 'copy' ? 'a! a/x=old ' : ''}b! b/x=old`,
+        differs: { dialog: [null, MIXED], paste: [null, MIXED] } as const })),
   ] },
   'no undo': { warning: /notUndoable|undo|cannot be restored/i, rows: [
     ...(['set', 'deleteOne'] as const).map((job) =>

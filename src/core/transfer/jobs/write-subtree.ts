@@ -31,6 +31,7 @@ import { describeWritesForReview, limitToReviewedWrites } from '../write/review.
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 import { warnAboutTableVersions } from '../write/table-versions.ts';
 import { guardUnstatedAcls } from '../write/unstated-acls.ts';
+import { WideningGuard } from '../write/widening-guard.ts';
 
 /**
  * The purpose of a pass.
@@ -55,6 +56,8 @@ export interface WriteSubtreeOptions extends WriteOptions {
   readonly counters: SequenceCounterCopier;
   readonly privateValues: PrivateValueIndex | null;
   readonly mode: WriteMode;
+  /** Set if the pass must not widen access. See `WideningGuard`. */
+  readonly hasPrivateSourceParent?: ((path: string) => Promise<boolean>) | undefined;
   /** Selects the znodes that the job neither writes nor reports. */
   readonly isIgnored?: ((pair: ZnodeEntryPair) => boolean) | undefined;
   readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
@@ -70,19 +73,35 @@ export async function writeSubtree(
   opened: OpenedSubtree,
   options: WriteSubtreeOptions,
 ): Promise<UncopiedNodeSummary> {
-  if (options.trimLists && !options.removeExtra && opened.keys)
-    return writeSubtree(run, opened, {
-      ...options,
-      removeExtra: true,
-      removalScope: selectKeysAndLeftovers(opened.keys),
-    });
+  const { to, trimLists, removeExtra, hasPrivateSourceParent } = options;
+  const { dryRun } = run.options;
+  const session = await run.endpoint(to).readIdentities();
+  const widening =
+    hasPrivateSourceParent && new WideningGuard({ root: to.path, session, dryRun, hasPrivateSourceParent });
+
+  const keys = trimLists && !removeExtra ? opened.keys : undefined;
+  const trimming = keys && { removeExtra: true, removalScope: selectKeysAndLeftovers(keys) };
+  const missing = await writePasses(run, opened, { ...options, ...trimming }, session, widening);
+
+  run.report.refusal = widening?.refusal;
+  return missing;
+}
+
+/** Creates and updates znodes in a first pass, and deletes the extra ones in a second. */
+async function writePasses(
+  run: TransferJobRun,
+  opened: OpenedSubtree,
+  options: WriteSubtreeOptions,
+  session: SessionIdentities,
+  widening: WideningGuard | undefined,
+): Promise<UncopiedNodeSummary> {
   const { to, from, counters, mode, privateValues, differences } = options;
   const acls = run.options.acl && opened.source.acls;
-  const session = await run.endpoint(to).readIdentities();
   const predictor = predictsDenials(mode)
     ? new DeniedWritePredictor(session, acls && policyAllowsRemoval(options.policy), mode.kind === 'preview')
     : null;
-  const unpredicted = await createStrategy(run, opened, options, session);
+  const unguarded = await createStrategy(run, opened, options, session);
+  const unpredicted = widening?.adapt(unguarded) ?? unguarded;
   const strategy = predictor?.adapt(unpredicted) ?? unpredicted;
   const selection = mode.kind === 'reviewed' ? mode.selection : undefined;
   const plan = { target: to, strategy, acls, from, counters, selection };
@@ -96,7 +115,7 @@ export async function writeSubtree(
     return predict(options.recorder?.observe(pairs) ?? pairs);
   };
   const executeFirstPass = async (pairs: ZnodePairStream, start: JobCheckpoint | null) => {
-    const uncopied = await executeWritePlan(run, pairs, { ...plan, from: start, differences });
+    const uncopied = await executeWritePlan(run, pairs, { ...plan, from: start, differences, widening });
     differences?.reportBefore(run, null);
     return uncopied;
   };

@@ -9,18 +9,23 @@ import { UsageError } from '../../model/errors.ts';
 import { haveCommonServer } from '../../model/server-address.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import { waitForBoth } from '../../tasks/pool.ts';
-import type { SelectedTransferZnode, LiveSubtreeRef, SubtreeMapping, SubtreeRef, JobSpec } from '../api.ts';
-import { assertArchiveTarget } from '../archive/archive-target.ts';
+import type {
+  JobNodeResult,
+  SelectedTransferZnode,
+  LiveSubtreeRef,
+  SubtreeMapping,
+  SubtreeRef,
+  JobSpec,
+} from '../api.ts';
 import { findKeptZnodes } from '../archive/undo-deletion.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
-import { validateImport } from '../import-guards.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { CounterTally } from '../counters/counter-tally.ts';
 import type { FreshCopies } from '../counters/fresh-copies.ts';
 import { watchExclusions, type ExclusionCheck } from '../exclusion-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
-import { selectMappedTargets } from '../mapped-subtrees.ts';
-import { pickWriteOptions, policyAllowsRemoval } from '../options.ts';
+import { selectMappedTargets, toSourcePath } from '../mapped-subtrees.ts';
+import { policyAllowsRemoval } from '../options.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import {
   createSelectionWalkFilter,
@@ -29,13 +34,9 @@ import {
   type OpenedSubtree,
   type SubtreeReadOptions,
 } from '../read-subtree.ts';
-import { describeSubtreeOverlap, isSystemPath, throwIfSystemPath } from '../path-guards.ts';
+import { describeSubtreeOverlap, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
 import { mayBeSameEnsemble } from '../same-ensemble.ts';
-import { isSkippedEntry } from '../source.ts';
-import { excludeStrayFiles } from '../stray-files.ts';
-import { LiveSubtreeWalker } from '../walk/live-walk.ts';
-import { NodeReader } from '../walk/node-reader.ts';
 import type { ZnodeEntryStream } from '../walk/pairs.ts';
 import { createMissingParents, deleteCreatedParents } from '../write/create-parents.ts';
 import { findOwnExportZxid, keepLaterChanges, rejectPossibleReverts } from '../write/later-changes.ts';
@@ -43,13 +44,15 @@ import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-di
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
 import type { NodeWriteStrategy } from '../write/strategy.ts';
+import { hasPrivateParent } from './source-parent.ts';
+import { isTargetEmpty, validateSource } from './validate-source.ts';
 import { writeSubtree, type WriteMode, type WriteSubtreeOptions } from './write-subtree.ts';
 
 /** Planning a file of this size for an empty target takes no noticeable time. */
 const SMALL_FILE_ZNODES = 10_000;
 const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
 
-type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder'>;
+type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder' | 'hasPrivateSourceParent'>;
 type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> &
   Pick<WriteSubtreeOptions, 'adaptStrategy'> & { readonly kind: 'write' | 'move'; readonly copies?: FreshCopies };
 
@@ -60,6 +63,7 @@ interface CopySource {
   readonly scope: Pick<SubtreeReadOptions, 'within' | 'mappings'>;
   /** Set if the job reads everything, and can therefore tell that an exclusion matches nothing. */
   readonly exclusions: ExclusionCheck | null;
+  readonly trimLists: boolean;
 }
 
 interface PreparedCopy extends CopySource {
@@ -81,9 +85,11 @@ interface CopyResult {
 interface CheckedPlan {
   /** Whether the job may write ACLs that nobody has stated. */
   readonly acceptsAcls: boolean;
-  /** Absent unless the plan is complete. */
+  /** Whether the user has agreed to the planned writes that widen access. */
+  readonly acceptsWidening?: boolean;
+  /** Absent if the job has no plan. */
   readonly hasCountersToKeep?: boolean;
-  /** Set if the plan is complete and current. */
+  /** Set if the plan is current. */
   readonly reusable?: { readonly differences: PlannedDifferences; readonly counters: CounterTally };
 }
 
@@ -178,22 +184,6 @@ async function assertParentExists(run: TransferJobRun, to: LiveSubtreeRef): Prom
   );
 }
 
-async function hasDeletableChild(run: TransferJobRun, to: LiveSubtreeRef): Promise<boolean> {
-  const options = { data: false, acl: false, ephemerals: false, kinds: null, since: null };
-  const scope = { within: null, descends: (path: string) => path === '', isExcluded: run.exclusions.has };
-  for await (const batch of new LiveSubtreeWalker(run.endpoint(to), to.path, { ...options, ...scope }).read(null))
-    if (batch.some((entry) => entry.path !== '' && !isSkippedEntry(entry))) return true;
-  return false;
-}
-
-async function listChildNames(run: TransferJobRun, to: LiveSubtreeRef): Promise<string[]> {
-  const client = await run.prepare(to);
-  const listed = await new NodeReader(run.endpoint(to), false).readChildren(to.path);
-  if (listed.absent !== null) return [];
-  const names = Array.from({ length: listed.names.count }, (_, index) => listed.names.at(index));
-  return names.filter((name) => !isSystemPath(client, toAbsolutePath(to.path, name)) && !run.exclusions.has(name));
-}
-
 /** Copies the znodes and then handles their sequence counters. */
 export async function copySubtree(
   run: TransferJobRun,
@@ -228,15 +218,17 @@ async function openSource(run: TransferJobRun, spec: CopySpec, checkpoint: JobCh
   const opened = await openSubtreeForReading(run, from, { ...contents, ...scope, needsRoot: true });
 
   const isWholeJob = only === null && !isResumed && !isReviewed(spec);
+  const trimLists = trimsLists(spec, opened, checkpoint);
   const sides = [
     { side: from, opened },
-    { side: to, isListed: deletesExtraZnodes(spec) },
+    { side: to, isListed: spec.removeExtra || trimLists },
   ];
   const exclusions = isWholeJob ? await watchExclusions(run, sides) : null;
 
   await validateSource(run, opened, { ...spec, only });
-  if (!isResumed) await warnAboutKeys(run, opened, only, to.path, spec);
-  return { opened, only, scope, exclusions };
+  run.report.restoresArchive = opened.file?.metadata.changes !== undefined;
+  if (!isResumed) await warnAboutKeys(run, opened, only, to.path, { ...spec, trimLists });
+  return { opened, only, scope, exclusions, trimLists };
 }
 
 /** Sets up the guards and the counters, which the plan and the writes share. */
@@ -246,7 +238,7 @@ async function prepareCopy(
   source: CopySource,
   checkpoint: JobCheckpoint | null,
 ): Promise<PreparedCopy> {
-  const { opened, only } = source;
+  const { opened, only, trimLists } = source;
   const adaptStrategy = await chooseStrategyAdapter(run, spec, opened);
   const counters = new SequenceCounterCopier(run, spec.from, spec.to, spec.keepCounters === true, spec.copies);
 
@@ -254,7 +246,7 @@ async function prepareCopy(
   const seesPart = only !== null || opened.file?.metadata.changes !== undefined;
   const targetNodes = spec.removeExtra && seesPart ? await run.countSubtree(spec.to) : null;
 
-  const seesExtraZnodes = deletesExtraZnodes(spec) && !seesPart;
+  const seesExtraZnodes = (spec.removeExtra || trimLists) && !seesPart;
   const privateValues = checksPrivateValues(run, spec)
     ? new PrivateValueIndex(run, opened.source, spec.to, seesExtraZnodes)
     : null;
@@ -263,6 +255,7 @@ async function prepareCopy(
   const options = {
     ...spec,
     only,
+    trimLists,
     from: checkpoint,
     privateValues,
     isIgnored,
@@ -286,7 +279,23 @@ async function chooseStrategyAdapter(
 /** Whether the job makes the writes that the user has selected in a review. */
 const isReviewed = ({ review }: CopySpec): boolean => typeof review === 'object';
 
-const deletesExtraZnodes = ({ removeExtra, trimLists }: CopySpec): boolean => removeExtra || trimLists === true;
+/** A list is one value, so overwriting it deletes its leftover items. A review offers those deletions itself. */
+function trimsLists(spec: CopySpec, { keys }: OpenedSubtree, checkpoint: JobCheckpoint | null): boolean {
+  if (keys === undefined || spec.trimLists === false || spec.policy !== 'overwrite') return false;
+  if (spec.review !== undefined || spec.only !== null) return false;
+  return keys.leftovers.size > 0 || checkpoint?.phase === 'removing';
+}
+
+/** An undo and a change archive restore the ACLs that the target had, so they need no consent to widen access. */
+function createSourceParentCheck(
+  run: TransferJobRun,
+  { spec, opened }: PreparedCopy,
+): WriteSubtreeOptions['hasPrivateSourceParent'] {
+  const copiesAcls = run.options.acl && opened.source.acls;
+  if (run.options.refusesWidening !== true || !copiesAcls || spec.isUndo || run.report.restoresArchive)
+    return undefined;
+  return (path) => hasPrivateParent(run, spec.from, opened, toSourcePath(spec.mappings, path));
+}
 
 /** Whether an interrupted run has written all znodes, so that only the counters remain. */
 const isCopyFinished = ({ checkpoint }: PreparedCopy): boolean => checkpoint?.phase === 'counters';
@@ -342,7 +351,9 @@ async function writeZnodes(
 
   let missing = NONE_MISSING;
   if (!isCopyFinished(copy)) {
-    const writing = writeSubtree(run, opened, { ...options, counters, mode, differences: reused?.differences });
+    const hasPrivateSourceParent = plan?.acceptsWidening ? undefined : createSourceParentCheck(run, copy);
+    const pass = { counters, mode, differences: reused?.differences, hasPrivateSourceParent };
+    const writing = writeSubtree(run, opened, { ...options, ...pass });
     missing = await finishAfter(writing, run.options.dryRun ? copy.exclusions : null);
   }
 
@@ -408,37 +419,6 @@ async function finishAfter<T>(pass: Promise<T>, exclusions: ExclusionCheck | nul
   return result;
 }
 
-async function validateSource(run: TransferJobRun, opened: OpenedSubtree, spec: CopySpec): Promise<void> {
-  const { from, to, only, review } = spec;
-  await excludeStrayFiles(run, opened, [from, to], review !== undefined);
-  if (from.kind !== 'file' || opened.file === undefined) return;
-  const { targets } = opened.file.metadata;
-
-  // With a selection, the user has chosen each znode to write or delete.
-  if (only === null)
-    await validateImport(opened.file, {
-      below: from.below,
-      chroot: (await run.prepare(to)).chroot,
-      target: to.path,
-      ...pickWriteOptions(spec),
-      isReviewed: review !== undefined,
-      listTargetChildren: () => listChildNames(run, to),
-      hasDeletableChild: () => hasDeletableChild(run, to),
-    });
-
-  // The other policies never change an existing znode, so they may recreate archived znodes anywhere.
-  if (targets !== undefined && policyAllowsRemoval(spec.policy))
-    await assertArchiveTarget(run, targets, from.below, to);
-}
-
-async function isTargetEmpty(run: TransferJobRun, to: LiveSubtreeRef): Promise<boolean> {
-  const head = await new NodeReader(run.endpoint(to), false).readMetadata(to.path);
-  if (head.absent !== null) return head.absent === 'vanished';
-  const { numChildren } = head.stat;
-  // The root of an empty ensemble has /zookeeper.
-  return numChildren === 0 || (to.path === '/' && numChildren === 1 && (await listChildNames(run, to)).length === 0);
-}
-
 /**
  * Plans the job to find writes that may revert a later change.
  *
@@ -481,26 +461,31 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
   run.begin('checking', nodesTotal);
   const readsEnsemble = !isEmpty || file === undefined;
   const recorder = new DifferenceRecorder(to.path);
+  let conflict: JobNodeResult | undefined;
   const dryRun = run.createDryRun((items) => {
+    conflict ??= items.find(({ action, reason }) => action === 'fail' && reason === 'exists');
     recorder.addResults(items);
     check.onItems(items);
   }, readsEnsemble);
 
   const mode = { kind: 'plan', acceptsAcls: check.acceptsAcls || check.asks } as const;
-  const planned = await finishAfter(planWrites(dryRun, copy, { mode, recorder }), exclusions).catch(
-    (error: unknown) => {
-      // Released scripts rely on the writes before the conflict, at which the real job stops too.
-      if (!isConflict(error) || check.asks) throw error;
-      return null;
-    },
-  );
+  const pass = { mode, recorder, hasPrivateSourceParent: createSourceParentCheck(run, copy) };
+  const planned = await finishAfter(planWrites(dryRun, copy, pass), exclusions).finally(() => {
+    dryRun.report.flush();
+    // The job ends with the plan's error, and its report must name the conflict too.
+    if (conflict !== undefined) run.report.add(conflict);
+  });
 
   const { report, warnings, targetNodes, counters } = dryRun;
-  report.flush();
-  const acceptsAcls = (await check.confirm({ counts: report.counts, warnings, targetNodes })) || check.acceptsAcls;
-  if (planned === null) return { acceptsAcls };
+  const { refusal } = report;
+  if (refusal !== undefined && !check.asks) throw refusal;
 
-  const checked = { acceptsAcls, hasCountersToKeep: planned.hasCountersToKeep };
+  const widensAccess = refusal !== undefined;
+  const { restoresArchive } = run.report;
+  const summary = { counts: report.counts, warnings, targetNodes, widensAccess, restoresArchive };
+  const acceptsAcls = (await check.confirm(summary)) || check.acceptsAcls;
+
+  const checked = { acceptsAcls, acceptsWidening: widensAccess, hasCountersToKeep: planned.hasCountersToKeep };
   const differences = check.hasWaitedForUser === true ? null : recorder.finish();
   return differences === null ? checked : { ...checked, reusable: { differences, counters } };
 }

@@ -139,6 +139,10 @@ export function findTemporaryPerms({ acl }: NodeRecord): number | null {
   return perms === TEMPORARY_PERMS || perms === TEMPORARY_COUNTER_PERMS ? perms : null;
 }
 
+/** Whether an ACL is known, and does not let everyone read. */
+export const isPrivateAcl = (acl: readonly Acl[] | null): acl is readonly Acl[] =>
+  acl !== null && (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.READ) === 0;
+
 /** Whether `current` lets a client read data that `wanted` hides from it. */
 export function aclExposesData(current: readonly Acl[], wanted: readonly Acl[]): boolean {
   return compareAcls(current, wanted).lost.some(({ perms }) => (perms & Perms.READ) !== 0);

@@ -8,7 +8,7 @@ import { getParentPath } from '../../model/znode-path.ts';
 import { asNodeRecord } from '../source.ts';
 import type { NodeReader } from '../walk/node-reader.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
-import type { NodeWriteRefusal } from './acl-rules.ts';
+import { isPrivateAcl, type NodeWriteRefusal } from './acl-rules.ts';
 
 /** The ACL may be masked. It is null if the session may not read it. */
 type ParentAcl = readonly Acl[] | null;
@@ -81,6 +81,12 @@ export class AncestorAclTracker {
       (parent) =>
         parent === null || (widensAccess(parent, acl) && widensAccess(maskDigestHashes(parent), maskDigestHashes(acl))),
     );
+  }
+
+  /** Whether the parent of a new znode hides its data from some clients. A parent with an unreadable ACL does. */
+  hasPrivateParent(path: string): boolean {
+    const { acl } = this.#findParent(path);
+    return acl === null || isPrivateAcl(acl);
   }
 
   /**

@@ -26,6 +26,7 @@ import type { ReadTargetZnodeFn } from './planner-options.ts';
 import { TransferWritePlanner, type UncopiedNodeSummary } from './planner.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 import { TemporaryAclTracker } from './temporary-acls.ts';
+import type { WideningGuard } from './widening-guard.ts';
 
 export interface ExecuteWritePlanOptions {
   readonly target: LiveSubtreeRef;
@@ -36,6 +37,8 @@ export interface ExecuteWritePlanOptions {
   readonly from: JobCheckpoint | null;
   /** Set for a job that copies znodes. */
   readonly counters?: SequenceCounterCopier;
+  /** Checks the new znodes. The strategy must have been adapted by it too. */
+  readonly widening?: WideningGuard | undefined;
   readonly selection?: ReviewSelection | undefined;
   /** Set if the pairs lack the znodes that the job's plan has found identical. */
   readonly differences?: PlannedDifferences | undefined;
@@ -78,6 +81,7 @@ export async function executeWritePlan(
         target.path,
         listAuthenticatedIdentities(session),
       ),
+      widening: options.widening,
       juteMaxBuffer: endpoint.juteMaxBuffer,
       dryRun: run.options.dryRun,
       before: run.deps.before,

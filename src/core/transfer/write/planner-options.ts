@@ -8,6 +8,7 @@ import type { TransferPlatformUtils } from '../ports.ts';
 import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { AncestorAclTracker } from './ancestor-acls.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
+import type { WideningGuard } from './widening-guard.ts';
 
 export interface WritePlannerOptions {
   /** The absolute path of the target, without the chroot. */
@@ -21,6 +22,7 @@ export interface WritePlannerOptions {
   readonly keepsCounters: boolean;
   readonly session: SessionIdentities;
   readonly ancestors: AncestorAclTracker;
+  readonly widening?: WideningGuard | undefined;
   readonly juteMaxBuffer: number;
   readonly dryRun: boolean;
   readonly before: UndoBeforeImageStore | null;

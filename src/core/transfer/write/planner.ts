@@ -86,6 +86,7 @@ export class TransferWritePlanner {
     for await (const batch of pairs) {
       const out: Batch = { steps: [], images: [], touches: [] };
       if (this.#tracksParents) await this.#options.ancestors.prepare(last === null ? batch : [last, ...batch]);
+      await this.#options.widening?.prepare(batch, this.#options.ancestors);
       for (const pair of batch) {
         if (last !== null) this.#plan(out, last, pair);
         last = pair;
@@ -266,7 +267,8 @@ export class TransferWritePlanner {
   }
 
   #create(out: Batch, relative: string, planned: NodeWriteReport, source: NodeRecord, hasChildren: boolean): void {
-    const { ancestors, session, dryRun, strategy } = this.#options;
+    const { ancestors, session, dryRun, strategy, widening } = this.#options;
+    widening?.checkCreate(relative, source, ancestors);
 
     const wanted = this.#chooseFinalAcl(relative, source);
     if ('reason' in wanted) return this.#fail(out, relative, { ...planned, action: 'fail', ...wanted });

@@ -2,13 +2,13 @@
  * Recognises a private value under a new name. A folder has no ACLs, so a renamed file looks like a new znode, and
  * would inherit the ACL of its parent. Equal content counts only with evidence of a rename: the job deletes the private
  * znode, or that is one of a few siblings that the source lacks. A value that the job deletes or overwrites is also
- * recognised if it is written, unchanged, to any znode that has more readers.
+ * recognised if it is written, unchanged, to any znode that has more readers. A rename can also change the value, so
+ * every new sibling of a deleted private znode counts as its successor.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { toCanonicalAclKey } from '../../model/acl-change.ts';
-import { getGrantedPerms } from '../../model/acl-comparison.ts';
-import { Perms, WORLD_ANYONE_ID, type Acl } from '../../model/acl.ts';
+import type { Acl } from '../../model/acl.ts';
 import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { hashNodeData } from '../hashes.ts';
@@ -18,10 +18,10 @@ import { asNodeRecord, isSkippedEntry, type NodeRecordSource, type ZnodeRecordOr
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { getZnodeEntryDataSize, type ZnodeEntryPair, type ZnodePairStream } from '../walk/pairs.ts';
-import { addsReader, wouldExposeValue } from './acl-rules.ts';
+import { addsReader, isPrivateAcl, wouldExposeValue } from './acl-rules.ts';
 
 const MAX_SIBLINGS = 100;
-/** Further private values are not recognised, and only cause the warning `replacesPrivate`. */
+/** Further private values are not recognised by their content. */
 const MAX_KEYS = 200_000;
 const MAX_EXTRA_ACLS = 100;
 /** Beyond this size, the rest of a pass is read twice instead of being held in memory. */
@@ -38,8 +38,11 @@ const COMMON_VALUE = /^\s*(.{0,5}|[\d.]+[a-z]{0,3})\s*$/i;
 /** The target is read this far ahead anyway. Beyond it, a preview misses a value that is overwritten after its copy. */
 const LOOK_AHEAD = { pairs: 1_000, bytes: 8 * 1024 * 1024 };
 
-const isPrivate = (acl: readonly Acl[] | null): acl is readonly Acl[] =>
-  acl !== null && (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.READ) === 0;
+/** The extra private children of one parent that have the same ACL. Null stands for an unreadable one. */
+interface ExtraSiblings {
+  readonly acl: readonly Acl[] | null;
+  readonly hasFolder: boolean;
+}
 
 const toRemovedKey = (hash: string): string => `removed ${hash}`;
 const toSiblingKey = (path: string, hash: string): string => `${getRelativeParent(path)}/${hash}`;
@@ -53,6 +56,8 @@ export class PrivateValueIndex {
   readonly #distinctAcls = new Map<string, readonly Acl[]>();
   /** The ACLs of the extra private znodes. Null stands for an unreadable one. */
   readonly #extraAcls = new Set<readonly Acl[] | null>();
+  /** The extra private znodes by their parent, and then by the key of their ACL. */
+  readonly #extraSiblings = new Map<string | null, Map<string, ExtraSiblings>>();
   readonly #checkedParents = new Set<string | null>([null]);
   #sourcePaths: Promise<Map<string | null, Set<string>>> | undefined;
   #knowsExtras: boolean;
@@ -102,14 +107,28 @@ export class PrivateValueIndex {
     return [...acls].some((acl) => wouldExposeValue({ data, acl }, current));
   }
 
+  /**
+   * Whether a new znode with this ACL has a reader that a deleted private sibling lacks.
+   *
+   * @param hasValue A znode without a value can only be the successor of a folder, whose ACL its children inherit.
+   */
+  isWiderThanExtraSibling(path: string, acl: readonly Acl[], hasValue: boolean): boolean {
+    const siblings = [...(this.#extraSiblings.get(getRelativeParent(path))?.values() ?? [])];
+    return siblings.some((each) => (hasValue || each.hasFolder) && (each.acl === null || addsReader(each.acl, acl)));
+  }
+
   /** Whether an ACL has a reader that one of the extra private znodes lacks. */
   isWiderThanExtra(acl: readonly Acl[]): boolean {
     return [...this.#extraAcls].some((extra) => extra === null || addsReader(extra, acl));
   }
 
-  #isNewValue({ a, b }: ZnodeEntryPair): boolean {
+  #isNewWithoutAcl({ a, b }: ZnodeEntryPair): boolean {
     const record = b === null ? asNodeRecord(a) : null;
-    return Boolean(record?.data?.length) && (!this.#source.acls || record?.defaultAcl === true);
+    return record !== null && (!this.#source.acls || record.defaultAcl === true);
+  }
+
+  #isNewValue(pair: ZnodeEntryPair): boolean {
+    return this.#isNewWithoutAcl(pair) && Boolean(asNodeRecord(pair.a)?.data?.length);
   }
 
   async *#collectOverwritten(pairs: ZnodePairStream): ZnodePairStream {
@@ -130,14 +149,14 @@ export class PrivateValueIndex {
     yield* held;
   }
 
-  /** The job reads the extra znodes anyway, but they may follow a new value. The pairs from that value on wait. */
+  /** The job reads the extra znodes anyway, but they may follow a new znode. The pairs from that one on wait. */
   async *#collectExtras(pairs: ZnodePairStream, readAfter: (path: string | null) => ZnodePairStream): ZnodePairStream {
     const { resumed } = this.#run;
     const held: (readonly ZnodeEntryPair[])[] = [];
     let bytes = 0;
     for await (const batch of pairs) {
       this.#knowsExtras ||= batch[0]?.path === '' && batch[0].b === null;
-      const waits = !this.#knowsExtras && (held.length > 0 || batch.some((pair) => this.#isNewValue(pair)));
+      const waits = !this.#knowsExtras && (held.length > 0 || batch.some((pair) => this.#isNewWithoutAcl(pair)));
       if (!this.#knowsExtras) await this.#addExtras(batch, waits);
       held.push(batch);
       if (waits) {
@@ -163,7 +182,21 @@ export class PrivateValueIndex {
       if (a !== null) continue;
       if (isSkippedEntry(b) && b.left === 'unreadable') this.#extraAcls.add(null);
       this.#add(b, 'extra');
+      this.#addExtraSibling(b);
     }
+  }
+
+  #addExtraSibling(entry: ZnodeRecordOrSkippedEntry): void {
+    const record = asNodeRecord(entry);
+    const acl = record?.acl ?? null;
+    const isPrivate = isSkippedEntry(entry) ? entry.left === 'unreadable' : isPrivateAcl(acl);
+    if (!isPrivate || entry.kind === 'ephemeral' || this.#extraSiblings.size >= MAX_KEYS) return;
+
+    const parent = getRelativeParent(entry.path);
+    const siblings = this.#extraSiblings.get(parent) ?? new Map<string, ExtraSiblings>();
+    const key = acl === null ? '' : toCanonicalAclKey(acl);
+    const hasFolder = record?.stat?.numChildren !== 0 || siblings.get(key)?.hasFolder === true;
+    if (siblings.size < MAX_EXTRA_ACLS) this.#extraSiblings.set(parent, siblings.set(key, { acl, hasFolder }));
   }
 
   async #loadSiblings(parents: readonly string[]): Promise<void> {
@@ -173,7 +206,7 @@ export class PrivateValueIndex {
     const walker = new LiveSubtreeWalker(endpoint, this.#to.path, {
       ...{ subtrees, within: null, descends: () => false, ephemerals: false, kinds: null, since: null },
       acl: true,
-      data: (_path, { acl }) => isPrivate(acl),
+      data: (_path, { acl }) => isPrivateAcl(acl),
     });
     for await (const batch of walker.read(null))
       for (const entry of batch) {
@@ -214,7 +247,7 @@ export class PrivateValueIndex {
   #add(entry: ZnodeRecordOrSkippedEntry, role: 'extra' | 'sibling' | 'overwritten'): void {
     const isExtra = role === 'extra';
     const { data, acl: entries = null } = asNodeRecord(entry) ?? {};
-    if (!data?.length || !isPrivate(entries)) return;
+    if (!data?.length || !isPrivateAcl(entries)) return;
     if (!isExtra && data.length < MIN_LINE_LENGTH && TRIVIAL_VALUE.test(decodeUtf8(data))) return;
 
     const aclKey = toCanonicalAclKey(entries);

@@ -14,6 +14,8 @@ import type { PrivateValueIndex } from './private-values.ts';
 import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
 
 const EXPOSED = "the znode has the value of a private znode, but would inherit its parent's more permissive ACL";
+const REPLACES_PRIVATE =
+  "the znode may replace a private sibling that the source lacks, but would inherit its parent's more permissive ACL";
 const EXPOSED_BY_UPDATE = 'the value is that of a private znode, but this znode has a more permissive ACL';
 const EXPOSED_BY_UNDO = 'the old value was private, and the znode has more readers now';
 const EXPOSED_BY_OLD_ACL = 'the znode has a newer value, and the old ACL would give it more readers';
@@ -28,6 +30,18 @@ function describeSubstituteHarm(
   const { droppedUsers } = findAclRisksForMissingParents(original, substitute, listAuthenticatedIdentities(session));
   if (droppedUsers.length > 0) return `${HIDDEN} would lock out ${droppedUsers.join(', ')}`;
   return addsReader(original, substitute) ? `${HIDDEN} would let this session's user read it` : null;
+}
+
+/** Returns why the ACL that a new znode inherits would give a private value more readers. */
+function describeInheritedHarm(
+  path: string,
+  { data }: NodeRecord,
+  acl: readonly Acl[],
+  privateValues: PrivateValueIndex | null,
+): string | null {
+  const value = data?.length ? data : null;
+  if (value !== null && privateValues?.isExposedBy(path, value, acl)) return EXPOSED;
+  return privateValues?.isWiderThanExtraSibling(path, acl, value !== null) ? REPLACES_PRIVATE : null;
 }
 
 /** Returns why an update of only the data, or an undo of only the ACL, would give a private value more readers. */
@@ -77,12 +91,15 @@ export function guardUnstatedAcls(
     },
     reviewCreate(path, planned, want, acl, source) {
       const isSubstitute = planned.reason === 'aclMasked';
-      const value = !isSubstitute && want.defaultAcl === true && want.data?.length ? want.data : null;
-      const isExposed = value !== null && privateValues?.isExposedBy(path, value, acl) === true;
-      const message = isSubstitute ? describeSubstituteHarm(source.acl, acl, session) : isExposed ? EXPOSED : null;
+      const inherits = !isSubstitute && want.defaultAcl === true;
+      const exposure = inherits ? describeInheritedHarm(path, want, acl, privateValues) : null;
+      const message = isSubstitute ? describeSubstituteHarm(source.acl, acl, session) : exposure;
       if (skips && message !== null) return { ...planned, action: 'leave', reason: 'aclNotStated', message };
-      const mayBeExposed = value !== null && privateValues?.isWiderThanExtra(acl) === true;
-      const report = addReportWarnings(planned, isExposed ? ['exposesValue'] : mayBeExposed ? ['replacesPrivate'] : []);
+
+      let report = planned;
+      if (exposure !== null) report = addReportWarnings(planned, ['exposesValue']);
+      else if (inherits && want.data?.length && privateValues?.isWiderThanExtra(acl))
+        report = addReportWarnings(planned, ['replacesPrivate']);
       return strategy.reviewCreate?.(path, report, want, acl, source) ?? report;
     },
   };

@@ -32,7 +32,12 @@ import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { AddTransferCommand, TransferCommandSpec } from './command-spec.ts';
 import { createKeepCountersOption, createNoKeepCountersOption } from './counter-options.ts';
 import { addDeleteCommand } from './delete-command.ts';
-import { createExcludeOption, createSkipIgnoredOption, parseExclusionOptions } from './exclude-option.ts';
+import {
+  createExcludeOption,
+  createNoSkipIgnoredOption,
+  createSkipIgnoredOption,
+  parseExclusionOptions,
+} from './exclude-option.ts';
 import { addExportCommand } from './export-command.ts';
 import { addTransferHelp, groupOptions } from './help.ts';
 import type {
@@ -148,7 +153,11 @@ function addReadCommands(add: AddTransferCommand): void {
 }
 
 const createWriteOptions = (): Option[] => [
-  new Option('--inherit-acl', "give new znodes their parent's ACL instead of the source's ACL"),
+  new Option(
+    '--accept-acl',
+    "write an ACL even if it widens the target's access, exposes a private value or is a substitute that locks out users",
+  ),
+  new Option('--inherit-acl', "keep the ACLs of existing znodes, and give new znodes their parent's ACL"),
   createKeepCountersOption(),
   createArchiveOption(),
 ];
@@ -157,11 +166,7 @@ function addMirrorCommands(add: AddTransferCommand): void {
   const mirrorOptions = [
     createPolicyOption(),
     createRemoveExtraOption(),
-    createYesOption('do not ask about hazards, such as wider access or the deletion of most of the target'),
-    new Option(
-      '--accept-acl',
-      'create a znode even if an inherited or substitute ACL exposes its value or locks out its users',
-    ),
+    createYesOption('do not ask, and allow --remove-extra to delete more than half of the target'),
     createExcludeOption(),
     ...createWriteOptions(),
     createNoArchiveOption(),
@@ -179,6 +184,7 @@ function addMirrorCommands(add: AddTransferCommand): void {
           "create the target's missing parents, with the ACL of the nearest existing ancestor",
         ),
         createSkipIgnoredOption(),
+        createNoSkipIgnoredOption(),
         createPartOption('import only this subtree of the file'),
         createEditedOption(),
         ...createConfigFileOptions(),

@@ -21,8 +21,9 @@ export const createConfigImportOptions = (): Option[] => [
   ).choices(KEY_LAYOUTS),
   new Option(
     '--trim-lists',
-    'delete the items that the lists of a configuration file no longer have (requires --policy overwrite)',
+    'delete the items that the lists of a configuration file no longer have (the default with --policy overwrite)',
   ),
+  new Option('--no-trim-lists', 'keep those items'),
 ];
 
 export const createConfigFileOptions = (): Option[] => [

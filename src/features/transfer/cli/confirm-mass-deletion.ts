@@ -14,16 +14,20 @@ export interface PlannedDeletion extends DeletionShare {
   readonly target: string;
   /** Some or all of the deleted paths. */
   readonly paths: readonly string[];
-  /** Such a file often has only the keys of one profile. For other sources, released scripts proceed without `--yes`. */
-  readonly isFromConfigFile?: boolean;
+  /** Set for a change archive, which deletes only what its job created, and for files, which go to the trash. */
+  readonly proceedsInScript: boolean;
 }
 
-export const formatDeletionShare = ({ deleted, total, unit, target }: Omit<PlannedDeletion, 'paths'>): string =>
+export const formatDeletionShare = ({
+  deleted,
+  total,
+  unit,
+  target,
+}: Omit<PlannedDeletion, 'paths' | 'proceedsInScript'>): string =>
   `${formatCount(deleted)} of the ${formatQuantity(total, unit)} in ${toSingleLine(target)}`;
 
 /**
- * Returns without a question for a smaller deletion, with `--yes`, and in a script. A script that imports a
- * configuration file is refused instead.
+ * Returns without a question for a smaller deletion, and with `--yes`. A script is refused.
  *
  * @returns Whether it has waited for the user.
  * @throws UsageError NotConfirmed
@@ -34,10 +38,10 @@ export async function confirmMassDeletion(
   deletion: PlannedDeletion,
 ): Promise<boolean> {
   if (yes || !isMostOfTarget(deletion)) return false;
-  if (!terminal.isTty && deletion.isFromConfigFile === true)
+  if (!terminal.isTty && !deletion.proceedsInScript)
     throw new UsageError(
       'NotConfirmed',
-      `--remove-extra would delete ${formatDeletionShare(deletion)}, so nothing was changed. Check the file, the document and the path with --dry-run. To delete them, add --yes`,
+      `--remove-extra would delete ${formatDeletionShare(deletion)}, so nothing was changed. Check the source and the path with --dry-run. To delete them, add --yes`,
     );
   if (!(terminal.isTty || terminal.pause)) return false;
   const examples = deletion.paths.slice(0, MAX_EXAMPLES).map((path) => `  ${escapeForDisplay(path)}\n`);

@@ -1,4 +1,4 @@
-/** Names the hazards of an import or a copy before its first write. A terminal also asks about them. */
+/** Names the hazards of an import or a copy before its first write. A terminal asks about them. */
 
 import { askYesOrNo, type Terminal } from '#app/shared/cli/terminal.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
@@ -39,11 +39,12 @@ export function createPlanCheck(
   const unwritten = { count: 0, lines: '' };
   let hasWaited = false;
 
-  const confirm = async ({ counts, warnings, targetNodes = Infinity }: WritePlanSummary): Promise<boolean> => {
+  const confirm = async (plan: WritePlanSummary): Promise<boolean> => {
+    const { counts, warnings, targetNodes = Infinity, widensAccess } = plan;
     const unstated = warnings.filter(({ kind }) => kind === 'aclNotCopied' || kind === 'exposesValue');
-    const hazards = warnings
-      .filter(({ kind }) => hasAclRisk([kind]) || kind === 'lockout' || kind === 'notRestorable')
-      .filter((warning) => !acceptsAcls || !unstated.includes(warning));
+    const hazards = warnings.filter(
+      ({ kind }) => (hasAclRisk([kind]) && !acceptsAcls) || kind === 'lockout' || kind === 'notRestorable',
+    );
 
     printer.printNew(warnings);
     const bypassesFormat = unencoded?.warn() === true;
@@ -52,7 +53,8 @@ export function createPlanCheck(
       for (const each of hazards) stderr(`zooscope: ${formatCliJobWarning(each, undoes !== undefined)}\n`);
 
     const writes = counts.create + counts.change + counts.remove;
-    if (asks && writes > 0 && (hazards.length + unwritten.count > 0 || bypassesFormat || undoes !== undefined)) {
+    const hasReason = hazards.length + unwritten.count > 0 || bypassesFormat || undoes !== undefined;
+    if (asks && (widensAccess || (writes > 0 && hasReason))) {
       if (unwritten.count > 0)
         stderr(`zooscope: warning: ${formatNodeCount(unwritten.count)} cannot be written:\n${unwritten.lines}`);
       const question =
@@ -76,7 +78,7 @@ export function createPlanCheck(
       ...share,
       unit: 'znode',
       target: `${task.to.connect} ${task.to.path}`,
-      isFromConfigFile: task.from.kind === 'file' && task.from.config !== undefined,
+      proceedsInScript: plan.restoresArchive,
     });
     hasWaited ||= hasConfirmed;
     return asks && unstated.length > 0;

@@ -22,6 +22,9 @@ export const createSkipIgnoredOption = (): Option =>
     "skip a folder's files that git ignores, and those of editors and systems, unless their znodes exist. A znode whose file would be ignored is never deleted",
   );
 
+export const createNoSkipIgnoredOption = (): Option =>
+  new Option('--no-skip-ignored', 'upload those files. If there are any, a script needs one of these two options');
+
 export function parseExclusionOptions(
   options: RawTransferOptions,
   ...sides: readonly SubtreeOrExportFileArgument[]

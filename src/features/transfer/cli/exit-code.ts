@@ -24,6 +24,7 @@ const EXPECTED_MATCH_SKIP_REASONS = [...EXPECTED_SKIP_REASONS, 'changed', 'newes
 
 /** The error codes that indicate invalid usage, provided that the job has not written anything. */
 const USAGE_CODES = [
+  'AclNotAccepted',
   'BadExport',
   'FileExists',
   'SystemPath',
@@ -82,6 +83,7 @@ export function getTransferExitCode(input: TransferExitCodeInput): number {
   if (dryRun && end.failure?.code === 'BadOptions') return EXIT_USAGE;
 
   if (end.state === 'stopped' || end.state === 'cancelled') return getEarlyStopExitCode(input);
+  if (end.refusal !== undefined) return EXIT_TRANSFER_INCOMPLETE;
   return hasFoundDifferences(input) || isIncomplete(input) || end.mayMixStates ? EXIT_TRANSFER_INCOMPLETE : EXIT_DONE;
 }
 

@@ -43,15 +43,15 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   aclNotSaved: (nodes, paths) =>
     `the export cannot restore the ACLs of ${nodes}, because digest hashes are hidden without ADMIN permission: ${paths}.`,
   strayFile: (nodes, paths) =>
-    `creating ${nodes} from files that git ignores, or that an editor or the system created: ${paths}. Use --skip-ignored to skip such files.`,
+    `creating ${nodes} from files that git ignores, or that an editor or the system created: ${paths}. A script must choose --skip-ignored or --no-skip-ignored.`,
   lineEndings: (nodes, paths) =>
     `only the line endings of ${nodes} change: ${paths}. If git converted them, add the line "* -text" to .gitattributes and check the files out again.`,
   keptAsTyped: (nodes, paths) =>
     `keeping the text of ${nodes} as typed, although Spring would read it differently from the file: ${paths}. Spring converts YAML such as 010, no and 1.10.`,
   leftoverItem: (nodes, paths) =>
-    `keeping ${nodes} that the file's lists no longer have: ${paths}. To delete only those, use --policy overwrite --trim-lists.`,
+    `keeping ${nodes} that the file's lists no longer have: ${paths}. By default, --policy overwrite deletes them.`,
   privateField: (nodes, paths) =>
-    `keeping ${nodes} that the file lacks, because --trim-lists never deletes a field that is more private than its list item: ${paths}. If such a field is obsolete, use "zooscope delete".`,
+    `keeping ${nodes} that the file lacks, because trimming a list never deletes a field that is more private than its list item: ${paths}. If such a field is obsolete, use "zooscope delete".`,
   flatKeys: (_nodes, paths) =>
     `new keys are flat, like the existing keys of ${paths}. Use --keys to choose the layout.`,
   pathNotKept: (nodes, paths) =>
@@ -130,7 +130,7 @@ export function createJobWarningPrinter(write: (text: string) => void, command: 
   const printedCounts = new Map<JobWarningKind, number>();
   const print = (warning: JobWarning): void => {
     // Each of these may expose a secret, so it is printed even with --quiet.
-    const isUrgent = ['temporaryAcl', 'strayFile', 'replacesPrivate'].includes(warning.kind);
+    const isUrgent = ['temporaryAcl', 'replacesPrivate'].includes(warning.kind);
     if (!(warning.kind in WARNING_FORMATTERS) || (settings.quiet && !isUrgent)) return;
     printedCounts.set(warning.kind, warning.count);
     write(`zooscope: ${formatCliJobWarning(warning, undoes !== undefined)}\n`);
@@ -152,14 +152,15 @@ export function listFilterWarnings({ task, settings }: TransferCommand, { filter
   return describeFilterPreview(filterPreview, 'deletion', String).warnings.map(({ text }) => toSingleLine(text));
 }
 
-/** Returns the warning about a job that deletes most of its target, unless the user has agreed to that. */
+/** Returns the warning of a dry run that deletes most of its target. The real job asks, or needs `--yes`. */
 export function listMassDeletionWarnings({ task, settings, undoes }: TransferCommand, result: JobResult): string[] {
   const share = { deleted: result.progress.counts.remove, total: result.targetNodes ?? Infinity };
-  if ((task.verb !== 'import' && task.verb !== 'copy') || task.yes || undoes || !isMostOfTarget(share)) return [];
+  if (task.verb !== 'import' && task.verb !== 'copy') return [];
+  if (!settings.dryRun || task.yes || undoes || result.restoresArchive || !isMostOfTarget(share)) return [];
+
   const deleted = formatDeletionShare({ ...share, unit: 'znode', target: `${task.to.connect} ${task.to.path}` });
-  const advice = settings.dryRun && 'config' in task.from ? '. A script needs --yes for that' : '';
   return [
-    `--remove-extra ${settings.dryRun ? 'would delete' : 'deleted'} ${deleted}. Check that the source is the right one${advice}`,
+    `--remove-extra would delete ${deleted}. Check that the source is the right one. A script needs --yes for that`,
   ];
 }
 

@@ -56,7 +56,7 @@ in full, 2 usage error, 4 stopped early, 130 interrupted.`;
 const ADVANCED_FLAGS = new Set(
   `--accept-acl --inherit-acl --no-acl --keep-counters --archive --no-archive --skip-ignored --subpath --allow-edited
   --no-keep-counters --document --resume --restart --rate --timeout --jute-maxbuffer --data-dir --identity --undo-session
-  --include-in-use`.split(/\s+/),
+  --include-in-use --no-skip-ignored`.split(/\s+/),
 );
 
 /** Moves the options that few commands need under their own heading. */

@@ -43,6 +43,7 @@ export function toTransferJobOptions({ task, settings }: TransferCommand): JobOp
     ephemerals,
     acl,
     nodesPerSecondMax: rate,
+    ...(!settings.acceptAcl && { refusesWidening: true }),
     ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),
     ...(acl || inheritAcl ? {} : { openAcl: true }),
   };

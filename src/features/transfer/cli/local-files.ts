@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { formatCount, formatQuantity } from '#core/base/units.ts';
+import { jobMessages } from '#core/messages/jobs.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { formatWarningPaths } from '#core/model/job-warnings.ts';
@@ -51,7 +52,7 @@ export function listGitWarnings({ gitIgnored, lineEndings }: Partial<LocalFileCh
 }
 
 /**
- * Returns the job's callbacks for questions. A script is not asked.
+ * Returns the job's callbacks for questions. `--yes` does not say whether to upload stray files, so it refuses them.
  *
  * @param withoutProgress Hides the progress line while a question is open.
  */
@@ -60,17 +61,32 @@ export function createFolderPrompts(
   terminal: Terminal,
   withoutProgress: <T>(ask: () => Promise<T>) => Promise<T>,
 ): Pick<TransferJobDeps, 'confirmLocalDeletion' | 'confirmStrayFiles'> {
-  if (!(terminal.isTty || terminal.pause) || settings.dryRun || ('yes' in task && task.yes)) return {};
-  if (task.verb === 'import')
+  if (settings.dryRun) return {};
+  if (task.verb === 'import') {
+    if (!terminal.isTty || task.yes) return { confirmStrayFiles: refuseStrayFiles };
     return { confirmStrayFiles: (paths) => withoutProgress(() => askToUpload(terminal, paths)) };
-  if (task.verb !== 'export') return {};
+  }
+
+  if (task.verb !== 'export' || task.yes || !(terminal.isTty || terminal.pause)) return {};
   return {
     async confirmLocalDeletion({ total, deleted: { count, paths } = { count: 0, paths: [] } }) {
       await withoutProgress(() =>
-        confirmMassDeletion(terminal, false, { deleted: count, total, paths, unit: 'file', target: task.file }),
+        confirmMassDeletion(terminal, false, {
+          deleted: count,
+          total,
+          paths,
+          unit: 'file',
+          target: task.file,
+          proceedsInScript: true,
+        }),
       );
     },
   };
+}
+
+function refuseStrayFiles(paths: readonly string[]): never {
+  const listed = formatPaths({ count: paths.length, paths: [...paths] });
+  throw new UsageError('NotConfirmed', jobMessages.strayFiles({ paths: listed }));
 }
 
 async function askToUpload(terminal: Terminal, paths: readonly string[]): Promise<boolean> {
@@ -79,8 +95,7 @@ async function askToUpload(terminal: Terminal, paths: readonly string[]): Promis
   terminal.print(
     `These new znodes would come from files that git ignores, or that an editor or the system created:\n${lines.join('')}`,
   );
-  if ((await terminal.pause?.()) === true) return true;
-  const answer = terminal.isTty ? await terminal.prompt('Upload them too? Otherwise they are skipped. [y/N] ') : null;
+  const answer = await terminal.prompt('Upload them too? Otherwise they are skipped. [y/N] ');
   if (answer === null) throw new UsageError('NotConfirmed', 'the import was cancelled, so nothing was changed');
   return /^\s*y(?:es)?\s*$/i.test(answer);
 }

@@ -104,7 +104,7 @@ export interface TransferCommandSettings {
    * only if `acl` is false.
    */
   readonly inheritAcl?: true;
-  /** See `WritePlanCheck.acceptsAcls`. */
+  /** See `WritePlanCheck.acceptsAcls` and `JobOptions.refusesWidening`. */
   readonly acceptAcl?: true;
   readonly noArchive?: true;
   readonly ephemerals: boolean;

@@ -30,6 +30,7 @@ import {
   chooseExitCode,
   countIncompleteNodes,
   EXIT_TRANSFER_INCOMPLETE,
+  hasStoppedOnConflict,
   type IncompleteNodeCounts,
 } from './exit-code.ts';
 import { listenForTerminationSignals } from './interruption.ts';
@@ -199,18 +200,17 @@ const importsMissingFile = (task: TransferOperationAndOperands): boolean =>
 function printWarningsAndFailure(
   jobResult: JobResult,
   warnings: JobWarningPrinter,
-  { command, stderr, terminal }: TransferCliRunOptions,
+  { command, stderr }: TransferCliRunOptions,
   hasArchive: boolean,
 ): void {
   const { task, settings } = command;
-  const wasAsked = terminal.isTty && !settings.dryRun;
   const { state, failure } = jobResult;
   warnings.printTotals(jobResult.warnings ?? []);
   if (task.verb === 'move' && (state === 'done' || jobResult.progress.counts.create > 0))
     warnings.printMoveCaveats(jobResult.counters);
   if (!settings.quiet)
     for (const text of [
-      ...(wasAsked ? [] : listMassDeletionWarnings(command, jobResult)),
+      ...listMassDeletionWarnings(command, jobResult),
       ...listFilterWarnings(command, jobResult),
       ...(task.verb === 'move' ? [] : listCounterWarnings(command, jobResult.counters)),
       ...listGitWarnings(jobResult.localFiles),
@@ -219,6 +219,7 @@ function printWarningsAndFailure(
   if (!settings.quiet) for (const text of listCautions(command, jobResult, hasArchive)) stderr(`zooscope: ${text}\n`);
   for (const text of listSkippedAclHints(jobResult)) stderr(`zooscope: ${text}\n`);
   for (const text of describeUnprovedResult(task, jobResult)) stderr(`zooscope: ${text}\n`);
+  if (jobResult.refusal !== undefined) stderr(`zooscope: ${toSingleLine(jobResult.refusal.message)}\n`);
   if (failure !== null && state === 'stopped')
     stderr(`zooscope: ${toSingleLine(failure.message)}${formatConflictAdvice(command, jobResult, hasArchive)}\n`);
 }
@@ -424,6 +425,9 @@ async function reportJobEnd(
   if (command.undoes && count.hasLaterChanges)
     options.stderr('zooscope: to discard the later changes, add --overwrite\n');
 
-  if (folder !== null && hasStarted) await abandonEarlierJob(folder, command, options.stderr);
+  // A job that its plan has stopped at a conflict replaces no earlier one.
+  const { create, change } = jobResult.progress.counts;
+  const hasOnlyConflict = hasStoppedOnConflict(jobResult) && create + change === 0;
+  if (folder !== null && hasStarted && !hasOnlyConflict) await abandonEarlierJob(folder, command, options.stderr);
   return { exitCode, keep, result: jobResult };
 }

@@ -55,6 +55,10 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   createRecovered:
     "The server's reply was lost, but {path} was created with the requested data and ACL. The request was not repeated.",
   sequentialUnknown: 'Repeating this command may create a duplicate. Check the children of {path} first.',
+  exposureNotAccepted:
+    'Nothing was written. {paths} may get a private value under a more permissive ACL. Create or restrict such a znode first, or add --accept-acl.',
+  deletesMost:
+    'This deletes {deleted} of the {total} {total|znode|znodes} in the target. Check that the source is the right one.',
   'warning.lockout': 'The new ACLs lock this session out of {paths} ({nodes} in total).',
   'warning.possibleLockout': 'The new ACLs may lock this session out of {paths} ({nodes} in total).',
   'warning.widensAccess': 'The ACL becomes more permissive on {paths} ({nodes} in total).',

@@ -42,6 +42,7 @@ import {
   printWarnings,
   runConsoleJob,
   previewAndRunJob,
+  type CopyFlags,
 } from '../writing/subtree-jobs.ts';
 import { printUndoHint } from '../writing/undo-stack.ts';
 import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
@@ -222,6 +223,16 @@ async function copyValue(
   );
 }
 
+/** These flags mean the same as in `zooscope import`. */
+function parseCopyFlags({ args }: CommandInvocation): CopyFlags {
+  const skipsIgnored = args.isEnabled('--skip-ignored');
+  return {
+    acceptsAcls: args.isEnabled('--accept-acl'),
+    inheritsAcls: args.isEnabled('--inherit-acl'),
+    skipIgnored: skipsIgnored || args.isEnabled('--no-skip-ignored') ? skipsIgnored : undefined,
+  };
+}
+
 async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {
   const { args, host } = call;
   const mirrors = call.name === 'mirror';
@@ -246,6 +257,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
       session: to.session,
       weight: recursive && !args.isEnabled('skip_prompt') ? 'many' : 'one',
       nodesMax: args.integer(0, 'max_items'),
+      ...parseCopyFlags(call),
     });
   }
 
@@ -312,6 +324,7 @@ function move(call: CommandInvocation): Promise<void> {
       policy: call.args.isEnabled('-f') ? 'overwrite' : 'stop',
       ...(call.args.isEnabled('--no-keep-counters') && { keepCounters: false }),
     },
+    ...parseCopyFlags(call),
   });
 }
 
@@ -320,14 +333,21 @@ const createTwoLocationCommand =
   (call: CommandInvocation): Promise<void> =>
     withLocations(call, (from, to) => work(call, from, to));
 
+const ACL_FLAGS = '[--accept-acl] [--inherit-acl]';
+const COPY_FLAGS = `${ACL_FLAGS} [--skip-ignored] [--no-skip-ignored]`;
+
 export const subtreeCommands: ConsoleCommandGroup = {
   deleteall: { usage: '[-b batch] [--name glob] path...', aliases: ['rmr'], needs: 'write', run: deleteAll },
   cp: {
-    usage: '[-r] [-R] [-f] src dst',
+    usage: `[-r] [-R] [-f] ${COPY_FLAGS} src dst`,
     older: 'recursive overwrite asynchronous verbose max_items',
     run: createTwoLocationCommand(copy),
   },
-  mirror: { usage: 'src dst', older: 'asynchronous verbose skip_prompt', run: createTwoLocationCommand(copy) },
-  mv: { usage: '[-f] [--no-keep-counters] src dst', needs: 'write', run: move },
+  mirror: {
+    usage: `${COPY_FLAGS} src dst`,
+    older: 'asynchronous verbose skip_prompt',
+    run: createTwoLocationCommand(copy),
+  },
+  mv: { usage: `[-f] ${ACL_FLAGS} [--no-keep-counters] src dst`, needs: 'write', run: move },
   diff: { usage: 'src dst', run: createTwoLocationCommand(diff) },
 };

@@ -16,13 +16,17 @@ import type {
   TransferJobDeps,
   JobNodeResult,
   LiveSubtreeRef,
+  JobOptions,
   JobSpec,
   ReviewSelection,
 } from '#core/transfer/api.ts';
 import { splitLowerCounters, type CounterDifferenceGroup } from '#core/model/sequence-counters.ts';
 import { describeWriteHeap } from '#core/model/write-heap.ts';
+import { isMostOfTarget } from '#core/model/mass-deletion.ts';
+import { UsageError } from '#core/model/errors.ts';
+import { jobMessages } from '#core/messages/jobs.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
-import { ConsoleError, createCommandError } from '../console-error.ts';
+import { ConsoleError, createCommandError, createUsageError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
@@ -38,7 +42,7 @@ const MAX_LISTED_PATHS = 10;
 export const MAX_ZNODES_PER_DELETION = 500_000;
 const SIGNS = { create: ['added', '+ '], change: ['note', '~ '], remove: ['removed', '- '] } as const;
 /** The reasons for skipping a znode that do not count as failures. */
-const EXPECTED_SKIP_REASONS = new Set(['ephemeral', 'system', 'vanished', 'exists']);
+const EXPECTED_SKIP_REASONS = new Set(['ephemeral', 'system', 'vanished', 'exists', 'excluded']);
 
 /** Prints the first `limit` paths, followed by the number of remaining ones. */
 export function printPathPreview(
@@ -58,7 +62,7 @@ export function printDenials(call: CommandInvocation, denials: readonly KeyedMes
 
 export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress' | 'onMoveCopied'>;
 
-interface ConsoleJobResult {
+interface ConsoleJobResult extends Pick<JobResult, 'refusal' | 'targetNodes' | 'restoresArchive'> {
   readonly counts: JobCounts;
   readonly warnings: readonly JobWarning[];
   readonly undoBytes: number;
@@ -106,9 +110,11 @@ export async function runConsoleJob(
     serverHeapBytes,
     denials,
     progress: { counts },
+    ...others
   } = await running;
   printDenials(call, denials);
   return {
+    ...others,
     counts,
     warnings,
     undoBytes,
@@ -167,21 +173,21 @@ export function printWarnings(call: CommandInvocation, warnings: readonly JobWar
   }
 }
 
-async function loadJobFactory({ host }: CommandInvocation) {
+async function loadJobFactory({ host }: CommandInvocation, options: Partial<JobOptions>) {
   const createTransferJob = await host.loadJobFactory();
   return (spec: JobSpec, dryRun: boolean, deps: ConsoleJobDeps, before: UndoBeforeImageStore | null) =>
     createTransferJob(
       spec,
-      { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, nodesPerSecondMax: null },
+      { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, nodesPerSecondMax: null, ...options },
       { ...deps, log: null, before },
     );
 }
 
 /** Returns the argument of `runConsoleJob` for a job that writes no znodes: an export, a comparison or a dry run. */
 export const createReadingJobRunner =
-  (call: CommandInvocation, spec: JobSpec) =>
+  (call: CommandInvocation, spec: JobSpec, options: Partial<JobOptions> = {}) =>
   async (listeners: ConsoleJobDeps): Promise<JobResult> => {
-    const createConsoleJob = await loadJobFactory(call);
+    const createConsoleJob = await loadJobFactory(call, options);
     const job = createConsoleJob(spec, spec.kind !== 'export' && spec.kind !== 'compare', listeners, null);
     return job.run().finally(onCancel(call.signal, () => job.cancel()));
   };
@@ -199,7 +205,13 @@ export const toLiveSubtreeRef = (call: CommandInvocation, path: string, session 
   },
 });
 
-interface ConfirmedJobOptions {
+export interface CopyFlags {
+  readonly acceptsAcls?: boolean;
+  readonly inheritsAcls?: boolean;
+  readonly skipIgnored?: boolean | undefined;
+}
+
+interface ConfirmedJobOptions extends CopyFlags {
   readonly work: Extract<JobSpec, { kind: 'write' | 'move' | 'setAcl' }>;
   /** The session that the job writes to. Defaults to the console's session. */
   readonly session?: ConsoleSession;
@@ -218,7 +230,12 @@ interface SampledChange {
 }
 
 /** Performs a dry run of a job. It collects the first changes that the job would make, and the tokens of a review. */
-async function previewJob(call: CommandInvocation, spec: ConfirmedJobOptions['work'], root: string) {
+async function previewJob(
+  call: CommandInvocation,
+  spec: ConfirmedJobOptions['work'],
+  root: string,
+  options: Partial<JobOptions>,
+) {
   const rows: ReviewSelection['rows'][number][] = [];
   const sample: SampledChange[] = [];
   const deletions: SampledChange[] = [];
@@ -226,7 +243,7 @@ async function previewJob(call: CommandInvocation, spec: ConfirmedJobOptions['wo
   const preview = await runConsoleJob(
     call,
     root,
-    createReadingJobRunner(call, spec),
+    createReadingJobRunner(call, spec, options),
     ({ action, reason, review, path: relative }, path) => {
       if (review?.token != null) rows.push({ path: relative, token: review.token });
       if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(spec), relative);
@@ -256,16 +273,48 @@ function describeJob(spec: ConfirmedJobOptions['work']) {
   return { path: findCommonAncestor([moved.from, moved.to]), job: 'move', moved: [moved] };
 }
 
+/** Returns the error for the first hazard that no flag has decided. It needs an answer, which `--yes` does not give. */
+function findUndecidedHazard({ refusal, warnings }: ConsoleJobResult, flags: CopyFlags): Error | undefined {
+  const strays = warnings.find(({ kind }) => kind === 'strayFile');
+  if (strays !== undefined && flags.skipIgnored === undefined)
+    return new UsageError('NotConfirmed', jobMessages.strayFiles({ paths: formatWarningPaths(strays) }));
+
+  const exposed = warnings.find(({ kind }) => kind === 'exposesValue');
+  if (exposed !== undefined && !flags.acceptsAcls)
+    return createUsageError('exposureNotAccepted', { paths: formatWarningPaths(exposed) });
+
+  return refusal;
+}
+
+/**
+ * Returns the risk of a job. With a hazard, even `skip_prompt` asks.
+ *
+ * @throws The error of an undecided hazard, if the user will not be asked.
+ */
+function checkHazards(call: CommandInvocation, preview: ConsoleJobResult, job: ConfirmedJobOptions): WriteRiskLevel {
+  const { weight = 'many' } = job;
+  const { output, flags } = call.scope;
+  const hazard = findUndecidedHazard(preview, job);
+  if (hazard !== undefined && (!output.canAsk || flags.yes)) throw hazard;
+
+  const share = { deleted: preview.counts.remove, total: preview.targetNodes ?? Infinity };
+  if (isMostOfTarget(share) && !preview.restoresArchive) {
+    call.warn('deletesMost', share);
+    return 'many';
+  }
+  return hazard !== undefined && weight !== 'many' ? 'risky' : weight;
+}
+
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
-export async function previewAndRunJob(
-  call: CommandInvocation,
-  { work: spec, session = call.session, weight: riskLevel = 'many', nodesMax = 0 }: ConfirmedJobOptions,
-): Promise<void> {
+export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJobOptions): Promise<void> {
+  const { work: spec, session = call.session, nodesMax = 0, skipIgnored } = job;
+  const options = { acl: !job.inheritsAcls, refusesWidening: !job.acceptsAcls, skipIgnored };
   throwIfSessionReadOnly(session);
   const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
   // After a prompt, the job must overwrite and delete only what the user has seen.
   const isReviewed = spec.kind !== 'setAcl' && spec.policy === 'overwrite' && call.output.canAsk;
-  const { preview, print, selection } = await previewJob(call, isReviewed ? { ...spec, review: 'list' } : spec, root);
+  const previewed = isReviewed ? ({ ...spec, review: 'list' } as const) : spec;
+  const { preview, print, selection } = await previewJob(call, previewed, root, options);
   preview.check(true);
   preview.warn(spec.kind === 'move');
   printWarnings(call, preview.warnings);
@@ -273,6 +322,8 @@ export async function previewAndRunJob(
   const total = create + change + (spec.kind === 'move' ? 0 : remove);
   if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
   if (total === 0 && spec.kind !== 'move') return call.note(preview.counts.leave > 0 ? 'allThere' : 'nothingToDo');
+
+  const riskLevel = checkHazards(call, preview, job);
   const what =
     spec.kind === 'move'
       ? call.text('willMove', { path: spec.from.path, nodes: total })
@@ -286,18 +337,35 @@ export async function previewAndRunJob(
     ...(riskLevel === 'many' ? { name: getZnodeName(root) || '/' } : {}),
   });
 
+  const confirmed = isReviewed && wasConfirmed ? { ...spec, review: selection } : spec;
+  const refusesWidening = options.refusesWidening && preview.refusal === undefined;
+  await runPreviewedJob(call, { spec: confirmed, options: { ...options, refusesWidening }, session, root, preview });
+}
+
+interface PreviewedJob {
+  readonly spec: ConfirmedJobOptions['work'];
+  readonly options: Partial<JobOptions>;
+  readonly session: ConsoleSession;
+  readonly root: string;
+  readonly preview: ConsoleJobResult;
+}
+
+async function runPreviewedJob(
+  call: CommandInvocation,
+  { spec, options, session, root, preview }: PreviewedJob,
+): Promise<void> {
   const { writer } = call.host;
   const writeSession = toConsoleWriteSession(session);
   const label = describeJob(spec);
   let operationId: string | null = null;
   const runJob = async (listeners: ConsoleJobDeps): Promise<JobResult> => {
-    const createConsoleJob = await loadJobFactory(call);
+    const createConsoleJob = await loadJobFactory(call, options);
     const deps: ConsoleJobDeps = {
       ...listeners,
       onMoveCopied: (counters) => printCountersNotKept(call, counters, preview.counters),
     };
     const job = await writer.prepareJob([{ ...writeSession.origin, kind: 'transfer', ...label }], (before) =>
-      createConsoleJob(isReviewed && wasConfirmed ? { ...spec, review: selection } : spec, false, deps, before),
+      createConsoleJob(spec, false, deps, before),
     );
     const kind = spec.kind === 'write' ? 'copy' : spec.kind;
     return writer

@@ -47,6 +47,9 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '将创建 {path}。当前会话无法读取 {parent} 的完整 ACL，因此新建的父节点将使用 {acl}，其他用户可能无法访问。',
     createRecovered: '未收到服务器响应，但 {path} 已按请求的数据和 ACL 创建，因此没有重试。',
     sequentialUnknown: '再次执行此命令可能会重复创建节点。请先检查 {path} 的子节点。',
+    exposureNotAccepted:
+      '未写入任何内容。{paths} 可能在更宽松的 ACL 下获得私有值。请先创建这些节点或收紧其 ACL，或加上 --accept-acl。',
+    deletesMost: '此操作将删除目标中 {total} 个节点里的 {deleted} 个。请确认来源是否正确。',
     'warning.lockout': '新的 ACL 会使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
     'warning.possibleLockout': '新的 ACL 可能使当前会话无法访问 {paths}（共 {nodes} 个节点）。',
     'warning.widensAccess': '{paths} 的 ACL 将变得更宽松（共 {nodes} 个节点）。',

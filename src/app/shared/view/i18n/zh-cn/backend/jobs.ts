@@ -48,6 +48,10 @@ export const job: BackendTranslations<typeof jobMessages> = {
       '排除规则 {pattern} 未匹配任何节点，但与 {path} 相近。规则区分大小写，且相对于子树的根节点。如需排除该节点，请使用 {path}',
     importWithoutVersions:
       '该来源不含节点版本，无法判断哪些节点在导出后发生了变化。请先预览差异，再选择覆盖或跳过现有节点',
+    widensAccess:
+      '来源的 ACL 会使更多客户端可以访问 {paths}。请使用 --inherit-acl 保留目标的 ACL，或使用 --accept-acl 写入来源的 ACL',
+    strayFiles:
+      '以下新节点来自 git 忽略的文件，或编辑器、系统生成的文件：{paths}。请使用 --skip-ignored 跳过它们，或使用 --no-skip-ignored 上传它们',
     importMayRecreate:
       '{path} 可能已被其他客户端删除：其父节点可能删除过子节点，而该来源不含节点版本，无法判断是哪些。如仍要创建，请使用“skip”策略',
     importPartial: '导出时略过了未选中或不可读的节点，无法删除多余节点。请在导入时保留多余节点',

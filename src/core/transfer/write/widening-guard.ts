@@ -1,0 +1,108 @@
+/**
+ * Keeps the ACLs of a source from opening a target. A job widens access if an existing znode gets an ACL that grants
+ * more, or if it creates an open znode below a parent that is private in the target but not in the source.
+ */
+
+import { jobMessages } from '../../messages/jobs.ts';
+import { expandAuthSchemeAclEntries } from '../../model/acl-change.ts';
+import { widensAccess } from '../../model/acl-comparison.ts';
+import type { SessionIdentities } from '../../model/acl-rights.ts';
+import { UsageError } from '../../model/errors.ts';
+import { formatWarningPaths } from '../../model/job-warnings.ts';
+import { getRelativeParent, isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
+import type { NodeRecord } from '../record.ts';
+import { asNodeRecord } from '../source.ts';
+import type { ZnodeEntryPair } from '../walk/pairs.ts';
+import { getStatedAcl, isPrivateAcl } from './acl-rules.ts';
+import type { AncestorAclTracker } from './ancestor-acls.ts';
+import type { NodeWriteStrategy } from './strategy.ts';
+
+const MAX_EXAMPLES = 3;
+
+interface WideningGuardOptions {
+  /** The absolute path of the target. */
+  readonly root: string;
+  readonly session: SessionIdentities;
+  /** A dry run collects all such writes. A real job ends at the first. */
+  readonly dryRun: boolean;
+  /** Reads whether the source's parent of a znode is private. An unknown parent is not. */
+  readonly hasPrivateSourceParent: (path: string) => Promise<boolean>;
+}
+
+/** Follows a depth-first walk. All paths are relative to the target's root. */
+export class WideningGuard {
+  readonly #options: WideningGuardOptions;
+  readonly #sourceAncestors: { readonly path: string; readonly isPrivate: boolean }[] = [];
+  /** The parents that the walk does not provide: that of the root, and those before a checkpoint. */
+  readonly #loadedParents = new Map<string | null, Promise<boolean>>();
+  /** The missing open znodes whose parent is not private in the source. */
+  readonly #candidates = new WeakSet<NodeRecord>();
+  readonly #found = { count: 0, paths: [] as string[] };
+
+  constructor(options: WideningGuardOptions) {
+    this.#options = options;
+  }
+
+  /** The error that ends a real job, or undefined if no write so far widens access. */
+  get refusal(): UsageError | undefined {
+    if (this.#found.count === 0) return undefined;
+    return new UsageError('AclNotAccepted', jobMessages.widensAccess({ paths: formatWarningPaths(this.#found) }));
+  }
+
+  /** Makes a strategy check each ACL that it replaces. That includes a write that is planned again after a conflict. */
+  adapt(strategy: NodeWriteStrategy): NodeWriteStrategy {
+    return {
+      ...strategy,
+      choose: (path, a, b, isOwnChange) => {
+        const choice = strategy.choose(path, a, b, isOwnChange);
+        if (choice?.decision.action !== 'change' || !choice.decision.differences.includes('acl')) return choice;
+
+        const current = asNodeRecord(b)?.acl;
+        const wanted = choice.want?.acl;
+        if (current && wanted && widensAccess(current, expandAuthSchemeAclEntries(wanted, this.#options.session)))
+          this.#add(path);
+        return choice;
+      },
+    };
+  }
+
+  /** Finds the source's parents of the next pairs. Call it after `ancestors.prepare`. */
+  async prepare(pairs: readonly ZnodeEntryPair[], ancestors: AncestorAclTracker): Promise<void> {
+    const stack = this.#sourceAncestors;
+    const lookups: Promise<void>[] = [];
+
+    for (const { path, a, b, plannedAcl } of pairs) {
+      while (!isInRelativeSubtree(path, stack.at(-1)?.path ?? path)) stack.pop();
+      const parent = stack.at(-1);
+      const source = asNodeRecord(a);
+      stack.push({ path, isPrivate: isPrivateAcl(plannedAcl ?? source?.acl ?? null) });
+
+      const acl = source?.aclMasked ? source.acl : getStatedAcl(source);
+      if (b !== null || source === null || acl === null || isPrivateAcl(acl)) continue;
+
+      if (parent?.path === getRelativeParent(path)) {
+        if (!parent.isPrivate) this.#candidates.add(source);
+      } else if (ancestors.hasPrivateParent(path)) lookups.push(this.#lookUpParent(path, source));
+    }
+    await Promise.all(lookups);
+  }
+
+  /** @throws UsageError AclNotAccepted in a real job, if creating the znode widens access. */
+  checkCreate(path: string, source: NodeRecord, ancestors: AncestorAclTracker): void {
+    if (this.#candidates.has(source) && ancestors.hasPrivateParent(path)) this.#add(path);
+  }
+
+  async #lookUpParent(path: string, source: NodeRecord): Promise<void> {
+    const parent = getRelativeParent(path);
+    const isPrivate = this.#loadedParents.get(parent) ?? this.#options.hasPrivateSourceParent(path);
+    this.#loadedParents.set(parent, isPrivate);
+    if (!(await isPrivate)) this.#candidates.add(source);
+  }
+
+  #add(path: string): void {
+    if (++this.#found.count <= MAX_EXAMPLES) this.#found.paths.push(toAbsolutePath(this.#options.root, path));
+
+    const refusal = this.#options.dryRun ? undefined : this.refusal;
+    if (refusal !== undefined) throw refusal;
+  }
+}
