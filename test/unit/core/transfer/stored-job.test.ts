@@ -64,6 +64,15 @@ test.each([
   expect(parseStoredJob(line)).toEqual(job);
 });
 
+test('a job of version 2 loads with every field', () => {
+  const line = readFixture('job.json', '9700a2f1');
+  const job = parseStoredJob(line)!;
+  expect(job).toMatchObject({ work: { kind: 'move', children: ['a', 'b'] }, zxidBefore: 183n, resumable: true });
+  expect(JSON.parse(serializeStoredJob(job))).toMatchObject({
+    record: (JSON.parse(line) as { record: object }).record,
+  });
+});
+
 test('a job of version 1 gets the profile IDs that are stored beside its record', () => {
   expect(parseStoredJob(readFixture('job.json', '8297b212'))?.profiles).toEqual({ c2: 'p2' });
 });

@@ -57,10 +57,13 @@ test('the command imports the connections', async () => {
   expect([exitCode, saved]).toMatchObject([0, [{ name: 'billing' }, { name: 'orders', access: orders.access }]]);
 });
 
-test.each(['9dc9b09', 'e4e35dc', '0900cde6'])('the connections that commit %s saved can be imported', (commit) => {
-  const { entries } = planConnectionImport(readFileSync(join(SAMPLES, commit, 'profiles.json')), [], undefined);
-  expect(new Set(entries.map(({ state }) => state))).toEqual(new Set(['new']));
-});
+test.each(['9dc9b09', 'e4e35dc', 'bce83a69', '0900cde6'])(
+  'the connections that commit %s saved can be imported',
+  (commit) => {
+    const { entries } = planConnectionImport(readFileSync(join(SAMPLES, commit, 'profiles.json')), [], undefined);
+    expect(new Set(entries.map(({ state }) => state))).toEqual(new Set(['new']));
+  },
+);
 
 test('a local ensemble is omitted, and a damaged entry does not affect the others', () => {
   const profiles = [{ ...billing, labId: 'local' }, { name: 'damaged' }, orders];
