@@ -166,7 +166,7 @@ test.each(['data', 'ACL', 'parent'])('a znode is not created if its %s changes a
   expect([job.counts.leave, simulation.tree.has('/t/copy')]).toEqual([1, false]);
 });
 
-test('a selection that an older release stored still creates its znodes', async () => {
+test('a stored selection whose tokens have no ACL still creates its znodes', async () => {
   const { simulation, review, live } = await setUp({ '/open': OPEN_ACL_TEXT });
   const { rows, apply } = await review({ from: live('/open'), path: '/t/copy' });
   rows[0]!.review!.token = 'create';

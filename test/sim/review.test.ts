@@ -188,7 +188,7 @@ test('a znode that another client creates first is kept, even if it needed a tem
   expect(dump().get('/t/gone')).toBe(`theirs ${OPEN_ACL_TEXT}`);
 });
 
-test('a stopped job resumes with its selection, which an older release cannot ignore', async () => {
+test('a stopped job resumes with its selection', async () => {
   const { simulation, apply, dump } = await setUpChanged();
   const { connectionId } = simulation;
   const { id, auth } = (await simulation.call('profiles.list', {}))[0]!;

@@ -88,7 +88,7 @@ test('a stopped move is undone although the application has updated its source',
 test.each([
   ['intact', []],
   ['deleted', ['b/x onlyCopy']],
-])('the stopped move of an older release finds its %s source through the record of its job', async (state, skipped) => {
+])('a stopped move without a route finds its %s source through the record of its job', async (state, skipped) => {
   const { world, first } = await stopMoveAtConflict();
   if (state === 'deleted') await world.run(world.other.delete('/t/a/x', -1));
   const stored = world.store();
@@ -184,7 +184,7 @@ test.each([
   },
 );
 
-test('the undo of setAcl -R by the console of an older release restores the ACL over a later value', async () => {
+test('the undo of setAcl -R whose record names no job restores the ACL over a later value', async () => {
   const { world, newest } = await setUpOpen('/t', '/t/b');
   await world.runConsole(`setAcl -R /t/b ${PRIVATE}`);
   const operationId = await newest();

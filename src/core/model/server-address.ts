@@ -160,6 +160,6 @@ export const bracketIpv6 = (host: string): string => (host.includes(':') ? `[${h
 /** Formats an address as `host:port`, with brackets around an IPv6 host. */
 export const formatAddress = ({ host, port }: HostPort): string => `${bracketIpv6(host)}:${port}`;
 
-/** Formats a server for a stored target. Older releases compare this text, so they need their spelling of localhost. */
+/** Formats a server for a stored target. Targets are compared as text, so localhost keeps its stored spelling. */
 export const formatStoredAddress = ({ host, port }: HostPort): string =>
   formatAddress({ host: normalizeHost(host).replace(/^localhost$/, '127.0.0.1'), port });

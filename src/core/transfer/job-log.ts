@@ -125,7 +125,7 @@ export class JobResumeLog {
 
   /**
    * The target's zxid before the job's first write, by which a resumed job recognizes the znodes that it has created. It
-   * is null until it is recorded, and undefined in the log of 1.0.0-rc.6 or older.
+   * is null until it is recorded, and undefined if the log's first line lacks the field.
    */
   get startZxid(): bigint | null | undefined {
     return this.#startZxid;

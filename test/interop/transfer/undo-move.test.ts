@@ -44,9 +44,12 @@ async function moveAndUndo(): Promise<string[]> {
   return lines.flatMap(({ undoId }) => undoId ?? []);
 }
 
-/** Removes the fields that an older release did not write. */
-function downgradeRecords(release = 'rc.7'): void {
-  const missing = { moveHalf: undefined, together: undefined, ...(release === 'rc.6' && { undoes: undefined }) };
+const HALF_FIELDS = ['moveHalf', 'together'];
+const LINK_FIELDS = [...HALF_FIELDS, 'undoes'];
+
+/** Removes optional fields from all undo records. */
+function removeRecordFields(fields: readonly string[]): void {
+  const missing = Object.fromEntries(fields.map((field) => [field, undefined]));
   const folder = join(world.home, 'undo');
   for (const name of readdirSync(folder).filter((each) => each.endsWith('.json'))) {
     const record = JSON.parse(readFileSync(join(folder, name), 'utf8')) as object;
@@ -192,29 +195,29 @@ describeWithPrerequisites(['java', 'zookeeper'], 'zooscope undo', () => {
     expect([(await run(['undo', source!])).code, await readValues()]).toMatchObject([1, RESTORED]);
   });
 
-  test.each(['rc.6', 'rc.7'])('guards the halves that %s has recorded', async (release) => {
+  test.each([[LINK_FIELDS], [HALF_FIELDS]])('guards the halves whose records lack %j', async (fields) => {
     const [source, target] = await moveAndUndo();
-    downgradeRecords(release);
+    removeRecordFields(fields);
     expect([(await run(['undo', source!])).code, await readValues()]).toEqual([1, RESTORED]);
 
     const copied = await run(['undo', target!]);
     expect([copied.code, (await run(['undo', source!])).code, await readValues()]).toEqual([0, 0, MOVED]);
-    downgradeRecords(release);
+    removeRecordFields(fields);
     expect([(await run(copied.undo)).code, await readValues()]).toEqual([1, MOVED]);
   });
 
-  test('does not take the undo of a deletion by rc.6 for a half of an earlier move', async () => {
+  test('does not take the undo of a deletion without `undoes` for a half of an earlier move', async () => {
     await moveAndUndo();
     const deletion = await run(['delete', ...at('/a'), '--recursive', '--yes']);
     const { undo: redo } = await run(deletion.undo);
-    downgradeRecords('rc.6');
+    removeRecordFields(LINK_FIELDS);
     expect([(await run(redo)).code, await readValues()]).toEqual([0, {}]);
   });
 
   test('does not take a value that the undo has put back for the original of a redo', async () => {
     await create({ a: 'moved', b: 'old' });
     const { lines } = await runJson((await move(...OVERWRITE)).undo);
-    downgradeRecords();
+    removeRecordFields(HALF_FIELDS);
     const source = lines.find(({ undoId }) => undoId !== undefined)!.undoId!;
     expect([(await run(['undo', source])).code, await readValues()]).toEqual([1, { a: 'moved', b: 'old' }]);
   });

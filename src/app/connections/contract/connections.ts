@@ -53,7 +53,7 @@ export const ConnectionProfile = v.object({
   /** The servers' jute.maxbuffer, in bytes. */
   juteMaxBuffer: v.pipe(v.number(), v.integer(), v.minValue(1024)),
   auth: v.array(AuthEntrySchema),
-  /** The TLS, SASL and tunnel settings. Profiles saved by older releases lack this field, and default to plain TCP. */
+  /** The TLS, SASL and tunnel settings. A profile without this field uses plain TCP. */
   access: v.optional(AccessSettings, createPlainTcpAccessSettings),
   /** The names of the access passwords (TLS, SASL, SSH, proxy) that are stored for this profile. */
   keptSecrets: v.optional(v.array(ConnectionPasswordName), () => []),

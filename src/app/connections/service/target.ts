@@ -31,7 +31,7 @@ function formatRoute({ ssh, kubernetes, proxy }: AccessSettings): string {
 /**
  * Compares the target of a job or an undo record with that of a session.
  *
- * @param recorded Undefined for a record of an older release.
+ * @param recorded Undefined for a record without a target.
  * @returns Null if there is evidence that they are the same. Otherwise the error OtherEnsemble if they certainly differ, or TargetUnconfirmed
  *   if only the user can tell.
  * @throws ZooError if a request fails.

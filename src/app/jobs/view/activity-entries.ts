@@ -32,7 +32,7 @@ export function buildActivityEntries(
   operations: readonly HistoryOperation[],
 ): ActivityEntry[] {
   const listedJobs = new Map(jobs.filter(({ dryRun }) => !dryRun).map((job) => [job.jobId, job]));
-  // Operations from older releases have no job ID, so the job's own link identifies them.
+  // An operation without a job ID is identified by the job's own link.
   const jobIdByOperation = new Map([...listedJobs.values()].map((job) => [job.operationId, job.jobId]));
   const groups = new Map<string, [HistoryOperation, ...HistoryOperation[]]>();
   for (const operation of operations) {

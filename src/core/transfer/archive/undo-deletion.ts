@@ -12,7 +12,7 @@ import type { NodeWriteStrategy } from '../write/strategy.ts';
  * still created, because the server deletes a container together with its last child.
  */
 export async function findKeptZnodes(file: ValidatedExportFile): Promise<(pair: ZnodeEntryPair) => boolean> {
-  // An older archive marks no ancestors. But a znode certainly stayed if the archive lacks one of its descendants.
+  // An archive may lack the `ancestor` marks. But a znode certainly stayed if the archive lacks one of its descendants.
   const stayed = new Set(['']);
   for (const parent of (await findIncompleteParents(file, '')).paths)
     for (let path = parent; !stayed.has(path); path = getRelativeParent(path) ?? '') stayed.add(path);

@@ -72,7 +72,7 @@ export class SequenceCounterCopier {
    */
   async keepCreatedCounters(isMove: boolean): Promise<void> {
     const run = this.#run;
-    // A job that an older release has started continues as it would have there.
+    // Without `startZxid` in its log, a resumed job cannot recognize the znodes that it has created.
     if (!this.#isKnown || run.log.startZxid === undefined) return;
 
     const endpoint = run.endpoint(this.#to);

@@ -125,7 +125,7 @@ async function writePasses(
 
   const extras = new ExtraZnodeQueue(session, acls, from !== null);
   const removal = from?.phase === 'removing' ? from : null;
-  // The checkpoint of an older release can include deletions. The second pass finds them again.
+  // A stored checkpoint can include deletions. The second pass finds them again.
   const writing = from && { ...from, postponed: from.postponed.filter(({ act }) => act !== 'remove') };
   const missing =
     removal === null ? await executeFirstPass(extras.holdBack(readFirstPass()), writing) : { nodes: 0, first: null };

@@ -117,7 +117,7 @@ export function getSessionPermissions(acl: readonly Acl[], session: SessionIdent
 
 /**
  * Returns whether a znode still has a temporary ACL that an interrupted job left behind. Such an ACL consists of the
- * `wanted` entries followed by temporary entries. Earlier Zooscope releases could also use `world:anyone` for a
+ * `wanted` entries followed by temporary entries. An interrupted job may also have left `world:anyone` as a
  * temporary entry.
  */
 export function hasTemporaryAcl(current: NodeRecord, wanted: readonly Acl[], session: SessionIdentities): boolean {

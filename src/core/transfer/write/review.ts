@@ -58,7 +58,7 @@ function computeCreateToken(rules: ReviewTokenRules, report: NodeWriteReport, wa
   return needsExplicitSelection(report.warnings) ? `${token} risk` : token;
 }
 
-/** The tokens that older releases stored for a create identify at most its data. */
+/** Matches a stored token of a create that identifies at most its data. */
 const OLD_CREATE_TOKEN = /^create( \w+ \w+)?$/;
 
 /** A multi has no setACL operation, and only newer servers accept container and TTL znodes in one. */

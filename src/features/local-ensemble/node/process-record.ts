@@ -127,7 +127,7 @@ async function findMatchingProcess(
   if (info === null) return null;
   if (platform === 'win32') return isSameOnWindows(configFile, record, info) ? info : null;
   const mentionsConfig = info.command.includes(configFile);
-  // Up to 1.0.0-rc.6, a record had the time from `ps` in the local time zone.
+  // A recorded time without " UTC" is in the local time zone.
   const isSameStart =
     info.started === record.started ||
     (info.started.endsWith(' UTC') && Date.parse(info.started) === Date.parse(record.started));

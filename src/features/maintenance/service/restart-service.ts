@@ -44,8 +44,8 @@ export function openEnsembleFolder(
 }
 
 /**
- * Opens the folder for a rolling restart. Older releases named it after the saved settings, in which the Kubernetes
- * context and namespace can be unset. An unfinished run stays in that folder, together with its commands.
+ * Opens the folder for a rolling restart. An unfinished run may be in a folder that is named after the saved settings,
+ * in which the Kubernetes context and namespace can be unset. It stays there, together with its commands.
  */
 export async function openRestartFolder(
   ports: MaintenancePorts,

@@ -15,7 +15,7 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import type { EnsembleSubtreeArgument } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
-/** Returns undefined if there is none, as in the job folder of an older release. */
+/** Returns undefined if the job folder has no fingerprint. */
 const loadFingerprint = (file: string): Promise<EnsembleFingerprint | undefined> =>
   readFile(file, 'utf8')
     .then((text) => v.parse(EnsembleFingerprint, JSON.parse(text)))

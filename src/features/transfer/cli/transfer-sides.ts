@@ -162,7 +162,7 @@ function withCancellableLogin(
   return { ...source, open: (...args) => source.open(...args).finally(() => (hasOpened = true)) };
 }
 
-/** Older releases ignored SSH and address overrides, and the oldest did not resolve a saved Kubernetes context. */
+/** The name of a job folder without `routed` omits SSH and address overrides, and may omit the Kubernetes context. */
 function identifyNetworks(
   sides: readonly (ResolvedEnsembleAccess | null)[],
 ): Pick<TransferCommand, 'networks' | 'legacyNetworks'> {

@@ -1,5 +1,5 @@
 /**
- * Checks the result of an import or a copy that an older release started. That release did not record its SSH host, so
+ * Checks the result of an import or a copy whose job folder lacks `routed`. Its SSH host is unknown, so
  * its progress may belong to a copy of this ensemble.
  */
 
@@ -24,7 +24,7 @@ export async function verifyResumedJob(sides: TransferSourceAndTarget, options: 
 
   const command = { ...options.command, settings: { ...options.command.settings, dryRun: true } };
   const signal = new AbortController().signal;
-  if (!command.settings.quiet) options.stderr('zooscope: checking the znodes that the older release has written\n');
+  if (!command.settings.quiet) options.stderr('zooscope: checking the znodes that the interrupted run has written\n');
   const spec = await prepareTransferJobSpec({ ...sides, command }, false, { ...options, signal });
   const { state, progress, failure } = await options
     .createJob(spec, toTransferJobOptions(command), {

@@ -1,7 +1,6 @@
 /**
  * A connection has at most one saved SSH secret: a password or the passphrase of a key. When the user saves a secret
- * from an SSH prompt, the secret is stored on the first line and its kind on the second. Older Zooscope releases pass
- * both lines to ssh. That still works, because ssh reads only the first line.
+ * from an SSH prompt, the secret is stored on the first line and its kind on the second.
  */
 
 export type SshSecretKind = 'password' | 'passphrase';
@@ -10,7 +9,7 @@ export interface SavedSshSecret {
   readonly text: string;
   /**
    * Null if the kind is unknown. That is the case for a secret that was typed into the connection form, read from an
-   * environment variable or saved by an older Zooscope release.
+   * environment variable or stored without a second line.
    */
   readonly kind: SshSecretKind | null;
 }

@@ -351,13 +351,13 @@ test('the undo of a deletion does not invent an unreadable znode, and the archiv
   expect([gaps, [...ensemble.dump('/t').keys()]]).toEqual([['unreadable'], ['', 'z']]);
 });
 
-describe.each(['this release', '1.0.0-rc.6'])('the undo of a filtered deletion by %s', (release) => {
+describe.each(['marked', 'unmarked'])('the undo of a filtered deletion with %s ancestors', (ancestors) => {
   async function deleteMatches() {
     const ensemble = createTree(['emptied', 'emptied/n1', 'p', 'p/keep', 'p/n2', 'n3', 'n3/n4']);
     const before = ensemble.dump('/t');
     const file = new MemoryExportFile();
     await runTransferJob(createSpec('deleteMatches', ensemble, file));
-    if (release === '1.0.0-rc.6')
+    if (ancestors === 'unmarked')
       file.bytes = Buffer.from(Buffer.from(file.bytes).toString().replaceAll(',"ancestor":true', ''));
     return { ensemble, before, file, client: await ensemble.source().open() };
   }
@@ -389,7 +389,7 @@ describe.each(['this release', '1.0.0-rc.6'])('the undo of a filtered deletion b
     expect(ensemble.dump('/t')).toEqual(before);
   });
 
-  if (release === 'this release')
+  if (ancestors === 'marked')
     test('keeps an emptied ancestor that another client has recreated', async () => {
       const { ensemble, file, client } = await deleteMatches();
       await client.delete('/t/emptied', -1);

@@ -216,13 +216,13 @@ test.each([
   expect(compared.end).toMatchObject({ failure: null, progress: { counts: { create: 0, change: 0, remove: 0 } } });
 });
 
-// Release 1.0.0-rc.5 created these znodes in an empty target. The first tree looks flat.
+// These trees keep some dots of their keys in znode names. The first one looks flat.
 test.each([
   ['yaml', 'a.b: 1\nc: [x]', { 'a.b': '1', 'c[0]': 'x' }],
   ['yaml', 'a.b: 1\nc: {d.e: [{f: 2}]}', { 'a.b': '1', c: '', 'c/d.e[0]': '', 'c/d.e[0]/f': '2' }],
   ['properties', 'a=\na.b=1\nc.d[]=x,y', { a: '', 'a.b': '1', c: '', 'c/d[0]': 'x', 'c/d[1]': 'y' }],
   ['json', '{"a": {"b": null}, "c.d": []}', { a: '', 'a/b': null, 'c.d': '' }],
-] as const)('the released import of the %s file %j is identical with it', async (format, text, tree) => {
+] as const)('a tree with the keys of the %s file %j is identical with it', async (format, text, tree) => {
   const app = createApp(Object.entries(tree));
   expect(await listDifferences(toFile(format, text), app.at())).toEqual([]);
   await app.import(toFile(format, text), { trimLists: true });

@@ -140,7 +140,7 @@ test('a resumed move keeps the same counters, within the same limit', async () =
   expect([end.state, setup.read(), end.counters?.behind.count]).toEqual(['done', [40, 6_000, 0, 0], 2]);
 });
 
-test('a move that 1.0.0-rc.6 has started resumes without advancing counters', async () => {
+test('a move whose log lacks startZxid resumes without advancing counters', async () => {
   const { move, read } = setUp({ queue: 40 });
   const log = new MemoryAppendLog();
   const sides = { from: `${move.from.source.name} /src`, to: `${move.to.source.name} /dst` };

@@ -11,7 +11,7 @@ const createAccess = (context: string | null) => ({
   kubernetes: { kubeconfig: null, context, namespace: 'zk' },
 });
 
-test('a run that an older release stored for the current Kubernetes context is found until it is finished', async () => {
+test('a run that is stored for the current Kubernetes context is found until it is finished', async () => {
   const file = new URL('../../../vectors/stored/7c6919c7/restart.json', import.meta.url);
   const stored = JSON.parse(readFileSync(file, 'utf8')) as object;
   const observation = { config: '', servers: [], members: [], leaderZxid: null } as unknown as EnsembleObservation;

@@ -159,7 +159,7 @@ describe("a connection's target", () => {
     expect(h.client.options.checkWrite?.()?.code).toBe('ReadOnlyConnection');
   });
 
-  test('must be confirmed for an operation that an older release recorded without one', async () => {
+  test('must be confirmed for an operation that was recorded without one', async () => {
     const h = createServiceHarness();
     await h.open();
     const target = createTarget(parseConnectString('zk1:2181'), ACCESS);

@@ -301,7 +301,7 @@ test('an undo reports a failed background write of its record at the next flush 
   await expect(recorder.flush()).rejects.toThrow('the disk is full');
 });
 
-test('passwords that an older release stored in auth entries are removed once', async () => {
+test('passwords that are stored in auth entries are removed once', async () => {
   const folder = createInMemoryLogFolder();
   const { crc: _crc, ...image } = JSON.parse(formatJournalEntry(createImage('/a'), base64)) as Record<string, unknown>;
   const stored = {

@@ -64,7 +64,7 @@ test('a resumed job is one entry, also after the job itself was removed', () => 
   expect(summarize(buildActivityEntries([], operations))).toEqual(['copy second first']);
 });
 
-test('an operation from an older release is merged with the job that links to it', () => {
+test('an operation without a job ID is merged with the job that links to it', () => {
   expect(summarize(buildActivityEntries([job('copy', COPY, { operationId: 'old' })], [operation('old')]))).toEqual([
     'copy old',
   ]);

@@ -181,7 +181,7 @@ describe.skipIf(process.platform === 'win32')('process information', () => {
     expect(await findRunningServer(configFile, 'darwin')).toMatchObject({ pid });
   });
 
-  test('identifies a server on macOS by the local time that 1.0.0-rc.6 recorded, and by no other time', async () => {
+  test('identifies a server on macOS by a recorded local time, and by no other time', async () => {
     const { pid } = await spawnIdleProcess();
     const findWithTimeIn = (TZ: string) => {
       const env = { ...process.env, LC_ALL: 'C', TZ };

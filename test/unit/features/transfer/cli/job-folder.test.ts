@@ -40,7 +40,7 @@ function setUp(saved?: AccessSettings) {
   };
 }
 
-test('a job that an older release stored for the current Kubernetes context is found, and new jobs are pinned', async () => {
+test('a job that is stored for the current Kubernetes context is found, and new jobs are pinned', async () => {
   const run = setUp(viaKubectl(null));
   await run(viaKubectl(null), 'interruptedInOlderRelease');
   expect(await run(viaKubectl('staging'), 'done')).toBe('unknownRoute');
@@ -56,13 +56,13 @@ test('a job resumes only over its own route', async () => {
   for (const route of routes) expect(await run(route, 'done')).toBe(true);
 });
 
-test('a job that an older release stored without its SSH host is found', async () => {
+test('a job that is stored without its SSH host is found', async () => {
   const run = setUp();
   await run(direct, 'interruptedInOlderRelease');
   expect(await run(viaSsh('staging'), 'done')).toBe('unknownRoute');
 });
 
-test('a job of an older release may have used SSH, also if it is resumed directly and more than once', async () => {
+test('a job without the mark `routed` may have used SSH, also if it is resumed directly and more than once', async () => {
   const run = setUp();
   await run(direct, 'interruptedInOlderRelease');
   expect([await run(direct, 'interrupted'), await run(direct, 'done')]).toEqual(['unknownRoute', 'unknownRoute']);
