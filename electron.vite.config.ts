@@ -63,7 +63,7 @@ const commonJsScope: Plugin = {
 };
 
 /** These modules are slow to load, and most commands never use them. Loading them must have no side effect. */
-const lazyPackages = ['re2js', 'pako', 'diff', 'jsonc-parser', 'yaml', '@noble/hashes'];
+const lazyPackages = ['re2js', 'pako', 'diff', 'jsonc-parser', 'yaml', '@noble/hashes', '@exodus/bytes'];
 const lazyBuiltins = ['child_process', 'crypto', 'dns', 'fs/promises', 'process', 'readline', 'tls'];
 
 /** Gives each lazy package a chunk of its own. */

@@ -30,7 +30,7 @@ const UI_PACKAGES = ['@lucide/vue', '@rgrove/parse-xml', '@vueuse/core', 'monaco
  */
 // prettier-ignore
 export const SOURCE_CODE_LAYERS = [
-  { name: 'core',     at: 'core/',                  runtime: 'pure',    imports: [], packages: ['@rgrove/parse-xml', 'diff', 'jsonc-parser', 'pako', 're2js', 'yaml'] },
+  { name: 'core',     at: 'core/',                  runtime: 'pure',    imports: [], packages: ['@exodus/bytes', '@rgrove/parse-xml', 'diff', 'jsonc-parser', 'pako', 're2js', 'yaml'] },
   { name: 'server',   at: 'server/',                runtime: 'pure',    imports: ['core'], packages: [] },
   { name: 'contract', at: '*/contract(/|\\.ts$)',   runtime: 'pure',    imports: ['core'], packages: ['valibot'] },
   { name: 'logic',    at: '*/core/',                runtime: 'pure',    imports: ['core', 'server', 'contract'], packages: ['@rgrove/parse-xml', 'jsonc-parser', 'valibot', 'yaml'] },

@@ -16,7 +16,6 @@ export const exportFileMessages = defineMessages('exportFile', {
   notJsonObject: 'expected a JSON object',
   invalidJson: 'invalid JSON',
   truncatedJson: 'the file is truncated: unexpected end of JSON',
-  notUtf8: 'the text is not valid UTF-8. Save the file as UTF-8',
   lineTooLong: 'the line exceeds the limit of {bytes} bytes',
   tooLargeToSort:
     'the file exceeds the limit of {bytes} bytes. This limit applies to unsorted exports and to exports from other tools',

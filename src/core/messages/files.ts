@@ -4,6 +4,7 @@ import { defineMessages } from '../base/keyed-message.ts';
 
 export const fileMessages = defineMessages('file', {
   withCode: '{cause} ({code})',
+  atLine: 'line {line}: {problem}',
   diskFull: 'no space left on the disk',
   quotaExceeded: 'disk quota exceeded',
   tooLargeForSystem: 'file too large',
@@ -16,6 +17,7 @@ export const fileMessages = defineMessages('file', {
   ioError: 'disk I/O error',
   tooManyOpen: 'too many open files',
   exceedsLimit: 'the file exceeds the limit of {max} bytes',
+  notUtf8: 'the text is not valid UTF-8. Save the file as UTF-8',
   gzip: 'the file is compressed with gzip. Decompress it first',
   base64:
     'the file is encoded as base64, like a value in a Kubernetes secret. Decode it first, for example with base64 -d',

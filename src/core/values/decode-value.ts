@@ -6,7 +6,8 @@
 
 import { areBytesEqual } from '../base/bytes.ts';
 import { hasMagicBytes } from './byte-streams.ts';
-import { tryDecodePlainText, toUtf8Bytes } from './charsets/unicode.ts';
+import { encodeUtf8 } from '../base/utf8.ts';
+import { tryDecodePlainText } from './charsets/unicode.ts';
 import type { DecodedValueLayer, LayerEncodeFn } from './codec.ts';
 import { VALUE_LAYER_CODECS, VALUE_LAYER_NAMES, type ValueLayerName } from './layers.ts';
 import { hasBinaryFormatMagic } from './readers.ts';
@@ -145,7 +146,7 @@ function decodeInnermostLayer(
 }
 
 const toBytes = (content: Uint8Array | string): Uint8Array =>
-  typeof content === 'string' ? toUtf8Bytes(content) : content;
+  typeof content === 'string' ? encodeUtf8(content) : content;
 
 function encodeLayer(name: ValueLayerName, wrap: LayerEncodeFn, inner: Uint8Array): Uint8Array {
   const outer = catchValueError(() => wrap(inner));

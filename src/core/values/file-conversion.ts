@@ -1,8 +1,9 @@
 /** Recognises what commonly happens to a file on its way to the user, so that an error can name the cause. */
 
 import type { KeyedMessage } from '../base/keyed-message.ts';
-import { decodeLatin1, decodeTextFile } from '../base/text-file.ts';
+import { decodeLatin1 } from '../base/latin1.ts';
 import { fileMessages } from '../messages/files.ts';
+import { decodeTextFileLeniently } from './text-file.ts';
 
 /** `reencoded` means that binary data was treated as text, which loses information. */
 export type FileConversion = 'gzip' | 'base64' | 'reencoded';
@@ -25,7 +26,7 @@ export function detectFileConversion(bytes: Uint8Array): FileConversion | null {
   const head = bytes.subarray(0, EXAMINED_BYTES);
   const raw = decodeLatin1(head);
   if (raw.startsWith('\x1f\x8b')) return 'gzip';
-  const { text } = decodeTextFile(head);
+  const text = decodeTextFileLeniently(head);
   if (BASE64_PATTERN.test(text.trim())) return 'base64';
   // Windows PowerShell writes UTF-16 with a byte order mark. PowerShell 6 to 7.3 write UTF-8.
   if (raw.startsWith('\xff\xfe')) return BINARY_START_PATTERN.test(text) ? 'reencoded' : null;

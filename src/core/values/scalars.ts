@@ -5,7 +5,8 @@
 
 import { concatBytes, EMPTY_BYTES, fromHex, toDataView } from '../base/bytes.ts';
 import { GrowableByteWriter, SequentialByteReader, hasMagicBytes } from './byte-streams.ts';
-import { decodeUtf8OrThrow, toUtf8Bytes, tryDecodePlainText } from './charsets/unicode.ts';
+import { encodeUtf8 } from '../base/utf8.ts';
+import { decodeUtf8OrThrow, tryDecodePlainText } from './charsets/unicode.ts';
 import type { ValueLayerCodec } from './codec.ts';
 import { encodeModifiedUtf8, readJavaUtf } from './readers/java-utf.ts';
 import { detectTextKind } from './text-kind.ts';
@@ -22,7 +23,7 @@ function readLastString(input: SequentialByteReader, lengthBytes: number): Uint8
   const text = readJavaUtf(input, lengthBytes);
   // UTF-8 cannot represent a lone surrogate, so an edit would replace it.
   assertWellFormed(input.remaining === 0 && !/\p{Surrogate}/u.test(text));
-  return toUtf8Bytes(text);
+  return encodeUtf8(text);
 }
 
 /** A `String` in Java serialization, as zkclient's default serializer writes it. */
@@ -105,7 +106,7 @@ function createIntegerCodec(label: string, layout: IntegerLayout): ValueLayerCod
       assertWellFormed(fits(outer));
       const view = toDataView(outer.subarray(header.length));
       const value = bits === 32 ? view.getInt32(0, isLittleEndian) : view.getBigInt64(0, isLittleEndian);
-      return { inner: toUtf8Bytes(String(value)), wrap };
+      return { inner: encodeUtf8(String(value)), wrap };
     },
     wrap,
   };
@@ -113,12 +114,12 @@ function createIntegerCodec(label: string, layout: IntegerLayout): ValueLayerCod
 
 /** Returns what `ObjectOutputStream` writes before the value of a subclass of `java.lang.Number`. */
 function createBoxedNumberHeader(className: string, serialVersionUid: string, typeCode: string): Uint8Array {
-  const utf = (text: string): Uint8Array => javaUtfCodec.wrap(toUtf8Bytes(text));
+  const utf = (text: string): Uint8Array => javaUtfCodec.wrap(encodeUtf8(text));
   return concatBytes([
     fromHex('aced00057372'),
     utf(className),
     fromHex(`${serialVersionUid}020001`),
-    toUtf8Bytes(typeCode),
+    encodeUtf8(typeCode),
     utf('value'),
     fromHex('7872'),
     utf('java.lang.Number'),

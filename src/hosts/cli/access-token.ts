@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { EnvironmentVariables } from '../../app/shared/cli/run-context.ts';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
-import { decodeTextFile } from '../../core/base/text-file.ts';
+import { decodeTextFile } from '../../core/values/text-file.ts';
 import { UsageError } from '../../core/model/errors.ts';
 
 /** The web host does not limit sign-in attempts, so a token must be infeasible to guess. */
@@ -48,8 +48,9 @@ export function readSuppliedTokens(env: EnvironmentVariables, isSharing: boolean
 
 function readTokenFile(file: string, name: string): string {
   try {
-    return decodeTextFile(readFileSync(file)).text;
+    return decodeTextFile(readFileSync(file), file);
   } catch (error) {
+    if (error instanceof UsageError) throw error;
     // The path is omitted, because the variable may hold the token itself by mistake.
     throw new UsageError(
       'FileFailed',

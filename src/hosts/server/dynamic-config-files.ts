@@ -8,7 +8,7 @@
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
-import { decodeTextFile, encodeTextFile } from '../../core/base/text-file.ts';
+import { decodePropertiesFile, encodePropertiesFile } from '../../core/values/text-file.ts';
 import type { DynamicConfigFiles } from '../../server/peer/quorum-config-tracker.ts';
 import { formatDynamicConfigFile } from '../../server/replication/quorum/lenient-membership.ts';
 import { formatMembership } from '../../server/replication/quorum/membership.ts';
@@ -83,7 +83,7 @@ export function createDynamicConfigFiles(file: string, sid: bigint, logger: Logg
  */
 function updateStaticConfig(configFile: string, dynamic: string, ownSpec: QuorumServerSpec | undefined): void {
   const bytes = readFileSync(configFile);
-  const before = decodeTextFile(bytes);
+  const before = decodePropertiesFile(bytes, configFile);
   // Preserve the file's permissions, because it may contain passwords.
   const mode = statSync(configFile).mode & PERMISSION_MASK;
   const movedLinePatterns = [
@@ -95,7 +95,7 @@ function updateStaticConfig(configFile: string, dynamic: string, ownSpec: Quorum
   while (remainingLines.at(-1) === '') remainingLines.pop();
   const text = `${[...remainingLines, `dynamicConfigFile=${escapePathForJavaProperties(dynamic)}`].join('\n')}\n`;
   writeFileAtomically(`${configFile}.bak`, bytes, mode);
-  writeFileAtomically(configFile, encodeTextFile({ ...before, text }), mode);
+  writeFileAtomically(configFile, encodePropertiesFile({ ...before, text }), mode);
 }
 
 /** Replaces a file atomically, after syncing the new content to disk. */

@@ -7,7 +7,7 @@
 
 import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { decodeLatin1 } from '../../core/base/text-file.ts';
+import { decodeLatin1 } from '../../core/base/latin1.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { parseJavaProperties } from '../../server/config/java-properties.ts';
 import type { ZooCfg } from '../../server/config/zoo-cfg.ts';

@@ -4,7 +4,7 @@ import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeTextFile } from '../../core/base/text-file.ts';
+import { decodePropertiesFile } from '../../core/values/text-file.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { getErrorMessage } from '../../core/base/error-info.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
@@ -24,7 +24,7 @@ import {
 } from '../../server/peer/ensemble-config.ts';
 import type { EnsembleMembership } from '../../server/replication/quorum/membership.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { readTextFile } from '../../platform/files/text-files.ts';
+import { readPropertiesFile, readTextFile } from '../../platform/files/text-files.ts';
 import type { ServerCommandLine } from './command-line.ts';
 import { parseDynamicConfigVersion } from './dynamic-config-files.ts';
 import { resolveNonAsciiDataDirs } from './non-ascii-data-dirs.ts';
@@ -49,7 +49,7 @@ export async function readServerConfiguration(
   const bytes = await readFile(configFile).catch((error: unknown) => {
     throw createUnreadableError('the configuration file', error);
   });
-  const { text } = decodeTextFile(bytes);
+  const { text } = decodePropertiesFile(bytes, configFile, 'ConfigFile');
   try {
     checkBackslashes(text, configFile, logger);
     const dynamic = await readDynamicConfig(text);
@@ -129,7 +129,7 @@ export async function readJaasConfig({ properties }: ZooCfg): Promise<string | n
   const name = 'java.security.auth.login.config';
   const file = properties.get(name);
   if (file === undefined) return null;
-  const text = await readTextFile(file).catch((error: unknown) => {
+  const text = await readPropertiesFile(file).catch((error: unknown) => {
     throw createUnreadableError(name, error);
   });
   try {
@@ -178,7 +178,7 @@ const resolveAddress = (host: string): Promise<string> =>
 async function readDynamicConfig(text: string): Promise<DynamicConfigFile | null> {
   const file = parseJavaProperties(text).get('dynamicConfigFile')?.trim();
   if (file === undefined) return null;
-  const dynamic = await readTextFile(file).catch((error: unknown) => {
+  const dynamic = await readPropertiesFile(file).catch((error: unknown) => {
     throw createUnreadableError('dynamicConfigFile', error);
   });
   return { text: dynamic, version: parseDynamicConfigVersion(file) };
@@ -187,4 +187,7 @@ async function readDynamicConfig(text: string): Promise<DynamicConfigFile | null
 const isMissing = (error: unknown): boolean => error instanceof Error && 'code' in error && error.code === 'ENOENT';
 
 const createUnreadableError = (label: string, error: unknown): UsageError =>
-  new UsageError('ConfigFile', `cannot read ${label}: ${getErrorMessage(error)}`);
+  new UsageError(
+    'ConfigFile',
+    error instanceof UsageError ? error.message : `cannot read ${label}: ${getErrorMessage(error)}`,
+  );

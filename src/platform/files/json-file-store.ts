@@ -7,7 +7,7 @@ import { open, readdir, readFile, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { MessageText } from '../../core/base/keyed-message.ts';
 import { storedFileMessages } from '../../core/messages/stored-files.ts';
-import { decodeTextFile } from '../../core/base/text-file.ts';
+import { tryDecodeTextFile } from '../../core/values/text-file.ts';
 import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import type { DocumentStore, DocumentLoadResult } from '../../app/shared/service/ports.ts';
 import { syncDirectory } from './file-bytes.ts';
@@ -62,10 +62,8 @@ async function load(file: string): Promise<DocumentLoadResult> {
     if (getSystemErrorCode(error) === 'ENOENT') return { kind: 'none' };
     return { kind: 'damaged', reason: getErrorMessage(error), isUnread: true };
   }
-  const { text, encoding } = decodeTextFile(bytes);
-  // The decoder falls back to Latin-1 if the file is not valid UTF-8. Do not load such a file, because the next save
-  // would corrupt its non-ASCII text.
-  if (encoding === 'latin-1') return { kind: 'damaged', reason: storedFileMessages.notUtf8() };
+  const text = tryDecodeTextFile(bytes);
+  if (text === null) return { kind: 'damaged', reason: storedFileMessages.notUtf8() };
   try {
     return { kind: 'document', value: JSON.parse(text) as unknown };
   } catch (error) {

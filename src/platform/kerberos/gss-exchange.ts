@@ -3,7 +3,7 @@
 import { getErrorText } from '../../core/base/keyed-message.ts';
 import { kerberosMessages } from '../../core/messages/kerberos.ts';
 import { toBase64 } from '../../core/base/base64.ts';
-import { decodeLatin1 } from '../../core/base/text-file.ts';
+import { decodeLatin1 } from '../../core/base/latin1.ts';
 import type { SaslExchange, SaslStep } from '../../core/client/sasl.ts';
 import { parseServerPrincipal } from '../../core/model/kerberos-principal.ts';
 import type { KerberosLoginSettings } from '../../app/shared/service/access-ports.ts';

@@ -5,11 +5,12 @@
 
 import { createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { keyFileMessages } from '../../core/messages/key-files.ts';
+import { decodeTextFileLeniently } from '../../core/values/text-file.ts';
 import { readDerElement, readDerElements, DerTag } from '../../core/base/der.ts';
 import { explainFileConversion } from '../../core/values/file-conversion.ts';
 import { createPrivateKeyFromDer, Unreadable, type KeyFileContents } from './contents.ts';
 import { JKS_MAGIC, readJks } from './jks.ts';
-import { isPem, readPem, decodePemText } from './pem.ts';
+import { isPem, readPem } from './pem.ts';
 import { readPkcs12 } from './pkcs12.ts';
 import { checkKeyTypeSupported, decryptPkcs8, requireKeyPassword } from './private-key.ts';
 
@@ -29,7 +30,7 @@ export function readKeyFile(bytes: Uint8Array, password: string | null): KeyFile
   const conversion = explainFileConversion(bytes);
   if (conversion !== null) throw new Unreadable(conversion);
   if (bytes[0] === DerTag.sequence) return readDer(bytes, password);
-  const text = decodePemText(bytes);
+  const text = decodeTextFileLeniently(bytes);
   if (isPem(text)) return readPem(text, password);
   throw new Unreadable(keyFileMessages.unknownFormat());
 }

@@ -1,7 +1,4 @@
-/**
- * Reads PEM files leniently. The parser accepts a byte order mark, UTF-16, any line endings, indentation, blank lines,
- * and text outside the PEM blocks.
- */
+/** Reads PEM text leniently: it may have any line endings, indentation, blank lines, and text outside the blocks. */
 
 import { Buffer } from 'node:buffer';
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
@@ -31,13 +28,6 @@ interface PemBlock {
 
 const PEM_BLOCK_PATTERN = /-----BEGIN ([A-Z0-9 ]+?)-----([^]*?)-----END \1-----/g;
 const CERTIFICATE_LABELS: readonly string[] = ['CERTIFICATE', 'X509 CERTIFICATE', 'TRUSTED CERTIFICATE'];
-
-/** Decodes a file as UTF-16 if it has that byte order mark, and otherwise as UTF-8. */
-export function decodePemText(bytes: Uint8Array): string {
-  const encoding =
-    bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes);
-}
 
 export const isPem = (text: string): boolean => /-----BEGIN [A-Z0-9 ]+-----/.test(text);
 

@@ -108,6 +108,7 @@ async function readPassword({ key, password, passwordPath }: KeyStoreSettings): 
   try {
     return (await readTextFile(passwordPath)).replace(/\r?\n$/, '');
   } catch (error) {
+    if (error instanceof UsageError) throw new UsageError('Tls', error.message);
     throw new UsageError(
       'Tls',
       `${key.replace('location', 'passwordPath')}=${passwordPath}: cannot read the file (${getErrorCode(error)})`,

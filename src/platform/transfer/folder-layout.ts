@@ -7,6 +7,7 @@
 import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { decodeTextFile } from '../../core/values/text-file.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
 import { isExcludePatternList } from '../../core/transfer/exclusions.ts';
 import { findWindowsNameProblem } from '../files/windows-names.ts';
@@ -39,11 +40,7 @@ export interface FolderMetadata {
 /** Returns null if the file is invalid. */
 export function parseFolderMetadata(bytes: Uint8Array): FolderMetadata | null {
   try {
-    const {
-      names = {},
-      partial,
-      excluded,
-    } = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes)) as FolderMetadata;
+    const { names = {}, partial, excluded } = JSON.parse(decodeTextFile(bytes, null)) as FolderMetadata;
     const isValid = Object.values<unknown>(names).every((name) => typeof name === 'string' && /^[^/]+$/.test(name));
     return isValid && typeof names === 'object'
       ? { names, partial: partial === true, ...(isExcludePatternList(excluded) && { excluded }) }

@@ -3,10 +3,11 @@
  * git may not be installed. It does not read the index, so a file that was added by force still counts as ignored.
  */
 
-import { lstat, readFile, realpath, stat } from 'node:fs/promises';
+import { lstat, realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
+import { readTextFileLeniently } from '../files/text-files.ts';
 import { localHomeDirectoryAccess } from '../files/home-folder.ts';
 
 /** The files that editors, tools and systems leave behind. A `!` rule in a `.gitignore` overrides an entry. */
@@ -167,12 +168,10 @@ async function findRepository(folder: string): Promise<string | null> {
   return dirname(folder) === folder ? null : findRepository(dirname(folder));
 }
 
-/** Returns no lines for a missing file. Windows PowerShell redirects its output as UTF-16. */
+/** Returns no lines for a missing file. As in git, a pattern in another encoding matches no name. */
 async function readLines(file: string): Promise<string[]> {
   if ((await stat(file).catch(() => null))?.isFile() !== true) return [];
-  const bytes = await readFile(file).catch(() => new Uint8Array());
-  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes).split(/\r\n?|\n/);
+  return (await readTextFileLeniently(file).catch(() => '')).split(/\r\n?|\n/);
 }
 
 async function readLayer(depth: number, ignoreFile: string, attributesFile: string): Promise<Layer[]> {

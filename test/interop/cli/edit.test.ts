@@ -69,20 +69,23 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'editing values on the
     await otherClient.create('/utf8', Buffer.from('name=a'));
     writeFileSync(join(home, 'saved'), encodeGbk('name=订单服务'));
     const result = await runAtTerminal('edit /utf8', `cp "${join(home, 'saved')}"`);
-    expect(result).toMatchObject({ failed: true, shown: expect.stringContaining('did not save the file as UTF-8') });
+    expect(result).toMatchObject({ failed: true, shown: expect.stringContaining('Save the file as UTF-8') });
     expect((await read('/utf8')).toString()).toBe('name=a');
   });
 
-  test('set --encode stores a GBK file in a GBK value, and refuses it for a UTF-8 value', async () => {
+  test('set --encode refuses a file in GBK, and stores a file in UTF-8 in the encoding of the value', async () => {
     const file = join(home, 'input');
-    writeFileSync(file, encodeGbk('name=支付服务'));
     await otherClient.create('/legacy', encodeGbk('name=订单服务'));
-    await otherClient.create('/modern', Buffer.from('name=订单服务'));
-    const commands = ['/legacy', '/modern'].flatMap((path) => ['-c', `set --encode ${path} @${file}`]);
-    const run = spawnCli(home, ['sh', servers.connectString, ...commands]);
-    expect(await run.ended).toBe(1);
-    expect(run.err()).toMatch(/is read as GBK[^]*\/modern is not UTF-8/);
+    const set = () => spawnCli(home, ['sh', servers.connectString, '-c', `set --encode /legacy @${file}`]);
+
+    writeFileSync(file, encodeGbk('name=支付服务'));
+    const refused = set();
+    expect(await refused.ended).toBe(1);
+    expect(refused.err()).toContain(`${file}: line 1: the text is not valid UTF-8`);
+    expect(await read('/legacy')).toEqual(encodeGbk('name=订单服务'));
+
+    writeFileSync(file, 'name=支付服务');
+    expect(await set().ended).toBe(0);
     expect(await read('/legacy')).toEqual(encodeGbk('name=支付服务'));
-    expect((await read('/modern')).toString()).toBe('name=订单服务');
   });
 });

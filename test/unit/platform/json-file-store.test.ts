@@ -56,7 +56,7 @@ test('keeps the old document when a save fails, and stays usable', async () => {
 test.each([
   ['half a document', '{"schema":1,"na', 'the JSON is truncated'],
   ['nothing', '', 'the file is empty'],
-  ['bytes', '\u0000\u0001', 'the file is not valid JSON'],
+  ['bytes', '\u0000\u0001', 'the file is truncated or is not UTF-8'],
 ])('reports a file that contains %s as damaged', async (_what, text, reason) => {
   const store = createJsonFileStore(file);
   await store.save({});

@@ -1,6 +1,7 @@
 /** Reads the ID of an `x509` ACL entry from a certificate file. */
 
 import { readCertificateSubject } from '#core/model/x500-name.ts';
+import { decodeTextFileLeniently } from '#core/values/text-file.ts';
 
 const PEM_CERTIFICATE = /-----BEGIN (?:TRUSTED |X509 )?CERTIFICATE-----([A-Za-z\d+/=\s]+)-----END/;
 
@@ -10,7 +11,7 @@ const PEM_CERTIFICATE = /-----BEGIN (?:TRUSTED |X509 )?CERTIFICATE-----([A-Za-z\
  * @returns Null if the file has no certificate.
  */
 export function readSubjectOfCertificateFile(bytes: Uint8Array): string | null {
-  const base64 = PEM_CERTIFICATE.exec(new TextDecoder().decode(bytes))?.[1];
+  const base64 = PEM_CERTIFICATE.exec(decodeTextFileLeniently(bytes))?.[1];
   if (base64 === undefined) return readCertificateSubject(bytes);
   try {
     return readCertificateSubject(Uint8Array.from(atob(base64), (char) => char.charCodeAt(0)));

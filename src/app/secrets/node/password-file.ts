@@ -1,16 +1,16 @@
-/** Reads password files in the encodings that users commonly save them in. */
+/** Reads password files. */
 
 import { readFileSync } from 'node:fs';
-import { decodeTextFile } from '#core/base/text-file.ts';
+import { decodeTextFile } from '#core/values/text-file.ts';
 import { getErrorMessage } from '#core/base/error-info.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 
 /**
- * Reads the lines of a small file in UTF-8, or in another encoding that editors and PowerShell produce.
+ * Reads the lines of a small text file.
  *
  * @param label Identifies the file in error messages.
- * @throws UsageError FileFailed if the file cannot be read.
+ * @throws UsageError FileFailed if the file cannot be read or is not text.
  */
 export function readPasswordFileLines(file: string, label: string): readonly string[] {
   let bytes: Buffer;
@@ -19,15 +19,7 @@ export function readPasswordFileLines(file: string, label: string): readonly str
   } catch (error) {
     throw new UsageError('FileFailed', `${label}: ${getErrorMessage(error)}`);
   }
-  const { text, encoding } = decodeTextFile(bytes);
-  // A file that is not valid UTF-8 was read as Latin-1. Warn the user, because that is only a guess: a password has no
-  // words from which its encoding could be detected.
-  if (encoding === 'latin-1') {
-    process.stderr.write(
-      `zooscope: warning: ${toSingleLine(file)} is not UTF-8 and is read as Latin-1. Save the file as UTF-8\n`,
-    );
-  }
-  const lines = text.split(/\r\n?|\n/);
+  const lines = decodeTextFile(bytes, file).split(/\r\n?|\n/);
   // In cmd.exe, `echo secret > file` writes a space after the password.
   if (lines.some((line) => /\S[ \t]+$/.test(line))) {
     process.stderr.write(

@@ -3,7 +3,8 @@
  * encoding.
  */
 
-import { tryDecodePlainText, toUtf8Bytes } from '#core/values/charsets/unicode.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { tryDecodePlainText } from '#core/values/charsets/unicode.ts';
 import { VALUE_LAYER_CODECS, type ValueLayerName } from '#core/values/layers.ts';
 import { reencodeValueLayers, decodeValueLayers, type DecodedValue } from '#core/values/decode-value.ts';
 import { ValueError, catchValueError } from '#core/values/value-error.ts';
@@ -102,7 +103,7 @@ export function buildValueDiffSides<const Values extends readonly (Uint8Array | 
   return all.map((decoded): ValueDiffSide => {
     if (decoded === null) return { data: null, chain: '', opened: null };
     if (readable && decoded.reader !== null)
-      return { data: toUtf8Bytes(decoded.text ?? ''), chain: formatLayerChain(decoded.labels), opened: null };
+      return { data: encodeUtf8(decoded.text ?? ''), chain: formatLayerChain(decoded.labels), opened: null };
     // If any compared value is binary, all values are shown as bytes. In that case, skip the text encoding layer, so
     // that a text value appears in its original encoding.
     const shownLayers = decoded.opened.layers.filter(({ name }) => readable || !isTextEncodingLayer(name));

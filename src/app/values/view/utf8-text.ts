@@ -3,6 +3,8 @@
  * which an editor would drop, is stored separately. Encoding a decoded text always gives exactly the original bytes.
  */
 
+import { decodeUtf8Strict, encodeUtf8 } from '#core/base/utf8.ts';
+
 export type LineEnding = 'none' | 'lf' | 'crlf' | 'cr' | 'mixed';
 
 export interface DecodedText {
@@ -16,12 +18,6 @@ export interface DecodedText {
 const BYTE_ORDER_MARK = '\ufeff';
 const LF = 10;
 const CR = 13;
-/**
- * `fatal` rejects malformed input instead of replacing it. `ignoreBOM` leaves the byte order mark in the text, so that
- * it can be detected and preserved.
- */
-const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-const encoder = new TextEncoder();
 
 /**
  * Decodes bytes as UTF-8.
@@ -29,12 +25,8 @@ const encoder = new TextEncoder();
  * @returns Null for invalid UTF-8. Such bytes are never shown as text, because saving would corrupt them.
  */
 export function decodeUtf8Text(bytes: Uint8Array): DecodedText | null {
-  let whole: string;
-  try {
-    whole = strictDecoder.decode(bytes);
-  } catch {
-    return null;
-  }
+  const whole = decodeUtf8Strict(bytes);
+  if (whole === null) return null;
   const bom = whole.startsWith(BYTE_ORDER_MARK);
   const text = bom ? whole.slice(1) : whole;
   return { text, bom, lineEnding: detectLineEnding(text) };
@@ -42,7 +34,7 @@ export function decodeUtf8Text(bytes: Uint8Array): DecodedText | null {
 
 /** Encodes text as UTF-8, with a byte order mark if `bom` is true. */
 export function encodeUtf8Text(text: string, bom: boolean): Uint8Array {
-  return encoder.encode(bom ? BYTE_ORDER_MARK + text : text);
+  return encodeUtf8(bom ? BYTE_ORDER_MARK + text : text);
 }
 
 /** Returns the line ending that a text uses, or `mixed` if it uses more than one. */

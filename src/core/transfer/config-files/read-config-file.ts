@@ -2,12 +2,12 @@
 
 import { concatBytes } from '../../base/bytes.ts';
 import { joinMessages, type KeyedMessage } from '../../base/keyed-message.ts';
-import { decodeTextFile } from '../../base/text-file.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
 import { exportFileMessages } from '../../messages/export-file.ts';
 import { escapeForDisplay } from '../../model/display-escape.ts';
 import { getInvalidPathText } from '../../model/znode-path.ts';
+import { decodePropertiesFile, decodeTextFile } from '../../values/text-file.ts';
 import { createBadExportError, PARTIAL_EXPORT_COMMENT } from '../format/layout.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
@@ -51,18 +51,19 @@ export async function parseConfigFile(
   format: ConfigFormat,
   tools: TransferPlatformUtils,
 ): Promise<ParsedConfigFile> {
-  const { encoding, text: decoded } = decodeTextFile(await readBytes(input));
+  const bytes = await readBytes(input);
+  const { text: decoded, isLatin1 } =
+    format === 'properties'
+      ? decodePropertiesFile(bytes, null, 'BadExport')
+      : { text: decodeTextFile(bytes, null, 'BadExport'), isLatin1: false };
   const text = decoded.replace(/\r\n?/g, '\n');
-  // Only a properties file may be in Latin-1. NUL characters mean binary data or UTF-32.
-  const invalidAt = text.search(encoding === 'latin-1' && format !== 'properties' ? /[\0\x80-\xff]/ : /\0/);
-  if (invalidAt >= 0)
-    throw createBadExportError(text.slice(0, invalidAt).split('\n').length, exportFileMessages.notUtf8());
+
   const documents =
     format === 'yaml'
       ? (await tools.loadYamlReader())(text)
       : format === 'json'
         ? [readJsonKeys(text)]
-        : readPropertiesDocuments({ text, encoding });
+        : readPropertiesDocuments({ text, isLatin1 });
   return {
     documents: documents.filter((keys) => keys.length > 0).map(toDocument),
     isPartial:

@@ -1,14 +1,15 @@
 /** Reads the keys of a properties file, with the extensions of Spring Boot's OriginTrackedPropertiesLoader. */
 
-import { isPlausibleLatin1, type TextFile } from '../../base/text-file.ts';
+import { isPlausibleLatin1 } from '../../base/latin1.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
-import { exportFileMessages } from '../../messages/export-file.ts';
+import { fileMessages } from '../../messages/files.ts';
 import {
   readPropertyLines,
   splitPropertyLine,
   unescapeProperty,
   type PropertyLine,
 } from '../../values/properties-text.ts';
+import type { PropertiesFile } from '../../values/text-file.ts';
 import { createBadExportError } from '../format/layout.ts';
 import { assertKeyLength, assertZnodeCount, splitPropertyName, type ConfigKey } from './keys.ts';
 
@@ -31,7 +32,7 @@ function rejectOtherFormats(text: string): void {
 }
 
 /** Returns the keys of each document. */
-export function readPropertiesDocuments({ text, encoding }: TextFile): ConfigKey[][] {
+export function readPropertiesDocuments({ text, isLatin1 }: PropertiesFile): ConfigKey[][] {
   rejectOtherFormats(text);
   const documents: ConfigKey[][] = [];
   let keyCount = 0;
@@ -46,8 +47,8 @@ export function readPropertiesDocuments({ text, encoding }: TextFile): ConfigKey
       comment = isSeparator ? null : each;
       continue;
     }
-    if (encoding === 'latin-1' && !isPlausibleLatin1(each.text))
-      throw createBadExportError(each.line, exportFileMessages.notUtf8());
+    // Java would read an entry in GBK as Latin-1 too, and its garbled text would end up in a znode.
+    if (isLatin1 && !isPlausibleLatin1(each.text)) throw createBadExportError(each.line, fileMessages.notUtf8());
     if (startsDocument) documents.push([]);
     startsDocument = false;
     for (const key of readEntry(each)) {

@@ -6,12 +6,13 @@
 
 import { concatBytes } from '../../base/bytes.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
+import { fileMessages } from '../../messages/files.ts';
+import { explainFileConversion } from '../../values/file-conversion.ts';
+import { decodeTextStream, joinByteOrderMark, readByteOrderMark } from '../../values/text-file.ts';
+import { createBadExportError } from './layout.ts';
 
 const CARRIAGE_RETURN = 0x0d;
 const LINE_FEED = 0x0a;
-const UTF8_BOM = [0xef, 0xbb, 0xbf];
-/** The number of bytes needed to detect the encoding. */
-const SNIFFED_BYTES = 4;
 
 /**
  * Converts decompressed chunks to UTF-8 with LF line endings and no byte order mark.
@@ -34,59 +35,24 @@ export async function* normalizeTextStream(
   if (pendingCr) yield Uint8Array.of(LINE_FEED);
 }
 
+/** A file without a byte order mark passes unchanged. Its reader validates each line, and can name the invalid one. */
 async function* transcodeToUtf8(chunks: AsyncIterable<Uint8Array>, onChange?: () => void): AsyncGenerator<Uint8Array> {
-  let utf16: Utf16Transcoder | null = null;
-  let first: Uint8Array | null = new Uint8Array(0);
-  for await (const chunk of chunks) {
-    if (first === null) {
-      yield utf16?.transcode(chunk) ?? chunk;
-      continue;
-    }
-    first = first.length === 0 ? chunk : concatBytes([first, chunk]);
-    if (first.length < SNIFFED_BYTES) continue;
-    utf16 = detectUtf16(first);
-    const converted = utf16?.transcode(first.subarray(utf16.markBytes)) ?? stripBom(first);
-    if (converted !== first) onChange?.();
-    yield converted;
-    first = null;
-  }
-  if (first !== null && first.length > 0) yield stripBom(first);
-}
+  const rest = joinByteOrderMark(chunks);
+  for await (const head of rest) {
+    const whole = prepend(head, rest);
+    if (readByteOrderMark(head) === null) return yield* whole;
 
-/** Text is UTF-16 if it starts with a UTF-16 byte order mark, or with an ASCII character next to a zero byte. */
-function detectUtf16([a = 0, b = 0]: Uint8Array): Utf16Transcoder | null {
-  if (a === 0xff && b === 0xfe) return new Utf16Transcoder(true, 2);
-  if (a === 0xfe && b === 0xff) return new Utf16Transcoder(false, 2);
-  return (a === 0) === (b === 0) ? null : new Utf16Transcoder(b === 0, 0);
-}
-
-class Utf16Transcoder {
-  readonly markBytes: number;
-  readonly #littleEndian: boolean;
-  /** An incomplete code unit or surrogate pair, held until the next chunk. */
-  #pending: Uint8Array = new Uint8Array(0);
-
-  constructor(littleEndian: boolean, markBytes: number) {
-    this.#littleEndian = littleEndian;
-    this.markBytes = markBytes;
-  }
-
-  transcode(chunk: Uint8Array): Uint8Array {
-    const bytes = concatBytes([this.#pending, chunk]);
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-    let units = bytes.length >> 1;
-    if (units > 0 && isHighSurrogate(view.getUint16(2 * units - 2, this.#littleEndian))) units--;
-    this.#pending = bytes.slice(2 * units);
-    let text = '';
-    for (let i = 0; i < units; i++) text += String.fromCharCode(view.getUint16(2 * i, this.#littleEndian));
-    return encodeUtf8(text);
+    onChange?.();
+    const problem = explainFileConversion(head) ?? fileMessages.notUtf8();
+    const createError = (): Error => createBadExportError(0, problem);
+    for await (const text of decodeTextStream(whole, createError)) yield encodeUtf8(text);
   }
 }
 
-const isHighSurrogate = (unit: number): boolean => unit >= 0xd800 && unit < 0xdc00;
-
-const stripBom = (bytes: Uint8Array): Uint8Array =>
-  UTF8_BOM.every((byte, i) => bytes[i] === byte) ? bytes.subarray(UTF8_BOM.length) : bytes;
+async function* prepend(head: Uint8Array, rest: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield head;
+  yield* rest;
+}
 
 /** Returns the same array if it has no carriage return. */
 function convertLineEndingsToLf(bytes: Uint8Array): Uint8Array {

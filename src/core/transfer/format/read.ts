@@ -6,13 +6,11 @@
 import type { MessageText } from '../../base/keyed-message.ts';
 import { exportFileMessages } from '../../messages/export-file.ts';
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
-import { UsageError } from '../../model/errors.ts';
 import { decodeExportLine } from '../third-party/bytes.ts';
 import { compareInTraversalOrder, isInRelativeSubtree, getRelativeParent } from '../../model/relative-path.ts';
 import type { ExportInput, Sha256Hasher, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import { normalizeTextStream } from './normalize-text.ts';
-import { EncodingDamageDetector } from './encoding-damage.ts';
 import {
   createBadExportError,
   TRAILER_CHECKSUM_PREFIX,
@@ -60,7 +58,6 @@ export class ExportReader {
   readonly #edited: boolean;
   readonly #collect: NodeCollector | null;
   readonly #lines = new LineSplitter();
-  readonly #damage = new EncodingDamageDetector();
   #line = 0;
   #header: ExportHeader | null = null;
   #last: string | null = null;
@@ -165,23 +162,13 @@ export class ExportReader {
 
   #consumeLine(line: Uint8Array): ExportStreamItem | { readonly kind: 'node'; readonly node: NodeRecord } {
     if (this.#ended) throw createBadExportError(this.#line, exportFileMessages.afterTrailer());
-    // If the file was edited, reject invalid UTF-8 here. The checksum of an edited file is not verified, so no other
-    // check would notice that the file was saved in a legacy code page.
-    const text = this.#edited
-      ? decodeExportLine(line.subarray(0, -1), this.#line)
-      : decodeUtf8(line, 0, line.length - 1);
-    this.#damage.observe(line, text, this.#line);
+    const text = decodeExportLine(line.subarray(0, -1), this.#line);
     try {
       const taken = this.#parse(text, line);
       this.takenBytes += line.length;
       return taken;
     } catch (error) {
-      if (error instanceof ExportLineProblem)
-        throw this.#damage.explainSyntaxError(text, this.#line) ?? createBadExportError(this.#line, error.reason);
-      // Encoding damage can make znode names look duplicated or out of order. If such damage is found, report the
-      // damage instead of `error`. For errors in the trailer, `#verifyTrailer` has already made this check.
-      if (error instanceof UsageError && !this.#ended && !this.#edited)
-        throw this.#damage.explainMismatch(null) ?? error;
+      if (error instanceof ExportLineProblem) throw createBadExportError(this.#line, error.reason);
       throw error;
     }
   }
@@ -229,13 +216,6 @@ export class ExportReader {
     this.#ended = true;
     const { nodes, bytes, changed } = this;
     if (this.#edited) {
-      // Check for encoding damage only if the trailer has a checksum and that checksum is wrong. So a user whose text
-      // only looks garbled can skip this check by removing the checksum.
-      const damage =
-        parseExportLineJson(text)['sha256'] === undefined || this.#hasValidChecksum(text)
-          ? null
-          : this.#damage.findCodePageDamage();
-      if (damage !== null) throw damage;
       // Editing a file does not add the znodes that the export could not read.
       const unreadable = Number(/"unreadable":\s*(\d+)/.exec(text)?.[1] ?? 0);
       const left = { ephemeral: 0, system: 0, unreadable, vanished: 0 };
@@ -245,11 +225,7 @@ export class ExportReader {
     const { sha256, ...trailer } = parseExportTrailer(parseExportLineJson(text));
     const mismatch = this.#findMismatch(text, trailer, sha256);
     if (mismatch === null) return trailer;
-    // Encoding damage never changes the number of znodes. If the trailer states a different number, the file was
-    // edited, so lost bytes prove nothing. In that case, look only for code page damage.
-    const damage =
-      trailer.nodes === nodes ? this.#damage.explainMismatch(trailer.bytes - bytes) : this.#damage.findCodePageDamage();
-    throw damage ?? createEditedExportError(this.#line, exportFileMessages.modified({ mismatch }));
+    throw createEditedExportError(this.#line, exportFileMessages.modified({ mismatch }));
   }
 
   #findMismatch(text: string, trailer: ExportTrailer, sha256: string): MessageText | null {

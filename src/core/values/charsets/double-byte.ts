@@ -9,7 +9,8 @@
 import { GrowableByteWriter } from '../byte-streams.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
-import { startsWithBinaryData, decodeTextLeniently, tryDecodeText, decodeUtf8OrThrow, toUtf8Bytes } from './unicode.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
+import { startsWithBinaryData, decodeTextLeniently, tryDecodeText, decodeUtf8OrThrow } from './unicode.ts';
 
 type Ranges = readonly (readonly [first: number, last: number])[];
 
@@ -160,7 +161,7 @@ function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
       assertWellFormed(text !== null);
       let originalCodes: Map<string, number[]> | undefined;
       return {
-        inner: toUtf8Bytes(text),
+        inner: encodeUtf8(text),
         wrap: (inner) => write(inner, (originalCodes ??= listOriginalCodes(outer, charset)), text),
       };
     },

@@ -1,9 +1,10 @@
 /** Codecs for Latin-1, which Java uses for properties files, and for Windows-1252. */
 
-import { WESTERN_ACCENTED_TEXT_PATTERN, decodeLatin1, fromCodeUnits } from '../../base/text-file.ts';
+import { WESTERN_ACCENTED_TEXT_PATTERN, decodeLatin1, fromCodeUnits } from '../../base/latin1.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError } from '../value-error.ts';
-import { startsWithBinaryData, decodeUtf8OrThrow, toUtf8Bytes } from './unicode.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
+import { startsWithBinaryData, decodeUtf8OrThrow } from './unicode.ts';
 
 const WINDOWS_80_TO_9F = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 /** Detection examines this many bytes around the first non-ASCII byte, because it creates a string for each run. */
@@ -40,7 +41,7 @@ function createSingleByteCodec(label: string, upper: string): ValueLayerCodec {
       if (length === 0 || length > 0.4 * text.length) return 0;
       return runs.filter((run) => WESTERN_ACCENTED_TEXT_PATTERN.test(run)).join('').length / length;
     },
-    unwrap: (outer) => ({ inner: toUtf8Bytes(decode(outer)), wrap }),
+    unwrap: (outer) => ({ inner: encodeUtf8(decode(outer)), wrap }),
     wrap,
   };
 }

@@ -1,21 +1,18 @@
 /** Contains the UTF-8 helpers and the UTF-16 codecs. Text in any other encoding is converted to UTF-8. */
 
-import { areBytesEqual, toDataView } from '../../base/bytes.ts';
+import { toDataView } from '../../base/bytes.ts';
+import { decodeUtf8Strict, encodeUtf8 } from '../../base/utf8.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 
-// Platform-independent code is compiled without the types of TextDecoder and TextEncoder, so the types are declared
-// here. Both classes exist in Node and in the renderer. The built-in TextDecoder already has the tables for East Asian
-// encodings, so the bundles do not need to include those tables.
+// The pure layers are compiled without the types of Node and the DOM. The built-in TextDecoder already has the tables
+// for East Asian encodings, so the bundles do not need to include them.
 declare const TextDecoder: new (
   label: string,
   options: { fatal: boolean; ignoreBOM: boolean },
 ) => { decode(bytes: Uint8Array): string };
-declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
 const BOM = '\ufeff';
-const encoder = new TextEncoder();
-const lenientUtf8 = new TextDecoder('utf-8', { fatal: false, ignoreBOM: true });
 
 /** Decodes text in a WHATWG encoding, and replaces malformed sequences with U+FFFD. */
 export const decodeTextLeniently = (label: string, bytes: Uint8Array): string =>
@@ -31,15 +28,6 @@ export function tryDecodeText(label: string, bytes: Uint8Array): string | null {
     return null;
   }
 }
-
-/** Decodes UTF-8, or returns null if the bytes are not valid UTF-8. */
-export function tryDecodeUtf8(bytes: Uint8Array): string | null {
-  const text = lenientUtf8.decode(bytes);
-  return text.includes('\ufffd') && !areBytesEqual(encoder.encode(text), bytes) ? null : text;
-}
-
-/** Encodes text as UTF-8. A lone surrogate becomes U+FFFD. */
-export const toUtf8Bytes = (text: string): Uint8Array => encoder.encode(text);
 
 /**
  * Whether the text contains a control character that suggests binary data: DEL, or any C0 character except tab, line
@@ -60,7 +48,7 @@ export function startsWithBinaryData(bytes: Uint8Array): boolean {
 
 /** Decodes UTF-8 text. Returns null if the bytes are invalid or contain control characters. */
 export function tryDecodePlainText(bytes: Uint8Array): string | null {
-  const text = startsWithBinaryData(bytes) ? null : tryDecodeUtf8(bytes);
+  const text = startsWithBinaryData(bytes) ? null : decodeUtf8Strict(bytes);
   return text === null || hasControlCharacters(text) ? null : text;
 }
 
@@ -70,7 +58,7 @@ export function tryDecodePlainText(bytes: Uint8Array): string | null {
  * @throws ValueError if the content is not valid UTF-8.
  */
 export function decodeUtf8OrThrow(inner: Uint8Array): string {
-  const text = tryDecodeUtf8(inner);
+  const text = decodeUtf8Strict(inner);
   if (text === null) throw new ValueError('notText');
   return text;
 }
@@ -101,7 +89,7 @@ function createUtf16Codec(label: string, littleEndian: boolean): ValueLayerCodec
       const text = tryDecodeText(label, outer);
       assertWellFormed(text !== null);
       const bom = text.startsWith(BOM) ? BOM : '';
-      return { inner: toUtf8Bytes(text.slice(bom.length)), wrap: createEncoder(bom) };
+      return { inner: encodeUtf8(text.slice(bom.length)), wrap: createEncoder(bom) };
     },
     wrap: createEncoder(BOM),
   };

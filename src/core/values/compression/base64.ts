@@ -1,6 +1,6 @@
 /** A base64 codec (RFC 4648) that preserves the original alphabet, padding, line length and trailing whitespace. */
 
-import { decodeLatin1 } from '../../base/text-file.ts';
+import { decodeLatin1 } from '../../base/latin1.ts';
 import { GrowableByteWriter, magicStringToBytes } from '../byte-streams.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { assertWellFormed } from '../value-error.ts';

@@ -3,7 +3,7 @@
  * unit ("modified UTF-8").
  */
 
-import { fromCodeUnits } from '../../base/text-file.ts';
+import { fromCodeUnits } from '../../base/latin1.ts';
 import { GrowableByteWriter, SequentialByteReader } from '../byte-streams.ts';
 import { hasControlCharacters } from '../charsets/unicode.ts';
 import { returnNullOnValueError, assertWellFormed } from '../value-error.ts';

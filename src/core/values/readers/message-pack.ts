@@ -4,7 +4,7 @@
  */
 
 import { SequentialByteReader } from '../byte-streams.ts';
-import { tryDecodeUtf8 } from '../charsets/unicode.ts';
+import { decodeUtf8Strict } from '../../base/utf8.ts';
 import { assertWellFormed } from '../value-error.ts';
 import {
   MAX_DECODE_DEPTH,
@@ -21,7 +21,7 @@ const signed = (bytes: Uint8Array): bigint => BigInt.asIntN(8 * bytes.length, un
 /**
  * Decodes a string, or returns its bytes if they are not UTF-8. Older encoders use the string type for binary data too.
  */
-const decodeStringOrBytes = (bytes: Uint8Array): DecodedBinaryValue => tryDecodeUtf8(bytes) ?? bytes;
+const decodeStringOrBytes = (bytes: Uint8Array): DecodedBinaryValue => decodeUtf8Strict(bytes) ?? bytes;
 
 function readItems(input: SequentialByteReader, count: number, depth: number): DecodedBinaryValue[] {
   assertWellFormed(depth < MAX_DECODE_DEPTH);

@@ -11,7 +11,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { formatJsonLine } from '#core/model/report-json.ts';
 import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { toFileError } from '#platform/files/file-error.ts';
-import { readTextFile } from '#platform/files/text-files.ts';
+import { readTextFileLeniently } from '#platform/files/text-files.ts';
 import { backupArchiveErrors as errors } from '../contract/archive-errors.ts';
 import {
   getFileSerial,
@@ -68,7 +68,7 @@ async function readDocument<Output>(
 ): Promise<Output | null> {
   let fields: Record<string, unknown> = {};
   try {
-    fields = { ...(JSON.parse(await readTextFile(file)) as object) };
+    fields = { ...(JSON.parse(await readTextFileLeniently(file)) as object) };
   } catch (error) {
     if (['ENOENT', 'ENOTDIR'].includes(getSystemErrorCode(error))) return null;
     const advice = getSystemErrorCode(error) === 'EACCES' ? errors.ownerOnly() : '';
@@ -95,7 +95,7 @@ export function readManifestFile(file: string): Promise<Manifest | null> {
 /** Whether an error from reading a manifest shows damage. A flipped bit can also look like a newer version. */
 async function isManifestDamaged(file: string): Promise<boolean> {
   try {
-    return !matchesChecksum(JSON.parse(await readTextFile(file)) as Record<string, unknown>);
+    return !matchesChecksum(JSON.parse(await readTextFileLeniently(file)) as Record<string, unknown>);
   } catch (error) {
     return ['', 'EIO'].includes(getSystemErrorCode(error));
   }
@@ -106,7 +106,7 @@ async function recoverManifest(archive: string): Promise<{ manifest: Manifest | 
   const file = join(archive, MANIFEST_FILE);
   const copyFile = join(archive, MANIFEST_COPY_FILE);
   // A run writes the copy last. If it is read first, it is therefore newer only after the manifest was replaced.
-  const copySerial = Number(/"serial":(\d+)/.exec(await readTextFile(copyFile).catch(() => ''))?.[1] ?? 0);
+  const copySerial = Number(/"serial":(\d+)/.exec(await readTextFileLeniently(copyFile).catch(() => ''))?.[1] ?? 0);
   let manifest: Manifest | null;
   try {
     manifest = await readManifestFile(file);
@@ -182,7 +182,7 @@ export const readVerificationRecord = (archive: string): Promise<VerificationRec
 /** Returns the message for a status or a verification record that a newer release wrote, and otherwise null. */
 export async function describeNewerDocument(archive: string, name: string): Promise<KeyedMessage | null> {
   const file = join(archive, name);
-  return describeNewerFile(file, readJsonVersion(await readTextFile(file).catch(() => '')), 1);
+  return describeNewerFile(file, readJsonVersion(await readTextFileLeniently(file).catch(() => '')), 1);
 }
 
 /** Marks the files that are missing or have the wrong size, although no run has noticed that yet. */

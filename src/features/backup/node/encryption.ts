@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
-import { readTextFile } from '#platform/files/text-files.ts';
+import { readTextFileLeniently } from '#platform/files/text-files.ts';
 import { backupArchiveErrors as errors } from '../contract/archive-errors.ts';
 
 /**
@@ -17,7 +17,7 @@ export interface ArchiveEncryption {
 }
 
 async function readKeyLines(file: string): Promise<string[]> {
-  const text = await readTextFile(file).catch((error: unknown) => Promise.reject(toFileError(file, error)));
+  const text = await readTextFileLeniently(file).catch((error: unknown) => Promise.reject(toFileError(file, error)));
   return text
     .split(/[\r\n]+/)
     .map((line) => line.trim())

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { getSystemErrorCode } from '#core/base/error-info.ts';
 import { sendFourLetterCommand } from '#core/client/four-letter.ts';
 import { toFileError } from '#platform/files/file-error.ts';
-import { readTextFile } from '#platform/files/text-files.ts';
+import { readPropertiesFile } from '#platform/files/text-files.ts';
 import { createNodeTcpTransport } from '#platform/network/node-transport.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
@@ -28,7 +28,7 @@ const localLayout: SourceLayoutPort = {
     const stats = await unlessMissing(path, stat(path));
     return stats && (stats.isDirectory() ? 'folder' : 'file');
   },
-  readText: async (path) => (await unlessMissing(path, readTextFile(path))) ?? '',
+  readText: async (path) => (await unlessMissing(path, readPropertiesFile(path))) ?? '',
 };
 
 /** @param known The files of the previous listing. Those that a server has finished are not examined again. */

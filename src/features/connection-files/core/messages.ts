@@ -15,7 +15,6 @@ export const connectionFileMessages = defineMessages('connectionFile', {
   invalidJson: 'the file contains invalid or truncated JSON',
   invalidJsonAtLine: 'the file contains invalid JSON at line {line}',
   invalidUnicodeEscape: 'the file contains an invalid Unicode escape. An escape must have four hexadecimal digits',
-  guessedEncoding: 'the file is not UTF-8 and was read as {encoding}. Check the names and passwords',
   alreadySaved: 'already saved as {name}',
   notMarkedAsProduction:
     'the saved connection is not marked as production, although the file marks it as production. Edit the connection to change its environment',

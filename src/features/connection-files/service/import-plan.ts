@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { sliceText } from '#core/base/slice-text.ts';
 import { connectionFileMessages } from '../core/messages.ts';
-import { decodeTextFile, isPlausibleLatin1 } from '#core/base/text-file.ts';
+import { decodeTextFile } from '#core/values/text-file.ts';
 import { summarizeConnectionAccess } from '#app/connections/contract/access-summary.ts';
 import { usesTunnelOrProxy } from '#app/connections/contract/access.ts';
 import {
@@ -29,7 +29,6 @@ import {
   maskEmbeddedPasswords,
   tryParseConnectString,
 } from '#core/model/connect-string.ts';
-import { decodeValueForTextEditing } from '#core/values/editable-text.ts';
 import type { HomeFolderFiles } from '#app/shared/service/access-ports.ts';
 import { createBadConnectionFileError, describeSettingIssue, type ImportedConnection } from './import-helpers.ts';
 import { readPrettyZooConnections } from './prettyzoo.ts';
@@ -53,12 +52,12 @@ export function planConnectionImport(
 ): ConnectionImportPreview {
   if (bytes.length > MAX_CONNECTION_FILE_BYTES)
     throw createBadConnectionFileError(connectionFileMessages.tooLarge({ max: MAX_CONNECTION_FILE_BYTES }));
-  const { text, encodingNotes } = decodeConnectionFile(bytes);
+  const text = decodeTextFile(bytes, null, 'BadConnectionFile');
   const { tool, found: connections } = readAnyFormat(text, home);
   if (connections.length === 0) throw createBadConnectionFileError(connectionFileMessages.noConnections({ tool }));
   if (connections.length > MAX_CONNECTIONS_PER_FILE)
     throw createBadConnectionFileError(connectionFileMessages.tooManyConnections({ max: MAX_CONNECTIONS_PER_FILE }));
-  return { tool, entries: compareWithSaved(connections.map(toImportEntry), tool, saved, home, encodingNotes) };
+  return { tool, entries: compareWithSaved(connections.map(toImportEntry), tool, saved, home) };
 }
 
 /** Marks the entries that are already saved, and gives each of the others a unique name. */
@@ -67,7 +66,6 @@ function compareWithSaved(
   tool: ConnectionFileSourceApp,
   saved: readonly ConnectionProfile[],
   home: HomeFolderFiles | undefined,
-  notes: readonly KeyedMessage[],
 ): ConnectionImportEntry[] {
   const known = new Map(
     saved.filter(({ labId }) => labId === null).map((profile) => [toIdentityKey(profile, home), profile]),
@@ -78,22 +76,8 @@ function compareWithSaved(
     const same = known.get(toIdentityKey(entry.draft, home));
     if (same !== undefined) return { ...entry, state: 'saved', notes: describeAlreadySaved(same, entry.draft, tool) };
     const name = reserveUniqueName(entry.draft, names);
-    return { ...entry, name, draft: { ...entry.draft, name }, notes: [...entry.notes, ...notes] };
+    return { ...entry, name, draft: { ...entry.draft, name } };
   });
-}
-
-/**
- * Decodes a file of saved connections. Java tools save such files in the system's encoding, such as GBK, so the
- * encoding may have to be guessed. In that case, the result includes a note that tells the user which encoding was
- * used.
- */
-function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes: KeyedMessage[] } {
-  const file = decodeTextFile(bytes);
-  if (file.encoding !== 'latin-1') return { text: file.text, encodingNotes: [] };
-  const guess = isPlausibleLatin1(file.text) ? null : decodeValueForTextEditing(bytes);
-  const encoding = guess?.layers ?? 'Latin-1';
-  const note = connectionFileMessages.guessedEncoding({ encoding });
-  return { text: guess?.text ?? file.text, encodingNotes: [note] };
 }
 
 /**

@@ -1,14 +1,11 @@
 /** Lets the user edit a znode value in an external text editor. */
 
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { UsageError } from '#core/model/errors.ts';
-import { decodeUnicodeFile } from '#core/values/editable-text.ts';
+import { readTextFile } from '#platform/files/text-files.ts';
 import { runUserCommand } from '#platform/processes/user-command.ts';
-
-const NOT_UTF8_MESSAGE =
-  'the editor did not save the file as UTF-8, so nothing was written. Set the editor encoding to UTF-8';
 
 /**
  * Returns a function that opens text in the user's editor and saves the result.
@@ -32,9 +29,7 @@ export const createExternalEditor =
           'FileFailed',
           `the editor ${editor} exited with an error, so nothing was written. To use another editor, set VISUAL or EDITOR`,
         );
-      const edited = decodeUnicodeFile(await readFile(file));
-      if (edited === null) throw new UsageError('FileFailed', NOT_UTF8_MESSAGE);
-      await save(edited);
+      await save(await readTextFile(file));
     } catch (error) {
       print(`Your text is saved in ${file}\n`);
       throw error;

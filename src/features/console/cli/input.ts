@@ -2,8 +2,10 @@
 
 import { createInterface } from 'node:readline';
 import { MAX_CONSOLE_INPUT_LENGTH } from '../contract.ts';
+import { fileMessages } from '#core/messages/files.ts';
 import { tokenizeCommands } from '#core/model/command-tokenizer.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { decodeTextStream } from '#core/values/text-file.ts';
 import { tokenizeCommandsWithQuotingMode, type QuotingMode } from '../service/quoting.ts';
 import type { ConsoleShell } from '../service/shell.ts';
 import { MAX_COMMAND_HISTORY_LINES } from '../service/command-history.ts';
@@ -16,32 +18,21 @@ export interface ScriptCommand {
 }
 
 /**
- * Yields the lines of a script as they arrive. The script must be UTF-8, or UTF-16 with a byte order mark.
+ * Yields the lines of a script as they arrive.
  *
  * @throws UsageError with code FileFailed if the encoding is invalid or a line is too long.
  */
 async function* readScriptLines(name: string, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
-  let decoder: InstanceType<typeof TextDecoder> | undefined;
   let pending = '';
   let endedWithCarriageReturn = false;
   let linesRead = 0;
-  const decode = (chunk?: Uint8Array): string => {
-    decoder ??= new TextDecoder(chunk?.[0] === 0xff ? 'utf-16le' : chunk?.[0] === 0xfe ? 'utf-16be' : 'utf-8', {
-      fatal: true,
-    });
-    try {
-      const text = decoder.decode(chunk, { stream: chunk !== undefined });
-      if (!text.includes('\0')) return text;
-    } catch (error) {
-      if (!(error instanceof TypeError)) throw error;
-    }
+  const createEncodingError = (): UsageError => {
     const progress = linesRead === 0 ? 'No commands were run' : `The script was run only up to line ${linesRead}`;
-    const advice =
-      'Save the script as UTF-8. To write data in another encoding, load the data from a separate file with @FILE';
-    throw new UsageError('FileFailed', `${name} is not valid UTF-8. ${progress}. ${advice}`);
+    const advice = 'To write data in another encoding, load the data from a separate file with @FILE';
+    return new UsageError('FileFailed', `${name}: ${fileMessages.notUtf8().text}. ${progress}. ${advice}`);
   };
-  for await (const chunk of chunks) {
-    const text = decode(chunk);
+
+  for await (const text of decodeTextStream(chunks, createEncodingError)) {
     if (text === '') continue;
     const lines = (pending + (endedWithCarriageReturn ? text.replace(/^\n/, '') : text)).split(/\r\n?|\n/);
     pending = lines.pop() ?? '';
@@ -54,7 +45,7 @@ async function* readScriptLines(name: string, chunks: AsyncIterable<Uint8Array>)
     yield* lines;
     linesRead += lines.length;
   }
-  yield pending + decode();
+  yield pending;
 }
 
 /**

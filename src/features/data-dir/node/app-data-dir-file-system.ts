@@ -7,7 +7,7 @@ import { parseJavaProperties } from '#server/config/java-properties.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
 import { createLocalDataDirFileSystem, type ZooCfgReader } from './data-dir-file-system.ts';
-import { readTextFile } from '#platform/files/text-files.ts';
+import { readPropertiesFile } from '#platform/files/text-files.ts';
 
 /**
  * Creates the adapter that opens servers' data directories.
@@ -18,7 +18,7 @@ export const createDataDirFileSystemWithIndexCache = (dataDirectory: string): Da
   createLocalDataDirFileSystem(join(dataDirectory, 'indexes'), readZooCfg);
 
 async function readZooCfg(zooCfg: string): ReturnType<ZooCfgReader> {
-  const properties = parseJavaProperties(await readTextFile(zooCfg));
+  const properties = parseJavaProperties(await readPropertiesFile(zooCfg));
   const folders = ['dataDir', 'dataLogDir']
     .map((key) => properties.get(key)?.trim() ?? '')
     .filter((folder) => folder !== '');
@@ -34,7 +34,7 @@ async function readZooCfg(zooCfg: string): ReturnType<ZooCfgReader> {
 /** Follows QuorumPeerConfig.isDistributed. A dynamic configuration file that cannot be read counts as empty. */
 async function isEnsembleMember(properties: ReadonlyMap<string, string>): Promise<boolean> {
   const dynamicFile = properties.get('dynamicConfigFile')?.trim();
-  const dynamic = dynamicFile === undefined ? '' : await readTextFile(dynamicFile).catch(() => '');
+  const dynamic = dynamicFile === undefined ? '' : await readPropertiesFile(dynamicFile).catch(() => '');
   const voters = [...new Map([...properties, ...parseJavaProperties(dynamic)])].filter(
     ([key, value]) => key.startsWith('server.') && !/:observer\s*(?:;|$)/i.test(value),
   );

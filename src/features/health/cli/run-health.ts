@@ -3,12 +3,13 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { CancelledError, UsageError, ZooError } from '#core/model/errors.ts';
+import { decodeTextFile } from '#core/values/text-file.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { buildGrafanaDashboard } from '../core/exports/grafana-dashboard.ts';
 import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
 import {
   formatAlertRules,
-  parseAlertRulesFile,
+  parseAlertRules,
   formatRuleParseProblem,
   MAX_RULES_FILE_BYTES,
 } from '../core/rules/rules-file.ts';
@@ -114,7 +115,7 @@ async function readRulesFile(file: string): Promise<AlertRulesConfig> {
   const {
     rules,
     problems: [first, ...others],
-  } = parseAlertRulesFile(bytes);
+  } = parseAlertRules(decodeTextFile(bytes, file, 'InvalidParams'));
   if (first === undefined) return rules;
   const more =
     others.length === 0

@@ -4,10 +4,12 @@
  * also be exported for other tools.
  */
 import { computed, reactive, ref, watch } from 'vue';
+import { prefixMessage } from '#core/base/keyed-message.ts';
+import { describeInvalidText, tryDecodeTextFile } from '#core/values/text-file.ts';
 import type { ConnectionState } from '#app/connections/contract/connections.ts';
 import { buildGrafanaDashboard } from '../core/exports/grafana-dashboard.ts';
 import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
-import { formatAlertRules, parseAlertRulesFile, MAX_RULES_FILE_BYTES } from '../core/rules/rules-file.ts';
+import { formatAlertRules, parseAlertRules, MAX_RULES_FILE_BYTES } from '../core/rules/rules-file.ts';
 import { DEFAULT_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { parseMetricValue, type MetricUnit } from '../core/units.ts';
 import { localizeAlertRuleParseProblem } from './finding-text.ts';
@@ -100,13 +102,27 @@ const sendTest = (): Promise<boolean> =>
     deliveredTo.value = result.delivered;
   });
 
+/** Returns the rules in a file, or the messages that say why it cannot be used. */
+async function readRulesFile(file: File): Promise<{ rules?: AlertRulesConfig; errors: readonly string[] }> {
+  if (file.size > MAX_RULES_FILE_BYTES) return { errors: [t('health.rules.tooLarge')] };
+
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const text = tryDecodeTextFile(bytes);
+  if (text === null) return { errors: [translateBackend(prefixMessage(file.name, describeInvalidText(bytes)))] };
+
+  const { rules, problems } = parseAlertRules(text);
+  return problems.length === 0
+    ? { rules, errors: [] }
+    : { errors: problems.slice(0, 3).map(localizeAlertRuleParseProblem) };
+}
+
 async function load(): Promise<void> {
   const file = await pickLocalFile();
   if (file === null) return;
-  const read = file.size > MAX_RULES_FILE_BYTES ? null : parseAlertRulesFile(new Uint8Array(await file.arrayBuffer()));
-  errorMessages.value = read?.problems.slice(0, 3).map(localizeAlertRuleParseProblem) ?? [t('health.rules.tooLarge')];
-  if (read === null || read.problems.length > 0) return;
-  Object.assign(form, toAlertRulesForm(read.rules));
+  const { rules, errors } = await readRulesFile(file);
+  errorMessages.value = errors;
+  if (rules === undefined) return;
+  Object.assign(form, toAlertRulesForm(rules));
   // The imported rules may enable the write probe, which writes to the ensemble. Switch to the tab with that setting,
   // so that the user sees it before saving.
   if (form.probe) activeTab.value = 'paths';

@@ -13,7 +13,7 @@ import { createLabScriptProcessLauncher } from '../node/programs.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '#platform/network/node-transport.ts';
-import { updateTextFile } from '#platform/files/text-files.ts';
+import { updatePropertiesFile } from '#platform/files/text-files.ts';
 import { LocalEnsembleRunner } from '../../local-ensemble/service/ensemble-runner.ts';
 import { LabSession } from '../service/lab-session.ts';
 import type { MonitoringCommandSender } from '#app/shared/service/ports.ts';
@@ -43,7 +43,7 @@ const MAX_SESSION_TIMEOUT_MS = 40_000;
 async function setTickTime(dir: string, tickMs: number): Promise<void> {
   const lines = `tickTime=${tickMs}\ninitLimit=${Math.max(10, Math.ceil(INIT_LIMIT_MS / tickMs))}\nmaxSessionTimeout=${Math.max(MAX_SESSION_TIMEOUT_MS, 20 * tickMs)}\n`;
   for (const { configFile } of await readLocalServers(dir))
-    await updateTextFile(configFile, (text) => text.replace(/^(tickTime|initLimit)=.*\n/gm, '') + lines);
+    await updatePropertiesFile(configFile, (text) => text.replace(/^(tickTime|initLimit)=.*\n/gm, '') + lines);
 }
 
 /**

@@ -21,7 +21,6 @@ export const labErrors = defineMessages('lab', {
   mergedArguments:
     'a directory name ends with a backslash, which escapes the next space and joins two arguments. Remove the backslash',
   misplacedSetting: 'ensemble settings must come before the first step',
-  notUtf8: 'line {line} is not valid UTF-8. Save the script as UTF-8',
   scriptTooLong: 'the script exceeds the limit of {n} characters',
   unknownName: 'the name “{name}” is not defined. Define it with “client”, “spawn” or “as”',
   mistypedName: 'the name “{name}” is not defined. Did you mean “{suggestion}”?',

@@ -15,7 +15,7 @@ import {
   formatServerConfigLine,
 } from '../../local-ensemble/node/layout.ts';
 import { findFreePorts } from '../../local-ensemble/node/ports.ts';
-import { updateTextFile, readTextFile } from '#platform/files/text-files.ts';
+import { updatePropertiesFile, readPropertiesFile } from '#platform/files/text-files.ts';
 import type { LabOperatingSystemServices } from '../service/lab-ports.ts';
 import {
   createLocalServerError,
@@ -85,16 +85,16 @@ async function updateAllConfigs(
   finish: (template: string) => Promise<void>,
 ): Promise<void> {
   const originals = await Promise.all(
-    servers.map(async ({ configFile }) => ({ configFile, text: await readTextFile(configFile) })),
+    servers.map(async ({ configFile }) => ({ configFile, text: await readPropertiesFile(configFile) })),
   );
   if (originals.some(({ text }) => /^\s*(dynamicConfigFile|group\.)/m.test(text))) {
     throw createLocalServerError(labErrors.dynamicConfig());
   }
   try {
-    for (const { configFile } of originals) await updateTextFile(configFile, change);
+    for (const { configFile } of originals) await updatePropertiesFile(configFile, change);
     await finish(originals[0]?.text ?? '');
   } catch (error) {
-    await Promise.allSettled(originals.map(({ configFile, text }) => updateTextFile(configFile, () => text)));
+    await Promise.allSettled(originals.map(({ configFile, text }) => updatePropertiesFile(configFile, () => text)));
     throw createLocalServerError(labErrors.configNotUpdated({ cause: getErrorText(error) }));
   }
 }

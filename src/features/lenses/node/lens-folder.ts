@@ -5,7 +5,7 @@
 
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeTextFile, findLinesGarbledByLatin1 } from '#core/base/text-file.ts';
+import { describeInvalidText, tryDecodeTextFile } from '#core/values/text-file.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { lensFileMessages } from '../core/custom/messages.ts';
 import type { CustomLensFolder } from '../service/lens-registry.ts';
@@ -25,10 +25,9 @@ export function createCustomLensFolder(dataDirectory: string): CustomLensFolder 
     const stats = await stat(join(path, file));
     if (!stats.isFile() || stats.size > MAX_LENS_FILE_BYTES)
       return { file, problem: lensFileMessages.tooLarge({ kilobytes: MAX_LENS_FILE_BYTES / 1_000 }) };
-    const decoded = decodeTextFile(await readFile(join(path, file)));
-    const [garbled] = findLinesGarbledByLatin1(decoded);
-    if (garbled !== undefined) return { file, problem: lensFileMessages.notUtf8({ line: garbled }) };
-    return { file, text: decoded.text };
+    const bytes = await readFile(join(path, file));
+    const text = tryDecodeTextFile(bytes);
+    return text === null ? { file, problem: describeInvalidText(bytes) } : { file, text };
   }
   return {
     path,

@@ -16,7 +16,7 @@ import { hasClientPortLine, openEnsembleDirectory, syncMemberClientPorts, writeC
 import type { QuorumAndElectionPorts } from './layout.ts';
 import { isPortFree, describePortProblem } from './ports.ts';
 import { findFreeLoopbackPort, readLogTail } from '#platform/processes/server-process.ts';
-import { readTextFile } from '#platform/files/text-files.ts';
+import { readPropertiesFile } from '#platform/files/text-files.ts';
 import { readLocalServerConfig } from './read-config.ts';
 
 const PORT_LINE = /^\s*clientPort\s*[=:]\s*(\d+)\s*$/m;
@@ -55,7 +55,7 @@ export async function readLocalServers(dir: string): Promise<readonly Configured
   try {
     const legacyConfigFile = join(dir, 'zoo.cfg');
     if (existsSync(legacyConfigFile)) {
-      const clientPort = parseClientPort(await readTextFile(legacyConfigFile), legacyConfigFile);
+      const clientPort = parseClientPort(await readPropertiesFile(legacyConfigFile), legacyConfigFile);
       return [
         {
           id: 1,
@@ -205,9 +205,9 @@ export async function readServerConfigAndLog({
   logFile,
 }: ConfiguredLocalServer): Promise<LocalServerConfigAndLog> {
   try {
-    const config = await readTextFile(configFile);
+    const config = await readPropertiesFile(configFile);
     const dynamic = /^\s*dynamicConfigFile\s*[=:]\s*(\S.*)$/m.exec(config)?.[1]?.trim();
-    const members = dynamic === undefined ? '' : `\n# ${dynamic}\n${await readTextFile(dynamic)}`;
+    const members = dynamic === undefined ? '' : `\n# ${dynamic}\n${await readPropertiesFile(dynamic)}`;
     const bytes = await stat(logFile).then(
       ({ size }) => size,
       () => 0,

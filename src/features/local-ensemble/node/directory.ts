@@ -10,7 +10,7 @@ import { joinMessages, prefixMessage, type MessageText } from '#core/base/keyed-
 import { UsageError } from '#core/model/errors.ts';
 import { makeDirectoryRecursive } from '#platform/files/make-directory.ts';
 import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
-import { updateTextFile, readTextFile } from '#platform/files/text-files.ts';
+import { readPropertiesFile, readTextFile, updatePropertiesFile } from '#platform/files/text-files.ts';
 import { localEnsembleErrors } from '../core/messages.ts';
 import {
   parseServerDirectoryId,
@@ -307,17 +307,17 @@ export async function checkMyidFiles(serverLayouts: readonly LocalServerLayout[]
 
 /** Whether zoo.cfg itself sets the client port. With `reconfig`, a server moves it to its dynamic configuration. */
 export const hasClientPortLine = async (configFile: string): Promise<boolean> =>
-  CLIENT_PORT_LINE.test(await readTextFile(configFile));
+  CLIENT_PORT_LINE.test(await readPropertiesFile(configFile));
 
 type ServerPortConfig = Pick<LocalServerLayout, 'id' | 'configFile' | 'clientPort'>;
 
 export const writeClientPort = ({ configFile, clientPort }: ServerPortConfig): Promise<void> =>
-  updateTextFile(configFile, (text) => text.replace(CLIENT_PORT_LINE, `clientPort=${clientPort}`));
+  updatePropertiesFile(configFile, (text) => text.replace(CLIENT_PORT_LINE, `clientPort=${clientPort}`));
 
 /** Copies each server's `clientPort` to its `server.N` line in every zoo.cfg. A server does not start if they differ. */
 export async function syncMemberClientPorts(servers: readonly ServerPortConfig[]): Promise<void> {
   for (const { configFile } of servers)
-    await updateTextFile(configFile, (text) =>
+    await updatePropertiesFile(configFile, (text) =>
       servers.reduce((changed, { id, clientPort }) => replaceMemberClientPort(changed, id, clientPort), text),
     );
 }

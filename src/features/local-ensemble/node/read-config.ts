@@ -11,7 +11,7 @@ import { parsePartialDynamicConfigFile } from '#server/replication/quorum/lenien
 import { isMembershipKey, parseMembership } from '#server/replication/quorum/membership.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ParsedZooCfg } from './directory.ts';
-import { readTextFile } from '#platform/files/text-files.ts';
+import { readPropertiesFile } from '#platform/files/text-files.ts';
 
 const PORT_RANGE = { min: 0, max: 65_535 };
 
@@ -22,9 +22,9 @@ const PORT_RANGE = { min: 0, max: 65_535 };
  */
 export async function readLocalServerConfig(file: string): Promise<ParsedZooCfg> {
   try {
-    const entries = parseJavaProperties(await readTextFile(file));
+    const entries = parseJavaProperties(await readPropertiesFile(file));
     const dynamicFile = entries.get('dynamicConfigFile')?.trim();
-    const dynamic = dynamicFile === undefined ? null : await readTextFile(resolve(dynamicFile));
+    const dynamic = dynamicFile === undefined ? null : await readPropertiesFile(resolve(dynamicFile));
     const dataDir = entries.get('dataDir')?.trim();
     if (dataDir === undefined || dataDir === '') throw new ConfigError('dataDir is not set');
     const port = entries.get('clientPort')?.trim();

@@ -1,15 +1,16 @@
 /** Tells from its first bytes what an input contains. File names are not reliable after rotation or download. */
 
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
+import { fileMessages } from '#core/messages/files.ts';
 import { isSkippableFrame } from '#core/values/compression/skippable-frames.ts';
 import { explainFileConversion } from '#core/values/file-conversion.ts';
+import { readByteOrderMark } from '#core/values/text-file.ts';
 import { detectFileTypeFromBytes } from '#platform/files/file-content.ts';
 import { logInputErrors } from '../contract/input-errors.ts';
 import { ZSTD_MAGIC } from './decompress.ts';
 
-/** A byte order mark, or eight ASCII characters of two bytes each. */
-const UTF_16_LE_START = /^(?:\xff\xfe|(?:[\t-~]\0){8})/;
-const UTF_16_BE_START = /^(?:\xfe\xff|(?:\0[\t-~]){8})/;
+/** Rotation and crashes leave runs of NUL bytes, which are ignored. Single ones mean that the text is not UTF-8. */
+const ALTERNATING_NULS = /^\0?(?:[^\0]\0){4}/;
 
 export type LogContentType = 'gzip' | 'zstd' | 'tar' | 'zip' | 'utf-16le' | 'utf-16be' | 'text';
 
@@ -47,7 +48,8 @@ export function detectLogContent(name: string, bytes: Buffer): LogContentType | 
   if (format !== undefined) return logInputErrors.unsupportedCompression({ name, format });
   if (head.startsWith('LPKSHHRH')) return logInputErrors.journalFile({ name });
 
-  if (UTF_16_LE_START.test(head)) return 'utf-16le';
-  if (UTF_16_BE_START.test(head)) return 'utf-16be';
+  const encoding = readByteOrderMark(bytes) ?? 'utf-8';
+  if (encoding !== 'utf-8') return encoding;
+  if (ALTERNATING_NULS.test(head)) return logInputErrors.converted({ name, cause: fileMessages.notUtf8() });
   return isBinary(head) ? logInputErrors.binary({ name }) : 'text';
 }

@@ -8,7 +8,7 @@ import { parseMemberList } from '#app/ensemble/core/parse-config.ts';
 import { getErrorMessage } from '#core/base/error-info.ts';
 import { formatServer } from '#core/client/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { readTextFile } from '#platform/files/text-files.ts';
+import { readPropertiesFile } from '#platform/files/text-files.ts';
 import type { EnsembleProbe } from '../service/ensemble-probe.ts';
 import { readSessionConfig } from '../service/observe-ensemble.ts';
 
@@ -63,7 +63,8 @@ function isValidServerLine(line: string): boolean {
 
 /** Returns only the lines of a zoo.cfg that define the members, because other lines can contain passwords. */
 export async function readMembersFile(file: string): Promise<string> {
-  const text = await readTextFile(file).catch((error: unknown) => {
+  const text = await readPropertiesFile(file).catch((error: unknown) => {
+    if (error instanceof UsageError) throw error;
     throw new UsageError('InvalidParams', `cannot read ${file}: ${getErrorMessage(error)}`);
   });
   const lines = text.split(/\r\n?|\n/).map((line) => line.trim().replace(/^([\w.]+)\s*[=:\s]\s*/, '$1='));

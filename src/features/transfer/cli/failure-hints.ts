@@ -67,7 +67,7 @@ function addOptionHint(jobResult: JobResult, verb: TransferOperationAndOperands[
     ...jobResult,
     failure: new UsageError(
       failure.code,
-      `${failure.message}. If you edited the file on purpose, use --allow-edited`,
+      `${failure.message}. If you edited the file on purpose, use --allow-edited. Otherwise export again with -o FILE, because a shell may have garbled the text`,
       failure.reason,
     ),
   };

@@ -6,7 +6,8 @@
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { rootCertificates } from 'node:tls';
-import { isPem, readPem, decodePemText } from '../../key-files/pem.ts';
+import { decodeTextFileLeniently } from '#core/values/text-file.ts';
+import { isPem, readPem } from '../../key-files/pem.ts';
 import { waitForLoginEnvironment } from '../../processes/login-environment.ts';
 
 /** The locations of the system CA bundle on Debian, Red Hat, SUSE, Alpine and macOS. */
@@ -60,7 +61,7 @@ async function readSystemStore(): Promise<readonly string[]> {
  */
 async function readCaFile(file: string): Promise<readonly string[]> {
   try {
-    const text = decodePemText(await readFile(file));
+    const text = decodeTextFileLeniently(await readFile(file));
     return isPem(text) ? readPem(text, null).certificates : [];
   } catch {
     return [];

@@ -102,7 +102,6 @@ describe('an export that another program has saved again', () => {
     ['with empty lines behind it', encodeUtf8(`${text}\n  \n`)],
     ['UTF-16 as PowerShell has it', utf16(`\ufeff${text.replaceAll('\n', '\r\n')}`, true)],
     ['UTF-16, the other end first', utf16(`\ufeff${text}`, false)],
-    ['UTF-16 without a mark', utf16(text, true)],
   ])('is read unchanged: %s', async (_what, bytes) => {
     for (const chunkBytes of [bytes.length, 1, 7]) {
       expect(await readAll(bytes, chunkBytes)).toStrictEqual(records);

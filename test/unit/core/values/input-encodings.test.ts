@@ -1,41 +1,19 @@
-/**
- * Tests input files that are not UTF-8. Each file must be decoded correctly, reported or rejected, and never garbled
- * silently.
- */
+/** Tests the readers of files that are not UTF-8. Each file must be decoded correctly or rejected, never garbled. */
 
-import { expect, test } from 'vitest';
-import { decodeTextFile, encodeTextFile } from '#core/base/text-file.ts';
-import { decodeLabScriptFile } from '#features/lab/core/script/parse.ts';
-import { parseAlertRulesFile } from '#features/health/core/rules/rules-file.ts';
-import { planConnectionImport } from '#features/connection-files/service/import-plan.ts';
-import { decodeUnicodeFile, haveLineEndingsChanged, decodeValueForTextEditing } from '#core/values/editable-text.ts';
+import { describe, expect, test } from 'vitest';
+import { parseAppConfigFile } from '#app/connections/core/app-config/parse-app-config.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { EXPORT_WAS_EDITED_MESSAGE_KEY } from '#core/transfer/format/layout.ts';
+import { validateExportFile } from '#core/transfer/format/open.ts';
 import { encodeValueLayers } from '#core/values/decode-value.ts';
+import { haveLineEndingsChanged } from '#core/values/editable-text.ts';
+import { planConnectionImport } from '#features/connection-files/service/import-plan.ts';
+import { decodeLabScriptFile } from '#features/lab/core/script/parse.ts';
+import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
+import { buildExportText, createInMemoryExportInput, createNodeRecord } from '../transfer/memory-export.ts';
 
+const NOT_UTF8 = 'the text is not valid UTF-8. Save the file as UTF-8';
 const gbk = (text: string): Uint8Array => encodeValueLayers(['gbk'], text);
-const latin1 = (text: string): Uint8Array => Buffer.from(text, 'latin1');
-
-test('UTF-8 that contains U+FFFD is read as UTF-8', () => {
-  expect(decodeTextFile(Buffer.from('订单服务 \ufffd'))).toEqual({ text: '订单服务 \ufffd', encoding: 'utf-8' });
-});
-
-test('a GBK configuration file keeps its bytes when it is rewritten', () => {
-  expect(encodeTextFile(decodeTextFile(gbk('# 订单服务\nport=1\n')))).toEqual(gbk('# 订单服务\nport=1\n'));
-});
-
-test('an editor file in GBK or in truncated UTF-16 is refused', () => {
-  expect(decodeUnicodeFile(gbk('订单服务'))).toBeNull();
-  expect(decodeUnicodeFile(Buffer.from('\ufeffab', 'utf16le').subarray(0, -1))).toBeNull();
-});
-
-test('replacement text is read as Unicode, in the encoding of the value, or as Western Latin-1', () => {
-  const intoUtf8 = decodeValueForTextEditing(Buffer.from('name=a'))!.decodeInput;
-  const intoGbk = decodeValueForTextEditing(gbk('name=订单服务'))!.decodeInput;
-  expect(intoUtf8(Buffer.from('订单\ufffd'))).toEqual({ text: '订单\ufffd', assumedEncoding: null });
-  expect(intoGbk(gbk('支付服务'))).toEqual({ text: '支付服务', assumedEncoding: 'GBK' });
-  expect(intoUtf8(latin1('Größe'))).toEqual({ text: 'Größe', assumedEncoding: 'Latin-1' });
-  expect(intoUtf8(gbk('支付服务'))).toBeNull();
-  expect(intoUtf8(gbk('name=中'))).toBeNull();
-});
 
 test('a conversion of line endings is detected, but an added line is not', () => {
   expect(haveLineEndingsChanged('a\nb\r\n', 'a\r\nb\r\n')).toBe(true);
@@ -43,17 +21,52 @@ test('a conversion of line endings is detected, but an added line is not', () =>
   expect(haveLineEndingsChanged('a', 'a\nb')).toBe(false);
 });
 
-test('a lab script and alert rules in GBK are rejected with the line number, unless only their comments are affected', () => {
-  expect(() => decodeLabScriptFile(gbk('# 订单服务\ncreate /a 订单服务'))).toThrow('line 2 is not valid UTF-8');
-  expect(decodeLabScriptFile(gbk('create /a 1 # 订单服务'))).toContain('create /a 1');
-  expect(decodeLabScriptFile(latin1('create /a Größe'))).toBe('create /a Größe');
-  expect(parseAlertRulesFile(gbk('# 订单服务\nin /订单服务 at least 3')).problems).toEqual([
-    { line: 2, expected: 'encoding' },
-  ]);
+test('a lab script and a connection file in GBK are rejected with the line number', () => {
+  expect(() => decodeLabScriptFile(gbk('# orders\ncreate /a 订单服务'))).toThrow(`line 2: ${NOT_UTF8}`);
+
+  const file = gbk(JSON.stringify({ servers: [{ alias: '订单服务', url: 'zk1.test:2181' }] }));
+  expect(() => planConnectionImport(file, [], undefined)).toThrow(`line 1: ${NOT_UTF8}`);
 });
 
-test('a connection file in GBK is imported with its names, and a note names the encoding', () => {
-  const file = gbk(JSON.stringify({ servers: [{ alias: '订单服务', url: 'zk1.test:2181' }] }));
-  const [entry] = planConnectionImport(file, [], undefined).entries;
-  expect(entry).toMatchObject({ name: '订单服务', notes: [{ text: expect.stringContaining('was read as GBK') }] });
+describe("an application's configuration", () => {
+  test.each([
+    '# 订单服务\nzookeeper.connect=zk1:2181\napp.title=订单服务',
+    'zookeeper.connect=zk1:2181 # 订单服务',
+    'dubbo:\n  registry:\n    address: zookeeper://zk1:2181?application=订单服务 # 注册中心',
+  ])('is read if GBK is only in text that is not used: %j', (text) => {
+    expect(parseAppConfigFile(gbk(text))).toMatchObject({ kind: 'found', ensembles: [{ connectString: 'zk1:2181' }] });
+  });
+
+  test.each([
+    'zookeeper.connect=zk1:2181/订单服务\ndubbo.registry.address=zookeeper://zk2:2181',
+    'zookeeper.connect=zk1:2181\nzookeeper.ssl.trustStore.location=/订单服务/ca.pem',
+    'dubbo.registry.address=zookeeper://zk1:2181\ndubbo.registry.username=ann\ndubbo.registry.password=订单服务',
+  ])('is refused if a used value is in GBK: %j', (text) => {
+    expect(parseAppConfigFile(encodeUtf8(text))).toMatchObject({ kind: 'found' });
+    expect(parseAppConfigFile(gbk(text))).toEqual({ kind: 'notUtf8' });
+  });
+
+  test('is refused in UTF-16 without a mark', () => {
+    expect(parseAppConfigFile(Buffer.from('zookeeper.connect=zk1:2181', 'utf16le'))).toEqual({ kind: 'notUtf8' });
+  });
+});
+
+describe('an export', () => {
+  const { text } = buildExportText([createNodeRecord(''), createNodeRecord('a', { data: encodeUtf8('café') })]);
+  const validate = (bytes: Uint8Array, edited = false): Promise<unknown> =>
+    validateExportFile({ ...createInMemoryExportInput(bytes), edited }, tools, () => undefined);
+
+  test.each([
+    ['Latin-1', Buffer.from(text, 'latin1')],
+    ['UTF-16LE without a mark', Buffer.from(text, 'utf16le')],
+    ['UTF-16BE without a mark', Buffer.from(text, 'utf16le').swap16()],
+    ['UTF-16 with a lone surrogate', Buffer.from(`\ufeff${text.replace('é', '\ud800')}`, 'utf16le')],
+  ])('in %s is refused, even as edited', async (_what, bytes) => {
+    for (const edited of [false, true]) await expect(validate(bytes, edited)).rejects.toThrow(NOT_UTF8);
+  });
+
+  test.each(['cafÃ©', 'caf??'])('whose text a shell has turned into %s fails its checksum', async (garbled) => {
+    const failure = { code: 'BadExport', reason: { key: EXPORT_WAS_EDITED_MESSAGE_KEY } };
+    await expect(validate(encodeUtf8(text.replace('café', garbled)))).rejects.toMatchObject(failure);
+  });
 });

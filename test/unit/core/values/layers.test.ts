@@ -2,7 +2,7 @@ import { deflateRawSync, deflateSync, gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { concatBytes, areBytesEqual, fromHex, toHex } from '#core/base/bytes.ts';
 import { randomIntBelow, createSeededRandom } from '#core/base/random.ts';
-import { toUtf8Bytes } from '#core/values/charsets/unicode.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
 import {
   VALUE_LAYER_CODECS,
   VALUE_LAYER_NAMES,
@@ -74,7 +74,7 @@ test('truncated data, too many layers and a missing dictionary are reported', ()
     'tooDeep',
   );
   expect(
-    decodeValueLayers(deflateSync(JSON_TEXT, { dictionary: toUtf8Bytes('state') }), { layers: ['deflate'] }).stopped
+    decodeValueLayers(deflateSync(JSON_TEXT, { dictionary: encodeUtf8('state') }), { layers: ['deflate'] }).stopped
       ?.fault,
   ).toBe('dictionary');
 });
@@ -102,7 +102,7 @@ test('an edit keeps the base64 alphabet, padding, line breaks and final newline'
   const text = `${'what??? '.repeat(30)}1`;
   for (const write of encoders)
     expect(
-      Buffer.from(reencodeValueLayers(decodeValueLayers(toUtf8Bytes(write(Buffer.from(text)))), `${text}2`)).toString(),
+      Buffer.from(reencodeValueLayers(decodeValueLayers(encodeUtf8(write(Buffer.from(text)))), `${text}2`)).toString(),
     ).toBe(write(Buffer.from(`${text}2`)));
 });
 
@@ -117,12 +117,12 @@ test('words, ids, hashes and random bytes are not mistaken for encoded values', 
     'x^2',
     'LZ4Block is a format',
   ];
-  expect(words.filter((word) => decodeValueAsText(toUtf8Bytes(word)).text !== word)).toEqual([]);
+  expect(words.filter((word) => decodeValueAsText(encodeUtf8(word)).text !== word)).toEqual([]);
   const random = createSeededRandom(3);
   const keys = Array.from({ length: 1000 }, (_, index) =>
     Buffer.from(Array.from({ length: index % 2 === 0 ? 16 : 32 }, () => random.uint32())),
   );
-  const stored = keys.flatMap((key) => [key, toUtf8Bytes(key.toString('hex')), toUtf8Bytes(key.toString('base64'))]);
+  const stored = keys.flatMap((key) => [key, encodeUtf8(key.toString('hex')), encodeUtf8(key.toString('base64'))]);
   expect(stored.flatMap((value) => decodeValueAsText(value).labels)).toEqual([]);
 });
 

@@ -257,7 +257,7 @@ describe('inputs', () => {
   it.each<[string, () => string | Uint8Array | Promise<Uint8Array>]>([
     ['a byte order mark', () => `\ufeff${TEXT}`],
     ['UTF-16LE', () => utf16(`\ufeff${TEXT}`)],
-    ['UTF-16BE without a mark', () => utf16(TEXT).swap16()],
+    ['UTF-16BE', () => utf16(`\ufeff${TEXT}`).swap16()],
     ['GBK', () => Buffer.from(TEXT.replace('磁盘', '\xb4\xc5\xc5\xcc'), 'latin1')],
     ['CRLF', () => TEXT.replaceAll('\n', '\r\n')],
     ['CR', () => TEXT.replaceAll('\n', '\r')],
@@ -285,6 +285,8 @@ describe('inputs', () => {
   it.each([
     ['unsupportedCompression', Buffer.from('\xfd7zXZ\0\0', 'latin1')],
     ['unsupportedCompression', Buffer.from('BZh91AY&SY')],
+    ['converted', Buffer.from(LOG, 'utf16le')],
+    ['converted', Buffer.from(LOG, 'utf16le').swap16()],
     ['dataFile', Buffer.from(`ZKLG\0\0\0\x02${MESSAGE}`)],
     ['binary', Buffer.from(`\x7fELF\x02\x01\x01\x03\x04${MESSAGE}`)],
     ['nestedTooDeeply', Array.from({ length: 7 }).reduce<Buffer>((inner) => gzipSync(inner), Buffer.from(LOG))],

@@ -304,6 +304,7 @@ describe('an import of a working folder', () => {
   test.each([
     ['a BOM and CRLF', Buffer.from('\uFEFF*.key\r\ntmp/\r\n')],
     ['UTF-16', Buffer.from('\uFEFF*.key\r\ntmp/\r\n', 'utf16le')],
+    ['a comment in GBK', Buffer.from('# \xc5\xe4\xd6\xc3\n*.key\ntmp/\n', 'latin1')],
   ])('reads a .gitignore with %s', async (_title, bytes) => {
     writeFiles({ 'a.key': '', 'tmp/x': '', b: '' });
     writeFileSync(join(folder, '.gitignore'), bytes);

@@ -4,6 +4,8 @@ import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { getErrorMessage } from '#core/base/error-info.ts';
+import { prefixMessage } from '#core/base/keyed-message.ts';
+import { fileMessages } from '#core/messages/files.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
 import type { Terminal } from '#app/shared/cli/terminal.ts';
@@ -101,6 +103,7 @@ async function readConfigFile(
     throw new UsageError('FileFailed', `cannot read ${file}: ${getErrorMessage(error)}`);
   });
   const config = parseAppConfigFile(bytes, { env, skipsCandidates });
+  if (config.kind === 'notUtf8') throw new UsageError('BadOptions', prefixMessage(file, fileMessages.notUtf8()));
   if (!('ensembles' in config)) throw new UsageError('BadOptions', `${file} ${describeProblem(config)}`);
 
   const settings = await selectEnsemble(file, config, key, deps);

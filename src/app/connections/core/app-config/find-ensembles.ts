@@ -102,6 +102,8 @@ export function readEnsembles({ keys, prefix, settings }: EnsembleKeyMatch, read
       if (!full.includes(UNKNOWN)) reader.placeholders.markUnresolved(settings[0]?.name ?? '');
       return [{ connectString: null, digest: login, tls }];
     }
+    // For the same reason, an address that was not decoded is kept, so that the caller rejects it.
+    if (!keys.needsEvidentValue && full.includes('\ufffd')) return [{ connectString: full, digest: login, tls }];
     const result = tryParseConnectString(full);
     return address !== null && result.ok ? [{ connectString: result.text, digest: login, tls }] : [];
   });

@@ -4,8 +4,7 @@
  * else is only a candidate, which the user must confirm.
  */
 
-import { decodeTextFile } from '#core/base/text-file.ts';
-import { decodeValueForTextEditing } from '#core/values/editable-text.ts';
+import { decodeTextFileLeniently } from '#core/values/text-file.ts';
 import { parseEnsembleAddress, recognizeEnsembleAddress } from './address.ts';
 import {
   EMPTY_SETTINGS,
@@ -29,7 +28,7 @@ export const MAX_APP_CONFIG_BYTES = 2 * 1024 * 1024;
 const MAX_ADDRESS_KEYS = 200;
 const NOTHING_FOUND = { kind: 'nothingFound' } as const;
 
-export type AppConfigProblem = SyntaxProblem | { readonly kind: 'tooLarge' | 'nothingFound' };
+export type AppConfigProblem = SyntaxProblem | { readonly kind: 'tooLarge' | 'notUtf8' | 'nothingFound' };
 
 export type AppConfig =
   | AppConfigProblem
@@ -62,11 +61,21 @@ interface TextContext {
   readonly env: Variables;
 }
 
-/** Like `parseAppConfig`, for a file in Unicode or in a legacy encoding such as GBK. */
+/** Like `parseAppConfig`, for a file. Its comments and the settings that are not used may have any encoding. */
 export function parseAppConfigFile(bytes: Uint8Array, options?: AppConfigOptions): AppConfig {
   if (bytes.length > MAX_APP_CONFIG_BYTES) return { kind: 'tooLarge' };
-  const { text, encoding } = decodeTextFile(bytes);
-  return parseAppConfig((encoding === 'latin-1' ? decodeValueForTextEditing(bytes)?.text : null) ?? text, options);
+  const text = decodeTextFileLeniently(bytes);
+  if (text.includes('\0')) return { kind: 'notUtf8' };
+
+  const config = parseAppConfig(text, options);
+  return 'ensembles' in config && config.ensembles.some(hasDamagedValue) ? { kind: 'notUtf8' } : config;
+}
+
+function hasDamagedValue(settings: AppConnectionSettings): boolean {
+  const { connectString, trustFile, certificateFile, digest, sasl, kerberos, secrets } = settings;
+  return JSON.stringify([connectString, trustFile, certificateFile, digest, sasl, kerberos, secrets]).includes(
+    '\ufffd',
+  );
 }
 
 export function parseAppConfig(input: string, options: AppConfigOptions = {}): AppConfig {

@@ -1,7 +1,7 @@
 /** The files of a server on an SSH host or in a pod, as a backup source. */
 
 import { onCancel, type CancelSignal } from '#core/base/signal.ts';
-import { decodeTextFile } from '#core/base/text-file.ts';
+import { decodePropertiesFile } from '#core/values/text-file.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { backupRunErrors } from '../../contract/run-errors.ts';
@@ -33,7 +33,8 @@ export function createRemoteFileSource(
   const files = new RemoteFiles(shell, describeRemoteHost(address));
   const layout: SourceLayoutPort = {
     getKind: (path) => files.getKind(path),
-    readText: async (path) => decodeTextFile((await files.read(path, 0, MAX_TEXT_BYTES)) ?? new Uint8Array()).text,
+    readText: async (path) =>
+      decodePropertiesFile((await files.read(path, 0, MAX_TEXT_BYTES)) ?? new Uint8Array(), path).text,
   };
   let knownFolders: SourceFolders | null = null;
   const findFolders = async (): Promise<SourceFolders> =>

@@ -70,7 +70,7 @@ export async function getField(call: CommandInvocation, path: string, data: Uint
 export async function setField(
   call: CommandInvocation,
   path: string,
-  input: Uint8Array,
+  value: string,
   typedVersion = -1,
   isFromFile = false,
 ): Promise<void> {
@@ -83,12 +83,9 @@ export async function setField(
 
   const hasFormat = call.args.has('--format');
   const data = hasFormat ? await decodeWithNamedFormat(call, path, stored) : stored;
-  const { text, encode, decodeInput } = openValueForEditing(data, path);
-  const value = decodeInput(input);
-  if (value === null) throw createCommandError('unknownEncoding', { path });
-  if (value.assumedEncoding !== null) call.note('assumedEncoding', { encoding: value.assumedEncoding });
+  const { text, encode } = openValueForEditing(data, path);
 
-  const replacement = replaceScalar(text, steps, value.text, isFromFile);
+  const replacement = replaceScalar(text, steps, value, isFromFile);
   const { text: edited, oldType, newType } = await runFieldTask(call, path, replacement);
   if (edited === text) {
     call.printResult(null, { path, stat: toStatJson(stat), unchanged: true });

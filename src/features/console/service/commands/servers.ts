@@ -1,7 +1,7 @@
 /** The console commands that send four-letter commands, and that show or change the ensemble's membership. */
 
 import { EMPTY_BYTES } from '#core/base/bytes.ts';
-import { decodeTextFile } from '#core/base/text-file.ts';
+import { decodePropertiesFile } from '#core/values/text-file.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import type { ReconfigChange } from '#core/client/api.ts';
 import { parseConnectString } from '#core/client/connect-string.ts';
@@ -181,9 +181,11 @@ async function parseReconfigChange(call: CommandInvocation): Promise<ReconfigCha
     [...args.texts(`-${flag}`), ...(args.text('add|remove') === flag ? args.texts('members') : [])].join(',') ||
     undefined;
 
-  const file = args.has('-file')
-    ? decodeTextFile(await host.machine.readFile(call.fileName('-file'), MAX_CONFIG_BYTES)).text
-    : undefined;
+  const name = args.has('-file') ? call.fileName('-file') : undefined;
+  const file =
+    name === undefined
+      ? undefined
+      : decodePropertiesFile(await host.machine.readFile(name, MAX_CONFIG_BYTES), name).text;
   const inFile = file
     ?.split(/[\r\n]+/)
     .map((line) => line.replace(/\s+/g, ''))

@@ -1,18 +1,20 @@
 /** The console commands that create, change or delete a single znode. */
 
 import { EMPTY_BYTES } from '#core/base/bytes.ts';
-import { decodeTextFile } from '#core/base/text-file.ts';
-import { encodeUtf8 } from '#core/base/utf8.ts';
+import { prefixMessage } from '#core/base/keyed-message.ts';
+import { decodeUtf8Strict, encodeUtf8 } from '#core/base/utf8.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
+import { fileMessages } from '#core/messages/files.ts';
 import { widensAccess } from '#core/model/acl-comparison.ts';
 import { OPEN_ACL, equalAcls, formatAcl, type Acl } from '#core/model/acl.ts';
 import { UnsupportedError } from '#core/model/capabilities.ts';
 import { CreateMode, isSequentialMode } from '#core/model/create-mode.ts';
-import { ZooError, isKeeperError } from '#core/model/errors.ts';
+import { UsageError, ZooError, isKeeperError } from '#core/model/errors.ts';
 import { findAclRisksForMissingParents, inheritAcl, letsEveryoneDelete } from '#core/model/inherited-acl.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { haveLineEndingsChanged, removeEditorAddedLineEnding } from '#core/values/editable-text.ts';
+import { decodeTextFile, readByteOrderMark } from '#core/values/text-file.ts';
 import { readNearestAncestor, type NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
 import type { NodeAndParentAcls } from '#app/shared/service/znodes/create-with-parents.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
@@ -58,14 +60,28 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
     : encodeUtf8(word.text);
 
   if (isFile && data.length === 0) call.note('emptyFile', { file: call.fileName('data') });
-  const hasUtf16Mark = data[0] === 0xff && data[1] === 0xfe;
+  const hasUtf16Mark = readByteOrderMark(data) === 'utf-16le';
   if (isFile && hasUtf16Mark && call.host.machine.platform === 'win32' && !call.args.isEnabled('-b'))
     call.warn('utf16File', { file: call.fileName('data') });
 
   if (!call.args.isEnabled('-b')) return data;
-  const decoded = call.host.tools.base64.decode(decodeTextFile(data).text.replace(/\s+/g, ''));
+  const base64 = isFile ? decodeTextFile(data, call.fileName('data')) : word.text;
+  const decoded = call.host.tools.base64.decode(base64.replace(/\s+/g, ''));
   if (decoded === null) throw createUsageError('notBase64');
   return decoded;
+}
+
+/** Base64 specifies the exact bytes, including a final line break, so the file that holds it does not count. */
+const isValueFromTextFile = (call: CommandInvocation): boolean => isValueFromFile(call) && !call.args.isEnabled('-b');
+
+/** Converts the result of `readValueArgument` for an option that needs text. */
+function decodeValueArgument(call: CommandInvocation, data: Uint8Array | null): string {
+  if (data === null) return '';
+  if (isValueFromTextFile(call)) return decodeTextFile(data, call.fileName('data'));
+
+  const text = decodeUtf8Strict(data);
+  if (text === null) throw new UsageError('FileFailed', prefixMessage('-b', fileMessages.notUtf8()));
+  return text;
 }
 
 export const readVersionArgument = (call: CommandInvocation): number | undefined =>
@@ -280,15 +296,12 @@ export async function setValueOrCreateZnode(
 }
 
 /** Encodes new text with the same layers (compression, base64, character encoding) as the stored value. */
-async function encodeLikeStored(call: CommandInvocation, path: string, input: Uint8Array): Promise<Uint8Array> {
+async function encodeLikeStored(call: CommandInvocation, path: string, text: string): Promise<Uint8Array> {
   const { data } = await call.client.getData(path, call.readOptions);
-  const { decodeInput, encode } = openValueForEditing(data, path);
-  const decoded = decodeInput(input);
-  if (decoded === null) throw createCommandError('unknownEncoding', { path });
-  if (decoded.assumedEncoding !== null) call.note('assumedEncoding', { encoding: decoded.assumedEncoding });
-  const unquoted = unquoteJavaString(data, decoded.text);
+  const { encode } = openValueForEditing(data, path);
+  const unquoted = unquoteJavaString(data, text);
   if (unquoted !== null) call.note('javaStringUnquoted');
-  return encode(unquoted ?? decoded.text);
+  return encode(unquoted ?? text);
 }
 
 async function set(call: CommandInvocation): Promise<void> {
@@ -296,15 +309,12 @@ async function set(call: CommandInvocation): Promise<void> {
   const version = readVersionArgument(call);
   let data = await readValueArgument(call);
   if (call.args.isEnabled('--strict') && !call.args.has('--format')) throw createUsageError('strictNeedsFormat');
-  if (call.args.has('--field')) {
-    // Base64 specifies the exact bytes, including a final line break.
-    const isTextFile = isValueFromFile(call) && !call.args.isEnabled('-b');
-    return setField(call, path, data ?? EMPTY_BYTES, version, isTextFile);
-  }
+  if (call.args.has('--field'))
+    return setField(call, path, decodeValueArgument(call, data), version, isValueFromTextFile(call));
 
   let decoded: DecodedWrite | undefined;
   if (call.args.has('--format')) ({ data, decoded } = await encodeWithNamedFormat(call, path, data ?? EMPTY_BYTES));
-  else if (call.args.isEnabled('--encode')) data = await encodeLikeStored(call, path, data ?? EMPTY_BYTES);
+  else if (call.args.isEnabled('--encode')) data = await encodeLikeStored(call, path, decodeValueArgument(call, data));
   if (call.args.isEnabled('-p')) return setValueOrCreateZnode(call, path, data, decoded);
   return setNodeValue(call, path, data, version, 'one', decoded);
 }

@@ -6,7 +6,6 @@
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { describeNewerFile } from '#core/model/stored-version.ts';
 import { MS_PER_MINUTE } from '#core/base/units.ts';
-import { decodeTextFile, findLinesGarbledByLatin1 } from '#core/base/text-file.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { EXPECTED_FILTER_TOKEN_DESCRIPTIONS } from '#core/filter/syntax-error.ts';
 import { describeInvalidPath } from '#core/model/znode-path.ts';
@@ -83,18 +82,6 @@ export function parseAlertRules(text: string): {
     }
   });
   return { rules, problems };
-}
-
-/** Parses the bytes of a rules file after detecting their text encoding. */
-export function parseAlertRulesFile(bytes: Uint8Array): ReturnType<typeof parseAlertRules> {
-  const file = decodeTextFile(bytes);
-  const garbled = new Set(findLinesGarbledByLatin1(file));
-  // Report lines with encoding errors instead of parsing them. A wrongly decoded path would match no znode, so its rule
-  // would silently never raise an alert.
-  const lines = file.text.split(/\r\n|\r|\n/).map((line, index) => (garbled.has(index + 1) ? '' : line));
-  const { rules, problems } = parseAlertRules(lines.join('\n'));
-  const encodingProblems = [...garbled].map((line): AlertRuleParseProblem => ({ line, expected: 'encoding' }));
-  return { rules, problems: [...problems, ...encodingProblems].sort((a, b) => a.line - b.line) };
 }
 
 /** Returns the message for the lines of a rules file that a newer release wrote, and otherwise null. */

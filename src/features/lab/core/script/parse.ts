@@ -4,7 +4,7 @@
  */
 
 import { joinMessages, type MessageText } from '#core/base/keyed-message.ts';
-import { decodeTextFile, findLinesGarbledByLatin1 } from '#core/base/text-file.ts';
+import { decodeTextFile } from '#core/values/text-file.ts';
 import { tokenizeCommands, type CommandToken } from '#core/model/command-tokenizer.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { isWindowsPathToken, getLocalFileNameFromToken } from '#core/model/windows-file-tokens.ts';
@@ -87,19 +87,12 @@ function parseStep(words: readonly CommandToken[], sourceLine: ScriptSourceLine,
 export const createScriptTooLongError = (): UsageError =>
   new UsageError('BadLabScript', labErrors.scriptTooLong({ n: MAX_LAB_SCRIPT_CHARS }));
 
-/**
- * Decodes a script file in any encoding that text editors commonly use.
- *
- * @throws UsageError BadLabScript if the script is too long or contains invalid UTF-8.
- */
+/** @throws UsageError BadLabScript if the script is too long or is not text. */
 export function decodeLabScriptFile(bytes: Uint8Array): string {
-  const file = decodeTextFile(bytes);
-  if (file.text.length > MAX_LAB_SCRIPT_CHARS) throw createScriptTooLongError();
-  const [garbled] = findLinesGarbledByLatin1(file);
-  if (garbled !== undefined) {
-    throw new UsageError('BadLabScript', labErrors.notUtf8({ line: garbled }));
-  }
-  return file.text;
+  if (bytes.length > MAX_LAB_SCRIPT_BYTES) throw createScriptTooLongError();
+  const text = decodeTextFile(bytes, null, 'BadLabScript');
+  if (text.length > MAX_LAB_SCRIPT_CHARS) throw createScriptTooLongError();
+  return text;
 }
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { decodeTextFile } from '#core/base/text-file.ts';
+import { describeInvalidText, tryDecodeTextFile } from '#core/values/text-file.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { explainFileConversion } from '#core/values/file-conversion.ts';
 import { SERVER_EVENTS_VERSION, type LabEvent } from '#core/model/server-events.ts';
@@ -114,17 +114,18 @@ export function serializeLabRecording({ events, sessions }: LabEventRecording): 
 /**
  * Parses an event file, which may be a concatenation of the files of several servers.
  *
- * @throws UsageError FileFailed if the file is too large, contains no events, or has a newer format version.
+ * @throws UsageError FileFailed if the file is too large, is not text, contains no events, or has a newer format version.
  */
 export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
   if (bytes.length > MAX_LAB_RECORDING_BYTES)
     throw new UsageError('FileFailed', labErrors.traceTooLarge({ n: MAX_LAB_RECORDING_BYTES / 2 ** 20 }));
+  const text = tryDecodeTextFile(bytes);
+  if (text === null) throw new UsageError('FileFailed', explainFileConversion(bytes) ?? describeInvalidText(bytes));
+
   const events: LabEvent[] = [];
   const skippedLines: number[] = [];
   const sessions: Record<string, string> = {};
-  for (const [index, rawLine] of decodeTextFile(bytes)
-    .text.split(/\r\n|\r|\n/)
-    .entries()) {
+  for (const [index, rawLine] of text.split(/\r\n|\r|\n/).entries()) {
     if (rawLine.trim() === '') continue;
     const line = parseLine(rawLine.trim());
     if (line === null) skippedLines.push(index + 1);

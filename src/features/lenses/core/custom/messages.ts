@@ -7,7 +7,6 @@ export const lensFileMessages = defineMessages('lensFile', {
   wrongExtension: 'unsupported lens file type. Write the lens in JSON, and use the extension .json',
   tooManyFiles: 'lens file skipped, because the folder exceeds the limit of {limit} lens files',
   tooLarge: 'a lens file must be a regular file of at most {kilobytes} kB',
-  notUtf8: 'line {line} is not valid UTF-8. Save the file as UTF-8',
   duplicateName: 'a lens named {name} already exists. Rename the file',
   nestedTooDeeply: 'the JSON is nested too deeply',
   invalidJson: 'invalid JSON in line {line}: {reason}',

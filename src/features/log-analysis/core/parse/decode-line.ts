@@ -1,7 +1,8 @@
 /** Decodes the bytes of a line. This is the slow path, which only the lines that matter take. */
 
-import { isPlausibleLatin1 } from '#core/base/text-file.ts';
-import { decodeTextLeniently, tryDecodeText, tryDecodeUtf8 } from '#core/values/charsets/unicode.ts';
+import { isPlausibleLatin1 } from '#core/base/latin1.ts';
+import { decodeUtf8, decodeUtf8Strict } from '#core/base/utf8.ts';
+import { tryDecodeText } from '#core/values/charsets/unicode.ts';
 import { parseLayout, type ParsedLine } from './layouts.ts';
 import { getPrefixTime, type LineShape } from './line-shape.ts';
 import type { StreamClock } from './stream-clock.ts';
@@ -16,10 +17,8 @@ export function decodeLineBytes(latin1: string): string {
   const bytes = new Uint8Array(latin1.length);
   for (let at = 0; at < bytes.length; at++) bytes[at] = latin1.charCodeAt(at);
   return (
-    tryDecodeUtf8(bytes) ??
-    (isPlausibleLatin1(latin1)
-      ? copyText(latin1)
-      : (tryDecodeText('gbk', bytes) ?? decodeTextLeniently('utf-8', bytes)))
+    decodeUtf8Strict(bytes) ??
+    (isPlausibleLatin1(latin1) ? copyText(latin1) : (tryDecodeText('gbk', bytes) ?? decodeUtf8(bytes)))
   );
 }
 

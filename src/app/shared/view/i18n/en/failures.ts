@@ -217,7 +217,8 @@ export const hintMessages = {
   openPath: 'You can still open any znode that you have permission to read. Type its path in the path bar.',
   checkPath: 'Check the path.',
   dataDir: 'Select one server’s dataDir, its zoo.cfg, or an archive of its snapshots and transaction logs.',
-  editedFile: 'Use this file only if you edited it on purpose. Otherwise, export the data again.',
+  editedFile:
+    'Use this file only if you edited it on purpose. Otherwise, export the data again, because a shell or an editor may have garbled its text.',
   checkFile: 'Check the file and its format, or export the data again.',
   otherPolicy: 'Review the differences, or make the conflicting znodes identical in the source and the target.',
   otherFile: 'Check the path, or select another file.',
@@ -236,13 +237,6 @@ export const hintMessages = {
 
 /** Detailed error messages for failures that carry a message key and parameters. */
 export const reasonMessages = {
-  exportEncoding: {
-    codePage:
-      'Line {line}: the text was garbled by a conversion to a Windows code page, as happens in a PowerShell pipe or redirection. Export again with -o FILE',
-    questionMarks:
-      'Line {line}: non-ASCII characters seem to have been replaced with question marks, as happens in a PowerShell pipe. Export again with -o FILE',
-    notUtf8: 'Line {line} is not UTF-8. Save the file as UTF-8, or export again',
-  },
   editedExport:
     'The file was modified after it was exported. The znode order, the counts or the checksum no longer match (line {line})',
   file: {

@@ -213,7 +213,7 @@ export const hintMessages: TranslationOf<typeof enHint> = {
   openPath: '您仍可打开有读取权限的节点，在路径栏中输入路径即可。',
   checkPath: '请检查路径。',
   dataDir: '请选择某台服务器的以下任意一项：dataDir、zoo.cfg、包含快照和事务日志的压缩包。',
-  editedFile: '仅当文件是您有意修改的，才应继续使用。否则请重新导出。',
+  editedFile: '仅当文件是您有意修改的，才应继续使用。否则请重新导出，因为 shell 或编辑器可能已使其中的文本变成乱码。',
   checkFile: '请检查文件及其格式，或重新导出。',
   otherPolicy: '请检查差异，或先修改冲突的节点，使源和目标一致。',
   otherFile: '请检查路径，或选择其他文件。',
@@ -251,12 +251,6 @@ export const reasonMessages: TranslationOf<typeof enReason> = {
       '{server} 不支持只授予部分权限的 world:anyone ACL 条目，会将该条目丢弃。此类条目需要 ClickHouse Keeper 25.7 或更高版本。',
     combinedOpenAcl:
       '如果 ACL 中还有其他条目，{server} 会丢弃 world:anyone:cdrwa。请移除 world:anyone:cdrwa，或移除其余所有条目。',
-  },
-  exportEncoding: {
-    codePage:
-      '第 {line} 行：文本因转换为 Windows 代码页而变成乱码，常见于 PowerShell 的管道或重定向。请使用 -o FILE 重新导出',
-    questionMarks: '第 {line} 行：非 ASCII 字符似乎已被替换为问号，常见于 PowerShell 的管道。请使用 -o FILE 重新导出',
-    notUtf8: '第 {line} 行不是 UTF-8 编码。请将文件另存为 UTF-8，或重新导出',
   },
   editedExport: '文件在导出后被修改过，节点顺序、计数或校验和不匹配（第 {line} 行）',
   file: {

@@ -16,7 +16,6 @@ export const connectionFile: BackendTranslations<typeof connectionFileMessages> 
     invalidJson: '文件中的 JSON 无效或不完整',
     invalidJsonAtLine: '文件第 {line} 行的 JSON 无效',
     invalidUnicodeEscape: '文件包含无效的 Unicode 转义序列。每个转义序列必须包含四位十六进制数字',
-    guessedEncoding: '文件不是 UTF-8 编码，已按 {encoding} 读取。请检查名称和密码是否正确',
     alreadySaved: '该连接已存在，名称为 {name}',
     notMarkedAsProduction: '该连接在文件中标记为生产环境，但已保存的连接没有此标记。如需修改环境，请编辑已保存的连接',
     invalidEntry: '连接条目无效',

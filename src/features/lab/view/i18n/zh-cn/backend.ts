@@ -22,7 +22,6 @@ export const labErrorsZhCn: BackendTranslations<typeof labErrors> = {
     unterminated: '该行存在未闭合的引号或多余的反斜杠（{open}）',
     mergedArguments: '空格前的反斜杠会把两个参数合并为一个。请删除目录名末尾的反斜杠',
     misplacedSetting: '集群设置必须写在第一个步骤之前',
-    notUtf8: '第 {line} 行不是有效的 UTF-8。请将脚本保存为 UTF-8 编码',
     scriptTooLong: '脚本超过了 {n} 个字符的上限',
     unknownName: '名称“{name}”未定义。请先用 client、spawn 或 as 定义',
     mistypedName: '名称“{name}”未定义。是否应为“{suggestion}”？',

@@ -10,7 +10,6 @@ export const lensFileTranslations: BackendTranslations<typeof lensFileMessages> 
     wrongExtension: '不支持此类型的解析器文件。请使用 JSON 格式，并以 .json 作为扩展名',
     tooManyFiles: '目录中的解析器文件超过 {limit} 个，已跳过此文件',
     tooLarge: '解析器文件必须是普通文件，且不超过 {kilobytes} kB',
-    notUtf8: '第 {line} 行不是有效的 UTF-8。请将文件保存为 UTF-8 编码',
     duplicateName: '已存在名为 {name} 的解析器。请重命名此文件',
     nestedTooDeeply: 'JSON 嵌套层级过深',
     invalidJson: '第 {line} 行有 JSON 语法错误：{reason}',

@@ -61,6 +61,12 @@ test.each([
   ).toBe('pass word ');
 });
 
+test('a password file in Latin-1 is refused with its name, instead of giving a guessed password', () => {
+  const file = writeTempFile('latin-1', Buffer.from('Größe', 'latin1'));
+  const provider = createPasswordProviders({ ZOOSCOPE_SSH_PASSWORD_FILE: file }, nonInteractiveTerminal)('TO');
+  expect(() => provider.readFromEnv('ssh')).toThrow(`${file}: line 1: the text is not valid UTF-8`);
+});
+
 test('the error for a missing or empty password file names the variable', () => {
   const given = (name: string) => () =>
     createPasswordProviders({ ZOOSCOPE_SSH_PASSWORD_FILE: name }, nonInteractiveTerminal)('TO').readFromEnv('ssh');

@@ -15,7 +15,6 @@ export const exportFile: BackendTranslations<typeof exportFileMessages> = {
     notJsonObject: '内容不是 JSON 对象',
     invalidJson: 'JSON 格式无效',
     truncatedJson: '文件不完整：JSON 意外结束',
-    notUtf8: '文本不是有效的 UTF-8。请将文件另存为 UTF-8',
     lineTooLong: '该行超过了 {bytes} 字节的上限',
     tooLargeToSort: '文件超过了 {bytes} 字节的上限。此上限适用于未排序的导出文件，以及其他工具导出的文件',
     missingField: '缺少字段“{name}”',
