@@ -5,7 +5,7 @@
  * as `.bak`.
  */
 
-import { closeSync, existsSync, fsyncSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
 import { decodePropertiesFile, encodePropertiesFile } from '../../core/values/text-file.ts';
@@ -14,7 +14,7 @@ import { formatDynamicConfigFile } from '../../server/replication/quorum/lenient
 import { formatMembership } from '../../server/replication/quorum/membership.ts';
 import type { QuorumServerSpec } from '../../server/replication/quorum/server-spec.ts';
 import { escapePathForJavaProperties } from '../../features/local-ensemble/node/layout.ts';
-import { renameWithRetrySync } from '../../platform/files/rename.ts';
+import { replaceFileAtomicallySync } from '../../platform/files/replace-file.ts';
 
 /** Matches the lines of zoo.cfg that the dynamic file replaces. */
 const MEMBERSHIP_LINE = /^\s*(server\.|group|weight|dynamicConfigFile|peerType)/;
@@ -48,7 +48,7 @@ export function createDynamicConfigFiles(file: string, sid: bigint, logger: Logg
   const next = `${configFile}.dynamic.next`;
   return {
     saveNext(text) {
-      attempt(next, () => writeFileAtomically(next, text));
+      attempt(next, () => replaceFileAtomicallySync(next, text));
     },
     next() {
       let text: string | null = null;
@@ -67,7 +67,7 @@ export function createDynamicConfigFiles(file: string, sid: bigint, logger: Logg
     saveCurrent(membership) {
       const dynamic = `${configFile}.dynamic.${BigInt.asUintN(64, membership.version).toString(16)}`;
       attempt(dynamic, () => {
-        writeFileAtomically(dynamic, formatDynamicConfigFile(membership));
+        replaceFileAtomicallySync(dynamic, formatDynamicConfigFile(membership));
         updateStaticConfig(configFile, dynamic, membership.members.get(sid));
         if (existsSync(next) && readFileSync(next, 'utf8').trim() === formatMembership(membership).trim()) rmSync(next);
       });
@@ -94,19 +94,6 @@ function updateStaticConfig(configFile: string, dynamic: string, ownSpec: Quorum
   const remainingLines = before.text.split('\n').filter((line) => !movedLinePatterns.some((kind) => kind.test(line)));
   while (remainingLines.at(-1) === '') remainingLines.pop();
   const text = `${[...remainingLines, `dynamicConfigFile=${escapePathForJavaProperties(dynamic)}`].join('\n')}\n`;
-  writeFileAtomically(`${configFile}.bak`, bytes, mode);
-  writeFileAtomically(configFile, encodePropertiesFile({ ...before, text }), mode);
-}
-
-/** Replaces a file atomically, after syncing the new content to disk. */
-function writeFileAtomically(file: string, content: string | Uint8Array, mode?: number): void {
-  const temporary = `${file}.tmp`;
-  const handle = openSync(temporary, 'w', mode);
-  try {
-    writeFileSync(handle, content);
-    fsyncSync(handle);
-  } finally {
-    closeSync(handle);
-  }
-  renameWithRetrySync(temporary, file);
+  replaceFileAtomicallySync(`${configFile}.bak`, bytes, mode);
+  replaceFileAtomicallySync(configFile, encodePropertiesFile({ ...before, text }), mode);
 }

@@ -10,12 +10,10 @@ import { storedFileMessages } from '../../core/messages/stored-files.ts';
 import { tryDecodeTextFile } from '../../core/values/text-file.ts';
 import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import type { DocumentStore, DocumentLoadResult } from '../../app/shared/service/ports.ts';
-import { syncDirectory } from './file-bytes.ts';
-import { makeDirectoryRecursive } from './make-directory.ts';
 import { renameWithRetry } from './rename.ts';
+import { replaceFileAtomically } from './replace-file.ts';
 
 const OWNER_ONLY = 0o600;
-const OWNER_ONLY_DIRECTORY = 0o700;
 const MAX_DAMAGED_FILES = 10_000;
 
 /**
@@ -82,38 +80,6 @@ function describeJsonError(text: string, message: string): MessageText {
   if (isAtEnd) return storedFileMessages.truncatedJson();
   if (position === undefined) return storedFileMessages.invalidJson();
   return storedFileMessages.invalidJsonAtLine({ line: text.slice(0, Number(position)).split('\n').length });
-}
-
-/**
- * Replaces a file atomically. The new file is readable only by its owner.
- *
- * @throws The file system's error, such as ENOSPC or EACCES. The old file is then unchanged.
- */
-export async function replaceFileAtomically(
-  file: string,
-  text: string | Uint8Array,
-  beforeRename?: (temporaryFile: string) => Promise<void>,
-): Promise<void> {
-  const directory = dirname(file);
-  await makeDirectoryRecursive(directory, OWNER_ONLY_DIRECTORY);
-  const temporaryFile = `${file}.new-${process.pid}`;
-  try {
-    const handle = await open(temporaryFile, 'w', OWNER_ONLY);
-    try {
-      await handle.writeFile(text, 'utf8');
-      // Flush the data before the rename. Otherwise a crash could leave an empty file under the final name.
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
-    await beforeRename?.(temporaryFile);
-    await renameWithRetry(temporaryFile, file);
-  } catch (error) {
-    // Ignore a cleanup failure, so that the original error is reported.
-    await rm(temporaryFile, { force: true }).catch(() => undefined);
-    throw error;
-  }
-  await syncDirectory(directory);
 }
 
 /** Moves the file to the first free name `<file>-<n>.bad`. */

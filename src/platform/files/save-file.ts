@@ -2,12 +2,11 @@
 
 import { randomUUID } from 'node:crypto';
 import type { Stats } from 'node:fs';
-import { open, rename, rm, stat, type FileHandle } from 'node:fs/promises';
+import { open, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
-import { syncDirectory } from './file-bytes.ts';
+import { replaceFileAtomically } from './replace-file.ts';
 
-const OWNER_ONLY = 0o600;
 const PERMISSION_BITS = 0o7777;
 
 /** These errors mean that the file cannot be replaced: its directory or owner is protected, or it is a mount point. */
@@ -27,13 +26,13 @@ export async function saveFileSafely(file: string, data: Uint8Array): Promise<vo
     if (getSystemErrorCode(error) === 'ENOENT') return null;
     throw error;
   });
-  if (existing === null) return replaceAtomically(file, data, null);
+  if (existing === null) return replaceKeepingAccess(file, data, null);
   const previous = await existing.stat().finally(() => existing.close());
   // Overwrite a file with several hard links in place. After a rename, the other links would still have the old
   // content.
   if (previous.nlink > 1) return overwriteInPlace(file, data);
   try {
-    await replaceAtomically(file, data, previous);
+    await replaceKeepingAccess(file, data, previous);
   } catch (error) {
     if (!CANNOT_REPLACE_CODES.has(getSystemErrorCode(error))) throw error;
     await overwriteInPlace(file, data);
@@ -50,27 +49,19 @@ export async function isDeviceOrPipe(file: string): Promise<boolean> {
   return stats !== null && (stats.isCharacterDevice() || stats.isFIFO());
 }
 
-async function replaceAtomically(file: string, data: Uint8Array, previous: Stats | null): Promise<void> {
-  const temporary = join(dirname(file), `.zooscope-${randomUUID()}.tmp`);
-  const handle = await open(temporary, 'wx', OWNER_ONLY);
-  try {
-    await writeWithSameOwnerAndMode(handle, data, previous).finally(() => handle.close());
-    await rename(temporary, file);
-  } catch (error) {
-    await rm(temporary, { force: true }).catch(() => undefined);
-    throw error;
-  }
-  await syncDirectory(dirname(file));
+function replaceKeepingAccess(file: string, data: Uint8Array, previous: Stats | null): Promise<void> {
+  // Other users may write to this directory, so they must not be able to predict the name.
+  const temporaryFile = join(dirname(file), `.zooscope-${randomUUID()}.tmp`);
+  return replaceFileAtomically(file, data, {
+    temporaryFile,
+    ...(previous !== null && { prepare: (_path, handle) => copyOwnerAndMode(previous, handle) }),
+  });
 }
 
-async function writeWithSameOwnerAndMode(handle: FileHandle, data: Uint8Array, previous: Stats | null): Promise<void> {
-  await handle.writeFile(data);
-  if (previous !== null) {
-    const { uid, gid } = await handle.stat();
-    if (uid !== previous.uid || gid !== previous.gid) await handle.chown(previous.uid, previous.gid);
-    await handle.chmod(previous.mode & PERMISSION_BITS);
-  }
-  await handle.sync();
+async function copyOwnerAndMode(from: Stats, handle: FileHandle): Promise<void> {
+  const { uid, gid } = await handle.stat();
+  if (uid !== from.uid || gid !== from.gid) await handle.chown(from.uid, from.gid);
+  await handle.chmod(from.mode & PERMISSION_BITS);
 }
 
 /**

@@ -7,7 +7,7 @@ import {
   decodeTextFileLeniently,
   encodePropertiesFile,
 } from '../../core/values/text-file.ts';
-import { replaceFileAtomically } from './json-file-store.ts';
+import { replaceFileAtomically } from './replace-file.ts';
 
 /** @throws The file system's error, or UsageError FileFailed if the file is not text. */
 export async function readTextFile(file: string): Promise<string> {

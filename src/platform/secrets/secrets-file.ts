@@ -15,7 +15,7 @@ import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { readJsonVersion } from '../../core/base/json-version.ts';
 import { describeNewerFile } from '../../core/model/stored-version.ts';
-import { replaceFileAtomically } from '../files/json-file-store.ts';
+import { replaceFileAtomically } from '../files/replace-file.ts';
 import { renameWithRetry } from '../files/rename.ts';
 import { syncDirectory } from '../files/file-bytes.ts';
 import type { PassphraseEncryptedKey } from './encryption.ts';

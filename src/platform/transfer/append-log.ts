@@ -8,7 +8,7 @@ import { dirname } from 'node:path';
 import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import type { AppendOnlyLog } from '../../core/transfer/ports.ts';
 import { makeDirectoryRecursive } from '../files/make-directory.ts';
-import { replaceFileAtomically } from '../files/json-file-store.ts';
+import { replaceFileAtomically } from '../files/replace-file.ts';
 import { readFileHandleChunks, readFullyAt, syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
 import { toFileError } from '../files/file-error.ts';
 

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync, writeSync } from 'n
 import type { FileHandle } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
+import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { saveFileSafely } from '#platform/files/save-file.ts';
 import { openNodeStorage } from '#platform/server/node-storage.ts';
 import { createAppendOnlyLogFile } from '#platform/transfer/append-log.ts';

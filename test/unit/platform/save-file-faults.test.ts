@@ -39,6 +39,14 @@ test('a file with one link is replaced atomically', async () => {
   expect(statSync(file, { bigint: true }).ino).not.toBe(ino);
 });
 
+test('a file that a virus scanner holds briefly is still replaced atomically', async () => {
+  const { file, save } = await setUp();
+  const { ino } = statSync(file, { bigint: true });
+  failNextCall('rename', 'EBUSY');
+  await save();
+  expect(statSync(file, { bigint: true }).ino).not.toBe(ino);
+});
+
 test('a read-only file is not replaced', async () => {
   const { save, readAll } = await setUp();
   failNextCall('open', 'EACCES');
@@ -48,7 +56,8 @@ test('a read-only file is not replaced', async () => {
 
 test('a file that is a mount point is overwritten in place, synced and closed', async () => {
   const { file, save, readAll, hasSyncedContent, countOpen } = await setUp();
-  failNextCall('rename', 'EBUSY');
+  vi.spyOn(promises, 'rename').mockImplementation(async () => createSystemFault('EBUSY')());
+  syncBuiltinESMExports();
   await save();
   expect(readAll()).toEqual([NEW_TEXT]);
   expect([hasSyncedContent(file), countOpen()]).toEqual([true, 0]);

@@ -1,10 +1,10 @@
 /** Formats watch events as CSV. Secrets are always masked, because the file is likely to be shared. */
 
+import { formatCsvForExcel } from '#core/base/csv.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { isSecretName, maskSecretsInText, SECRET_MASK } from '#core/values/secrets.ts';
 import type { EventFeedEntry, GapComparisonSummary } from '../contract/watches.ts';
 import type { SequencedLogGap } from '../../shared/view/stores/entry-log.ts';
-import { escapeCsvCell } from '../../shared/view/base/csv.ts';
 import { decodeWatchedValue } from './value-text.ts';
 import { maskZnodeNames } from '#core/values/readable-names.ts';
 
@@ -55,8 +55,6 @@ function formatEntry(entry: EventFeedEntry, isSecret: (path: string) => boolean)
 }
 
 /**
- * Returns the CSV text with a byte order mark, which Excel needs to read UTF-8.
- *
  * @param rows The rows, oldest first.
  * @param isSecret Returns whether the whole value of a znode is a secret.
  */
@@ -69,5 +67,5 @@ export function formatWatchEventsAsCsv(
       ? ['', 'dropped', '', '', '', '', '', '', `${row.toSeq - row.fromSeq + 1} entries dropped`]
       : formatEntry(row, isSecret),
   );
-  return `\uFEFF${[COLUMNS, ...lines].map((cells) => `${cells.map(escapeCsvCell).join(',')}\r\n`).join('')}`;
+  return formatCsvForExcel(COLUMNS, lines);
 }

@@ -3,7 +3,7 @@
 import type { Stats } from 'node:fs';
 import { chmod, lchown, lstat, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
+import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 
 export const OWNER_ONLY_FOLDER = 0o700;
 
@@ -36,4 +36,4 @@ export async function restrictArchiveFolder(archive: string): Promise<void> {
 
 /** Atomically replaces a file that is directly in the archive's folder. */
 export const replaceArchiveDocument = (file: string, text: string): Promise<void> =>
-  replaceFileAtomically(file, text, (temporary) => giveToArchiveOwner(dirname(file), temporary));
+  replaceFileAtomically(file, text, { prepare: (temporary) => giveToArchiveOwner(dirname(file), temporary) });

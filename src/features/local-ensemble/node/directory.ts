@@ -9,7 +9,7 @@ import { isAbsolute, join, resolve } from 'node:path';
 import { joinMessages, prefixMessage, type MessageText } from '#core/base/keyed-message.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { makeDirectoryRecursive } from '#platform/files/make-directory.ts';
-import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
+import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { readPropertiesFile, readTextFile, updatePropertiesFile } from '#platform/files/text-files.ts';
 import { localEnsembleErrors } from '../core/messages.ts';
 import {

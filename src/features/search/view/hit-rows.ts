@@ -1,7 +1,7 @@
 /** Converts search hits to table rows and to CSV. */
 
 import { isEphemeralStat } from '#core/model/stat.ts';
-import { escapeCsvCell } from '#app/shared/view/base/csv.ts';
+import { formatCsvForExcel } from '#core/base/csv.ts';
 import type { SearchHit } from '../contract.ts';
 import { listFilterConditions, type NodeFilter } from '#core/filter/filter.ts';
 import { escapeRegExp } from '#core/filter/regex-source.ts';
@@ -69,25 +69,13 @@ export function toBulkEditSelection(filter: NodeFilter | null, hits: readonly Se
   };
 }
 
-/**
- * Formats the hits as CSV with a byte order mark, which Excel needs to read UTF-8.
- *
- * @param formatExcerpt Returns the text to show for a hit's value.
- */
+/** @param formatExcerpt Returns the text to show for a hit's value. */
 export function formatSearchHitsAsCsv(hits: readonly SearchHit[], formatExcerpt: (hit: SearchHit) => string): string {
   const lines = hits.map((hit) => {
     const { path, stat } = hit;
     const mtime = stat && new Date(Number(stat.mtime)).toJSON();
-    const owner = stat && isEphemeralStat(stat) ? formatHexId(stat.ephemeralOwner) : '';
-    return [
-      escapeCsvCell(maskZnodeNames(path)),
-      stat?.dataLength,
-      stat?.numChildren,
-      mtime,
-      stat?.version,
-      owner,
-      escapeCsvCell(formatExcerpt(hit)),
-    ].join(',');
+    const owner = stat && isEphemeralStat(stat) ? formatHexId(stat.ephemeralOwner) : null;
+    return [maskZnodeNames(path), stat?.dataLength, stat?.numChildren, mtime, stat?.version, owner, formatExcerpt(hit)];
   });
-  return `\ufeff${[[...SEARCH_HIT_COLUMNS, 'ephemeralOwner', 'found'].join(','), ...lines].join('\r\n')}\r\n`;
+  return formatCsvForExcel([...SEARCH_HIT_COLUMNS, 'ephemeralOwner', 'found'], lines);
 }

@@ -12,7 +12,7 @@ import type { JobResult } from '#core/transfer/api.ts';
 import { planLogRestart, setLoggedArchiveSize } from '#core/transfer/job-log.ts';
 import type { ExportOutput } from '#core/transfer/ports.ts';
 import { toFileError } from '#platform/files/file-error.ts';
-import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
+import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { renameWithRetry } from '#platform/files/rename.ts';
 import { pruneTrash, toBestEffortArchivePath, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';

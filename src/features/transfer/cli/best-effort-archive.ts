@@ -14,7 +14,7 @@ import {
   type ArchiveGap,
 } from '#core/transfer/archive/archive-budget.ts';
 import type { ExportOutput } from '#core/transfer/ports.ts';
-import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
+import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { renameWithRetry } from '#platform/files/rename.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { getArchiveFile } from './archive.ts';

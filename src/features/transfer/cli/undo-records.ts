@@ -13,7 +13,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { describeNewerFile } from '#core/model/stored-version.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
-import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
+import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { createEntryName, isTrashEntry, pruneTrash } from '#platform/files/trash.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { getArchiveFile, listRestoreSteps } from './archive.ts';

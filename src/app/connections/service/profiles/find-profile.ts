@@ -3,6 +3,7 @@
 import { createPlainTcpAccessSettings, usesTunnelOrProxy, type AccessSettings } from '../../contract/access.ts';
 import { isRemoteEnsemble, type ConnectionProfile } from '../../contract/connections.ts';
 import { getQualifiedProfileName } from '../../contract/profile-name.ts';
+import { isWithinEditDistance } from '#core/base/spelling.ts';
 import { normalizeConnectString } from '#core/model/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';
 
@@ -99,30 +100,5 @@ function formatProfileList(profiles: readonly ConnectionProfile[], separator = '
 /** Whether one name contains the other, or they differ only by a few typos. */
 function isSimilarName(name: string, wanted: string): boolean {
   if (Math.min(wanted.length, name.length) >= 3 && (name.includes(wanted) || wanted.includes(name))) return true;
-  return editDistance(name, wanted) <= Math.max(1, Math.floor(wanted.length / 3));
-}
-
-/**
- * Returns the number of insertions, deletions, substitutions and swaps of adjacent characters that turn one string into
- * the other.
- */
-function editDistance(from: string, to: string): number {
-  let beforeLast: number[] = [];
-  let last = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (let row = 1; row <= from.length; row++) {
-    const current = [row];
-    for (let column = 1; column <= to.length; column++) {
-      const same = from[row - 1] === to[column - 1];
-      const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      current[column] = Math.min(
-        (last[column] ?? 0) + 1,
-        (current[column - 1] ?? 0) + 1,
-        (last[column - 1] ?? 0) + (same ? 0 : 1),
-        swapped ? (beforeLast[column - 2] ?? 0) + 1 : Infinity,
-      );
-    }
-    beforeLast = last;
-    last = current;
-  }
-  return last[to.length] ?? 0;
+  return isWithinEditDistance(Math.max(1, Math.floor(wanted.length / 3)), name, wanted);
 }

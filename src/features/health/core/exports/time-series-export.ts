@@ -1,10 +1,10 @@
 /** Exports a time range of metrics as a table, with one row per sample time and server. */
 
+import { formatCsv, type CsvCell } from '#core/base/csv.ts';
 import type { HealthTimeSeries } from '../../contract.ts';
 import { HEALTH_METRIC_NAMES, HEALTH_METRICS, type HealthMetricName } from '../metrics.ts';
 
 type TimeFormatter = (atMs: number) => string;
-type Cell = string | number | boolean | null;
 
 const getColumnName = (metric: HealthMetricName): string =>
   metric === 'requests'
@@ -14,7 +14,7 @@ const getColumnName = (metric: HealthMetricName): string =>
       : `${metric}_${HEALTH_METRICS[metric].unit}`;
 const COLUMNS = ['time', 'server', 'serves', 'leads', 'epoch', ...HEALTH_METRIC_NAMES.map(getColumnName)];
 
-function buildRows({ points, servers, lines }: HealthTimeSeries, formatTime: TimeFormatter): Cell[][] {
+function buildRows({ points, servers, lines }: HealthTimeSeries, formatTime: TimeFormatter): CsvCell[][] {
   return points.flatMap(({ atMs, leader, epoch }, pointIndex) => {
     const rows = servers.map((_server, index) =>
       HEALTH_METRIC_NAMES.map((metric) => lines[metric]?.[index]?.[pointIndex] ?? null),
@@ -30,17 +30,8 @@ function buildRows({ points, servers, lines }: HealthTimeSeries, formatTime: Tim
   });
 }
 
-/**
- * Formats the metrics as CSV. A missing value is an empty cell, and text is escaped so that a spreadsheet cannot run it
- * as a formula.
- */
-export function formatTimeSeriesCsv(series: HealthTimeSeries, formatTime: TimeFormatter): string {
-  const formatCell = (cell: Cell): string =>
-    typeof cell === 'string' ? `"${cell.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')}"` : String(cell ?? '');
-  return [COLUMNS, ...buildRows(series, formatTime).map((row) => row.map(formatCell))]
-    .map((row) => `${row.join(',')}\r\n`)
-    .join('');
-}
+export const formatTimeSeriesCsv = (series: HealthTimeSeries, formatTime: TimeFormatter): string =>
+  formatCsv(COLUMNS, buildRows(series, formatTime));
 
 /** Formats the metrics as JSON, with one object per row, and includes the events. */
 export function formatTimeSeriesJson(series: HealthTimeSeries, formatTime: TimeFormatter): string {

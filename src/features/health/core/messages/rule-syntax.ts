@@ -14,6 +14,5 @@ export const RULE_SYNTAX_ERROR_TEXTS = {
   webhookFormat: 'dingtalk, feishu, wecom or teams after the URL (only dingtalk and feishu accept "secret KEY")',
   command: 'the name of a program in the alarm-commands folder, without a path or arguments',
   fewer: 'at most 50 path rules, 10 webhooks and 10 commands',
-  encoding: 'UTF-8 text. Save the file as UTF-8',
   version: 'version 1, 2 or 3. These rules were written by a newer version of Zooscope',
 };

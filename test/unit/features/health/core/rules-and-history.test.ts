@@ -8,7 +8,7 @@ import { createHealthFinding } from '#features/health/core/rules/create-finding.
 import { formatTimeSeriesCsv, formatTimeSeriesJson } from '#features/health/core/exports/time-series-export.ts';
 import { HealthTimeline } from '#features/health/core/history/timeline.ts';
 import { HEALTH_METRIC_NAMES, type HealthSample } from '#features/health/core/metrics.ts';
-import { formatAlertRules, parseAlertRules, parseAlertRulesFile } from '#features/health/core/rules/rules-file.ts';
+import { formatAlertRules, parseAlertRules } from '#features/health/core/rules/rules-file.ts';
 import {
   DEFAULT_ALERT_RULES,
   ALERT_RULE_NAMES,
@@ -24,10 +24,10 @@ import { createInMemoryLogFolder } from '#test/unit/app/shared/service/memory-lo
 const ROOT = join(import.meta.dirname, '../../../../..');
 
 describe('alert rules', () => {
-  test('are parsed regardless of encoding, case, whitespace and comments', () => {
+  test('are parsed regardless of case, whitespace and comments', () => {
     const text =
-      '\ufeff# ours\r\n  Latency>1.5s FOR 5min # slow\r\n\r\nIN "/a b/" at least 2 nodes\r\nbelow /c never value "# for 1 h"\r\nprobe\r\n';
-    const { rules, problems } = parseAlertRulesFile(Buffer.from(text, 'utf16le'));
+      '# ours\r\n  Latency>1.5s FOR 5min # slow\r\n\r\nIN "/a b/" at least 2 nodes\r\nbelow /c never value "# for 1 h"\r\nprobe\r\n';
+    const { rules, problems } = parseAlertRules(text);
     expect(problems).toEqual([]);
     expect(rules).toMatchObject({
       settings: { latency: { limit: 1_500, forMs: 5 * MS_PER_MINUTE } },

@@ -104,7 +104,6 @@ export const healthMessages: TranslationOf<typeof en> = {
     backupUnread: '归档不存在或无法读取',
   },
   problems: {
-    encoding: '采用 UTF-8 编码的文本。请以 UTF-8 编码重新保存文件',
     rule: '规则名称（参见 zooscope rules）或以下关键字之一：in、below、probe、webhook、command、desktop',
     limit: '阈值（如 > 200 ms）、持续时间（如 for 5 min）或 off',
     duration: '持续时间（如 for 5 min）或 off。此规则不支持设置阈值',
