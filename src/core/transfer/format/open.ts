@@ -270,7 +270,7 @@ async function validateZooscopeExport(
 }
 
 /**
- * Detects the selection export of an older release, which has no marker: its stats count more children than it has
+ * Detects the export of a selection whose header has no `selection`: its stats count more children than it has
  * exported or skipped. A concurrent delete can have the same effect, so the zxid must not have advanced.
  */
 function isUnmarkedSelection(header: ExportHeader, { zxid, nodes, left }: ExportTrailer, children: number): boolean {
