@@ -143,7 +143,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await captureScreenshotVariants(app, page, 'search-field');
   });
 
-  test('finds escaped text, and offers to delete all matches only if the job would select the same', async () => {
+  test('finds escaped text, excludes it with a negation, and offers to delete all matches', async () => {
     await suite.other.create('/escaped');
     for (const name of ['app.json', 'stored.properties'] as const)
       await suite.other.create(`/escaped/${name}`, ORDINARY_VALUES[`/config/orders/${name}`]);
@@ -155,20 +155,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     const deleteMatches = search.getByRole('button', { name: 'Delete matches…' });
     await field.fill('below /escaped value 订单');
     await field.press('Enter');
-    await search.getByText('2 znodes match only after unescaping').waitFor();
+    await getViewSummary(search, '2 found').waitFor();
     expect(await search.getByRole('option', { name: /app\.json/ }).textContent()).toMatch(/订单.*"password":"?•+"?\}/);
-    expect(await deleteMatches.isDisabled()).toBe(true);
+    expect(await deleteMatches.isDisabled()).toBe(false);
     await captureScreenshotVariants(app, page, 'search-unescaped');
 
     await field.fill('below /escaped not value db7:3306');
     await field.press('Enter');
-    await search.getByText('1 znode is excluded only after unescaping').waitFor();
-    await getViewSummary(search, '2 found').waitFor();
-    expect(await deleteMatches.isDisabled()).toBe(true);
-    await search.getByRole('button', { name: 'Search without unescaping' }).click();
-    await getViewSummary(search, '3 found').waitFor();
-    expect(await deleteMatches.isDisabled()).toBe(false);
-    await search.getByRole('button', { name: 'Search with unescaping' }).click();
+    await search.getByRole('option', { name: /stored\.properties/ }).waitFor({ state: 'detached' });
     await getViewSummary(search, '2 found').waitFor();
   });
 

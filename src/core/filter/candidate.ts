@@ -5,6 +5,7 @@ import { MAX_BULK_DECODED_VALUE_BYTES } from '../values/decode-value.ts';
 import { decodeValueAsText } from '../values/value-text.ts';
 import { getKindFromStat, type Stat } from '../model/stat.ts';
 import type { FilterCandidateNode } from './matcher.ts';
+import { unescapeValue } from './unescape.ts';
 
 /**
  * Decodes a value into searchable text. Bytes in an unknown format are read as UTF-8 as far as possible. `unopened` is
@@ -12,15 +13,17 @@ import type { FilterCandidateNode } from './matcher.ts';
  */
 export function extractFilterTexts(
   data: Uint8Array | null,
-): Pick<FilterCandidateNode, 'text' | 'storedText'> & { readonly unopened: boolean } {
+): Pick<FilterCandidateNode, 'text' | 'storedText' | 'unescapedText'> & { readonly unopened: boolean } {
   if (data === null) return { text: '', unopened: false };
   const { opened, text, reader } = decodeValueAsText(data, { bytesMax: MAX_BULK_DECODED_VALUE_BYTES });
   // An integer is detected by a guess, so its bytes must remain searchable as text too.
   const scalar = opened.layers.find(({ name }) => name === 'int' || name === 'long');
   const stored = opened.layers[0]?.name === 'base64' ? data : reader === null ? scalar?.outer : opened.bytes;
+  const decoded = (text ?? decodeUtf8(opened.bytes)).replace(/^\ufeff/, '');
   return {
-    text: (text ?? decodeUtf8(opened.bytes)).replace(/^\ufeff/, ''),
+    text: decoded,
     storedText: stored && decodeUtf8(stored),
+    unescapedText: unescapeValue(decoded)?.text,
     unopened: opened.stopped !== null,
   };
 }

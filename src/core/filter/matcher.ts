@@ -43,7 +43,7 @@ export interface FilterCandidateNode {
    * The znode data as it is stored, before decoding. This is set only if the stored data is also text, such as base64.
    */
   readonly storedText?: string | undefined;
-  /** `text` with the escapes of JSON or properties decoded. Only a search sets it, never a rule or a deletion. */
+  /** `text` with the escapes of JSON or properties decoded. */
   readonly unescapedText?: string | undefined;
   /** The size of the znode data, for sources that provide no stat. */
   readonly bytes?: number | undefined;

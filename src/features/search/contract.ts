@@ -84,8 +84,6 @@ export const searchCommands = {
       filter: v.string(),
       zoneMinutes: v.number(),
       withPreview: v.optional(v.boolean()),
-      /** Whether to search the unescaped text of JSON and properties too. */
-      unescape: v.optional(v.boolean()),
       /** Whether to return the paths of all visited znodes, as `PackedPaths`. */
       withPaths: v.optional(v.boolean()),
     }),

@@ -249,28 +249,31 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit 
     });
   });
 
-  test('find and grep match escaped text only with --unescape, and --where never does', async () => {
+  test('find and grep match escaped text unless --no-unescape is given, and --where selects the same', async () => {
     const { connectString } = group;
     await kazoo.create('/escaped');
     await kazoo.create('/escaped/a', ORDINARY_VALUES['/config/orders/stored.properties']);
     await kazoo.create('/escaped/b', 'replica=db7:3306');
+    await kazoo.create('/escaped/c', 'replica=db8\\:3306');
     const find = (...args: string[]) => runCli('find', connectString, '/escaped', ...args);
-    const plain = { code: 0, out: '/escaped/b\n', err: expect.stringContaining('--unescape would also find 1 znode') };
-    const unescaped = { code: 0, out: '/escaped/a\n/escaped/b\n', err: '' };
-    expect(await find('value db7:3306')).toEqual(plain);
-    expect(await find('value db7:3306', '--quiet')).toEqual({ ...plain, err: '' });
-    expect(await find('value db7:3306', '--unescape')).toEqual(unescaped);
-    expect(await find('not value db7:3306')).toEqual({
-      code: 0,
-      out: '/escaped\n/escaped/a\n',
-      err: expect.stringContaining('--unescape would exclude 1 znode'),
-    });
-    expect(JSON.parse((await find('value 订单 or size > 20', '--json')).out)).toMatchObject({ excerpt: null });
     const grep = (...args: string[]) => runCli('sh', connectString, 'grep', ...args, '/escaped', 'db7:3306', 'false');
-    expect(await grep()).toEqual(plain);
-    expect(await grep('--unescape')).toEqual(unescaped);
-    await runCli('delete', connectString, '/escaped', '--where', 'value db7:3306', '--yes');
-    expect(await kazoo.run('result = zk.get_children("/escaped")')).toEqual(['a']);
+    const deleteWhere = async (filter: string) => {
+      await runCli('delete', connectString, '/escaped', '--where', filter, '--yes');
+      return kazoo.run('result = sorted(zk.get_children("/escaped"))');
+    };
+    const stored = { code: 0, out: '/escaped/b\n', err: '' };
+    const both = { code: 0, out: '/escaped/a\n/escaped/b\n', err: '' };
+
+    expect(await find('value db7:3306')).toEqual(both);
+    expect(await find('value db7:3306', '--unescape')).toEqual(both);
+    expect(await find('value db7:3306', '--no-unescape')).toEqual(stored);
+    expect((await find('not value db7:3306')).out).toBe('/escaped\n/escaped/c\n');
+    expect(await grep()).toEqual(both);
+    expect(await grep('--unescape')).toEqual(both);
+    expect(await grep('--no-unescape')).toEqual(stored);
+
+    expect(await deleteWhere('not value "db7:3306"')).toEqual(['a', 'b']);
+    expect(await deleteWhere('value "db7\\:3306"')).toEqual(['b']);
   });
 
   test('find and du work on an export file as on a live ensemble', async () => {

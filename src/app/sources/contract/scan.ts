@@ -24,10 +24,6 @@ export const SubtreeScanCounters = v.object({
   hashHidden: v.optional(v.object({ count: CountSchema, path: v.string() })),
   /** The znodes that were skipped because their data may have a field that the filter names, but was not parsed. */
   unparsed: v.optional(v.object({ count: CountSchema, path: v.string() })),
-  /** The number of znodes that match only if the unescaped text of JSON and properties is searched too. */
-  addedByUnescape: v.optional(CountSchema),
-  /** The number of znodes that a negated condition excludes only in that case. */
-  removedByUnescape: v.optional(CountSchema),
 });
 export type SubtreeScanCounters = v.InferOutput<typeof SubtreeScanCounters>;
 

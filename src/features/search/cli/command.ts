@@ -114,7 +114,8 @@ function addFindCommand(program: Command, positionals: string, finish: FinishCom
     );
   for (const [flags, help, filterArgs] of CLI_FILTER_OPTION_DEFINITIONS)
     find.option(flags, help, (text: string) => filters.push(filterArgs(text)));
-  find.option('--unescape', 'also match the unescaped text of JSON and properties data');
+  find.option('--unescape', 'also match the unescaped text of JSON and properties data (default)');
+  find.option('--no-unescape', 'match only the stored spelling, such as \\: for a colon');
   find.option('--limit <count>', 'stop after this number of matches', createIntegerParser(1));
   addHelpExamples(find, [
     ['Find the znodes under /config whose data contains db-7', 'zooscope find zk-1:2181 /config --value db-7'],
@@ -124,7 +125,7 @@ function addFindCommand(program: Command, positionals: string, finish: FinishCom
     verb: 'find',
     filters: [...filters, joinFilterArguments(filterArgs)],
     limit: find.opts<{ limit?: number }>().limit ?? Infinity,
-    unescape: find.opts<{ unescape?: true }>().unescape ?? false,
+    unescape: find.opts<{ unescape?: boolean }>().unescape ?? true,
   }));
 }
 

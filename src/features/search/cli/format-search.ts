@@ -147,13 +147,6 @@ export function formatNoMatchesNote(filter: NodeFilter, { nodes }: SubtreeScanCo
   return `${note}. To search YAML and properties as well as JSON, use "field" instead of "value"\n`;
 }
 
-/** Says how `--unescape` would change the results. */
-export function formatUnescapeNotes({ addedByUnescape, removedByUnescape }: SubtreeScanCounters): string {
-  const formatNote = (effect: string, count = 0): string =>
-    count === 0 ? '' : `--unescape would ${effect} ${formatNodeCount(count)} with escaped text in JSON or properties\n`;
-  return formatNote('also find', addedByUnescape) + formatNote('exclude', removedByUnescape);
-}
-
 export const formatUnreadableNodesNote = ({ unreadable, unreadablePaths }: SubtreeScanCounters): string =>
   unreadable === 0
     ? ''

@@ -46,7 +46,6 @@ import {
   formatSkippedNodeNotes,
   formatSpaceReport,
   formatSpaceUsageFootnotes,
-  formatUnescapeNotes,
   formatUnreadableNodesNote,
 } from './format-search.ts';
 import { describeMissingZnode, type ErrorReporter } from '#app/shared/cli/report-error.ts';
@@ -190,12 +189,11 @@ async function scanAndPrint(
       if (counts.found >= task.limit) control.cancel();
     };
     await findMatchingNodes(context, filter, filterContext, onHit, {
-      unescape: task.unescape ? 'match' : 'count',
+      unescape: task.unescape,
       mayStopEarly: task.limit !== Infinity,
     });
     stderr(formatSkippedNodeNotes(counts));
     if (counts.found === 0 && !hasUndecidedNodes(counts) && !quiet) stderr(formatNoMatchesNote(filter, counts));
-    if (!task.unescape && !quiet) stderr(formatUnescapeNotes(counts));
   } else {
     const report = await (task.sample
       ? estimateSpaceUsage(context, path, cryptoRandomGenerator, task.depth, HUGE_LIST_CHILDREN)

@@ -31,7 +31,7 @@ import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import { recordUnreadablePath, scanSubtree, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import type { FilterPreviewCollector } from '#core/filter/preview.ts';
 import type { TextRange } from '#core/filter/text-pattern.ts';
-import { unescapeValue, type UnescapedValue } from '../core/unescape.ts';
+import { unescapeValue } from '#core/filter/unescape.ts';
 
 /** The maximum length of each part of an excerpt: the match, and the text before and after it. */
 const MAX_EXCERPT_LENGTH = 160;
@@ -42,11 +42,8 @@ interface FindOptions {
   readonly preview?: FilterPreviewCollector | undefined;
   /** Receives the path of every visited znode, whether or not it matches. */
   readonly paths?: PathPacker | undefined;
-  /**
-   * `match` also searches the unescaped text of JSON and properties, and counts the results that this changes. `count`
-   * only counts them.
-   */
-  readonly unescape?: 'match' | 'count' | undefined;
+  /** False if `value` must match only the stored spelling of JSON and properties. */
+  readonly unescape?: boolean;
 }
 
 interface RunningSearch extends FindOptions {
@@ -68,7 +65,7 @@ export async function findMatchingNodes(
   filter: NodeFilter,
   filterContext: FilterEvaluationContext,
   onHit: (hit: SearchHit) => void,
-  { preview, paths, unescape, mayStopEarly }: FindOptions = {},
+  { preview, paths, unescape = true, mayStopEarly }: FindOptions = {},
 ): Promise<void> {
   const { source, counts } = context;
   const conditions = listFilterConditions(filter);
@@ -91,7 +88,7 @@ export async function findMatchingNodes(
     onHit,
     preview,
     paths,
-    unescape: conditions.some(({ on }) => on === 'value') ? unescape : undefined,
+    unescape,
   };
   const isSliced = hasExpressions(filter) || fieldMatcher !== undefined;
   await scanSubtree(
@@ -138,17 +135,8 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
     counts.values++;
     const { unopened, ...texts } = extractFilterTexts(entry.data);
     if (unopened) counts.unopened = countSkipped(counts.unopened, path);
-    node = { ...node, ...texts };
+    node = { ...node, ...texts, unescapedText: unescape ? texts.unescapedText : undefined };
     verdict = yield* evaluateFilterInSteps(filter, node, filterContext);
-  }
-
-  const unescaped = unescape !== undefined && node.text !== null ? unescapeValue(node.text) : null;
-  if (unescaped !== null) {
-    const unescapedNode = { ...node, unescapedText: unescaped.text };
-    const unescapedVerdict = yield* evaluateFilterInSteps(filter, unescapedNode, filterContext);
-    const counter = verdict === true ? 'removedByUnescape' : 'addedByUnescape';
-    if ((unescapedVerdict === true) !== (verdict === true)) counts[counter] = (counts[counter] ?? 0) + 1;
-    if (unescape === 'match') [node, verdict] = [unescapedNode, unescapedVerdict];
   }
 
   const cause = verdict === null ? yield* findUndecidedCause(search, node) : undefined;
@@ -159,7 +147,7 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
   search.preview?.add(path, verdict === true ? 'selected' : 'kept');
   if (verdict !== true) return;
 
-  const excerpt = yield* findExcerpt(search, node, unescape === 'match' ? unescaped : null);
+  const excerpt = yield* findExcerpt(search, node);
   counts.found++;
   search.onHit({ path, stat: node.stat, excerpt });
 }
@@ -178,15 +166,16 @@ function* findUndecidedCause(
 function* findExcerpt(
   { filter, filterContext }: RunningSearch,
   node: FilterCandidateNode,
-  unescaped: UnescapedValue | null,
 ): TimeSlicedTask<SearchHit['excerpt']> {
   for (const text of [node.text, node.storedText].filter((each) => typeof each === 'string')) {
     const range = yield* findValueMatchRange(filter, text, filterContext.fieldMatcher);
     if (range !== null) return buildExcerpt(text, range);
   }
-  if (unescaped === null) return null;
-  const range = yield* findValueMatchRange(filter, unescaped.text);
-  return range && buildExcerpt(...unescaped.toExcerptSource(range));
+  if (node.text === null || node.unescapedText === undefined) return null;
+
+  const range = yield* findValueMatchRange(filter, node.unescapedText);
+  const source = range && unescapeValue(node.text)?.toExcerptSource(range);
+  return source ? buildExcerpt(...source) : null;
 }
 
 function buildExcerpt(text: string, range: TextRange): SearchHit['excerpt'] {

@@ -103,11 +103,7 @@ export class TreeScanService {
                 ? new FilterPreviewCollector(params.filter, getFilterRootPath(filter), time)
                 : undefined;
             const paths = params.withPaths === true ? new PathPacker() : undefined;
-            await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, {
-              preview: collector,
-              paths,
-              unescape: params.unescape === true ? 'match' : undefined,
-            });
+            await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, { preview: collector, paths });
             return {
               ...context.counts,
               ...(collector && { filterPreview: collector.preview }),

@@ -123,10 +123,6 @@ const noneText = computed(() => {
   return t(byValue.value ? 'search.noValueText' : 'search.noneText');
 });
 const valueSearchFilter = computed(() => executedFilter.value && suggestBroaderFilter(executedFilter.value));
-/** How unescaping has changed the results. A deletion job does not unescape, so it would select other znodes. */
-const unescapeEffects = computed(() =>
-  (['addedByUnescape', 'removedByUnescape'] as const).filter((key) => state.counts[key] !== undefined),
-);
 /** A filter that is probably mistyped must not select znodes for these. */
 const WRITE_ACTIONS = ['changeValues', 'changeAcls', 'deleteNode'];
 const selectionActions = computed(() =>
@@ -167,18 +163,18 @@ const exportMenuItems = computed(() => [
   },
 ]);
 
-function start(filterText = scopedInput.value, unescape = true): void {
+function start(filterText = scopedInput.value): void {
   search.typed = filterText;
   selection.value = EMPTY_ROW_SELECTION;
   lastWriteBeforeSearch.value = history.newest;
   if (filterText.trim() === '') walk.stop('idle');
-  else if (parsedInput.value.filter !== null) void runSearch(connectionId, cost.value.root, unescape);
+  else if (parsedInput.value.filter !== null) void runSearch(connectionId, cost.value.root);
 }
 
 // Repeat the search so that it does not show the replaced text. On a production connection, or after a stopped scan,
 // the user decides whether to cause that load again.
 onSearchResultsEdited(connectionId, () => {
-  if (byValue.value && state.phase === 'done' && !access.value.production) start(search.ran, search.unescape);
+  if (byValue.value && state.phase === 'done' && !access.value.production) start(search.ran);
 });
 
 /** Starts find-and-replace in the selected results, or in all results if none is selected. */
@@ -237,7 +233,7 @@ watch(
           <Button
             v-if="access.capabilities.write"
             :icon="Trash2"
-            :disabled="search.nearMiss !== null || unescapeEffects.length > 0"
+            :disabled="search.nearMiss !== null"
             @click="deleteMatches"
             >{{ t('search.deleteMatches') }}</Button
           >
@@ -282,25 +278,6 @@ watch(
             <FilterMessage :message="search.nearMiss" />
           </FindingRow>
         </ul>
-        <ul v-if="unescapeEffects.length > 0">
-          <FindingRow
-            v-for="key in unescapeEffects"
-            :key="key"
-            severity="info"
-            :title="count(`search.${key}`, state.counts[key] ?? 0)"
-            :text="access.capabilities.write && search.hits.length > 0 ? t(`search.${key}Text`) : undefined"
-            :repair="t('search.withoutUnescape')"
-            @repair="start(search.ran, false)"
-          />
-        </ul>
-        <ul v-if="!search.unescape">
-          <FindingRow
-            severity="info"
-            :title="t('search.notUnescaped')"
-            :repair="t('search.withUnescape')"
-            @repair="start(search.ran)"
-          />
-        </ul>
         <ul v-if="rawFormatNames">
           <FindingRow
             severity="info"
@@ -314,7 +291,7 @@ watch(
             :title="t('search.outdated')"
             :text="t('search.outdatedText')"
             :repair="t('search.again')"
-            @repair="start(search.ran, search.unescape)"
+            @repair="start(search.ran)"
           />
         </ul>
       </template>

@@ -20,7 +20,6 @@ function addRecentSearch(searches: readonly string[], filter: string): string[] 
 async function collectHits(connectionId: string, search: SearchViewState, root: string, filter: string): Promise<void> {
   const zoneMinutes = -new Date().getTimezoneOffset();
   const clock = { nowMs: Date.now(), zoneMinutes };
-  const { unescape } = search;
 
   const miss = findNearMiss(filter, root, clock);
   search.nearMiss = miss && describeNearMiss(miss);
@@ -28,7 +27,7 @@ async function collectHits(connectionId: string, search: SearchViewState, root: 
 
   const lists = usePathListsStore();
   const visitsAll = listWrittenConditions(filter).every(({ node }) => node.on !== 'below' || node.path === root);
-  const options = { filter, zoneMinutes, withPreview: true, unescape };
+  const options = { filter, zoneMinutes, withPreview: true };
   const result = await search.walk.run(
     root,
     (params, signal) => {
@@ -50,10 +49,10 @@ async function collectHits(connectionId: string, search: SearchViewState, root: 
  *
  * @param root The path of the subtree to search, as given in the filter.
  */
-export async function runSearch(connectionId: string, root: string, unescape: boolean): Promise<void> {
+export async function runSearch(connectionId: string, root: string): Promise<void> {
   const { search } = useSearchStore().of(connectionId);
   const filter = search.typed.trim();
-  Object.assign(search, { ran: filter, unescape, hits: [] });
+  Object.assign(search, { ran: filter, hits: [] });
   const workspace = useWorkbenchStore().getWorkspace(connectionId);
   if (workspace !== undefined) workspace.searches = addRecentSearch(workspace.searches, filter);
   await collectHits(connectionId, search, root, filter);

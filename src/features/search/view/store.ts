@@ -23,8 +23,6 @@ export interface SearchViewState {
   scope: 'name' | 'value';
   /** The filter that produced the current hits. */
   ran: string;
-  /** Whether that search also matched the unescaped text of JSON and properties. */
-  unescape: boolean;
   hits: readonly SearchHit[];
   /** Why the hits must not be changed or deleted, or null if the filter has no near miss. */
   nearMiss: KeyedMessage | null;
@@ -58,7 +56,6 @@ function createViewStates(connectionId: string, isProduction: boolean): ViewStat
       typed: '',
       scope: 'name',
       ran: '',
-      unescape: true,
       hits: [],
       nearMiss: null,
       pendingAction: null,

@@ -51,10 +51,10 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.diff':
     'Compares two subtrees. In the output, -- means only in src, ++ means only in dst, and +- means different.',
   'help.find':
-    'Finds znodes under a path, using options or the filter syntax of the Search view. If the filter is a single argument, it is matched against each path as a regular expression.\n  --unescape  also match the unescaped text of JSON and properties\nExample: find /app name *.json value db-7\nExample: find / lock',
+    'Finds znodes under a path, using options or the filter syntax of the Search view. If the filter is a single argument, it is matched against each path as a regular expression.\n  --unescape  also match the unescaped text of JSON and properties (default)\n  --no-unescape  match only the stored spelling\nExample: find /app name *.json value db-7\nExample: find / lock',
   'help.ifind': 'Works like "find", but the regular expression is case-insensitive.',
   'help.grep':
-    'Finds znodes with data that matches a regular expression.\n  -i  ignore case\n  --unescape  also match the unescaped text of JSON and properties',
+    'Finds znodes with data that matches a regular expression.\n  -i  ignore case\n  --unescape  also match the unescaped text of JSON and properties (default)\n  --no-unescape  match only the stored spelling',
   'help.igrep': 'Finds znodes with data that matches a case-insensitive regular expression, like "grep -i".',
   'help.child_matches':
     'Finds znodes that have a child with the given text in its name. If the "inverse" argument is true, finds znodes that have children but no matching child.',

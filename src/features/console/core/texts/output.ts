@@ -167,8 +167,6 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
     '{file} is encoded as UTF-16, which is the default in Windows PowerShell. The bytes are stored unchanged, but most applications expect UTF-8.',
   emptyFile: "{file} is empty, so the znode's data will be empty.",
   noMatch: 'No znodes with matching data were found.',
-  addedByUnescape: '--unescape would also find {count} {count|znode|znodes} with escaped text in JSON or properties.',
-  removedByUnescape: '--unescape would exclude {count} {count|znode|znodes} with escaped text in JSON or properties.',
   unopened:
     'Could not search {count} {count|encoded value|encoded values} (corrupt or too large), starting with {path}.',
   ownerUnknown:

@@ -52,7 +52,7 @@ async function search(
     ...(await findSessionIdsForFilteredHosts(filter, call.session.serverQueries, call.signal)),
   };
 
-  const unescape = call.args.isEnabled('--unescape') ? 'match' : 'count';
+  const unescape = !call.args.isEnabled('--no-unescape');
   const counts = await runConsoleScan(call, (context) =>
     findMatchingNodes(
       context,
@@ -76,8 +76,6 @@ async function search(
   );
 
   const { found, nodes, unopened, unparsed, ownerUnknown, hashHidden } = counts;
-  for (const key of ['addedByUnescape', 'removedByUnescape'] as const)
-    if (unescape === 'count' && counts[key] !== undefined) call.note(key, { count: counts[key] });
   if (unopened !== undefined) call.note('unopened', unopened);
   if (ownerUnknown !== undefined) call.note('ownerUnknown', ownerUnknown);
   if (hashHidden !== undefined) throw createCommandError('hashHidden', hashHidden);
@@ -133,11 +131,11 @@ function childMatches(call: CommandInvocation): Promise<void> {
 }
 
 const findCommand = {
-  usage: `${OPTIONS.map(({ usage }) => usage).join(' ')} [--unescape] [--limit hits] [--rate znodes] [filter...]`,
+  usage: `${OPTIONS.map(({ usage }) => usage).join(' ')} [--unescape] [--no-unescape] [--limit hits] [--rate znodes] [filter...]`,
   run: find,
 };
 const grepCommand = {
-  usage: '[-i] [--unescape] [--limit hits] [--rate znodes] [path] [content]',
+  usage: '[-i] [--unescape] [--no-unescape] [--limit hits] [--rate znodes] [path] [content]',
   older: 'show_matches',
   run: grep,
 };

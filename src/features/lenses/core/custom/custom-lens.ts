@@ -8,6 +8,7 @@ import type { LensTemplate } from '../kit/templates.ts';
 import { selectJsonFields, getJsonFieldText, parseJsonTree, parseJsonPath } from '#core/filter/json-path.ts';
 import { createFieldMatcher } from '#core/filter/field-matcher.ts';
 import { evaluateFilterInSteps } from '#core/filter/matcher.ts';
+import { unescapeValue } from '#core/filter/unescape.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { joinPath } from '#core/model/znode-path.ts';
 import { MAX_BULK_DECODED_VALUE_BYTES } from '#core/values/decode-value.ts';
@@ -146,7 +147,8 @@ class CustomLensEvaluator {
       if (node == null) return null;
       if (where !== undefined) {
         const kind = node.session === null ? 'persistent' : 'ephemeral';
-        const steps = evaluateFilterInSteps(where, { ...node, kind, acl: null }, filterContext);
+        const unescapedText = unescapeValue(node.text)?.text;
+        const steps = evaluateFilterInSteps(where, { ...node, kind, acl: null, unescapedText }, filterContext);
         const { slicer } = tree.reader.source;
         const verdict = slicer === undefined ? runSlicedTaskWithoutPausing(steps) : await slicer.run(steps);
         // Only a `field` term stays undecided here, if the data cannot be parsed.

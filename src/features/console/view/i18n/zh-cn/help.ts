@@ -52,10 +52,10 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.mv': '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点\n  --no-keep-counters  重置顺序计数器',
     'help.diff': '比较两棵子树。输出中，-- 表示仅 src 中存在，++ 表示仅 dst 中存在，+- 表示内容不同。',
     'help.find':
-      '使用选项或“搜索”视图的筛选语法，在子树中查找节点。如果筛选条件只有一个参数，则将其视为正则表达式，用于匹配节点路径。\n  --unescape  同时匹配 JSON 和 properties 反转义后的文本\n示例：find /app name *.json value db-7\n示例：find / lock',
+      '使用选项或“搜索”视图的筛选语法，在子树中查找节点。如果筛选条件只有一个参数，则将其视为正则表达式，用于匹配节点路径。\n  --unescape  同时匹配 JSON 和 properties 反转义后的文本（默认）\n  --no-unescape  仅匹配存储时的写法\n示例：find /app name *.json value db-7\n示例：find / lock',
     'help.ifind': '与“find”相同，但正则表达式不区分大小写。',
     'help.grep':
-      '查找数据与正则表达式匹配的节点。\n  -i  不区分大小写\n  --unescape  同时匹配 JSON 和 properties 反转义后的文本',
+      '查找数据与正则表达式匹配的节点。\n  -i  不区分大小写\n  --unescape  同时匹配 JSON 和 properties 反转义后的文本（默认）\n  --no-unescape  仅匹配存储时的写法',
     'help.igrep': '查找数据与正则表达式匹配的节点，不区分大小写，等同于“grep -i”。',
     'help.child_matches':
       '按子节点名称查找父节点：只要有一个子节点的名称包含指定文本即匹配。inverse 为 true 时，查找有子节点、但子节点名称都不含该文本的父节点。',

@@ -148,8 +148,6 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     utf16File: '{file} 是 UTF-16 编码（Windows PowerShell 的默认编码）。内容将原样写入，但多数应用需要 UTF-8。',
     emptyFile: '{file} 是空文件，节点数据将为空。',
     noMatch: '没有任何节点的数据与条件匹配。',
-    addedByUnescape: '使用 --unescape 还可找到 {count} 个节点，其 JSON 或 properties 数据含有转义文本。',
-    removedByUnescape: '使用 --unescape 将排除 {count} 个节点，其 JSON 或 properties 数据含有转义文本。',
     unopened: '未能搜索 {count} 个节点（例如 {path}），因为其中经过编码的数据已损坏或过大。',
     ownerUnknown: '已跳过 {count} 个节点（例如 {path}），因为在所有服务器上都找不到其所属会话。',
     undoing: '正在撤销“{command}”。',

@@ -110,17 +110,8 @@ export const searchMessages = {
   inValues: 'Search in data',
   failed: 'The search failed',
   more: 'Only the first {n} {n|result is|results are} shown',
-  moreText: 'Narrow the filter, or run zooscope find --unescape to print all results.',
+  moreText: 'Narrow the filter, or run zooscope find to print all results.',
   outdated: 'You have changed znodes since this search',
-  addedByUnescape: '{n} {n|znode matches|znodes match} only after unescaping JSON or properties',
-  addedByUnescapeText:
-    '“Replace” needs the stored spelling, such as \\: for a colon. “Delete matches” does not unescape, so select the results to delete them.',
-  removedByUnescape: '{n} {n|znode is|znodes are} excluded only after unescaping JSON or properties',
-  removedByUnescapeText:
-    '“Delete matches” does not unescape, and would delete more than is listed. Select the results to delete them.',
-  notUnescaped: 'This search did not unescape JSON or properties',
-  withUnescape: 'Search with unescaping',
-  withoutUnescape: 'Search without unescaping',
   rawBytes: 'The search used the raw bytes of values in a custom format',
   rawBytesText: 'Text that only {names} can decode is not found.',
   outdatedText: 'The results may be out of date.',

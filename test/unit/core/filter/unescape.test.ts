@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { toFilterCandidate } from '#core/filter/candidate.ts';
+import { extractFilterTexts, toFilterCandidate } from '#core/filter/candidate.ts';
 import { evaluateFilter } from '#core/filter/matcher.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { createContainsPattern } from '#core/filter/text-pattern.ts';
 import { maskSecretsInText } from '#core/values/secrets.ts';
-import { unescapeValue } from '#features/search/core/unescape.ts';
+import { unescapeValue } from '#core/filter/unescape.ts';
 import { ORDINARY_VALUES } from '#test/support/ordinary-values.ts';
 
 const PROPERTIES = ORDINARY_VALUES['/config/orders/stored.properties'];
@@ -55,9 +55,8 @@ test.each([
   ['value = "a=db7:3306"', true],
   ['value != "a=db7:3306"', false],
   ['value != other', true],
-])('with unescaping, the filter %s gives %s', (filter, expected) => {
-  const text = 'a=db7\\:3306';
-  const node = { ...toFilterCandidate('/a', undefined), text, unescapedText: unescapeValue(text)?.text };
+])('on escaped properties, the filter %s gives %s', (filter, expected) => {
+  const node = { ...toFilterCandidate('/a', undefined), ...extractFilterTexts(Buffer.from('a=db7\\:3306')) };
   const context = { nowMs: 0, zoneMinutes: 0, sessionsOf: new Map() };
   expect(evaluateFilter(parseFilter(filter).filter!, node, context)).toBe(expected);
 });

@@ -1,8 +1,8 @@
-/** Decodes the backslash escapes of JSON and Java properties for a search, in linear time. */
+/** Decodes the backslash escapes of JSON and Java properties for a filter, in linear time. */
 
-import type { TextRange } from '#core/filter/text-pattern.ts';
-import { unescapeProperty } from '#core/values/properties-text.ts';
-import { detectTextKind } from '#core/values/text-kind.ts';
+import { unescapeProperty } from '../values/properties-text.ts';
+import { detectTextKind } from '../values/text-kind.ts';
+import type { TextRange } from './text-pattern.ts';
 
 /** Each match stands for one UTF-16 code unit. */
 const ESCAPE = /\\(?:u[\da-fA-F]{4}|[^u\r\n])/g;
