@@ -12,6 +12,7 @@ import { waitUntilConnected } from './support/workbench.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../out/main/cli.js');
 const PATTERN = String.raw`^\d+\.\d+$`;
+const JSON_TEXT = '{"port": 8080}';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writes in the console', () => {
   const suite = setUpBrowserSuite();
@@ -36,10 +37,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writ
     `create ${root} ${PATTERN}\ncreate ${root}/a it's\ncreate ${root}/b x\ncreate ${root}/c don't\n`;
 
   test('a zkCli script causes warnings by default, which do not affect its output or exit code', async () => {
-    const { code, out, err } = await runBash('zk', zkCliScript('/d'));
+    const { code, out, err } = await runBash('zk', zkCliScript('/d').replace(PATTERN, JSON_TEXT));
     expect([code, out]).toEqual([0, 'Created /d\nCreated /d/a\n']);
     expect(err).toMatch(/^Warning: line 1: .*--zkcli.*\nWarning: line 2: .*3 lines.*--zkcli.*\n$/);
-    expect(await readValue('/d')).toBe(String.raw`^\d+.\d+$`);
+    expect(await readValue('/d')).toBe(JSON_TEXT);
   });
 
   test('with --zkcli, the script stores what zkCli stores', async () => {
@@ -76,16 +77,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writ
     expect(err).not.toContain('write');
   });
 
-  test('the panel warns about a pasted zkCli line, and "quoting zkcli" stores it unchanged', async () => {
+  test('the panel rejects a zkCli line that would lose a backslash, and "quoting zkcli" stores it unchanged', async () => {
     const { page, app } = await suite.open();
     await waitUntilConnected(page);
     await page.keyboard.press('ControlOrMeta+Shift+Y');
     const input = page.getByRole('textbox', { name: 'Command', exact: true });
     await input.fill(`create /panel ${PATTERN}`);
     await input.press('Enter');
-    await page.getByText('zkCli would store different data in /panel').waitFor();
+    await page.getByText('escapes nothing and would be lost').waitFor();
     await page.locator('.prompt .directory').waitFor();
-    await input.fill(`quoting zkcli\nset /panel ${PATTERN}\ncreate /panel/a it's`);
+    await input.fill(`quoting zkcli\ncreate /panel ${PATTERN}\ncreate /panel/a it's`);
     await input.press('Enter');
     await page.getByRole('link', { name: '/panel/a' }).waitFor();
     expect([await readValue('/panel'), await readValue('/panel/a')]).toEqual([PATTERN, "it's"]);

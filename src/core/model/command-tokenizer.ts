@@ -14,6 +14,8 @@ export interface CommandToken {
   readonly plain: boolean;
   /** The token as a Windows file name, in which backslashes are path separators. It is absent if it equals `text`. */
   readonly windowsText?: string;
+  /** The first unquoted escape, such as `\.`, whose character is not special there. `text` lacks its backslash. */
+  readonly needlessEscape?: string;
   readonly start: number;
   readonly end: number;
 }
@@ -30,6 +32,10 @@ const SEPARATOR = /(?:[ \t\r\u00a0\u3000\ufeff]|\\\r?\n)+|#(?=[\s!#\u4e00-\u9fff
 /** Matches text to skip before a command: a comment, or a prompt that was copied from a tutorial. */
 const COMMAND_PREFIX = /#[^\n]*|[$>] |\[zk(?:shell)?: ?[^\]\n]*\]/y;
 const WORD_END = /[ \t\r\n\u00a0]|;(?=\s|$)|$/y;
+/** Matches the escape of a character that is special anywhere in a word, such as a space or a quote. */
+const SPECIAL_ESCAPE = /\\(?:[\s'"\\;]|\$\\?')/y;
+/** At the start of a word, these characters begin a comment, JSON, a file reference, a flag or a shell operator. */
+const SPECIAL_FIRST_ESCAPE = /\\[#{[@|<>&-]/y;
 const ESCAPES: Readonly<Record<string, string>> = {
   n: '\n',
   r: '\r',
@@ -70,6 +76,7 @@ export function tokenizeCommands(text: string): TokenizedCommands {
         start: at,
         end: word.end,
         ...(windowsText !== word.text && { windowsText }),
+        ...(word.needlessEscape !== undefined && { needlessEscape: word.needlessEscape }),
       });
       ({ open, end: at } = word);
     }
@@ -83,17 +90,25 @@ interface TokenFragment {
   readonly open: string | null;
 }
 
-function readWord(text: string, start: number): TokenFragment {
+function readWord(text: string, start: number): TokenFragment & { readonly needlessEscape: string | undefined } {
   let at = findClosingBracketEnd(text, start);
   let word = text.slice(start, at);
-  while (matchLengthAt(WORD_END, text, at) === null) {
+  let open: string | null = null;
+  let needlessEscape: string | undefined;
+  while (open === null && matchLengthAt(WORD_END, text, at) === null) {
     const piece = readFragment(text, at);
+    const isEscape = text[at] === '\\' && piece.end === at + 2;
+    if (isEscape && !escapesSpecialCharacter(text, at, at === start))
+      needlessEscape ??= `\\${String.fromCodePoint(text.codePointAt(at + 1) ?? 0)}`;
     word += piece.text;
-    at = piece.end;
-    if (piece.open !== null) return { ...piece, text: word };
+    ({ open, end: at } = piece);
   }
-  return { text: word, end: at, open: null };
+  return { text: word, end: at, open, needlessEscape };
 }
+
+const escapesSpecialCharacter = (text: string, at: number, startsWord: boolean): boolean =>
+  matchLengthAt(SPECIAL_ESCAPE, text, at) !== null ||
+  (startsWord && matchLengthAt(SPECIAL_FIRST_ESCAPE, text, at) !== null);
 
 /** Matches the prefixes that may precede a file name within a word, as in `@file`, `-o=file` or `file://file`. */
 const BEFORE_FILE_NAME = /^(?:@|[-\w.]+=|[a-z]+:\/\/)?$/;

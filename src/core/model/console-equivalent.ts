@@ -51,10 +51,14 @@ interface CreateCommandOptions {
   readonly acl: readonly Acl[];
   readonly ttlMs?: bigint;
   readonly parents: boolean;
+  /** Whether everyone can read the parent. Only then is the open ACL the console's default. */
+  readonly hasPublicParent?: boolean;
 }
 
 export const consoleCommandFormatters = {
-  create(path: string, data: Uint8Array | null, { mode, acl, ttlMs, parents }: CreateCommandOptions): string {
+  create(path: string, data: Uint8Array | null, options: CreateCommandOptions): string {
+    const { mode, acl, ttlMs, parents, hasPublicParent = false } = options;
+    const isDefaultAcl = hasPublicParent && equalAcls(acl, OPEN_ACL);
     const words = [
       'create',
       parents && '-p',
@@ -62,7 +66,7 @@ export const consoleCommandFormatters = {
       isEphemeralMode(mode) && '-e',
       isContainerMode(mode) && '-c',
       ttlMs !== undefined && `-t ${ttlMs}`,
-      !equalAcls(acl, OPEN_ACL) && `--acl ${formatAclArgument(acl)}`,
+      !isDefaultAcl && `--acl ${formatAclArgument(acl)}`,
       formatPathArgument(path),
       data !== null && formatValueArguments(path, data),
     ];

@@ -142,6 +142,11 @@ export function letsEveryoneDelete(acl: readonly Acl[]): boolean {
   return (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.DELETE) !== 0;
 }
 
+/** Returns whether this ACL lets every client read the znode. */
+export function letsEveryoneRead(acl: readonly Acl[]): boolean {
+  return (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.READ) !== 0;
+}
+
 /** The entries that grant only what both ACLs grant. The result may be empty, which is not a valid ACL. */
 export function intersectAcls(first: readonly Acl[], second: readonly Acl[]): Acl[] {
   const entries: Acl[] = [];

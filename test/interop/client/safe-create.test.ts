@@ -181,9 +181,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
   });
 
   describe('in the console', () => {
-    test('create keeps the open default, and warns only below a protected parent', async () => {
-      expect((await bob.type('create /own/plain x')).notes).toContain('although /own is protected');
-      expect(await readAcl('/own/plain')).toBe('world,anyone:cdrwa');
+    test('create inherits from a private parent, and asks nothing', async () => {
+      expect((await bob.type('create /own/plain x')).notes).toBe('/own/plain inherits the ACL of /own.');
+      await bob.ok('create /limited/plain x');
+      expect(await readAcl('/own/plain')).toBe('bob:cdrwa');
+      expect(await bob.ok('get /limited/plain')).toEqual(['x']);
       expect((await bob.type('create /unprotected x; create /own/explicit x world:anyone:cdrwa')).notes).toBe('');
     });
 
@@ -195,10 +197,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
     });
 
     test('create -p asks for confirmation if the ACL is masked, and fails if the ACL cannot be read at all', async () => {
-      expect((await bob.type('create -p /shared/p/q x', 'n')).notes).toContain('may lock out other users');
+      expect((await bob.type('create -p /shared/p/q x auth::cdrwa', 'n')).notes).toContain('may lock out other users');
       expect((await admin.type('stat /shared/p')).error).toContain('does not exist');
       const anonymous = openTestConsole(app, await app.open(apache.connectString, { name: 'anonymous' }));
-      expect((await anonymous.type('create -p /drop/p/q x', 'y')).error).toContain('cannot inherit the ACL of /drop');
+      const { error } = await anonymous.type('create -p /drop/p/q x world:anyone:cdrwa', 'y');
+      expect(error).toContain('cannot inherit the ACL of /drop');
     });
 
     test('create -p names the masked administrator who would lose access before it asks', async () => {

@@ -88,12 +88,6 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
     expect((await main.type('cp -f /open /strict --dry-run')).notes).toContain('more permissive on /strict');
   });
 
-  test('cp from a file warns that the new znode is open under a protected parent', async () => {
-    await main.ok('create /protected x ip:127.0.0.0/8:cdrwa');
-    const { notes } = await main.type(`cp file://${import.meta.filename} /protected/new --dry-run`);
-    expect(notes).toContain('/protected is protected');
-  });
-
   test('cp names the source znode whose ACL is masked', async () => {
     await main.ok('create /mask; create /mask/a x world:anyone:r,username_password:ann:pw:cdrwa');
     expect((await main.type('cp /mask/a /maskcp')).error).toContain('cannot read the full ACL of /mask/a');

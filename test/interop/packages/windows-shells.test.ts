@@ -46,7 +46,7 @@ describeWithPrerequisites(['wine'], 'shells on Windows', () => {
     fs.mkdirSync(wine.hostPath(raw`C:\out`));
     fs.writeFileSync(wine.hostPath(raw`C:\out\_16.txt`), '\ufeffx', 'utf16le');
     const result = await runScript(
-      raw`create /a D:\_v`,
+      raw`create /a D:\\_v`,
       raw`get -o C:\out\_v.txt /a`,
       raw`get -o=\\?\C:\out\.unc /a`,
       raw`create /b @C:\out\_v.txt`,
@@ -60,7 +60,7 @@ describeWithPrerequisites(['wine'], 'shells on Windows', () => {
     });
     const files = fs.readdirSync(wine.hostPath(raw`C:\out`)).sort();
     expect(files).toEqual(['#b.jsonl', '(1).txt', '.unc', '_16.txt', '_v.txt']);
-    expect(fs.readFileSync(wine.hostPath(raw`C:\out\(1).txt`), 'utf8')).toBe('D:_v');
+    expect(fs.readFileSync(wine.hostPath(raw`C:\out\(1).txt`), 'utf8')).toBe(raw`D:\_v`);
   });
 
   test('the server explains single backslashes in dataDir, and creates no directory', async () => {

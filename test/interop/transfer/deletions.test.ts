@@ -157,9 +157,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
     ]);
   });
 
-  test('a scripted set warns about a lost format, and its dry run masks secrets', async () => {
+  test('a scripted set with --yes warns about a lost format, and its dry run masks secrets', async () => {
     await fixture.client.multi([Op.create('/zipped', gzipSync('old')), Op.create('/password', toUtf8Bytes('hunter2'))]);
-    expect((await runShell('zooscope set $ZK /zipped new')).stderr).toContain('is encoded as gzip');
+    expect((await runShell('zooscope set $ZK /zipped new --yes')).stderr).toContain('is encoded as gzip');
     expect(await read('/zipped')).toBe('new');
     const { stdout, stderr } = await runShell('zooscope set $ZK /password hunter3 --dry-run');
     expect(stdout + stderr).toContain('- ••••••\n+ ••••••\n');

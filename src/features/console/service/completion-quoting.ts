@@ -27,8 +27,8 @@ function quoteSuffix({ text, open, quoting }: PartlyTypedArgument, rest: string)
   // An open single quote belongs to either '…' or $'…'. The two forms escape characters differently, so return one
   // candidate for each form.
   if (open === "'") return [`${rest.replaceAll("'", "'\\''")}'`, `${rest.replace(/['\\]/g, '\\$&')}'`];
-  const escaped = rest.replace(/[ '";#{[]|\\(?!u[\da-f]{4})/g, '\\$&');
-  return [text === '' ? escaped.replace(/^[-@|<>&]/, '\\$&') : escaped];
+  const escaped = rest.replace(/[ '";]|\\(?!u[\da-f]{4})/g, '\\$&');
+  return [text === '' ? escaped.replace(/^[-@|<>&#{[]/, '\\$&') : escaped];
 }
 
 function parsesAs(spelling: string, candidate: string, quoting: QuotingMode): boolean {

@@ -9,7 +9,8 @@ import { decodeWithFormat, encodeWithFormat, type FormatContext } from '#app/val
 import { createCommandError, createUsageError } from './console-error.ts';
 import type { CommandInvocation } from './invocation.ts';
 import { confirmWrite } from './writing/confirm-write.ts';
-import { printLineDiff, type DecodedWrite } from './writing/single-node.ts';
+import type { DecodedWrite } from './writing/review-value.ts';
+import { printLineDiff } from './writing/single-node.ts';
 
 async function findFormat(call: CommandInvocation, path: string): Promise<FormatContext> {
   const name = call.args.text('--format');
@@ -57,9 +58,8 @@ export async function encodeWithNamedFormat(
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       if (call.args.isEnabled('--strict')) throw createCommandError('undecodableValue', { path, name });
-      call.warn('notInFormat', { path, name });
       return null;
     }
   };
-  return { data, decoded: { data: decoded, decodeStored } };
+  return { data, decoded: { formatName: name, data: decoded, decodeStored } };
 }

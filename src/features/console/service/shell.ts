@@ -18,6 +18,7 @@ import { getConsoleCommand, formatUsageLine } from './commands/registry.ts';
 import { ConsoleCompleter } from './completer.ts';
 import { ConsoleError, describeCommandError, createUsageError, type CommandOutcome } from './console-error.ts';
 import { CommandInvocation, type CommandInterpreter, type ConsoleCommandRunOptions } from './invocation.ts';
+import { throwIfBackslashIsLost } from './lost-backslashes.ts';
 import type { ConsolePlatformDeps, ConsoleOutput } from './ports.ts';
 import { tokenizeCommandsWithQuotingMode } from './quoting.ts';
 import { ConsoleShellState } from './shell-state.ts';
@@ -99,6 +100,7 @@ export class ConsoleShell implements CommandInterpreter {
     const differenceAt = new Map(differences.map((difference) => [difference.start, difference]));
     for (const tokens of commands) {
       if (tokens.length === 0 || this.state.ended) continue;
+      throwIfBackslashIsLost(this.state, tokens);
       const difference = differenceAt.get(tokens[0]?.start ?? -1);
       if (difference !== undefined) this.#warnOfDifference(difference, firstLine);
       await this.runCommand(tokens, scope);

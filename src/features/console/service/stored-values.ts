@@ -117,30 +117,54 @@ function findEncodingLayers(data: Uint8Array | null): DetectedValueLayer[] {
   );
 }
 
-/**
- * Names the format of the value `before`, such as gzip or Java serialization, if `after` does not have that format.
- * `canEncode` says whether `set --encode` can produce it.
- */
-export function findLostFormat(
-  before: Uint8Array | null,
-  after: Uint8Array | null,
-): { readonly layers: string; readonly canEncode: boolean } | null {
+/** Whether the data is text in UTF-8 or UTF-16, as a user or an editor writes it. */
+export const isUnencodedText = (data: Uint8Array): boolean =>
+  isPlainText(data) || decodeValueLayers(data).layers[0]?.name.startsWith('utf-16') === true;
+
+interface LostFormat {
+  readonly layers: string;
+  /** Whether `set --encode` can produce the format. */
+  readonly canEncode: boolean;
+  /** False if what is lost was only guessed from the bytes, as base64, GBK and protobuf are. */
+  readonly isEvident: boolean;
+}
+
+/** Names the format of the value `before`, such as gzip or Java serialization, if `after` does not have that format. */
+export function findLostFormat(before: Uint8Array | null, after: Uint8Array | null): LostFormat | null {
   if (before === null || after === null) return null;
   const stored = decodeValueAsText(before);
   const layers = describeFormat(stored);
-  if (layers === '' || layers === describeFormat(decodeValueAsText(after))) return null;
+  if (layers === '') return null;
+  const written = decodeValueAsText(after);
+  if (layers === describeFormat(written)) return null;
   // Plain text can be valid in a binary format by accident: `true` is also a 32-bit integer.
   const becomesPlainText = isPlainText(after) && !isPlainText(before);
   if (!becomesPlainText && decodesLike(stored, after)) return null;
-  return { layers, canEncode: stored.text !== null && stored.reader === null };
+
+  const kept = listEvidentFormats(written);
+  const isEvident = listEvidentFormats(stored).some((label) => !kept.includes(label));
+  return { layers, canEncode: stored.text !== null && stored.reader === null, isEvident };
 }
+
+/** Returns the labels of a value's compression, and of its formats that have a header. */
+function listEvidentFormats({ opened }: DecodedValueText): string[] {
+  const layers = opened.layers.filter(({ name, outer }) => {
+    const { kind, isLikely } = VALUE_LAYER_CODECS[name];
+    return kind === 'packing' ? name !== 'base64' : isLikely?.(outer) === true;
+  });
+  const labels = layers.map(({ name }) => VALUE_LAYER_CODECS[name].label);
+  const innermost = findFormatByMagic(opened);
+  return innermost === undefined ? labels : [...labels, innermost];
+}
+
+/** Names the format of the bytes that remain inside all decoded layers. */
+const findFormatByMagic = ({ stopped, bytes }: DecodedValueText['opened']): string | undefined =>
+  stopped?.form ?? Object.values(BINARY_FORMAT_READERS).find((reader) => reader.hasMagic?.(bytes))?.label;
 
 /** Includes a format that is known by its magic number, but whose content is damaged or too large to decode. */
 function describeFormat({ labels, text, opened }: DecodedValueText): string {
   if (text !== null) return formatLayerChain(labels);
-  const undecoded =
-    opened.stopped?.form ??
-    Object.values(BINARY_FORMAT_READERS).find((reader) => reader.hasMagic?.(opened.bytes))?.label;
+  const undecoded = findFormatByMagic(opened);
   return formatLayerChain(undecoded === undefined ? labels : [...labels, undecoded]);
 }
 

@@ -1,6 +1,7 @@
 /** Validates ACL entries while they are edited, to catch entries that a server would reject. */
 
 import { equalIds, type Acl, type Id } from '#core/model/acl.ts';
+import { isHashedDigestId } from '#core/model/digest-id.ts';
 
 export const ACL_SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 
@@ -53,12 +54,6 @@ export function hasBlockingAclProblem(
 }
 
 /**
- * Matches Base64. A hash from DigestAuthenticationProvider.digestAlg has between 16 bytes (MD5) and 64 bytes (SHA-512).
- */
-const HASH = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
-const HASH_LENGTHS: ReadonlySet<number> = new Set([24, 28, 40, 44, 64, 88]);
-
-/**
  * Returns the user and password if a digest ID contains a plaintext password instead of a hash. Otherwise returns null.
  */
 export function findPlaintextDigestPassword({
@@ -67,7 +62,7 @@ export function findPlaintextDigestPassword({
 }: Id): { readonly user: string; readonly password: string } | null {
   const [, user, password] = (scheme === 'digest' ? /^([^:]+):(.+)$/s.exec(id) : null) ?? [];
   if (user === undefined || password === undefined || password === 'x') return null;
-  return HASH_LENGTHS.has(password.length) && HASH.test(password) ? null : { user, password };
+  return isHashedDigestId(id) ? null : { user, password };
 }
 
 /**

@@ -66,7 +66,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   x509NeedsFile:
     'No certificate will match this x509 entry. To see the form that the server compares, connect with the certificate and run "whoami".',
   digestIsNoHash:
-    'This digest entry appears to contain a password instead of a hash, so no client will match the entry. To let the console compute the hash, use username_password:USER:PASSWORD:cdrwa.',
+    'The ID of a digest entry must be USER:HASH, with the hash in Base64. No client would match this one, so nothing was written. To let the console compute the hash from a password, use username_password:USER:PASSWORD:cdrwa.',
   locksOut: "This ACL removes your session's ADMIN permission, so you will not be able to change the ACL again.",
   notBase64: 'The data is not valid Base64, which the -b option requires.',
   valueTooLarge: 'The data would exceed the jute.maxbuffer limit of {most} {most|byte|bytes}.',
@@ -103,6 +103,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   askName: '{ensemble} is a production ensemble. Type "{path}" to confirm:',
   declined: 'Nothing was written.',
   notConfirmed: 'Nothing was written. This command requires confirmation, so add --yes to run it non-interactively.',
+  valueNotConfirmed: '{problems} Nothing was written. To store this data anyway, add --yes.',
   dryRun: 'Dry run: nothing was written.',
   willCreate: 'This will create {path}.',
   willSet: 'This will update {path} if its version is still {version}.',
@@ -129,12 +130,12 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   formatAddsNewline: 'After the format {name} has encoded and decoded the data, it has an additional final newline.',
   willWriteChanged: 'This writes the changed data to {path}.',
   notInFormat:
-    'The format {name} cannot decode the current data of {path}. The key or the format may be wrong. Use --strict to refuse such a write.',
+    'The format {name} cannot decode the current data of {path}. The key or the name after --format may be wrong.',
   undecodableValue:
-    'The format {name} cannot decode the current data of {path}, so nothing was written. The key or the format may be wrong. To replace the data anyway, omit --strict.',
+    'The format {name} cannot decode the current data of {path}, so nothing was written. The key or the format may be wrong. To replace the data anyway, use --yes instead of --strict.',
   strictNeedsFormat: '--strict requires --format.',
   bypassesFormat:
-    '{path} uses the custom format {name}, but this data would be stored as it is. To encode it, use "set --format".',
+    '{path} uses the custom format {name}, but this data would be stored as it is. To encode it, use "set --format", with -p for a new znode.',
   formatsUnknown:
     'The custom formats could not be read, so it is unknown whether {path} uses one. This data would be stored as it is. Run "zooscope formats list" to see why.',
   losesLayers:

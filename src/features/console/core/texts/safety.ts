@@ -5,7 +5,7 @@
 
 export const CONSOLE_SAFETY_TEXTS_EN = {
   'help.quoting':
-    'Shows or sets how lines are split into arguments.\n  default  use shell rules, and warn when zkCli would differ\n  shell    use shell rules without warnings\n  zkcli    use the same rules as zkCli',
+    'Shows or sets how lines are split into arguments.\n  default  use shell rules, warn when zkCli would differ, and reject a backslash that escapes nothing\n  shell    use shell rules without these checks\n  zkcli    use the same rules as zkCli',
   zkcliValue:
     'zkCli would store different data in {path} ({theirs} {theirs|byte|bytes} instead of {ours} {ours|byte|bytes}).',
   zkcliLines:
@@ -14,6 +14,8 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   zkcliWarning: 'Warning: {difference} To use zkCli\'s quoting rules, pass --zkcli or type "quoting zkcli".',
   zkcliWarningAtLine:
     'Warning: line {line}: {difference} To use zkCli\'s quoting rules, pass --zkcli or start the script with "quoting zkcli". To hide this warning, use "quoting shell".',
+  lostBackslash:
+    'The backslash in {escape} escapes nothing and would be lost, so the command was not run. To keep it, put the argument in single quotes, or use zkCli\'s rules with --zkcli or "quoting zkcli". To drop it as a shell does, use "quoting shell".',
   zkcliIgnored:
     'Warning: "{command}" ignores {count} {count|extra argument|extra arguments}, as zkCli does. Put quotes around a value that contains spaces.',
   badJsonPath:
@@ -38,7 +40,10 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The stored data is encoded as {layers}. It was decoded for editing and will be encoded again when you save.',
   lineEndingsChanged: 'The editor changed the line endings of {path}.',
   openUnderProtected:
-    'Warning: {path} gets the default ACL world:anyone:cdrwa, although {parent} is protected. ACLs are not inherited. Use --acl to restrict access to the new znode.',
+    'Warning: {path} gets the default ACL world:anyone:cdrwa, although {parent} is protected. Only an ACL that restricts reading is inherited. Use --acl to restrict access to the new znode.',
+  inheritsAcl: '{path} inherits the ACL of {parent}.',
+  aclHidden:
+    '{path} was not created, because {parent} is private and this session cannot read the full ACL to inherit. Authenticate as a user with ADMIN permission on that znode, or state an ACL with "create --acl", such as auth::cdrwa for your own login.',
   parentsAcl: 'The new parent znodes get the ACL {acl}.',
   parentsStayOpen:
     'Warning: the ACL of the new parent znodes allows other clients to delete {path}, even though that znode has a more restrictive ACL.',

@@ -3,6 +3,7 @@
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { dropAuthId, formatAcl, formatPerms, hasMaskedDigest, parseAcl, type Acl, type Id } from '#core/model/acl.ts';
 import { looksLikeTwoAclEntries, splitAclEntries } from '#core/model/acl-argument.ts';
+import { isHashedDigestId } from '#core/model/digest-id.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { computeDigestId } from '#app/shared/service/znodes/digest.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
@@ -36,7 +37,8 @@ export async function parseAclArgument(call: CommandInvocation, text: string): P
     acl.push(entry.id.scheme === 'username_password' ? { ...entry, id: await digestOf(call, entry.id.id) } : entry);
   }
   if (hasMaskedDigest(acl)) throw createUsageError('maskedAcl');
-  if (acl.some(({ id }) => id.scheme === 'digest' && !/:[A-Za-z\d+/]{27,}=*$/.test(id.id))) call.note('digestIsNoHash');
+  if (acl.some(({ id }) => id.scheme === 'digest' && !isHashedDigestId(id.id)))
+    throw createUsageError('digestIsNoHash');
   for (const { id } of acl) {
     const advice = id.scheme === 'x509' ? adviseOnX509Id(id.id) : null;
     if (advice?.neverMatches !== true) continue;

@@ -7,7 +7,6 @@ import { EMPTY_BYTES } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { createGlobPattern, decodeUnicodeEscapesInGlob } from '#core/filter/text-pattern.ts';
-import { OPEN_ACL } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
@@ -216,11 +215,7 @@ async function copyValue(
     throw createUsageError('oneValueInFile');
   const data = await machine.readFile(from.file, call.session.source.juteMaxBuffer);
   if (overwrite) return setValueOrCreateZnode(call, to.path, data);
-  return createSingleNode(
-    call,
-    { path: to.path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true },
-    true,
-  );
+  return createSingleNode(call, { path: to.path, data, mode: CreateMode.PERSISTENT, acl: null }, true);
 }
 
 /** These flags mean the same as in `zooscope import`. */

@@ -1,17 +1,22 @@
 /** The `txn` command, which sends several writes as one `multi` request. */
 
-import { CreateMode } from '#core/model/create-mode.ts';
+import { CreateMode, isSequentialMode } from '#core/model/create-mode.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { KeeperError } from '#core/model/errors.ts';
 import { createUsageError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
+import { throwIfBackslashIsLost } from '../lost-backslashes.ts';
 import { tokenizeCommandsWithQuotingMode } from '../quoting.ts';
+import { chooseDefaultAcl, getParentOfNewZnode, readAncestor } from '../writing/default-acl.ts';
 import { confirmAndApplyChange, expectTypedVersion } from '../writing/recorded-writes.ts';
-import { parseCreateArguments, readValueArgument, readVersionArgument, warnIfDefaultAclIsOpen } from './writing.ts';
-import type { ChangeOperation } from '#app/writes/service/change.ts';
+import { parseCreateArguments, readValueArgument, readVersionArgument, type ParsedCreateArguments } from './writing.ts';
+import type { NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
+import type { ChangeOperation, VersionedOperation } from '#app/writes/service/change.ts';
 
-async function parseOperation(subcommand: CommandInvocation): Promise<ChangeOperation> {
+type ParsedOperation = VersionedOperation | (ParsedCreateArguments & { readonly action: 'create' });
+
+async function parseOperation(subcommand: CommandInvocation): Promise<ParsedOperation> {
   const { name, args } = subcommand;
   if (
     !['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) ||
@@ -20,15 +25,13 @@ async function parseOperation(subcommand: CommandInvocation): Promise<ChangeOper
   )
     throw createUsageError('notInTxn');
   if (name === 'create') {
-    const node = await parseCreateArguments(subcommand);
-    const { path, data, mode, acl } = node;
+    const { path, data, mode, acl } = await parseCreateArguments(subcommand);
     if (
       mode === CreateMode.CONTAINER ||
       mode === CreateMode.PERSISTENT_WITH_TTL ||
       mode === CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL
     )
       throw createUsageError('notInTxn');
-    await warnIfDefaultAclIsOpen(subcommand, node);
     return { action: 'create', path, data, mode, acl };
   }
   // Inside a `txn`, zk_shell's syntax is `rm PATH [VERSION]`. So a second path argument is parsed as the version.
@@ -41,15 +44,47 @@ async function parseOperation(subcommand: CommandInvocation): Promise<ChangeOper
   return { action: name === 'check' ? name : 'delete', path, expected };
 }
 
+/** Reads the parents of the creates that state no ACL, except those that the transaction has created by then. */
+async function readExistingParents(call: CommandInvocation, operations: readonly ParsedOperation[]) {
+  const created = new Set<string>();
+  const parents = new Set<string>();
+  for (const operation of operations) {
+    if (operation.action !== 'create') continue;
+    const parent = getParentOfNewZnode(operation.path);
+    if (operation.acl === null && !created.has(parent)) parents.add(parent);
+    if (!isSequentialMode(operation.mode)) created.add(operation.path);
+  }
+
+  const readEntry = async (parent: string) => [parent, await readAncestor(call, parent)] as const;
+  return new Map(await call.client.scheduler.map([...parents], call.signal, readEntry));
+}
+
+/** Gives each create without an ACL the default for its parent, which an earlier operation may have created. */
+async function addDefaultAcls(call: CommandInvocation, parsed: readonly ParsedOperation[]): Promise<ChangeOperation[]> {
+  const parents = new Map<string, Pick<NearestAncestor, 'path' | 'acl'>>(await readExistingParents(call, parsed));
+  return parsed.map((operation) => {
+    if (operation.action !== 'create') return operation;
+    const { path, mode } = operation;
+    const parent = parents.get(getParentOfNewZnode(path)) ?? { path: getParentOfNewZnode(path), acl: null };
+    const acl = operation.acl ?? chooseDefaultAcl(call, path, parent);
+    if (!isSequentialMode(mode)) parents.set(path, { path, acl });
+    return { ...operation, acl };
+  });
+}
+
 async function txn(call: CommandInvocation): Promise<void> {
-  const operations: ChangeOperation[] = [];
+  const parsed: ParsedOperation[] = [];
   const texts = call.args.texts('command');
   for (const { commands, open } of texts.map((text) => tokenizeCommandsWithQuotingMode(text, call.state.quoting))) {
     if (open !== null) throw createUsageError('unclosed', { quote: open });
-    for (const words of commands)
-      if (words.length > 0) operations.push(await parseOperation(await call.shell.prepare(words, call.scope)));
+    for (const words of commands.filter(({ length }) => length > 0)) {
+      throwIfBackslashIsLost(call.state, words);
+      parsed.push(await parseOperation(await call.shell.prepare(words, call.scope)));
+    }
   }
-  if (operations.length === 0) throw createUsageError('notInTxn');
+  if (parsed.length === 0) throw createUsageError('notInTxn');
+
+  const operations = await addDefaultAcls(call, parsed);
   const what = call.text('willTxn', { count: operations.length });
   const { paths } = await confirmAndApplyChange(call, { operations, label: { kind: 'transfer' } }, what);
   for (const [index, path] of paths.entries()) {

@@ -5,17 +5,15 @@ import { prefixMessage } from '#core/base/keyed-message.ts';
 import { decodeUtf8Strict, encodeUtf8 } from '#core/base/utf8.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { fileMessages } from '#core/messages/files.ts';
-import { widensAccess } from '#core/model/acl-comparison.ts';
 import { OPEN_ACL, equalAcls, formatAcl, type Acl } from '#core/model/acl.ts';
 import { UnsupportedError } from '#core/model/capabilities.ts';
 import { CreateMode, isSequentialMode } from '#core/model/create-mode.ts';
 import { UsageError, ZooError, isKeeperError } from '#core/model/errors.ts';
 import { findAclRisksForMissingParents, inheritAcl, letsEveryoneDelete } from '#core/model/inherited-acl.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { getParentPath } from '#core/model/znode-path.ts';
 import { haveLineEndingsChanged, removeEditorAddedLineEnding } from '#core/values/editable-text.ts';
 import { decodeTextFile, readByteOrderMark } from '#core/values/text-file.ts';
-import { readNearestAncestor, type NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
+import type { NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
 import type { NodeAndParentAcls } from '#app/shared/service/znodes/create-with-parents.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { encodeWithNamedFormat } from '../custom-formats.ts';
@@ -24,8 +22,9 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleShellState } from '../shell-state.ts';
 import { openValueForEditing, unquoteJavaString } from '../stored-values.ts';
 import { confirmWrite, throwIfSessionReadOnly } from '../writing/confirm-write.ts';
-import { warnIfMaskIsAdded, warnIfUnencoded } from '../writing/recorded-writes.ts';
-import { deleteSingleNode, setNodeValue, type DecodedWrite } from '../writing/single-node.ts';
+import { chooseDefaultAcl, getParentOfNewZnode, readAncestor, UNSEEN_PARENT } from '../writing/default-acl.ts';
+import { reviewNewValue, type DecodedWrite } from '../writing/review-value.ts';
+import { deleteSingleNode, setNodeValue } from '../writing/single-node.ts';
 import { getUndoIdField, toConsoleWriteSession, pushUndoEntry } from '../writing/undo-stack.ts';
 import { parseAclArgument } from './acls.ts';
 import { BASIC_COMMAND_USAGES } from './basic-usages.ts';
@@ -91,9 +90,8 @@ export interface ParsedCreateArguments {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly mode: CreateMode;
-  readonly acl: readonly Acl[];
-  /** True if the user gave no ACL, in which case `acl` is zkCli's default, `world:anyone:cdrwa`. */
-  readonly defaultAcl?: true;
+  /** Null if the user gave no ACL. */
+  readonly acl: readonly Acl[] | null;
   readonly ttlMs?: bigint;
 }
 
@@ -120,58 +118,21 @@ export async function parseCreateArguments(call: CommandInvocation): Promise<Par
     path: sequential ? call.targetPath(`${args.text('path')}_`).slice(0, -1) : call.targetPath(),
     data: await readValueArgument(call),
     mode: container ? CreateMode.CONTAINER : sequential ? sequentialMode : plainMode,
-    ...(acl === undefined ? { acl: OPEN_ACL, defaultAcl: true } : { acl: await parseAclArgument(call, acl.text) }),
+    acl: acl === undefined ? null : await parseAclArgument(call, acl.text),
     ...(ttl === undefined ? {} : { ttlMs: BigInt(ttl) }),
   };
 }
 
 /**
- * Returns the parent of a path. A sequential znode's path may end with a slash, so append a digit first, as the server
- * will.
- */
-const parentOf = (path: string): string => getParentPath(`${path}0`) ?? '/';
-
-/**
- * Warns if the default open ACL grants more access than the ACL of the nearest ancestor. ZooKeeper does not inherit
- * ACLs, so a protected parent does not protect the new znode.
- */
-function warnIfMoreOpen(
-  call: CommandInvocation,
-  { path, defaultAcl }: ParsedCreateArguments,
-  ancestor: NearestAncestor,
-): void {
-  if (defaultAcl !== true || (ancestor.acl !== null && !widensAccess(ancestor.acl, OPEN_ACL))) return;
-  call.warn('openUnderProtected', { path, parent: escapeForDisplay(ancestor.path) });
-}
-
-/**
- * Warns if a znode gets the open default ACL below a protected parent. Commands that use `createSingleNode` get this
- * warning already.
- */
-export async function warnIfDefaultAclIsOpen(call: CommandInvocation, node: ParsedCreateArguments): Promise<void> {
-  if (node.defaultAcl === true) warnIfMoreOpen(call, node, await readAncestor(call, node.path));
-}
-
-async function readAncestor(call: CommandInvocation, path: string): Promise<NearestAncestor> {
-  try {
-    return await readNearestAncestor(call.client, parentOf(path), call.signal);
-  } catch (error) {
-    if (!isKeeperError(error, 'NoNode')) throw error;
-    // Not even the root exists, so the chroot znode is missing. The only create that can succeed is `create /`, which
-    // creates the chroot znode.
-    return { path: '/', acl: OPEN_ACL, stat: null, missing: [] };
-  }
-}
-
-/**
- * Chooses the ACL for the missing parent znodes that `create` must add. The user must confirm if the nearest ancestor's
- * ACL cannot be copied, or if the ACL would make deletion impossible.
+ * Chooses the ACLs of the znode and of the missing parents that `create` must add. The user must confirm if the parents
+ * cannot inherit the nearest ancestor's ACL, or if that ACL would make deletion impossible.
  */
 async function chooseAcls(
   call: CommandInvocation,
-  { path, acl }: ParsedCreateArguments,
+  { path, acl: statedAcl }: ParsedCreateArguments,
   ancestor: NearestAncestor,
 ): Promise<NodeAndParentAcls> {
+  const acl = statedAcl ?? chooseDefaultAcl(call, path, ancestor);
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
 
   const identities = getConsoleIdentities(call).own;
@@ -242,15 +203,15 @@ export async function createSingleNode(
   const { path, data, mode, ttlMs } = node;
   throwIfSessionReadOnly(call.session);
 
-  const found = await readAncestor(call, path);
+  const found = await readAncestor(call, getParentOfNewZnode(path));
   const lacksParent = !parents && found.missing.length > 0;
-  const ancestor = lacksParent ? { ...found, stat: null, missing: [] } : found;
-  if (!lacksParent) warnIfMoreOpen(call, node, ancestor);
+  // In a dry run, an earlier line of the script may have been meant to create the parent.
+  if (lacksParent && !call.scope.flags.dryRun) throw createCommandError('noParent', { path });
+  const ancestor = lacksParent ? UNSEEN_PARENT : found;
   const acls = await chooseAcls(call, node, ancestor);
 
-  const isUnencoded = decoded === undefined && (await warnIfUnencoded(call, node));
-  const riskLevel =
-    warnIfMaskIsAdded(call, { path, data: decoded?.data ?? data }) || isUnencoded ? 'risky' : 'harmless';
+  const { hasWarned } = await reviewNewValue(call, node, null, decoded);
+  const riskLevel = hasWarned ? 'risky' : 'harmless';
   await confirmWrite(call, { riskLevel, what: call.text('willCreate', { path }) });
 
   const znode = { path, data, mode, ...(ttlMs === undefined ? {} : { ttlMs }) };
@@ -273,7 +234,7 @@ export async function createSingleNode(
     });
   } catch (error) {
     if (isSequentialMode(mode) && error instanceof ZooError && !error.retrySafe) {
-      call.warn('sequentialUnknown', { path: parentOf(path) });
+      call.warn('sequentialUnknown', { path: getParentOfNewZnode(path) });
     }
     if (isKeeperError(error, 'NoAuth')) call.note('parentDecides');
     if (isKeeperError(error, 'NoNode')) throw createCommandError('noParent', { path });
@@ -291,8 +252,7 @@ export async function setValueOrCreateZnode(
 ): Promise<void> {
   if (await znodeExists(call.client, path, call.readOptions))
     return setNodeValue(call, path, data, readVersionArgument(call), 'one', decoded);
-  const node = { path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true } as const;
-  return createSingleNode(call, node, true, decoded);
+  return createSingleNode(call, { path, data, mode: CreateMode.PERSISTENT, acl: null }, true, decoded);
 }
 
 /** Encodes new text with the same layers (compression, base64, character encoding) as the stored value. */

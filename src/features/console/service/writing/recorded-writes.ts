@@ -3,19 +3,15 @@
  * recorded, and is retried on a conflict. History therefore holds exactly the state that was overwritten.
  */
 
-import { findFormatForPath } from '#app/values/core/custom-formats.ts';
-import { isSystemPath } from '#core/transfer/path-guards.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '#core/model/errors.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { findUndoObstacle } from '#app/history/service/read-before-image.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
+import { reviewNewValue } from './review-value.ts';
 import { toConsoleWriteSession, printUndoHintAfterWarning, pushUndoEntry } from './undo-stack.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
-import { decodeValueAsText } from '#core/values/value-text.ts';
-import { countSecretMasks } from '#core/values/secrets.ts';
-import { findLostFormat } from '../stored-values.ts';
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import { listFirstOverwrites, readBeforeImages, type BeforeImages } from '#app/writes/service/before-images.ts';
 import {
@@ -138,10 +134,9 @@ export async function confirmAndApplyChange(
   const shown = [...images.values()];
   let riskLevel: WriteRiskLevel = 'one';
   for (const operation of operations) {
-    const image = images.get(operation.path);
-    if (operation.action === 'setData' && image && warnIfFormatIsLost(call, image, operation.data)) riskLevel = 'risky';
-    if ('data' in operation && warnIfMaskIsAdded(call, operation, image?.data)) riskLevel = 'risky';
-    if ('data' in operation && (await warnIfUnencoded(call, operation))) riskLevel = 'risky';
+    if (!('data' in operation)) continue;
+    const stored = operation.action === 'setData' ? images.get(operation.path)?.data : null;
+    if ((await reviewNewValue(call, operation, stored ?? null)).hasWarned) riskLevel = 'risky';
   }
   const dataBytes = shown.reduce((sum, { stat }) => sum + stat.dataLength, 0);
   const wasConfirmed = await confirmWrite(call, {
@@ -150,40 +145,4 @@ export async function confirmAndApplyChange(
     record: { bytes: estimateUndoBytes(operations.length, dataBytes) },
   });
   return applyConsoleChange(call, change, shown, wasConfirmed);
-}
-
-/** Warns if the new data has more secret masks than the stored data, and returns whether it did. */
-export function warnIfMaskIsAdded(
-  call: CommandInvocation,
-  { path, data }: { readonly path: string; readonly data: Uint8Array | null },
-  stored: Uint8Array | null = null,
-): boolean {
-  const count = (value: Uint8Array | null): number =>
-    value ? countSecretMasks(decodeValueAsText(value).text ?? '') : 0;
-  const masks = count(data);
-  const isAdded = masks > 0 && masks > count(stored);
-  if (isAdded) call.warn('addsMask', { path });
-  return isAdded;
-}
-
-/** Warns if the data may bypass the custom format of its path, and returns whether it did. No command is run. */
-export async function warnIfUnencoded(
-  call: CommandInvocation,
-  { path, data }: { readonly path: string; readonly data: Uint8Array | null },
-): Promise<boolean> {
-  if (!data?.length || isSystemPath(call.client, path)) return false;
-  // A write that names no format must also work if the file of the formats cannot be read.
-  const loaded = await call.host.loadCustomFormats().catch(() => null);
-  const format = loaded && findFormatForPath(loaded.formats, call.session.profileId, path);
-  if (loaded === null) call.warn('formatsUnknown', { path });
-  else if (format !== null) call.warn('bypassesFormat', { path, name: format.name });
-  return loaded === null || format !== null;
-}
-
-/** Warns if the new data lacks the stored data's format, and returns whether it did. */
-export function warnIfFormatIsLost(call: CommandInvocation, image: ZnodeBeforeImage, data: Uint8Array | null): boolean {
-  const lost = findLostFormat(image.data, data);
-  if (lost !== null)
-    call.warn(lost.canEncode ? 'losesLayers' : 'losesFormat', { path: image.path, layers: lost.layers });
-  return lost !== null;
 }

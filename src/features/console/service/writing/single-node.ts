@@ -20,11 +20,9 @@ import {
   applyConsoleChange,
   expectTypedVersion,
   readBeforeImageOrThrow,
-  warnIfFormatIsLost,
-  warnIfMaskIsAdded,
-  warnIfUnencoded,
   warnIfNotUndoable,
 } from './recorded-writes.ts';
+import { reviewNewValue, type DecodedWrite } from './review-value.ts';
 import { getUndoIdField } from './undo-stack.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import { getWrittenState, type AppliedTransaction } from '#app/writes/service/change.ts';
@@ -36,13 +34,6 @@ interface SingleNodeWrite {
   readonly path: string;
   readonly action: 'setData' | 'delete';
   readonly data: Uint8Array | null;
-}
-
-/** A value in a custom format, as its readers see it. The warnings and the preview describe that, not the stored bytes. */
-export interface DecodedWrite {
-  readonly data: Uint8Array;
-  /** Warns and returns null if the stored value is not in the format. */
-  decodeStored(stored: Uint8Array): Promise<Uint8Array | null>;
 }
 
 /**
@@ -87,9 +78,9 @@ async function confirmAndOverwrite(
   const image = await readBeforeImageOrThrow(call, { ...write, expected: { version: null } });
   const currentStat = isPlaceholderBeforeImage(image) ? undefined : image.stat;
 
-  const { before, after, hasWarned } = await reviewNewValue(call, write, image, decoded);
-
   throwIfVersionDiffers(path, version, currentStat);
+  const { before, after, hasWarned } = await reviewNewValue(call, write, image.data, decoded);
+
   const printed = version === undefined ? call.state.seen.get(path) : undefined;
   const hasChanged = warnIfChangedSincePrinted(call, path, printed, currentStat);
 
@@ -110,30 +101,6 @@ async function confirmAndOverwrite(
 
   const applied = await applyConsoleChange(call, { operations: [{ ...write, expected }] }, [image], wasConfirmed);
   return { applied, image };
-}
-
-/**
- * Warns if the new value loses the format of the old one, is not encoded, or contains the mask of a secret.
- *
- * @returns The old and the new value as their readers see them, and whether there was a warning.
- */
-async function reviewNewValue(
-  call: CommandInvocation,
-  write: SingleNodeWrite,
-  image: ZnodeBeforeImage,
-  decoded: DecodedWrite | undefined,
-): Promise<{ readonly before: Uint8Array | null; readonly after: Uint8Array | null; readonly hasWarned: boolean }> {
-  const { path, action, data } = write;
-  const before = decoded && image.data ? await decoded.decodeStored(image.data) : image.data;
-  const after = decoded?.data ?? data;
-
-  const losesFormat = decoded
-    ? before === null && image.data !== null
-    : action === 'setData' && warnIfFormatIsLost(call, image, data);
-  const isUnencoded = decoded === undefined && (await warnIfUnencoded(call, write));
-  const addsMask = warnIfMaskIsAdded(call, { path, data: after }, before);
-
-  return { before, after, hasWarned: losesFormat || isUnencoded || addsMask };
 }
 
 /** Fails as the server would, so that the user is not asked to confirm a write that cannot succeed. */

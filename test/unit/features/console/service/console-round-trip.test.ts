@@ -102,6 +102,12 @@ test('random paths, values and ACLs survive "Copy as command" and the parser', a
   }
 });
 
+test('a create command states the open ACL unless everyone can read the parent', () => {
+  const options = { mode: CreateMode.PERSISTENT, acl: OPEN_ACL, parents: false };
+  expect(consoleCommandFormatters.create('/a', null, options)).toBe('create --acl world:anyone:cdrwa /a');
+  expect(consoleCommandFormatters.create('/a', null, { ...options, hasPublicParent: true })).toBe('create /a');
+});
+
 test('an ordinary ACL keeps the form that zkCli reads', () => {
   const acl = [
     { perms: 1, id: WORLD_ANYONE_ID },
@@ -124,6 +130,7 @@ test('completion offers a random name, in a spelling that addresses it', async (
     const shell = createShell([name]);
     const { words } = await shell.complete(`delete ${prefix}`, signal);
     expect(words, JSON.stringify([prefix, name])).toHaveLength(1);
+    expect(tokenizeCommands(`delete ${words[0]}`).commands[0]?.[1]?.needlessEscape).toBeUndefined();
     expect((await parse(shell, `delete ${words[0]}`)).targetPath()).toBe(`${prefix === '' ? '' : '/p'}/${name}`);
   }
 });

@@ -39,6 +39,24 @@ test.each([
   expect(findLostFormat(stored, encodeValueLayers([name], after))).toBeNull();
 });
 
+test.each([
+  ['gzip', encodeValueLayers(['gzip'], 'text'), plain, true],
+  ['gzip inside Base64', encodeValueLayers(['base64', 'gzip'], 'text'), plain, true],
+  ['truncated gzip', encodeValueLayers(['gzip'], 'text').slice(0, 14), plain, true],
+  ['a Java object', hex('aced000570'), plain, true],
+  ['a string of writeUTF', encodeValueLayers(['java-utf'], 'text'), plain, true],
+  ['protobuf', hex('089601120474657374'), plain, false],
+  ['an integer', encodeValueLayers(['int'], '7'), plain, false],
+  [
+    'only what gzip contains',
+    encodeValueLayers(['gzip'], hex('089601120474657374')),
+    encodeValueLayers(['gzip'], 'a'),
+    false,
+  ],
+])('the loss of %s is evident or a guess', (_name, stored, written, isEvident) => {
+  expect(findLostFormat(stored, written)).toMatchObject({ isEvident });
+});
+
 test('plain text has no format to lose', () => expect(findLostFormat(plain, java)).toBeNull());
 
 test.each(['java-string', 'java-utf'] as const)('%s is decoded as JSON, which can be stored again', (name) => {

@@ -56,7 +56,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     x509NeverMatches: '没有证书能匹配此 x509 条目。服务器会将该主题表示为 {ids}。',
     x509NeedsFile: '没有证书能匹配此 x509 条目。请使用该证书连接并执行“whoami”，查看服务器所比较的格式。',
     digestIsNoHash:
-      'digest 条目应填写哈希值，但当前内容疑似明文密码，任何客户端都无法通过此条目获得权限。使用 username_password:用户名:密码:cdrwa 可自动生成哈希。',
+      'digest 条目的授权对象必须是“用户名:哈希值”，哈希值采用 Base64。任何客户端都无法匹配此条目，因此未写入任何内容。使用 username_password:用户名:密码:cdrwa 可根据密码自动生成哈希。',
     locksOut: '设置此 ACL 后，当前会话将失去 ADMIN 权限，无法再修改 ACL。',
     notBase64: '使用 -b 时，数据必须是有效的 Base64 字符串。',
     valueTooLarge: '数据将超过 jute.maxbuffer 上限（{most} 字节）。',
@@ -91,6 +91,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     askName: '{ensemble} 是生产环境，请输入“{path}”确认：',
     declined: '未写入任何内容。',
     notConfirmed: '未写入任何内容。此命令需要确认，非交互模式下请加上 --yes。',
+    valueNotConfirmed: '{problems}未写入任何内容。如仍要存储此数据，请加上 --yes。',
     dryRun: '试运行：未写入任何内容。',
     willCreate: '将创建 {path}。',
     willSet: '将修改 {path}（仅当版本仍为 {version} 时）。',
@@ -113,11 +114,12 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     formatChangesValue: '数据经格式 {name} 编码再解码后，与输入的内容不同。',
     formatAddsNewline: '数据经格式 {name} 编码再解码后，末尾多了一个换行符。',
     willWriteChanged: '将把改变后的数据写入 {path}。',
-    notInFormat: '格式 {name} 无法解码 {path} 的现有数据。密钥或格式可能有误。使用 --strict 可拒绝此类写入。',
+    notInFormat: '格式 {name} 无法解码 {path} 的现有数据。密钥或 --format 指定的格式可能有误。',
     undecodableValue:
-      '格式 {name} 无法解码 {path} 的现有数据，因此未写入任何内容。密钥或格式可能有误。如仍要替换，请去掉 --strict。',
+      '格式 {name} 无法解码 {path} 的现有数据，因此未写入任何内容。密钥或格式可能有误。如仍要替换，请将 --strict 改为 --yes。',
     strictNeedsFormat: '--strict 需要与 --format 一起使用。',
-    bypassesFormat: '{path} 使用自定义格式 {name}，但此数据将按原样存储。如需编码，请使用“set --format”。',
+    bypassesFormat:
+      '{path} 使用自定义格式 {name}，但此数据将按原样存储。如需编码，请使用“set --format”，新节点还需加上 -p。',
     formatsUnknown:
       '无法读取自定义格式，因此不确定 {path} 是否使用某个格式。此数据将按原样存储。可运行“zooscope formats list”查看原因。',
     losesLayers: '{path} 现有数据的编码为 {layers}，而新数据未采用该编码。使用“set --encode”可按相同方式编码。',

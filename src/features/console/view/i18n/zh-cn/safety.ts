@@ -9,13 +9,15 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
   area: 'consoleOutput',
   messages: {
     'help.quoting':
-      '查看或设置命令行参数的拆分规则。\n  default  使用 Shell 规则，与 zkCli 不一致时给出警告\n  shell    使用 Shell 规则，不给出警告\n  zkcli    使用与 zkCli 完全相同的规则',
+      '查看或设置命令行参数的拆分规则。\n  default  使用 Shell 规则，与 zkCli 不一致时给出警告，并拒绝无转义作用的反斜杠\n  shell    使用 Shell 规则，不做上述检查\n  zkcli    使用与 zkCli 完全相同的规则',
     zkcliValue: '如果用 zkCli 执行此命令，写入 {path} 的数据会不同（{theirs} 字节，而非 {ours} 字节）。',
     zkcliLines: '引号或行尾的反斜杠将 {lines} 行合并为一条命令，而 zkCli 会逐行执行。',
     zkcliArguments: 'zkCli 会以不同的方式解析“{command}”的参数。',
     zkcliWarning: '警告：{difference}如需使用 zkCli 的规则，请使用 --zkcli 或输入“quoting zkcli”。',
     zkcliWarningAtLine:
       '警告：第 {line} 行：{difference}如需使用 zkCli 的规则，请使用 --zkcli 或先执行“quoting zkcli”。“quoting shell”可关闭此警告。',
+    lostBackslash:
+      '{escape} 中的反斜杠没有转义作用，会被丢弃，因此未执行该命令。如需保留，请给参数加单引号，或通过 --zkcli 或“quoting zkcli”使用 zkCli 的规则。如需像 Shell 那样将其丢弃，请使用“quoting shell”。',
     zkcliIgnored: '警告：与 zkCli 一样，“{command}”忽略了 {count} 个多余的参数。含空格的值请加引号。',
     badJsonPath:
       '{keys} 不是有效的 JSON 路径。请写成 db.hosts.0；如果键中含有点号，请用单引号写成 \'$.config["retention.ms"]\'。',
@@ -34,7 +36,10 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     editingLayers: '原始数据的编码为 {layers}，已解码以便编辑，保存时将按相同方式重新编码。',
     lineEndingsChanged: '编辑器修改了 {path} 的换行符。',
     openUnderProtected:
-      '警告：{parent} 受 ACL 保护，但 {path} 使用默认 ACL world:anyone:cdrwa。ACL 不会继承；如需限制访问，请使用 --acl。',
+      '警告：{parent} 受 ACL 保护，但 {path} 使用默认 ACL world:anyone:cdrwa。只有限制读取的 ACL 才会被继承；如需限制访问，请使用 --acl。',
+    inheritsAcl: '{path} 将继承 {parent} 的 ACL。',
+    aclHidden:
+      '未创建 {path}：{parent} 是私有节点，而当前会话无法读取要继承的完整 ACL。请以对该节点具有 ADMIN 权限的身份进行认证，或使用“create --acl”指定 ACL，例如用 auth::cdrwa 授权给当前登录的身份。',
     parentsAcl: '新建的父节点将使用 ACL {acl}。',
     parentsStayOpen: '警告：新建父节点的 ACL 较宽松，即使 {path} 自身的 ACL 限制了访问，其他客户端仍可将它删除。',
     parentsDropUsers: '警告：以下用户可以访问 {parent}，但对新建的父节点没有相应权限：{users}',

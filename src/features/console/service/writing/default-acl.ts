@@ -1,0 +1,52 @@
+/** Chooses the ACL of a new znode for which the user has stated none. */
+
+import { widensAccess } from '#core/model/acl-comparison.ts';
+import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
+import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { isKeeperError } from '#core/model/errors.ts';
+import { inheritAcl, letsEveryoneRead } from '#core/model/inherited-acl.ts';
+import { getParentPath } from '#core/model/znode-path.ts';
+import { readNearestAncestor, type NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
+import { createCommandError } from '../console-error.ts';
+import type { CommandInvocation } from '../invocation.ts';
+import { getConsoleIdentities } from './recorded-writes.ts';
+
+/** Stands for a parent that this session cannot see yet. */
+export const UNSEEN_PARENT: NearestAncestor = { path: '/', acl: OPEN_ACL, stat: null, missing: [] };
+
+/** A sequential znode's path may end with a slash, so this appends a digit first, as the server will. */
+export const getParentOfNewZnode = (path: string): string => getParentPath(`${path}0`) ?? '/';
+
+/** Reads the parent of a new znode, or its nearest ancestor that exists. */
+export async function readAncestor(call: CommandInvocation, parent: string): Promise<NearestAncestor> {
+  try {
+    return await readNearestAncestor(call.client, parent, call.signal);
+  } catch (error) {
+    if (!isKeeperError(error, 'NoNode')) throw error;
+    // Not even the root exists, so the chroot znode is missing. The only create that can succeed is `create /`, which
+    // creates the chroot znode.
+    return UNSEEN_PARENT;
+  }
+}
+
+/**
+ * Returns zkCli's open ACL if everyone can read the ancestor. Otherwise the znode inherits, as it does in the window.
+ *
+ * @throws ConsoleError if the ACL to inherit is unreadable or has masked digests.
+ */
+export function chooseDefaultAcl(
+  call: CommandInvocation,
+  path: string,
+  ancestor: Pick<NearestAncestor, 'path' | 'acl'>,
+): readonly Acl[] {
+  const params = { path, parent: escapeForDisplay(ancestor.path) };
+  if (ancestor.acl !== null && letsEveryoneRead(ancestor.acl)) {
+    if (widensAccess(ancestor.acl, OPEN_ACL)) call.warn('openUnderProtected', params);
+    return OPEN_ACL;
+  }
+
+  const inherited = inheritAcl(ancestor.acl, getConsoleIdentities(call).own);
+  if (inherited.kind !== 'known') throw createCommandError('aclHidden', params);
+  if (call.output.canAsk || call.scope.flags.dryRun) call.note('inheritsAcl', params);
+  return inherited.acl;
+}

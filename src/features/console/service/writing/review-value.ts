@@ -1,0 +1,104 @@
+/** Checks that the readers of a znode can use its new value. */
+
+import { findFormatForPath } from '#app/values/core/custom-formats.ts';
+import { isSystemPath } from '#core/transfer/path-guards.ts';
+import { countSecretMasks } from '#core/values/secrets.ts';
+import { decodeValueAsText } from '#core/values/value-text.ts';
+import { ConsoleError } from '../console-error.ts';
+import type { CommandInvocation } from '../invocation.ts';
+import { findLostFormat, isUnencodedText } from '../stored-values.ts';
+import type { ConsoleTextKey, ConsoleTextParams } from '../texts/texts.ts';
+
+/** A value in a custom format, as its readers see it. The warnings and the preview describe that, not the stored bytes. */
+export interface DecodedWrite {
+  readonly formatName: string;
+  readonly data: Uint8Array;
+  /** Returns null if the stored value is not in the format. */
+  decodeStored(stored: Uint8Array): Promise<Uint8Array | null>;
+}
+
+interface ValueWrite {
+  readonly path: string;
+  readonly data: Uint8Array | null;
+}
+
+interface ValueProblem {
+  readonly key: ConsoleTextKey;
+  readonly params: ConsoleTextParams;
+  /** False if the problem rests on a guess, which must not stop a script. */
+  readonly isEvident: boolean;
+}
+
+/** The old and the new value are those that their readers see. */
+interface ValueReview {
+  readonly before: Uint8Array | null;
+  readonly after: Uint8Array | null;
+  readonly hasWarned: boolean;
+}
+
+/**
+ * Warns if the new value bypasses a custom format, loses the format of the stored value, or gains the mask of a secret.
+ *
+ * @param stored The value that is replaced, or null if there is none.
+ * @throws ConsoleError if a problem is evident, and a script has not accepted it with `--yes`.
+ */
+export async function reviewNewValue(
+  call: CommandInvocation,
+  write: ValueWrite,
+  stored: Uint8Array | null,
+  decoded?: DecodedWrite,
+): Promise<ValueReview> {
+  const { path } = write;
+  const before = decoded && stored ? await decoded.decodeStored(stored) : stored;
+  const after = decoded?.data ?? write.data;
+
+  const problems: ValueProblem[] = [];
+  if (decoded === undefined) {
+    problems.push(...(await findCustomFormatProblems(call, write)), ...findLostFormatProblems(write, stored));
+  } else if (stored !== null && before === null) {
+    problems.push({ key: 'notInFormat', params: { path, name: decoded.formatName }, isEvident: true });
+  }
+  if (addsSecretMask(before, after)) problems.push({ key: 'addsMask', params: { path }, isEvident: true });
+
+  throwIfUnconfirmed(call, problems);
+  for (const { key, params } of problems) call.warn(key, params);
+  return { before, after, hasWarned: problems.length > 0 };
+}
+
+/** Unlike `confirmWrite`, this prints no preview, which would put the plain text of an encrypted value into a log. */
+function throwIfUnconfirmed(call: CommandInvocation, problems: readonly ValueProblem[]): void {
+  const { yes, dryRun } = call.scope.flags;
+  const evident = problems.filter(({ isEvident }) => isEvident);
+  if (evident.length === 0 || call.output.canAsk || yes || dryRun) return;
+
+  const text = evident.map(({ key, params }) => call.text(key, params)).join(' ');
+  throw new ConsoleError('usage', 'valueNotConfirmed', { problems: text }, 'notConfirmed');
+}
+
+/** The format's commands are not run, so binary data may be encoded already. */
+async function findCustomFormatProblems(call: CommandInvocation, { path, data }: ValueWrite): Promise<ValueProblem[]> {
+  if (!data?.length || isSystemPath(call.client, path)) return [];
+
+  // A write that names no format must also work if the file of the formats cannot be read.
+  const loaded = await call.host.loadCustomFormats().catch(() => null);
+  if (loaded === null) return [{ key: 'formatsUnknown', params: { path }, isEvident: false }];
+
+  const format = findFormatForPath(loaded.formats, call.session.profileId, path);
+  if (format === null) return [];
+  return [{ key: 'bypassesFormat', params: { path, name: format.name }, isEvident: isUnencodedText(data) }];
+}
+
+function findLostFormatProblems({ path, data }: ValueWrite, stored: Uint8Array | null): ValueProblem[] {
+  const lost = findLostFormat(stored, data);
+  if (lost === null) return [];
+
+  const { layers, canEncode, isEvident } = lost;
+  return [{ key: canEncode ? 'losesLayers' : 'losesFormat', params: { path, layers }, isEvident }];
+}
+
+function addsSecretMask(before: Uint8Array | null, after: Uint8Array | null): boolean {
+  const count = (value: Uint8Array | null): number =>
+    value ? countSecretMasks(decodeValueAsText(value).text ?? '') : 0;
+  const masks = count(after);
+  return masks > 0 && masks > count(before);
+}
