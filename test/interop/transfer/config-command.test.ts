@@ -45,14 +45,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the command line', 
     expect([code, holders]).toEqual([1, [expect.stringContaining('users[1]/key')]]);
   });
 
-  test('says that a key may be wrong and prints the undo command, or refuses with --strict', async () => {
+  test('with --yes, says that a key may be wrong and prints the undo command, or refuses with --strict', async () => {
     await create({ db: 'not encrypted with this key' });
     const before = await read();
     const cipher = 'openssl enc -aes-256-cbc -pbkdf2 -pass pass:other';
     await run(['formats', 'add', 'aes', '--decoder', `${cipher} -d`, '--encoder', cipher]);
     const command = ['set', ...at('/db'), 'new', '--format', 'aes'];
     expect([(await run([...command, '--strict'])).code, await read()]).toEqual([1, before]);
-    const { code, err, undo } = await run(command);
+    const { code, err, undo } = await run([...command, '--yes']);
     expect([code, err]).toEqual([0, expect.stringContaining('The key or the format may be wrong')]);
     expect([(await run(undo)).code, await read()]).toEqual([0, before]);
   });

@@ -135,7 +135,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a write in a script', () => {
     const txn = (data: string) => () => ['sh', world.address, '-c', `txn 'set ${world.root}/a ${data}'`];
 
     test.each([
-      ['the name after --format', Buffer.from('old'), setTo('new', '--format', 'gz')],
+      ['check --format', Buffer.from('old'), setTo('new', '--format', 'gz')],
       ['"set --encode"', GZIP, setTo('new')],
       ['"set --encode"', GZIP, txn('new')],
       ['"set --encode"', JAVA_STRING, setTo('new')],

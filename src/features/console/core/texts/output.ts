@@ -130,7 +130,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   formatAddsNewline: 'After the format {name} has encoded and decoded the data, it has an additional final newline.',
   willWriteChanged: 'This writes the changed data to {path}.',
   notInFormat:
-    'The format {name} cannot decode the current data of {path}. The key or the name after --format may be wrong.',
+    'The format {name} cannot decode the current data of {path}. The key or the format may be wrong, so check --format.',
   undecodableValue:
     'The format {name} cannot decode the current data of {path}, so nothing was written. The key or the format may be wrong. To replace the data anyway, use --yes instead of --strict.',
   strictNeedsFormat: '--strict requires --format.',

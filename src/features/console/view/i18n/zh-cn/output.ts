@@ -114,7 +114,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     formatChangesValue: '数据经格式 {name} 编码再解码后，与输入的内容不同。',
     formatAddsNewline: '数据经格式 {name} 编码再解码后，末尾多了一个换行符。',
     willWriteChanged: '将把改变后的数据写入 {path}。',
-    notInFormat: '格式 {name} 无法解码 {path} 的现有数据。密钥或 --format 指定的格式可能有误。',
+    notInFormat: '格式 {name} 无法解码 {path} 的现有数据。密钥或格式可能有误，请检查 --format。',
     undecodableValue:
       '格式 {name} 无法解码 {path} 的现有数据，因此未写入任何内容。密钥或格式可能有误。如仍要替换，请将 --strict 改为 --yes。',
     strictNeedsFormat: '--strict 需要与 --format 一起使用。',
