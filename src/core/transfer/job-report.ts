@@ -19,7 +19,7 @@ export interface SavedJobResultTotals {
   readonly counts: JobCounts;
   readonly leftOut: Readonly<Record<string, number>>;
   readonly changed: number;
-  /** The warnings so far. They are absent in logs from earlier releases. */
+  /** The warnings so far. */
   readonly warnings?: readonly JobWarning[];
 }
 
