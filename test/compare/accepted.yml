@@ -3,6 +3,3 @@
 - scenarios: [lens/products]
   aspects: ['step*.line.findings']
   reason: A finding has only `severity`, and no longer `tone`.
-- scenarios: [locks/queue]
-  aspects: [step1.line.findingDetails]
-  reason: A finding has only `severity`, and no longer `tone`.

@@ -24,8 +24,6 @@ const LocalizedText = v.union([
   v.intersect([
     KeyedMessageSchema,
     v.object({
-      /** The value that a table cell has in `--json` output, if that differs from the English text. */
-      json: v.optional(v.string()),
       /** The translated templates of a custom lens, by language without region. */
       translations: v.optional(v.record(v.string(), v.string())),
     }),

@@ -35,11 +35,6 @@ function toCellValue(cell: LensCell) {
   return 'copies' in cell ? cell.copies : formatInEnglish('highlight' in cell ? cell.text : cell);
 }
 
-function toCellJson(cell: LensCell) {
-  const text = cell !== null && typeof cell === 'object' && 'highlight' in cell ? cell.text : cell;
-  return (text !== null && typeof text === 'object' && 'key' in text ? text.json : undefined) ?? toCellValue(cell);
-}
-
 function formatCell(cell: LensCell, { kind }: LensColumn): string {
   const value = toCellValue(cell) ?? '';
   if (typeof value !== 'number')
@@ -152,7 +147,7 @@ export const toLensRowsJson = ({ columns, rows }: LensTable) =>
     path: maskPath(path),
     session,
     is: subsets,
-    cells: Object.fromEntries(columns.map(({ key }, at) => [key, toCellJson(cells[at] ?? null)])),
+    cells: Object.fromEntries(columns.map(({ key }, at) => [key, toCellValue(cells[at] ?? null)])),
   }));
 export const toLensReportJson = ({
   product,

@@ -83,7 +83,7 @@ export function renderFindingTemplate(
   return { title: fill(title), why: fill(why), next: fill(next) };
 }
 
-/** Returns the key of a finding's text. Scripts know the released codes, so facts distinguish the special cases. */
+/** Returns the key of a finding's text. Scripts match the code, so facts distinguish the special cases. */
 export function getFindingTextKey({ code, facts, reasonKeyed }: HealthFinding): HealthFindingCode {
   const isReadOnly = facts['mode'] === 'read-only';
   if (code === 'noLeader' && facts['quorum'] === 'unknown') return isReadOnly ? 'noWrites' : 'leaderUnknown';

@@ -3,7 +3,7 @@
 import type { LensCell, ReplicaSyncState, LensTable } from '../../contract.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
-import { renderLensTemplate, renderCellLabel } from '../kit/phrases.ts';
+import { renderLensTemplate } from '../kit/phrases.ts';
 import {
   createLensQuestionAndAnswer,
   formatNamesOrNone,
@@ -152,11 +152,9 @@ function formatReplicaState(replica: ClickHouseReplica): LensCell {
   if (replica.isCloning) return renderLensTemplate(CLICKHOUSE_LABELS.cloning);
   if (replica.isLost) return createHighlightedCell('error', CLICKHOUSE_LABELS.lost);
   if (replica.active == null)
-    return replica.active === null
-      ? { highlight: 'error', text: renderCellLabel(CLICKHOUSE_LABELS.inactive, 'not active') }
-      : null;
+    return replica.active === null ? createHighlightedCell('error', CLICKHOUSE_LABELS.inactive) : null;
   return isReplicaBehind(replica)
-    ? { highlight: 'warning', text: renderCellLabel(CLICKHOUSE_LABELS.behind, 'behind') }
+    ? createHighlightedCell('warning', CLICKHOUSE_LABELS.behind)
     : renderLensTemplate(CLICKHOUSE_LABELS.active);
 }
 

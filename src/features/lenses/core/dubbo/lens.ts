@@ -5,13 +5,7 @@ import { getLowestConfidence } from '#core/model/confidence.ts';
 import { decodeUrlEncodedName, getZnodeName } from '#core/model/znode-path.ts';
 import { flattenToDisplayFields } from '../kit/fields.ts';
 import type { Lens } from '../kit/lens.ts';
-import {
-  formatLocalizedCounts,
-  renderLensTemplate,
-  renderCellLabel,
-  formatNameList,
-  formatLocalizedDuration,
-} from '../kit/phrases.ts';
+import { formatLocalizedCounts, renderLensTemplate, formatNameList, formatLocalizedDuration } from '../kit/phrases.ts';
 import type { ZnodeLookupResult } from '../kit/reader.ts';
 import {
   createLensQuestionAndAnswer,
@@ -239,9 +233,7 @@ function checkProviders({ services, providers }: Registry): LensFinding[] {
 }
 
 function describeState({ state, node }: ProviderZnode): LensCell {
-  if (state === 'partlyDisabled')
-    return { highlight: 'warning', text: renderCellLabel(DUBBO_LABELS[state], 'partly disabled') };
-  if (state === 'disabled') return createHighlightedCell('warning', DUBBO_LABELS[state]);
+  if (state === 'disabled' || state === 'partlyDisabled') return createHighlightedCell('warning', DUBBO_LABELS[state]);
   return node?.session === null
     ? createHighlightedCell('warning', DUBBO_LABELS.static)
     : renderLensTemplate(DUBBO_LABELS.registered);

@@ -4,7 +4,7 @@ import type { LensCell, ReplicaSyncState, LensQuestionAndAnswer, LensTable, Loca
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import { asInteger, asStringOrEmpty, flattenToDisplayFields, maskAndTruncateValue } from '../kit/fields.ts';
 import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderLensTemplate, renderCellLabel, formatLocalizedDuration } from '../kit/phrases.ts';
+import { formatLocalizedCounts, renderLensTemplate, formatLocalizedDuration } from '../kit/phrases.ts';
 import {
   createLensQuestionAndAnswer,
   groupByKeys,
@@ -130,10 +130,8 @@ function buildAnswers({
 }
 
 function formatBrokerState({ name, node, owner }: KafkaBroker, { controller }: KafkaClusterState): LensCell {
-  if (node == null)
-    return node === null ? { highlight: 'error', text: renderCellLabel(KAFKA_LABELS.gone, 'gone') } : null;
-  if (owner?.connected === false)
-    return { highlight: 'error', text: renderCellLabel(KAFKA_LABELS.silent, 'not connected') };
+  if (node == null) return node === null ? createHighlightedCell('error', KAFKA_LABELS.gone) : null;
+  if (owner?.connected === false) return createHighlightedCell('error', KAFKA_LABELS.silent);
   return asStringOrEmpty(controller?.json['brokerid']) === name
     ? createHighlightedCell('leader', KAFKA_LABELS.controller)
     : renderLensTemplate(KAFKA_LABELS.registered);

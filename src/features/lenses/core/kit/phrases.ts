@@ -31,12 +31,6 @@ export const renderLensTemplate = (
   ...(translations && { translations }),
 });
 
-/** Fills in the label of a table cell. `json` is the cell's released value in `--json` output, which scripts may match. */
-export const renderCellLabel = (template: LensTemplate, json: string, params?: LensTemplateParams): LocalizedText => ({
-  ...renderLensTemplate(template, params),
-  json,
-});
-
 /** Formats distinct names as `a, b, c and 4 more`. */
 export function formatNameList(names: readonly LocalizedText[]): LocalizedText {
   const all = [...new Set(names)];

@@ -3,7 +3,7 @@
 import type { LensCell, ReplicaSyncState, LensTable } from '../../contract.ts';
 import { asObjectOrEmpty, flattenToDisplayFields } from '../kit/fields.ts';
 import { countExpectedNamesFound, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderLensTemplate, renderCellLabel } from '../kit/phrases.ts';
+import { formatLocalizedCounts, renderLensTemplate } from '../kit/phrases.ts';
 import { compareNamesNaturally } from '../kit/reader.ts';
 import {
   createLensQuestionAndAnswer,
@@ -117,10 +117,10 @@ function buildNodesTable(cloud: SolrCloudState, allReplicas: readonly SolrReplic
       const nodeReplicas = replicasByNode.get(name) ?? [];
       const role: LensCell =
         name === getOverseerName(cloud)
-          ? { highlight: 'leader', text: renderCellLabel(SOLR_LABELS.overseer, 'overseer') }
+          ? createHighlightedCell('leader', SOLR_LABELS.overseer)
           : renderLensTemplate(SOLR_LABELS.live);
       const state: LensCell | undefined =
-        live && (live.has(name) ? role : { highlight: 'error', text: renderCellLabel(SOLR_LABELS.gone, 'gone') });
+        live && (live.has(name) ? role : createHighlightedCell('error', SOLR_LABELS.gone));
       return {
         path: node?.path ?? null,
         session: node?.session,
@@ -168,12 +168,7 @@ function buildTables(cloud: SolrCloudState, shards: readonly SolrShard[], isWith
           core: name,
           on: node,
           type,
-          state: isGone
-            ? {
-                highlight: 'error' as const,
-                text: renderCellLabel(SOLR_LABELS.goneBut, `gone, says ${state}`, { state }),
-              }
-            : published,
+          state: isGone ? createHighlightedCell('error', SOLR_LABELS.goneBut, { state }) : published,
         },
       };
     }),

@@ -9,7 +9,7 @@ import { parseQuotaLimitsPath, parseQuota, QUOTA_ROOT, getQuotaStatsPath } from 
 import { WILDCARD_HOSTS, parseMemberConfigLine, type EnsembleMember } from '#core/model/server-address.ts';
 import { CONFIG_NODE_PATH, joinPath } from '#core/model/znode-path.ts';
 import type { Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderLensTemplate, renderCellLabel } from '../kit/phrases.ts';
+import { formatLocalizedCounts, renderLensTemplate } from '../kit/phrases.ts';
 import {
   createLensQuestionAndAnswer,
   createLensFindingFactory,
@@ -118,7 +118,7 @@ export const zooKeeperLens: Lens = {
             path,
             cells: {
               of: name,
-              measure: renderCellLabel(ZOOKEEPER_LENS_LABELS[measure], measure === 'count' ? 'nodes' : 'bytes'),
+              measure: renderLensTemplate(ZOOKEEPER_LENS_LABELS[measure]),
               kind: renderLensTemplate(isHard ? ZOOKEEPER_LENS_LABELS.hard : ZOOKEEPER_LENS_LABELS.soft),
               used,
               limit: maxValue,

@@ -31,7 +31,7 @@ it.each(['healthy', 'queued', 'broken'])('agrees with system.replicas in the sta
   expect(says.length).toBeGreaterThan(1);
   for (const expected of says) {
     const ofTable = rows.filter(({ table }) => table === `default.${expected['table']}`);
-    const active = ofTable.filter(({ state }) => state === 'active' || state === 'behind');
+    const active = ofTable.filter(({ state }) => state === 'active' || state === 'lagging');
     expect([ofTable.length, active.length]).toEqual([expected['total_replicas'], expected['active_replicas']]);
     expect(ofTable.find(({ replica }) => replica === expected['replica_name'])).toMatchObject({
       queued: expected['queue_size'],

@@ -59,11 +59,11 @@ test.each([
   expect((await readLensReportSummary('dubbo', tree)).codes).toEqual(codes);
 });
 
-test('a partly disabled provider keeps its released JSON state beside the displayed label', async () => {
+test('a partly disabled provider has the same state in JSON and in the table', async () => {
   const source = createFixtureLensSource(loadProductRecording('dubbo-all-disabled').scene);
   const report = await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), dubboLens, '/dubbo');
   const table = report!.tables.find(({ key }) => key === 'providers')!;
-  expect(toLensRowsJson(table).map(({ cells }) => cells['state'])).toContain('partly disabled');
+  expect(toLensRowsJson(table).map(({ cells }) => cells['state'])).toContain('disabled for some consumers');
   expect(formatFullLensTable(table)).toContain('disabled for some consumers');
 });
 

@@ -274,16 +274,13 @@ test('a tree rebuilt from logs alone is reported as partial, without other findi
 });
 
 test.each([
-  ['kafka', 'brokers', 'gone', /^2 +offline /m],
-  ['solr', 'nodes', 'gone', / offline /],
-] as const)(
-  'the %s table "%s" keeps its released JSON state beside the displayed label',
-  async (id, key, json, shown) => {
-    const report = (await readFixtureReport(id, BROKEN_PRODUCT_TREES[id]))!;
-    expect(toLensReportJson(report).tables[key]?.map(({ cells }) => cells['state'])).toContain(json);
-    expect(formatFullLensTable(report.tables.find((table) => table.key === key)!)).toMatch(shown);
-  },
-);
+  ['kafka', 'brokers', 'offline', /^2 +offline /m],
+  ['solr', 'nodes', 'offline', / offline /],
+] as const)('the %s table "%s" has the same state in JSON and in the text', async (id, key, json, shown) => {
+  const report = (await readFixtureReport(id, BROKEN_PRODUCT_TREES[id]))!;
+  expect(toLensReportJson(report).tables[key]?.map(({ cells }) => cells['state'])).toContain(json);
+  expect(formatFullLensTable(report.tables.find((table) => table.key === key)!)).toMatch(shown);
+});
 
 test('a lens read rejects when it is cancelled', async () => {
   const abort = new AbortController();

@@ -35,7 +35,7 @@ test.each(['healthy', 'restarting', 'no-leader', 'misconfigured'])(
     const rows = (await readLensReportSummary('solr', scene)).rows('replicas');
     expect(rows).toHaveLength(says.length);
     for (const { core, node_name, state } of says)
-      expect(rows).toContainEqual({ core, on: node_name, type: 'NRT', state: expect.stringMatching(`${state}$`) });
+      expect(rows).toContainEqual({ core, on: node_name, type: 'NRT', state: expect.stringMatching(`${state}\\)?$`) });
   },
 );
 
