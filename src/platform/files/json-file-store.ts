@@ -104,5 +104,3 @@ async function moveDamagedFile(file: string): Promise<string> {
   }
   throw new RangeError(`cannot back up ${file}: ${MAX_DAMAGED_FILES} corrupt copies already exist`);
 }
-
-export { replaceFileAtomically };

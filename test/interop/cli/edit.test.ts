@@ -80,7 +80,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'editing values on the
 
     writeFileSync(file, encodeGbk('name=支付服务'));
     const refused = set();
-    expect(await refused.ended).toBe(1);
+    expect(await refused.ended).toBe(2);
     expect(refused.err()).toContain(`${file}: line 1: the text is not valid UTF-8`);
     expect(await read('/legacy')).toEqual(encodeGbk('name=订单服务'));
 

@@ -54,8 +54,8 @@ export async function parseConfigFile(
   const bytes = await readBytes(input);
   const { text: decoded, isLatin1 } =
     format === 'properties'
-      ? decodePropertiesFile(bytes, null, 'BadExport')
-      : { text: decodeTextFile(bytes, null, 'BadExport'), isLatin1: false };
+      ? decodePropertiesFile(bytes, input.name, 'BadExport')
+      : { text: decodeTextFile(bytes, input.name, 'BadExport'), isLatin1: false };
   const text = decoded.replace(/\r\n?/g, '\n');
 
   const documents =

@@ -2,7 +2,6 @@
 
 import { isPlausibleLatin1 } from '../../base/latin1.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
-import { fileMessages } from '../../messages/files.ts';
 import {
   readPropertyLines,
   splitPropertyLine,
@@ -10,6 +9,7 @@ import {
   type PropertyLine,
 } from '../../values/properties-text.ts';
 import type { PropertiesFile } from '../../values/text-file.ts';
+import { InvalidExportTextError } from '../format/invalid-text.ts';
 import { createBadExportError } from '../format/layout.ts';
 import { assertKeyLength, assertZnodeCount, splitPropertyName, type ConfigKey } from './keys.ts';
 
@@ -48,7 +48,7 @@ export function readPropertiesDocuments({ text, isLatin1 }: PropertiesFile): Con
       continue;
     }
     // Java would read an entry in GBK as Latin-1 too, and its garbled text would end up in a znode.
-    if (isLatin1 && !isPlausibleLatin1(each.text)) throw createBadExportError(each.line, fileMessages.notUtf8());
+    if (isLatin1 && !isPlausibleLatin1(each.text)) throw new InvalidExportTextError(each.line);
     if (startsDocument) documents.push([]);
     startsDocument = false;
     for (const key of readEntry(each)) {

@@ -14,6 +14,7 @@ import { ZNODES_PER_EVENT_LOOP_TURN } from '../third-party/node-sorter.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import type { DetectedExportFormat, ExportFileMetadata } from '../source.ts';
+import { nameInvalidText } from './invalid-text.ts';
 import { normalizeTextStream } from './normalize-text.ts';
 import type { ExportHeader } from './layout.ts';
 import { LineSplitter } from './line-splitter.ts';
@@ -60,12 +61,12 @@ export async function indexExportFile(
   const format = await detectExportFormat(input);
   if (format === 'zooscope') {
     try {
-      return await indexZooscopeExport(input, tools, signal, onNodes);
+      return await nameInvalidText(input.name, indexZooscopeExport(input, tools, signal, onNodes));
     } catch (error) {
       if (!isExportOrderError(input, error)) throw error;
     }
   }
-  return indexInMemory(input, tools, format, signal, onNodes);
+  return nameInvalidText(input.name, indexInMemory(input, tools, format, signal, onNodes));
 }
 
 async function indexZooscopeExport(

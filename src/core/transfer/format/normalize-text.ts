@@ -6,10 +6,9 @@
 
 import { concatBytes } from '../../base/bytes.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
-import { fileMessages } from '../../messages/files.ts';
 import { explainFileConversion } from '../../values/file-conversion.ts';
 import { decodeTextStream, joinByteOrderMark, readByteOrderMark } from '../../values/text-file.ts';
-import { createBadExportError } from './layout.ts';
+import { InvalidExportTextError } from './invalid-text.ts';
 
 const CARRIAGE_RETURN = 0x0d;
 const LINE_FEED = 0x0a;
@@ -43,8 +42,8 @@ async function* transcodeToUtf8(chunks: AsyncIterable<Uint8Array>, onChange?: ()
     if (readByteOrderMark(head) === null) return yield* whole;
 
     onChange?.();
-    const problem = explainFileConversion(head) ?? fileMessages.notUtf8();
-    const createError = (): Error => createBadExportError(0, problem);
+    const problem = explainFileConversion(head) ?? undefined;
+    const createError = (): Error => new InvalidExportTextError(0, problem);
     for await (const text of decodeTextStream(whole, createError)) yield encodeUtf8(text);
   }
 }

@@ -5,7 +5,6 @@
 
 import { configFileMessages } from '../../messages/config-file.ts';
 import { exportFileMessages } from '../../messages/export-file.ts';
-import { fileMessages } from '../../messages/files.ts';
 import { concatBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
 import { explainFileConversion } from '../../values/file-conversion.ts';
@@ -20,6 +19,7 @@ import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import type { DetectedExportFormat, ValidatedExportFile, ExportFileValidator, ExportFileMetadata } from '../source.ts';
 import { readExportFolder } from './folder.ts';
+import { InvalidExportTextError, nameInvalidText } from './invalid-text.ts';
 import { normalizeTextStream } from './normalize-text.ts';
 import { createBadExportError, type ExportHeader, type ExportTrailer } from './layout.ts';
 import { ExportReader, readExport } from './read.ts';
@@ -44,7 +44,10 @@ const ZKUI_ENTRY_OR_HEADER = /^-?\/|, as path=name=value$/m;
 const PATH_OR_END_AFTER_COMMENTS = /^(?:#.*[\r\n]\s*)*(?:#.*$|-?\/|$)/;
 
 /** Detects a file's format and validates the whole file. See ExportFileValidator. */
-export const validateExportFile: ExportFileValidator = async (input, tools, onNodes) => {
+export const validateExportFile: ExportFileValidator = (input, tools, onNodes) =>
+  nameInvalidText(input.name, validateInAnyFormat(input, tools, onNodes));
+
+const validateInAnyFormat: ExportFileValidator = async (input, tools, onNodes) => {
   if (input.config !== undefined) {
     const parsed = await parseConfigFile(input, input.config.format, tools);
     return toValidatedExportFile(await toConfigRecords(parsed, input.config, tools));
@@ -147,7 +150,7 @@ export function toExportFileInfo(
  * @throws UsageError BadExport if the format is unknown, or FileFailed if the file cannot be read.
  */
 export async function detectExportFormat(input: ExportInput): Promise<DetectedExportFormat> {
-  const format = await detectFormat(input);
+  const format = await nameInvalidText(input.name, detectFormat(input));
   if (isConfigFormat(format)) throw createBadExportError(1, configFileMessages.formatNotChosen({ format }));
   return format;
 }
@@ -172,7 +175,7 @@ async function detectFormat(input: ExportInput): Promise<DetectedExportFormat | 
   if (normalized.length === 0)
     throw createBadExportError(0, named === null ? exportFileMessages.empty() : configFileMessages.noKeys());
   const text = decodeUtf8(normalized).trimStart();
-  if (NUL_AT_START.test(text)) throw createBadExportError(1, explainFileConversion(raw) ?? fileMessages.notUtf8());
+  if (NUL_AT_START.test(text)) throw new InvalidExportTextError(0, explainFileConversion(raw) ?? undefined);
 
   const thirdPartyFormat = detectThirdPartyJson(text);
   if (thirdPartyFormat !== null) return thirdPartyFormat;

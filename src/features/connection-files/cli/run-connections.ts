@@ -199,7 +199,7 @@ async function importFile(
 ): Promise<number> {
   const { profiles, vault, stdout, stderr } = deps;
   const saved = await profiles.list();
-  const plan = planConnectionImport(bytes, saved, localHomeDirectoryAccess);
+  const plan = planConnectionImport(bytes, saved, localHomeDirectoryAccess, file);
 
   const replacements = replace ? planReplacements(bytes, saved) : [];
   const updates = replacements.filter((draft) => draft !== null);

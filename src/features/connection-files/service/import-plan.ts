@@ -49,10 +49,11 @@ export function planConnectionImport(
   bytes: Uint8Array,
   saved: readonly ConnectionProfile[],
   home: HomeFolderFiles | undefined,
+  fileName: string | null = null,
 ): ConnectionImportPreview {
   if (bytes.length > MAX_CONNECTION_FILE_BYTES)
     throw createBadConnectionFileError(connectionFileMessages.tooLarge({ max: MAX_CONNECTION_FILE_BYTES }));
-  const text = decodeTextFile(bytes, null, 'BadConnectionFile');
+  const text = decodeTextFile(bytes, fileName, 'BadConnectionFile');
   const { tool, found: connections } = readAnyFormat(text, home);
   if (connections.length === 0) throw createBadConnectionFileError(connectionFileMessages.noConnections({ tool }));
   if (connections.length > MAX_CONNECTIONS_PER_FILE)

@@ -9,7 +9,7 @@
 
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
+import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { isLoopbackPortOpen } from '#platform/processes/server-process.ts';
 import { queryProcessInfo, ProcessQueryError, type ProcessInfo } from '#platform/processes/process-info.ts';
 

@@ -9,7 +9,7 @@ import { joinMessages, toEnglish, type MessageText } from '#core/base/keyed-mess
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
-import { replaceFileAtomically } from '#platform/files/json-file-store.ts';
+import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import type { EnsembleSubtreeArgument } from './parsed-command.ts';

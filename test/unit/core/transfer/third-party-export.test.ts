@@ -262,10 +262,10 @@ test('a zkui file with CR line endings has one znode on each line', async () => 
   expect(await readRecords(text.replaceAll('\n', '\r'))).toStrictEqual(await readRecords(text));
 });
 
-test('invalid UTF-8 is rejected with its line number', async () => {
+test('invalid UTF-8 is rejected with the file and the line number', async () => {
   const bytes = Uint8Array.from([...encodeUtf8('/a=b=c\n/a=d='), 0xff, 0x0a]);
   await expect(open(bytes)).rejects.toMatchObject({
-    message: 'line 2: the text is not valid UTF-8. Save the file as UTF-8',
+    message: expect.stringMatching(/^\S+: line 2: the text is not valid UTF-8\. Save the file as UTF-8$/),
   });
 });
 

@@ -25,7 +25,7 @@ test('a lab script and a connection file in GBK are rejected with the line numbe
   expect(() => decodeLabScriptFile(gbk('# orders\ncreate /a 订单服务'))).toThrow(`line 2: ${NOT_UTF8}`);
 
   const file = gbk(JSON.stringify({ servers: [{ alias: '订单服务', url: 'zk1.test:2181' }] }));
-  expect(() => planConnectionImport(file, [], undefined)).toThrow(`line 1: ${NOT_UTF8}`);
+  expect(() => planConnectionImport(file, [], undefined, 'a.json')).toThrow(`a.json: line 1: ${NOT_UTF8}`);
 });
 
 describe("an application's configuration", () => {
@@ -54,15 +54,16 @@ describe("an application's configuration", () => {
 describe('an export', () => {
   const { text } = buildExportText([createNodeRecord(''), createNodeRecord('a', { data: encodeUtf8('café') })]);
   const validate = (bytes: Uint8Array, edited = false): Promise<unknown> =>
-    validateExportFile({ ...createInMemoryExportInput(bytes), edited }, tools, () => undefined);
+    validateExportFile({ ...createInMemoryExportInput(bytes), name: 'a.jsonl', edited }, tools, () => undefined);
 
   test.each([
     ['Latin-1', Buffer.from(text, 'latin1')],
     ['UTF-16LE without a mark', Buffer.from(text, 'utf16le')],
     ['UTF-16BE without a mark', Buffer.from(text, 'utf16le').swap16()],
     ['UTF-16 with a lone surrogate', Buffer.from(`\ufeff${text.replace('é', '\ud800')}`, 'utf16le')],
-  ])('in %s is refused, even as edited', async (_what, bytes) => {
-    for (const edited of [false, true]) await expect(validate(bytes, edited)).rejects.toThrow(NOT_UTF8);
+  ])('in %s is refused by name, even as edited', async (_what, bytes) => {
+    for (const edited of [false, true])
+      await expect(validate(bytes, edited)).rejects.toThrow(new RegExp(`^a.jsonl: (line \\d: )?${NOT_UTF8}`));
   });
 
   test.each(['cafÃ©', 'caf??'])('whose text a shell has turned into %s fails its checksum', async (garbled) => {
