@@ -5,6 +5,7 @@ import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { isMostOfTarget, type DeletionShare } from '#core/model/mass-deletion.ts';
 import { askYesOrNo, type Terminal } from '#app/shared/cli/terminal.ts';
+import type { TransferOperationAndOperands } from './parsed-command.ts';
 
 const MAX_EXAMPLES = 10;
 
@@ -14,9 +15,13 @@ export interface PlannedDeletion extends DeletionShare {
   readonly target: string;
   /** Some or all of the deleted paths. */
   readonly paths: readonly string[];
-  /** Set for a change archive, which deletes only what its job created, and for files, which go to the trash. */
+  /** Set for a job that only reverts earlier creates, and for files, which go to the trash. */
   readonly proceedsInScript: boolean;
 }
+
+/** Such a copy deletes only the znodes that the session created. */
+export const undoesSession = (task: TransferOperationAndOperands): boolean =>
+  task.verb === 'copy' && task.from.past?.undoSession !== undefined;
 
 export const formatDeletionShare = ({
   deleted,

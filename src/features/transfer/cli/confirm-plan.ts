@@ -5,7 +5,7 @@ import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { hasAclRisk } from '#core/model/job-warnings.ts';
 import type { WritePlanCheck, WritePlanSummary } from '#core/transfer/api.ts';
-import { confirmMassDeletion } from './confirm-mass-deletion.ts';
+import { confirmMassDeletion, undoesSession } from './confirm-mass-deletion.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
 import { formatCliJobWarning, type JobWarningPrinter } from './format-warnings.ts';
 import type { TransferCommand } from './parsed-command.ts';
@@ -78,7 +78,7 @@ export function createPlanCheck(
       ...share,
       unit: 'znode',
       target: `${task.to.connect} ${task.to.path}`,
-      proceedsInScript: plan.restoresArchive,
+      proceedsInScript: plan.restoresArchive || undoesSession(task),
     });
     hasWaited ||= hasConfirmed;
     return asks && unstated.length > 0;

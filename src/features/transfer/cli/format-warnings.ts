@@ -12,7 +12,7 @@ import { MOVE_ARCHIVE_SUBTREES } from '#core/transfer/format/layout.ts';
 import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { getArchiveFile } from './archive.ts';
-import { formatDeletionShare } from './confirm-mass-deletion.ts';
+import { formatDeletionShare, undoesSession } from './confirm-mass-deletion.ts';
 import { formatMoveCaveats } from './format-counters.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
@@ -156,7 +156,8 @@ export function listFilterWarnings({ task, settings }: TransferCommand, { filter
 export function listMassDeletionWarnings({ task, settings, undoes }: TransferCommand, result: JobResult): string[] {
   const share = { deleted: result.progress.counts.remove, total: result.targetNodes ?? Infinity };
   if (task.verb !== 'import' && task.verb !== 'copy') return [];
-  if (!settings.dryRun || task.yes || undoes || result.restoresArchive || !isMostOfTarget(share)) return [];
+  const isRevert = undoes !== undefined || result.restoresArchive === true || undoesSession(task);
+  if (!settings.dryRun || task.yes || isRevert || !isMostOfTarget(share)) return [];
 
   const deleted = formatDeletionShare({ ...share, unit: 'znode', target: `${task.to.connect} ${task.to.path}` });
   return [

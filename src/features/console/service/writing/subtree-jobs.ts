@@ -286,28 +286,21 @@ function findUndecidedHazard({ refusal, warnings }: ConsoleJobResult, flags: Cop
   return refusal;
 }
 
-/**
- * Returns the risk of a job. With a hazard, even `skip_prompt` asks.
- *
- * @throws The error of an undecided hazard, if the user will not be asked.
- */
-function checkHazards(call: CommandInvocation, preview: ConsoleJobResult, job: ConfirmedJobOptions): WriteRiskLevel {
-  const { weight = 'many' } = job;
-  const { output, flags } = call.scope;
-  const hazard = findUndecidedHazard(preview, job);
-  if (hazard !== undefined && (!output.canAsk || flags.yes)) throw hazard;
+/** Returns whether the job deletes more than half of its target. */
+function warnAboutMassDeletion(
+  call: CommandInvocation,
+  { counts, targetNodes = Infinity, restoresArchive }: ConsoleJobResult,
+): boolean {
+  const share = { deleted: counts.remove, total: targetNodes };
+  if (restoresArchive || !isMostOfTarget(share)) return false;
 
-  const share = { deleted: preview.counts.remove, total: preview.targetNodes ?? Infinity };
-  if (isMostOfTarget(share) && !preview.restoresArchive) {
-    call.warn('deletesMost', share);
-    return 'many';
-  }
-  return hazard !== undefined && weight !== 'many' ? 'risky' : weight;
+  call.warn('deletesMost', share);
+  return true;
 }
 
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
 export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJobOptions): Promise<void> {
-  const { work: spec, session = call.session, nodesMax = 0, skipIgnored } = job;
+  const { work: spec, session = call.session, weight = 'many', nodesMax = 0, skipIgnored } = job;
   const options = { acl: !job.inheritsAcls, refusesWidening: !job.acceptsAcls, skipIgnored };
   throwIfSessionReadOnly(session);
   const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
@@ -323,7 +316,15 @@ export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJo
   if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
   if (total === 0 && spec.kind !== 'move') return call.note(preview.counts.leave > 0 ? 'allThere' : 'nothingToDo');
 
-  const riskLevel = checkHazards(call, preview, job);
+  const hazard = findUndecidedHazard(preview, job);
+  if (hazard !== undefined && (!call.output.canAsk || call.scope.flags.yes)) {
+    if (call.scope.flags.dryRun) print();
+    throw hazard;
+  }
+
+  const deletesMost = warnAboutMassDeletion(call, preview);
+  // With a hazard, even `skip_prompt` asks.
+  const riskLevel = deletesMost || hazard !== undefined ? 'many' : weight;
   const what =
     spec.kind === 'move'
       ? call.text('willMove', { path: spec.from.path, nodes: total })
