@@ -285,7 +285,7 @@ test('on a console that cannot be read, commands fail instead of skipping their 
   }
   expect(await run('get', connect, '/none')).toEqual([1, expect.not.stringContaining('npm')]);
   // Like a scheduled task's console, the null device is neither a file nor a pipe.
-  const copy = ['copy', connect, '/empty', connect, '/full', '--policy', 'overwrite', '--remove-extra'];
+  const copy = ['copy', connect, '/empty', connect, '/full', '--policy', 'overwrite', '--remove-extra', '--yes'];
   const env = { ...process.env, ZOOSCOPE_HOME: home, ZOOSCOPE_NO_CONSOLE_INPUT: '1' };
   const scheduled = spawnSync(process.execPath, [CLI_LAUNCHER_PATH, ...copy, '--json'], {
     env,

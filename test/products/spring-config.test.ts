@@ -115,14 +115,7 @@ it('an application binds a list of objects from the znodes', async () => {
 it.each(['flat', 'nested'])('an application binds a trimmed list from %s keys', async (keys) => {
   const first = 'servers: [{ name: a, ports: [1, 2] }, { name: eve }]\n';
   await importText(keys, 'yaml', first, '--keys', keys);
-  await importText(
-    keys,
-    'yaml',
-    `${first}---\nservers: [{ name: b, ports: [3] }]`,
-    '--policy',
-    'overwrite',
-    '--trim-lists',
-  );
+  await importText(keys, 'yaml', `${first}---\nservers: [{ name: b, ports: [3] }]`, '--policy', 'overwrite');
   expect(JSON.parse(await spring.run('bind', keys))).toEqual([{ name: 'b', ports: [3] }]);
 });
 

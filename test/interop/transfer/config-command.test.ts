@@ -15,13 +15,14 @@ function importYaml(text: string): string[] {
 describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the command line', () => {
   useScriptServer();
 
-  test('names a leftover item, deletes only that with --trim-lists, and can undo it', async () => {
+  test('names a leftover item with --no-trim-lists, otherwise deletes only that, and can undo it', async () => {
     await create({ 'admins[0]': 'ann', 'admins[1]': 'eve', other: 'kept' });
     const before = await read();
     const command = importYaml('admins: [ann]');
-    expect(await run(command)).toMatchObject({ code: 0, err: expect.stringMatching(/admins\[1\].*--trim-lists/) });
+    const kept = await run([...command, '--no-trim-lists']);
+    expect(kept).toMatchObject({ code: 0, err: expect.stringContaining('admins[1]') });
     expect(await read()).toEqual(before);
-    const { code, undo } = await run([...command, '--format', 'yml', '--trim-lists']);
+    const { code, undo } = await run([...command, '--format', 'yml']);
     expect([code, Object.values(await readValues())]).toEqual([0, ['ann', 'kept']]);
     expect([(await run(undo)).code, await read()]).toEqual([0, before]);
   });

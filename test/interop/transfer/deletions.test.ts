@@ -44,10 +44,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'deletions by import a
   test('a script that imports the wrong folder can restore the target, even after a kill and a resume', async () => {
     await create('/wrong', '/wrong/config', ...Array.from({ length: 30 }, (_, i) => `/wrong/n${i}`));
     const before = await dump('/wrong');
-    const command = ['import', createFolder('wrong'), fixture.hosts, '/wrong', ...MIRROR];
+    const command = ['import', createFolder('wrong'), fixture.hosts, '/wrong', ...MIRROR, '--yes'];
     expect(await runCliAndKillAfterZnodeCount(3, fixture.options, ...command, '--rate', '3')).toBe(true);
-    const { out, err } = await run(...command, '--resume');
-    expect(err).toMatch(/--remove-extra deleted \d+ of the \d+ znodes/);
+    const { out } = await run(...command, '--resume');
     expect(out).toMatch(/ {2}deleted:\n(?: {4}\/wrong\/n\d+\n)+ {2}to undo this/);
     expect(await list('/wrong')).toEqual(['config']);
     expect(readdirSync(join(fixture.options.home, 'trash'))).toHaveLength(1);

@@ -321,7 +321,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
         // Create the znodes first, so that the import has to overwrite them. The job keeps its access to znodes that it
         // creates until it finishes, so the password change would not affect those.
         await createEdgeCaseTreeOnServer(currentServer, { nodes: NODES, ...FAULT_TEST_TREE_OPTIONS, seed: 2 });
-        const overwriteArgs = ['--policy', 'overwrite', '--remove-extra'];
+        const overwriteArgs = ['--policy', 'overwrite', '--remove-extra', '--yes', '--accept-acl'];
         const partial = await runWithFaults(
           { home },
           ['import', file, upstreamProxy.connectString, '/ugly', ...overwriteArgs, ...RATE],

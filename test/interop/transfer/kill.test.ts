@@ -161,6 +161,8 @@ describeWithPrerequisites(
         '--policy',
         'overwrite',
         '--remove-extra',
+        '--yes',
+        '--accept-acl',
       );
       expect(diffTreeDumps(small, await dumpSubtreeWithKazoo(connect, '/mixed'))).toStrictEqual([]);
     });

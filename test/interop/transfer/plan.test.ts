@@ -67,7 +67,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
       const world = { superuser, address: server.connectString, home: createFolder(home, {}) };
       seen.push(...(await runCommandLineScenario(world, seed)));
     }
-    const reasons = ['excluded', 'NoAuth', 'tooBig', 'aclNotStated', 'writesFailed'];
+    const reasons = ['excluded', 'NoAuth', 'tooBig', 'aclNotStated', 'writesFailed', 'AclNotAccepted'];
     const expected = ['create', 'change', 'remove', '--resume', '--restart', 'changed input', 'restored', ...reasons];
     expect(expected.filter((each) => !seen.includes(each))).toEqual([]);
   }, 1_200_000);
@@ -144,7 +144,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
   test('a script that copies into an empty target names a hazard before it writes', async () => {
     await create({ source: '', 'source/b': '' });
     await create({ private: '' }, PRIVATE);
-    const { errBeforeWrites } = await run(['copy', ...at('/source'), ...at('/private/copy')]);
+    const { errBeforeWrites } = await run(['copy', ...at('/source'), ...at('/private/copy'), '--accept-acl']);
     expect(errBeforeWrites).toContain('more permissive than the ACL of the parent');
   });
 
@@ -201,10 +201,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
   test('an import that stopped at a conflict can be repeated without --resume, and gets a new archive', async () => {
     const command = importFiles({ 0: 'new', a: 'new' });
     expect(await run(command, { answer: 'y' })).toMatchObject({ code: 3, writes: 0, asked: '', undo: [] });
-    expect((await run(command)).code).toBe(3);
+    expect(await run(command)).toMatchObject({ code: 3, writes: 0, undo: [] });
     await superuser.delete(`${root}/a`, -1);
-    await run((await run(command)).undo);
-    expect(await readValues()).toEqual({ 0: 'new' });
+    const { code, undo } = await run(command);
+    expect([code, (await run(undo)).code, await readValues()]).toEqual([0, 0, {}]);
   });
 
   test('a conflict neither hides a misspelled exclusion, nor makes a later match look like one', async () => {
@@ -241,7 +241,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     ['uploaded under a second name', '', OVERWRITE, '--accept-acl'],
   ])('a private znode that is %s is not exposed without consent', async (_title, edit, flags, consent) => {
     await create({ db: 'password=hunter2\n' }, PRIVATE);
-    const command = [...importFiles({ a: 'new', database: `password=hunter2\n${edit}`, other: 'public' }), ...flags];
+    const command = [
+      ...importFiles({ a: 'new', database: `password=hunter2\n${edit}`, 'other/x': 'public' }),
+      ...flags,
+    ];
     expect(await run(command, { answer: 'n' })).toMatchObject({ code: 2, writes: 0 });
     const { code, err, out } = await run(command);
     expect([code, err, out]).toEqual([
@@ -249,7 +252,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
       expect.stringContaining('--accept-acl'),
       expect.stringContaining(`${root}/database`),
     ]);
-    expect(Object.keys(await readValues())).toEqual(['a', 'db', 'other']);
+    expect(Object.keys(await readValues())).toEqual(['a', 'db', 'other', 'other/x']);
     const accepted = await run([...command, consent]);
     expect([accepted.code, (await read()).has('database')]).toEqual([0, true]);
     await run(accepted.undo);
@@ -257,9 +260,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
   });
 
   test.each([
-    ['renamed', 'team/database', PRIVATE],
     ['moved', 'other/db', PRIVATE],
-    ['unreadable and renamed', 'team/database', `${toDigestId('app:one')}:cdrwa`],
+    ['unreadable and moved', 'other/db', `${toDigestId('app:one')}:cdrwa`],
   ])(
     'a private znode that is %s with a new value causes a warning before the first write',
     async (_title, path, acl) => {
@@ -302,7 +304,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
   test('extra znodes are deleted before their parent gets an ACL that forbids it', async () => {
     await create({ source: 'new', 'source/b': '' }, 'world:anyone:r');
     await create({ 'a/extra': '' });
-    expect((await run(['copy', ...at('/source'), ...at('/a'), ...MIRROR])).code).toBe(0);
+    expect((await run(['copy', ...at('/source'), ...at('/a'), ...MIRROR, '--yes'])).code).toBe(0);
     expect(await read('/a')).toEqual(await read('/source'));
   });
 
@@ -324,11 +326,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     });
   });
 
-  test('a wider ACL that the source states is named first, and a script writes it', async () => {
+  test('a wider ACL that the source states is named first, and written with --accept-acl', async () => {
     await create({ b: 'old' }, PRIVATE);
     const command = ['copy', ...at('/a'), ...at('/b'), ...OVERWRITE];
     expect(await run(command, { answer: 'n' })).toMatchObject({ code: 2, writes: 0 });
-    expect(await run(command)).toMatchObject({ code: 0, errBeforeWrites: expect.stringContaining('more permissive') });
+    expect(await run([...command, '--accept-acl'], { answer: 'n' })).toMatchObject({
+      code: 0,
+      errBeforeWrites: expect.stringContaining('more permissive'),
+    });
   });
 
   test('--policy unchanged refuses a folder that differs, because it has no versions', async () => {

@@ -70,8 +70,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a private value', () 
   });
 
   test.each([
-    ['a command', () => ['copy', ...at('/open'), ...at('/a'), ...OVERWRITE]],
-    ['the console', () => ['sh', world.address, '--yes', '-c', `cp -r -f ${world.root}/open ${world.root}/a`]],
+    ['a command', () => ['copy', ...at('/open'), ...at('/a'), ...OVERWRITE, '--accept-acl']],
+    [
+      'the console',
+      () => ['sh', world.address, '--yes', '-c', `cp -r -f --accept-acl ${world.root}/open ${world.root}/a`],
+    ],
   ])('is restored together with its ACL after a copy by %s', async (_, getCommand) => {
     await create({ open: 'new' });
     await create({ a: SECRET }, PRIVATE);

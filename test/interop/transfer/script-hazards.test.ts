@@ -22,6 +22,7 @@ import {
   run,
   runAtTerminal,
   runJson,
+  start,
   useScriptServer,
   world,
 } from './script-support.ts';
@@ -115,6 +116,19 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     ])('creates no open znode below a private parent with %s', async (_title, getCommand) => {
       await arrange();
       expect(await expectRefusal(getCommand())).toEqual(BOTH_ACL_OPTIONS);
+    });
+
+    test('may resume a copy between the open children of a private znode', async () => {
+      await create({ vault: '' }, PRIVATE);
+      await create(Object.fromEntries(Object.keys(numbered(1_200, '')).map((name) => [`vault/${name}`, 'v'])));
+      const command = ['import', await exportSubtree('/vault'), ...at('/restored')];
+      const running = start([...command, '--rate', '300']);
+      const countCopies = async () => (await world.superuser.exists(path('restored'))).stat?.numChildren ?? 0;
+      await expect.poll(countCopies, { timeout: 60_000 }).toBeGreaterThan(600);
+      running.child.kill('SIGINT');
+      expect((await running.ended).code).toBe(130);
+
+      expect([(await run([...command, '--resume'])).code, await countCopies()]).toEqual([0, 1_200]);
     });
 
     test('is a question at a terminal', async () => {

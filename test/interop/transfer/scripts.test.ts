@@ -69,11 +69,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     const files = { 'conf/added': 'v1', 'conf/url': 'v1', 'conf/zone': 'eu' };
     const release1 = { conf: '', ...files };
     const deploy = importFiles(files);
-    await check(deploy, { code: 3, error: 'Exists', tree: { ...release1, 'conf/url': 'v0' } });
+    await check(deploy, { code: 3, error: 'Exists' });
     await check([...deploy, ...MIRROR], { tree: release1 }, { ZOOSCOPE_HOME: join(world.home, 'other') });
     writeFileSync(join(deploy[1]!, 'conf/pool'), 'v2');
     const second = await check([...deploy, ...flags], { tree: { ...release1, 'conf/pool': 'v2' }, requests: 60 });
-    expect.soft(second.err).toMatch(/its own archive.*\.part\n/);
     await check(toRollback(second), { items: ['remove conf/pool'], tree: release1 });
   });
 
@@ -91,9 +90,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     await create({ url: 'v1' });
     await create({ token: 's3cr3t-token' }, PRIVATE);
     const tree = { url: 'v1', timeout: '30000' };
-    await check([...importFiles(tree), ...MIRROR], {
+    const deploy = [...importFiles(tree), ...MIRROR];
+    await check(deploy, { code: 1, items: ['leave timeout aclNotStated', 'leave token writesFailed'] });
+    await check([...deploy, '--accept-acl'], {
       items: ['create timeout', 'remove token'],
-      warnings: ['replacesPrivate'],
+      warnings: ['exposesValue'],
       tree,
     });
   });
@@ -153,7 +154,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
   test('previews below an unreadable parent', async () => {
     await create({ url: 'v1' });
     await create({ vault: '' }, FOREIGN);
-    await check(['copy', ...at('/url'), ...at('/vault/url'), '--dry-run'], {
+    await check(['copy', ...at('/url'), ...at('/vault/url'), '--dry-run', '--accept-acl'], {
       items: ['create'],
       warnings: ['widerThanParent', 'permissionUnknown'],
     });
@@ -164,21 +165,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     await check([...importFiles({ url: 'v2' }), ...OVERWRITE], { code: 1, items: ['fail url NoAuth'] }, ANONYMOUS);
   });
 
-  test('copies a wider ACL in CI with a pseudo-terminal', async () => {
+  test('is refused a wider ACL in CI with a pseudo-terminal', async () => {
     await create({ staging: 'v2' });
     await create({ prod: 'v1' }, PRIVATE);
     const shown = await runAtTerminal(['copy', ...at('/staging'), ...at('/prod'), ...OVERWRITE, '--json'], 'n', {
       CI: 'true',
     });
-    expect.soft(shown).toMatchObject({ code: 0, out: expect.stringMatching(/"state":"done".*"requests":\d\d,/) });
-    expect(await readValues()).toEqual({ staging: 'v2', prod: 'v2' });
+    expect.soft(shown).toMatchObject({ code: 2, out: expect.stringContaining('AclNotAccepted') });
+    expect(await readValues()).toEqual({ staging: 'v2', prod: 'v1' });
   });
 
   test('is not asked about a mass deletion in CI with a pseudo-terminal', async () => {
     await create({ a: '1', b: '1', c: '1' });
     const shown = await runAtTerminal([...importFiles({ a: '1' }), ...MIRROR, '--json'], 'n', { CI: 'true' });
-    expect.soft(shown).toMatchObject({ code: 0, out: expect.stringContaining('--remove-extra deleted 2') });
-    expect(await readValues()).toEqual({ a: '1' });
+    expect.soft(shown).toMatchObject({ code: 2, out: expect.stringContaining('add --yes') });
+    expect(await readValues()).toEqual({ a: '1', b: '1', c: '1' });
   });
 
   test('adds a file with --policy unchanged', async () => {

@@ -123,12 +123,20 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   const command = [
     ...(stated === null ? ['import', createFolder(home, toFiles(edited, before))] : ['copy', address, source]),
     ...[address, target, '--policy', 'overwrite', '--json', '--jute-maxbuffer', `${MAX_REQUEST_BYTES}`],
-    ...(choices.chance(80) ? ['--remove-extra'] : []),
+    ...(choices.chance(80) ? ['--remove-extra', '--yes'] : []),
     ...(excluded === null ? [] : ['--exclude', `/${excluded}`]),
   ];
   const isExtra = (path: string): boolean =>
     command.includes('--remove-extra') && (excluded === null || !isInRelativeSubtree(path, excluded));
-  const preview = await runCommand(home, [...command, '--dry-run']);
+  let preview = await runCommand(home, [...command, '--dry-run']);
+  if (preview.err.includes('would give more clients access')) {
+    expect(await runCommand(home, command), 'a job that widens access').toMatchObject({ code: 2, writes: 0 });
+    // The option also accepts the substitute of a hidden ACL, which may add a reader.
+    if (acls === ACLS) return ['AclNotAccepted'];
+
+    command.push('--accept-acl');
+    preview = await runCommand(home, [...command, '--dry-run']);
+  }
   const planned = parseItems(preview.out);
   const seen = planned.flatMap(({ action, reason }) => [action, `${reason}`]);
   let result = await runCommand(home, [...command, '--rate', '200'], { interruptAt: choices.pick([0, 0, 1, 2, 4]) });

@@ -21,13 +21,13 @@ describe('a list', () => {
     ['a[404]: x', ['a[500]'], []],
   ])('%s keeps %j, and names or trims %j', async (text, kept, leftovers) => {
     const app = createWith(...kept, ...leftovers);
-    const { end } = await app.import(toFile('yaml', text));
+    const { end } = await app.import(toFile('yaml', text), { trimLists: false });
     expect(end.warnings?.find(({ kind }) => kind === 'leftoverItem')?.paths ?? []).toEqual(
       leftovers.map((path) => `/app/${path}`),
     );
     const before = listPaths(app);
     expect(before).toEqual(expect.arrayContaining([...kept, ...leftovers]));
-    const trimmed = await app.import(toFile('yaml', text), { trimLists: true });
+    const trimmed = await app.import(toFile('yaml', text));
     expect(trimmed.end.progress.counts).toMatchObject({ fail: 0, leave: 0 });
     expect(trimmed.end.warnings?.map(({ kind }) => kind)).not.toContain('leftoverItem');
     expect(before.filter((path) => !(path in app.read()))).toEqual(leftovers);

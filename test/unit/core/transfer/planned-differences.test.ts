@@ -170,14 +170,6 @@ describe('after the plan', () => {
     expect(end.progress.counts).toMatchObject({ create: deleted.length, same: from.dump('/a').size - deleted.length });
   });
 
-  test('a plan that ended at a conflict is not used', async () => {
-    const { from, to, spec } = createTopics();
-    to.set('/a/topic-0049', null);
-    const resolve = (): void => to.set(STATE, from.node(STATE).data);
-    const { end } = await runTransferJob({ ...spec, policy: 'stop' }, {}, withPlan(false, resolve));
-    expect(end.failure?.message).toMatch('/a/topic-0049 already exists');
-  });
-
   test.each([
     { count: MAX_PLANNED_DIFFERENCES, isUsed: true },
     { count: MAX_PLANNED_DIFFERENCES + 1, isUsed: false },

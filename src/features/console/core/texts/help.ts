@@ -44,10 +44,11 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.deleteall':
     'Shows a preview, then deletes subtrees recursively.\n  --name  delete only the children that match a pattern, as in: deleteall --name test-* /app\n  -b      ignored (accepted for compatibility with zkCli)',
   'help.cp':
-    'Copies a znode from src to dst. Each can be a path, zk://HOSTS/path, json://EXPORT_FILE, or file://FILE for the data of one znode.\n  -r  copy recursively\n  -f  overwrite existing znodes',
-  'help.mirror': 'Shows a preview, then creates, updates and deletes znodes so that dst is identical to src.',
+    "Copies a znode from src to dst. Each can be a path, zk://HOSTS/path, json://EXPORT_FILE, or file://FILE for the data of one znode.\n  -r  copy recursively\n  -f  overwrite existing znodes\n  --accept-acl  write ACLs that give more clients access\n  --inherit-acl  keep the ACLs of dst, and give new znodes their parent's ACL\n  --skip-ignored, --no-skip-ignored  skip or upload the files of a folder that git ignores",
+  'help.mirror':
+    "Shows a preview, then creates, updates and deletes znodes so that dst is identical to src.\n  --accept-acl  write ACLs that give more clients access\n  --inherit-acl  keep the ACLs of dst, and give new znodes their parent's ACL\n  --skip-ignored, --no-skip-ignored  skip or upload the files of a folder that git ignores",
   'help.mv':
-    'Shows a preview, then moves a subtree from src to dst.\n  -f  overwrite existing znodes\n  --no-keep-counters  reset the sequence counters',
+    "Shows a preview, then moves a subtree from src to dst.\n  -f  overwrite existing znodes\n  --accept-acl  write ACLs that give more clients access\n  --inherit-acl  keep the ACLs of dst, and give new znodes their parent's ACL\n  --no-keep-counters  reset the sequence counters",
   'help.diff':
     'Compares two subtrees. In the output, -- means only in src, ++ means only in dst, and +- means different.',
   'help.find':

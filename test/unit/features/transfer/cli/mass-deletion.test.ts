@@ -40,7 +40,8 @@ const COPY = ['copy', 'a:1', '/s', 'a:1', '/t', ...MIRROR];
 
 function useFakeEnsemble(spec: JobSpec): JobSpec {
   const source = ensemble.source();
-  if (spec.kind === 'export') return { ...spec, from: { ...spec.from, source } };
+  // The fake has no recursive watches.
+  if (spec.kind === 'export') return { ...spec, from: { ...spec.from, source }, consistency: 'off' };
   if (spec.kind !== 'write') return spec;
   return {
     ...spec,
@@ -99,17 +100,18 @@ test('a terminal asks with the numbers, and writes nothing unless the user agree
   expect([agreed.code, ensemble.nodes.has('/t/a')]).toEqual([0, false]);
 });
 
-test('a console that cannot be read pauses before a mass deletion, and Ctrl+C cancels it', async () => {
-  put('/t/a', '/t/b');
-  const cancelled = await run(COPY, undefined, () => Promise.resolve(false));
+test("a console that cannot be read pauses before an archive's mass deletion, and Ctrl+C cancels it", async () => {
+  put('/s/a', '/s/b');
+  const file = join(home, 'a.jsonl');
+  await run([...COPY, '--archive', file]);
+  const restore = ['import', file, 'a:1', '/t', ...MIRROR];
+  const cancelled = await run(restore, undefined, () => Promise.resolve(false));
   expect([cancelled.code, cancelled.asked, ensemble.nodes.has('/t/a')]).toEqual([
     2,
     expect.stringContaining('2 of the 3'),
     true,
   ]);
-  expect(await run(COPY, undefined, () => Promise.resolve(true))).toMatchObject({ code: 0 });
-  put('/t/a', '/t/b');
-  expect(await run([...COPY, '--yes'], undefined, () => Promise.resolve(false))).toMatchObject({ code: 0 });
+  expect(await run(restore, undefined, () => Promise.resolve(true))).toMatchObject({ code: 0 });
 });
 
 test.each([
@@ -151,16 +153,15 @@ test.each([
   expect(ensemble.nodes.has('/t/a')).toBe(false);
 });
 
-test('a script proceeds, and its archive is on disk before the first deletion', async () => {
+test('a script proceeds with --yes, and its archive is on disk before the first deletion', async () => {
   put('/t/a', '/t/b');
   const before = ensemble.dump('/t');
   let archivesAtDeletion: string[] | undefined;
   ensemble.after = () => void (ensemble.nodes.has('/t/a') || (archivesAtDeletion ??= listArchives()));
-  const { out, err, code } = await run([...COPY, '--json']);
+  const { out, code } = await run([...COPY, '--json', '--yes']);
   const end = JSON.parse(out.trimEnd().split('\n').at(-1) ?? '') as { archive: { file: string } };
   expect(end).toMatchObject({ deleted: { count: 2, paths: ['/t/a', '/t/b'] }, targetNodes: 3 });
   expect([code, archivesAtDeletion]).toEqual([0, [expect.stringMatching(/\.part$/)]]);
-  expect(err).toContain('warning: --remove-extra deleted 2 of the 3 znodes');
   await run(['import', end.archive.file, 'a:1', '/t', '--policy', 'unchanged', '--remove-extra']);
   expect(ensemble.dump('/t')).toEqual(before);
 });
@@ -286,7 +287,7 @@ posixTest('only the owner may read an archive, also if it has to go to the tempo
 
 test('the summary of a large deletion lists the largest subtrees and counts the rest', async () => {
   put(...range(60, '/t/n'), '/t/z', ...range(100, '/t/z/'));
-  const { out } = await run(COPY);
+  const { out } = await run([...COPY, '--yes']);
   expect(out).toContain('  deleted:\n    /t/z and 100 descendants\n    /t/n0\n');
   expect(out).toContain('    and 11 more\n    (to list each znode, add --dry-run to the command below)\n');
 });
@@ -321,15 +322,17 @@ test("an export asks at a terminal before it deletes most files, and names them,
 });
 
 test.each([
-  ['skips it if the user declines', [], '', false],
-  ['uploads it if the user agrees', [], 'y', true],
-  ['uploads it with --yes', ['--yes'], 'n', true],
-  ['names it in a quiet script', ['--quiet'], undefined, true],
-])('an import with a stray file %s', async (_title, flags, answer, isUploaded) => {
+  ['skips it if the user declines', [], '', 0, false],
+  ['uploads it if the user agrees', [], 'y', 0, true],
+  ['uploads it with --no-skip-ignored', ['--no-skip-ignored'], 'n', 0, true],
+  ['is refused with --yes', ['--yes'], 'y', 2, false],
+  ['is refused in a quiet script', ['--quiet'], undefined, 2, false],
+])('an import with a stray file %s', async (_title, flags, answer, exitCode, isUploaded) => {
   mkdirSync(join(home, 'conf'));
   writeFileSync(join(home, 'conf', '.env'), '');
   const { code, err } = await run(['import', join(home, 'conf'), 'a:1', '/t', ...flags], answer);
-  expect([code, ensemble.nodes.has('/t/.env'), err.includes('/t/.env')]).toEqual([0, isUploaded, isUploaded]);
+  expect([code, ensemble.nodes.has('/t/.env')]).toEqual([exitCode, isUploaded]);
+  expect(err.includes('/t/.env')).toBe(isUploaded || exitCode === 2);
 });
 
 test('the archive of a run that has stopped or was resumed stays, although that run counted no write', async () => {
@@ -372,15 +375,14 @@ test('a script reads the source only once for an empty target', async () => {
 });
 
 test.each([
-  { route: 'a script', answer: undefined, pause: undefined, reads: 1 },
-  { route: 'a question', answer: 'y', pause: undefined, reads: 2 },
-  { route: 'a pause', answer: undefined, pause: () => Promise.resolve(true), reads: 2 },
-])('identical znodes are read again only after waiting for the user: $route', async ({ answer, pause, reads }) => {
+  { route: 'a script', answer: undefined, flags: ['--yes'], reads: 1 },
+  { route: 'a question', answer: 'y', flags: [], reads: 2 },
+])('identical znodes are read again only after waiting for the user: $route', async ({ answer, flags, reads }) => {
   put('/s/same');
   ensemble.put('/t/same', '/s/same');
   put(...range(20, '/t/extra'));
   const paths: string[] = [];
   ensemble.after = (operation, path) => void (operation === 'getACL' && paths.push(path));
-  expect((await run(COPY, answer, pause)).code).toBe(0);
+  expect((await run([...COPY, ...flags], answer)).code).toBe(0);
   expect(paths.filter((path) => path === '/t/same')).toHaveLength(reads);
 });

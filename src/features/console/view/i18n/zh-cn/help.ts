@@ -47,9 +47,11 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.deleteall':
       '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  -b      无实际作用，仅为兼容 zkCli',
     'help.cp':
-      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点',
-    'help.mirror': '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。',
-    'help.mv': '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点\n  --no-keep-counters  重置顺序计数器',
+      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件',
+    'help.mirror':
+      '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件',
+    'help.mv':
+      '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --no-keep-counters  重置顺序计数器',
     'help.diff': '比较两棵子树。输出中，-- 表示仅 src 中存在，++ 表示仅 dst 中存在，+- 表示内容不同。',
     'help.find':
       '使用选项或“搜索”视图的筛选语法，在子树中查找节点。如果筛选条件只有一个参数，则将其视为正则表达式，用于匹配节点路径。\n  --unescape  同时匹配 JSON 和 properties 反转义后的文本（默认）\n  --no-unescape  仅匹配存储时的写法\n示例：find /app name *.json value db-7\n示例：find / lock',
