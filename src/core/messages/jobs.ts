@@ -24,8 +24,12 @@ export const jobMessages = defineMessages('job', {
   selectionLost: 'cannot run the job, because its selection of znodes is missing. Review the differences again',
   countersHidden:
     'cannot keep the sequence counters, because ClickHouse Keeper does not report them. To migrate from ZooKeeper, use clickhouse-keeper-converter',
+  tooManyCounterSteps:
+    'an application depends on the sequence counter or version of {paths}. Keeping that takes {steps} steps, which exceeds the limit of {limit}, and resetting it makes numbers repeat',
+  tableVersionsUnequal:
+    "the overwrite would leave the version of {path} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. A version cannot be lowered. To overwrite it anyway, add --yes",
   countersNotKept:
-    'the source was not deleted, because {n} sequence {n|counter|counters} could not be advanced in the target. Fix the listed failures and resume the job',
+    'the source was not deleted, because {n} sequence {n|counter|counters} could not be advanced in the target. Fix the listed failures and resume the job, or move without keeping the counters',
   serverHeap:
     'These writes can add about {size} to the heap of a server, including its copy of the last 500 transactions. Check that every server has that much free.',
   invalidFilter: 'invalid filter at character {position}: {problem}',

@@ -129,6 +129,7 @@ type RequestCode =
   | 'MoveIncomplete'
   | 'NothingWritten'
   | 'CountersNotKept'
+  | 'TooManyCounterSteps'
   | 'ReadOnlyConnection'
   | 'ViewOnly'
   | 'InvalidParams'

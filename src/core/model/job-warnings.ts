@@ -39,7 +39,7 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - privateField: such a znode is more private than its list item, which stays. Trimming the lists keeps it.
  * - flatKeys: new keys get flat names, because the target at this path looks flat.
  * - pathNotKept: a configuration file has the znode's key, but does not say which of its dots are slashes.
- * - tableVersionReset: a ClickHouse replica's `metadata_version` is above the version of its table's `metadata`.
+ * - tableVersionReset: a ClickHouse replica's `metadata_version` will differ from the version of its table's `metadata`.
  */
 const WRITE_WARNING_KINDS = [
   'lockout',

@@ -33,7 +33,7 @@ export interface CounterSummary {
    */
   readonly skipped?: number | undefined;
   /**
-   * The lower counters of a move or an undo that are not above the sequence number of a child. A sequential create
+   * The lower counters that are not above the sequence number of a child. A sequential create
    * fails with NodeExists when it reaches that child's name.
    */
   readonly colliding?: CounterDifferenceGroup | undefined;
@@ -47,6 +47,8 @@ export interface CounterSummary {
   readonly advanced: number;
   /** The sum of those advances. Each step costs one create and one delete operation. */
   readonly steps: number;
+  /** The number of data versions that the job raised, or would raise, because an application depends on them. */
+  readonly versions?: number | undefined;
 }
 
 /** Divides the lower counters into those that deserve a warning, and those that the job has skipped on purpose. */

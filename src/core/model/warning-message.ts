@@ -26,5 +26,5 @@ export const ENGLISH_JOB_WARNING_MESSAGES = {
   'caution.moreSecrets':
     'The export may contain secrets in {paths} and other znodes. The file is not encrypted, so store it securely.',
   'caution.sequence':
-    'Sequence counters were not copied. Under parents such as {paths}, new sequential znodes can repeat earlier numbers. To copy the counters, use "zooscope copy --keep-counters".',
+    'Sequence counters were not copied. Under parents such as {paths}, new sequential znodes can repeat earlier numbers. To copy the counters, add --keep-counters.',
 };

@@ -201,6 +201,8 @@ export interface JobOptions extends ExclusionOptions {
    * its review makes such a write only if the user selects it.
    */
   readonly refusesWidening?: boolean;
+  /** Whether the job ends before an overwrite that would leave the two versions of a ClickHouse table unequal. */
+  readonly refusesUnequalVersions?: boolean;
   /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
 }
@@ -224,7 +226,7 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
  * - kindDiffers: a znode's kind cannot be changed.
  * - hasChildren: the znode gained children.
  * - tooBig: the znode exceeds the target's jute.maxbuffer.
- * - counterNotKept: the znode's sequence counter could not be advanced.
+ * - counterNotKept: the znode's sequence counter or version could not be advanced.
  * - newest, inUse, undecodable, unparsed, hashHidden, age: a filtered deletion skipped the znode (deletion-planner.ts).
  */
 export type TransferZnodeActionReason = string;

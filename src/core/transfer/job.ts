@@ -109,6 +109,7 @@ const NON_RESUMABLE_CODES = new Set([
   'FolderHasExtraFiles',
   'NotConfirmed',
   'OnlyCopy',
+  'TooManyCounterSteps',
 ]);
 
 async function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoint | null): Promise<void> {

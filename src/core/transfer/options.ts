@@ -35,8 +35,8 @@ export interface RemovalOptions {
 export interface CopyOptions {
   readonly policy: ConflictPolicy;
   /**
-   * Whether to advance all sequence counters of the target to those of the source. If it is undefined, a move and an
-   * undo keep those of the znodes that they create, within a limit.
+   * Whether to advance all sequence counters of the target to those of the source. If it is undefined, a job keeps
+   * those in use on the znodes that it creates, and fails if that exceeds a limit. Listed versions count as counters.
    */
   readonly keepCounters?: boolean | undefined;
 }

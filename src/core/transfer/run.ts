@@ -104,6 +104,11 @@ export class TransferJobRun {
     return paths.length === 0 ? warnings : [...warnings, { kind: 'unmatchedExclusion', count: paths.length, paths }];
   }
 
+  /** See `JobResumeLog.startZxid`. A plan has no log, and takes it from its job. */
+  get startZxid(): bigint | null | undefined {
+    return (this.#parent ?? this).log.startZxid;
+  }
+
   get state(): JobState {
     if (this.ended !== null) return this.ended;
     if (this.control.paused) return 'paused';

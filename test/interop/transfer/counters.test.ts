@@ -9,18 +9,7 @@ import { parseAclList } from '../../sim/undo/choices.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { createWithCounter } from './cleanup-suite.ts';
-import {
-  at,
-  create,
-  OVERWRITE,
-  readValues,
-  run,
-  runJson,
-  set,
-  start,
-  useScriptServer,
-  world,
-} from './script-support.ts';
+import { at, create, OVERWRITE, readValues, run, set, start, useScriptServer, world } from './script-support.ts';
 
 const absolute = (path: string): string => `${world.root}/${path}`;
 const readStat = async (path: string) => (await world.superuser.getData(absolute(path))).stat;
@@ -200,17 +189,6 @@ describeWithPrerequisites(['java', 'zookeeper'], 'sequence counters', () => {
     expect(out + err).toContain(`${absolute('a/ids')} (source 5, target 0)`);
   });
 
-  test('an undo prints an import that repairs a counter beyond its limit', async () => {
-    await createQueue(10_001);
-    const undo = await DELETIONS['the command']();
-
-    const { code, err } = await undo();
-    expect([code, err]).toEqual([0, expect.stringContaining('will fail with NodeExists')]);
-
-    const words = /zooscope (import .*--keep-counters.*)/.exec(err)?.[1]?.replaceAll("'", '').split(' ') ?? [];
-    expect([(await run(words)).code, await readCounter('q')]).toEqual([0, 10_004]);
-  });
-
   test.each(Object.entries(DELETIONS))(
     'the undo of a deletion by %s warns if the application has recreated the queue',
     async (_name, remove) => {
@@ -229,27 +207,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'sequence counters', () => {
     },
   );
 
-  test("a plain import of a deletion's archive advances no counter", async () => {
+  test("a plain import of a deletion's archive keeps the counter of a queue", async () => {
     await createQueue(5);
     const file = join(world.home, 'queue.jsonl');
     await run(['delete', ...at('/q'), '--recursive', '--yes', '--archive', file]);
 
-    expect([(await run(['import', file, ...at('/q')])).code, await readCounter('q')]).toEqual([0, 3]);
-  });
-
-  test('the advised writes give a moved ClickHouse table the version of its metadata', async () => {
-    await create({
-      a: '',
-      'a/metadata': 'schema',
-      'a/replicas': '',
-      'a/replicas/ch1': '',
-      'a/replicas/ch1/metadata_version': '2',
-    });
-
-    const { code, warnings } = await runJson(move());
-    expect([code, warnings]).toEqual([0, ['tableVersionReset']]);
-
-    for (let write = 0; write < 2; write++) await run(['set', ...at('/b/metadata'), 'schema']);
-    expect((await readStat('b/metadata')).version).toBe(2);
+    expect([(await run(['import', file, ...at('/q')])).code, await readCounter('q')]).toEqual([0, 8]);
   });
 });

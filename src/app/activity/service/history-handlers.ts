@@ -145,6 +145,7 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
     indexes,
     conflicts,
     acceptsAcl,
+    keepCounters,
     allowsPartial = false,
     isStrict = false,
   } = request;
@@ -155,6 +156,7 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
     indexes: indexes === null ? null : new Set(indexes),
     conflicts,
     acceptsAcl,
+    keepCounters,
     allowsPartial,
     isStrict,
     source,

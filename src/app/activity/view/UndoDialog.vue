@@ -67,6 +67,7 @@ const { result: preview, failure: previewFailure, load, clear } = useRequest<Und
 const targetMismatch = shallowRef<Failure | null>(null);
 const confirmTarget = ref<boolean>(false);
 const acceptsAcl = ref<boolean>(false);
+const counterChoice = ref<'undecided' | 'keep' | 'reset'>('undecided');
 const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
 const changeCount = computed(() => (preview.value ? countUndoChanges(preview.value) : nodeCount.value));
 const isBlocked = computed(() => changeCount.value === 0);
@@ -77,7 +78,10 @@ const confirmation = computed(() =>
     ? getProductionConfirmation(connectionId, name.value)
     : undefined,
 );
-const canUndo = computed(() => preview.value !== null && changeCount.value > 0);
+const needsCounterChoice = computed(
+  () => preview.value?.counterSteps !== undefined && counterChoice.value === 'undecided',
+);
+const canUndo = computed(() => preview.value !== null && changeCount.value > 0 && !needsCounterChoice.value);
 
 const title = computed(() => {
   const path = moveJob.value ? '' : formatPathsInText(formatOperationPath(operation));
@@ -99,6 +103,7 @@ const toRequest = (): UndoRequest => ({
   conflicts: conflicts.value,
   confirmTarget: confirmTarget.value,
   acceptsAcl: acceptsAcl.value,
+  keepCounters: counterChoice.value === 'undecided' ? undefined : counterChoice.value === 'keep',
 });
 
 async function loadPreview(): Promise<void> {
@@ -163,6 +168,19 @@ async function undo(): Promise<void> {
       :label="t('history.conflicts')"
       :options="(['leave', 'overwrite'] as const).map((value) => ({ value, label: describeChoice(value) }))"
     />
+    <template v-if="preview?.counterSteps">
+      <p class="warning text-warning">{{ t('history.counterSteps', preview.counterSteps) }}</p>
+      <Select
+        v-model="counterChoice"
+        :label="t('history.counters')"
+        :options="
+          (['undecided', 'keep', 'reset'] as const).map((value) => ({
+            value,
+            label: t(`history.counterChoices.${value}`),
+          }))
+        "
+      />
+    </template>
     <Checkbox
       v-if="acceptsAcl || (preview && hasExposedValues(preview))"
       v-model="acceptsAcl"

@@ -100,6 +100,8 @@ export const UndoPreview = v.object({
   isStepwise: v.optional(v.literal(true)),
   /** A copy that keeps the whole target of a move in place. `originalPath` is null if the source is unknown. */
   onlyCopy: v.optional(v.object({ path: NodePathSchema, originalPath: v.nullable(NodePathSchema) })),
+  /** Set if restoring the counters exceeds the limit, so that the request needs `keepCounters`. */
+  counterSteps: v.optional(v.object({ paths: v.string(), steps: CountSchema })),
   /** The estimated size of the undo's own record. */
   undoBytes: CountSchema,
 });
@@ -126,6 +128,8 @@ const UndoRequestSchema = v.object({
   allowsPartial: v.optional(v.boolean()),
   /** Whether the user accepts that a private value gets more readers. */
   acceptsAcl: v.optional(v.boolean()),
+  /** True restores all counters without a limit, and false none. */
+  keepCounters: v.optional(v.boolean()),
   /** Forbids creating missing parents and undoing a transaction in steps, because no preview has announced either. */
   isStrict: v.optional(v.boolean()),
 });

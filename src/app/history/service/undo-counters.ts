@@ -1,9 +1,22 @@
-/** Gives the znodes that an undo recreates their former sequence counters, and reports those that stay lower. */
+/** Gives the znodes that an undo recreates their former counters and versions, and reports those that stay lower. */
 
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
-import { CreatedCounterKeeper, type CreatedCounter } from '#core/transfer/counters/created-counters.ts';
-import { appearsInUse, isWorthKeeping, LowerCounterFinder } from '#core/transfer/counters/transaction-counters.ts';
+import type { LiveSubtreeRef } from '#core/transfer/api.ts';
+import { ListedVersionFinder, type VersionedZnode } from '#core/transfer/counters/application-numbers.ts';
+import { justifiesSteps } from '#core/transfer/counters/counter-usage.ts';
+import {
+  CreatedCounterKeeper,
+  RequiredSteps,
+  toVersionCounter,
+  type CreatedCounter,
+} from '#core/transfer/counters/created-counters.ts';
+import {
+  appearsInUse,
+  isEmptyContainer,
+  LowerCounterFinder,
+  type CounterSource,
+} from '#core/transfer/counters/transaction-counters.ts';
 import type { TransferJobRun } from '#core/transfer/run.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoContext } from './undo-node.ts';
@@ -16,33 +29,57 @@ import type { UndoContext } from './undo-node.ts';
  */
 export type RestoredZnodeOrigin = 'created' | 'earlier' | 'existing';
 
+export type DeletedZnode = CounterSource & VersionedZnode;
+
+/** Keeps only what the counters need, because a plan can have very many entries. */
+export function toDeletedZnode({ path, kind, stat: { cversion, numChildren, version } }: JournalEntry): DeletedZnode {
+  return { path, kind, acl: null, stat: { cversion, numChildren }, version };
+}
+
+/** Adds up the steps that recreating these znodes requires. Parents must precede their children. */
+export function measureRequiredSteps(znodes: readonly DeletedZnode[]): RequiredSteps {
+  const required = new RequiredSteps();
+  for (const counter of new LowerCounterFinder(znodes).counters) if (!isEmptyContainer(counter)) required.add(counter);
+  for (const znode of new ListedVersionFinder(znodes).found) required.add(toVersionCounter(znode));
+  return required;
+}
+
 export class UndoCounterRestorer {
   readonly #finder = new LowerCounterFinder();
-  /** The original czxid of each parent from an earlier run. */
+  readonly #versions = new ListedVersionFinder();
+  /** The original czxid of each znode from an earlier run that may have a counter to restore. */
   readonly #earlier = new Map<string, bigint>();
   readonly #existing = new Set<string>();
 
   add(entry: JournalEntry, origin: RestoredZnodeOrigin): void {
-    const hasCounter = getSequenceCounter(entry.stat) > 0;
+    const hasCounter = getSequenceCounter(entry.stat) > 0 || ListedVersionFinder.mayNeed(entry.path);
     if (origin === 'existing' && !hasCounter) return;
 
     this.#finder.add(entry);
+    this.#versions.add({ path: entry.path, version: entry.stat.version });
     if (origin === 'earlier' && hasCounter) this.#earlier.set(entry.path, entry.stat.czxid);
     if (origin === 'existing') this.#existing.add(entry.path);
   }
 
-  async restore(run: TransferJobRun, context: UndoContext): Promise<void> {
-    const { endpoint } = context;
-    const keeper = new CreatedCounterKeeper(run, endpoint, context.isMove);
+  async restore(run: TransferJobRun, context: UndoContext, target: LiveSubtreeRef): Promise<void> {
+    const { endpoint, keepCounters } = context;
+    const keeper = new CreatedCounterKeeper(run, target, keepCounters === true ? Infinity : undefined);
+    const mayAdvance = async (path: string): Promise<boolean> =>
+      keepCounters === true || this.#isCreatedByUndo(context, path);
 
     await endpoint.scheduler.map(this.#finder.counters, endpoint.signal, async (counter) => {
-      if (!(await this.#isCreatedByUndo(context, counter.path))) return reportExistingParent(run, context, counter);
+      if (!(await mayAdvance(counter.path))) return reportExistingParent(run, context, counter);
 
+      const isWanted = keepCounters ?? justifiesSteps(counter, context.isMove ? 'move' : 'undo');
       if (!endpoint.capabilities.cversionCountsChildren) {
         if (appearsInUse(counter)) run.counters.addUnknown();
-      } else if (isWorthKeeping(counter)) keeper.add(counter);
+      } else if (isWanted && !isEmptyContainer(counter)) keeper.add(counter);
       else run.counters.addNotKept(counter);
     });
+
+    for (const znode of keepCounters === false ? [] : this.#versions.found)
+      if (await mayAdvance(znode.path)) keeper.add(toVersionCounter(znode));
+
     await keeper.advance();
   }
 
@@ -56,7 +93,7 @@ export class UndoCounterRestorer {
   }
 }
 
-/** An existing parent is never advanced, but its counter may now be too low for the restored children. */
+/** An existing parent is not advanced by default, but its counter may now be too low for the restored children. */
 async function reportExistingParent(
   run: TransferJobRun,
   { endpoint }: UndoContext,

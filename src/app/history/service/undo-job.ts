@@ -41,6 +41,8 @@ export interface UndoJobRequest {
   readonly allowsPartial: boolean;
   /** Whether the user accepts that a private value gets more readers. */
   readonly acceptsAcl?: boolean | undefined;
+  /** See `CopyOptions.keepCounters`. */
+  readonly keepCounters?: boolean | undefined;
   /** Forbids creating missing parents and undoing a transaction in steps. */
   readonly isStrict?: boolean;
   /** The undo is itself recorded in the journal. This journal operation stores the values that the undo overwrites. */
@@ -162,7 +164,7 @@ class UndoJob extends ControllableJob {
   }
 
   async #undoAll(): Promise<void> {
-    const { journal, operationId, indexes, path, conflicts, source, own } = this.#request;
+    const { journal, operationId, indexes, path, conflicts, source, own, keepCounters } = this.#request;
     const { operation, undone } = await journal.get(operationId);
     const copies = await MoveCopies.find(journal, operation, this.#request.moves);
     const plan = await planUndo(journal, operationId, indexes, { copies });
@@ -173,6 +175,9 @@ class UndoJob extends ControllableJob {
 
     this.jobRun.begin('running', plan.entries.length);
     await this.#endpoint.prepare();
+    if (keepCounters === undefined && this.#endpoint.capabilities.cversionCountsChildren)
+      plan.counterSteps.assertWithinLimit();
+
     const context: UndoContext = {
       endpoint: this.#endpoint,
       creates: new CreateBatcher(this.#endpoint),
@@ -189,6 +194,7 @@ class UndoJob extends ControllableJob {
       parents: new MissingParentFinder(journal, operationId, source.identities),
       hasOnlyCopies: copies !== null && (await this.#hasOnlyCopies(copies, plan)),
       isMove: (await findMoveRoute(journal, operation, this.#request.moves)) !== undefined,
+      keepCounters,
       guardedAcls: await listGuardedAcls(journal, operation, plan),
       startZxid: await this.#endpoint.getSyncedZxid(path),
     };
@@ -224,7 +230,8 @@ class UndoJob extends ControllableJob {
   async #restoreCounters(context: UndoContext): Promise<void> {
     const counters = this.#counters;
     this.#counters = null;
-    await counters?.restore(this.jobRun, context);
+    const { source, path } = this.#request;
+    await counters?.restore(this.jobRun, context, { kind: 'live', source, path });
   }
 
   /** Returns false if the entries must be undone separately. */

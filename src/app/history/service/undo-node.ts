@@ -43,6 +43,8 @@ export interface UndoContext extends UndoPredictionInput {
   readonly startZxid: bigint;
   /** Whether the operation is a move, or derived from one by undos. */
   readonly isMove: boolean;
+  /** See `CopyOptions.keepCounters`. */
+  readonly keepCounters?: boolean | undefined;
 }
 
 export const MAX_ATTEMPTS = 8;

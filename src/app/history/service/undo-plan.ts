@@ -3,10 +3,12 @@
  * recorded znode states) in that order, within a memory limit.
  */
 
+import type { RequiredSteps } from '#core/transfer/counters/created-counters.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 import type { MoveCopies } from './move-route.ts';
+import { measureRequiredSteps, toDeletedZnode, type DeletedZnode } from './undo-counters.ts';
 
 /**
  * The maximum amount of an operation's journal file that is held in memory. A larger file is read in several passes.
@@ -45,11 +47,14 @@ export interface UndoPlan {
   readonly hasUnreadValues: boolean;
   /** The number of entries that are damaged or missing from the file. */
   readonly damaged: number;
+  /** The steps that give the deleted znodes the counters and versions that applications depend on. */
+  readonly counterSteps: RequiredSteps;
 }
 
 interface ScannedEntry extends Pick<JournalEntry, 'path' | 'action'> {
   readonly index: number;
   readonly bytes: number;
+  readonly deleted: DeletedZnode | null;
 }
 
 /**
@@ -82,7 +87,8 @@ export async function planUndo(
     else images.length = 0;
     const { path, action } = image;
     if (action === 'setAcl' && image.data === null && image.stat.dataLength > 0) hasUnreadValues = true;
-    latest.set(toKey(action, path), { path, action, index, bytes: line.length });
+    const deleted = action === 'delete' ? toDeletedZnode(image) : null;
+    latest.set(toKey(action, path), { path, action, index, bytes: line.length, deleted });
   }
 
   const all = [...latest.values()];
@@ -109,8 +115,16 @@ export async function planUndo(
     .filter(({ action, path }) => action === 'setAcl' && !latest.has(toKey('setData', path)))
     .map(({ path }) => path);
   const damaged = Math.max(lines, operation.nodes) - valid;
-  return { entries, required: all.map(({ index }) => index), createdPaths, aclOnlyPaths, hasUnreadValues, damaged };
+  const required = all.map(({ index }) => index);
+  const counterSteps = measureRequiredSteps(listDeletedZnodes(all, selected));
+  return { entries, required, createdPaths, aclOnlyPaths, hasUnreadValues, damaged, counterSteps };
 }
+
+/** A parent's path is shorter than those of its children, so it comes first. */
+const listDeletedZnodes = (all: readonly ScannedEntry[], selected: ReadonlySet<number> | null): DeletedZnode[] =>
+  all
+    .flatMap(({ index, deleted }) => (deleted !== null && selected?.has(index) !== false ? deleted : []))
+    .sort((a, b) => a.path.length - b.path.length);
 
 /**
  * Yields the planned entries in batches, in the given order, with their recorded states. `image` is null if the entry's

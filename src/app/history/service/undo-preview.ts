@@ -65,6 +65,7 @@ export async function previewUndo(
     .filter((step) => isUndoWrite(step) && step.entry.action !== 'setAcl')
     .reduce((sum, { current }) => sum + (current?.stat.dataLength ?? 0), 0);
   const isStepwise = indexes === null && isAtomicOperation(operation) && toMultiOps(steps, juteMaxBuffer) === null;
+  const counterSteps = client.capabilities.cversionCountsChildren ? plan.counterSteps.excess : null;
   return {
     items: steps.map(({ planned: { index }, entry: { path }, outcome: { action, reason } }) => ({
       index,
@@ -78,6 +79,7 @@ export async function previewUndo(
     }),
     ...(isStepwise && { isStepwise }),
     ...(onlyCopy !== null && { onlyCopy }),
+    ...(counterSteps !== null && { counterSteps }),
     undoBytes: estimateUndoBytes(pending.length, (replacedBytes * pending.length) / Math.max(1, steps.length)),
   };
 }

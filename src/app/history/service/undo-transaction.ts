@@ -10,7 +10,6 @@ import { cancellableSleep } from '#core/tasks/cancel.ts';
 import { justifiesSteps } from '#core/transfer/counters/counter-usage.ts';
 import {
   buildCounterSteps,
-  isWorthKeeping,
   LowerCounterFinder,
   planTransactionCounters,
 } from '#core/transfer/counters/transaction-counters.ts';
@@ -150,15 +149,16 @@ export function toMultiOps(steps: readonly UndoStep[], juteMaxBuffer: number): M
  * @param operations The result of `toMultiOps`, which has one operation for each write.
  */
 async function addCounterSteps(
-  { endpoint, isMove }: UndoContext,
+  { endpoint, isMove, keepCounters }: UndoContext,
   steps: readonly UndoStep[],
   operations: MultiOp[],
 ): Promise<MultiOp[]> {
   const writes = steps.filter(isUndoWrite);
   const recreated = writes.map(({ entry, current }) => (current === null ? entry : null));
   const finder = new LowerCounterFinder(recreated.filter((entry) => entry !== null));
-  const counters = finder.counters.filter((counter) => justifiesSteps(counter, isMove));
-  if (!counters.some(isWorthKeeping) || !endpoint.capabilities.cversionCountsChildren) return operations;
+  const counters = finder.counters.filter((counter) => justifiesSteps(counter, isMove ? 'move' : 'undo'));
+  if (counters.length === 0 || keepCounters === false || !endpoint.capabilities.cversionCountsChildren)
+    return operations;
   const free = writes.reduce((room, step) => room - estimateRequestBytes(step), endpoint.juteMaxBuffer);
   const planned = planTransactionCounters(counters, await endpoint.readIdentities(), free / 2);
   return operations.flatMap((operation, at) => {

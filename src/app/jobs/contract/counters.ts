@@ -17,4 +17,5 @@ export const CounterSummarySchema = v.object({
   unknown: CountSchema,
   advanced: CountSchema,
   steps: CountSchema,
+  versions: v.optional(CountSchema),
 });

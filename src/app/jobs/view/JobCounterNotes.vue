@@ -34,7 +34,7 @@ function getLowerCounterKey(work: TransferJob['work']): 'behind' | 'notAdvanced'
 const notes = computed(() => {
   const { counters, work, dryRun } = job;
   if (counters === undefined) return [];
-  const { behind, ahead, unknown, advanced, steps, usage, colliding } = counters;
+  const { behind, ahead, unknown, advanced, steps, usage, colliding, versions = 0 } = counters;
   const unknownText = unknown > 0 && count('jobs.counters.unknown', unknown);
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
   const { lost, skipped } = splitLowerCounters(counters);
@@ -60,6 +60,7 @@ const notes = computed(() => {
             isWarning: false,
             text: advanced > 0 && count(`jobs.counters.${dryRun ? 'cost' : 'advanced'}`, advanced, cost),
           },
+          { isWarning: false, text: versions > 0 && count('jobs.counters.versions', versions) },
         ];
   return candidates.flatMap(({ isWarning, text }) => (text === false ? [] : [{ isWarning, text }]));
 });

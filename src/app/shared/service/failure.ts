@@ -183,6 +183,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   TransactionTooLarge: advice('request', null),
   Exists: advice('node', 'hint.otherPolicy'),
   CountersNotKept: advice('node', null),
+  TooManyCounterSteps: advice('node', null),
   MoveIncomplete: advice('node', 'hint.otherPolicy'),
   NothingWritten: advice('node', null),
   SystemPath: advice('request', 'hint.checkPath'),

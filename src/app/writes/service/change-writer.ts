@@ -255,7 +255,7 @@ export class ChangeWriter {
     operation: HistoryOperation,
     request: Pick<
       UndoJobRequest,
-      'indexes' | 'conflicts' | 'allowsPartial' | 'acceptsAcl' | 'isStrict' | 'source' | 'moves'
+      'indexes' | 'conflicts' | 'allowsPartial' | 'acceptsAcl' | 'keepCounters' | 'isStrict' | 'source' | 'moves'
     >,
     listeners: Omit<UndoJobDeps, 'clock' | 'tools'>,
   ): Promise<JournaledJob> {

@@ -125,8 +125,6 @@ export const RenamePreview = v.object({
   aclMasked: CountSchema,
   /** Whether the rename fits in one transaction. Otherwise it needs a transfer job. */
   isAtomic: v.boolean(),
-  /** The `metadata_version` of a replica, if the subtree has a ClickHouse table that has been altered. */
-  alteredTableVersion: v.optional(NodePathSchema),
   resetCounters: v.optional(ResetCounters),
 });
 export type RenamePreview = v.InferOutput<typeof RenamePreview>;

@@ -8,8 +8,7 @@ export const MAX_UNREVIEWED_NODES = 100;
  * - ephemeral, unreadable, aclHidden: a znode cannot be copied as it is.
  * - aclRestricts: the ACL of a copy may keep this session from creating, editing or deleting it.
  * - widerThanParent: a copy may grant access that its new parent does not.
- * - counterBehind: a copy would repeat sequence numbers that its original has issued.
- * - tableVersionReset: the copy of an altered ClickHouse table would reject further ALTERs.
+ * - counterBehind: one transaction would leave a sequence counter or a version too low.
  * - losesMode: the copy of a container or TTL znode would be persistent.
  * - system: the source or the target belongs to the server.
  */
@@ -20,7 +19,6 @@ export type TransferWarning =
   | 'aclRestricts'
   | 'widerThanParent'
   | 'counterBehind'
-  | 'tableVersionReset'
   | 'losesMode'
   | 'system';
 

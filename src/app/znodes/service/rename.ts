@@ -16,8 +16,7 @@ import { getSessionIdentities } from '../../connections/service/identities.ts';
 import { scanForDeletion } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
 import { fitsInOneTransaction, readSmallSubtrees, toTransferChange, type SmallTransferDeps } from './small-transfer.ts';
-import { isAlteredReplicaVersion } from '#core/transfer/write/table-versions.ts';
-import { planTransferCounters, summarizeResetCounters } from './transfer-counters.ts';
+import { needsJob, planTransferCounters, summarizeResetCounters } from './transfer-counters.ts';
 import { MAX_TRANSACTION_NODES } from '../../writes/core/transactions.ts';
 import { toWriteSession } from '../../writes/service/session.ts';
 
@@ -40,17 +39,17 @@ export async function previewRename(
     scanForDeletion(connection, [path], MAX_RENAME_NODES, signal, () => undefined, { checkAcls: true }),
     getSessionIdentities(identityDeps, connection),
   ]);
-  const isAtomic = fitsInOneTransaction(connection, scan);
-  const znodes = scan.planned.map(({ path, ephemeral, acl = null, cversion = 0, numChildren = 0 }) => ({
+  const znodes = scan.planned.map(({ path, ephemeral, version, acl = null, cversion = 0, numChildren = 0 }) => ({
     path,
     acl,
     kind: ephemeral ? ('ephemeral' as const) : ('persistent' as const),
-    stat: { cversion, numChildren },
+    stat: { cversion, numChildren, version },
   }));
+  const counters = planTransferCounters(connection, znodes, identities);
+  const isAtomic = fitsInOneTransaction(connection, scan) && !needsJob(connection, counters);
   // The review of a job has its own warning.
-  const lost = isAtomic ? planTransferCounters(connection, znodes, identities).lost : [];
+  const lost = isAtomic ? counters.lost : [];
   const ephemeral = scan.planned.filter((node) => node.ephemeral);
-  const altered = scan.planned.find((node) => isAlteredReplicaVersion(node.path, node.version));
   return {
     nodes: scan.found,
     ephemerals: ephemeral.length,
@@ -58,7 +57,6 @@ export async function previewRename(
     unreadable: scan.unreadable.length,
     aclMasked: scan.planned.filter((node) => node.aclMasked).length,
     isAtomic,
-    ...(altered !== undefined && { alteredTableVersion: altered.path }),
     ...summarizeResetCounters(lost.map((counter) => counter.path)),
   };
 }
@@ -92,7 +90,7 @@ export async function renameNode(
     throw new UsageError('NotCopied', serviceMessages.renameNewEphemerals({ path }));
 
   const counters = planTransferCounters(connection, znodes, await getSessionIdentities(identityDeps, connection));
-  if (counters.lost.length > resetCounters)
+  if (counters.lost.length > resetCounters || needsJob(connection, counters))
     throw new UsageError('NotCopied', serviceMessages.renameResetsCounters({ path }));
 
   const change = toTransferChange('rename', [{ from: path, to }], images, counters);

@@ -12,7 +12,6 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError, UsageError } from '#core/model/errors.ts';
 import { findCommonAncestor, getParentPath, isInSubtree, rebasePath } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
-import { isAlteredReplicaVersion } from '#core/transfer/write/table-versions.ts';
 import { appearsInUse } from '#core/transfer/counters/transaction-counters.ts';
 import { isSystemPath } from '#core/transfer/path-guards.ts';
 import { getSessionPermissions } from '#core/transfer/write/acl-rules.ts';
@@ -169,7 +168,6 @@ async function inspectTransfer(
   const znodes = [...(images?.values() ?? [])];
   const warnings = znodes.flatMap((image) => findZnodeWarning(image, identities) ?? []);
   if (images !== null && !isReadable) warnings.push('unreadable');
-  if (znodes.some(({ path, stat }) => isAlteredReplicaVersion(path, stat.version))) warnings.push('tableVersionReset');
   if (
     reparented.some(({ from, to }) => isWiderThanParent(images?.get(from), parentAcls[parents.indexOf(parentOf(to))]))
   )
@@ -203,9 +201,14 @@ export async function transferIfSmall(
 
   const { nodes } = inspection;
   const warnings = [...inspection.warnings];
-  const counters = planTransferCounters(connection, images?.values() ?? [], kind === 'copy' ? null : await identities);
+  const counters = planTransferCounters(
+    connection,
+    [...(images?.values() ?? [])],
+    kind === 'copy' ? null : await identities,
+  );
   // A copy leaves the original's counter intact, so it only mentions the counters that appear to be unused.
-  if (counters.lost.some((counter) => kind !== 'copy' || appearsInUse(counter))) warnings.push('counterBehind');
+  if (counters.hasVersions || counters.lost.some((counter) => kind !== 'copy' || appearsInUse(counter)))
+    warnings.push('counterBehind');
   // The question before a move and the hint for a rename always say that these modes are lost.
   if (kind === 'copy' && images !== null && (await includesContainerOrTtlZnode(journal, connection, images, signal)))
     warnings.push('losesMode');

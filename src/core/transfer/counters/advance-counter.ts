@@ -1,9 +1,7 @@
 /**
- * Advances the sequence counter of one znode by creating and deleting sequential children.
- *
- * Each multi creates a child and then deletes it under the name that the job expects it to get. If the counter is not
- * the expected one, that name does not exist, and the server rejects the whole multi. So a multi can neither leave a
- * child behind nor pass the wanted value, even if it is repeated after a lost reply or another client creates children.
+ * Advances the sequence counter or the data version of one znode, in multis whose steps each expect the current value.
+ * If that is not the expected one, the server rejects the whole multi. So a multi can neither leave a child behind nor
+ * pass the wanted value, even if it is repeated after a lost reply or another client writes.
  */
 
 import { encodeUtf8 } from '../../base/utf8.ts';
@@ -19,12 +17,19 @@ import type { TransferJobRun } from '../run.ts';
 
 export const HELPER_PREFIX = 'zooscope-counter-';
 const MAX_STEPS_PER_MULTI = 500;
-/** The size of one create and one delete in a request or a transaction, without their paths. */
+/** The size of one step in a request or a transaction, without its paths and data. */
 export const STEP_OVERHEAD_BYTES = 100;
 const MAX_MULTI_BYTES = 128 * 1024;
-/** The number of consecutive multis that may fail because another client created a child first. */
+/** The number of consecutive multis that may fail because another client wrote first. */
 const MAX_CONFLICTS = 200;
 const MAX_TRANSIENT_FAILURES = 8;
+
+export interface WantedCounter {
+  readonly path: string;
+  readonly wanted: number;
+  /** Set to raise the data version instead of the sequence counter. */
+  readonly isVersion?: true | undefined;
+}
 
 export interface CounterAdvanceResult {
   /** The counter afterwards, or null if the znode is missing or unreadable. */
@@ -35,63 +40,86 @@ export interface CounterAdvanceResult {
   readonly refusal: string | null;
 }
 
+/** A counter as it was read, and the way to advance it from there. */
+interface CounterState {
+  readonly counter: number;
+  readonly stepBytes: number;
+  /** Returns the operations that advance the counter by one, if it has this value. */
+  readonly buildStep: (counter: number) => MultiOp[];
+}
+
 /**
  * Raises a znode's counter to `wanted`. A counter that is already higher stays unchanged.
  *
  * @param onSteps Called after each multi with its number of steps.
  * @throws CancelledError, and the errors of `TransferEnsembleConnection.read` other than server errors.
  */
-export async function advanceSequenceCounter(
+export async function advanceCounter(
   run: TransferJobRun,
   endpoint: TransferEnsembleConnection,
-  { path, wanted }: { readonly path: string; readonly wanted: number },
+  { path, wanted, isVersion }: WantedCounter,
   onSteps: (steps: number) => void,
 ): Promise<CounterAdvanceResult> {
-  const prefix = joinPath(path, HELPER_PREFIX);
-  const stepBytes = 2 * encodeUtf8(`${(await endpoint.client()).chroot}${prefix}`).length + STEP_OVERHEAD_BYTES;
-  const fitting = Math.floor(Math.min(MAX_MULTI_BYTES, endpoint.juteMaxBuffer / 2) / stepBytes);
-  let maxSteps = Math.max(1, Math.min(MAX_STEPS_PER_MULTI, fitting));
-  let counter: number | null = null;
+  const readState = isVersion ? readVersion : readSequenceCounter;
+  let maxBytes = Math.min(MAX_MULTI_BYTES, endpoint.juteMaxBuffer / 2);
+  let state: CounterState | null = null;
   let steps = 0;
   let conflicts = 0;
   let transientFailures = 0;
   try {
-    counter = await readCounter(endpoint, path);
-    while (counter !== null && counter < wanted && conflicts < MAX_CONFLICTS) {
-      const count = await run.control.acquire(Math.min(maxSteps, wanted - counter));
-      const ops = buildSteps(prefix, counter, count);
+    state = await readState(endpoint, path);
+    while (state !== null && state.counter < wanted && conflicts < MAX_CONFLICTS) {
+      const { counter, stepBytes, buildStep }: CounterState = state;
+      const fitting = Math.max(1, Math.floor(maxBytes / stepBytes));
+      const count = await run.control.acquire(Math.min(MAX_STEPS_PER_MULTI, fitting, wanted - counter));
+      const ops = Array.from({ length: count }, (_, step) => buildStep(counter + step)).flat();
       try {
         await endpoint.sendOnce((client) => client.multi(ops, { signal: endpoint.signal }));
-        counter += count;
+        state = { ...state, counter: counter + count };
         steps += count;
         conflicts = transientFailures = 0;
         onSteps(count);
       } catch (error) {
-        if (isKeeperError(error, 'NoNode')) conflicts++;
+        if (isKeeperError(error, 'NoNode', 'BadVersion')) conflicts++;
         else if (!isRetryableError(error) || ++transientFailures >= MAX_TRANSIENT_FAILURES) throw error;
         // A server closes the connection if its jute.maxbuffer is lower than the job assumes.
-        else if (transientFailures > 1) maxSteps = Math.ceil(maxSteps / 4);
+        else if (transientFailures > 1) maxBytes = (count * stepBytes) / 4;
         await endpoint.getSyncedZxid(path);
-        counter = await readCounter(endpoint, path);
+        state = await readState(endpoint, path);
       }
     }
   } catch (error) {
     if (!(error instanceof KeeperError) || isRetryableError(error)) throw error;
-    return { counter, steps, refusal: `the server replied ${error.code}` };
+    return { counter: state?.counter ?? null, steps, refusal: `the server replied ${error.code}` };
   }
-  const isBehind = counter !== null && counter < wanted;
-  return { counter, steps, refusal: isBehind ? 'other clients kept creating children' : null };
+
+  const isBehind = state !== null && state.counter < wanted;
+  return { counter: state?.counter ?? null, steps, refusal: isBehind ? 'other clients kept changing it' : null };
 }
 
-async function readCounter(endpoint: TransferEnsembleConnection, path: string): Promise<number | null> {
+/** A step creates a sequential child, and deletes it under the name that it is expected to get. */
+async function readSequenceCounter(endpoint: TransferEnsembleConnection, path: string): Promise<CounterState | null> {
   const { stat } = await endpoint.read((client) => getStatWithAclFallback(client, path));
-  return stat === null ? null : getSequenceCounter(stat);
+  if (stat === null) return null;
+
+  const prefix = joinPath(path, HELPER_PREFIX);
+  const create = Op.create(prefix, null, { mode: CreateMode.PERSISTENT_SEQUENTIAL });
+  return {
+    counter: getSequenceCounter(stat),
+    stepBytes: 2 * (await countPathBytes(endpoint, prefix)) + STEP_OVERHEAD_BYTES,
+    buildStep: (counter) => [create, Op.delete(`${prefix}${formatSequenceSuffix(counter)}`, 0)],
+  };
 }
 
-function buildSteps(prefix: string, counter: number, count: number): MultiOp[] {
-  const create = Op.create(prefix, null, { mode: CreateMode.PERSISTENT_SEQUENTIAL });
-  return Array.from({ length: count }, (_, step) => [
-    create,
-    Op.delete(`${prefix}${formatSequenceSuffix(counter + step)}`, 0),
-  ]).flat();
+/** A step sets the data that the znode already has. */
+async function readVersion(endpoint: TransferEnsembleConnection, path: string): Promise<CounterState> {
+  const { data, stat } = await endpoint.read((client) => client.getData(path));
+  return {
+    counter: stat.version,
+    stepBytes: (await countPathBytes(endpoint, path)) + stat.dataLength + STEP_OVERHEAD_BYTES,
+    buildStep: (version) => [Op.setData(path, data, version)],
+  };
 }
+
+const countPathBytes = async (endpoint: TransferEnsembleConnection, path: string): Promise<number> =>
+  encodeUtf8((await endpoint.client()).chroot + path).length;

@@ -11,14 +11,29 @@ import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { LiveSubtreeRef, SubtreeRef } from '../api.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
+import type { NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
+import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair, ZnodeEntryStream } from '../walk/pairs.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
-import { advanceSequenceCounter, type CounterAdvanceResult } from './advance-counter.ts';
+import { advanceCounter, type CounterAdvanceResult } from './advance-counter.ts';
+import { ListedVersionFinder, type VersionedZnode } from './application-numbers.ts';
 import { CounterPairTracker, type CounterPair } from './counter-pairs.ts';
 import { CounterTally } from './counter-tally.ts';
-import { findCounterUsage, isClickHousePath, isCounterUnused, type CounterParent } from './counter-usage.ts';
-import { CreatedCounterKeeper, mayAdvanceCounter } from './created-counters.ts';
+import {
+  findCounterUsage,
+  isCounterUnused,
+  justifiesSteps,
+  type CounterKeepingJob,
+  type CounterParent,
+} from './counter-usage.ts';
+import {
+  CreatedCounterKeeper,
+  mayAdvanceCounter,
+  reportRefusedCounter,
+  RequiredSteps,
+  toVersionCounter,
+} from './created-counters.ts';
 import type { FreshCopies } from './fresh-copies.ts';
 
 const MAX_REMEMBERED_PATHS = 100_000;
@@ -30,6 +45,9 @@ export const revealsCounters = (run: TransferJobRun, side: SubtreeRef): boolean 
 /** The server deletes an empty container once its counter is above 0 (ContainerManager), so it must stay at 0. */
 const isEmptyContainer = ({ kind, children }: CounterPair): boolean => kind === 'container' && children === 0;
 
+/** A source znode, and the znode at its target before the job wrote it. */
+type VersionPair = VersionedZnode & { readonly current: NodeRecord | null };
+
 export class SequenceCounterCopier {
   readonly #run: TransferJobRun;
   readonly #from: SubtreeRef;
@@ -40,11 +58,14 @@ export class SequenceCounterCopier {
   readonly #notCreated = new Set<string>();
   readonly #skipped = new Set<string>();
   #predictedSteps = 0;
-  #created: { readonly keeper: CreatedCounterKeeper; readonly session: SessionIdentities } | null = null;
+  readonly #keeper: CreatedCounterKeeper;
+  readonly #versions = new ListedVersionFinder<VersionPair>();
+  readonly #required = new RequiredSteps();
+  /** Set if the job keeps the counters of the znodes that it creates. */
+  #created: { readonly job: CounterKeepingJob; readonly session: SessionIdentities } | null = null;
+  #failures = 0;
   /** Whether the job must keep every counter, or would in a real run. */
   readonly keeps: boolean;
-  /** The number of counters that the job failed to advance. */
-  failures = 0;
   /** Whether a new znode has a counter that the job may have to keep, even if an ACL appears to forbid that. */
   hasCountersToKeep = false;
   /** Set for a move, which updates its copies after it has advanced counters. */
@@ -60,24 +81,38 @@ export class SequenceCounterCopier {
     this.#from = from;
     this.#to = to;
     this.#isKnown = revealsCounters(run, from) && revealsCounters(run, to);
+    this.#keeper = new CreatedCounterKeeper(run, to, keeps ? Infinity : undefined);
     this.keeps = keeps;
     this.copies = copies;
     if (keeps && !this.#isKnown) throw new UsageError('BadOptions', jobMessages.countersHidden());
   }
 
-  /**
-   * Keeps the counters of the znodes that the job creates, as far as possible. Call it before the first write.
-   *
-   * @param isMove Whether the job is a move, or the undo of one.
-   */
-  async keepCreatedCounters(isMove: boolean): Promise<void> {
-    const run = this.#run;
-    // Without `startZxid` in its log, a resumed job cannot recognize the znodes that it has created.
-    if (!this.#isKnown || run.log.startZxid === undefined) return;
+  /** The number of counters that the job failed to advance. */
+  get failures(): number {
+    return this.#failures + this.#keeper.failures;
+  }
 
-    const endpoint = run.endpoint(this.#to);
-    const keeper = new CreatedCounterKeeper(run, endpoint, isMove);
-    this.#created = { keeper, session: await endpoint.readIdentities() };
+  /** Keeps the counters of the znodes that the job creates, within a limit. Call it before the first write. */
+  async keepCreatedCounters(job: CounterKeepingJob): Promise<void> {
+    const run = this.#run;
+    // A resumed job cannot recognize its own znodes if its log has no `startZxid`.
+    if (run.startZxid === undefined) return;
+
+    this.#created = { job, session: await run.endpoint(this.#to).readIdentities() };
+  }
+
+  /** Whether the job raises the version of a listed znode that has this state in the target. */
+  raisesVersion(current: NodeRecord | null): boolean {
+    if (this.keeps || this.#created === null) return this.keeps;
+
+    const czxid = current?.stat?.czxid;
+    const startZxid = this.#startZxid;
+    return current === null || (czxid !== undefined && startZxid !== null && czxid > startZxid);
+  }
+
+  /** The target znodes with a higher czxid are the job's own, from an earlier run. */
+  get #startZxid(): bigint | null {
+    return this.#created && (this.#run.startZxid ?? this.#run.deps.moveStart?.zxid ?? null);
   }
 
   /** Lets a later run recognize the znodes that this one creates. Call it after `keepCreatedCounters`. */
@@ -99,10 +134,28 @@ export class SequenceCounterCopier {
     if (this.#created !== null && this.#skipped.size < MAX_REMEMBERED_PATHS) this.#skipped.add(path);
   }
 
-  /** Call this after the copy and its second pass. */
+  /**
+   * Call this after the plan, or after the copy and its second pass.
+   *
+   * @throws UsageError TooManyCounterSteps
+   */
+  finishPass(): void {
+    for (const pair of this.#versions.found) {
+      const counter = toVersionCounter(pair, pair.current?.stat?.version);
+      if (counter.target >= counter.source) continue;
+
+      this.#required.add(counter);
+      if (!this.raisesVersion(pair.current)) continue;
+      this.hasCountersToKeep = true;
+      this.#keeper.add(counter);
+    }
+    if (this.#created !== null) this.#required.assertWithinLimit();
+  }
+
+  /** Call this after `finishPass`. */
   async advanceCreatedCounters(): Promise<void> {
-    this.#created?.keeper.remove(this.#skipped);
-    await this.#created?.keeper.advance(this.#notCreated);
+    this.#keeper.remove(this.#skipped);
+    await this.#keeper.advance(this.#notCreated);
   }
 
   /** Whether `synchronize` must run after the copy. A resumed copy does not see all pairs, so it cannot predict. */
@@ -119,6 +172,7 @@ export class SequenceCounterCopier {
     for await (const pairs of batches) {
       const counted = isIgnored === undefined ? pairs : pairs.filter((pair) => !isIgnored(pair));
       for (const pair of tracker.push(counted)) this.#predict(pair);
+      if (!this.needsSecondPass) this.#noteVersions(counted);
       yield pairs;
     }
     for (const pair of tracker.finish()) this.#predict(pair);
@@ -142,7 +196,7 @@ export class SequenceCounterCopier {
     if (run.resumed) run.counters = new CounterTally();
     run.begin('counters', run.resumed ? null : nodes + this.#predictedSteps);
     run.checkpoint(null, [], null, { nodes });
-    const tracker = new CounterPairTracker(false, this.#created && (run.log.startZxid ?? null));
+    const tracker = new CounterPairTracker(false, this.#startZxid);
     const settle = (completed: readonly CounterPair[]): Promise<unknown> =>
       run.endpoint(this.#to).scheduler.map(completed, run.control.signal, (pair) => this.#settle(pair));
     const lookup = new DestinationZnodeLookup(run.endpoint(this.#to), this.#to.path, { acl: false, data: false });
@@ -152,6 +206,7 @@ export class SequenceCounterCopier {
           if (!run.canStepImmediately()) await run.step();
           run.count(path, 0);
         }
+        this.#noteVersions(pairs);
         await settle(tracker.push(pairs));
       }
       await settle(tracker.finish());
@@ -167,29 +222,47 @@ export class SequenceCounterCopier {
     else if (!this.#scheduleAdvance(pair)) this.#record(pair, pair.target);
   }
 
+  #noteVersions(pairs: readonly ZnodeEntryPair[]): void {
+    for (const { path: relative, a, b } of pairs) {
+      // The name of the root is not part of its relative path.
+      if (relative !== '' && !ListedVersionFinder.mayNeed(relative)) continue;
+
+      const source = asNodeRecord(a);
+      const current = asNodeRecord(b);
+      const isWhole = source !== null && source.implied !== true && (source.write?.action ?? 'delete') === 'delete';
+      if (!isWhole || source.stat === null || (b !== null && current === null)) continue;
+      this.#versions.add({ ...this.#locate(relative), version: source.stat.version, current });
+    }
+  }
+
   /** Returns whether the job will try to keep the counter because it has created the znode. */
   #scheduleAdvance(pair: CounterPair): boolean {
     const { source, children, acl, isCreated } = pair;
-    if (this.#created === null || !isCreated || isEmptyContainer(pair) || source <= children) return false;
+    if (this.#created === null || !this.#isKnown || !pair.isSourceExact || isEmptyContainer(pair)) return false;
 
-    const parent = this.#describeParent(pair);
-    if (isCounterUnused(parent)) return false;
+    // An existing znode counts too, so that the same command cannot pass the limit on its second run.
+    const counter = { ...this.#describeParent(pair), source, target: isCreated ? children : (pair.target ?? source) };
+    this.#required.add(counter);
+
+    const { job, session } = this.#created;
+    if (!isCreated || source <= children || !justifiesSteps(counter, job)) return false;
     this.hasCountersToKeep = true;
 
-    const { keeper, session } = this.#created;
     const { options } = this.#run;
     // A real run asks the server, which may ignore ACLs.
     if (options.dryRun && options.acl && acl !== null && mayAdvanceCounter(acl, session) === false) return false;
 
-    keeper.add({ ...parent, source, target: children });
+    this.#keeper.add(counter);
     return true;
   }
 
-  #describeParent({ path: relative, childNames }: CounterPair): CounterParent {
-    const path = toAbsolutePath(this.#to.path, relative);
-    // A table that leaves ClickHouse's path is treated as it would be there.
-    const isFromClickHouse = this.#from.kind === 'live' && isClickHousePath(this.#from.path);
-    return { path, childNames, isFromClickHouse };
+  #describeParent({ path, childNames }: CounterPair): CounterParent {
+    return { ...this.#locate(path), childNames };
+  }
+
+  #locate(relative: string): Pick<CounterParent, 'path' | 'sourcePath'> {
+    const sourcePath = this.#from.kind === 'live' ? toAbsolutePath(this.#from.path, relative) : undefined;
+    return { path: toAbsolutePath(this.#to.path, relative), sourcePath };
   }
 
   #record(pair: CounterPair, target: number | null): void {
@@ -207,7 +280,7 @@ export class SequenceCounterCopier {
   /** Advances a counter, and counts each step as a processed znode at the relative path `shownPath`. */
   async #advance(shownPath: string, path: string, wanted: number): Promise<CounterAdvanceResult> {
     const run = this.#run;
-    const result = await advanceSequenceCounter(run, run.endpoint(this.#to), { path, wanted }, (steps) => {
+    const result = await advanceCounter(run, run.endpoint(this.#to), { path, wanted }, (steps) => {
       for (let step = 0; step < steps; step++) run.count(shownPath, 0);
     });
     run.counters.addAdvance(result.steps);
@@ -223,15 +296,7 @@ export class SequenceCounterCopier {
     const { counter, refusal } = await this.#advance(pair.path, path, pair.source);
     this.#record(pair, counter);
     if (refusal === null) return;
-    this.failures++;
-    run.report.add({
-      path: pair.path,
-      action: 'fail',
-      differences: ['counter'],
-      reason: 'counterNotKept',
-      message: `cannot advance the sequence counter to ${pair.source}, because ${refusal}`,
-      kind: pair.kind,
-      dataLength: 0,
-    });
+    this.#failures++;
+    reportRefusedCounter(run, this.#to.path, { path, wanted: pair.source }, refusal);
   }
 }

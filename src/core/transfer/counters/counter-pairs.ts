@@ -72,7 +72,7 @@ export class CounterPairTracker {
     if (source === null) return;
 
     const parent = this.#findParent(path);
-    if (parent !== null) parent.childNames = addChildName(parent.childNames, path);
+    if (parent !== null) parent.childNames = addChildName(parent.childNames, path, !isCopied(source));
 
     if (!isCopied(source)) return;
     if (parent !== null) this.#countChild(parent, parseSequenceNumber(path), target === null);

@@ -28,8 +28,8 @@ export class CounterTally {
 
   /** The summary, or undefined if there is nothing to report. */
   get summary(): CounterSummary | undefined {
-    const { behind, ahead, unknown, advanced } = this.#summary;
-    return behind.count + ahead.count + unknown + advanced === 0 ? undefined : this.#summary;
+    const { behind, ahead, unknown, advanced, versions = 0 } = this.#summary;
+    return behind.count + ahead.count + unknown + advanced + versions === 0 ? undefined : this.#summary;
   }
 
   /** Records a pair of counters, unless they are equal. */
@@ -44,8 +44,10 @@ export class CounterTally {
     if (usage !== undefined && this.#summary.usage !== 'clickhouse') this.#summary = { ...this.#summary, usage };
   }
 
-  /** Records a counter that the job has not advanced. */
+  /** Records a counter that the job has not advanced. The job fails if it is a version, so that needs no record. */
   addNotKept(counter: CounterDifference & CounterParent): void {
+    if (counter.isVersion) return;
+
     const { path, source, target, childNames } = counter;
     const difference = { path, source, target };
     const isLower = target < source;
@@ -70,8 +72,12 @@ export class CounterTally {
     this.#summary = { ...this.#summary, unknown: this.#summary.unknown + 1 };
   }
 
-  addAdvance(steps: number): void {
+  addAdvance(steps: number, isVersion = false): void {
     if (steps === 0) return;
-    this.#summary = { ...this.#summary, advanced: this.#summary.advanced + 1, steps: this.#summary.steps + steps };
+
+    const summary = this.#summary;
+    this.#summary = isVersion
+      ? { ...summary, versions: (summary.versions ?? 0) + 1 }
+      : { ...summary, advanced: summary.advanced + 1, steps: summary.steps + steps };
   }
 }

@@ -2,6 +2,7 @@
 
 import type { CounterSummary } from '../../model/sequence-counters.ts';
 import { splitSequenceSuffix } from '../../model/znode-path.ts';
+import { findListedCounterUsage } from './application-numbers.ts';
 
 /**
  * Matches a `%010d` suffix (PrepRequestProcessor). The leading zero is required so that Unix timestamps do not match.
@@ -9,10 +10,6 @@ import { splitSequenceSuffix } from '../../model/znode-path.ts';
 const SEQUENCE_NUMBER = /(?<!\d)0\d{9}$/;
 /** Also matches a sequential name whose prefix ends in a digit, such as `node10000000007`. */
 const TEN_DIGITS = /\d{10}$/;
-/** ClickHouse numbers its inserts below `block_numbers`. Those parents are usually empty, so only the path shows it. */
-const CLICKHOUSE_PATH = /\/(clickhouse|block_numbers)(\/|$)/;
-
-export const isClickHousePath = (path: string): boolean => CLICKHOUSE_PATH.test(path);
 
 /** Returns the sequence number at the end of a path, or null if the znode does not look sequential. */
 export const parseSequenceNumber = (path: string): number | null =>
@@ -24,46 +21,63 @@ export interface ChildNames {
   readonly kind: 'none' | 'ordinary' | 'numbered';
   /** The highest sequence number, or null if no child looks sequential. */
   readonly highest: number | null;
+  /** Whether a child that is not ephemeral looks sequential. */
+  readonly isQueue: boolean;
 }
 
-export const NO_CHILDREN: ChildNames = { kind: 'none', highest: null };
-const ORDINARY_CHILDREN: ChildNames = { kind: 'ordinary', highest: null };
+export const NO_CHILDREN: ChildNames = { kind: 'none', highest: null, isQueue: false };
+const ORDINARY_CHILDREN: ChildNames = { ...NO_CHILDREN, kind: 'ordinary' };
 
-export function addChildName(names: ChildNames, path: string): ChildNames {
+export function addChildName(names: ChildNames, path: string, isEphemeral: boolean): ChildNames {
   if (!TEN_DIGITS.test(path.slice(-10))) return names.kind === 'none' ? ORDINARY_CHILDREN : names;
 
   const sequence = parseSequenceNumber(path);
-  const highest = sequence === null ? names.highest : Math.max(sequence, names.highest ?? 0);
-  return { kind: 'numbered', highest };
+  if (sequence === null) return { ...names, kind: 'numbered' };
+  return { kind: 'numbered', highest: Math.max(sequence, names.highest ?? 0), isQueue: names.isQueue || !isEphemeral };
 }
 
 export interface CounterParent {
   /** The absolute path. */
   readonly path: string;
+  /** The path from which the znode is copied. A subtree that leaves its application's path is treated as it was there. */
+  readonly sourcePath?: string | undefined;
   readonly childNames: ChildNames;
-  /** Whether the znode is copied from one of ClickHouse's paths. */
-  readonly isFromClickHouse?: boolean;
+  /** Set if the counter is the znode's data version, which an application depends on. */
+  readonly isVersion?: true | undefined;
 }
 
-export function findCounterUsage({ path, childNames }: CounterParent): CounterSummary['usage'] {
-  if (isClickHousePath(path)) return 'clickhouse';
-  return childNames.highest === null ? undefined : 'sequential';
-}
+const findListedUsage = ({ path, sourcePath = path }: CounterParent): CounterSummary['usage'] =>
+  findListedCounterUsage(path) ?? findListedCounterUsage(sourcePath);
+
+export const findCounterUsage = (parent: CounterParent): CounterSummary['usage'] =>
+  findListedUsage(parent) ?? (parent.childNames.highest === null ? undefined : 'sequential');
+
+/**
+ * Whether a lower counter would harm an application. The contenders of a lock do not count, because they are not
+ * copied, and new ones may start at 0.
+ */
+export const isCounterRequired = (parent: CounterParent): boolean =>
+  parent.isVersion === true || parent.childNames.isQueue || findListedUsage(parent) !== undefined;
 
 /**
  * Any parent that has lost a child has a higher counter than its copy. If its children are all ordinary, nothing
  * suggests that the counter matters, and each step would send two events to every recursive watcher. An empty parent
  * may be a drained queue.
  */
-export const isCounterUnused = ({ path, childNames, isFromClickHouse = false }: CounterParent): boolean =>
-  childNames.kind === 'ordinary' && !isClickHousePath(path) && !isFromClickHouse;
+export const isCounterUnused = (parent: CounterParent): boolean =>
+  parent.childNames.kind === 'ordinary' && findListedUsage(parent) === undefined;
+
+/** The jobs that keep counters by default. The undo of a move counts as a move, and an import as a copy. */
+export type CounterKeepingJob = 'copy' | 'undo' | 'move';
 
 /**
- * Only a move, or its undo, advances a counter without evidence of use. Most empty parents are those of locks and
- * registries, and the undo of one deletion would send thousands of events to every recursive watcher.
+ * Only a move advances a counter without evidence of use. Most empty parents are those of locks and registries, and
+ * their steps would send thousands of events to every recursive watcher.
  */
-export const justifiesSteps = (parent: CounterParent, isMove: boolean): boolean =>
-  isMove || findCounterUsage(parent) !== undefined;
+export function justifiesSteps(parent: CounterParent, job: CounterKeepingJob): boolean {
+  if (job === 'copy') return isCounterRequired(parent);
+  return job === 'move' ? !isCounterUnused(parent) : findCounterUsage(parent) !== undefined;
+}
 
 /** Whether a counter would issue the number of an existing child again. */
 export const collidesWithChild = (counter: number, { highest }: ChildNames): boolean =>

@@ -1,24 +1,38 @@
 /**
- * Keeps the sequence counters of the znodes that a move or an undo has created. This happens by default, so it has a
- * limit, and a counter that cannot be kept is only reported. No existing znode is touched, because advancing its counter
- * would trigger its watches, and would let the server delete it if it is an empty container.
+ * Keeps the sequence counters and versions of the znodes that a job has created. This happens by default, so it has a
+ * limit, beyond which the user must decide. No existing znode is touched, because advancing its counter would trigger
+ * its watches, and would let the server delete it if it is an empty container.
  */
 
+import { jobMessages } from '../../messages/jobs.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
+import { UsageError } from '../../model/errors.ts';
+import { formatWarningPaths } from '../../model/job-warnings.ts';
+import { toRelativePath } from '../../model/relative-path.ts';
 import type { CounterDifference } from '../../model/sequence-counters.ts';
-import type { TransferEnsembleConnection } from '../endpoint.ts';
+import type { LiveSubtreeRef } from '../api.ts';
 import type { TransferJobRun } from '../run.ts';
 import { getSessionPermissions } from '../write/acl-rules.ts';
-import { advanceSequenceCounter } from './advance-counter.ts';
-import { findCounterUsage, justifiesSteps, type CounterParent } from './counter-usage.ts';
+import { advanceCounter, type WantedCounter } from './advance-counter.ts';
+import type { VersionedZnode } from './application-numbers.ts';
+import { findCounterUsage, isCounterRequired, NO_CHILDREN, type CounterParent } from './counter-usage.ts';
 
 export const MAX_DEFAULT_COUNTER_STEPS = 10_000;
+const MAX_NAMED_PATHS = 3;
 
 /** The counter of a new znode. `target` is the value that the creation of its children leaves. */
 export type CreatedCounter = CounterDifference & CounterParent;
 
 export const countSteps = ({ source, target }: CounterDifference): number => source - target;
+
+export const toVersionCounter = ({ path, version }: VersionedZnode, target = 0): CreatedCounter => ({
+  path,
+  source: version,
+  target,
+  childNames: NO_CHILDREN,
+  isVersion: true,
+});
 
 /** Whether the session may create and delete children under `acl`. It is null if that is unknown. */
 export function mayAdvanceCounter(acl: readonly Acl[], session: SessionIdentities): boolean | null {
@@ -27,13 +41,18 @@ export function mayAdvanceCounter(acl: readonly Acl[], session: SessionIdentitie
   return needed.includes(false) ? false : needed.every((each) => each === true) || null;
 }
 
+function rankCounter(counter: CreatedCounter): number {
+  if (isCounterRequired(counter)) return 0;
+  return findCounterUsage(counter) === undefined ? 2 : 1;
+}
+
 /** Chooses the counters that fit into `maxSteps`: first those that appear to be in use, and then the cheapest. */
 export function selectAffordableCounters(
   counters: readonly CreatedCounter[],
   maxSteps: number,
 ): { readonly kept: CreatedCounter[]; readonly dropped: CreatedCounter[] } {
   const ranked = counters
-    .map((counter) => ({ counter, rank: findCounterUsage(counter) === undefined ? 1 : 0 }))
+    .map((counter) => ({ counter, rank: rankCounter(counter) }))
     .sort((a, b) => a.rank - b.rank || countSteps(a.counter) - countSteps(b.counter));
 
   const kept: CreatedCounter[] = [];
@@ -47,22 +66,72 @@ export function selectAffordableCounters(
   return { kept, dropped };
 }
 
+/** Adds up the steps of the counters that a job must not lose. */
+export class RequiredSteps {
+  #largest: CreatedCounter[] = [];
+  #count = 0;
+  #steps = 0;
+
+  /** Ignores a counter that is not required, or not lower in the target. */
+  add(counter: CreatedCounter): void {
+    if (countSteps(counter) <= 0 || !isCounterRequired(counter)) return;
+
+    this.#count++;
+    this.#steps += countSteps(counter);
+    this.#largest = [...this.#largest, counter].sort((a, b) => countSteps(b) - countSteps(a)).slice(0, MAX_NAMED_PATHS);
+  }
+
+  /** The counters and their steps if they exceed the limit, and otherwise null. */
+  get excess(): { readonly paths: string; readonly steps: number } | null {
+    if (this.#steps <= MAX_DEFAULT_COUNTER_STEPS) return null;
+    const paths = formatWarningPaths({ count: this.#count, paths: this.#largest.map(({ path }) => path) });
+    return { paths, steps: this.#steps };
+  }
+
+  /** @throws UsageError TooManyCounterSteps if the user must decide whether to keep the counters. */
+  assertWithinLimit(): void {
+    const { excess } = this;
+    if (excess === null) return;
+    const message = jobMessages.tooManyCounterSteps({ ...excess, limit: MAX_DEFAULT_COUNTER_STEPS });
+    throw new UsageError('TooManyCounterSteps', message);
+  }
+}
+
+/** Reports a znode as failed, because the server has refused to advance its counter. */
+export function reportRefusedCounter(
+  run: TransferJobRun,
+  root: string,
+  { path, wanted, isVersion }: WantedCounter,
+  refusal: string,
+): void {
+  run.report.add({
+    path: toRelativePath(root, path),
+    action: 'fail',
+    differences: ['counter'],
+    reason: 'counterNotKept',
+    message: `cannot advance the ${isVersion ? 'version' : 'sequence counter'} to ${wanted}, because ${refusal}`,
+    kind: 'persistent',
+    dataLength: 0,
+  });
+}
+
 export class CreatedCounterKeeper {
   readonly #run: TransferJobRun;
-  readonly #endpoint: TransferEnsembleConnection;
-  readonly #isMove: boolean;
+  readonly #target: LiveSubtreeRef;
+  readonly #maxSteps: number;
   #pending: CreatedCounter[] = [];
+  /** The number of required counters that the server has refused to advance. */
+  failures = 0;
 
-  /** @param isMove Whether the job is a move, or the undo of one. */
-  constructor(run: TransferJobRun, endpoint: TransferEnsembleConnection, isMove: boolean) {
+  constructor(run: TransferJobRun, target: LiveSubtreeRef, maxSteps = MAX_DEFAULT_COUNTER_STEPS) {
     this.#run = run;
-    this.#endpoint = endpoint;
-    this.#isMove = isMove;
+    this.#target = target;
+    this.#maxSteps = maxSteps;
   }
 
   add(counter: CreatedCounter): void {
     // Each counter takes at least one step, so this bounds the memory.
-    if (this.#pending.push(counter) > 2 * MAX_DEFAULT_COUNTER_STEPS) this.#selectPending();
+    if (this.#pending.push(counter) > 2 * this.#maxSteps) this.#selectPending();
   }
 
   remove(paths: ReadonlySet<string>): void {
@@ -77,11 +146,11 @@ export class CreatedCounterKeeper {
   async advance(notCreated: ReadonlySet<string> = new Set()): Promise<void> {
     const run = this.#run;
     for (const { path } of this.#pending) if (notCreated.has(path)) run.counters.addUnknown();
-    this.#pending = this.#pending.filter(({ path }) => !notCreated.has(path));
+    this.remove(notCreated);
     this.#selectPending();
 
     const counters = this.#pending.splice(0);
-    if (run.options.dryRun) for (const counter of counters) run.counters.addAdvance(countSteps(counter));
+    if (run.options.dryRun) for (const each of counters) run.counters.addAdvance(countSteps(each), each.isVersion);
     if (run.options.dryRun || counters.length === 0) return;
 
     const { phase } = run;
@@ -89,28 +158,35 @@ export class CreatedCounterKeeper {
     const total = counters.reduce((sum, counter) => sum + countSteps(counter), 0);
     run.begin('counters', total);
 
-    const countAsZnodes = (steps: number): void => {
-      for (let step = 0; step < steps; step++) run.count(at ?? '', 0);
-    };
-    const advanceOne = async (counter: CreatedCounter): Promise<void> => {
-      const { path, source } = counter;
-      const result = await advanceSequenceCounter(run, this.#endpoint, { path, wanted: source }, countAsZnodes);
-      run.counters.addAdvance(result.steps);
-      if (result.counter === null) run.counters.addUnknown();
-      // A counter is higher only if an application already uses the new znode.
-      else if (result.counter < source) run.counters.addNotKept({ ...counter, target: result.counter });
-    };
-    await this.#endpoint.scheduler
-      .map(counters, run.control.signal, advanceOne)
+    await run
+      .endpoint(this.#target)
+      .scheduler.map(counters, run.control.signal, (counter) => this.#advanceOne(counter, at ?? ''))
       .finally(() => run.begin(phase, nodesTotal, nodes));
   }
 
-  #selectPending(): void {
-    const justified = this.#pending.filter((counter) => justifiesSteps(counter, this.#isMove));
-    const unjustified = this.#pending.filter((counter) => !justifiesSteps(counter, this.#isMove));
-    const { kept, dropped } = selectAffordableCounters(justified, MAX_DEFAULT_COUNTER_STEPS);
+  /** Counts each step as a processed znode at the relative path `shownPath`. */
+  async #advanceOne(counter: CreatedCounter, shownPath: string): Promise<void> {
+    const run = this.#run;
+    const { path, source, isVersion } = counter;
+    const wanted = { path, wanted: source, isVersion };
+    const result = await advanceCounter(run, run.endpoint(this.#target), wanted, (steps) => {
+      for (let step = 0; step < steps; step++) run.count(shownPath, 0);
+    });
+    run.counters.addAdvance(result.steps, isVersion);
 
+    if (result.refusal !== null && isCounterRequired(counter)) {
+      this.failures++;
+      reportRefusedCounter(run, this.#target.path, wanted, result.refusal);
+    }
+
+    if (result.counter === null) run.counters.addUnknown();
+    // A counter is higher only if an application already uses the new znode.
+    else if (result.counter < source) run.counters.addNotKept({ ...counter, target: result.counter });
+  }
+
+  #selectPending(): void {
+    const { kept, dropped } = selectAffordableCounters(this.#pending, this.#maxSteps);
     this.#pending = kept;
-    for (const counter of [...dropped, ...unjustified]) this.#run.counters.addNotKept(counter);
+    for (const counter of dropped) this.#run.counters.addNotKept(counter);
   }
 }

@@ -23,10 +23,9 @@ export const appearsInUse = (counter: CreatedCounter): boolean =>
   findCounterUsage(counter) !== undefined || counter.childNames.kind === 'none';
 
 /** The server deletes an empty container once its counter is above 0 (ContainerManager), so it must stay at 0. */
-const isEmptyContainer = ({ kind, target }: CounterWithOrigin): boolean => kind === 'container' && target === 0;
+export const isEmptyContainer = ({ kind, target }: CounterWithOrigin): boolean => kind === 'container' && target === 0;
 
-export const isWorthKeeping = (counter: CounterWithOrigin): boolean =>
-  !isCounterUnused(counter) && !isEmptyContainer(counter);
+const isWorthKeeping = (counter: CounterWithOrigin): boolean => !isCounterUnused(counter) && !isEmptyContainer(counter);
 
 /** Finds the counters that would be lower if the given znodes were created again. Add parents before their children. */
 export class LowerCounterFinder {
@@ -40,7 +39,11 @@ export class LowerCounterFinder {
     const parent = this.#parents.get(getParentPath(path) ?? '');
     if (parent !== undefined) {
       const target = kind === 'ephemeral' ? parent.target : parent.target + 1;
-      this.#parents.set(parent.path, { ...parent, target, childNames: addChildName(parent.childNames, path) });
+      this.#parents.set(parent.path, {
+        ...parent,
+        target,
+        childNames: addChildName(parent.childNames, path, kind === 'ephemeral'),
+      });
     }
 
     const source = getSequenceCounter(stat);

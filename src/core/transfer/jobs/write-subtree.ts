@@ -29,7 +29,7 @@ import type { UncopiedNodeSummary } from '../write/planner.ts';
 import type { PrivateValueIndex } from '../write/private-values.ts';
 import { describeWritesForReview, limitToReviewedWrites } from '../write/review.ts';
 import { createCopyStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
-import { warnAboutTableVersions } from '../write/table-versions.ts';
+import { guardTableVersions } from '../write/table-versions.ts';
 import { guardUnstatedAcls } from '../write/unstated-acls.ts';
 import { WideningGuard } from '../write/widening-guard.ts';
 
@@ -170,7 +170,11 @@ async function createStrategy(
   if (keys && mode.kind === 'review') strategy = markLeftoverItems(strategy, keys.leftovers);
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
   if (options.isIgnored !== undefined) strategy = ignoreZnodes(strategy, options.isIgnored);
-  strategy = warnAboutTableVersions(options.adaptStrategy?.(strategy) ?? strategy);
+  strategy = guardTableVersions(options.adaptStrategy?.(strategy) ?? strategy, {
+    root: to.path,
+    refusesOverwrite: run.options.refusesUnequalVersions === true,
+    raisesVersion: (current) => options.counters.raisesVersion(current),
+  });
 
   const tokenRules = { tools: run.deps.tools, knowsKinds: source.kinds };
   if (mode.kind === 'review')

@@ -21,6 +21,7 @@ import { findKeptZnodes } from '../archive/undo-deletion.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { CounterTally } from '../counters/counter-tally.ts';
+import type { CounterKeepingJob } from '../counters/counter-usage.ts';
 import type { FreshCopies } from '../counters/fresh-copies.ts';
 import { watchExclusions, type ExclusionCheck } from '../exclusion-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
@@ -314,7 +315,7 @@ function mayRevertLaterChanges(run: TransferJobRun, { spec, opened }: PreparedCo
 async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: PlanPass): Promise<SequenceCounterCopier> {
   const { spec, opened, options, checkpoint } = copy;
   const counters = new SequenceCounterCopier(dryRun, spec.from, spec.to, copy.counters.keeps);
-  if (keepsCreatedCounters(copy)) await counters.keepCreatedCounters(isMoveOrItsUndo(copy));
+  if (keepsCreatedCounters(copy)) await counters.keepCreatedCounters(classifyJob(copy));
 
   // A dry run must not make the postponed writes of the interrupted run.
   const from = checkpoint && { ...checkpoint, postponed: [] };
@@ -328,7 +329,7 @@ async function planWrites(dryRun: TransferJobRun, copy: PreparedCopy, pass: Plan
 async function prepareCounters(copy: PreparedCopy, plan: CheckedPlan | null): Promise<void> {
   if (!keepsCreatedCounters(copy)) return;
 
-  await copy.counters.keepCreatedCounters(isMoveOrItsUndo(copy));
+  await copy.counters.keepCreatedCounters(classifyJob(copy));
   if (mayAdvanceCounters(copy, plan)) await copy.counters.recordStart();
 }
 
@@ -381,6 +382,7 @@ async function finishCounters(run: TransferJobRun, copy: PreparedCopy): Promise<
   const { counters, only } = copy;
   if (counters.needsSecondPass)
     await counters.synchronize(filterSelectedEntries(await readNamesAgain(run, copy), only));
+  counters.finishPass();
   await counters.advanceCreatedCounters();
 }
 
@@ -393,14 +395,13 @@ async function readNamesAgain(run: TransferJobRun, { spec, opened, scope }: Prep
   return source.read(null);
 }
 
-function keepsCreatedCounters(copy: PreparedCopy): boolean {
-  const { keepCounters, isUndo } = copy.spec;
-  return keepCounters === undefined && (isUndo === true || isMoveOrItsUndo(copy));
-}
+const keepsCreatedCounters = ({ spec }: PreparedCopy): boolean => spec.keepCounters === undefined;
 
 /** An import of a move's archive is its undo, also if the user runs it without `zooscope undo`. */
-const isMoveOrItsUndo = ({ spec, opened }: PreparedCopy): boolean =>
-  spec.kind === 'move' || spec.undoesMove === true || opened.file?.metadata.changes === 'move';
+function classifyJob({ spec, opened }: PreparedCopy): CounterKeepingJob {
+  if (spec.kind === 'move' || spec.undoesMove === true || opened.file?.metadata.changes === 'move') return 'move';
+  return spec.isUndo === true ? 'undo' : 'copy';
+}
 
 function chooseMode({ options, deps }: TransferJobRun, { review }: CopySpec, acceptsAcls: boolean): WriteMode {
   if (review !== undefined) return review === 'list' ? { kind: 'review' } : { kind: 'reviewed', selection: review };
@@ -475,6 +476,8 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
     // The job ends with the plan's error, and its report must name the conflict too.
     if (conflict !== undefined) run.report.add(conflict);
   });
+
+  planned.finishPass();
 
   const { report, warnings, targetNodes, counters } = dryRun;
   const { refusal } = report;

@@ -1,42 +1,80 @@
 /**
- * Warns about the copy of a ClickHouse table that has been altered. Each replica stores the version of the table's
- * `metadata` znode in its `metadata_version`, and an ALTER sets `metadata` only if it still has that version
- * (StorageReplicatedMergeTree::alter). But a new znode starts at version 0.
+ * Checks that a job leaves the version of a ClickHouse table's `metadata` equal to the one that its replicas store in
+ * `metadata_version`. Otherwise the next ALTER fails. A version can never be lowered, so an overwrite needs consent.
  */
 
 import { decodeUtf8 } from '../../base/utf8.ts';
+import { jobMessages } from '../../messages/jobs.ts';
+import { UsageError } from '../../model/errors.ts';
+import { toAbsolutePath } from '../../model/relative-path.ts';
+import { findTableMetadataPath } from '../counters/application-numbers.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord } from '../source.ts';
 import type { NodeWriteDecision } from './decide.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 
-/** Matches `orders/replicas/ch1/metadata_version`, and captures `orders/`. */
-const REPLICA_VERSION = /^(|.*\/)replicas\/[^/]+\/metadata_version$/;
 /** Matches `orders/metadata`, but not a replica's own `orders/replicas/ch1/metadata`. */
 const TABLE_METADATA = /(?:^|\/)(?<!(?:^|\/)replicas\/[^/]+\/)metadata$/;
+/** The start of that znode's data (ReplicatedMergeTreeTableMetadata::write). */
+const METADATA_SIGNATURE = 'metadata format version: ';
 const MAX_VERSION_DIGITS = 10;
 
-/** Whether a znode shows by its stat alone that it belongs to an altered table. ClickHouse sets it on each ALTER. */
-export const isAlteredReplicaVersion = (path: string, version: number): boolean =>
-  version > 0 && REPLICA_VERSION.test(path);
+export interface TableVersionRules {
+  /** The absolute path of the target. */
+  readonly root: string;
+  /** Whether an overwrite that leaves the versions unequal ends the job. Otherwise it only warns. */
+  readonly refusesOverwrite: boolean;
+  /** Whether the job raises the version of a table's `metadata` that has this state in the target. */
+  readonly raisesVersion: (current: NodeRecord | null) => boolean;
+}
 
 interface Table {
   readonly metadataPath: string;
   /** The version of `metadata` in the target after the job. */
   readonly version: number;
-  /** The first replica's version that is higher. Each table gets one warning. */
+  /** Whether that is also its version in the source, so that a lower one of a replica is only a pending ALTER. */
+  readonly matchesSource: boolean;
+  readonly isOverwritten: boolean;
+  /** The first replica's version that differs. Each table gets one warning. */
   warnedPath?: string;
 }
 
-/** Adds the warning `tableVersionReset`. A table's `metadata` precedes its `replicas` in traversal order. */
-export function warnAboutTableVersions(strategy: NodeWriteStrategy): NodeWriteStrategy {
+const overwritesData = ({ action, differences }: NodeWriteDecision): boolean =>
+  action === 'change' && differences.includes('data');
+
+/**
+ * Adds the warning `tableVersionReset`. A table's `metadata` precedes its `replicas` in traversal order.
+ *
+ * @throws UsageError NotConfirmed from `choose`, if `refusesOverwrite` applies.
+ */
+export function guardTableVersions(strategy: NodeWriteStrategy, rules: TableVersionRules): NodeWriteStrategy {
   let table: Table | null = null;
 
-  function isAheadOfTable(path: string, { data }: NodeRecord): boolean {
-    if (table === null || data === null || data.length > MAX_VERSION_DIGITS) return false;
-    if (table.metadataPath !== `${REPLICA_VERSION.exec(path)?.[1]}metadata`) return false;
+  function refuseOverwrite({ metadataPath }: Table): void {
+    if (!rules.refusesOverwrite) return;
+    const path = toAbsolutePath(rules.root, metadataPath);
+    throw new UsageError('NotConfirmed', jobMessages.tableVersionsUnequal({ path }));
+  }
 
-    if (Number(decodeUtf8(data)) > table.version) table.warnedPath ??= path;
+  function readTable(decision: NodeWriteDecision, source: NodeRecord, current: NodeRecord | null, path: string): void {
+    table = predictTable(path, decision, source, current, rules);
+    // A move has no plan, so it must not wait for the replicas if the data already shows that this is a table.
+    const isTable =
+      decodeUtf8(source.data?.subarray(0, METADATA_SIGNATURE.length) ?? new Uint8Array()) === METADATA_SIGNATURE;
+    if (table?.isOverwritten && isTable && source.stat !== null && !table.matchesSource) refuseOverwrite(table);
+  }
+
+  function warnsAboutReplica(decision: NodeWriteDecision, { data }: NodeRecord, path: string): boolean {
+    if (table?.metadataPath !== findTableMetadataPath(path) || data === null || data.length > MAX_VERSION_DIGITS)
+      return false;
+
+    const version = Number(decodeUtf8(data));
+    const isOverwrite = table.isOverwritten || overwritesData(decision);
+    const differs = version > table.version || (version < table.version && isOverwrite && !table.matchesSource);
+    if (!differs) return false;
+
+    if (isOverwrite) refuseOverwrite(table);
+    table.warnedPath ??= path;
     return table.warnedPath === path;
   }
 
@@ -48,19 +86,26 @@ export function warnAboutTableVersions(strategy: NodeWriteStrategy): NodeWriteSt
       if (choice === null || source === null) return choice;
 
       const { decision } = choice;
-      if (path.endsWith('metadata') && TABLE_METADATA.test(path)) {
-        const version = predictVersion(decision, asNodeRecord(b));
-        table = version === null ? null : { metadataPath: path, version };
-      }
-      if (!path.endsWith('metadata_version') || !isAheadOfTable(path, source)) return choice;
+      if (path.endsWith('metadata') && TABLE_METADATA.test(path)) readTable(decision, source, asNodeRecord(b), path);
+      if (!path.endsWith('metadata_version') || !warnsAboutReplica(decision, source, path)) return choice;
 
       return { ...choice, decision: { ...decision, warnings: [...(decision.warnings ?? []), 'tableVersionReset'] } };
     },
   };
 }
 
-function predictVersion({ action, differences }: NodeWriteDecision, current: NodeRecord | null): number | null {
-  if (action === 'create') return 0;
-  if (current?.stat == null) return null;
-  return action === 'change' && differences.includes('data') ? current.stat.version + 1 : current.stat.version;
+function predictTable(
+  metadataPath: string,
+  decision: NodeWriteDecision,
+  source: NodeRecord,
+  current: NodeRecord | null,
+  { raisesVersion }: TableVersionRules,
+): Table | null {
+  const before = decision.action === 'create' ? 0 : current?.stat?.version;
+  if (before === undefined) return null;
+
+  const isOverwritten = overwritesData(decision);
+  const written = isOverwritten ? before + 1 : before;
+  const version = raisesVersion(current) ? Math.max(written, source.stat?.version ?? 0) : written;
+  return { metadataPath, version, matchesSource: version === source.stat?.version, isOverwritten };
 }

@@ -159,6 +159,7 @@ const createWriteOptions = (): Option[] => [
   ),
   new Option('--inherit-acl', "keep the ACLs of existing znodes, and give new znodes their parent's ACL"),
   createKeepCountersOption(),
+  createNoKeepCountersOption(),
   createArchiveOption(),
 ];
 
@@ -241,7 +242,7 @@ function addMoveCommand(add: AddTransferCommand): void {
         createPolicyOption(),
         ...createWriteOptions(),
         createNoArchiveOption(),
-        createNoKeepCountersOption(),
+        createYesOption('overwrite a ClickHouse table even if that leaves its versions unequal'),
         createDataDirOption(),
       ],
     },
@@ -251,6 +252,7 @@ function addMoveCommand(add: AddTransferCommand): void {
       to: parseEnsembleSubtreeArguments(toConnect, toPath),
       policy: parseWriteOptions(options).policy,
       keepCounters: options.keepCounters,
+      ...(options.yes && { yes: options.yes }),
       ...parseArchiveOption(options),
     }),
   );

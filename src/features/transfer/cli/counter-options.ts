@@ -5,11 +5,11 @@ import { Option } from 'commander';
 export const createKeepCountersOption = (): Option =>
   new Option(
     '--keep-counters',
-    "advance the target's sequence counters to those of the source (--dry-run shows the cost)",
+    'advance all sequence counters of the target to those of the source, without a limit (--dry-run shows the cost)',
   );
 
 export const createNoKeepCountersOption = (): Option =>
   new Option(
     '--no-keep-counters',
-    'reset the sequence counters. By default, new znodes keep those that may be in use, for at most 10,000 steps in all',
+    'reset the sequence counters and versions. By default, new znodes keep those in use, and the job fails if that takes more than 10,000 steps',
   );

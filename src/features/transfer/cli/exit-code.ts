@@ -79,6 +79,7 @@ export function getTransferExitCode(input: TransferExitCodeInput): number {
   const { end, dryRun } = input;
 
   if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;
+  if (end.failure?.code === 'TooManyCounterSteps') return EXIT_TRANSFER_INCOMPLETE;
   // A dry run finds a misspelled exclusion only at its end.
   if (dryRun && end.failure?.code === 'BadOptions') return EXIT_USAGE;
 

@@ -141,5 +141,9 @@ export async function addFailureHints(
 ): Promise<JobResult> {
   const withCause = addConnectionFailure(jobResult, withLikelyCause(sides.describeFailure()));
   const result = await addMissingChrootHint(withCause, sides);
+  if (result.failure?.code === 'TooManyCounterSteps') {
+    const message = `${result.failure.message}. Use --keep-counters to take those steps, or --no-keep-counters to reset it`;
+    return { ...result, failure: new UsageError(result.failure.code, message) };
+  }
   return undoes === undefined ? addOptionHint(result, task.verb) : addUndoHint(result, undoes.name);
 }

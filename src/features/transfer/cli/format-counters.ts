@@ -33,13 +33,17 @@ export function formatCounterSummary(
   { dryRun, isUndo }: { readonly dryRun: boolean; readonly isUndo: boolean },
 ): string[] {
   if (counters === undefined) return [];
-  const { behind, ahead, unknown, advanced, steps } = counters;
+  const { behind, ahead, unknown, advanced, steps, versions = 0 } = counters;
   if (task.verb !== 'diff') {
     const cost = `${formatCount(2 * steps)} create and delete operations`;
     const verb = dryRun ? 'would advance' : 'advanced';
-    const advances =
-      advanced === 0 ? [] : [`${verb} the sequence counter of ${formatNodeCount(advanced)} with ${cost}`];
-    // A move names them before it deletes its source, and a copy or an import does not try to keep them.
+    const advances = [
+      ...(advanced === 0 ? [] : [`${verb} the sequence counter of ${formatNodeCount(advanced)} with ${cost}`]),
+      ...(versions === 0
+        ? []
+        : [`${verb} the version of ${formatNodeCount(versions)}, which an application depends on`]),
+    ];
+    // A move names them before it deletes its source, and a copy or an import does not mention them.
     return isUndo && task.verb !== 'move' ? [...advances, ...listSkippedCounters(counters)] : advances;
   }
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };

@@ -57,7 +57,7 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   pathNotKept: (nodes, paths) =>
     `the file does not tell dots from slashes for ${nodes}: ${paths}. If such a znode is missing, an import creates its key at another path.`,
   tableVersionReset: (_nodes, paths) =>
-    `ALTER will fail on a copied ClickHouse table, because znode versions restart at 0, and its metadata znode must have the version that is stored in ${paths}. Before you start ClickHouse, set the table's metadata znode to its own value until it has that version.`,
+    `ALTER will fail on a ClickHouse table, because its metadata znode will not have the version that is stored in ${paths}.`,
   temporaryAcl: (nodes, paths) => `a temporary ACL may remain on ${nodes}: ${paths}.`,
   counterReset: (nodes, paths) =>
     `the deletion resets the sequence counter of ${nodes}: ${paths}. If such a znode is recreated, its sequence numbers start at 0 again.`,

@@ -36,13 +36,14 @@ import { readNodeKindsFromDataDir } from './node-kinds-from-data-dir.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
 /** Converts the command-line settings to the options that apply to every kind of job. */
-export function toTransferJobOptions({ task, settings }: TransferCommand): JobOptions {
+export function toTransferJobOptions({ task, settings, undoes }: TransferCommand): JobOptions {
   const { dryRun, ephemerals, acl, inheritAcl, rate } = settings;
   return {
     dryRun,
     ephemerals,
     acl,
     nodesPerSecondMax: rate,
+    refusesUnequalVersions: !dryRun && undoes === undefined && !('yes' in task && task.yes),
     ...(!settings.acceptAcl && { refusesWidening: true }),
     ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),
     ...(acl || inheritAcl ? {} : { openAcl: true }),

@@ -3,7 +3,12 @@
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
 
 export type UndoFlags = Readonly<
-  Partial<Record<'dryRun' | 'yes' | 'json' | 'overwrite' | 'partial' | 'confirmTarget' | 'acceptAcl', boolean>>
+  Partial<
+    Record<
+      'dryRun' | 'yes' | 'json' | 'overwrite' | 'partial' | 'confirmTarget' | 'acceptAcl' | 'keepCounters',
+      boolean
+    >
+  >
 >;
 
 export interface ParsedUndoCommand extends UndoFlags {

@@ -9,6 +9,11 @@ import type { ParsedUndoCommand } from './parsed-command.ts';
 export const toFlags = (flags: Readonly<Record<string, boolean | undefined>>): string[] =>
   Object.keys(flags).filter((flag) => flags[flag]);
 
+export const toCounterFlags = ({ keepCounters }: ParsedUndoCommand): Record<string, boolean> => ({
+  '--keep-counters': keepCounters === true,
+  '--no-keep-counters': keepCounters === false,
+});
+
 /** Parses a recorded command line, together with the options that both kinds of undo take. */
 export function parseRecorded<Parsed extends ParsedCommand>(
   syntax: CommandSyntax<Parsed>,

@@ -34,6 +34,8 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
         '--accept-acl',
         'also restore a private value whose znode has more readers now, or a znode whose archived ACL is incomplete',
       )
+      .option('--keep-counters', 'restore all sequence counters, without the limit of 10,000 steps')
+      .option('--no-keep-counters', 'restore no sequence counter or version')
       .option(
         '--jute-maxbuffer <size>',
         "specify the servers' jute.maxbuffer setting (default: that of the original command)",

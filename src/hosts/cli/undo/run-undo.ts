@@ -12,7 +12,7 @@ import { consoleCli } from '#features/console/cli/register.ts';
 import { findArchivedJob, listArchivedJobs, type ArchivedJob } from '#features/transfer/cli/undo-records.ts';
 import { findSubstituteDirectory } from '#platform/files/writable-directory.ts';
 import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
-import { parseRecorded, toFlags } from './recorded-command.ts';
+import { parseRecorded, toCounterFlags, toFlags } from './recorded-command.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 import { undoArchivedJob } from './undo-archived-job.ts';
 
@@ -129,6 +129,7 @@ async function undoOperation(
     '--partial': partial,
     '--confirm-target': confirmTarget,
     '--accept-acl': acceptAcl,
+    ...toCounterFlags(command),
   });
   const { runShCommand } = await import('#features/console/cli/run-sh.ts');
   return runShCommand({

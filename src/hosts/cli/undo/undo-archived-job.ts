@@ -16,7 +16,7 @@ import type { ExportFileArgument, ImportCommand, MoveOriginals } from '#features
 import type { RecordedStep } from '#features/transfer/cli/recorded-step.ts';
 import { transferCli } from '#features/transfer/cli/register.ts';
 import { findArchivedJob, trackUndo, type ArchivedJob, type UndoTracker } from '#features/transfer/cli/undo-records.ts';
-import { parseRecorded, toFlags } from './recorded-command.ts';
+import { parseRecorded, toCounterFlags, toFlags } from './recorded-command.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 
 /** The state that the imports of one `zooscope undo` share. */
@@ -165,7 +165,12 @@ function parseImport(
 ): ImportCommand {
   // This replaces the recorded policy, which is `skip` for a filtered deletion.
   const policy = `--policy=${command.overwrite === true ? 'overwrite' : 'unchanged'}`;
-  const flags = toFlags({ '--restart': true, [policy]: true, '--accept-acl': command.acceptAcl });
+  const flags = toFlags({
+    '--restart': true,
+    [policy]: true,
+    '--accept-acl': command.acceptAcl,
+    ...toCounterFlags(command),
+  });
   const argv = ['import', file, ...connect, escapeForDisplay(path), ...options, ...flags];
   const { task, settings, ...parsed } = parseRecorded(transferCli, argv, command, env);
   invariant(task.verb === 'import', 'the recorded command is not an import');

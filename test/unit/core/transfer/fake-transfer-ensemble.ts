@@ -335,6 +335,10 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
       this.#delete(op.request.path, op.request.version);
       return { type: 2 };
     }
+    if (op.type === 5) {
+      save(op.request.path);
+      return { type: 5, ...this.#setData(op.request.path, op.request.data, op.request.version) };
+    }
     if (op.type !== 1) throw new UsageError('Unsupported', 'not in the fake');
     const { data, acl, flags } = op.request;
     let { path } = op.request;
@@ -409,14 +413,15 @@ export class FakeZooKeeperClientForTransfers implements ZooKeeper {
   }
 
   setData(path: string, data: Uint8Array | null, version: number) {
-    return this.#enqueue('setData', path, () => {
-      const real = this.#toServerPath(path);
-      this.#requirePermission(real, Perms.WRITE);
-      if (version !== -1 && version !== this.keeper.node(real).version)
-        throw new KeeperError(ErrorCode.BadVersion, path);
-      this.keeper.set(real, data);
-      return { stat: this.keeper.tryReadStat(real) };
-    });
+    return this.#enqueue('setData', path, () => this.#setData(path, data, version));
+  }
+
+  #setData(path: string, data: Uint8Array | null, version: number) {
+    const real = this.#toServerPath(path);
+    this.#requirePermission(real, Perms.WRITE);
+    if (version !== -1 && version !== this.keeper.node(real).version) throw new KeeperError(ErrorCode.BadVersion, path);
+    this.keeper.set(real, data);
+    return { stat: this.keeper.tryReadStat(real) };
   }
 
   getACL(path: string) {

@@ -169,15 +169,15 @@ describe('a parent with children', () => {
   });
 
   test.each([
-    ['settings', 'port', 1],
-    ['queue', 'item-0000000007', undefined],
-    ['block_numbers', 'all', undefined],
-  ])('%s with the child %s has %s skipped counters in a copy', async (parent, child, skipped) => {
-    const { ensemble, move } = setUp({ [parent]: 300 });
+    ['settings', 'port', 1, 1],
+    ['queue', 'item-0000000007', 301, undefined],
+    ['block_numbers', 'all', 301, undefined],
+  ])('%s with the child %s gets the counter %i in a copy', async (parent, child, expected, skipped) => {
+    const { ensemble, move, read } = setUp({ [parent]: 300 });
     ensemble.put(`/src/${parent}/${child}`);
 
     const { counters } = (await runTransferJob({ ...move, kind: 'write', only: null, removeExtra: false })).end;
-    expect([counters?.behind.count, counters?.skipped]).toEqual([1, skipped]);
+    expect([...read(), counters?.skipped]).toEqual([expected, skipped]);
   });
 
   test('keeps its counter with keepCounters, whatever their names', async () => {
@@ -190,8 +190,9 @@ describe('a parent with children', () => {
 
   test("keeps its counter if it leaves ClickHouse's path", async () => {
     const { ensemble, move } = setUp({});
-    for (const path of ['/clickhouse', '/clickhouse/temp', '/clickhouse/gone']) ensemble.put(path);
-    ensemble.remove('/clickhouse/gone');
+    for (const path of ['/clickhouse', '/clickhouse/log', '/clickhouse/log/other', '/clickhouse/log/gone'])
+      ensemble.put(path);
+    ensemble.remove('/clickhouse/log/gone');
 
     const { end } = await runTransferJob({ ...move, from: { ...move.from, path: '/clickhouse' } });
     expect(end.counters).toMatchObject({ behind: { count: 0 }, steps: 1 });

@@ -47,8 +47,13 @@ const losesModes = computed(
 /** Counters that are only higher than the source's are normal after any write, and need no attention. */
 const showsCounters = computed(() => {
   const { work, job } = preview;
-  const { behind, unknown = 0, advanced = 0 } = job.counters ?? {};
-  return work.keepCounters === true || Boolean(behind?.count) || advanced > 0 || (work.kind === 'move' && unknown > 0);
+  const { behind, unknown = 0, advanced = 0, versions = 0 } = job.counters ?? {};
+  return (
+    work.keepCounters === true ||
+    Boolean(behind?.count) ||
+    advanced + versions > 0 ||
+    (work.kind === 'move' && unknown > 0)
+  );
 });
 
 function acceptEditedFile(): void {
@@ -66,6 +71,14 @@ function acceptEditedFile(): void {
   <ErrorNote v-else-if="preview.job.failure" :failure="preview.job.failure" :title="t('jobReview.failed')">
     <template v-if="reasonKey === 'reason.editedExport'" #default>
       <Button size="small" @click="acceptEditedFile">{{ t('jobs.preview.takeEdited') }}</Button>
+    </template>
+    <template v-else-if="preview.job.failure.code === 'TooManyCounterSteps'" #default>
+      <Button size="small" @click="emit('change', { ...preview.work, keepCounters: true })">{{
+        t('jobReview.keepAllCounters')
+      }}</Button>
+      <Button size="small" @click="emit('change', { ...preview.work, keepCounters: false })">{{
+        t('jobReview.resetCounters')
+      }}</Button>
     </template>
   </ErrorNote>
   <CreateParentButton

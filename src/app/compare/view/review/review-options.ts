@@ -17,15 +17,14 @@ export function listReviewOptions(work: ReviewableJobSpec, change: (work: Review
   });
   const keepsCounters = work.keepCounters === true;
   const acl = option('acl', work.acl, { ...work, acl: !work.acl });
-  if (work.kind === 'move') {
-    const { keepCounters, ...byDefault } = work;
-    return [
-      acl,
-      option('counters', keepCounters !== false, keepCounters === false ? byDefault : { ...work, keepCounters: false }),
-      option('allCounters', keepsCounters, keepsCounters ? byDefault : { ...work, keepCounters: true }),
-    ];
-  }
-  const common = [acl, option('counters', keepsCounters, { ...work, keepCounters: !keepsCounters })];
+  const { keepCounters, ...byDefault } = work;
+  const common = [
+    acl,
+    option('counters', keepCounters !== false, keepCounters === false ? byDefault : { ...work, keepCounters: false }),
+    option('allCounters', keepsCounters, keepsCounters ? byDefault : { ...work, keepCounters: true }),
+  ];
+  if (work.kind === 'move') return common;
+
   // The source that undoes a session's changes has only the affected znodes, so its scope is fixed.
   if (work.from.kind === 'file' && typeof work.from.at === 'object') return common;
   const onlyMissing = work.policy === 'skip';

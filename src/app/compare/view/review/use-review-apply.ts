@@ -97,7 +97,7 @@ function useSelectionSummary(getRequest: () => ReviewRequest, { preview, selecte
     // A move also removes the znodes that the target already has from the source.
     const identical = isMove.value ? (job?.counts.same ?? 0) : 0;
     const writes = rows.value.length - deletions + unlistedCreates.value + identical;
-    return { writes, deletions, counters: job?.counters?.advanced ?? 0 };
+    return { writes, deletions, counters: (job?.counters?.advanced ?? 0) + (job?.counters?.versions ?? 0) };
   });
   /** A move deletes its source only if the copy is complete. */
   const isPartialMove = computed(

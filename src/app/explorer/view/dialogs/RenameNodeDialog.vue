@@ -151,9 +151,6 @@ loadPreview();
           })
         }}
       </p>
-      <p v-if="preview.alteredTableVersion" class="text-warning">
-        {{ t('jobs.warnings.tableVersionReset', { paths: escapeForDisplay(preview.alteredTableVersion) }) }}
-      </p>
       <HistorySpaceWarning v-if="preview.isAtomic" :bytes="estimateUndoBytes(2 * preview.nodes)" />
       <p v-if="preview.nodes > 1" class="text-note">{{ t('rename.resets') }}</p>
       <p class="text-note" :title="t('rename.resets')">{{ t('rename.others') }}</p>

@@ -83,7 +83,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   'warning.flatKeys': 'New keys are flat, like the existing keys of {paths}.',
   'warning.pathNotKept': 'The file does not tell dots from slashes for {paths} ({nodes} in total).',
   'warning.tableVersionReset':
-    "ALTER will fail on a copied ClickHouse table, because znode versions restart at 0, and its metadata znode must have the version that is stored in {paths}. Before you start ClickHouse, set the table's metadata znode to its own value until it has that version.",
+    'ALTER will fail on a ClickHouse table, because its metadata znode will not have the version that is stored in {paths}.',
   'warning.lineEndings': 'Only the line endings of {paths} ({nodes} in total) change.',
   'warning.aclNotCopied':
     'The source ACLs of {paths} ({nodes} in total) cannot be written, because digest hashes are hidden without ADMIN permission.',
@@ -107,7 +107,12 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   deleteUnconfirmed: "The server's reply was lost, so {path} may or may not have been deleted.",
   countersNotKept:
     'The sequence counters of {paths} are not kept, so new sequential znodes there can repeat earlier numbers. A move or an undo keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. The undo of a deletion skips znodes without sequential children.',
-  countersAdvice: 'To keep them, use "zooscope move --keep-counters" instead.',
+  countersAdvice: 'To keep them, add --keep-counters.',
+  countersUndecided: 'Refused: {problem}. Add --keep-counters to take those steps, or --no-keep-counters to reset it.',
+  exportNotConsistent:
+    'The subtree changed during the export and consistency was not proved, so znodes may be missing or outdated. Export it again when it is quiet, or accept such an export with --no-consistent.',
+  hashesHidden:
+    'The passwords in some ACLs may differ, because their digest hashes are hidden. Add credentials with ADMIN permission, or accept hidden hashes with --no-strict.',
   countersSkipped: 'The sequence counters of {paths} are not advanced, because no child is sequential.',
   countersCollide:
     'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers. To repair this, run "zooscope export --format dir" on the parent, and then "zooscope import --keep-counters".',

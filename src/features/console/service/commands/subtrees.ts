@@ -27,7 +27,9 @@ import { isUndeletableSystemPath } from '#app/znodes/service/system-paths.ts';
 import { findNearMiss } from '#core/filter/near-misses/find-near-miss.ts';
 import { MAX_SAMPLE_PATHS } from '#core/filter/preview.ts';
 import { quoteFilterText } from '#core/filter/tokenizer.ts';
+import { failsComparison } from '#core/model/strict-comparison.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
+import { COUNTER_FLAGS, parseKeepCounters } from '../writing/counter-flags.ts';
 import { saveValueToFile } from '../files.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
@@ -247,6 +249,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
         to: toLiveSubtreeRef(call, to.path, to.session),
         policy: overwrite ? 'overwrite' : 'skip',
         removeExtra: mirrors,
+        keepCounters: parseKeepCounters(call),
         only,
       },
       session: to.session,
@@ -270,10 +273,11 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
     }),
   );
 
-  const { counts, warnings, check, warn } = await runConsoleJob(
+  const consistency = args.isEnabled('--no-consistent') ? 'off' : 'try';
+  const { counts, warnings, check, warn, mayMixStates } = await runConsoleJob(
     call,
     source.path,
-    createReadingJobRunner(call, { kind: 'export', from: source, to: output, only }),
+    createReadingJobRunner(call, { kind: 'export', from: source, to: output, only, consistency }),
   );
   warn();
   printWarnings(call, warnings);
@@ -282,6 +286,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   call.note('exported', { nodes: counts.create, file });
   const trash = output.getLocalChanges?.()?.trash;
   if (trash != null) call.note('trashed', { folder: trash });
+  if (mayMixStates) throw createCommandError('exportNotConsistent');
 }
 
 async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {
@@ -305,6 +310,9 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   check();
   const nodes = counts.create + counts.change + counts.remove;
   if (nodes > 0) throw createCommandError('different', { nodes });
+
+  const strict = call.args.isEnabled('--no-strict') ? false : undefined;
+  if (warnings.some(({ kind }) => failsComparison(kind, strict))) throw createCommandError('hashesHidden');
   if (call.output.canAsk && warnings.length === 0) call.note('noDifference');
 }
 
@@ -317,7 +325,7 @@ function move(call: CommandInvocation): Promise<void> {
       from: side('src'),
       to: side('dst'),
       policy: call.args.isEnabled('-f') ? 'overwrite' : 'stop',
-      ...(call.args.isEnabled('--no-keep-counters') && { keepCounters: false }),
+      keepCounters: parseKeepCounters(call),
     },
     ...parseCopyFlags(call),
   });
@@ -329,7 +337,7 @@ const createTwoLocationCommand =
     withLocations(call, (from, to) => work(call, from, to));
 
 const ACL_FLAGS = '[--accept-acl] [--inherit-acl]';
-const COPY_FLAGS = `${ACL_FLAGS} [--skip-ignored] [--no-skip-ignored]`;
+const COPY_FLAGS = `${ACL_FLAGS} ${COUNTER_FLAGS} [--skip-ignored] [--no-skip-ignored] [--no-consistent]`;
 
 export const subtreeCommands: ConsoleCommandGroup = {
   deleteall: { usage: '[-b batch] [--name glob] path...', aliases: ['rmr'], needs: 'write', run: deleteAll },
@@ -343,6 +351,6 @@ export const subtreeCommands: ConsoleCommandGroup = {
     older: 'asynchronous verbose skip_prompt',
     run: createTwoLocationCommand(copy),
   },
-  mv: { usage: `[-f] ${ACL_FLAGS} [--no-keep-counters] src dst`, needs: 'write', run: move },
-  diff: { usage: 'src dst', run: createTwoLocationCommand(diff) },
+  mv: { usage: `[-f] ${ACL_FLAGS} ${COUNTER_FLAGS} src dst`, needs: 'write', run: move },
+  diff: { usage: '[--no-strict] src dst', run: createTwoLocationCommand(diff) },
 };

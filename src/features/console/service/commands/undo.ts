@@ -32,6 +32,7 @@ import {
   printDenials,
   toLiveSubtreeRef,
 } from '../writing/subtree-jobs.ts';
+import { addCounterFlagHint, COUNTER_FLAGS, parseKeepCounters } from '../writing/counter-flags.ts';
 import { toConsoleWriteSession, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { isSameTarget } from '#app/connections/contract/target.ts';
@@ -67,6 +68,7 @@ interface UndoConsent {
   readonly allowsPartial: boolean;
   readonly isStrict: boolean;
   readonly acceptsAcl: boolean;
+  readonly keepCounters: boolean | undefined;
 }
 
 const loadOperations = async (call: CommandInvocation): Promise<HistoryOperation[]> =>
@@ -197,7 +199,7 @@ async function restoreOperation(
   const id = operationId.slice(0, UNDO_ID_LENGTH);
   if (state !== 'done') call.note('undoInterrupted', { id });
   throwIfCancelled(call.signal);
-  if (failure !== null) throw failure;
+  if (failure !== null) throw addCounterFlagHint(failure);
   if (notRestored.length > 0) throw explainIncompleteUndo(notRestored, id);
 }
 
@@ -289,7 +291,12 @@ async function confirmUndo(
   });
 
   const hasSeenSkipped = wasAsked && preview !== null && hasSkippedEntries(preview);
-  return { allowsPartial: hasSeenSkipped || call.args.isEnabled('--partial'), isStrict, acceptsAcl };
+  return {
+    allowsPartial: hasSeenSkipped || call.args.isEnabled('--partial'),
+    isStrict,
+    acceptsAcl,
+    keepCounters: parseKeepCounters(call),
+  };
 }
 
 /** Returns whether the write was on this console's stack. */
@@ -327,5 +334,8 @@ async function undo(call: CommandInvocation): Promise<void> {
 }
 
 export const undoConsoleCommands: ConsoleCommandGroup = {
-  undo: { usage: '[--list] [--overwrite] [--partial] [--accept-acl] [--confirm-target] [id|path]', run: undo },
+  undo: {
+    usage: `[--list] [--overwrite] [--partial] [--accept-acl] ${COUNTER_FLAGS} [--confirm-target] [id|path]`,
+    run: undo,
+  },
 };

@@ -31,6 +31,7 @@ import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
+import { addCounterFlagHint } from './counter-flags.ts';
 import { toConsoleWriteSession, getUndoIdField, pushUndoEntry, printUndoHint } from './undo-stack.ts';
 import type { ChangeLabel, NodeToDelete } from '#app/writes/service/change.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
@@ -62,7 +63,7 @@ export function printDenials(call: CommandInvocation, denials: readonly KeyedMes
 
 export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress' | 'onMoveCopied'>;
 
-interface ConsoleJobResult extends Pick<JobResult, 'refusal' | 'targetNodes' | 'restoresArchive'> {
+interface ConsoleJobResult extends Pick<JobResult, 'refusal' | 'mayMixStates' | 'targetNodes' | 'restoresArchive'> {
   readonly counts: JobCounts;
   readonly warnings: readonly JobWarning[];
   readonly undoBytes: number;
@@ -129,7 +130,7 @@ export async function runConsoleJob(
     },
     check(isPreview) {
       throwIfCancelled(call.signal);
-      if (failure !== null) throw failure;
+      if (failure !== null) throw addCounterFlagHint(failure);
       if (failed > 0)
         throw new ConsoleError('failed', isPreview ? 'previewFailed' : 'notAll', { nodes: failed }, 'notAll');
     },
@@ -301,7 +302,13 @@ function warnAboutMassDeletion(
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
 export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJobOptions): Promise<void> {
   const { work: spec, session = call.session, weight = 'many', nodesMax = 0, skipIgnored } = job;
-  const options = { acl: !job.inheritsAcls, refusesWidening: !job.acceptsAcls, skipIgnored };
+  const { yes, dryRun } = call.scope.flags;
+  const options = {
+    acl: !job.inheritsAcls,
+    refusesWidening: !job.acceptsAcls,
+    refusesUnequalVersions: !yes && !dryRun,
+    skipIgnored,
+  };
   throwIfSessionReadOnly(session);
   const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
   // After a prompt, the job must overwrite and delete only what the user has seen.

@@ -149,15 +149,14 @@ test('a small move skips the counter of a parent with ordinary children, and nee
 });
 
 test.each([true, false])(
-  'a move and a rename warn about a ClickHouse table if it was altered (%s)',
+  'a move and a rename of a ClickHouse table need a job if it was altered (%s)',
   async (isAltered) => {
     const { h, connectionId, transfer } = await setUp();
-    const path = '/t/a/replicas/ch1/metadata_version';
-    h.ensemble.put(path);
-    if (isAltered) await h.client.setData(path, Uint8Array.of(0x31), -1);
+    for (const path of ['/t/a/metadata', '/t/a/replicas/ch1/metadata_version']) h.ensemble.put(path);
+    if (isAltered) await h.client.setData('/t/a/metadata', Uint8Array.of(0x31), -1);
 
-    const { alteredTableVersion } = await h.call('node.renamePreview', { connectionId, path: '/t/a' });
-    expect(alteredTableVersion).toBe(isAltered ? path : undefined);
+    const { isAtomic } = await h.call('node.renamePreview', { connectionId, path: '/t/a' });
+    expect(isAtomic).toBe(!isAltered);
     expect((await transfer({ kind: 'move' })).kind).toBe(isAltered ? 'review' : 'question');
   },
 );
@@ -178,6 +177,16 @@ test.each<[string, string | undefined]>([
     1,
   ]);
   expect(await listOperations()).toMatchObject([{ nodes: 2 * nodes }]);
+});
+
+test('a rename leaves a listed counter that its transaction cannot keep to a job', async () => {
+  const { h, connectionId } = await setUp();
+  h.ensemble.put('/t/a/idgen');
+  raiseCounter(h, '/t/a/idgen', 1_001);
+
+  expect(await h.call('node.renamePreview', { connectionId, path: '/t/a' })).toMatchObject({ isAtomic: false });
+  const rename = h.call('node.rename', { connectionId, path: '/t/a', to: '/t/renamed', resetCounters: 1 });
+  await expect(rename).rejects.toThrow('would reset a sequence counter');
 });
 
 test.each([

@@ -119,6 +119,35 @@ async function collectZxids(found: AsyncIterable<MatchedTransaction>): Promise<b
   return zxids;
 }
 
+it.each([
+  ['damaged', 2n],
+  ['intact', null],
+])('a replay past the %s end of an epoch has the last good zxid %s', async (state, lastGoodZxid) => {
+  const encodeCreate = (zxid: bigint): Uint8Array => {
+    const body = {
+      type: 1,
+      path: `/n${zxid}`,
+      data: null,
+      acl: OPEN_ACL,
+      ephemeral: false,
+      parentCVersion: -1,
+    } as const;
+    const header = { sessionId: 1n, cxid: 0, zxid, timeMs: 0n, type: body.type };
+    return encodeLogEntry(encodeTransaction({ header, body, digest: null }));
+  };
+  const entries = [1n, 2n, 3n, 4n].map(encodeCreate);
+  if (state === 'damaged') entries[2]?.fill(0xff, 20, 24);
+  const nextEpoch = 0x1_0000_0001n;
+  const dir = await open([
+    createMemoryFile(formatLogFileName(1n), [encodeLogHeader(), ...entries]),
+    createMemoryFile(formatLogFileName(nextEpoch), [encodeLogHeader(), encodeCreate(nextEpoch)]),
+  ]);
+
+  const tree = await rebuildLatestTree(dir, cancelOptions);
+
+  expect([tree.zxid, tree.lastGoodZxid]).toEqual([nextEpoch, lastGoodZxid]);
+});
+
 it('an indexed search finds every match, whether the index is new, cached or corrupt', async () => {
   for (let round = 0; round < 30; round++) {
     if (round === 20) for (const file of files) (await file.loadCachedIndex())?.fill(0, 100, 300);

@@ -41,6 +41,14 @@ export const historyMessages = {
   conflicts: 'If a znode was changed later',
   conflictChoices: { leave: 'Skip', overwrite: 'Overwrite', delete: 'Delete anyway' },
   confirmTarget: 'Undo the change on {servers} anyway',
+  counterSteps:
+    'An application depends on the sequence counter or version of {paths}. Restoring that takes {steps} steps, each of which triggers watches.',
+  counters: 'Counters and versions',
+  counterChoices: {
+    undecided: 'Choose…',
+    keep: 'Restore all, without a limit',
+    reset: 'Reset them, so that numbers repeat',
+  },
   acceptAcl: 'Undo anyway, and let more clients read the private values',
   outcome: {
     remove: 'Deletes {n} {n|znode|znodes}.',

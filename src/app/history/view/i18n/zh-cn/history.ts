@@ -41,6 +41,9 @@ export const historyMessages: TranslationOf<typeof enHistory> = {
   conflicts: '与后续变更冲突时',
   conflictChoices: { leave: '跳过', overwrite: '覆盖', delete: '仍然删除' },
   confirmTarget: '仍在 {servers} 上撤销此变更',
+  counterSteps: '有应用依赖 {paths} 的顺序计数器或版本号。恢复需要 {steps} 步，每一步都会触发监听。',
+  counters: '计数器和版本号',
+  counterChoices: { undecided: '请选择…', keep: '全部恢复，不设上限', reset: '重置，编号将会重复' },
   acceptAcl: '仍然撤销，并允许更多客户端读取私有值',
   outcome: {
     remove: '将删除 {n} 个节点。',

@@ -73,7 +73,7 @@ export const jobsMessages = {
   counters: {
     example: '{path} (source {source}, target {target})',
     behind:
-      'The sequence {n|counter of {n} znode is|counters of {n} znodes are} lower in the target: {paths}. This matters only if an application creates sequential znodes there. Their numbers would repeat. To prevent this, select “Keep sequence counters” in Options.',
+      'The sequence {n|counter of {n} znode is|counters of {n} znodes are} lower in the target: {paths}. This matters only if an application creates sequential znodes there. Their numbers would repeat. To prevent this, select “Require all counters, without a limit” in Options.',
     clickhouse: 'ClickHouse loses inserts without an error if its sequence numbers repeat.',
     notKept:
       'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not kept: {paths}. New sequential znodes there would repeat earlier numbers. A move keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. To keep more, select “Require all counters, without a limit” in Options.',
@@ -83,7 +83,7 @@ export const jobsMessages = {
     skipped:
       'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not advanced, because no child is sequential: {paths}.',
     colliding:
-      'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers. To repair this, export the parent as a folder, and import that folder with “Keep sequence counters”.',
+      'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers. To repair this, export the parent as a folder, and import that folder with “Require all counters, without a limit”.',
     notAdvanced:
       'The sequence {n|counter of {n} znode stays|counters of {n} znodes stay} lower in the target: {paths}. The counters of empty containers and of failed znodes are not advanced.',
     ahead:
@@ -93,6 +93,7 @@ export const jobsMessages = {
     unknown:
       'The sequence {n|counter of {n} znode|counters of {n} znodes} may differ, because {n|it|they} cannot be read on one side.',
     cost: 'Advancing {n} sequence {n|counter|counters} takes {operations} create and delete operations, and triggers child watches. Undo does not lower counters.',
+    versions: '{n} {n|znode keeps its|znodes keep their} data version, because an application depends on it.',
     advanced: 'Advanced {n} sequence {n|counter|counters} with {operations} operations.',
   },
   consistency: {
@@ -167,7 +168,7 @@ export const jobsMessages = {
     pathNotKept:
       'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
     tableVersionReset:
-      'ALTER will fail on a copied ClickHouse table, because znode versions restart at 0, and its metadata znode must have the version that is stored in {paths}. Before you start ClickHouse, set the table’s metadata znode to its own value until it has that version.',
+      'ALTER will fail on a ClickHouse table, because its metadata znode will not have the version that is stored in {paths}.',
     lineEndings: 'Only the line endings of {n} {n|znode|znodes} change: {paths}. Git may have converted them.',
     temporaryAcl:
       '{n} {n|znode|znodes} may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final {n|ACL|ACLs}.',

@@ -61,7 +61,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
   counters: {
     example: '{path}（源 {source}，目标 {target}）',
     behind:
-      '目标中 {n} 个节点的顺序计数器低于源节点：{paths}。只有应用在这些节点下创建顺序节点时才有影响：序号会与之前的重复。如需避免，请勾选“保留顺序计数器”。',
+      '目标中 {n} 个节点的顺序计数器低于源节点：{paths}。只有应用在这些节点下创建顺序节点时才有影响：序号会与之前的重复。如需避免，请在“选项”中勾选“必须保留全部计数器，不限步数”。',
     clickhouse: '序号重复时，ClickHouse 会丢失插入的数据且不报错。',
     notKept:
       '{n} 个节点的顺序计数器不会保留：{paths}。在其下新建的顺序节点会重复使用之前的序号。移动只保留新建节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。如需全部保留，请在“选项”中勾选“必须保留全部计数器，不限步数”。',
@@ -70,12 +70,13 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
       '{n} 个节点的顺序计数器未能恢复：{paths}。在其下新建的顺序节点会重复使用之前的序号。撤销只恢复其重新创建的节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。撤销删除时，会跳过没有顺序子节点的节点。',
     skipped: '{n} 个节点没有顺序子节点，因此不推进其顺序计数器：{paths}。',
     colliding:
-      '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。如需修复，请将父节点导出为文件夹，再勾选“保留顺序计数器”导入该文件夹。',
+      '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。如需修复，请将父节点导出为文件夹，再勾选“必须保留全部计数器，不限步数”导入该文件夹。',
     notAdvanced: '目标中 {n} 个节点的顺序计数器仍低于源节点：{paths}。空容器节点和失败节点的计数器不会被推进。',
     ahead: '目标中 {n} 个节点的顺序计数器高于源节点，且无法调低：{paths}。',
     differ: '{n} 个节点的顺序计数器不同：{paths}。如需将其列为差异，请勾选“顺序计数器”。',
     unknown: '有一侧无法读取 {n} 个节点的顺序计数器，这些计数器可能不同。',
     cost: '推进 {n} 个顺序计数器需要 {operations} 次创建和删除操作，并会触发子节点监听。撤销不会调低计数器。',
+    versions: '{n} 个节点保留其数据版本号，因为有应用依赖它。',
     advanced: '已推进 {n} 个顺序计数器，共执行 {operations} 次操作。',
   },
   consistency: {
@@ -134,8 +135,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     keptAsTyped: '{n} 个节点保留了文件中的原始文本，而 Spring 直接读取该文件时会转换这些文本（如 010、no）：{paths}。',
     pathNotKept:
       '文件无法区分 {n} 个节点路径中的点和斜杠：{paths}。如果导入时这些节点不存在，对应的键会创建在其他路径。',
-    tableVersionReset:
-      '复制后的 ClickHouse 表将无法执行 ALTER：节点版本会从 0 重新开始，而表的 metadata 节点的版本必须等于 {paths} 中保存的值。启动 ClickHouse 前，请将该 metadata 节点反复写入原值，直到达到该版本。',
+    tableVersionReset: 'ClickHouse 表将无法执行 ALTER：其 metadata 节点的版本号将与 {paths} 中保存的值不一致。',
     lineEndings: '{n} 个节点仅换行符发生变化：{paths}。可能是 git 转换了换行符。',
     temporaryAcl:
       '任务为创建子节点设置了临时 ACL，{n} 个节点可能仍在使用临时 ACL：{paths}。继续执行任务即可设置最终的 ACL。',

@@ -67,7 +67,7 @@ const WRITE_RULES: FieldRules<JobSpec<'write'>> = {
   from: FORMATTED,
   policy: FORMATTED,
   removeExtra: FORMATTED,
-  keepCounters: MUST_BE_OFF,
+  keepCounters: MUST_BE_UNSET,
   only: MUST_BE_UNSET,
   exclude: MUST_BE_UNSET,
   mappings: MUST_BE_UNSET,

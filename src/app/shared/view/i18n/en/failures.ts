@@ -82,6 +82,7 @@ export const errorMessages = {
   RootRefused: 'This operation is not allowed on the root znode',
   IntoItself: 'A subtree cannot be copied or moved into itself',
   Exists: 'A znode already exists with different data or a different ACL',
+  TooManyCounterSteps: 'Choose whether to keep the sequence counters',
   CountersNotKept: 'Some sequence counters could not be advanced',
   NothingWritten: 'Nothing was written',
   MoveIncomplete: 'Some znodes cannot be moved to the target',

@@ -85,6 +85,7 @@ export const errorMessages: TranslationOf<typeof enError> = {
   RootRefused: '不能对根节点执行此操作',
   IntoItself: '不能将子树复制或移动到自身之下',
   Exists: '节点已存在，且数据或 ACL 不同',
+  TooManyCounterSteps: '请选择是否保留顺序计数器',
   CountersNotKept: '部分顺序计数器未能推进',
   NothingWritten: '未写入任何内容',
   MoveIncomplete: '部分节点无法移动到目标位置',

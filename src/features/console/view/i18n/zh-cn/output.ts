@@ -134,7 +134,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'caution.secrets': '导出文件中的 {paths} 可能包含敏感信息。文件未加密，请妥善保管。',
     'caution.moreSecrets': '导出文件中的 {paths} 等节点可能包含敏感信息。文件未加密，请妥善保管。',
     'caution.sequence':
-      '未复制顺序计数器。在 {paths} 等父节点下新建的顺序节点可能重复使用之前的序号。如需复制计数器，请使用“zooscope copy --keep-counters”。',
+      '未复制顺序计数器。在 {paths} 等父节点下新建的顺序节点可能重复使用之前的序号。如需复制计数器，请添加 --keep-counters。',
     aclNotCopied:
       '未写入任何内容。当前会话无法读取 {path} 的完整 ACL，复制后原有用户将无法访问副本。请先执行“addauth”，或使用“zooscope copy --inherit-acl”。',
     previewFailed:

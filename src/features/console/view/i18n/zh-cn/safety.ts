@@ -70,7 +70,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.flatKeys': '新键采用扁平结构，与 {paths} 的现有键一致。',
     'warning.pathNotKept': '文件无法区分 {paths} 中的点和斜杠（共 {nodes} 个节点）。',
     'warning.tableVersionReset':
-      '复制后的 ClickHouse 表将无法执行 ALTER：节点版本会从 0 重新开始，而表的 metadata 节点的版本必须等于 {paths} 中保存的值。启动 ClickHouse 前，请将该 metadata 节点反复写入原值，直到达到该版本。',
+      'ClickHouse 表将无法执行 ALTER：其 metadata 节点的版本号将与 {paths} 中保存的值不一致。',
     'warning.lineEndings': '{paths} 仅换行符发生变化（共 {nodes} 个节点）。',
     'warning.aclNotCopied': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法写入 {paths} 的源 ACL（共 {nodes} 个节点）。',
     'warning.readOnlyServer': '{paths} 的数据读取自未加入 Quorum 的服务器，可能不是最新的。',
@@ -86,7 +86,12 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
     countersNotKept:
       '{paths} 的顺序计数器不会保留，在其下新建的顺序节点可能重复使用之前的序号。移动和撤销只保留新建节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。撤销删除时，会跳过没有顺序子节点的节点。',
-    countersAdvice: '如需保留，请改用“zooscope move --keep-counters”。',
+    countersAdvice: '如需保留，请添加 --keep-counters。',
+    countersUndecided: '已拒绝：{problem}。添加 --keep-counters 可执行这些步骤，添加 --no-keep-counters 则重置。',
+    exportNotConsistent:
+      '导出期间子树发生了变化，且未能证明一致性，因此可能有节点缺失或已过时。请在子树空闲时重新导出，或添加 --no-consistent 接受这样的导出。',
+    hashesHidden:
+      '部分 ACL 的摘要哈希被隐藏，其中的密码可能不同。请添加具有 ADMIN 权限的凭据，或添加 --no-strict 接受隐藏的哈希。',
     countersSkipped: '{paths} 没有顺序子节点，因此不推进其顺序计数器。',
     countersCollide:
       '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。如需修复，请对父节点运行“zooscope export --format dir”，再运行“zooscope import --keep-counters”。',

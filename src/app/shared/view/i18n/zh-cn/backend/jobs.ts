@@ -22,7 +22,12 @@ export const job: BackendTranslations<typeof jobMessages> = {
     selectionLost: '无法运行任务，因为所选节点的记录已丢失。请重新检查差异',
     countersHidden:
       'ClickHouse Keeper 不提供顺序计数器的值，因此无法保留计数器。如需从 ZooKeeper 迁移，请使用 clickhouse-keeper-converter',
-    countersNotKept: '目标中有 {n} 个顺序计数器未能推进，因此没有删除源节点。请解决列出的问题后继续任务',
+    tooManyCounterSteps:
+      '有应用依赖 {paths} 的顺序计数器或版本号。保留需要 {steps} 步，超过了 {limit} 步的上限；重置则会导致编号重复',
+    tableVersionsUnequal:
+      '覆盖后 {path} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER，且版本号无法调低。如仍要覆盖，请添加 --yes',
+    countersNotKept:
+      '目标中有 {n} 个顺序计数器未能推进，因此没有删除源节点。请解决列出的问题后继续任务，或在不保留计数器的情况下移动',
     serverHeap:
       '这些写入可能使一台服务器的堆内存增加约 {size}，其中包括它保留的最近 500 个事务。请确认每台服务器都有足够的空闲堆内存。',
     invalidFilter: '筛选条件的第 {position} 个字符处有误：{problem}',

@@ -1,0 +1,189 @@
+/** Tests that an export or a comparison exits with 0 only if its result is certain, on Apache's server. */
+
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { readTree, toDigestId } from '../../sim/review/model.ts';
+import { formatHexId } from '#core/model/zxid.ts';
+import { connect, CreateMode, Op } from '#hosts/library/client.ts';
+import { startApacheStandalone } from '../../support/apache.ts';
+import { startFaultProxy } from '../../support/fault-proxy.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import { at, create, FOREIGN, importFiles, numbered, run, useScriptServer, world } from './script-support.ts';
+
+const JOBS = 100;
+const absolute = (path: string): string => `${world.root}/${path}`;
+const outputFile = (): string => join(world.home, 'export.jsonl');
+const countJobs = (exported: string): number => exported.match(/"path":"(done|todo)\/n\d+"/g)?.length ?? 0;
+const runInConsole = (line: string) => run(['sh', world.address, '--yes', '-c', line]);
+
+/** Repeats `step` until `work` has ended. */
+async function whileRepeating<T>(step: () => Promise<unknown>, work: () => Promise<T>): Promise<T> {
+  let isWorking = true;
+  const repeating = (async () => {
+    while (isWorking) await step();
+  })();
+  try {
+    return await work();
+  } finally {
+    isWorking = false;
+    await repeating;
+  }
+}
+
+/** Moves the jobs between `todo` and `done` in transactions, while `work` runs. */
+async function whileJobsMove<T>(work: () => Promise<T>): Promise<T> {
+  await create({ done: '', todo: '' });
+  await create(Object.fromEntries(Object.keys(numbered(JOBS, '')).map((name) => [`todo/${name}`, ''])));
+
+  let moves = 0;
+  const moveJob = async (): Promise<void> => {
+    const [from, to] = Math.floor(moves / JOBS) % 2 === 0 ? ['todo', 'done'] : ['done', 'todo'];
+    const name = `n${moves++ % JOBS}`;
+    await world.superuser.multi([
+      Op.delete(absolute(`${from}/${name}`), -1),
+      Op.create(absolute(`${to}/${name}`), null),
+    ]);
+    await new Promise((resolve) => setTimeout(resolve, 20));
+  };
+  return whileRepeating(moveJob, work);
+}
+
+/** Returns an address of the server with a round trip of 100 ms, in which the subtree certainly changes. */
+async function openDistantLink(): Promise<string> {
+  const proxy = await startFaultProxy({ port: Number(world.address.split(':').at(-1)) });
+  onTestFinished(() => proxy.close());
+  proxy.setLatency(50);
+  return `127.0.0.1:${proxy.port}`;
+}
+
+describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain', () => {
+  useScriptServer();
+
+  describe('export', () => {
+    test('has every job once, although transactions move them', async () => {
+      const address = await openDistantLink();
+      const { code, out } = await whileJobsMove(() => run(['export', address, world.root, '-o', outputFile()]));
+
+      expect([code, countJobs(readFileSync(outputFile(), 'utf8'))]).toEqual([0, JOBS]);
+      expect(out).toContain('consistent at zxid');
+    });
+
+    test('by the console has every job once', async () => {
+      const line = `cp -r zk://${await openDistantLink()}${world.root} json://${outputFile()}`;
+      const { code } = await whileJobsMove(() => runInConsole(line));
+
+      const exported = readFileSync(outputFile(), 'utf8');
+      expect([code, countJobs(exported), exported.includes('"consistent":true')]).toEqual([0, JOBS, true]);
+    });
+
+    test.each([
+      ['standard output', () => ['-o', '-']],
+      ['a text format', () => ['-o', outputFile(), '--format', 'properties']],
+    ])('of a changing subtree to %s is kept, and exits with 1 unless that is accepted', async (_name, getOptions) => {
+      const command = ['export', await openDistantLink(), world.root, '--overwrite-file', ...getOptions()];
+      const [byDefault, accepted] = await whileJobsMove(async () => [
+        await run(command),
+        await run([...command, '--no-consistent']),
+      ]);
+
+      expect([byDefault?.code, accepted?.code]).toEqual([1, 0]);
+      expect(byDefault?.err).toContain('--no-consistent');
+      expect(countJobs(byDefault?.out ?? '') > 0 || existsSync(outputFile())).toBe(true);
+    });
+
+    test.each([
+      ['a file', () => outputFile()],
+      ['standard output', () => '-'],
+    ])('to %s succeeds beside a lock whose contenders live for less than a round trip', async (_name, getOutput) => {
+      await create({ lock: '', url: 'db-7' });
+      const enter = () =>
+        world.superuser.create(absolute('lock/lock-'), null, { mode: CreateMode.EPHEMERAL_SEQUENTIAL });
+      let holder = await enter();
+      const handOver = async (): Promise<void> => {
+        const next = await enter();
+        await world.superuser.delete(holder.path, -1);
+        holder = next;
+        await new Promise((resolve) => setTimeout(resolve, 5));
+      };
+
+      const address = await openDistantLink();
+      const { code } = await whileRepeating(handOver, () => run(['export', address, world.root, '-o', getOutput()]));
+
+      expect(code).toBe(0);
+    });
+
+    test('of a quiet subtree succeeds in a text format, which cannot be proved', async () => {
+      await create({ url: 'db-7' });
+      expect((await run(['export', ...at(), '-o', outputFile(), '--format', 'properties'])).code).toBe(0);
+    });
+  });
+
+  describe('diff', () => {
+    async function createHiddenAcls(): Promise<void> {
+      await create({ a: '' }, `${FOREIGN},world:anyone:r`);
+      await create({ b: '' }, `${toDigestId('app:two')}:cdrwa,world:anyone:r`);
+    }
+
+    test('of hidden digest hashes exits with 1, unless they are accepted or ACLs are not compared', async () => {
+      await createHiddenAcls();
+      const diff = (...options: string[]) => run(['diff', ...at('/a'), ...at('/b'), ...options]);
+
+      const { code, out, err } = await diff();
+      expect([code, out, err]).toEqual([1, expect.stringContaining('unknown'), expect.stringContaining('--no-strict')]);
+      expect([(await diff('--no-strict')).code, (await diff('--no-acl')).code]).toEqual([0, 0]);
+    });
+
+    test('of hidden digest hashes fails in the console, unless they are accepted', async () => {
+      await createHiddenAcls();
+      const sides = `${absolute('a')} ${absolute('b')}`;
+
+      const { code, err } = await runInConsole(`diff ${sides}`);
+      expect([code, err]).toEqual([1, expect.stringContaining('--no-strict')]);
+      expect((await runInConsole(`diff --no-strict ${sides}`)).code).toBe(0);
+    });
+
+    test('of a folder passes, although it stores no data for its root, unless it is strict', async () => {
+      await create({ a: 'root data', 'a/url': 'db-7' });
+      const [, ...sides] = importFiles({ url: 'db-7' }, '/a');
+
+      expect([(await run(['diff', ...sides])).code, (await run(['diff', ...sides, '--strict'])).code]).toEqual([0, 1]);
+    });
+  });
+
+  test('an export or a copy from a damaged log is refused, unless it ends before the damage', async () => {
+    await using server = await startApacheStandalone({ config: { preAllocSize: '64' } });
+    const client = await connect(server.connectString);
+    onTestFinished(() => client.close());
+    await client.create('/keys', null);
+    const zxids: bigint[] = [];
+    for (let key = 0; key < 10; key++)
+      zxids.push((await client.create(`/keys/k${key}`, Buffer.from(`value-${key}`))).stat.czxid);
+
+    /** Copies the server's files, and edits the log at the value of a key. */
+    function copyFiles(key: number, edit: (log: Buffer, offset: number) => void): string {
+      const folder = join(world.home, `data-${key}`, 'version-2');
+      cpSync(join(server.server(1).dataDir, 'version-2'), folder, { recursive: true });
+      const file = join(folder, readdirSync(folder).find((name) => name.startsWith('log.')) ?? '');
+      const log = readFileSync(file);
+      edit(log, log.indexOf(`value-${key}`));
+      writeFileSync(file, log);
+      return folder;
+    }
+    const damaged = copyFiles(3, (log, offset) => log.write('X', offset));
+    const torn = copyFiles(9, (log, offset) => log.fill(0, offset));
+    const lastGood = formatHexId(zxids[2] ?? 0n);
+    const exportKeys = async (folder: string, ...options: string[]) => {
+      const { code, out, err } = await run(['export', folder, '/keys', '-o', '-', ...options]);
+      return { code, keys: out.match(/"path":"k\d"/g)?.length ?? 0, namesLastGood: err.includes(`--at ${lastGood}`) };
+    };
+
+    const refused = { code: 2, keys: 0, namesLastGood: true };
+    expect(await exportKeys(damaged)).toEqual(refused);
+    expect(await exportKeys(damaged, '--at', new Date(Date.now() + 60_000).toISOString())).toEqual(refused);
+    expect((await run(['copy', damaged, '/keys', ...at('/keys')])).code).toBe(2);
+
+    expect(await exportKeys(damaged, '--at', lastGood)).toMatchObject({ code: 0, keys: 3 });
+    expect(await exportKeys(torn)).toMatchObject({ code: 0, keys: 9 });
+  });
+});
