@@ -12,7 +12,6 @@ import { waitUntilConnected } from './support/workbench.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../out/main/cli.js');
 const PATTERN = String.raw`^\d+\.\d+$`;
-const JSON_TEXT = '{"port": 8080}';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writes in the console', () => {
   const suite = setUpBrowserSuite();
@@ -37,10 +36,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writ
     `create ${root} ${PATTERN}\ncreate ${root}/a it's\ncreate ${root}/b x\ncreate ${root}/c don't\n`;
 
   test('a zkCli script causes warnings by default, which do not affect its output or exit code', async () => {
-    const { code, out, err } = await runBash('zk', zkCliScript('/d').replace(PATTERN, JSON_TEXT));
+    const { code, out, err } = await runBash('zk', zkCliScript('/d').replace(PATTERN, String.raw`C:\\dir`));
     expect([code, out]).toEqual([0, 'Created /d\nCreated /d/a\n']);
     expect(err).toMatch(/^Warning: line 1: .*--zkcli.*\nWarning: line 2: .*3 lines.*--zkcli.*\n$/);
-    expect(await readValue('/d')).toBe(JSON_TEXT);
+    expect(await readValue('/d')).toBe(String.raw`C:\dir`);
   });
 
   test('with --zkcli, the script stores what zkCli stores', async () => {

@@ -78,6 +78,17 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the fields of a value', () => 
     expect([result?.found, JSON.stringify(result?.unchecked)]).toEqual([1, expect.stringContaining('/t/broken')]);
   });
 
+  test('an alert rule matches the unescaped text of properties', async () => {
+    await create('/escaped', '');
+    await create('/escaped/a', String.raw`url=db-7\:3306`);
+
+    const { client } = app.services.graph.connections.get(connectionId);
+    const serverQueries = { servers: [], clock: app.ports.clock };
+    const target = { name: 'zk', client, serverQueries, juteMaxBuffer: 1_048_575 };
+    const [rule] = parseAlertRules('in /escaped never value db-7:3306').rules.paths;
+    expect((await checkPathAlertRule(target as never, rule!, null, new AbortController().signal))?.found).toBe(1);
+  });
+
   test.each([
     ['/plain', 'field $.db.host = db-7', ['broken', 'other', 'text']],
     ['/negated', 'not field $.db.host = db-7', ['broken', 'json', 'properties', 'yaml']],

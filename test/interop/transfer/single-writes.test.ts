@@ -83,6 +83,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a write in a script', () => {
       expect([await readAcl('/a'), await readAcl('/readable/a')]).toEqual([OPEN_ACL_TEXT, OPEN_ACL_TEXT]);
     });
 
+    test('the client library keeps the open default below a private parent', async () => {
+      await create({ vault: '' }, PRIVATE);
+
+      await world.superuser.create(`${world.root}/vault/a`, null);
+      expect(await readAcl('/vault/a')).toBe(OPEN_ACL_TEXT);
+    });
+
     test('in a txn, a znode inherits from the parent that an earlier operation creates', async () => {
       await create({ a: '' });
 

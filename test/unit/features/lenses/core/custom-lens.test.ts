@@ -67,6 +67,12 @@ test('"where" finds a field in YAML, and the report names a value that cannot be
   expect(JSON.stringify(report?.findings[1])).toContain('is not in the format');
 });
 
+test('"where" matches the unescaped text of properties', async () => {
+  const lens = lensWith({ findings: [{ path: 'a', severity: 'error', title: 'x', where: 'value db-7:3306' }] });
+  const tree = { '/r': createPersistentZnodeFixture(), '/r/a': createPersistentZnodeFixture('url=db-7\\:3306') };
+  expect((await readWithLens(lens, tree, '/r'))?.findings).toHaveLength(1);
+});
+
 test('a finding selects the singular or plural of its English text and of its translation', async () => {
   const title = { en: '{name} is {down|up} | {n} are down', zh: '{name} 已停止 | {n} 个已停止' };
   const lens = parseCustomLensFile(
