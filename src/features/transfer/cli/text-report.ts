@@ -107,7 +107,7 @@ export function createTextTransferReport(options: TextTransferReportOptions): Tr
         [
           ...formatSummary(end, options, isResumable),
           ...('isLeaf' in task ? [] : formatDeleted(end, deleted, printsUndo ? archive : null)),
-          ...(printsUndo && (mayHaveWritten || !hasWrittenNothing(end)) ? formatArchive(archive) : []),
+          ...(printsUndo && (mayHaveWritten || !hasWrittenNothing(end)) ? formatArchive(archive, end) : []),
         ]
           .map((line) => `${line}\n`)
           .join(''),
@@ -135,11 +135,17 @@ function formatDeleted(
   return ['  deleted:', ...deleted.format(progress.counts.remove, hint).map((line) => `    ${line}`)];
 }
 
-function formatArchive(archive: ArchiveSummary | null): string[] {
+function describeUndoLogin({ needsAuth }: ArchiveSummary, { warnings = [] }: JobResult): string {
+  const isLockedOut = warnings.some(({ kind }) => kind === 'lockout');
+  if (isLockedOut) return ' as a user in the new ACLs, with --auth, --sasl, --kerberos or --cert';
+  return needsAuth ? ' with the same credentials' : '';
+}
+
+function formatArchive(archive: ArchiveSummary | null, end: JobResult): string[] {
   if (archive === null) return [];
 
   const { undoId, restore, restoreWarning } = archive;
-  const title = `  to undo ${archive.isPartial ? 'a part of ' : ''}this, run${archive.needsAuth ? ' with the same credentials' : ''}:`;
+  const title = `  to undo ${archive.isPartial ? 'a part of ' : ''}this, run${describeUndoLogin(archive, end)}:`;
   if (undoId !== undefined) return [title, `    zooscope undo ${undoId}`];
 
   const warning = restoreWarning === undefined ? [] : [`  warning: ${restoreWarning}`];

@@ -15,6 +15,8 @@ export interface ParsedUndoCommand extends UndoFlags {
   readonly kind: 'undo';
   readonly id: string | undefined;
   readonly auth: readonly AuthArgument[];
+  /** The options for logging in, as arguments. They replace the recorded ones. */
+  readonly login?: readonly string[];
   /** In milliseconds. */
   readonly timeout?: number;
   /** In bytes. It replaces the limit of the original command. */

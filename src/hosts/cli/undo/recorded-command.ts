@@ -4,6 +4,7 @@ import type { CommandSyntax, ParsedCommand } from '#app/shared/cli/registration.
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { parseCommandLineArguments } from '../program.ts';
+import { replaceLogin } from './login-options.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 
 export const toFlags = (flags: Readonly<Record<string, boolean | undefined>>): string[] =>
@@ -18,11 +19,11 @@ export const toCounterFlags = ({ keepCounters }: ParsedUndoCommand): Record<stri
 export function parseRecorded<Parsed extends ParsedCommand>(
   syntax: CommandSyntax<Parsed>,
   recorded: readonly string[],
-  { dryRun, yes, json, timeout }: ParsedUndoCommand,
+  { dryRun, yes, json, timeout, login = [] }: ParsedUndoCommand,
   env: EnvironmentVariables,
 ): Parsed {
   const argv = [
-    ...recorded,
+    ...replaceLogin(recorded, login),
     ...toFlags({ '--dry-run': dryRun, '--yes': yes, '--json': json }),
     ...(timeout === undefined ? [] : ['--timeout', `${timeout}ms`]),
   ];

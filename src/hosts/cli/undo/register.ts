@@ -1,15 +1,18 @@
 /** Registers `zooscope undo`. It belongs to the host, because it joins the console's journal and the transfers' archives. */
 
 import { InvalidArgumentError } from 'commander';
+import type { RawConnectionCliOptions } from '#app/connections/cli/access/access-options.ts';
 import { createEnsembleConnectionOptions, readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
 import { parseAuthArguments, parseByteLimitArgument } from '#app/shared/cli/arguments.ts';
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { createYesOption } from '#app/shared/cli/yes-option.ts';
+import { formatLoginOptions, LOGIN_OPTIONS } from './login-options.ts';
 import type { ParsedUndoCommand, UndoFlags } from './parsed-command.ts';
 
 const HELP_FOOTER = `
 The undo connects as the original command did, and needs its credentials again.
+An option for logging in replaces the original login.
 
 Exit codes: 0 success, 1 not or only partly undone, 2 usage error or refused,
 3 connection failed or stopped early, 130 interrupted.
@@ -43,18 +46,18 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
       )
       .addHelpText('after', HELP_FOOTER);
     for (const option of createEnsembleConnectionOptions())
-      if (['auth', 'timeout', 'json'].includes(option.name())) command.addOption(option);
+      if (['auth', 'timeout', 'json', ...LOGIN_OPTIONS].includes(option.name())) command.addOption(option);
     addHelpExamples(command, [
       ['List the recent changes', 'zooscope undo'],
       ['Preview the undo of one', 'zooscope undo 1a2b3c4d --dry-run'],
-    ]).action((id: string | undefined, options: UndoFlags & { auth?: string[] }) => {
+    ]).action((id: string | undefined, options: UndoFlags & RawConnectionCliOptions & { auth?: string[] }) => {
       // A script whose variable is empty must not take the list for a successful undo.
       if (id === undefined && options.yes === true)
         throw new InvalidArgumentError('--yes needs the ID of a change. Run "zooscope undo" to list the changes');
 
       const auth =
         options.auth === undefined ? readAuthFromEnv(env, 'ZOOSCOPE_AUTH') : parseAuthArguments(options.auth);
-      onParsed({ ...options, kind: 'undo', id, auth });
+      onParsed({ ...options, kind: 'undo', id, auth, login: formatLoginOptions(options) });
     });
   },
   run: async (command, context) => (await import('./run-undo.ts')).runUndo(command, context),
