@@ -1,9 +1,12 @@
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
+import { useActivityEntryText } from '#app/activity/view/activity-actions.ts';
+import { useActivityListStore } from '#app/activity/view/stores/activity-list.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
+import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
@@ -154,4 +157,25 @@ test.each([
   await show(() => h(DeletionPreviewPane, { job: job ?? expect.unreachable() }));
   await waitForText('deleted afterwards');
   expect(document.body.textContent.includes('zooscope delete --where FILTER --no-archive')).toBe(warns);
+});
+
+test('each label in a chain of undos says whether it undoes or redoes the original change', async () => {
+  const { harness, connectionId, create, show } = await openWindow();
+  create('/old', 'world:anyone:cdrwa');
+  await show();
+  await harness.call('node.rename', { connectionId, path: '/old', to: '/new' });
+  const list = useActivityListStore();
+  const describeEntry = useActivityEntryText(() => undefined);
+
+  for (const [count, verb] of ['Undo', 'Redo', 'Undo', 'Redo'].entries()) {
+    const [operation] = await waitFor(() => {
+      expect([list.entries.length, list.entries[0]?.operations[0]?.state]).toEqual([count + 1, 'done']);
+      return list.entries[0]!.operations;
+    });
+    useDialogsStore().open({ kind: 'undo', connectionId, operation: operation!, indexes: null });
+    await waitForText(`${verb}: Rename /old → new`);
+    await click(new RegExp(`^${verb} 2 changes`));
+    await waitFor(() => expect(list.entries.length).toBe(count + 2));
+    expect(describeEntry(list.entries[0]!).action).toBe(`${verb}: Rename`);
+  }
 });

@@ -13,7 +13,7 @@ import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
 import { useRequest } from '../../shared/view/base/use-request.ts';
 import { formatUndoSummary } from '../../history/view/operation-text.ts';
-import { useUndoPreview } from './activity-actions.ts';
+import { getUndoVerb, useUndoPreview } from './activity-actions.ts';
 
 const MAX_LISTED_ZNODES = 6;
 
@@ -62,10 +62,10 @@ function toRelativePath(path: string): string {
     </p>
   </section>
   <section v-if="operation.state !== 'undone'" class="section">
-    <h4>{{ t(operation.kind === 'undo' ? 'activity.redo' : 'history.undo') }}</h4>
-    <p class="muted">{{ formatUndoSummary(operation, operation.nodes) }}</p>
+    <h4>{{ t(`history.${getUndoVerb(operation)}`) }}</h4>
+    <p class="muted">{{ formatUndoSummary(operation, operation.nodes, getUndoVerb(operation)) }}</p>
     <Button class="undo" variant="primary" :icon="Undo2" @click="previewUndo(operation)">{{
-      t(operation.kind === 'undo' ? 'activity.redoAsks' : 'history.undoAsks')
+      t(`history.${getUndoVerb(operation)}Asks`)
     }}</Button>
   </section>
 </template>

@@ -16,7 +16,7 @@ import type { TableColumn } from '../../shared/view/components/patterns/table-ro
 import ActivityKindIcon from './ActivityKindIcon.vue';
 import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
 import type { ActivityEntryText } from '../../jobs/view/activity-text.ts';
-import { useUndoPreview } from './activity-actions.ts';
+import { getUndoVerb, useUndoPreview } from './activity-actions.ts';
 
 export interface ActivityTableRow extends ActivityEntryText {
   readonly entry: ActivityEntry;
@@ -107,9 +107,9 @@ function undo(entry: ActivityEntry): void {
         v-if="getUndoable(row.entry)"
         class="row-button"
         size="small"
-        :icon="row.kind === 'undo' ? undefined : Undo2"
+        :icon="getUndoVerb(getUndoable(row.entry)) === 'redo' ? undefined : Undo2"
         @click.stop="undo(row.entry)"
-        >{{ t(row.kind === 'undo' ? 'activity.redoAsks' : 'history.undoAsks') }}</Button
+        >{{ t(`history.${getUndoVerb(getUndoable(row.entry))}Asks`) }}</Button
       >
       <Button v-else-if="row.entry.job" class="row-button" size="small" @click.stop="activity.showJob(row.entry.key)">{{
         t('activity.open')

@@ -26,6 +26,7 @@ import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-scree
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
 import { formatTarget, isOtherTarget } from '../../connections/contract/target.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
+import { getUndoVerb } from './activity-actions.ts';
 
 const NodeDiff = defineAsyncComponent(() => import('../../jobs/view/NodeDiff.vue'));
 
@@ -142,7 +143,7 @@ function undo(indexes: readonly number[] | null): void {
         :disabled="!connectionId || operation.state === 'undone'"
         @click="undo(null)"
       >
-        {{ t(operation.nodes > 1 ? 'history.undoAll' : 'history.undoAsks') }}
+        {{ t(`history.${getUndoVerb(operation)}${operation.nodes > 1 ? 'All' : 'Asks'}`) }}
       </Button>
     </header>
     <p v-if="!connectionId" class="line">

@@ -24,7 +24,7 @@ import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
 import { getJobStatus } from '../../jobs/view/activity-text.ts';
 import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
-import { useUndoPreview } from './activity-actions.ts';
+import { getUndoVerb, useUndoPreview } from './activity-actions.ts';
 import ViewPage from '../../shared/view/components/patterns/ViewPage.vue';
 import JobRateField from '../../jobs/view/JobRateField.vue';
 import JobRoute from '../../jobs/view/JobRoute.vue';
@@ -160,10 +160,10 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
         t('jobs.job.download')
       }}</Button>
       <Button v-if="unfinished" variant="primary" :icon="Play" @click="previewUndo(unfinished)">{{
-        t('history.resumeUndo')
+        t(`history.${getUndoVerb(unfinished)}Resume`)
       }}</Button>
       <Button v-if="undoable" :icon="Undo2" @click="previewUndo(undoable)">{{
-        t(job.work.kind === 'undo' ? 'activity.redoAsks' : 'history.undoAsks')
+        t(`history.${getUndoVerb(undoable)}Asks`)
       }}</Button>
       <CopyAsCommandButton v-if="command && !running" :command="command" />
       <Button v-if="!running" variant="ghost" :icon="Trash2" @click="control('forget')">{{

@@ -24,6 +24,9 @@ import { useRequest } from '../../shared/view/base/use-request.ts';
 import JobRoute from '../../jobs/view/JobRoute.vue';
 import { useJobOutcomeReporter } from '../../jobs/view/use-job-outcome-reporter.ts';
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
+import { findOriginalWrite } from '../../jobs/view/activity-entries.ts';
+import { getUndoVerb } from './activity-actions.ts';
+import { useActivityListStore } from './stores/activity-list.ts';
 import UndoPreviewList from './UndoPreviewList.vue';
 import {
   countUndoChanges,
@@ -83,14 +86,17 @@ const needsCounterChoice = computed(
 );
 const canUndo = computed(() => preview.value !== null && changeCount.value > 0 && !needsCounterChoice.value);
 
+const verb = computed(() => getUndoVerb(operation));
 const title = computed(() => {
-  const path = moveJob.value ? '' : formatPathsInText(formatOperationPath(operation));
-  if (operation.kind === 'undo') return t('history.redoTitle', { name: path });
-  return t('history.undoTitle', { name: `${formatOperationName(operation)} ${path}`.trim() });
+  const original =
+    operation.kind === 'undo' ? findOriginalWrite(operation, useActivityListStore().operations) : operation;
+  const action = original === undefined ? '' : formatOperationName(original);
+  const path = moveJob.value ? '' : formatPathsInText(formatOperationPath(original ?? operation));
+  return t(`history.${verb.value}Title`, { name: `${action} ${path}`.trim() });
 });
 const submitLabel = computed(() => {
   if (isBlocked.value) return skip && t('history.skip');
-  return count('history.undoCount', changeCount.value);
+  return count(`history.${verb.value}Count`, changeCount.value);
 });
 
 const describeChoice = (choice: 'leave' | 'overwrite'): string =>
@@ -141,7 +147,7 @@ async function undo(): Promise<void> {
     :danger="targetMismatch !== null || acceptsAcl"
     :disabled="!canUndo && !isBlocked"
     :confirmation="confirmation"
-    :failure-title="t('history.undoFailed')"
+    :failure-title="t(`history.${verb}Failed`)"
     @close="emit('close')"
   >
     <template v-if="!moveJob && !workbench.isMixed && connection?.environment !== 'production'" #header

@@ -1,6 +1,6 @@
 /** Describes Activity entries for one connection, and opens the preview of an undo. */
 
-import type { ActivityEntry } from '../../jobs/view/activity-entries.ts';
+import { revertsOriginal, type ActivityEntry } from '../../jobs/view/activity-entries.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityListStore } from './stores/activity-list.ts';
@@ -19,6 +19,13 @@ export function useActivityEntryText(profileId: () => string | undefined): (entr
       undoTimes: list.undoTimes,
       nowMs: Date.now(),
     });
+}
+
+/** Returns what reverting an operation does to the user's change. The labels `history.undo…` have `redo…` variants. */
+export function getUndoVerb(operation: HistoryOperation | undefined): 'undo' | 'redo' {
+  // The store loads the whole history, so it is created only when needed.
+  if (operation?.kind !== 'undo') return 'undo';
+  return revertsOriginal(operation, useActivityListStore().operations) ? 'redo' : 'undo';
 }
 
 /** Returns a function that opens the undo preview. If the operation's connection is closed, it offers to open it. */

@@ -5,6 +5,7 @@ import { hasSkippedEntries, isAtomicOperation } from '../../history/contract/his
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { formatUndoSummary } from '../../history/view/operation-text.ts';
 import type { HistoryOperation, UndoPreview } from '../../history/view/stores/history.ts';
+import { getUndoVerb } from './activity-actions.ts';
 
 /** The reasons for skipping a znode that the user can override. */
 const CONFLICT_REASONS: readonly (string | null)[] = ['changed', 'exists', 'unconfirmed'];
@@ -46,7 +47,7 @@ function describeChanges(operation: HistoryOperation, preview: UndoPreview): str
     ? (['remove', 'create', 'change', 'same'] as const)
         .filter((action) => countItems(action) > 0)
         .map((action) => count(`history.outcome.${action}`, countItems(action)))
-    : [formatUndoSummary(operation, countUndoChanges(preview))];
+    : [formatUndoSummary(operation, countUndoChanges(preview), getUndoVerb(operation))];
 }
 
 /** Servers do not report containers and TTLs, so this caveat applies to every recreated znode. It is only a tooltip. */

@@ -32,7 +32,9 @@ export function formatOperationPath({ path, renamedTo, moved }: HistoryOperation
 }
 
 /** Explains what undoing `nodes` znodes of an operation does. */
-export function formatUndoSummary({ kind }: HistoryOperation, nodes: number): string {
+export function formatUndoSummary({ kind }: HistoryOperation, nodes: number, verb: 'undo' | 'redo' = 'undo'): string {
+  if (verb === 'redo') return useText().count('history.redoText', nodes);
+
   const isMixed = kind === 'transfer' || kind === 'undo';
   return useText().count(`history.${kind === 'create' ? 'undoCreated' : isMixed ? 'undoMixed' : 'undoText'}`, nodes);
 }

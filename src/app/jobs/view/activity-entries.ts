@@ -61,6 +61,19 @@ function sortForUndo({ work, profiles }: TransferJob, operations: HistoryOperati
 export const findOperationToUndo = (entry: ActivityEntry): HistoryOperation | undefined =>
   isEntryRunning(entry) ? undefined : entry.operations.find(({ state }) => state !== 'undone');
 
+type OperationsById = ReadonlyMap<string, HistoryOperation>;
+
+/** Whether an operation is an undo and not a redo. The undo of an undo repeats the original write. */
+export const revertsOriginal = (operation: HistoryOperation | undefined, byId: OperationsById): boolean =>
+  operation?.kind === 'undo' && !revertsOriginal(byId.get(operation.undoes ?? ''), byId);
+
+/** Returns the write that began a chain of undos and redos, or undefined if the history no longer has it. */
+export const findOriginalWrite = (
+  operation: HistoryOperation | undefined,
+  byId: OperationsById,
+): HistoryOperation | undefined =>
+  operation?.kind === 'undo' ? findOriginalWrite(byId.get(operation.undoes ?? ''), byId) : operation;
+
 /**
  * Returns the latest write to a saved connection that no undo has touched, so that repeated undos go back in time.
  * Returns `running` while a job writes to that connection.
@@ -71,13 +84,16 @@ export function findLastWrite(
   skippedIds: ReadonlySet<string> = new Set(),
 ): HistoryOperation | 'running' | undefined {
   const byId = new Map(entries.flatMap(({ operations }) => operations).map((each) => [each.operationId, each]));
-  // The undo of an undo repeats the original write.
-  const isUndo = (operation: HistoryOperation | undefined): boolean =>
-    operation?.kind === 'undo' && !isUndo(byId.get(operation.undoes ?? ''));
   for (const entry of entries) {
     if (isEntryRunning(entry) && isInCategory(entry, 'changes') && involvesProfile(entry, profileId)) return 'running';
     const next = findOperationToUndo(entry);
-    if (next === undefined || next.state === 'partly' || isUndo(next) || skippedIds.has(next.operationId)) continue;
+    if (
+      next === undefined ||
+      next.state === 'partly' ||
+      revertsOriginal(next, byId) ||
+      skippedIds.has(next.operationId)
+    )
+      continue;
     if (entry.operations.some((operation) => operation.profileId === profileId)) return next;
   }
   return undefined;

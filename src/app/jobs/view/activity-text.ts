@@ -1,7 +1,7 @@
 /** Formats the action, target and result of an Activity entry. */
 
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { isEntryRunning, type ActivityEntry } from './activity-entries.ts';
+import { findOriginalWrite, isEntryRunning, revertsOriginal, type ActivityEntry } from './activity-entries.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -115,7 +115,11 @@ function listConnections({
 function formatUndoAction(operationId: string | undefined, { operations }: ActivityTextContext): string | undefined {
   const undone = operations.get(operationId ?? '');
   if (undone === undefined) return undefined;
-  return undone.kind === 'undo' ? t('activity.redo') : t('activity.undoOf', { action: formatOperationName(undone) });
+
+  const isRedo = revertsOriginal(undone, operations);
+  const original = findOriginalWrite(undone, operations);
+  if (original === undefined) return t(isRedo ? 'history.redo' : 'history.undo');
+  return t(isRedo ? 'history.redoTitle' : 'history.undoTitle', { name: formatOperationName(original) });
 }
 
 function formatJobAction(job: TransferJob, context: ActivityTextContext): string {

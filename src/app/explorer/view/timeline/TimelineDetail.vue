@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Compares the selected version of a znode with any other, and offers to restore it or to undo the user's change. */
 import { computed } from 'vue';
-import { useUndoPreview } from '#app/activity/view/activity-actions.ts';
+import { getUndoVerb, useUndoPreview } from '#app/activity/view/activity-actions.ts';
 import { useActivityListStore } from '#app/activity/view/stores/activity-list.ts';
 import type { ChangeRow, TimelineRow, UnconfirmedRow } from '#app/history/core/merge-timeline.ts';
 import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
@@ -96,7 +96,7 @@ const about = computed(() => {
           t('timeline.showOperation')
         }}</Button>
         <Button size="small" :disabled="operation.state === 'undone'" @click="previewUndo(operation)">{{
-          t(operation.nodes > 1 ? 'history.undoAll' : 'history.undoAsks')
+          t(`history.${getUndoVerb(operation)}${operation.nodes > 1 ? 'All' : 'Asks'}`)
         }}</Button>
       </template>
       <Button v-if="change && change.data !== undefined && !isCurrent" size="small" @click="emit('restore')">{{

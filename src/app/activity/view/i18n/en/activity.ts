@@ -29,9 +29,6 @@ export const activityMessages = {
   moveFrom: 'Move from {name}',
   moveTo: 'Move to {name}',
   compareWith: 'Compare with {name}',
-  undoOf: 'Undo: {action}',
-  redo: 'Redo',
-  redoAsks: 'Redo…',
   results: {
     create: '{n} {n|znode|znodes} created',
     setData: '{n} {n|znode|znodes} updated',

@@ -25,9 +25,6 @@ export const activityMessages: TranslationOf<typeof en.activityMessages> = {
   moveFrom: '从 {name} 移入',
   moveTo: '移动到 {name}',
   compareWith: '与 {name} 比较',
-  undoOf: '撤销：{action}',
-  redo: '重做',
-  redoAsks: '重做…',
   results: {
     create: '已创建 {n} 个节点',
     setData: '已更新 {n} 个节点',

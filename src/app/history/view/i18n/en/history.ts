@@ -24,8 +24,7 @@ export const historyMessages = {
   undoAll: 'Undo all…',
   undoOne: 'Restore znode…',
   otherTarget: 'This change was made on {target}. The current values are from the connection’s new address.',
-  resumeUndo: 'Resume undo…',
-  redoTitle: 'Revert the undo: {name}',
+  undoResume: 'Resume undo…',
   undoTitle: 'Undo: {name}',
   undoText: 'Restores {n} {n|znode to its|znodes to their} previous state.',
   undoCreated:
@@ -65,6 +64,7 @@ export const historyMessages = {
     stepwise: 'This change was one transaction, but its undo needs several. Other clients can see a part of it.',
     parent:
       'The parent {path} has been deleted since. It is created without data and with the ACL {acl}, which may differ from its old one.',
+    denied: 'The server will probably deny some writes (NoAuth). Add the credentials first.',
     moreParents: '{n} more {n|parent is|parents are} created in the same way.',
     recreated: 'A recreated znode gets new versions and timestamps, and may lose its container or TTL mode.',
   },
@@ -76,6 +76,14 @@ export const historyMessages = {
   now: 'Current',
   undoAsks: 'Undo…',
   undoCount: 'Undo {n} {n|change|changes}',
+  redo: 'Redo',
+  redoAsks: 'Redo…',
+  redoAll: 'Redo all…',
+  redoResume: 'Resume redo…',
+  redoTitle: 'Redo: {name}',
+  redoText: 'Makes {n} undone {n|change|changes} again.',
+  redoCount: 'Redo {n} {n|change|changes}',
+  redoFailed: 'Could not start the redo',
   preview: 'Undo preview',
   previewActions: {
     create: 'Recreate',
