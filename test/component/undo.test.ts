@@ -138,25 +138,8 @@ test.each([
   const work = { kind: 'deleteMatches', connectionId, path: '/t', filter: `name = ${name}`, ...options } as const;
   const { jobId } = await harness.call('jobs.read', { work, dryRun: true });
   const job = await useJobsStore().waitForEnd(jobId);
-  await show(() => h(DeletionPreviewPane, { job: job ?? expect.unreachable() }));
+  await show(() => h(DeletionPreviewPane, { job: job ?? expect.unreachable(), noArchive: false }));
   await waitForText(text);
-});
-
-test.each([
-  [17, false],
-  [18, true],
-])('the preview of Delete matches for %i values of 900 kB warns of a full heap: %s', async (count, warns) => {
-  const { harness, connectionId, create, show } = await openWindow();
-  create('/t', 'world:anyone:cdrwa');
-  for (let at = 0; at < count; at++) harness.ensemble.put(`/t/blob${at}`, 'x'.repeat(900_000));
-  const options = { ephemerals: false, acl: true, keepNewest: 0, includeInUse: false, zoneMinutes: 0, baseline: null };
-  const work = { kind: 'deleteMatches', connectionId, path: '/t', filter: 'name blob', ...options } as const;
-  const { jobId } = await harness.call('jobs.read', { work, dryRun: true });
-  const job = await useJobsStore().waitForEnd(jobId);
-
-  await show(() => h(DeletionPreviewPane, { job: job ?? expect.unreachable() }));
-  await waitForText('deleted afterwards');
-  expect(document.body.textContent.includes('zooscope delete --where FILTER --no-archive')).toBe(warns);
 });
 
 test('each label in a chain of undos says whether it undoes or redoes the original change', async () => {

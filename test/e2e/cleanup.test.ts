@@ -52,6 +52,27 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'cleanup a
     }
   });
 
+  test('Delete matches asks about large values, and deletes them without an undo', async () => {
+    await suite.other.run('for n in range(5): zk.create("/blobs/blob%d" % n, b"x" * 900000, makepath=True)', null);
+    const { page, app } = await suite.openShared();
+    await waitUntilConnected(page);
+    const dialog = page.getByRole('dialog');
+    await page.keyboard.press('ControlOrMeta+Shift+F');
+    await page.getByRole('combobox', { name: 'Filter' }).fill('below /blobs name blob*');
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Delete matches…' }).click();
+    await dialog.getByRole('button', { name: 'Preview' }).click();
+    await dialog.getByText('heap is almost full').waitFor();
+    expect(await dialog.getByRole('button', { name: 'Delete 5 znodes' }).isDisabled()).toBe(true);
+
+    await dialog.getByRole('radio', { name: 'Delete without undo' }).click();
+    await dialog.getByText('It cannot be undone.').waitFor();
+    await captureScreenshotVariants(app, page, 'cleanup-large-values');
+    await dialog.getByRole('button', { name: 'Delete 5 znodes' }).click();
+
+    await retryUntilPasses(async () => expect(await suite.other.children('/blobs')).toEqual([]));
+  });
+
   test('Search deletes what the preview showed and undoes it, and a copy keeps counters', async () => {
     const { other } = suite;
     await other.run(CREATE_TREE_SCRIPT, null);

@@ -9,7 +9,13 @@ import { connectToWebHost } from '../support/web-host-client.ts';
 import { spawnCli } from './cli-process.ts';
 import { captureScreenshotVariants, launchBrowser } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
-import { getChildrenPlaceholderRow, getTreeRow, openBottomPanel, selectNodeTab } from './support/workbench.ts';
+import {
+  getChildrenPlaceholderRow,
+  getToast,
+  getTreeRow,
+  openBottomPanel,
+  selectNodeTab,
+} from './support/workbench.ts';
 
 const SEED_SCRIPT = `
 zk.create("/large", b"line of text\\n" * 30000)
@@ -121,14 +127,31 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'large rea
     await getTreeRow(viewer, '/topics/t0').waitFor();
   }, 180_000);
 
-  test('for the undo of a deletion are announced in its dialog', async () => {
-    await suite.other.run('for n in range(18): zk.create("/blobs/n%d" % n, b"x" * 900000, makepath=True)', {});
+  test('for the undo of a deletion need a choice in its dialog', async () => {
+    await suite.other.run('for n in range(5): zk.create("/blobs/n%d" % n, b"x" * 900000, makepath=True)', {});
     const { page, app } = await suite.open();
+    const dialog = page.getByRole('dialog');
+    const submit = dialog.getByRole('button', { name: 'Delete 6 znodes' });
+    const openDialog = async () => {
+      await getTreeRow(page, '/blobs').click();
+      await page.keyboard.press('Delete');
+      await dialog.getByText('heap is almost full').waitFor();
+    };
 
-    await getTreeRow(page, '/blobs').click();
-    await page.keyboard.press('Delete');
-
-    await page.getByText('heap is almost full').waitFor();
+    await openDialog();
+    expect(await submit.isDisabled()).toBe(true);
     await captureScreenshotVariants(app, page, 'large-reads-deletion');
+
+    await dialog.getByRole('radio', { name: 'Save large values' }).click();
+    await submit.click();
+    await getTreeRow(page, '/blobs').waitFor({ state: 'detached' });
+    await getToast(page, 'Deleted /blobs').getByRole('button', { name: 'Undo' }).waitFor();
+
+    await suite.other.run('for n in range(5): zk.create("/blobs/n%d" % n, b"x" * 900000, makepath=True)', {});
+    await openDialog();
+    await dialog.getByRole('radio', { name: 'Delete without undo' }).click();
+    await dialog.getByText('This cannot be undone.').waitFor();
+    await submit.click();
+    await getTreeRow(page, '/blobs').waitFor({ state: 'detached' });
   });
 });

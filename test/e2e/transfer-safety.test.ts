@@ -128,7 +128,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     );
   });
 
-  test('the import of a folder says which deletions cannot be undone without ADMIN, and counts them apart', async () => {
+  test('the import of a folder keeps an extra znode that it cannot save without ADMIN', async () => {
     const hidden = [
       { ...OPEN, perms: 15 },
       { perms: 31, scheme: 'digest', id: 'app:hash' },
@@ -145,13 +145,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await dialog.getByLabel('File on this machine').fill(folder);
     await dialog.getByText('Its files and subfolders become znodes').waitFor();
     await dialog.getByRole('button', { name: 'Preview' }).click();
-    for (const name of ['hidden', 'open']) await toggleReviewRow(page, name);
-    await getReview(page).getByText('Undo may be incomplete').waitFor();
+    await toggleReviewRow(page, 'open');
     await getReview(page).locator('.apply').click();
-    const question = page.getByRole('alertdialog');
-    await question.getByText('Undo cannot restore 1 of them.').waitFor();
-    await question.getByRole('button', { name: /delete/i }).click();
-    await getToast(page, 'Imported 1 znode. Deleted 2 znodes').waitFor();
+    await getToast(page, 'Deleted 1 znode').waitFor();
+    expect((await suite.other.children('/owned')).toSorted()).toEqual(['config', 'hidden']);
   });
 
   test('an import has exclusions, and does not select an exposed value or erased data', async () => {

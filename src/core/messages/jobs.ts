@@ -102,7 +102,7 @@ export const jobMessages = defineMessages('job', {
   connectionReplaced:
     'the address of {name} may now lead to other data. Check your port forwards and DNS, and reopen the connection',
   corruptHistory: 'the undo record of this change is corrupt',
-  notUndoable: 'cannot back up {path} for undo, because the znode is not readable',
+  notUndoable: 'cannot back up {path} for undo, because the znode or a part of its ACL is not readable',
   summary: '{kind}: {n} {n|znode|znodes}, {requests} {requests|request|requests}, {state}',
   preview: '{kind} (preview)',
   export: 'export',

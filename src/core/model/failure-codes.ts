@@ -197,6 +197,8 @@ export type NonUiErrorCode =
   | 'NoQuorum'
   | 'NotConfirmed'
   | 'OnlyCopy'
+  /** A deletion would read so many large values for its undo that the user must choose first. */
+  | 'LargeValues'
   | 'PlaceLost'
   | 'BadRetainCount'
   | 'Busy'

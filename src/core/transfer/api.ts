@@ -11,7 +11,6 @@ import type { JobWarning, JobWarningKind } from '../model/job-warnings.ts';
 import type { LocalFileChanges } from '../model/local-file-changes.ts';
 import type { CounterSummary } from '../model/sequence-counters.ts';
 import type { FilterPreview } from '../filter/preview.ts';
-import type { ArchiveBudget } from './archive/archive-budget.ts';
 import type { UndoBeforeImageStore } from './before-image-store.ts';
 import type { MatchDeletionOptions } from './cleanup/deletion-spec.ts';
 import type { ConfigFormat } from '../model/config-formats.ts';
@@ -158,8 +157,6 @@ export type JobSpec =
       readonly at: LiveSubtreeRef;
       /** Deletes only this znode, and is refused if it has children. */
       readonly isLeaf?: true | undefined;
-      /** With `isLeaf`, refuses a znode that an archive could not restore. A dry run has no `archive` to show that. */
-      readonly needsUndo?: boolean;
       readonly archive?: ExportOutput | undefined;
     }
   | MatchDeletionSpec
@@ -203,6 +200,13 @@ export interface JobOptions extends ExclusionOptions {
   readonly refusesWidening?: boolean;
   /** Whether the job ends before an overwrite that would leave the two versions of a ClickHouse table unequal. */
   readonly refusesUnequalVersions?: boolean;
+  /**
+   * Whether the job saves what it destroys, and therefore skips what it cannot save. An archive or `before` implies it,
+   * so only a dry run needs it.
+   */
+  readonly isUndoable?: boolean;
+  /** Whether a deletion first adds up the large values that it would save, and ends if `needsSavingChoice`. */
+  readonly refusesLargeValues?: boolean;
   /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
 }
@@ -218,6 +222,7 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
  * - exists: the policy is `skip` or `stop`.
  * - changed: the znode changed since the export or the preview.
  * - aclMasked: the ACL could not be read completely, so it was not written.
+ * - aclHidden: the znode was not deleted, because its ACL could not be saved completely.
  * - aclNotSet: the znode exists, but the server rejected its ACL.
  * - partlyWritten: of the data and the ACL, only one was written.
  * - aclNotStated: the job would have to choose an ACL that exposes the znode or locks out its users.
@@ -327,6 +332,8 @@ export interface JobResult {
   readonly denials?: readonly KeyedMessage[];
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
   readonly undoBytes?: number;
+  /** The size of the large values that a deletion reads only for its undo. Only a dry run has it. */
+  readonly largeValueBytes?: number;
   /** The estimated heap that the writes need on a server. Only a dry run has it. */
   readonly serverHeapBytes?: number;
   /** The number of znodes below the target's root before the job. It is set if the job removed extra znodes. */
@@ -352,8 +359,6 @@ export interface TransferJobDeps {
   readonly log: AppendOnlyLog | null;
   /** Stores the previous state of each znode that the job changes, for undo. Null disables undo. */
   readonly before: UndoBeforeImageStore | null;
-  /** Makes the job's archive a best effort. Without it, the job makes only the writes that the archive holds. */
-  readonly archiveBudget?: ArchiveBudget | undefined;
   /**
    * Receives the per-znode results in batches. Unchanged znodes are reported only in a dry run or a comparison. A
    * resumed job first reports the results that it had logged, such as skipped and failed znodes.

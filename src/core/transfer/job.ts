@@ -17,7 +17,12 @@ import type { JobCheckpoint } from './job-log.ts';
 
 /** Creates a job. It does not connect to anything until `run` is called. */
 export const createTransferJob: JobFactory = (spec, requested, deps) => {
-  const options = spec.kind === 'export' && spec.format === 'dir' ? { ...requested, acl: false } : requested;
+  const isSaved = deps.before !== null || ('archive' in spec && spec.archive != null);
+  const options = {
+    ...requested,
+    ...(isSaved && { isUndoable: true }),
+    ...(spec.kind === 'export' && spec.format === 'dir' && { acl: false }),
+  };
   const usesLog = !options.dryRun && spec.kind !== 'compare';
   const fingerprint = computeFingerprint(spec, options);
   const archive = ChangeArchive.create(spec);
@@ -80,6 +85,7 @@ class EngineJob extends ControllableJob {
       cautions: run.cautions.finish(),
       warnings: state === 'done' ? run.warnings : run.report.warnings,
       ...(run.options.dryRun && { undoBytes: run.report.undoBytes, serverHeapBytes: run.report.serverHeap.peakBytes }),
+      ...(run.options.dryRun && run.largeValueBytes > 0 && { largeValueBytes: run.largeValueBytes }),
       ...(run.targetNodes !== undefined && { targetNodes: run.targetNodes }),
       ...(run.report.restoresArchive && { restoresArchive: true }),
       ...(run.report.refusal !== undefined && { refusal: run.report.refusal }),

@@ -65,6 +65,8 @@ export class TransferJobRun {
   /** See `JobResult.mayMixStates`. */
   mayMixStates = false;
   targetNodes: number | undefined;
+  /** See `JobResult.largeValueBytes`. */
+  largeValueBytes = 0;
   readonly createdParents: string[] = [];
   readonly deletedParents: string[] = [];
   /** Why the first denied writes were denied. It is set when the run closes. */
@@ -284,7 +286,7 @@ export class TransferJobRun {
   }
 
   #emitProgress(): void {
-    this.deps.onProgress(this.progress);
+    this.deps.onProgress((this.#parent ?? this).progress);
   }
 }
 

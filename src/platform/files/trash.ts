@@ -1,6 +1,6 @@
 /**
  * Keeps what a command destroys: the files that an export deletes or overwrites, and the archive of the znodes that
- * an import or a copy changes. Each command adds one entry, which is a subfolder or an archive.
+ * a job changes. Each command adds one entry, which is a subfolder or an archive.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -30,7 +30,9 @@ import { isInsideFolder } from './windows-names.ts';
 
 export const MAX_TRASH_AGE_MS = 30 * MS_PER_DAY;
 /** Recent entries have their own limit, so that a script's next command does not delete what the last one has named. */
-export const MAX_TRASH_BYTES = { recent: 4 * 1024 ** 3, older: 1024 ** 3 };
+export const MAX_TRASH_BYTES = { recent: 4 * 1024 ** 3, older: 1024 ** 3, large: 4 * 1024 ** 3 };
+/** The archive of a move or a deletion above this size counts only towards the limit `large`, and so displaces no other. */
+const LARGE_ARCHIVE_BYTES = 16 * 1024 ** 2;
 const RECENT_MS = MS_PER_HOUR;
 /** Each file counts as whole blocks of this size, which also limits the number of files. */
 const BLOCK_BYTES = 4096;
@@ -41,9 +43,9 @@ const PRUNED_MARK = '.pruned';
 const OWNER_ONLY = 0o700;
 /** A subfolder's name has its UTC time and its size, so pruning does not have to read any content. */
 const ENTRY_PATTERN =
-  /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6,8}(?:-(\d+)k|\.json|(\.writes|\.best-effort)?\.jsonl\.gz(\.part)?)$/;
+  /^(\d{4}-\d\d-\d\dT\d\d)(\d\d)(\d\d)Z-[\da-f]{6,8}(?:-(\d+)k|\.json|(\.writes|\.subtree|\.best-effort)?\.jsonl\.gz(\.part)?)$/;
 /** The entries of a higher rank only get the room that the others leave. */
-const RANK_BY_SUFFIX: Readonly<Record<string, number>> = { '.writes': 1, '.best-effort': 2 };
+const RANK_BY_SUFFIX: Readonly<Record<string, number>> = { '.writes': 1, '.subtree': 2, '.best-effort': 2 };
 
 const toBlockBytes = (size: number): number => (Math.floor(size / BLOCK_BYTES) + 1) * BLOCK_BYTES;
 export const createEntryName = (suffix: string, idBytes = 3): string =>
@@ -53,8 +55,8 @@ export const createEntryName = (suffix: string, idBytes = 3): string =>
 export const toWritesArchivePath = (file: string): string =>
   file.replace(/(\.writes)?\.jsonl\.gz$/, '.writes.jsonl.gz');
 
-/** Returns the name for an archive that never displaces any other kind of entry. */
-export const toBestEffortArchivePath = (file: string): string => file.replace(/\.jsonl\.gz$/, '.best-effort$&');
+/** Returns the name for the archive of a move or of the deletion of many znodes. It never displaces any other kind. */
+export const toSubtreeArchivePath = (file: string): string => file.replace(/\.jsonl\.gz$/, '.subtree$&');
 
 /** Whether Zooscope has chosen a file's name, which is then never used again. */
 export const isTrashEntry = (file: string): boolean => ENTRY_PATTERN.test(basename(file));
@@ -146,7 +148,9 @@ export async function pruneTrash(
   const entries = names.flatMap((name) => readUnusedEntry(folder, name, usedPaths) ?? []);
   const addedRank = getRank(basename(inUse[0] ?? ''));
 
-  for (const { path } of selectEntriesToDelete(entries, addedRank))
+  const large = entries.filter(({ group }) => group === 'large');
+  const others = entries.filter(({ group }) => group !== 'large');
+  for (const { path } of [...selectEntriesToDelete(others, addedRank), ...selectLargeArchivesToDelete(large)])
     await rm(path, { recursive: true, force: true }).catch(() => undefined);
 }
 
@@ -157,21 +161,23 @@ interface TrashEntry {
   readonly group: keyof typeof MAX_TRASH_BYTES;
   readonly bytes: number;
   readonly rank: number;
+  readonly isUnfinished: boolean;
 }
 
 /** Returns null if the name is not that of an entry, or if the entry contains one of `usedPaths`. */
 function readUnusedEntry(folder: string, name: string, usedPaths: readonly string[]): TrashEntry | null {
   const path = join(folder, name);
-  const [match, hour, minute, second, kibibytes, , unfinished] = ENTRY_PATTERN.exec(name) ?? [];
+  const [match, hour, minute, second, kibibytes, suffix, unfinished] = ENTRY_PATTERN.exec(name) ?? [];
   const isUsed = (each: string): boolean =>
     each.toLowerCase().includes(name.toLowerCase()) && (each === path || isInsideFolder(path, each));
   if (match === undefined || usedPaths.some(isUsed)) return null;
 
   const bytes = kibibytes === undefined ? toBlockBytes(readSize(path)) : Number(kibibytes) * 1024;
   const ageMs = Math.max(1, Date.now() - Date.parse(`${hour}:${minute}:${second}Z`));
+  const entry = { path, ageMs, bytes, rank: getRank(name), isUnfinished: unfinished !== undefined };
+  if (suffix === '.subtree' && bytes > LARGE_ARCHIVE_BYTES) return { ...entry, group: 'large' };
   // A running or interrupted job needs its unfinished archive.
-  const group = ageMs < RECENT_MS || unfinished !== undefined ? 'recent' : 'older';
-  return { path, ageMs, group, bytes, rank: getRank(name) };
+  return { ...entry, group: ageMs < RECENT_MS || entry.isUnfinished ? 'recent' : 'older' };
 }
 
 function getRank(name: string): number {
@@ -188,6 +194,20 @@ function selectEntriesToDelete(entries: readonly TrashEntry[], addedRank: number
     const { ageMs, group, bytes, rank } = entry;
     if (ageMs <= MAX_TRASH_AGE_MS && bytes <= room[group]) room[group] -= bytes;
     else if (ageMs > MAX_TRASH_AGE_MS || rank >= addedRank) selected.push(entry);
+  }
+  return selected;
+}
+
+/** Gives the room to the newest archives. The newest, and those of the last hour or of unfinished jobs, may have any size. */
+function selectLargeArchivesToDelete(archives: readonly TrashEntry[]): TrashEntry[] {
+  let room = MAX_TRASH_BYTES.large;
+  const selected: TrashEntry[] = [];
+
+  for (const [index, archive] of archives.toSorted((a, b) => a.ageMs - b.ageMs).entries()) {
+    const { ageMs, bytes, isUnfinished } = archive;
+    const isProtected = index === 0 || isUnfinished || ageMs < RECENT_MS;
+    if (ageMs > MAX_TRASH_AGE_MS || (!isProtected && bytes > room)) selected.push(archive);
+    else if (!isProtected) room -= bytes;
   }
   return selected;
 }

@@ -110,8 +110,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
   test('deleteall says beforehand what undo cannot restore', async () => {
     await main.ok('create /doomed; create -e /doomed/e');
     await main.ok('create /doomed/masked x world:anyone:r,username_password:ann:pw:cdrwa');
+    expect(JSON.stringify(await main.type('deleteall /doomed --yes'))).toMatch(/\/doomed\/masked.*--no-archive/);
+
+    const unsaved = await main.type('deleteall --no-archive /doomed/masked --yes');
+    expect(unsaved.notes).toMatch(/cannot be undone[^]*Deleted 1 znode/);
+
     const { notes } = await main.type('deleteall /doomed --yes');
-    expect(notes).toMatch(/cannot restore 1 znode.*\/doomed\/masked[^]*1 ephemeral znode[^]*Deleted 3 znodes/);
+    expect(notes).toMatch(/1 ephemeral znode[^]*Deleted 2 znodes/);
   });
 
   test('a write whose reply is lost is reported as done and not repeated, and a lost read is no possible write', async () => {

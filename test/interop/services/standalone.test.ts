@@ -252,7 +252,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     await app.call('connections.close', { connectionId });
   });
 
-  test('can delete an unreadable znode, and create a child below one', async () => {
+  test('can delete an unreadable znode without an undo, and create a child below one', async () => {
     const owner = await app.open(apache.connectString);
     const connectionId = await app.open(apache.connectString);
     await app.call('connections.addAuth', { connectionId: owner, scheme: 'digest', user: 'bob', secret: 'b' });
@@ -277,6 +277,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const { token, ...shown } = await app.call('node.deletePreview', {
       connectionId,
       path: '/hidden',
+      noArchive: true,
       limit: 100,
       jobId: 'p',
     });

@@ -258,7 +258,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
       expect(text.out).toMatch(/skipped {2}\/\S.* unreadable/);
     });
 
-    test('delete removes znodes that it may delete but not read', async () => {
+    test('delete --no-archive removes znodes that it may delete but not read', async () => {
       await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });
       await zk.create('/shut', 'x', {
         acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }],
@@ -268,12 +268,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
         acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }],
       });
       expect(
-        await runCliCommand({ home, auth: null }, 'delete', connect, '/shut', '--recursive', '--yes'),
+        await runCliCommand({ home, auth: null }, 'delete', connect, '/shut', '--recursive', '--yes', '--no-archive'),
       ).toMatchObject({
         code: 0,
       });
       expect(
-        await runCliCommand({ home, auth: null }, 'delete', connect, '/open', '--recursive', '--yes', '--ephemerals'),
+        await runCliCommand(
+          { home, auth: null },
+          'delete',
+          connect,
+          '/open',
+          '--recursive',
+          '--yes',
+          '--ephemerals',
+          '--no-archive',
+        ),
       ).toMatchObject({ code: 0 });
       expect([await zk.exists('/shut'), await zk.exists('/open')]).toEqual([null, null]);
     });

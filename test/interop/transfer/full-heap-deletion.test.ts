@@ -16,20 +16,34 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a server whose heap is full of
     [['--recursive'], '573 deleted'],
     [['--where', 'name model-*', '--subtrees', '--keep-newest', '1'], '51 deleted'],
   ])(
-    'survives their deletion with %j',
+    'survives the refusal of %j, and the deletion without an archive',
     async (options, summary) => {
       await using ensemble = await startFragileEnsemble({ tree: FULL_HEAP });
       const args = ['delete', ensemble.group.connectString, TIGHT_PATHS.largeValues, '--yes', ...options];
 
-      const cli = spawnCli(createTemporaryDirectory(), args, { ZOOSCOPE_AUTH: `digest:${RIG_USERS.operator}` });
+      const home = createTemporaryDirectory();
+      const env = { ZOOSCOPE_AUTH: `digest:${RIG_USERS.operator}` };
 
-      expect(await cli.ended, cli.err()).toBe(0);
-      expect([cli.out(), cli.err()]).toEqual([
-        expect.stringContaining(summary),
-        expect.stringContaining('cannot be undone in full'),
-      ]);
+      const refused = spawnCli(home, args, env);
+      expect([await refused.ended, refused.err()]).toEqual([2, expect.stringContaining('--no-archive')]);
+
+      const cli = spawnCli(home, [...args, '--no-archive'], env);
+      expect([await cli.ended, cli.out()], cli.err()).toEqual([0, expect.stringContaining(summary)]);
       expect(ensemble.countOutOfMemoryErrors()).toBe(0);
     },
     300_000,
   );
+
+  test('survives the refusal of deleteall, and deleteall --no-archive', async () => {
+    await using ensemble = await startFragileEnsemble({ tree: FULL_HEAP });
+    const deleteAll = (flags: string) =>
+      spawnCli(
+        createTemporaryDirectory(),
+        ['sh', ensemble.group.connectString, '--yes', '-c', `deleteall ${flags} ${TIGHT_PATHS.largeValues}`],
+        { ZOOSCOPE_AUTH: `digest:${RIG_USERS.operator}` },
+      ).ended;
+
+    expect([await deleteAll(''), await deleteAll('--no-archive')]).toEqual([2, 0]);
+    expect(ensemble.countOutOfMemoryErrors()).toBe(0);
+  }, 300_000);
 });

@@ -130,9 +130,9 @@ const HAZARDS: Record<string, { readonly warning?: RegExp; readonly rows: readon
     ...(['delete', 'move', 'copy'] as const).map((job) =>
       ({ job, title: 'can be undone', arrange: subtree, undo: {}, ends: 'done' as const, tree: 'a a/x=old' })),
     { job: 'deleteMatches', title: 'can be undone', arrange: subtree, undo: {}, ends: 'done', tree: 'a#2 a/x=old' },
-    { job: 'deleteOne', title: 'warns that an unreadable znode cannot be restored', arrange: () => create({ a: 'key' }, FOREIGN),
-      ends: 'done', tree: '', warns: true,
-      differs: { command: [{ ends: 'incomplete', tree: 'a=key!' }, 'It shows no preview, so --no-archive gives the consent.'] } },
+    { job: 'deleteOne', title: 'keeps an unreadable znode', arrange: () => create({ a: 'key' }, FOREIGN),
+      ends: 'incomplete', tree: 'a=key!', warns: true,
+      differs: { console: [{ ends: 'done', tree: '' }, 'As in zkCli, delete needs no permission on the znode itself. It warns first.'] } },
   ] },
   'an unreadable descendant': { warning: /unreadable|cannot (be )?read|NoAuth/, rows: [
     { job: 'delete', title: 'deletes the rest', arrange: withUnreadableChild, ends: 'incomplete', tree: 'a#2 a/y! a/y/z=key!', warns: true,

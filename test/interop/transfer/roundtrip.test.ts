@@ -127,7 +127,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
         progress: { counts: { create: before.length, fail: 0, leave: 0 } },
       });
 
-      await runCliExpectingSuccess({ home }, 'delete', connect, '/ugly', '--recursive', '--yes');
+      await runCliExpectingSuccess({ home }, 'delete', connect, '/ugly', '--recursive', '--yes', '--save-large');
       await expect(dumpSubtreeWithKazoo(connect, '/ugly')).rejects.toThrow(/NoNode/);
       await runCliExpectingSuccess({ home }, 'import', file, connect, '/ugly');
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/ugly'))).toStrictEqual([]);
@@ -202,7 +202,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
         await runCliExpectingSuccess({ home }, 'import', file, connect, '/other');
         expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/other'))).toStrictEqual([]);
         await runCliExpectingSuccess({ home }, 'diff', connect, '/ugly', connect, '/other');
-        await runCliExpectingSuccess({ home }, 'delete', connect, '/other', '--recursive', '--yes');
+        await runCliExpectingSuccess({ home }, 'delete', connect, '/other', '--recursive', '--yes', '--save-large');
       },
       TIMEOUT_MS,
     );

@@ -104,7 +104,7 @@ export async function run(args: readonly string[], env: Values = {}) {
 type Answer = string | { readonly text: string; readonly meanwhile: readonly string[] };
 
 function toQuestion(answer: Answer): unknown[] {
-  const pattern = 'y/N|to confirm: ';
+  const pattern = 'y/N|to confirm: |without an undo:';
   if (typeof answer === 'string') return [pattern, answer];
   return [pattern, answer.text, [process.execPath, CLI, ...answer.meanwhile]];
 }

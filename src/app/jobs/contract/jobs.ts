@@ -128,12 +128,17 @@ export const MoveJobSpecSchema = v.object({
   reviewed: v.optional(v.boolean()),
   selectsAll: v.optional(v.boolean()),
 });
-export const DeleteJobSpecSchema = v.object({ kind: v.literal('delete'), ...targetFields, ...includeFields });
+const deletionFields = {
+  ...targetFields,
+  ...includeFields,
+  /** Whether the job saves nothing for an undo, and so also deletes the znodes that it could not save. */
+  noArchive: v.optional(v.boolean()),
+};
+export const DeleteJobSpecSchema = v.object({ kind: v.literal('delete'), ...deletionFields });
 /** Deletes the matches of a filter below `path`. */
 const DeleteMatchesJobSpecSchema = v.object({
   kind: v.literal('deleteMatches'),
-  ...targetFields,
-  ...includeFields,
+  ...deletionFields,
   filter: v.string(),
   keepNewest: CountSchema,
   includeInUse: v.boolean(),
@@ -287,6 +292,8 @@ export const TransferJob = v.object({
   denials: v.optional(v.array(KeyedMessageSchema)),
   /** The estimated size of the job's record in the undo history. Only a dry run has it. */
   undoBytes: v.optional(CountSchema),
+  /** The size of the large values that a deletion reads only for its undo. Only a dry run has it. */
+  largeValueBytes: v.optional(CountSchema),
   /** The estimated heap that the writes need on a server. Only a dry run has it. */
   serverHeapBytes: v.optional(CountSchema),
   /** The number of znodes below the target's root before the job. It is set if the job removes extra znodes. */

@@ -7,13 +7,21 @@ import type { ConnectionsService } from '../../connections/service/connections-s
 import type { MoveEnd, MoveRoute } from '../../history/contract/history.ts';
 import type { NewHistoryOperationFields } from '../../history/service/journal.ts';
 
+type WritingJobSpec = Exclude<TransferJobSpec, { kind: 'export' | 'compare' }>;
+
+export const isJournaledJob = (work: TransferJobSpec): boolean =>
+  isWritingJob(work) && !('noArchive' in work && work.noArchive === true);
+
+const isWritingJob = (work: TransferJobSpec): work is WritingJobSpec =>
+  work.kind !== 'export' && work.kind !== 'compare';
+
 /** Returns one operation for each connection that the job writes to. The source of a move comes first. */
 export function listJournalOperations(
   connections: ConnectionsService,
   work: TransferJobSpec,
   jobId: string,
 ): NewHistoryOperationFields[] {
-  if (work.kind === 'export' || work.kind === 'compare') return [];
+  if (!isWritingJob(work) || !isJournaledJob(work)) return [];
   const kindFields =
     work.kind === 'delete' || work.kind === 'deleteMatches'
       ? { kind: 'delete' as const }

@@ -103,6 +103,7 @@ export function withJobResult(record: TransferJob, end: JobResult, atMs: number)
     ...(end.denials !== undefined && { denials }),
     ...(end.targetNodes !== undefined && { targetNodes: end.targetNodes }),
     ...(end.undoBytes !== undefined && { undoBytes: end.undoBytes }),
+    ...(end.largeValueBytes !== undefined && { largeValueBytes: end.largeValueBytes }),
     ...(end.serverHeapBytes !== undefined && { serverHeapBytes: end.serverHeapBytes }),
     ...(end.localFiles !== undefined && { localFiles: limitFileLists(end.localFiles, MAX_LISTED_FILES) }),
     counters: end.counters,

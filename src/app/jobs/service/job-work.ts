@@ -2,6 +2,7 @@
 
 import type { AnyTransferJobSpec, TransferJob, TransferSourceOrTarget, TransferJobSpec } from '../contract/jobs.ts';
 import type { ReviewSelection } from '../contract/review.ts';
+import { isJournaledJob } from './job-journal.ts';
 import { exportFileMessages } from '#core/messages/export-file.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -84,7 +85,8 @@ export function replaceConnectionIds<W extends AnyTransferJobSpec>(
 
 /** Returns the engine options that apply to every kind of job. */
 export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): JobOptions {
-  const options = { dryRun, ephemerals: work.ephemerals, acl: work.kind === 'setAcl' || work.acl, nodesPerSecondMax };
+  const acl = work.kind === 'setAcl' || work.acl;
+  const options = { dryRun, ephemerals: work.ephemerals, acl, nodesPerSecondMax, isUndoable: isJournaledJob(work) };
   if (!('exclude' in work) || work.exclude === undefined) return options;
   const sides = work.kind === 'compare' ? [work.a, work.b] : [work, work.from ?? work];
   const roots = sides.flatMap((side) => ('path' in side ? [side.path] : []));
@@ -173,7 +175,7 @@ export async function toTransferEngineJobSpec(
       return { kind: 'delete', at: await live(work.connectionId, work.path) };
     case 'deleteMatches': {
       const at = await live(work.connectionId, work.path);
-      return { ...work, at, archive: null, isUndoable: true, createUsageInspector: deps.hooks.createUsageInspector };
+      return { ...work, at, archive: null, createUsageInspector: deps.hooks.createUsageInspector };
     }
     case 'setAcl': {
       const { acl, mode, onlyIfAcl, excludePaths } = work;

@@ -70,6 +70,7 @@ const KNOWN_SKIP_REASONS = [
   'changed',
   'newest',
   'inUse',
+  'aclHidden',
 ] as const;
 const isKnown = (reason: string): reason is (typeof KNOWN_SKIP_REASONS)[number] =>
   (KNOWN_SKIP_REASONS as readonly string[]).includes(reason);

@@ -113,8 +113,12 @@ export interface Deletion {
   readonly nodes: readonly NodeToDelete[];
   /** The znodes that are not in `nodes` because their descendants cannot be listed. */
   readonly undeletable?: readonly string[];
+  /** The znodes that are not in `nodes` because they cannot be saved for an undo. */
+  readonly unsavable?: readonly string[];
   /** Whether to use a single transaction if all znodes fit into one and none has changed. */
   readonly preferAtomic?: boolean;
+  /** Whether the user has chosen to go without an undo. No value is read then. */
+  readonly noArchive?: boolean;
 }
 
 export const CREATE_MODES = {

@@ -6,6 +6,7 @@ import { readDataInBatch } from '#core/client/batch-read.ts';
 import { ZooError } from '#core/model/errors.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import {
+  readAclBeforeImage,
   readBeforeImageInBulk,
   readBeforeImageWithKnownAcl,
   toImageWithKnownAcl,
@@ -43,6 +44,14 @@ export async function readImagesBeforeDelete(
   });
   return images;
 }
+
+/** Reads only what shows whether the znodes have changed since the preview, for a deletion without an undo. */
+export const readStatesWithoutData = (
+  client: ZooKeeper,
+  nodes: readonly NodeToDelete[],
+  signal: CancelSignal,
+): Promise<(ZnodeBeforeImage | null)[]> =>
+  client.scheduler.map(nodes, signal, ({ path }) => readAclBeforeImage(client, path, signal));
 
 function toKnownAcl({ path, acl, aclMasked = false, czxid, aversion, dataLength }: NodeToDelete): KnownAcl | null {
   if (acl === undefined || czxid === null || aversion === undefined) return null;

@@ -1,6 +1,6 @@
 /**
  * Deletes the znodes that the user saw in a preview, children before parents. Each znode is first saved in the undo
- * journal, and is then deleted with the version from the preview. A znode that has changed or gained children since the
+ * journal, unless the user has declined that, and is then deleted with the version from the preview. A znode that has changed or gained children since the
  * preview is skipped and reported. A large deletion sends each batch as one multi, and has several in flight.
  *
  * If the connection is lost, the run finds out which of the outstanding deletes were applied, and then stops.
@@ -9,6 +9,7 @@
 import type { Clock } from '#core/base/clock.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import { jobMessages } from '#core/messages/jobs.ts';
 import { serviceMessages } from '#core/messages/service.ts';
 import type { Failure } from '../../shared/contract/shapes.ts';
 import type { DeleteOutcome } from '../../znodes/contract/deletion.ts';
@@ -21,7 +22,7 @@ import { toFailure, createFailure } from '../../shared/service/failure.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { BATCHING_THRESHOLDS } from '#core/transfer/batching-thresholds.ts';
 import { readAfterLostReply } from '../../shared/service/znodes/after-lost-reply.ts';
-import { readImagesBeforeDelete } from './delete-images.ts';
+import { readImagesBeforeDelete, readStatesWithoutData } from './delete-images.ts';
 import type { ChangeFeedEntry, Deletion, NodeToDelete } from './change.ts';
 import { inspectDelete } from './inspect-operation.ts';
 import { DeleteQueue } from '#core/transfer/write/delete-queue.ts';
@@ -54,6 +55,7 @@ export class DeleteRun {
   readonly #deps: DeleteRunDeps;
   readonly #planned: readonly NodeToDelete[];
   readonly #preferAtomic: boolean;
+  readonly #noArchive: boolean;
   readonly #notDeleted: { path: string; failure: Failure }[] = [];
   /** The ancestors of skipped znodes. They still have children, so deleting them would fail. */
   readonly #blocked = new Set<string>();
@@ -71,12 +73,16 @@ export class DeleteRun {
   #processed = 0;
   #stopped: Failure | null = null;
 
-  constructor(deps: DeleteRunDeps, { nodes, undeletable = [], preferAtomic = false }: Deletion) {
+  constructor(deps: DeleteRunDeps, deletion: Deletion) {
+    const { nodes, undeletable = [], unsavable = [], preferAtomic = false, noArchive = false } = deletion;
+    this.#noArchive = noArchive;
     this.#deps = deps;
     this.#planned = nodes;
     this.#preferAtomic = preferAtomic && undeletable.length === 0;
     for (const path of undeletable)
       this.#reportNotDeleted(path, createFailure('server', 'NotEmpty', serviceMessages.childrenUnlistable(), path));
+    for (const path of unsavable)
+      this.#reportNotDeleted(path, createFailure('usage', 'NotUndoable', jobMessages.notUndoable({ path }), path));
   }
 
   async run(): Promise<DeleteOutcome> {
@@ -97,7 +103,7 @@ export class DeleteRun {
     // If every planned znode is known to be deleted, report the run as complete, even if the connection was lost.
     if (this.#deleted + this.#alreadyGone === this.#planned.length) this.#stopped = null;
     // Undo must not recreate a znode that this run did not delete.
-    for (const path of this.#recorded.keys()) this.#deps.record.discard(path, 'delete');
+    if (!this.#noArchive) for (const path of this.#recorded.keys()) this.#deps.record.discard(path, 'delete');
     return {
       deleted: this.#deleted,
       left: this.#notDeleted,
@@ -171,7 +177,10 @@ export class DeleteRun {
    */
   async #recordBatch(nodes: readonly NodeToDelete[]): Promise<boolean> {
     try {
-      const found = await readImagesBeforeDelete(this.#deps.client, nodes, this.#isLarge, this.#deps.signal);
+      const { client, signal } = this.#deps;
+      const found = await (this.#noArchive
+        ? readStatesWithoutData(client, nodes, signal)
+        : readImagesBeforeDelete(client, nodes, this.#isLarge, signal));
       const images: ZnodeBeforeImage[] = [];
       nodes.forEach((node, index) => {
         const image = found[index] ?? null;
@@ -179,7 +188,7 @@ export class DeleteRun {
         if (reason !== null) this.#skipped.set(node.path, reason);
         else if (image !== null) images.push(image);
       });
-      await this.#deps.record.save(images);
+      if (!this.#noArchive) await this.#deps.record.save(images);
       for (const { path, stat } of images) this.#recorded.set(path, stat.czxid);
       return true;
     } catch (error) {

@@ -60,17 +60,14 @@ export const DeletePreview = v.object({
    */
   unseen: CountSchema,
   /**
-   * The number of znodes to delete that cannot be saved for undo, because they are unreadable. Absent if there are
-   * none.
+   * The number of znodes that are skipped with their ancestors, because they are unreadable or have a hidden ACL, and so
+   * cannot be saved for an undo. Absent if there are none.
    */
-  unrecorded: v.optional(CountSchema),
-  /**
-   * The number of znodes to delete whose ACL cannot be saved for undo, because the server masks the digest hashes in
-   * that ACL. Absent if there are none.
-   */
-  maskedAcls: v.optional(CountSchema),
-  /** Set if saving the values for an undo could exhaust a heap that is almost full. */
-  hasManyLargeValues: v.optional(v.boolean()),
+  unsavable: v.optional(CountSchema),
+  /** The size of the large values that saving reads. Absent if there are none. */
+  largeValueBytes: v.optional(CountSchema),
+  /** Set if the deletion saves nothing for an undo. */
+  noArchive: v.optional(v.boolean()),
   /** The znodes whose children could not be listed. */
   unreadable: v.array(v.string()),
   /** Whether the subtree has more znodes than `limit`. A truncated preview cannot be executed. */
@@ -122,6 +119,8 @@ export const deletionCommands = {
        * then is skipped.
        */
       expected: v.optional(v.pipe(v.array(ExpectedNodeVersion), v.maxLength(MAX_SELECTED_NODES))),
+      /** Whether to save nothing for an undo, and so also delete the znodes that cannot be saved. */
+      noArchive: v.optional(v.boolean()),
       limit: CountSchema,
       jobId: v.string(),
     }),

@@ -2,6 +2,7 @@
 
 import type { ExpectedNodeVersion, DeleteSelectionSummary } from '../contract/deletion.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
+import { isUnsavable } from '#core/model/saving.ts';
 import type { DeleteScanResult } from './delete-scan.ts';
 import type { NodeToDelete } from '../../writes/service/change.ts';
 
@@ -18,8 +19,14 @@ export interface DeletePlan {
   readonly nodes: readonly NodeToDelete[];
   /** The znodes that cannot be deleted, because the session lacks permission to list some of their descendants. */
   readonly undeletable: readonly string[];
+  /** The znodes that stay with their ancestors, because they cannot be saved for an undo. */
+  readonly unsavable: readonly string[];
+  readonly noArchive: boolean;
   readonly summary: DeleteSelectionSummary;
 }
+
+export const isUnsavableNode = ({ ephemeral, mustRecord = false, aclMasked = false }: NodeToDelete): boolean =>
+  isUnsavable({ isEphemeral: ephemeral, isReadable: mustRecord, aclMasked });
 
 /**
  * Decides which of the scanned znodes to delete. A znode is skipped if it has changed since the user saw it, or if one
@@ -27,11 +34,13 @@ export interface DeletePlan {
  * directly.
  *
  * @param descended Whether the scan visited the descendants of the selected znodes.
+ * @param noArchive Whether the deletion goes without an undo.
  */
 export function planDeletion(
   scan: DeleteScanResult,
   selection: ZnodesSelectedForDeletion,
   descended: boolean,
+  noArchive: boolean,
 ): DeletePlan {
   // Sorting by length puts parents first, because a parent's path is shorter than its children's paths.
   const scanned = scan.planned.toSorted((a, b) => a.path.length - b.path.length);
@@ -45,13 +54,19 @@ export function planDeletion(
   for (const { path } of scanned) {
     if (!skipped.has(path) && (selection.paths.has(path) || included.has(getParentPath(path)))) included.add(path);
   }
-  const nodes = scanned.filter(({ path }) => included.has(path) && !undeletable.has(path));
+  const deletable = scanned.filter(({ path }) => included.has(path) && !undeletable.has(path));
+
+  const unsavable = noArchive ? [] : deletable.filter(isUnsavableNode).map(({ path }) => path);
+  const kept = withAncestors(unsavable, known);
+  const nodes = deletable.filter(({ path }) => !kept.has(path));
 
   const selected = [...selection.paths];
   const unselected = nodes.map(({ path }) => path).filter((path) => !selection.paths.has(path));
   return {
     nodes,
     undeletable: [...undeletable],
+    unsavable,
+    noArchive,
     summary: {
       changed: [...changed],
       blocked: selected.filter((path) => skipped.has(path) && !changed.has(path) && !undeletable.has(path)),

@@ -47,14 +47,15 @@ export function createDeletionService(
   connections.onClosed((connectionId) => previews.removeConnection(connectionId));
 
   return {
-    async preview({ connectionId, path, only = null, descendants = true, expected = [], limit, jobId }, signal) {
+    async preview(params, signal) {
+      const { connectionId, path, only = null, descendants = true, expected = [], limit, jobId } = params;
       const connection = connections.get(connectionId);
       const paths = resolveSelectedPaths(connection.client, path, only);
       const roots = descendants ? findTopmostPaths(paths) : [...paths];
       const { update, end } = reportNodeProgress(clock, emit, jobId);
       const options = { descend: descendants, checkAcls: true };
       const scan = await scanForDeletion(connection, roots, limit, signal, update, options).finally(end);
-      const plan = planDeletion(scan, { paths, expected }, descendants);
+      const plan = planDeletion(scan, { paths, expected }, descendants, params.noArchive === true);
       const token = scan.truncated ? '' : createRandomId(random);
       if (!scan.truncated) previews.add({ token, connectionId, path, only, plan });
       return {
@@ -70,7 +71,8 @@ export function createDeletionService(
       const { update, end } = reportNodeProgress(clock, emit, params.jobId);
       const onProgress = (done: number): void => update(done, plan.nodes.length);
       const label = { kind: 'delete', path, ...(only !== null && { below: true as const }) } as const;
-      const deletion = { label, nodes: plan.nodes, undeletable: plan.undeletable, preferAtomic: only !== null };
+      const { nodes, undeletable, unsavable, noArchive } = plan;
+      const deletion = { label, nodes, undeletable, unsavable, noArchive, preferAtomic: only !== null };
       return (await writer.delete(session, deletion, { signal, onProgress }).finally(end)).outcome;
     },
   };

@@ -6,7 +6,7 @@
 import { invariant } from '../../base/invariant.ts';
 import type { Stat } from '../../model/stat.ts';
 import type { JobSpec, UndoBeforeImageStore, ZnodeBeforeImage } from '../api.ts';
-import { DeletionArchive } from '../cleanup/deletion-archive.ts';
+import { createLostArchiveError, DeletionArchive } from '../cleanup/deletion-archive.ts';
 import { MOVE_ARCHIVE_SUBTREES, type ArchiveTarget } from '../format/layout.ts';
 import type { ExportOutput } from '../ports.ts';
 import type { ArchivedWrite, NodeRecord } from '../record.ts';
@@ -56,17 +56,17 @@ export class ChangeArchive implements UndoBeforeImageStore {
     const spec = this.#spec;
     // A job refuses to delete or move the root before it connects, which the archive would do first.
     const removesRoot = spec.kind !== 'write' && (spec.kind === 'move' ? spec.from : spec.at).path === '/';
-    if (run.options.dryRun || (removesRoot && run.deps.archiveBudget !== undefined)) return runJob();
+    if (run.options.dryRun || removesRoot) return runJob();
 
     const { bytes, isComplete } = run.log.archive;
     const at = spec.kind === 'delete' ? spec.at : spec.to;
     const targets = bytes === 0 ? await this.#readTargets(run) : [];
     this.#runId = bytes;
-    const existing = await DeletionArchive.open(run, at, this.#output, bytes, { changes: spec.kind, targets });
+    const file = await DeletionArchive.open(run, at, this.#output, bytes, { changes: spec.kind, targets });
     // The file has no temporary name any more if the interrupted run had already completed it.
-    if (existing === null && isComplete) return;
+    if (file === null && isComplete) return;
+    if (file === null) throw createLostArchiveError(this.#output);
 
-    const file = existing ?? (await DeletionArchive.giveUp(run, at, this.#output, bytes));
     this.#opened = { run, file };
 
     try {
@@ -87,14 +87,7 @@ export class ChangeArchive implements UndoBeforeImageStore {
 
   save(images: readonly ZnodeBeforeImage[]): Promise<void> {
     for (const { path, action } of images) if (action === 'create' || action === 'setData') this.#unwritten.add(path);
-    return this.#append(async (run) => {
-      const budget = run.deps.archiveBudget;
-      if (budget === undefined) return this.#toRecords(run, images);
-      // A restore would turn the line of an unreadable znode into an empty znode.
-      const readable = images.filter(({ after }) => after !== 'unreadable');
-      if (readable.length < images.length) await budget.addGap('unreadable');
-      return budget.hasEnded ? [] : budget.admit(this.#toRecords(run, readable));
-    });
+    return this.#append((run) => this.#toRecords(run, images));
   }
 
   /** Records an ancestor of the target that the job has created. */
@@ -131,13 +124,11 @@ export class ChangeArchive implements UndoBeforeImageStore {
     return parts.map((part) => ({ ...root, write: { action: 'summary', run: this.#runId, ...part } }));
   }
 
-  #append(
-    createRecords: (run: TransferJobRun) => Promise<readonly NodeRecord[]> | readonly NodeRecord[],
-  ): Promise<void> {
+  #append(createRecords: (run: TransferJobRun) => readonly NodeRecord[]): Promise<void> {
     invariant(this.#opened !== null, 'the archive is not open');
     const { run, file } = this.#opened;
     this.#queue = this.#queue.then(async () => {
-      const records = await createRecords(run);
+      const records = createRecords(run);
       if (records.length === 0) return;
       await file.write(records);
       await run.log.recordArchive({ bytes: file.fileBytes, isComplete: false });

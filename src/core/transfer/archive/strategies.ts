@@ -1,4 +1,4 @@
-/** Adapts the write strategies to jobs that write or import a change archive. */
+/** Adapts the write strategies to jobs that import a change archive. */
 
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
@@ -6,19 +6,6 @@ import { compareNodeRecords, type ArchivedWrite, type NodeRecord } from '../reco
 import { asNodeRecord, isSkippedEntry } from '../source.ts';
 import type { WriteDecisionRules } from '../write/decide.ts';
 import { createCopyStrategy, skipZnode, type NodeWriteStrategy, type WriteStrategyResult } from '../write/strategy.ts';
-
-/** Makes a strategy keep the znodes that it would delete without reading them. */
-export function keepUnreadableZnodes(strategy: NodeWriteStrategy): NodeWriteStrategy {
-  return {
-    ...strategy,
-    choose(path, a, b, isOwnChange) {
-      const choice = strategy.choose(path, a, b, isOwnChange);
-      return choice?.decision.action === 'remove' && b !== null && isSkippedEntry(b)
-        ? skipZnode('unreadable', 'the znode is unreadable, so it cannot be archived', true)
-        : choice;
-    },
-  };
-}
 
 /**
  * Creates the strategy that reverts the writes in a change archive. The policy `unchanged` reverts a znode only if it

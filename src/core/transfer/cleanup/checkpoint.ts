@@ -26,11 +26,11 @@ export interface PlannedDeletion {
 }
 
 /** Why a match is not deleted, although all its descendants might be. */
-export type MatchSkipReason = 'newest' | 'changed' | 'ephemeral' | 'inUse';
+export type MatchSkipReason = 'newest' | 'changed' | 'ephemeral' | 'inUse' | 'aclHidden';
 
 /** The first znode that keeps a match from being deleted whole. `path` is relative to the job's root. */
 export interface SubtreeObstacle {
-  readonly reason: 'ephemeral' | 'unreadable' | 'inUse' | 'changed' | 'excluded' | 'age' | 'denied';
+  readonly reason: 'ephemeral' | 'unreadable' | 'aclHidden' | 'inUse' | 'changed' | 'excluded' | 'age' | 'denied';
   readonly path: string;
 }
 

@@ -16,6 +16,9 @@ import type { ExportOutput, Sha256Hasher } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 
+export const createLostArchiveError = ({ name }: ExportOutput): UsageError =>
+  new UsageError('FileFailed', jobMessages.archiveLost({ file: name }));
+
 export class DeletionArchive {
   readonly #run: TransferJobRun;
   readonly #at: LiveSubtreeRef;
@@ -57,37 +60,10 @@ export class DeletionArchive {
     fileBytes: number,
     purpose: ExportPurpose = { deletion: true },
   ): Promise<DeletionArchive | null> {
-    const budget = run.deps.archiveBudget;
-    try {
-      const existing =
-        fileBytes === 0 ? null : await readPartialExport(run, output, fileBytes, (record) => budget?.count(record));
-      if ((existing?.takenBytes ?? 0) !== fileBytes) return null;
-      await output.begin(fileBytes);
-      return new DeletionArchive(run, at, output, existing, purpose);
-    } catch (error) {
-      if (budget === undefined || !(error instanceof UsageError)) throw error;
-      return null;
-    }
-  }
-
-  /**
-   * Lets a job continue after `open` has returned null, with an archive that saves nothing.
-   *
-   * @throws UsageError FileFailed unless the archive is a best effort.
-   */
-  static async giveUp(
-    run: TransferJobRun,
-    at: LiveSubtreeRef,
-    output: ExportOutput,
-    fileBytes: number,
-  ): Promise<DeletionArchive> {
-    const budget = run.deps.archiveBudget;
-    if (budget === undefined) throw new UsageError('FileFailed', jobMessages.archiveLost({ file: output.name }));
-    await budget.addGap('failed');
-    const archive = new DeletionArchive(run, at, output, null, {});
-    archive.fileBytes = fileBytes;
-    archive.#isWritable = false;
-    return archive;
+    const existing = fileBytes === 0 ? null : await readPartialExport(run, output, fileBytes);
+    if ((existing?.takenBytes ?? 0) !== fileBytes) return null;
+    await output.begin(fileBytes);
+    return new DeletionArchive(run, at, output, existing, purpose);
   }
 
   /** Appends records in traversal order. They are on disk when the promise resolves. */
@@ -99,24 +75,7 @@ export class DeletionArchive {
   /** Like `append`, but does not look for secrets, and writes the header even if there are no records. */
   async write(records: readonly NodeRecord[]): Promise<void> {
     const header = this.fileBytes === 0 ? await formatLiveExportHeader(this.#run, this.#at, false, this.#purpose) : '';
-    await this.#attempt(() => this.#writeLines(header, records));
-  }
 
-  /** After its first failure, a best-effort archive keeps what it has, and ignores all further writes. */
-  async #attempt(write: () => Promise<void>): Promise<void> {
-    const budget = this.#run.deps.archiveBudget;
-    if (budget === undefined) return write();
-    if (!this.#isWritable) return;
-    await write().catch(async (error: unknown) => {
-      if (!(error instanceof UsageError)) throw error;
-      // A half-written batch would make a compressed file unreadable, and takes room that the job's log may need.
-      await this.#output.begin(this.fileBytes).catch(() => undefined);
-      await this.#output.close();
-      await budget.addGap('failed');
-    });
-  }
-
-  async #writeLines(header: string, records: readonly NodeRecord[]): Promise<void> {
     const { deps } = this.#run;
     let text = header;
     this.#isWritable = false;
@@ -136,11 +95,8 @@ export class DeletionArchive {
 
   /** Completes the file and gives it its final name. */
   async finish(): Promise<void> {
-    if (this.fileBytes === 0 && this.#run.deps.archiveBudget !== undefined) return;
-    await this.#attempt(async () => {
-      await this.#writeTrailer();
-      await this.#output.finish();
-    });
+    await this.#writeTrailer();
+    await this.#output.finish();
   }
 
   /** Closes the file. An unfinished file also gets a trailer, so that it can be imported without resuming the job. */

@@ -14,6 +14,7 @@ import { parseSequenceNumber } from '../counters/counter-usage.ts';
 import type { NodeKind, NodeRecord } from '../record.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { isSkippedEntry } from '../source.ts';
+import { hasUnsavableAcl, HIDDEN_ACL_MESSAGE } from '../write/unsavable-znodes.ts';
 import type { MatchSkipReason, OpenZnodeState, PlannedDeletion, SubtreeObstacle } from './checkpoint.ts';
 import type { ChildUsage, ZnodeUsageInspector } from './deletion-spec.ts';
 import type { LiveNodeRecord } from './match-filter.ts';
@@ -29,6 +30,7 @@ export const MATCH_SKIP_MESSAGES: Readonly<Record<string, string>> = {
   newest: 'the znode is one of the newest matches, or below one',
   changed: 'the znode or its children changed after the preview or the start of the job',
   inUse: 'an application still needs the znode',
+  aclHidden: HIDDEN_ACL_MESSAGE,
   hasChildren: 'the znode has descendants that do not match or were not deleted',
   undecodable: 'the compressed data is corrupt or too large, so the filter cannot be applied',
   unparsed: 'the data is not recognised as JSON, YAML or properties, or is too large, so the filter cannot be applied',
@@ -37,6 +39,7 @@ export const MATCH_SKIP_MESSAGES: Readonly<Record<string, string>> = {
 const OBSTACLE_PROBLEMS: Readonly<Record<SubtreeObstacle['reason'], string>> = {
   ephemeral: 'is ephemeral',
   unreadable: 'is unreadable',
+  aclHidden: 'has hidden digest hashes, and cannot be saved for an undo',
   inUse: 'is still needed by an application',
   changed: 'changed after the preview or the start of the job',
   excluded: 'is excluded by the filter',
@@ -55,8 +58,6 @@ export interface DeletionBatch {
   /** The records to append to the archive: the same znodes and their ancestors, with parents first. */
   readonly archived: NodeRecord[];
   bytes: number;
-  /** Whether the scan has left the value of a deleted znode unread. */
-  hasUnreadValue: boolean;
 }
 
 interface OpenZnode {
@@ -66,13 +67,7 @@ interface OpenZnode {
   childUsage?: ChildUsage | undefined;
 }
 
-const createBatch = (): DeletionBatch => ({
-  deletions: [],
-  deleted: [],
-  archived: [],
-  bytes: 0,
-  hasUnreadValue: false,
-});
+const createBatch = (): DeletionBatch => ({ deletions: [], deleted: [], archived: [], bytes: 0 });
 
 /** Whether a znode is still the one that matched, with the same data and ACL. */
 export const isSameZnodeVersion = (deletion: PlannedDeletion, { czxid, version, aversion }: Stat): boolean =>
@@ -232,11 +227,12 @@ export class DeletionPlanner {
       return skip('inUse');
     }
 
+    if (run.options.isUndoable && hasUnsavableAcl(record)) return skip('aclHidden');
+
     const warnings: JobWarningKind[] = [];
     if (isNeeded) warnings.push('inUse');
     if (record.kind === 'ephemeral' && isLockZnode(path, name)) warnings.push('heldLock');
-    const isSaved = this.#spec.archive !== null || this.#spec.isUndoable;
-    if (isSaved && (record.kind === 'ephemeral' || record.aclMasked)) warnings.push('notRestorable');
+    if (run.options.isUndoable && record.kind === 'ephemeral') warnings.push('notRestorable');
     return { skipReason: null, warnings };
   }
 
@@ -264,8 +260,7 @@ export class DeletionPlanner {
     this.#archiveOpenZnodes();
     this.#batch.deletions.push(deletion);
     if (this.#spec.subtrees === deletion.isSubtree) this.#addToPreview(deletion.path, 'selected');
-    this.#batch.bytes += (record?.data?.length ?? 0) + deletion.path.length;
-    this.#batch.hasUnreadValue ||= record?.data === null && deletion.dataLength > 0;
+    this.#batch.bytes += deletion.dataLength + deletion.path.length;
     if (record !== null && run.deps.before !== null) this.#batch.deleted.push(record);
 
     const parent = this.#open.at(-2);
@@ -281,7 +276,7 @@ export class DeletionPlanner {
   }
 
   #archiveOpenZnodes(): void {
-    if (this.#spec.archive === null || this.#deps.run.deps.archiveBudget?.hasEnded === true) return;
+    if (this.#spec.archive === null) return;
     for (const { state, record } of this.#open) {
       if (state.isArchived || record === null) continue;
       state.isArchived = true;

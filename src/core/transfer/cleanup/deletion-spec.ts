@@ -36,7 +36,5 @@ export interface MatchDeletionOptions {
   readonly baseline: DeletionBaseline | null;
   /** Receives an export of the znodes before they are deleted. A dry run does not open it. */
   readonly archive: ExportOutput | null;
-  /** Whether the real run is recorded for undo. A dry run needs this to give the same warnings. */
-  readonly isUndoable: boolean;
   readonly createUsageInspector?: ZnodeUsageInspectorFactory | undefined;
 }

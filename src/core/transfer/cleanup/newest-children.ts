@@ -8,7 +8,7 @@ import { isSkippedEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import type { ChildPosition, OldestKeptChild } from './checkpoint.ts';
 import type { DeletionMatcher, LiveNodeRecord } from './match-filter.ts';
-import { createPermissionProbe } from './optional-values.ts';
+import { createPermissionProbe } from './large-value-readers.ts';
 
 /** Ranking is shown as a phase of its own if the parent has this many children, or if the job is rate-limited. */
 const MIN_CHILDREN_FOR_PROGRESS = 5_000;

@@ -5,14 +5,19 @@
  */
 
 import { getKindFromStat, type Stat } from '../../model/stat.ts';
+import { isLargeValue, sumLargeValueBytes } from '../../model/saving.ts';
 import { FilterPreviewCollector } from '../../filter/preview.ts';
 import { listPathExclusions } from '../../filter/written-filter.ts';
 import type { MatchDeletionSpec } from '../api.ts';
 import type { DeletionCheckpoint, PlannedDeletion } from '../cleanup/checkpoint.ts';
 import { MatchDeleter } from '../cleanup/match-deleter.ts';
-import { DeletionArchive } from '../cleanup/deletion-archive.ts';
-import { DeletionPlanner, isSameZnodeVersion } from '../cleanup/deletion-planner.ts';
-import { isLargeValue } from '../cleanup/large-value-gate.ts';
+import { createLostArchiveError, DeletionArchive } from '../cleanup/deletion-archive.ts';
+import { DeletionPlanner, isSameZnodeVersion, type DeletionBatch } from '../cleanup/deletion-planner.ts';
+import {
+  createGatedValueReader,
+  createPermissionProbe,
+  throwIfSavingNeedsChoice,
+} from '../cleanup/large-value-readers.ts';
 import {
   DeletionMatcher,
   parseDeletionFilter,
@@ -20,7 +25,6 @@ import {
   type LiveNodeRecord,
 } from '../cleanup/match-filter.ts';
 import type { ChildRankingDeps } from '../cleanup/newest-children.ts';
-import { createPermissionProbe, OptionalValueReader } from '../cleanup/optional-values.ts';
 import { SubtreeChecker } from '../cleanup/subtree-check.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { throwIfSystemPath } from '../path-guards.ts';
@@ -68,17 +72,25 @@ export async function runDeleteMatchesJob(
   const exclusions = listPathExclusions(spec.filter);
   const matcher = new DeletionMatcher(filter, exclusions, at.path, { atMs, zxid }, zoneMinutes);
 
+  const deps = { run, endpoint, matcher, root: at.path };
+  const { dryRun, isUndoable, refusesLargeValues } = run.options;
+  if (refusesLargeValues && isUndoable && !dryRun && !matcher.needsData) {
+    run.begin('checking', null);
+    const plan = run.createDryRun(() => undefined, true);
+    await new MatchDeletion({ ...deps, run: plan }, spec, { atMs, zoneMinutes }, null).plan(checkpoint);
+    throwIfSavingNeedsChoice(plan.largeValueBytes);
+  }
+
   const output = run.options.dryRun ? null : spec.archive;
   const fileBytes = checkpoint?.fileBytes ?? 0;
-  let archive = output && (await DeletionArchive.open(run, at, output, fileBytes));
+  const archive = output && (await DeletionArchive.open(run, at, output, fileBytes));
   if (output !== null && archive === null) {
     // The archive has no temporary name any more if the interrupted run had already completed it.
     if (checkpoint?.deletion?.isScanned === true && checkpoint.deletion.pending.length === 0) return;
-    archive = await DeletionArchive.giveUp(run, at, output, fileBytes);
+    throw createLostArchiveError(output);
   }
 
   try {
-    const deps = { run, endpoint, matcher, root: at.path };
     await new MatchDeletion(deps, spec, { atMs, zoneMinutes }, archive).run(checkpoint);
     await archive?.finish();
   } finally {
@@ -95,7 +107,7 @@ class MatchDeletion {
   readonly #deleter: MatchDeleter;
   readonly #checker: SubtreeChecker | null;
   readonly #readsAcl: AclReadMode;
-  /** Whether the scan leaves large values unread. A best-effort archive reads those that it has room for. */
+  /** Whether the scan leaves large values unread, so that only those of the deleted znodes are read. */
   readonly #defersLargeValues: boolean;
   #committedAtMs: number;
   /** The deletion of the previous batch, until it has succeeded. */
@@ -115,9 +127,10 @@ class MatchDeletion {
     this.#deleter = new MatchDeleter(deps);
 
     this.#readsAcl =
-      run.options.acl || matcher.needsAcl || ((spec.isUndoable || spec.subtrees === true) && 'ifPermitted');
-    const savesEverything = run.deps.before !== null || (archive !== null && run.deps.archiveBudget === undefined);
-    this.#defersLargeValues = !savesEverything && !matcher.needsData;
+      run.options.acl ||
+      matcher.needsAcl ||
+      ((run.options.isUndoable === true || spec.subtrees === true) && 'ifPermitted');
+    this.#defersLargeValues = !matcher.needsData;
     this.#committedAtMs = run.deps.clock.monotonicMs();
   }
 
@@ -142,15 +155,27 @@ class MatchDeletion {
     await this.#saveCheckpoint(null, []);
   }
 
+  /** Scans the rest of the subtree in a dry run. The pending deletions of a checkpoint are saved already. */
+  async plan(checkpoint: JobCheckpoint | null): Promise<void> {
+    if (checkpoint?.deletion?.isScanned === true) return;
+
+    for (const state of checkpoint?.deletion?.open ?? [])
+      this.#planner.restore(state, await this.#readAgain(state.path));
+    await this.#scan(checkpoint?.at ?? null);
+    this.#planner.closeBefore(null);
+    await this.#commit(null);
+    await this.#deleting;
+  }
+
   async #resume(saved: DeletionCheckpoint): Promise<void> {
     const { open, pending } = await this.#dropBlockedSubtrees(saved);
     // Undo treats each run as a separate operation, so this run must save whatever it still deletes.
     const unsaved = this.#deps.run.deps.before === null ? [] : pending;
     const records = await this.#deps.endpoint.scheduler.map(unsaved, undefined, async (deletion) => {
-      const record = await this.#readAgain(deletion.path, deletion.dataLength);
+      const record = await this.#readAgain(deletion.path);
       return record !== null && isSameZnodeVersion(deletion, record.stat) ? [record] : [];
     });
-    await this.#saveForUndo(records.flat());
+    await this.#saveForUndo(await this.#readMissingValues(records.flat()));
     await this.#deleter.delete(pending, true);
     for (const state of open) this.#planner.restore(state, await this.#readAgain(state.path));
   }
@@ -208,14 +233,12 @@ class MatchDeletion {
   }
 
   #isBatchDue(): boolean {
-    const { deletions, bytes, hasUnreadValue } = this.#planner.batch;
+    const { deletions, bytes } = this.#planner.batch;
     if (deletions.length >= MAX_BATCH_NODES || bytes >= MAX_BATCH_BYTES || this.#hasFailed) return true;
     if (this.#deleting !== null) return false;
     if (deletions.length >= PREFERRED_BATCH_NODES) return true;
     const ageMs = this.#deps.run.deps.clock.monotonicMs() - this.#committedAtMs;
-    // The more matches the archive knows before it reads a large value, the sooner it sees that they do not fit.
-    const isUrgent = deletions.length > 0 && !hasUnreadValue;
-    return ageMs >= (isUrgent ? MAX_BATCH_AGE_MS : IDLE_CHECKPOINT_INTERVAL_MS);
+    return ageMs >= (deletions.length > 0 ? MAX_BATCH_AGE_MS : IDLE_CHECKPOINT_INTERVAL_MS);
   }
 
   /** @param at The last visited path, or null after the end of the traversal. */
@@ -223,11 +246,12 @@ class MatchDeletion {
     const { run } = this.#deps;
     // A checkpoint lists only its own batch as pending, so the previous one must be complete.
     await this.#deleting;
-    const { deletions, deleted, archived } = await this.#planner.takeBatch();
-    await this.#saveToArchive(archived);
-    await this.#saveForUndo(deleted);
+    const batch = await this.#planner.takeBatch();
+    const { deletions } = batch;
+    if (run.options.dryRun) this.#countLargeValues(batch);
+    else await this.#save(batch);
     await this.#saveCheckpoint(at, deletions);
-    if (deletions.length > 0) run.deps.onWarnings?.(run.report.warnings);
+    if (deletions.length > 0 && !run.options.dryRun) run.deps.onWarnings?.(run.report.warnings);
     this.#committedAtMs = run.deps.clock.monotonicMs();
     if (deletions.length === 0) return;
     this.#deleting = this.#deleter.delete(deletions, false);
@@ -244,23 +268,21 @@ class MatchDeletion {
     await run.log.flush();
   }
 
-  async #saveToArchive(records: readonly NodeRecord[]): Promise<void> {
-    if (this.#archive === null) return;
+  #countLargeValues({ deletions, archived }: DeletionBatch): void {
+    if (!this.#defersLargeValues) return;
+    const ancestors = archived.flatMap(({ isAncestor, stat }) => (isAncestor === true && stat !== null ? stat : []));
+    this.#deps.run.largeValueBytes += sumLargeValueBytes([...deletions, ...ancestors]);
+  }
 
-    const budget = this.#deps.run.deps.archiveBudget;
-    if (this.#defersLargeValues) for (const { path, stat } of records) budget?.expect(path, stat?.dataLength ?? 0);
-    const admitted = (await budget?.admit(records)) ?? records;
-
-    const complete = await this.#readMissingValues(admitted);
-    if (budget?.hasLostValue !== true) await this.#archive.append(complete);
+  async #save({ archived, deleted }: DeletionBatch): Promise<void> {
+    await this.#archive?.append(await this.#readMissingValues(archived));
+    await this.#saveForUndo(await this.#readMissingValues(deleted));
   }
 
   /** The scan reads no data of the ancestors of matches, and may have deferred the large values. */
-  async #readMissingValues(records: readonly NodeRecord[]): Promise<NodeRecord[]> {
-    const { run, endpoint, root } = this.#deps;
-    const budget = run.deps.archiveBudget;
-    const largeValues = budget && new OptionalValueReader(endpoint, { budget, isAdmitted: true });
-    const reader = new NodeReader(endpoint, false, {}, largeValues);
+  async #readMissingValues<T extends NodeRecord>(records: readonly T[]): Promise<T[]> {
+    const { endpoint, root } = this.#deps;
+    const reader = new NodeReader(endpoint, false, {}, createGatedValueReader(endpoint));
 
     const unread = records.filter(
       ({ isAncestor, data, stat }) => data === null && (isAncestor === true || isLargeValue(stat?.dataLength ?? 0)),
@@ -294,12 +316,20 @@ class MatchDeletion {
     if (images.length > 0) await run.deps.before?.save(images);
   }
 
-  /** Reads a znode that an interrupted run has already visited. Returns null if it is missing or unreadable. */
-  async #readAgain(path: string, dataLength?: number): Promise<LiveNodeRecord | null> {
-    const reader = new NodeReader(this.#deps.endpoint, this.#readsAcl);
-    const absolute = toAbsolutePath(this.#deps.root, path);
-    const [head, value] = await Promise.all([reader.readMetadata(absolute), reader.readData(absolute, dataLength)]);
-    if (head.absent !== null || value.absent !== null) return null;
+  /**
+   * Reads a znode that an interrupted run has already visited. Returns null if it is missing or unreadable. A large value
+   * stays unread until the znode is saved.
+   */
+  async #readAgain(path: string): Promise<LiveNodeRecord | null> {
+    const { endpoint, root } = this.#deps;
+    const reader = new NodeReader(endpoint, this.#readsAcl, {}, createPermissionProbe(endpoint));
+    const absolute = toAbsolutePath(root, path);
+
+    const head = await reader.readMetadata(absolute);
+    if (head.absent !== null) return null;
+    const value = await reader.readValue(absolute, head.stat);
+    if (value.absent !== null) return null;
+
     const { data, stat } = value;
     const kind = getKindFromStat(stat);
     return { path, kind, ttlMs: null, data, acl: head.acl, aclMasked: head.masked, stat, changed: false };

@@ -4,61 +4,92 @@
  */
 
 import { UsageError } from '../../model/errors.ts';
+import { letsEveryoneRead } from '../../model/inherited-acl.ts';
 import { isEphemeralStat } from '../../model/stat.ts';
 import { findExcludedAncestors } from '../../model/path-exclusions.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
-import { OptionalValueReader } from '../cleanup/optional-values.ts';
+import { createGatedValueReader, createPermissionProbe } from '../cleanup/large-value-readers.ts';
+import { isValueSaved, sumSavedLargeValues, surveyLargeValues } from '../cleanup/large-value-survey.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import { openSubtreeForReading, type SubtreeReadOptions } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { TransferJobRun } from '../run.ts';
+import type { ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { toOneSidedEntryPairs } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
 import { createAclChangeStrategy, createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 
+type Batches = AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>;
 type SetAclSpec = Extract<JobSpec, { kind: 'setAcl' }>;
 
 export async function runDeleteJob(
   run: TransferJobRun,
-  { at, isLeaf, needsUndo = false }: Extract<JobSpec, { kind: 'delete' }>,
+  { at, isLeaf }: Extract<JobSpec, { kind: 'delete' }>,
   checkpoint: JobCheckpoint | null,
 ): Promise<void> {
   throwIfRootPath(at.path, 'deleted');
-  if (isLeaf) await checkLeaf(run, at, needsUndo);
-  const { before, archiveBudget: budget } = run.deps;
-  const strategy = createDeleteStrategy(run.options.ephemerals, before !== null);
-  if (budget !== undefined) {
-    const bestEffort = {
-      ...strategy,
-      largeValues: new OptionalValueReader(run.endpoint(at), { budget }),
-      get data() {
-        return !budget.hasEnded;
-      },
-    };
-    return applyToSubtree(run, at, bestEffort, checkpoint, {
-      needsRoot: 'unread',
-      acl: 'ifPermitted',
-      data(path, { stat }) {
-        if (run.options.ephemerals || !isEphemeralStat(stat)) budget.expect(path, stat.dataLength);
-        return budget.hasRoomFor(stat.dataLength);
-      },
-    });
-  }
-  await applyToSubtree(
-    run,
-    at,
-    strategy,
-    checkpoint,
+  throwIfSystemPath(await run.prepare(at), at.path);
+  if (isLeaf) await checkLeaf(run, at);
+
+  const { dryRun, ephemerals, isUndoable = false, refusesLargeValues = false } = run.options;
+  const after = checkpoint?.at ?? null;
+  const options: SubtreeReadOptions = {
+    ...selectPartsToRead(run, at),
+    ephemerals: true,
+    // The interrupted run may already have deleted the root.
+    needsRoot: !run.resumed && 'unread',
     // A child that appears after the check is never read, and makes the server refuse the deletion.
-    { needsRoot: 'unread', ...(isLeaf && { within: () => false, nodesTotal: 1 }) },
-  );
+    ...(isLeaf && { within: () => false, nodesTotal: 1 }),
+  };
+
+  const needsSurvey = refusesLargeValues && isUndoable && !dryRun;
+  const survey = needsSurvey ? await surveyLargeValues(run, at, options, after) : null;
+  let batches: Batches | null = survey?.batches ?? null;
+  let nodesTotal = survey?.nodesTotal ?? options.nodesTotal ?? null;
+  if (batches === null) {
+    const opened = await openSubtreeForReading(run, at, { ...options, nodesTotal });
+    batches = opened.source.read(after);
+    nodesTotal = opened.nodesTotal;
+  }
+
+  const strategy = { ...createDeleteStrategy(ephemerals, isUndoable), largeValues: options.largeValues };
+  await applyToSubtree(run, at, strategy, checkpoint, dryRun ? countLargeValues(run, batches) : batches, nodesTotal);
+}
+
+function selectPartsToRead(
+  run: TransferJobRun,
+  at: LiveSubtreeRef,
+): Pick<SubtreeReadOptions, 'acl' | 'data' | 'largeValues'> {
+  if (run.options.isUndoable !== true) return { acl: false, data: false };
+
+  const endpoint = run.endpoint(at);
+  if (!run.options.dryRun)
+    return {
+      acl: 'ifPermitted',
+      data: (_path, head) => isValueSaved(run, head),
+      largeValues: createGatedValueReader(endpoint),
+    };
+
+  // A dry run needs no value, but only a read proves the READ permission for a znode that is not public.
+  return {
+    acl: 'ifPermitted',
+    data: (_path, head) => isValueSaved(run, head) && (head.acl === null || !letsEveryoneRead(head.acl)),
+    largeValues: createPermissionProbe(endpoint),
+  };
+}
+
+async function* countLargeValues(run: TransferJobRun, batches: Batches): Batches {
+  for await (const batch of batches) {
+    run.largeValueBytes += sumSavedLargeValues(run, batch);
+    yield batch;
+  }
 }
 
 /** Only the command line deletes a single znode with a job, so the messages name its options. */
-async function checkLeaf(run: TransferJobRun, at: LiveSubtreeRef, needsUndo: boolean): Promise<void> {
-  throwIfSystemPath(await run.prepare(at), at.path);
+async function checkLeaf(run: TransferJobRun, at: LiveSubtreeRef): Promise<void> {
+  const needsUndo = run.options.isUndoable === true;
   const head = await new NodeReader(run.endpoint(at), true).readMetadata(at.path);
   const refuse = (problem: string) => new UsageError('InvalidParams', `${at.path} ${problem}`);
   if (head.absent === 'unreadable' && needsUndo)
@@ -87,32 +118,28 @@ export async function runSetAclJob(
     findExcludedAncestors(excluded, toAbsolutePath(spec.at.path, path)).length > 0
       ? null
       : strategy.choose(path, a, b, isOwnChange);
-  await applyToSubtree(run, spec.at, { ...strategy, choose }, checkpoint, { needsRoot: true });
+
+  throwIfSystemPath(await run.prepare(spec.at), spec.at.path);
+  const options = { data: false, acl: true, ephemerals: true, needsRoot: !run.resumed };
+  const { source, nodesTotal } = await openSubtreeForReading(run, spec.at, options);
+  await applyToSubtree(
+    run,
+    spec.at,
+    { ...strategy, choose },
+    checkpoint,
+    source.read(checkpoint?.at ?? null),
+    nodesTotal,
+  );
 }
 
 async function applyToSubtree(
   run: TransferJobRun,
-  at: LiveSubtreeRef,
+  target: LiveSubtreeRef,
   strategy: NodeWriteStrategy,
-  checkpoint: JobCheckpoint | null,
-  scope: Pick<SubtreeReadOptions, 'needsRoot'> & Partial<SubtreeReadOptions>,
+  from: JobCheckpoint | null,
+  batches: Batches,
+  nodesTotal: number | null,
 ): Promise<void> {
-  throwIfSystemPath(await run.prepare(at), at.path);
-  const { data, largeValues, acl } = strategy;
-  // A resumed job does not require the root to exist, because the interrupted run may already have deleted it.
-  const { source, nodesTotal } = await openSubtreeForReading(run, at, {
-    data,
-    largeValues,
-    acl,
-    ephemerals: true,
-    ...scope,
-    needsRoot: !run.resumed && scope.needsRoot,
-  });
-  run.begin('running', nodesTotal, checkpoint?.nodes ?? 0);
-  await executeWritePlan(run, toOneSidedEntryPairs(source.read(checkpoint?.at ?? null), 'b'), {
-    target: at,
-    strategy,
-    acls: acl,
-    from: checkpoint,
-  });
+  run.begin('running', nodesTotal, from?.nodes ?? 0);
+  await executeWritePlan(run, toOneSidedEntryPairs(batches, 'b'), { target, strategy, acls: strategy.acl, from });
 }

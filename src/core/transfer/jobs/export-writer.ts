@@ -54,7 +54,7 @@ export async function formatLiveExportHeader(
     ...(settled !== undefined && { consistent: true }),
     options: {
       ephemerals: options.ephemerals,
-      acl: options.acl || isChangeArchive || deps.archiveBudget !== undefined,
+      acl: options.acl || isChangeArchive || purpose.deletion === true,
       kinds: hasKinds ? 'data-directory' : 'protocol',
       ...purpose,
     },

@@ -11,7 +11,6 @@ import { SubtreeWatch } from '../consistent/subtree-watch.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { ExportReader } from '../format/read.ts';
 import type { ExportOutput, Sha256Hasher } from '../ports.ts';
-import type { NodeRecord } from '../record.ts';
 import { createSelectionWalkFilter, openSubtreeForReading } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { ExportWriter, reportExportedEntry } from './export-writer.ts';
@@ -186,15 +185,13 @@ export async function readPartialExport(
   run: TransferJobRun,
   to: ExportOutput,
   bytes: number,
-  onRecord?: (record: NodeRecord) => void,
 ): Promise<ExportReader | null> {
   const reader = new ExportReader(run.deps.tools);
   let left = bytes;
   run.begin('checking', null);
   try {
     for await (const chunk of to.readPartial()) {
-      for (const item of reader.push(chunk.subarray(0, left)))
-        if (item.kind === 'nodes' && onRecord !== undefined) for (const record of item.nodes) onRecord(record);
+      reader.push(chunk.subarray(0, left));
       left -= Math.min(left, chunk.length);
       run.meter.nodes = reader.nodes;
       run.scheduleProgress();

@@ -495,7 +495,8 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
 
 /** Counts the target's znodes, without those that no job deletes, such as ephemeral and excluded ones. */
 function countComparedZnodes({ report: { counts, leftOut } }: TransferJobRun): number {
-  const { hasChildren = 0, writesFailed = 0 } = leftOut;
-  const skippedByRule = Object.values(leftOut).reduce((sum, nodes) => sum + nodes, 0) - hasChildren - writesFailed;
+  const { hasChildren = 0, writesFailed = 0, aclHidden = 0 } = leftOut;
+  const skippedByRule =
+    Object.values(leftOut).reduce((sum, nodes) => sum + nodes, 0) - hasChildren - writesFailed - aclHidden;
   return counts.same + counts.change + counts.remove + counts.leave - skippedByRule;
 }

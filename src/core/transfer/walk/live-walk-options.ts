@@ -14,7 +14,7 @@ export interface LiveWalkOptions extends NodeRecordOptions {
    * null.
    */
   readonly data: boolean | ((path: string, head: NodeMetadataResult) => boolean);
-  /** Set if the walk can do without large values. */
+  /** Set if the walk limits or avoids the reads of large values. */
   readonly largeValues?: LargeValueReader | undefined;
   /**
    * Returns whether a znode or any descendant is needed. If not, it is not read. Null means that all znodes are read.

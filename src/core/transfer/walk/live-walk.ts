@@ -51,8 +51,6 @@ interface ReadAhead {
   dataBytes: number;
   /** The children of the znodes that are listed, or will be. */
   names: number;
-  /** The large values that have not been requested yet. See `LargeValueReader.isDeferred`. */
-  readonly deferredValues: { readonly slot: PrefetchedZnode; readonly stat: Stat }[];
 }
 
 export class LiveSubtreeWalker implements NodeRecordSource {
@@ -189,28 +187,19 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     if (this.#finished || this.#failure !== null) return;
 
     const maxNodes = this.#lister?.beginPlan() ?? getReadAheadNodes(this.#endpoint);
-    const { deferredValues } = this.#requestAhead(maxNodes);
+    this.#requestAhead(maxNodes);
     this.#flushBatches();
-    this.#requestDeferredValues(deferredValues);
 
     this.#evict(this.#lister?.survey.maxReadAheadNodes ?? maxNodes);
     this.#resumeWhenRoomIsFree();
   }
 
-  #requestAhead(maxNodes: number): ReadAhead {
-    const ahead: ReadAhead = { maxNodes, nodes: 0, dataBytes: 0, names: 0, deferredValues: [] };
+  #requestAhead(maxNodes: number): void {
+    const ahead: ReadAhead = { maxNodes, nodes: 0, dataBytes: 0, names: 0 };
     for (let entry = this.#list.first; entry !== null && ahead.nodes < maxNodes; entry = entry.next) {
       if (entry.isSlot) this.#requestMissingParts(entry, ahead);
       else ahead.nodes += this.#expandChildren(entry, maxNodes - ahead.nodes);
     }
-    return ahead;
-  }
-
-  #requestDeferredValues(values: ReadAhead['deferredValues']): void {
-    const hasReadEverythingElse = this.#inFlight === 0 && this.#endpoint.scheduler.hasRoom;
-    if (!hasReadEverythingElse || values[0]?.slot !== this.#list.first) return;
-
-    for (const { slot, stat } of values) this.#queueDataRead(slot, stat);
   }
 
   /** Requests those parts of a znode that fit into the read-ahead, and adds the znode to `ahead`. */
@@ -225,10 +214,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
 
     ahead.dataBytes += stat.dataLength;
     const mayReadData = isNext || ahead.dataBytes <= READ_AHEAD_DATA_BYTES;
-    if (slot.dataPart === 'none' && mayReadData) {
-      if (this.#reader.isDeferred(stat)) ahead.deferredValues.push({ slot, stat });
-      else this.#queueDataRead(slot, stat);
-    }
+    if (slot.dataPart === 'none' && mayReadData) this.#queueDataRead(slot, stat);
 
     if (slot.namesPart === 'none' && this.#mayList(stat.numChildren, isNext, ahead)) this.#requestChildren(slot, stat);
     if (slot.namesPart !== 'have' || slot.cursor !== null) ahead.names += stat.numChildren;

@@ -30,13 +30,8 @@ export type WalkSession = Pick<
  */
 export type AclReadMode = boolean | 'ifPermitted';
 
-/** Reads the large values of a walk that can do without them. The data is null if it was not read. */
+/** Reads the large values of a walk. The data is null if the walk can do without it. */
 export interface LargeValueReader {
-  /**
-   * Whether a walk requests these values only when the first one is next, and the rest of the read-ahead has arrived.
-   * The stats that follow may show that they are not needed.
-   */
-  readonly isDeferred?: boolean;
   read(path: string, stat: Stat, options: CallOptions): Promise<ZnodeDataReadResult>;
 }
 
@@ -162,10 +157,6 @@ export class NodeReader {
     } catch (error) {
       return toUnavailableNode(error);
     }
-  }
-
-  isDeferred({ dataLength }: Stat): boolean {
-    return this.#largeValues?.isDeferred === true && dataLength > MAX_BATCH_REPLY_BYTES;
   }
 
   /** Like `readData`, but leaves a large value to the `LargeValueReader`, if there is one. */

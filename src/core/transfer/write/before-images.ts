@@ -64,15 +64,6 @@ export function createNewZnodeJournalEntry(
 }
 
 /**
- * Creates the History entry for a znode that is deleted without being read. Undo then reports that it cannot restore
- * the znode.
- */
-export function createUnreadableZnodeJournalEntry(path: string, { kind, stat }: NodeRecord): ZnodeBeforeImage {
-  const image = { path, action: 'delete', data: null, acl: null, aclMasked: true, kind, ttlMs: null } as const;
-  return { ...image, stat: stat ?? buildNewZnodeStat(0n), after: 'unreadable' };
-}
-
-/**
  * Returns the undo entries (before-images) to save when a write is retried after a conflict or a lost reply.
  *
  * The data and the ACL each get a new entry only if their version has changed. Otherwise the entry from the first

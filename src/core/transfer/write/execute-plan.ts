@@ -5,7 +5,6 @@ import { toAbsolutePath } from '../../model/relative-path.ts';
 import { getKindFromStat } from '../../model/stat.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import type { LiveSubtreeRef, ReviewSelection } from '../api.ts';
-import { keepUnreadableZnodes } from '../archive/strategies.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { JobResultCollector } from '../job-report.ts';
@@ -26,6 +25,7 @@ import type { ReadTargetZnodeFn } from './planner-options.ts';
 import { TransferWritePlanner, type UncopiedNodeSummary } from './planner.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 import { TemporaryAclTracker } from './temporary-acls.ts';
+import { keepUnsavableZnodes } from './unsavable-znodes.ts';
 import type { WideningGuard } from './widening-guard.ts';
 
 export interface ExecuteWritePlanOptions {
@@ -60,8 +60,7 @@ export async function executeWritePlan(
 ): Promise<UncopiedNodeSummary> {
   const { target, acls, from, counters, selection } = options;
   const isArchived = run.deps.before?.isArchive === true;
-  const needsArchive = isArchived && run.deps.archiveBudget === undefined;
-  const strategy = needsArchive ? keepUnreadableZnodes(options.strategy) : options.strategy;
+  const strategy = run.options.isUndoable ? keepUnsavableZnodes(options.strategy) : options.strategy;
 
   const endpoint = run.endpoint(target);
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that

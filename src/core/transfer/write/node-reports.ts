@@ -17,12 +17,12 @@ export const DEFAULT_SKIPPED_ZNODE_REPORT: NodeWriteReport = {
 
 /**
  * Returns true if the znode was skipped because it is ephemeral, a system znode, unreadable, deleted or excluded,
- * would expose a value, or is an extra znode of a job with a failed write. Returns false if it was skipped because of a conflict.
+ * would expose a value, cannot be saved, or is an extra znode of a job with a failed write. Returns false if it was skipped because of a conflict.
  */
 export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
   const exposures = ['aclNotStated', 'exposesValue'];
   const others = ['ephemeral', 'system', 'unreadable', 'vanished', 'notExported', 'excluded', 'writesFailed'];
-  return [...exposures, ...others].includes(reason ?? '');
+  return [...exposures, ...others, 'aclHidden'].includes(reason ?? '');
 }
 
 export function toNodeWriteReport(

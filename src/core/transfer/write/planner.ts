@@ -26,7 +26,6 @@ import {
   createNewZnodeJournalEntry,
   createRetryBeforeImages,
   getZnodeVersionKey,
-  createUnreadableZnodeJournalEntry,
 } from './before-images.ts';
 import { createConflictError, type NodeWriteDecision } from './decide.ts';
 import {
@@ -248,11 +247,7 @@ export class TransferWritePlanner {
       );
       return;
     }
-    if (!this.#options.dryRun && this.#options.before !== null) {
-      out.images.push(
-        ...(isSkippedEntry(b) ? [createUnreadableZnodeJournalEntry(path, now)] : this.#imagesFor(path, act, now)),
-      );
-    }
+    if (!this.#options.dryRun) out.images.push(...this.#imagesFor(path, act, now));
     this.#stack.push({
       relative,
       act: 'remove',

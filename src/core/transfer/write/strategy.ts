@@ -44,8 +44,8 @@ export interface NodeWriteStrategy {
   readonly childrenFirst: boolean;
   /** Whether the job reads the data of the target znodes. */
   readonly data: boolean;
-  /** Set if the job can do without large values. */
-  readonly largeValues?: LargeValueReader;
+  /** Set if large values need special care. */
+  readonly largeValues?: LargeValueReader | undefined;
   readonly acl: boolean;
 }
 

@@ -11,7 +11,10 @@ export const createArchiveOption = (): Option =>
   );
 
 export const createNoArchiveOption = (): Option =>
-  new Option('--no-archive', 'do not save the previous values, which can include secrets, in the data folder');
+  new Option(
+    '--no-archive',
+    'save nothing for an undo, and also delete the znodes that cannot be saved. An archive can include secrets',
+  );
 
 /** Returns the absolute path of the archive, if the command has one. */
 export function parseArchiveOption({ archive }: RawTransferOptions): { archive?: string } {

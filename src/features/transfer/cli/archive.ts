@@ -64,10 +64,9 @@ export interface RestoreStep {
 }
 
 export function listRestoreSteps(
-  { task, settings, archiveBudget }: TransferCommand,
+  { task, settings, hasPartialArchive: isPartial }: TransferCommand,
   result?: JobResult,
 ): RestoreStep[] {
-  const isPartial = archiveBudget?.isPartial === true;
   const { accessFrom, accessTo, juteMaxBuffer } = settings;
   const toStep = (
     { connect, path }: EnsembleSubtreeArgument,
@@ -109,7 +108,7 @@ export async function summarizeArchive(command: TransferCommand, result: JobResu
   const { auth, authFrom, authTo } = settings;
   const needsAuth = auth.length + authTo.length + (task.verb === 'move' ? authFrom.length : 0) > 0;
   const warning = task.verb === 'move' && restore.length > 1 && { restoreWarning: MOVE_RESTORE_WARNING };
-  return { file, restore, ...warning, needsAuth, ...(command.archiveBudget?.isPartial && { isPartial: true }) };
+  return { file, restore, ...warning, needsAuth, ...(command.hasPartialArchive && { isPartial: true }) };
 }
 
 /** Returns the import that gives the restored znodes all their counters, or null unless the command is an import. */

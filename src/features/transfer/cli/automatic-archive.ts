@@ -1,33 +1,27 @@
 /**
- * Gives an import, a copy or the deletion of one znode an archive in the trash, if the user has named none. A job that
- * deletes needs its archive. Any other continues with a warning if the archive cannot be written. A move and the other
- * deletions get a best-effort archive.
+ * Gives a job that writes znodes an archive in the trash, if the user has named none. The job stops if that archive
+ * cannot be written, unless it can only create znodes.
  */
 
-import { lstat, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { lstat, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { planLogRestart, setLoggedArchiveSize } from '#core/transfer/job-log.ts';
+import { policyAllowsRemoval } from '#core/transfer/options.ts';
 import type { ExportOutput } from '#core/transfer/ports.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { renameWithRetry } from '#platform/files/rename.ts';
-import { pruneTrash, toBestEffortArchivePath, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
+import { pruneTrash, toSubtreeArchivePath, toWritesArchivePath, Trash } from '#platform/files/trash.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { createArchiveOutput, getArchiveFile } from './archive.ts';
-import {
-  addArchiveBudget,
-  hasBestEffortArchive,
-  keepUnfinishedArchive,
-  leaveFreeSpace,
-} from './best-effort-archive.ts';
 import { isTargetReplaced, loadJobFingerprint } from './bind-ensembles.ts';
 import { markJobEnds, openEarlierJobFolder, type TransferJobFolder } from './job-folder.ts';
-import type { TransferCommand } from './parsed-command.ts';
+import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 import { detachUndoRecord, readUndoId } from './undo-records.ts';
 
@@ -35,6 +29,21 @@ type Print = (text: string) => void;
 
 const getPathFile = ({ folder }: TransferJobFolder): string => join(folder, 'archive-path');
 const readStoredPath = (folder: TransferJobFolder) => readFile(getPathFile(folder), 'utf8').catch(() => null);
+
+/** This file exists if the archive lacks changes of an interrupted run. */
+const getGapFile = ({ folder }: TransferJobFolder): string => join(folder, 'archive-gap');
+
+const removesSubtree = (task: TransferOperationAndOperands): boolean =>
+  task.verb === 'move' || (task.verb === 'delete' && task.isLeaf !== true);
+const copiesWithoutDeleting = (task: TransferOperationAndOperands): boolean =>
+  (task.verb === 'import' || task.verb === 'copy') && !task.removeExtra && task.trimLists !== true;
+const onlyCreates = (task: TransferOperationAndOperands): boolean =>
+  copiesWithoutDeleting(task) && 'policy' in task && !policyAllowsRemoval(task.policy);
+
+function toArchivePath(task: TransferOperationAndOperands, file: string): string {
+  if (removesSubtree(task)) return toSubtreeArchivePath(file);
+  return copiesWithoutDeleting(task) ? toWritesArchivePath(file) : file;
+}
 
 function warnAboutArchive(stderr: Print, error: unknown): void {
   if (!(error instanceof UsageError)) throw error;
@@ -53,32 +62,32 @@ export async function addAutomaticArchive(
   const { task, settings } = command;
   if (task.verb === 'export' || task.verb === 'diff' || getArchiveFile(task) !== null) return command;
 
-  const isBestEffort = hasBestEffortArchive(task);
-  const deletes = task.verb === 'delete' || task.verb === 'move' || task.removeExtra || task.trimLists === true;
   const pathFile = getPathFile(folder);
   const hasEarlierRun = (await folder.log.size()) > 0;
 
   try {
     if (!hasEarlierRun) {
-      await rm(pathFile, { force: true });
+      for (const file of [pathFile, getGapFile(folder)]) await rm(file, { force: true });
       if (settings.noArchive) return command;
       await markJobEnds(folder, command);
       const file = await new Trash(folder.home).chooseArchiveFile();
-      await replaceFileAtomically(
-        pathFile,
-        isBestEffort ? toBestEffortArchivePath(file) : deletes ? file : toWritesArchivePath(file),
-      );
+      await replaceFileAtomically(pathFile, toArchivePath(task, file));
     }
   } catch (error) {
-    if (deletes && !isBestEffort) throw toFileError(pathFile, error);
+    if (!onlyCreates(task)) throw toFileError(pathFile, error);
     warnAboutArchive(stderr, toFileError(pathFile, error));
   }
 
   const archive = await readStoredPath(folder);
   if (archive === null) return command;
-  if (!deletes) await replaceLostArchive(folder, archive, stderr);
+  if (copiesWithoutDeleting(task)) await replaceLostArchive(folder, archive, stderr);
+  if (removesSubtree(task) && (await replaceLostArchive(folder, archive, stderr)))
+    await writeFile(getGapFile(folder), 'failed');
+
   const archived = { ...command, task: { ...task, archive }, hasAutomaticArchive: true, hasEarlierRun } as const;
-  return isBestEffort ? addArchiveBudget(archived, folder.folder, { dataDirectory: folder.home, stderr }) : archived;
+  return (await lstat(getGapFile(folder)).catch(() => null)) === null
+    ? archived
+    : { ...archived, hasPartialArchive: true };
 }
 
 /**
@@ -106,12 +115,17 @@ async function nameAbandonedArchive(folder: TransferJobFolder, stderr: Print): P
   );
 }
 
-/** The interrupted run may have given up its archive on a full disk, which must not prevent resuming. */
-async function replaceLostArchive({ log }: TransferJobFolder, archive: string, stderr: Print): Promise<void> {
-  if ((await lstat(getPartialExportPath(archive)).catch(() => null)) !== null) return;
-  if (!(await planLogRestart(log).catch(() => null))?.archiveBytes) return;
+/**
+ * The interrupted run may have given up its archive on a full disk, which must not prevent resuming.
+ *
+ * @returns Whether the job starts a new archive.
+ */
+async function replaceLostArchive({ log }: TransferJobFolder, archive: string, stderr: Print): Promise<boolean> {
+  if ((await lstat(getPartialExportPath(archive)).catch(() => null)) !== null) return false;
+  if (!(await planLogRestart(log).catch(() => null))?.archiveBytes) return false;
   await setLoggedArchiveSize(log, 0);
   stderr('zooscope: warning: the interrupted run has left no archive, so only the remaining writes can be undone\n');
+  return true;
 }
 
 /**
@@ -177,15 +191,14 @@ async function hasBytes(archive: string, bytes: number): Promise<boolean> {
 }
 
 export function createWriteArchiveOutput(
-  { task, hasAutomaticArchive, archiveBudget }: TransferCommand,
+  { task, hasAutomaticArchive }: TransferCommand,
   stderr: Print,
 ): ExportOutput | undefined {
   const file = getArchiveFile(task);
   if (file === null) return undefined;
   const output = createArchiveOutput(file);
-  if (archiveBudget !== undefined) return leaveFreeSpace(output, file);
-  // Any other archive may hold the only copy of deleted znodes.
-  if (!hasAutomaticArchive || toWritesArchivePath(file) !== file) return output;
+  // Any other archive may hold the only copy of deleted or overwritten values.
+  if (!hasAutomaticArchive || !onlyCreates(task)) return output;
   let hasFailed = false;
   const attempt = async (step: () => Promise<void>): Promise<void> => {
     if (hasFailed) return;
@@ -229,7 +242,6 @@ export async function settleAutomaticArchive(
   if (!hasAutomaticArchive || task.verb === 'export' || task.verb === 'diff' || task.archive === undefined)
     return command;
   let { archive } = task;
-  if (state === 'done' && command.archiveBudget?.hasEnded) await keepUnfinishedArchive(archive);
   if (state === 'done' && (await lstat(archive).catch(() => null)) === null) return null;
   if (state === 'done' && !hasEarlierRun && counts.remove === 0) {
     // A failed update may have written either the data or the ACL.
@@ -237,7 +249,7 @@ export async function settleAutomaticArchive(
       await rm(archive, { force: true }).catch(() => undefined);
       return null;
     }
-    const renamed = command.archiveBudget === undefined ? toWritesArchivePath(archive) : archive;
+    const renamed = removesSubtree(task) ? archive : toWritesArchivePath(archive);
     if (renamed !== archive && (await renameWithRetry(archive, renamed).catch(() => false)) !== false)
       archive = renamed;
   }

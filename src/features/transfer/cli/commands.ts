@@ -367,6 +367,7 @@ function toTransferSettings(
     ...(options.inheritAcl === true ? { inheritAcl: true } : {}),
     ...(options.acceptAcl && { acceptAcl: true }),
     ...(options.archive === false && { noArchive: true }),
+    ...(options.saveLarge && { saveLarge: true }),
     ephemerals: options.ephemerals === true,
     rate: options.rate ?? null,
     resume: options.resume === true ? 'resume' : options.restart === true ? 'restart' : 'none',

@@ -3,7 +3,6 @@ import { UsageError } from '#core/model/errors.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
 import { askYesOrNo, type Terminal } from '#app/shared/cli/terminal.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
-import { BEST_EFFORT_LIMIT_TEXT } from './best-effort-archive.ts';
 
 /**
  * Asks the user to confirm a recursive delete, and on production also that of one znode. A filtered deletion is
@@ -29,9 +28,7 @@ export async function confirmIfDeleting(
     );
   if (task.where !== undefined) return;
   const { connect, path } = task.at;
-  const partialUndo = ` An undo restores at most ${BEST_EFFORT_LIMIT_TEXT}. If there is more, it may restore no large value, unless you use --archive FILE.`;
-  const limit = task.archive === undefined ? partialUndo : '';
-  const undo = settings.noArchive ? ' You cannot undo this.' : limit;
+  const undo = settings.noArchive ? ' You cannot undo this.' : '';
   const effect = `This deletes ${escapeForDisplay(path)} and all its descendants on ${connect}.${undo}`;
   await promptForZnodeName(terminal, path, effect);
 }

@@ -32,12 +32,19 @@ export function addDeleteCommand(add: AddTransferCommand): void {
         ).argParser(parseKeepNewest),
         createArchiveOption(),
         createNoArchiveOption(),
+        new Option(
+          '--save-large',
+          'save large values too, although reading them can end a server whose heap is almost full',
+        ),
         new Option('--include-in-use', 'with --where, also delete entries that a ClickHouse replica still needs'),
         createYesOption(),
         new Option('--ephemerals', 'also delete ephemeral znodes'),
       ],
     },
     ([connect = '', path = ''], options) => {
+      if (options.saveLarge && options.archive === false)
+        throw new InvalidArgumentError('--save-large cannot be used with --no-archive');
+
       const where = parseDeletionFilterOptions(options);
       const at = parseEnsembleSubtreeArguments(connect, path);
       return {

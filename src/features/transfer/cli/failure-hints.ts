@@ -134,15 +134,26 @@ export function describeUnprovedResult(task: TransferOperationAndOperands, resul
   ];
 }
 
+const isAboutArchive = ({ message }: Error, task: TransferOperationAndOperands): boolean =>
+  'archive' in task && task.archive !== undefined && message.includes(task.archive);
+
 export async function addFailureHints(
   jobResult: JobResult,
   sides: TransferSourceAndTarget,
-  { task, undoes }: TransferCommand,
+  { task, undoes, hasAutomaticArchive }: TransferCommand,
 ): Promise<JobResult> {
   const withCause = addConnectionFailure(jobResult, withLikelyCause(sides.describeFailure()));
   const result = await addMissingChrootHint(withCause, sides);
   if (result.failure?.code === 'TooManyCounterSteps') {
     const message = `${result.failure.message}. Use --keep-counters to take those steps, or --no-keep-counters to reset it`;
+    return { ...result, failure: new UsageError(result.failure.code, message) };
+  }
+  if (hasAutomaticArchive && result.failure?.code === 'FileFailed' && isAboutArchive(result.failure, task)) {
+    const options =
+      undoes === undefined
+        ? '. To save elsewhere or not at all, use --restart with --archive FILE or --no-archive'
+        : '';
+    const message = `${result.failure.message}. The job changes no znode that it cannot save${options}`;
     return { ...result, failure: new UsageError(result.failure.code, message) };
   }
   return undoes === undefined ? addOptionHint(result, task.verb) : addUndoHint(result, undoes.name);

@@ -11,7 +11,7 @@ import type { DeletionFilterArguments, EnsembleSubtreeArgument } from './parsed-
 export async function createMatchDeletionSpec(
   at: LiveSubtreeRef,
   where: DeletionFilterArguments,
-  { dataDirectory, ...undo }: Pick<MatchDeletionSpec, 'archive' | 'isUndoable'> & { readonly dataDirectory: string },
+  { dataDirectory, archive }: Pick<MatchDeletionSpec, 'archive'> & { readonly dataDirectory: string },
 ): Promise<MatchDeletionSpec> {
   const { createCustomLensFolder } = await import('../../lenses/node/lens-folder.ts');
   const { createZnodeUsageInspector } = await import('../../lenses/service/znode-usage.ts');
@@ -21,7 +21,7 @@ export async function createMatchDeletionSpec(
     ...where,
     zoneMinutes: getUtcOffsetMinutes(),
     baseline: null,
-    ...undo,
+    archive,
     createUsageInspector: (endpoint) => createZnodeUsageInspector(endpoint, createCustomLensFolder(dataDirectory)),
   };
 }

@@ -72,7 +72,7 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   keptByNumber: (nodes, paths) =>
     `also keeping ${nodes} with the highest sequence numbers: ${paths}. The numbers disagree with the creation order, as after a copy or an import, so the newest matches by both orders are kept. To delete more, narrow --where and omit --keep-newest.`,
   notRestorable: (nodes, paths) =>
-    `the archive cannot fully restore ${nodes}: ${paths}. Digest hashes are hidden without ADMIN permission, so an undo needs --accept-acl, and other digest users then lose their access. Ephemeral and unreadable znodes are not restored.`,
+    `the archive cannot fully restore ${nodes}: ${paths}. An undo does not restore ephemeral znodes, or digest hashes that are hidden without ADMIN permission.`,
 };
 
 export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarning[] {
@@ -90,20 +90,8 @@ export function formatCliJobWarning(warning: JobWarning, isUndo = false): string
   return `warning: ${WARNING_FORMATTERS[kind]?.(formatNodeCount(count), formatWarningPaths(warning))}${advice[kind] ?? ''}`;
 }
 
-/** Returns the warning about the previewed deletions that an archive could not fully restore. */
-const listRestoreWarnings = ({ warnings = [] }: JobResult): string[] =>
-  warnings
-    .filter(({ kind }) => kind === 'notUndoable')
-    .map((warning) => formatCliJobWarning({ ...warning, kind: 'notRestorable' }));
-
 /** Returns the notices about a job's output. The secrets of a job that is not an export are in its archive. */
-export function listCautions({ task, settings }: TransferCommand, result: JobResult, hasArchive: boolean): string[] {
-  // A dry run lacks the automatic archive, so its job has not warned about that.
-  const lacksArchive =
-    settings.dryRun &&
-    (task.verb === 'import' || task.verb === 'copy') &&
-    task.archive === undefined &&
-    !settings.noArchive;
+export function listCautions({ task }: TransferCommand, result: JobResult, hasArchive: boolean): string[] {
   const cautions = (result.cautions ?? []).map(getJobWarningMessageParams).flatMap(({ key, paths }) => {
     if (key === 'sequence' || task.verb === 'export')
       return fillTemplate(ENGLISH_JOB_WARNING_MESSAGES[`caution.${key}`], { paths });
@@ -112,7 +100,7 @@ export function listCautions({ task, settings }: TransferCommand, result: JobRes
   });
   const heap = describeWriteHeap(result.serverHeapBytes);
   if (heap !== null) cautions.push(`warning: ${toEnglish(heap)}`);
-  return [...(lacksArchive ? listRestoreWarnings(result) : []), ...cautions];
+  return cautions;
 }
 
 export interface JobWarningPrinter {
@@ -165,8 +153,16 @@ export function listMassDeletionWarnings({ task, settings, undoes }: TransferCom
   ];
 }
 
-export function listSkippedAclHints({ progress: { leftOut } }: JobResult): string[] {
+export function listSkippedAclHints(
+  { task, settings }: TransferCommand,
+  { progress: { leftOut } }: JobResult,
+): string[] {
+  const mayDeleteUnread = task.verb === 'delete' && task.where === undefined && !settings.noArchive;
   const hints = {
+    aclHidden: 'whose hidden ACL cannot be saved for an undo. Add credentials with ADMIN, or use --no-archive',
+    ...(mayDeleteUnread && {
+      unreadable: 'that cannot be read. Add credentials, or use --no-archive to delete those without children',
+    }),
     aclNotStated:
       'for which the source has no complete ACL. Create such a znode with the right ACL first, or restrict its ACL, or use --accept-acl to accept an inherited or substitute ACL',
     exposesValue: 'whose private value would get more readers. Check the ACL and the value first, or use --accept-acl',

@@ -31,18 +31,23 @@ import type {
 } from './parsed-command.ts';
 import type { ExportInput, ExportOutput } from '#core/transfer/ports.ts';
 import { createWriteArchiveOutput } from './automatic-archive.ts';
+import { isSavingUndecided } from './saving-choice.ts';
 import { createMatchDeletionSpec } from './filtered-delete.ts';
 import { readNodeKindsFromDataDir } from './node-kinds-from-data-dir.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
 /** Converts the command-line settings to the options that apply to every kind of job. */
-export function toTransferJobOptions({ task, settings, undoes }: TransferCommand): JobOptions {
+export function toTransferJobOptions(command: TransferCommand): JobOptions {
+  const { task, settings, undoes } = command;
   const { dryRun, ephemerals, acl, inheritAcl, rate } = settings;
   return {
     dryRun,
     ephemerals,
     acl,
     nodesPerSecondMax: rate,
+    // A dry run has no automatic archive.
+    ...(dryRun && !settings.noArchive && { isUndoable: true }),
+    ...(isSavingUndecided(command) && { refusesLargeValues: true }),
     refusesUnequalVersions: !dryRun && undoes === undefined && !('yes' in task && task.yes),
     ...(!settings.acceptAcl && { refusesWidening: true }),
     ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),
@@ -108,13 +113,10 @@ export async function prepareTransferJobSpec(
             kind: 'delete',
             at: await openTarget(task.at),
             isLeaf: task.isLeaf,
-            needsUndo: !sides.command.settings.noArchive,
             archive,
           }
         : createMatchDeletionSpec(await openTarget(task.at), task.where, {
             archive: archive ?? null,
-            // A dry run has no automatic archive, and neither has the resumed job of an older release.
-            isUndoable: settings.dryRun ? !settings.noArchive : archive !== undefined,
             dataDirectory: deps.dataDirectory,
           });
     case 'diff':

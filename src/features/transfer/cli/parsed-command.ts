@@ -1,7 +1,6 @@
 /** The types of a parsed transfer command line. At this stage, no connection or file has been opened. */
 
 import type { ExportFormat } from '#core/transfer/api.ts';
-import type { ArchiveBudget } from '#core/transfer/archive/archive-budget.ts';
 import type { ConfigFileChoice } from '#core/model/config-formats.ts';
 import type { CopyOptions, ExclusionOptions, RemovalOptions, TransferOptions } from '#core/transfer/options.ts';
 import type { ExportCompression } from '#core/transfer/ports.ts';
@@ -107,6 +106,7 @@ export interface TransferCommandSettings {
   /** See `WritePlanCheck.acceptsAcls` and `JobOptions.refusesWidening`. */
   readonly acceptAcl?: true;
   readonly noArchive?: true;
+  readonly saveLarge?: true;
   readonly ephemerals: boolean;
   /** The maximum number of znodes per second, or null for no limit. */
   readonly rate: number | null;
@@ -187,8 +187,8 @@ export interface TransferCommand {
   readonly undoes?: UndoneJob;
   /** Set if Zooscope, and not the user, has chosen the task's archive. */
   readonly hasAutomaticArchive?: true;
-  /** Set if that archive is a best effort. */
-  readonly archiveBudget?: ArchiveBudget;
+  /** Set if that archive lacks changes of the interrupted run that the job continues. */
+  readonly hasPartialArchive?: true;
   /** Whether that archive continues an earlier run, whose writes the job's counts may miss. */
   readonly hasEarlierRun?: boolean;
   /**

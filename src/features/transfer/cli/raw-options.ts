@@ -23,6 +23,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly keepNewest?: number;
   /** False if `--no-archive` is given. */
   readonly archive?: string | false;
+  readonly saveLarge?: true;
   readonly acceptAcl?: true;
   readonly includeInUse?: true;
   readonly counters?: true;

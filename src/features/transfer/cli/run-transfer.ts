@@ -12,6 +12,7 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobSpec, TransferJobDeps } from '#core/transfer/api.ts';
+import { throwIfSavingNeedsChoice } from '#core/transfer/cleanup/large-value-readers.ts';
 import { parseDeletionFilter } from '#core/transfer/cleanup/match-filter.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
@@ -39,6 +40,7 @@ import { createJsonTransferReport } from './json-report.ts';
 import { createFolderPrompts, listGitWarnings } from './local-files.ts';
 import { openMoveStartFile } from './move-start.ts';
 import { createTransferProgressLine } from './progress.ts';
+import { chooseSaving, isSavingUndecided, listLargeValueWarnings, withSavedLargeValues } from './saving-choice.ts';
 import { createTextTransferReport, type TransferReport } from './text-report.ts';
 import { openTransferSourceAndTarget, type TransferSourceAndTarget } from './transfer-sides.ts';
 import { createJobIdleTimer } from './idle-timer.ts';
@@ -124,7 +126,7 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
 
 /** Whether a question, or the check after it, has ended a job before its first write. */
 const isRefusal = (error: unknown): error is UsageError =>
-  error instanceof UsageError && (error.code === 'NotConfirmed' || error.code === 'OnlyCopy');
+  error instanceof UsageError && ['NotConfirmed', 'OnlyCopy', 'LargeValues'].includes(error.code);
 
 async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
   await confirmIfDeleting(sides, options.terminal);
@@ -132,6 +134,16 @@ async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions)
   await assertOriginalsExist(sides, options);
 
   warnAboutFormatLimits(options);
+  try {
+    return await runInFolder(sides, options);
+  } catch (error) {
+    if (!isRefusal(error) || error.code !== 'LargeValues') throw error;
+    const command = await chooseSaving(options.command, options.terminal, error);
+    return runInFolder({ ...sides, command }, { ...options, command });
+  }
+}
+
+async function runInFolder(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
   const folder = await openFolderIfResumable(options);
   if (folder === null) await checkArchive(options.command, false);
   if (folder === null) return (await runJob(sides, options, null)).exitCode;
@@ -211,13 +223,14 @@ function printWarningsAndFailure(
   if (!settings.quiet)
     for (const text of [
       ...listMassDeletionWarnings(command, jobResult),
+      ...listLargeValueWarnings(command, jobResult),
       ...listFilterWarnings(command, jobResult),
       ...(task.verb === 'move' ? [] : listCounterWarnings(command, jobResult.counters)),
       ...listGitWarnings(jobResult.localFiles),
     ])
       stderr(`zooscope: warning: ${text}\n`);
   if (!settings.quiet) for (const text of listCautions(command, jobResult, hasArchive)) stderr(`zooscope: ${text}\n`);
-  for (const text of listSkippedAclHints(jobResult)) stderr(`zooscope: ${text}\n`);
+  for (const text of listSkippedAclHints(command, jobResult)) stderr(`zooscope: ${text}\n`);
   for (const text of describeUnprovedResult(task, jobResult)) stderr(`zooscope: ${text}\n`);
   if (jobResult.refusal !== undefined) stderr(`zooscope: ${toSingleLine(jobResult.refusal.message)}\n`);
   if (failure !== null && state === 'stopped')
@@ -267,8 +280,12 @@ async function runJob(
   const preview = await executeJob(sides, { ...options, command: toDryRun(command), listsItems: false }, jobSpec, null);
   const { result } = preview;
   if (result?.state !== 'done' || result.zxidBefore === null || result.progress.counts.remove === 0) return preview;
+  if (command.hasAutomaticArchive && isSavingUndecided(command)) throwIfSavingNeedsChoice(result.largeValueBytes ?? 0);
   await confirmFilteredDeletion(terminal, task.at, result.progress.counts.remove);
-  return executeJob(sides, options, { ...jobSpec, baseline: { atMs, zxid: result.zxidBefore } }, folder);
+
+  // The job deletes only what the preview has seen, so it need not look for large values again.
+  const decided = { ...options, command: withSavedLargeValues(command) };
+  return executeJob(sides, decided, { ...jobSpec, baseline: { atMs, zxid: result.zxidBefore } }, folder);
 }
 
 const toDryRun = (command: TransferCommand): TransferCommand => ({
@@ -331,7 +348,6 @@ async function executeJob(
     tools: nodeJsTransferPlatformUtils,
     log: folder?.log ?? null,
     before: null,
-    archiveBudget: command.archiveBudget,
     moveStart,
     ...createFolderPrompts(command, options.terminal, progressDisplay.hideDuring),
     planCheck: createPlanCheck(planOptions, warnings, progressDisplay.hideDuring, isResuming, unencoded),

@@ -57,6 +57,7 @@ const SKIP_REASON_LABELS: Readonly<Record<string, string>> = {
   hashHidden: 'with a hidden digest hash',
   age: 'with a descendant that fails the age condition',
   aclNotStated: 'without a safe ACL',
+  aclHidden: 'with a hidden ACL',
   writesFailed: 'not deleted because another write failed',
   notExported: 'possibly unreadable during the export',
 };

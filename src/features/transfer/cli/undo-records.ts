@@ -114,7 +114,7 @@ export async function saveUndoRecord(
     bytes: stats?.size,
     modifiedMs: stats?.mtimeMs,
     undoes: command.undoes && { id: command.undoes.id, step: command.undoes.step },
-    ...(command.archiveBudget?.isPartial && { isPartial: true }),
+    ...(command.hasPartialArchive && { isPartial: true }),
     job: basename(jobFolder),
     fingerprint: 'where' in task ? await loadJobFingerprint(jobFolder) : undefined,
     steps: listRecordedSteps(command, result),
@@ -141,8 +141,8 @@ const listRecordedSteps = (command: TransferCommand, result?: JobResult): Record
     network: command.networks?.[step.side === 'FROM' ? 0 : 1],
   }));
 
-function findPartialMoveTarget({ archiveBudget, ...command }: TransferCommand): RecordedStep | undefined {
-  if (command.task.verb !== 'move' || archiveBudget?.isPartial !== true) return undefined;
+function findPartialMoveTarget({ hasPartialArchive, ...command }: TransferCommand): RecordedStep | undefined {
+  if (command.task.verb !== 'move' || !hasPartialArchive) return undefined;
   return listRecordedSteps(command).find(({ side }) => side === 'TO');
 }
 

@@ -9,6 +9,8 @@ import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import { getProductionConfirmation, getWriteUnlock } from '#app/connections/view/stores/connections.ts';
 import JobFilter from '#app/jobs/view/JobFilter.vue';
 import { parseJobRateLimit } from '#app/jobs/view/read-rate.ts';
+import { isSavingDecided, type SavingChoice } from '#app/jobs/view/saving-choice.ts';
+import SavingChoiceField from '#app/jobs/view/SavingChoiceField.vue';
 import { isJobActive, useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useJobOutcomeReporter } from '#app/jobs/view/use-job-outcome-reporter.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
@@ -45,6 +47,8 @@ const { busy, failure, attempt } = useRequest();
 const form = ref<TransferForm>(createTransferForm({ otherId: connectionId, otherPath: path }));
 const previewed = shallowRef<DeletionJobSpec | null>(null);
 const previewId = ref<string>('');
+const saving = ref<SavingChoice>('default');
+const noArchive = computed(() => saving.value === 'noArchive');
 
 const name = computed(() => getZnodeName(path) || '/');
 const spec = computed((): DeletionJobSpec | null =>
@@ -63,7 +67,7 @@ const step = computed(() =>
     : {
         submit: count('jobReview.apply.delete', deletions.value),
         action: remove,
-        disabled: !hasWork.value,
+        disabled: !hasWork.value || !isSavingDecided(saving.value, preview.value?.largeValueBytes),
         unlock: getWriteUnlock(connectionId),
         danger: true,
         width: 860,
@@ -71,8 +75,8 @@ const step = computed(() =>
 );
 
 async function startPreview(): Promise<false> {
-  const requested = spec.value;
-  if (requested === null) return false;
+  if (spec.value === null) return false;
+  const requested = { ...spec.value, ...(noArchive.value && { noArchive: true }) };
   previewed.value = requested;
   await attempt(async () => {
     const { jobId } = await jobs.startReadJob(requested, true);
@@ -103,6 +107,21 @@ function discardPreview(): void {
   if (job !== undefined && isJobActive(job)) void jobs.control(job.jobId, 'cancel').catch(() => undefined);
 }
 
+/** A deletion without an undo skips fewer znodes, so it needs its own preview. */
+function chooseSaving(choice: SavingChoice): void {
+  const needsPreview = noArchive.value !== (choice === 'noArchive');
+  saving.value = choice;
+  if (!needsPreview) return;
+
+  discardPreview();
+  void startPreview();
+}
+
+function returnToForm(): void {
+  saving.value = 'default';
+  discardPreview();
+}
+
 onBeforeUnmount(discardPreview);
 if (filter === undefined) void startPreview();
 </script>
@@ -127,10 +146,16 @@ if (filter === undefined) void startPreview();
     <TransferFormFields v-if="previewed === null" v-model="form" kind="deleteMatches" :path="path" />
     <div v-else class="stack">
       <p class="nothing-yet">{{ t('transfer.preview.title') }}</p>
-      <DeletionPreviewPane v-if="preview" :job="preview" />
+      <SavingChoiceField
+        :model-value="saving"
+        :large-value-bytes="preview?.largeValueBytes"
+        offers-no-archive
+        @update:model-value="chooseSaving"
+      />
+      <DeletionPreviewPane v-if="preview" :job="preview" :no-archive="noArchive" />
     </div>
     <template v-if="previewed !== null && filter !== undefined" #aside>
-      <Button @click="discardPreview">{{ t('jobReview.back') }}</Button>
+      <Button @click="returnToForm">{{ t('jobReview.back') }}</Button>
     </template>
   </FormDialog>
 </template>

@@ -2,7 +2,6 @@
 /** Previews a deletion. It shows the counts, the affected znodes, and the data of the selected znode. */
 import { computed, ref } from 'vue';
 import { isWriteWarningKind } from '#core/model/job-warnings.ts';
-import { estimateUndoBytes } from '#core/model/undo-size.ts';
 import { joinText } from '#app/shared/view/i18n/join-text.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { isJobActive, type TransferAction, type TransferJob } from '#app/jobs/view/stores/jobs.ts';
@@ -16,7 +15,7 @@ import JobWarnings from '#app/jobs/view/JobWarnings.vue';
 import FilterPreviewNotes from '#app/shared/view/components/patterns/FilterPreviewNotes.vue';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 
-const { job } = defineProps<{ job: TransferJob }>();
+const { job, noArchive } = defineProps<{ job: TransferJob; noArchive: boolean }>();
 const { t, count } = useText();
 const filter = ref<TransferAction | null>(null);
 const selectedPath = ref<string | null>(null);
@@ -32,11 +31,10 @@ const hasUndoWarning = computed(
       isWriteWarningKind(kind) ? kind !== 'widensAccess' : kind === 'notRestorable',
     ) === true,
 );
-/** The limit of `hasManyLargeValues`. The job reports only the size of its undo record, so small values count too. */
-const HEAP_WARNING_BYTES = 16_000_000;
-const readsLargeValues = computed(
-  () => (job.undoBytes ?? 0) > estimateUndoBytes(job.counts.remove, HEAP_WARNING_BYTES),
-);
+const undoNote = computed(() => {
+  if (noArchive) return t('transfer.preview.notUndoable');
+  return t(hasUndoWarning.value ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable');
+});
 </script>
 
 <template>
@@ -50,20 +48,14 @@ const readsLargeValues = computed(
       <ErrorNote v-if="job.failure" :failure="job.failure" :title="t('jobReview.failed')" />
       <FilterPreviewNotes v-if="job.filterPreview" :preview="job.filterPreview" source="deletion" />
       <JobWarnings :warnings="job.warnings" :denials="job.denials" />
-      <p v-if="readsLargeValues" class="text-warning selectable">{{ t('transfer.preview.readsLargeValues') }}</p>
-      <HistorySpaceWarning :bytes="job.undoBytes ?? 0" />
+      <HistorySpaceWarning v-if="!noArchive" :bytes="job.undoBytes ?? 0" />
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
       <p v-if="changeCount === 0 && skippedCount === 0 && !job.failure" class="nothing">
         {{ t('transfer.preview.nothing') }}
       </p>
       <template v-else-if="changeCount + skippedCount > 0 || filter !== null">
-        <p v-if="!job.failure" class="text-note">
-          {{
-            joinText(
-              t('transfer.preview.takesNow'),
-              t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable'),
-            )
-          }}
+        <p v-if="!job.failure" :class="noArchive ? 'text-warning' : 'text-note'">
+          {{ joinText(t('transfer.preview.takesNow'), undoNote) }}
         </p>
         <div class="panes" :class="{ split: selectedPath !== null }" :style="{ '--rows': changeCount + skippedCount }">
           <JobItemList

@@ -43,7 +43,6 @@ const createSpec = (
   zoneMinutes: 0,
   baseline: null,
   archive: null,
-  isUndoable: false,
   createUsageInspector: (endpoint) => createZnodeUsageInspector(endpoint, undefined),
   ...options,
 });
@@ -219,6 +218,7 @@ describe('warnings', () => {
       7,
       { kind: 'counterReset', count: 3, paths: ['/t/emptied', '/t/lock', '/t/queue'] },
       { kind: 'heldLock', count: 1, paths: ['/t/lock/lock-0000000000'] },
+      { kind: 'notRestorable', count: 1, paths: ['/t/lock/lock-0000000000'] },
     ]);
   });
 

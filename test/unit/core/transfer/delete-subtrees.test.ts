@@ -36,7 +36,6 @@ const createSpec = (ensemble: FakeTransferEnsemble, options: Partial<MatchDeleti
   zoneMinutes: 0,
   baseline: null,
   archive: null,
-  isUndoable: false,
   createUsageInspector: (endpoint) => createZnodeUsageInspector(endpoint, undefined),
   ...options,
 });

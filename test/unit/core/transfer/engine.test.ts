@@ -520,7 +520,7 @@ describe('delete', () => {
   });
 
   test.each([false, true])(
-    'removes an unreadable znode unless it has children (exists needs READ: %s)',
+    'without an undo removes an unreadable znode unless it has children (exists needs READ: %s)',
     async (existsNeedsRead) => {
       const ensemble = createEmptyEnsemble();
       ensemble.existsNeedsRead = existsNeedsRead;
@@ -528,16 +528,14 @@ describe('delete', () => {
       ensemble.put('/a/closed', 'x', ALL_ALICE);
       ensemble.put('/a/full', 'x', ALL_ALICE);
       ensemble.put('/a/full/below', 'y');
-      const { items, images } = await runTransferJob(
+      const { items } = await runTransferJob(
         { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a') },
         { ephemerals: true },
+        { before: null },
       );
       expect([...ensemble.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
-      expect(listJobOutcomesForPath(items, 'closed')).toEqual(['remove unreadable']);
+      expect(listJobOutcomesForPath(items, 'closed')).toEqual([existsNeedsRead ? 'remove unreadable' : 'remove']);
       expect(listJobOutcomesForPath(items, 'full')).toEqual(['leave hasChildren']);
-      // The job could not read this znode. Its undo record must say so, and must not look like the record of an empty
-      // znode.
-      expect(images.find(({ path }) => path === '/a/closed')).toMatchObject({ after: 'unreadable', acl: null });
     },
   );
 
@@ -554,6 +552,7 @@ describe('delete', () => {
     const named = await runTransferJob(
       { kind: 'delete', at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a/closed') },
       { acl: false },
+      { before: null },
     );
     expect(listJobOutcomesForPath(named.items, '')).toEqual(['remove unreadable']);
     expect(ensemble.nodes.has('/a/closed')).toBe(false);
@@ -564,10 +563,8 @@ describe('delete', () => {
     ensemble.existsNeedsRead = true;
     ensemble.put('/a', 'v', [{ perms: 16, id: { scheme: 'world', id: 'anyone' } }]);
     ensemble.after = (operation) => void (operation === 'getACL' && ensemble.set('/a', null));
-    const { items } = await runTransferJob({
-      kind: 'delete',
-      at: createLiveEnsembleSubtreeRef(ensemble.source(), '/a'),
-    });
+    const at = createLiveEnsembleSubtreeRef(ensemble.source(), '/a');
+    const { items } = await runTransferJob({ kind: 'delete', at }, {}, { before: null });
     expect(listJobOutcomesForPath(items, '')).toEqual(['leave changed']);
   });
 });

@@ -102,7 +102,7 @@ test('a stored filtered deletion resumes with the deletions that its last checkp
   ensemble.remove('/t/job-1');
   const at = createLiveEnsembleSubtreeRef(ensemble.source({ name: 'orders' }), work.path);
   const log = new MemoryAppendLog(readFixture('engine.log', 'ef49ec13').split('\n'));
-  const { end, images } = await runTransferJob({ ...work, at, archive: null, isUndoable: true }, {}, { log });
+  const { end, images } = await runTransferJob({ ...work, at, archive: null }, {}, { log });
   expect([end.progress.counts.remove, images.map(({ path }) => path)]).toEqual([2, ['/t/job-2']]);
   expect([...ensemble.dump('/t').keys()]).toEqual(['', 'job-3']);
 });

@@ -65,13 +65,34 @@ test('an archive without deletions never displaces an older and larger one with 
   ]);
 });
 
-test.each(['.jsonl.gz', '.writes.jsonl.gz'])('a best-effort archive never displaces an older %s', async (suffix) => {
-  const entries = [addEntry(48, 900, suffix), addEntry(2, 200, '.best-effort.jsonl.gz')];
-  expect(await saveAndCheck(...entries, addEntry(3, 20, '.best-effort.jsonl.gz'))).toEqual([true, false, true]);
+test.each(['.jsonl.gz', '.writes.jsonl.gz'])('the archive of a subtree never displaces an older %s', async (suffix) => {
+  const entries = [
+    addEntry(48, 1_010, suffix),
+    addEntry(2, 15, '.subtree.jsonl.gz'),
+    addEntry(2, 200, '.best-effort.jsonl.gz'),
+  ];
+  expect(await saveAndCheck(...entries, addEntry(3, 2, '.subtree.jsonl.gz'))).toEqual([true, false, false, true]);
+});
+
+test('a large archive of a subtree displaces no other entry, and none displaces it', async () => {
+  const older = [
+    addEntry(700, 1_000, '.jsonl.gz'),
+    addEntry(700, 10, '.subtree.jsonl.gz'),
+    addEntry(700, 10, '.best-effort.jsonl.gz'),
+  ];
+  expect(await saveAndCheck(...older, addEntry(2, 20, '.subtree.jsonl.gz'))).toEqual([true, true, true, true]);
+});
+
+test('large archives share their own limit, which spares the newest, the recent and the unfinished ones', async () => {
+  const add = (hours: number, mebibytes: number, part = '') => addEntry(hours, mebibytes, `.subtree.jsonl.gz${part}`);
+  expect(await saveAndCheck(add(48, 5_000), add(31 * 24, 20))).toEqual([true, false]);
+
+  const entries = [add(0.1, 5_000), add(0.2, 5_000), add(2, 3_000), add(3, 3_000), add(4, 5_000, '.part'), add(5, 20)];
+  expect(await saveAndCheck(...entries)).toEqual([true, true, true, false, true, true]);
 });
 
 test.each([
-  ['.best-effort.jsonl.gz', [true, true, false, false]],
+  ['.subtree.jsonl.gz', [true, true, false, false]],
   ['.writes.jsonl.gz', [true, false, false, false]],
   ['.jsonl.gz', [false, false, false, false]],
 ])('a new %s deletes only expired entries and oversized ones that are no more important', async (suffix, expected) => {

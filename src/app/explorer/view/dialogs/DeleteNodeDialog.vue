@@ -36,6 +36,8 @@ import DeletePlanSummary from './DeletePlanSummary.vue';
 import DeleteReport from './DeleteReport.vue';
 import { znodeViewBannerSlot } from '#app/znodes/view/extensions.ts';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import { isSavingDecided, type SavingChoice } from '#app/jobs/view/saving-choice.ts';
+import SavingChoiceField from '#app/jobs/view/SavingChoiceField.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
@@ -90,6 +92,8 @@ const jobId = ref<string>('');
  * results, because the search matched only those znodes.
  */
 const withDescendants = ref<boolean>(found === undefined);
+const saving = ref<SavingChoice>('default');
+const noArchive = computed(() => saving.value === 'noArchive');
 let deletionController = new AbortController();
 
 const name = computed(() => getZnodeName(breaks?.lock ?? path) || '/');
@@ -108,8 +112,8 @@ const offersDescendants = computed(
 const progress = computed(() => jobs.progress.get(jobId.value) ?? null);
 const hasPlan = computed(() => phase.value === 'ready' && preview.value?.truncated === false);
 const isRestorableLeaf = computed(() => {
-  const { nodes, ephemerals, unseen, unrecorded, maskedAcls, undeletable } = preview.value ?? {};
-  return nodes === 1 && ![ephemerals, unseen, unrecorded, maskedAcls, undeletable, breaks].some(Boolean);
+  const { nodes, ephemerals, unsavable, undeletable } = preview.value ?? {};
+  return nodes === 1 && ![ephemerals, unsavable, undeletable, noArchive.value, breaks].some(Boolean);
 });
 const unlock = computed(() => (hasPlan.value ? getWriteUnlock(connectionId) : undefined));
 const deleteLabel = computed(() => count('node.delete.confirm', preview.value?.nodes ?? 0));
@@ -118,8 +122,9 @@ const confirmation = computed(() =>
   hasPlan.value && !isRestorableLeaf.value ? getProductionConfirmation(connectionId, name.value) : undefined,
 );
 const { typedName, isConfirmed } = useTypedConfirmation(() => confirmation.value);
+const isDecided = computed(() => isSavingDecided(saving.value, preview.value?.largeValueBytes));
 const canDelete = computed(
-  () => hasPlan.value && preview.value?.nodes !== 0 && access.value.canSubmit && isConfirmed.value,
+  () => hasPlan.value && isDecided.value && preview.value?.nodes !== 0 && access.value.canSubmit && isConfirmed.value,
 );
 const percent = computed(() => {
   const total = progress.value?.total ?? preview.value?.nodes ?? 0;
@@ -147,7 +152,7 @@ function countNodes(): void {
   deleteFailure.value = null;
   report.value = null;
   jobId.value = jobs.newJobId();
-  const request = { connectionId, path, ...buildSelectionRequest() };
+  const request = { connectionId, path, ...buildSelectionRequest(), ...(noArchive.value && { noArchive: true }) };
   void counting.load((signal) => jobs.previewDelete(request, jobId.value, signal));
 }
 
@@ -163,8 +168,7 @@ async function remove(): Promise<void> {
     if (access.value.readOnly) await getWriteUnlock(connectionId)?.run();
     const outcome = await jobs.remove(connectionId, path, plan.token, jobId.value, deletionController.signal);
     report.value = outcome;
-    const irreversible = plan.ephemerals + (plan.unrecorded ?? 0) + (plan.maskedAcls ?? 0);
-    const undoable = outcome.deleted > 0 && plan.nodes > irreversible;
+    const undoable = outcome.deleted > 0 && plan.noArchive !== true && plan.nodes > plan.ephemerals;
     const undo = undoable ? undoAction(connectionId, path) : undefined;
     if (outcome.left.length === 0 && !outcome.cancelled && !outcome.stopped) {
       const message =
@@ -203,7 +207,7 @@ function close(): void {
   if (phase.value !== 'deleting') emit('close');
 }
 
-watch(withDescendants, countNodes, { immediate: true });
+watch([withDescendants, noArchive], countNodes, { immediate: true });
 </script>
 
 <template>
@@ -242,6 +246,14 @@ watch(withDescendants, countNodes, { immediate: true });
       <DeletePlanSummary v-else :preview="preview" />
       <FilterPreviewNotes v-if="found?.filterPreview" class="filter" :preview="found.filterPreview" source="search" />
     </template>
+    <SavingChoiceField
+      v-if="phase !== 'done' && !preview?.truncated"
+      v-model="saving"
+      class="saving"
+      :large-value-bytes="preview?.largeValueBytes"
+      :offers-no-archive="preview?.unsavable !== undefined"
+      :disabled="phase === 'deleting'"
+    />
     <div v-if="phase === 'deleting'" class="busy" role="status">
       <div
         class="bar"
@@ -294,7 +306,8 @@ watch(withDescendants, countNodes, { immediate: true });
   margin-bottom: var(--s-3);
 }
 
-.filter {
+.filter,
+.saving {
   margin-top: var(--s-3);
 }
 

@@ -27,14 +27,13 @@ const summary = computed(() => {
 });
 
 const warnings = computed(() => {
-  const { ephemerals, unseen, undeletable, unrecorded = 0, maskedAcls = 0, nodes, selection } = preview;
+  const { ephemerals, unseen, undeletable, unsavable = 0, selection } = preview;
   const { changed = [], blocked = [], missing = 0, unselected = 0, unselectedSample = [] } = selection ?? {};
   return [
     unselected > 0 && count('selection.delete.unselected', unselected, formatExamples(unselectedSample, unselected)),
     ephemerals > 0 && count('node.delete.ephemerals', ephemerals),
     unseen > 0 && count('node.delete.unseen', unseen),
-    unrecorded > 0 && nodes > 1 && count('selection.delete.unrecorded', unrecorded),
-    maskedAcls > 0 && count('selection.delete.maskedAcls', maskedAcls),
+    unsavable > 0 && count('node.delete.unsavable', unsavable),
     blocked.length > 0 && count('selection.delete.blocked', blocked.length, formatExamples(blocked)),
     changed.length > 0 && count('selection.delete.changed', changed.length, formatExamples(changed)),
     missing > 0 && count('selection.delete.missing', missing),
@@ -43,22 +42,20 @@ const warnings = computed(() => {
 });
 
 const undoNote = computed(() => {
-  const { nodes, ephemerals, unseen, unrecorded = 0, maskedAcls = 0 } = preview;
-  if (ephemerals + unseen + unrecorded + maskedAcls === 0) return t('node.delete.undoable');
-  if (ephemerals === nodes) return t('node.delete.forGood');
-  if (ephemerals + unrecorded + maskedAcls < nodes) return t('node.delete.noUndo');
-  return t(nodes === 1 && unrecorded === 1 ? 'node.delete.notKept' : 'selection.delete.irreversible');
+  const { nodes, ephemerals, noArchive } = preview;
+  if (noArchive) return t('selection.delete.irreversible');
+  if (ephemerals === 0) return t('node.delete.undoable');
+  return t(ephemerals === nodes ? 'node.delete.forGood' : 'node.delete.noUndo');
 });
 </script>
 
 <template>
   <p class="what">{{ summary }}</p>
   <p v-for="text in warnings" :key="text" class="warn selectable">{{ text }}</p>
-  <p v-if="preview.hasManyLargeValues" class="warn selectable">{{ t('node.delete.readsLargeValues') }}</p>
-  <HistorySpaceWarning :bytes="estimateUndoBytes(preview.nodes, preview.bytes)" />
+  <HistorySpaceWarning v-if="!preview.noArchive" :bytes="estimateUndoBytes(preview.nodes, preview.bytes)" />
   <template v-if="preview.nodes > 0">
     <DeletePlanSample v-if="preview.nodes > 1 || preview.sample[0]?.path !== preview.path" :preview="preview" />
-    <p class="text-note">{{ undoNote }}</p>
+    <p :class="preview.noArchive ? 'warn' : 'text-note'">{{ undoNote }}</p>
   </template>
 </template>
 

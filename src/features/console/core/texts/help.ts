@@ -42,7 +42,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.undo':
     'Undoes the last change made in this console, or the operation with the given ID.\n  --list [PATH]     list the operations and their IDs\n  --overwrite       also overwrite changes that were made after the operation\n  --partial         undo as much of a transaction as possible\n  --accept-acl      also restore a private value whose znode has more readers now\n  --confirm-target  undo here, although the operation ran on other servers',
   'help.deleteall':
-    'Shows a preview, then deletes subtrees recursively.\n  --name  delete only the children that match a pattern, as in: deleteall --name test-* /app\n  -b      ignored (accepted for compatibility with zkCli)',
+    'Shows a preview, then deletes subtrees recursively.\n  --name  delete only the children that match a pattern, as in: deleteall --name test-* /app\n  --save-large  save large values too, although reading them can end a server whose heap is almost full\n  --no-archive  save nothing for an undo, and also delete the znodes that cannot be saved\n  -b      ignored (accepted for compatibility with zkCli)',
   'help.cp':
     "Copies a znode from src to dst. Each can be a path, zk://HOSTS/path, json://EXPORT_FILE, or file://FILE for the data of one znode.\n  -r  copy recursively\n  -f  overwrite existing znodes\n  --accept-acl  write ACLs that give more clients access\n  --inherit-acl  keep the ACLs of dst, and give new znodes their parent's ACL\n  --skip-ignored, --no-skip-ignored  skip or upload the files of a folder that git ignores",
   'help.mirror':

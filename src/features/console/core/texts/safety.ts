@@ -102,8 +102,10 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'Undo cannot restore {paths} ({nodes} in total), because this session lacks permission to read them completely.',
   'warning.undoLimit':
     'The job is too large to be recorded completely, so undo cannot delete the newly created znodes {paths} ({nodes} in total).',
-  deleteNotUndoable:
-    'Warning: undo cannot restore {nodes} {nodes|znode|znodes}, starting with {path}, because this session cannot read the full ACL.',
+  deleteHiddenAcl:
+    'Nothing was deleted, because the ACL of {path} has hidden digest hashes, so an undo could not restore it. Add credentials with ADMIN permission, or add --no-archive.',
+  deleteUnreadable: 'An unreadable znode cannot be saved. To delete without an undo, add --no-archive.',
+  deleteUnsaved: 'Warning: nothing is saved, so this deletion cannot be undone.',
   deleteUnconfirmed: "The server's reply was lost, so {path} may or may not have been deleted.",
   countersNotKept:
     'The sequence counters of {paths} are not kept, so new sequential znodes there can repeat earlier numbers. A move or an undo keeps counters only on the znodes that it creates, within 10,000 steps, and where ACLs and quotas allow it. The undo of a deletion skips znodes without sequential children.',
@@ -121,7 +123,11 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   moveLosesMode: 'Container and TTL znodes become persistent, because the server does not reveal their create mode.',
   jobWarning: 'Warning: {problem}',
   deleteReadsLargeValues:
-    'Warning: each value is read first, so that you can undo this. A server whose heap is almost full may not survive that. "zooscope delete --recursive --no-archive" reads no values, but cannot be undone.',
+    'Warning: saving for an undo reads {bytes} bytes of large values. A server whose heap is almost full may not survive that.',
+  askSaving: 'Type "save" to save them, or "delete" to delete without an undo:',
+  savingUndecided:
+    'Nothing was deleted. Add --save-large to save the values, or --no-archive to delete without an undo.',
+  savingConflict: '--save-large cannot be used with --no-archive.',
   deleteEphemerals: 'Warning: undo cannot restore {ephemerals} {ephemerals|ephemeral znode|ephemeral znodes}.',
   createsNotRecorded:
     'Only the first {count} create commands of a script are recorded for undo. Later create commands cannot be undone after the script ends.',

@@ -47,7 +47,7 @@ import {
 } from '../writing/subtree-jobs.ts';
 import { printUndoHint } from '../writing/undo-stack.ts';
 import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
-import { hasManyLargeValues } from '#core/transfer/cleanup/large-value-gate.ts';
+import { chooseSaving } from '../writing/saving-choice.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
 /**
@@ -102,25 +102,18 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
       checkAcls: true,
     },
   );
-  const {
-    planned,
-    truncated,
-    unreadable: [unread],
-  } = walk;
+  const { planned, truncated } = walk;
   if (truncated) throw createCommandError('tooManyToDelete', { most: MAX_ZNODES_PER_DELETION });
-  // Refuse to delete an unreadable znode, because undo could not restore it.
-  if (unread !== undefined) throw new KeeperError(ErrorCode.NoAuth, unread);
+  const noArchive = await chooseSaving(call, walk);
 
   const bytes = planned.reduce((sum, { dataLength }) => sum + dataLength, 0);
   const ephemerals = planned.filter(({ ephemeral }) => ephemeral).length;
-  const masked = planned.filter(({ aclMasked }) => aclMasked === true);
-  if (masked[0] !== undefined) call.warn('deleteNotUndoable', { nodes: masked.length, path: masked[0].path });
-  if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
-  if (hasManyLargeValues(planned)) call.warn('deleteReadsLargeValues');
+  if (ephemerals > 0 && call.scope.flags.yes && !noArchive) call.warn('deleteEphemerals', { ephemerals });
+  if (noArchive) call.warn('deleteUnsaved');
 
   await confirmWrite(call, {
     riskLevel: 'many',
-    record: { bytes: estimateUndoBytes(planned.length, bytes) },
+    ...(!noArchive && { record: { bytes: estimateUndoBytes(planned.length, bytes) } }),
     name: getZnodeName(path) || '/',
     what: call.text(ephemerals > 0 ? 'willDeleteEphemerals' : 'willDeleteMany', {
       nodes: planned.length,
@@ -141,8 +134,9 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
     call,
     { kind: 'delete', path, ...(roots.length > 1 ? { below: true } : {}) },
     planned,
+    noArchive,
   );
-  if (planned.some(({ aclMasked, ephemeral }) => aclMasked !== true && !ephemeral)) printUndoHint(call);
+  if (!noArchive && ephemerals < planned.length) printUndoHint(call);
   check();
 }
 
@@ -340,7 +334,12 @@ const ACL_FLAGS = '[--accept-acl] [--inherit-acl]';
 const COPY_FLAGS = `${ACL_FLAGS} ${COUNTER_FLAGS} [--skip-ignored] [--no-skip-ignored] [--no-consistent]`;
 
 export const subtreeCommands: ConsoleCommandGroup = {
-  deleteall: { usage: '[-b batch] [--name glob] path...', aliases: ['rmr'], needs: 'write', run: deleteAll },
+  deleteall: {
+    usage: '[-b batch] [--name glob] [--save-large] [--no-archive] path...',
+    aliases: ['rmr'],
+    needs: 'write',
+    run: deleteAll,
+  },
   cp: {
     usage: `[-r] [-R] [-f] ${COPY_FLAGS} src dst`,
     older: 'recursive overwrite asynchronous verbose max_items',

@@ -179,7 +179,7 @@ async function loadJobFactory({ host }: CommandInvocation, options: Partial<JobO
   return (spec: JobSpec, dryRun: boolean, deps: ConsoleJobDeps, before: UndoBeforeImageStore | null) =>
     createTransferJob(
       spec,
-      { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, nodesPerSecondMax: null, ...options },
+      { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, isUndoable: true, nodesPerSecondMax: null, ...options },
       { ...deps, log: null, before },
     );
 }
@@ -410,11 +410,12 @@ export async function deleteAndReportNodes(
   call: CommandInvocation,
   label: ChangeLabel,
   planned: readonly NodeToDelete[],
+  noArchive = false,
 ): Promise<DeletionResult> {
   const { signal } = call;
   const { outcome, operationId } = await call.host.writer.delete(
     toConsoleWriteSession(call.session),
-    { label, nodes: planned },
+    { label, nodes: planned, noArchive },
     { signal, onProgress: (done) => call.reportProgress(done), onDeleted: (path) => void call.state.seen.delete(path) },
   );
 

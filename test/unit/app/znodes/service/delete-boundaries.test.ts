@@ -12,7 +12,7 @@ const VERSIONS = { czxid: 1n, version: 0, aversion: 0 };
 function plan(selected: string[], seen: Partial<typeof VERSIONS> = {}) {
   const planned = ['/a', '/a/b', '/a/c'].map((path) => ({ path, ...VERSIONS, ephemeral: false, dataLength: 0 }));
   const scan = { planned, found: 3, unreadable: [], closed: [], truncated: false };
-  return planDeletion(scan, { paths: new Set(selected), expected: [{ path: '/a', ...VERSIONS, ...seen }] }, true);
+  return planDeletion(scan, { paths: new Set(selected), expected: [{ path: '/a', ...VERSIONS, ...seen }] }, true, true);
 }
 
 test.each([

@@ -94,11 +94,11 @@ describe('deleting search results', () => {
 });
 
 describe('deletions and History', () => {
-  test('the preview counts the znodes that undo cannot restore', async () => {
+  test('the preview skips the znodes that cannot be saved, and their ancestors', async () => {
     const { h, preview } = await setUp(['/jobs/open']);
     h.ensemble.put('/jobs/unreadable', 'x', BOB_ONLY);
     h.ensemble.put('/jobs/masked', 'x', READ_ONLY);
-    expect(await preview()).toMatchObject({ nodes: 4, unrecorded: 1, maskedAcls: 1 });
+    expect(await preview()).toMatchObject({ nodes: 1, unsavable: 2 });
   });
 
   test('a znode that becomes unreadable after the preview is not deleted', async () => {

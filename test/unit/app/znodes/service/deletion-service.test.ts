@@ -15,6 +15,8 @@ async function setUpSubtree(h: ServiceHarness): Promise<string> {
 
 const preview = (h: ServiceHarness, connectionId: string, path = '/t', limit = 1_000) =>
   h.call('node.deletePreview', { connectionId, path, limit, jobId: 'look' });
+const previewUnsaved = (h: ServiceHarness, connectionId: string) =>
+  h.call('node.deletePreview', { connectionId, path: '/t', limit: 1_000, jobId: 'look', noArchive: true });
 const run = (h: ServiceHarness, connectionId: string, token: string, path = '/t') =>
   h.call('node.delete', { connectionId, path, token, jobId: 'delete' });
 const remainingPaths = (h: ServiceHarness): string[] =>
@@ -75,7 +77,7 @@ describe('the delete preview', () => {
     const h = createServiceHarness();
     const connectionId = await setUpSubtree(h);
     h.ensemble.put('/t/locked', 'x', inaccessibleAcl);
-    expect(await preview(h, connectionId)).toMatchObject({
+    expect(await previewUnsaved(h, connectionId)).toMatchObject({
       nodes: 8,
       unreadable: ['/t/locked'],
       undeletable: 0,
@@ -83,14 +85,14 @@ describe('the delete preview', () => {
     });
     // The children of an unreadable znode cannot be listed, so that znode and its ancestors will not be deleted.
     h.ensemble.put('/t/locked/below');
-    expect(await preview(h, connectionId)).toMatchObject({
+    expect(await previewUnsaved(h, connectionId)).toMatchObject({
       nodes: 6,
       unreadable: ['/t/locked'],
       undeletable: 2,
       unseen: 0,
     });
     h.ensemble.existsNeedsRead = true;
-    expect(await preview(h, connectionId)).toMatchObject({
+    expect(await previewUnsaved(h, connectionId)).toMatchObject({
       nodes: 8,
       unreadable: ['/t/locked'],
       undeletable: 0,
@@ -102,7 +104,7 @@ describe('the delete preview', () => {
     const h = createServiceHarness();
     const connectionId = await setUpSubtree(h);
     h.ensemble.put('/t/a/admin', 'x', [{ perms: Perms.ADMIN, id: { scheme: 'world', id: 'anyone' } }]);
-    expect(await preview(h, connectionId)).toMatchObject({ unreadable: ['/t/a/admin'], unrecorded: 1 });
+    expect(await preview(h, connectionId)).toMatchObject({ unreadable: ['/t/a/admin'], unsavable: 1 });
   });
 
   test("can be cancelled, and rejects ZooKeeper's system znodes", async () => {
@@ -223,7 +225,7 @@ describe('a deletion', () => {
   });
 
   test.each([false, true])(
-    'removes an unreadable znode unless it has children (exists needs READ: %s)',
+    'without an undo removes an unreadable znode unless it has children (exists needs READ: %s)',
     async (existsNeedsRead) => {
       const h = createServiceHarness();
       h.ensemble.existsNeedsRead = existsNeedsRead;
@@ -231,7 +233,7 @@ describe('a deletion', () => {
       h.ensemble.put('/t/b/locked', 'x', inaccessibleAcl);
       h.ensemble.put('/t/a/full', 'x', inaccessibleAcl);
       h.ensemble.put('/t/a/full/below');
-      const { token } = await preview(h, connectionId);
+      const { token } = await previewUnsaved(h, connectionId);
       const outcome = await run(h, connectionId, token);
       expect(remainingPaths(h)).toEqual(['/t', '/t/a', '/t/a/full', '/t/a/full/below']);
       expect(outcome.left.map(({ path, failure }) => `${path} ${failure.code}`).sort()).toEqual([
@@ -247,12 +249,22 @@ describe('a deletion', () => {
     const connectionId = await setUpSubtree(h);
     h.ensemble.put('/t/locked', 'x', inaccessibleAcl);
     await h.client.setACL('/t/c', OPEN_ACL, -1);
-    const { token } = await preview(h, connectionId);
+    const { token } = await previewUnsaved(h, connectionId);
     h.ensemble.remove('/t/locked');
     h.ensemble.put('/t/locked', 'theirs', inaccessibleAcl);
     await h.client.setACL('/t/c', OPEN_ACL, -1);
     await run(h, connectionId, token);
     expect(remainingPaths(h)).toEqual(['/t', '/t/c', '/t/locked']);
+  });
+
+  test('without an undo reads no value and records nothing', async () => {
+    const h = createServiceHarness();
+    const connectionId = await setUpSubtree(h);
+    h.ensemble.put('/t/large', 'x'.repeat(900_000));
+    const { token, largeValueBytes } = await previewUnsaved(h, connectionId);
+
+    expect(await run(h, connectionId, token)).toMatchObject({ deleted: 8, left: [] });
+    expect([largeValueBytes, h.client.count('getData'), await listJournaled(h)]).toEqual([900_000, 0, []]);
   });
 
   test('deletes nothing and reports the cause if the undo journal cannot be written', async () => {
@@ -330,17 +342,17 @@ describe('a large deletion', () => {
     return { h, countJournaled, start, remove: () => run(h, connectionId, token) };
   }
 
-  test('also batches the reads of znodes whose ACL is masked, and records that undo cannot restore them', async () => {
+  test('skips and reports the znodes whose ACL is masked', async () => {
     const masked = [
       { perms: 31, id: { scheme: 'digest', id: 'app:x' } },
       { perms: 15, id: { scheme: 'world', id: 'anyone' } },
     ];
     const { h, remove } = await previewLargeSubtree(masked);
-    const requests: string[] = [];
-    h.ensemble.before = (operation) => void requests.push(operation);
-    expect(await remove()).toMatchObject({ deleted: 600 });
-    expect(requests).toHaveLength(6);
-    expect((await listJournaled(h)).filter(({ obstacle }) => obstacle === 'aclMasked')).toHaveLength(596);
+
+    const { left } = await remove();
+
+    expect(left.filter(({ failure }) => failure.code === 'NotUndoable')).toHaveLength(596);
+    expect((await listJournaled(h)).filter(({ obstacle }) => obstacle === 'aclMasked')).toEqual([]);
   });
 
   test('takes one read and one write per batch, and saves every znode for undo', async () => {

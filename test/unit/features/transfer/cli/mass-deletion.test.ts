@@ -37,6 +37,7 @@ const range = (count: number, prefix: string): string[] => Array.from({ length: 
 const EXPIRED = '2020-01-01T000000Z-abcdef-4k';
 const MIRROR = ['--policy', 'overwrite', '--remove-extra'];
 const COPY = ['copy', 'a:1', '/s', 'a:1', '/t', ...MIRROR];
+const CREATING_COPY = ['copy', 'a:1', '/s', 'a:1', '/new'];
 
 function useFakeEnsemble(spec: JobSpec): JobSpec {
   const source = ensemble.source();
@@ -222,14 +223,17 @@ function mirrorFolder(...names: string[]): string[] {
   return ['import', folder, 'a:1', '/t', ...MIRROR];
 }
 
-test('without ADMIN, the dry run and the question warn that the archive cannot restore the ACLs', async () => {
+test('without ADMIN, a mirror keeps the znodes whose ACL it cannot save, unless --no-archive is given', async () => {
   const acl = ['digest:app:hash:cdrwa', 'world:anyone:cdrw'].map((entry) => parseAcl(entry) as Acl);
   for (const path of ['/t/a', '/t/b']) ensemble.put(path, path, acl);
   const command = mirrorFolder('config');
-  const warning = 'warning: the archive cannot fully restore 2 znodes: /t/a, /t/b.';
-  expect((await run([...command, '--dry-run'])).err).toContain(warning);
-  expect(await run(command, 'n')).toMatchObject({ code: 2, err: expect.stringContaining(warning) });
-  expect((await run(command)).err.split(warning)).toHaveLength(2);
+  const skipped = { code: 1, err: expect.stringContaining('skipped 2 znodes whose hidden ACL') };
+  expect(await run([...command, '--dry-run'])).toMatchObject(skipped);
+  expect(await run(command)).toMatchObject(skipped);
+  expect(ensemble.dump('/t').has('a')).toBe(true);
+
+  expect((await run([...command, '--no-archive', '--yes'])).code).toBe(0);
+  expect(ensemble.dump('/t').has('a')).toBe(false);
 });
 
 test('the notice about secrets names the archive, and is omitted with --no-archive', async () => {
@@ -353,18 +357,20 @@ test('the archive of a run that has stopped or was resumed stays, although that 
   ]);
 });
 
-posixTest('a job that deletes nothing warns and continues if its archive cannot be created', async () => {
+posixTest('only a job that just creates continues if its archive cannot be created', async () => {
   vi.stubEnv('TMPDIR', home);
   for (const name of ['trash', `zooscope-${process.getuid?.()}`]) writeFileSync(join(home, name), 'not a folder');
-  expect(await run(COPY)).toMatchObject({ code: 2, err: expect.stringContaining('--no-archive') });
-  expect(await run(COPY.slice(0, -1))).toMatchObject({ code: 0, err: expect.stringContaining('without an archive') });
-  expect(ensemble.dump('/t')).toEqual(ensemble.dump('/s'));
+  for (const command of [COPY, COPY.slice(0, -1)])
+    expect(await run(command)).toMatchObject({ code: 2, err: expect.stringContaining('--no-archive') });
+
+  expect(await run(CREATING_COPY)).toMatchObject({ code: 0, err: expect.stringContaining('without an archive') });
+  expect(ensemble.dump('/new')).toEqual(ensemble.dump('/s'));
 });
 
-posixTest('a job that deletes nothing warns and continues if its archive fails during the run', async () => {
+posixTest('a job that only creates warns and continues if its archive fails during the run', async () => {
   ensemble.after = (operation) =>
-    void (operation === 'setData' && rmSync(join(home, 'trash'), { recursive: true, force: true }));
-  const { code, out, err } = await run(COPY.slice(0, -1));
+    void (/^(?:create|multi$)/.test(operation) && rmSync(join(home, 'trash'), { recursive: true, force: true }));
+  const { code, out, err } = await run(CREATING_COPY);
   expect([code, out.includes('undo'), err.includes('without an archive')]).toEqual([0, false, true]);
 });
 

@@ -3,8 +3,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { ConflictPolicy } from '#core/transfer/api.ts';
-import { addArchiveBudget } from '#features/transfer/cli/best-effort-archive.ts';
-import type { TransferCommand } from '#features/transfer/cli/parsed-command.ts';
 import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import {
@@ -31,12 +29,6 @@ test('the undo records of 0e245d9c keep their optional fields', async () => {
     { kind: 'delete', redoneBy: { 0: 'e38c560f' }, wasPartlyUndone: true },
     { kind: 'move', isPartial: true, modifiedMs: 1799035790688.6309, steps: [{ side: 'FROM' }] },
   ]);
-});
-
-test('the archive of a resumed move has ended if its stored gap says so', async () => {
-  const command = { task: { verb: 'move' }, hasEarlierRun: true } as TransferCommand;
-  const { archiveBudget } = await addArchiveBudget(command, SAMPLE, { dataDirectory: SAMPLE, stderr: () => undefined });
-  expect([archiveBudget?.isPartial, archiveBudget?.hasEnded]).toEqual([true, true]);
 });
 
 test('the partial archive of a move restores the 16 children that it holds', async () => {

@@ -248,6 +248,7 @@ export const jobsMessages = {
     unreadable: 'no READ permission',
     notExported: 'it may have been unreadable during the export',
     excluded: 'excluded',
+    aclHidden: 'not deleted, because its hidden ACL cannot be saved',
     writesFailed: 'not deleted, because another write failed',
     notListed: 'not listed in the review, and it needs confirmation',
     vanished: 'deleted by another client',
@@ -275,7 +276,16 @@ export const jobsMessages = {
     duplicateKey: 'another znode has the same key',
     tooBig: 'larger than jute.maxbuffer',
   },
+  saving: {
+    label: 'Choose how to delete',
+    readsLargeValues:
+      'Saving for an undo reads {bytes} of large values. A server whose heap is almost full may not survive that.',
+    saveLarge: 'Save large values',
+    noArchive: 'Delete without undo',
+    noArchiveHint: 'Saves nothing, and also deletes the znodes that cannot be saved.',
+  },
   leftOut: {
+    aclHidden: '{n} with a hidden ACL',
     ephemeral: '{n} ephemeral {n|znode|znodes}',
     system: '{n} system {n|znode|znodes}',
     unreadable: '{n} unreadable {n|znode|znodes}',

@@ -206,6 +206,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     unreadable: '没有 READ 权限',
     notExported: '导出时可能无法读取',
     excluded: '已排除',
+    aclHidden: 'ACL 被隐藏而无法保存，因此未删除',
     writesFailed: '其他写入失败，因此未删除',
     notListed: '未在检查列表中列出，且需要确认',
     vanished: '已被其他客户端删除',
@@ -233,7 +234,15 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     noName: 'zkui 格式无法保存根节点',
     tooBig: '超过 jute.maxbuffer',
   },
+  saving: {
+    label: '请选择删除方式',
+    readsLargeValues: '为了能够撤销，需要读取 {bytes} 的大值。堆内存几乎耗尽的服务器可能因此崩溃。',
+    saveLarge: '保存大值',
+    noArchive: '直接删除，不可撤销',
+    noArchiveHint: '不保存任何数据，并同时删除无法保存的节点。',
+  },
   leftOut: {
+    aclHidden: '{n} 个 ACL 被隐藏的节点',
     ephemeral: '{n} 个临时节点',
     system: '{n} 个系统节点',
     unreadable: '{n} 个无权读取的节点',

@@ -25,7 +25,12 @@ const TARGET_RULES = { connectionId: FORMATTED, path: FORMATTED };
 /** The console's commands copy and compare ACLs, and skip ephemeral znodes. */
 const CONTENT_RULES = { acl: MUST_BE_ON, ephemerals: MUST_BE_OFF };
 
-const DELETE_RULES: FieldRules<JobSpec<'delete'>> = { ...TARGET_RULES, acl: IRRELEVANT, ephemerals: MUST_BE_ON };
+const DELETE_RULES: FieldRules<JobSpec<'delete'>> = {
+  ...TARGET_RULES,
+  acl: IRRELEVANT,
+  ephemerals: MUST_BE_ON,
+  noArchive: MUST_BE_OFF,
+};
 
 /** `setAcl -R` replaces the ACL of every znode in the subtree, including ephemeral znodes. */
 const SET_ACL_RULES: FieldRules<JobSpec<'setAcl'>> = {

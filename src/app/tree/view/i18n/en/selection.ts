@@ -14,9 +14,6 @@ export const selectionMessages = {
     changed:
       '{n} selected {n|znode is|znodes are} skipped because {n|it|they} changed after the search. Run the search again to review {n|it|them}: {paths}',
     missing: '{n} selected {n|znode no longer exists|znodes no longer exist}.',
-    unrecorded: '{n} of these znodes cannot be read, so undo cannot restore {n|it|them}.',
-    maskedAcls:
-      'Undo cannot restore {n} {n|znode|znodes}, because the server hides the digest hashes in {n|its ACL|their ACLs} from sessions without ADMIN permission.',
     irreversible: 'This cannot be undone.',
     alreadyGone: '{n} {n|znode|znodes} had already been deleted by another client.',
     unconfirmed:

@@ -15,8 +15,6 @@ export const selectionMessages: TranslationOf<typeof en> = {
     blocked: '将跳过 {n} 个所选节点，因为它们还有不在删除范围内的后代节点：{paths}',
     changed: '{n} 个所选节点在搜索后发生了变化，将被跳过。请重新搜索以检查这些节点：{paths}',
     missing: '{n} 个所选节点已不存在。',
-    unrecorded: '其中 {n} 个节点无法读取，撤销时无法恢复。',
-    maskedAcls: '有 {n} 个节点在撤销时无法恢复：当前会话没有 ADMIN 权限，服务器隐藏了这些节点 ACL 中的 digest 哈希值。',
     irreversible: '此操作无法撤销。',
     alreadyGone: '{n} 个节点已被其他客户端删除。',
     unconfirmed: '{n} 个节点的删除请求未收到响应，这些节点可能已被删除。请在连接恢复后点击“刷新”。',

@@ -369,10 +369,9 @@ export const nodeMessages = {
     titleLock: 'Force {who} to release {name}?',
     forGood: 'This cannot be undone, because only the owning client can recreate an ephemeral znode.',
     undoable: 'You can undo this deletion.',
-    noUndo: 'You can undo this deletion, but ephemeral znodes and unreadable znodes will not be restored.',
-    readsLargeValues:
-      'Each value is read first, so that you can undo this. A server whose heap is almost full may not survive that. “zooscope delete --recursive --no-archive” reads no values, but cannot be undone.',
-    notKept: 'This cannot be undone, because the znode is unreadable.',
+    noUndo: 'You can undo this deletion, but ephemeral znodes will not be restored.',
+    unsavable:
+      '{n} {n|znode is|znodes are} skipped with {n|its|their} ancestors, because {n|it is|they are} unreadable or {n|has|have} a hidden ACL, and cannot be saved for an undo.',
     confirm: 'Delete {n} {n|znode|znodes}',
     deleting: 'Deleting…',
     progress: '{done} of {total}',

@@ -347,10 +347,8 @@ export const nodeMessages: TranslationOf<typeof en> = {
     titleLock: '强制释放 {who} 持有的锁 {name}？',
     forGood: '此操作无法撤销，因为临时节点只能由所属客户端重新创建。',
     undoable: '此操作可以撤销。',
-    noUndo: '此操作可以撤销，但临时节点和无法读取的节点不能恢复。',
-    readsLargeValues:
-      '为了能够撤销，删除前会读取每个节点的数据。堆内存几乎耗尽的服务器可能因此崩溃。“zooscope delete --recursive --no-archive”不读取数据，但无法撤销。',
-    notKept: '由于无法读取该节点，删除后无法撤销。',
+    noUndo: '此操作可以撤销，但临时节点不能恢复。',
+    unsavable: '有 {n} 个节点无法读取或 ACL 被隐藏，无法为撤销而保存，因此将跳过这些节点及其祖先节点。',
     confirm: '删除 {n} 个节点',
     deleting: '正在删除…',
     progress: '{done} / {total}',

@@ -45,7 +45,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.undo':
       '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销',
     'help.deleteall':
-      '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  -b      无实际作用，仅为兼容 zkCli',
+      '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  --save-large  同时保存大值，但读取它们可能使堆内存几乎耗尽的服务器崩溃\n  --no-archive  不保存撤销所需的数据，并同时删除无法保存的节点\n  -b      无实际作用，仅为兼容 zkCli',
     'help.cp':
       '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件',
     'help.mirror':

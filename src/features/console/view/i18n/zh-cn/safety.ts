@@ -82,7 +82,10 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.temporaryAcl': '{paths} 上可能留有临时 ACL（共 {nodes} 个节点）。再次执行该命令即可替换临时 ACL。',
     'warning.notUndoable': '当前会话无法完整读取 {paths}（共 {nodes} 个节点），撤销时无法恢复。',
     'warning.undoLimit': '任务涉及的节点过多，未能全部记录，因此撤销时无法删除新建的 {paths}（共 {nodes} 个节点）。',
-    deleteNotUndoable: '警告：当前会话无法读取 {nodes} 个节点（例如 {path}）的完整 ACL，撤销时无法恢复这些节点。',
+    deleteHiddenAcl:
+      '未删除任何节点：{path} 的 ACL 中的 digest 哈希值被隐藏，撤销时无法恢复。请添加具有 ADMIN 权限的凭据，或加上 --no-archive。',
+    deleteUnreadable: '无法读取的节点不能保存。如需直接删除且不可撤销，请加上 --no-archive。',
+    deleteUnsaved: '警告：不会保存任何数据，此次删除无法撤销。',
     deleteUnconfirmed: '未收到服务器响应，无法确定 {path} 是否已删除。',
     countersNotKept:
       '{paths} 的顺序计数器不会保留，在其下新建的顺序节点可能重复使用之前的序号。移动和撤销只保留新建节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。撤销删除时，会跳过没有顺序子节点的节点。',
@@ -99,8 +102,10 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '{nodes} 个节点的顺序计数器可能被重置。在 ClickHouse Keeper 上，或没有节点的读取权限时，无法读取计数器。',
     moveLosesMode: '服务器不提供节点类型，因此容器节点和 TTL 节点会变为持久节点。',
     jobWarning: '警告：{problem}',
-    deleteReadsLargeValues:
-      '警告：为了能够撤销，删除前会读取每个节点的数据。堆内存几乎耗尽的服务器可能因此崩溃。"zooscope delete --recursive --no-archive" 不读取数据，但无法撤销。',
+    deleteReadsLargeValues: '警告：为了能够撤销，需要读取 {bytes} 字节的大值。堆内存几乎耗尽的服务器可能因此崩溃。',
+    askSaving: '输入 "save" 保存这些值，或输入 "delete" 直接删除且不可撤销：',
+    savingUndecided: '未删除任何节点。请加上 --save-large 保存这些值，或加上 --no-archive 直接删除且不可撤销。',
+    savingConflict: '--save-large 不能与 --no-archive 同时使用。',
     deleteEphemerals: '警告：撤销时无法恢复 {ephemerals} 个临时节点。',
     createsNotRecorded: '脚本中只有前 {count} 次创建操作会被记录，其余创建操作在脚本结束后无法撤销。',
   },

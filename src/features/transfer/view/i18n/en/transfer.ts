@@ -30,8 +30,7 @@ export const transferMessages = {
     after: 'After',
     takesNow: 'The job is not atomic.',
     undoable: 'You can undo this job in Activity.',
-    readsLargeValues:
-      'Each value is read first, for the undo history. A server whose heap is almost full may not survive that. “zooscope delete --where FILTER --no-archive” skips these reads, but cannot be undone.',
+    notUndoable: 'It cannot be undone.',
     partlyUndoable: 'This job is recorded in Activity, but undo may fail for the znodes listed in the warning above.',
   },
   command: {

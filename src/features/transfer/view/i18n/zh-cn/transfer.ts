@@ -31,8 +31,7 @@ export const transferMessages: TranslationOf<typeof en.transferMessages> = {
     after: '变更后',
     takesNow: '此任务不是原子操作。',
     undoable: '可在操作记录中撤销此任务。',
-    readsLargeValues:
-      '删除前会读取每个节点的数据，以保存撤销记录。堆内存几乎耗尽的服务器可能因此崩溃。“zooscope delete --where FILTER --no-archive”可跳过这些读取，但无法撤销。',
+    notUndoable: '此任务无法撤销。',
     partlyUndoable: '此任务会记入操作记录，但对于上方警告中列出的节点，撤销可能会失败。',
   },
   command: {

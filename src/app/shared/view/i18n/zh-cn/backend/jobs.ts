@@ -89,7 +89,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     sessionUnchecked: '尚未确认 {name} 的新会话是否连接到同一个集群。请重试',
     connectionReplaced: '{name} 的地址可能已指向其他数据。请检查端口转发和 DNS，然后重新打开连接',
     corruptHistory: '此变更的撤销记录已损坏',
-    notUndoable: '无法读取 {path}，因此无法备份撤销所需的数据',
+    notUndoable: '无法读取 {path} 或其完整 ACL，因此无法备份撤销所需的数据',
     summary: '{kind}：{n} 个节点，{requests} 个请求，{state}',
     preview: '{kind}（预览）',
     export: '导出',

@@ -1,0 +1,27 @@
+/** Keeps a job with an undo from deleting the znodes that it cannot save. */
+
+import { isUnsavable } from '../../model/saving.ts';
+import type { NodeRecord } from '../record.ts';
+import { asNodeRecord, isSkippedEntry } from '../source.ts';
+import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
+
+export const HIDDEN_ACL_MESSAGE = 'the digest hashes in the ACL are hidden, so the znode cannot be saved for an undo';
+
+export const hasUnsavableAcl = ({ kind, aclMasked }: NodeRecord): boolean =>
+  isUnsavable({ isEphemeral: kind === 'ephemeral', isReadable: true, aclMasked });
+
+export function keepUnsavableZnodes(strategy: NodeWriteStrategy): NodeWriteStrategy {
+  return {
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const choice = strategy.choose(path, a, b, isOwnChange);
+      if (choice?.decision.action !== 'remove' || b === null) return choice;
+      if (isSkippedEntry(b))
+        return skipZnode('unreadable', 'the znode is unreadable, so it cannot be saved for an undo', true);
+
+      // An undo deletes what its own job has created, and that job's archive has the whole ACL.
+      const revertsCreate = asNodeRecord(a)?.write?.action === 'create';
+      return hasUnsavableAcl(b) && !revertsCreate ? skipZnode('aclHidden', HIDDEN_ACL_MESSAGE, false) : choice;
+    },
+  };
+}
