@@ -3,6 +3,7 @@
  * and results. The caller provides the sessions, files and logs. The caller is the app's transfer service or the CLI.
  */
 
+import type { RecreatedZnodes } from './archive/recreated-znodes.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Acl } from '../model/acl.ts';
 import type { ZooError } from '../model/errors.ts';
@@ -139,6 +140,8 @@ export type JobSpec =
       readonly isUndo?: boolean;
       /** Whether the undone job is a move, or derived from one by undos. Only a move's own archive says so itself. */
       readonly undoesMove?: boolean;
+      /** What later undos have recreated. The undo of an archive takes those znodes for the ones that they replace. */
+      readonly recreated?: RecreatedZnodes | undefined;
     })
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
   | (CopyOptions & {
@@ -231,6 +234,7 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
  * - kindDiffers: a znode's kind cannot be changed.
  * - hasChildren: the znode gained children.
  * - tooBig: the znode exceeds the target's jute.maxbuffer.
+ * - sourceDeleted: another client deleted the source of a move's copy.
  * - counterNotKept: the znode's sequence counter or version could not be advanced.
  * - newest, inUse, undecodable, unparsed, hashHidden, age: a filtered deletion skipped the znode (deletion-planner.ts).
  */
@@ -383,7 +387,9 @@ export interface TransferJobDeps {
 export interface MoveStartStore {
   /** The target's zxid before the first write of the stopped move, or null if there is none. */
   readonly zxid: bigint | null;
-  save(zxid: bigint): Promise<void>;
+  /** The source's zxid at that time. It is null once that move has begun to delete its source. */
+  readonly sourceZxid: bigint | null;
+  save(zxid: bigint, sourceZxid: bigint | null): Promise<void>;
 }
 
 export interface JobHandle {

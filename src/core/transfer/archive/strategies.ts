@@ -2,6 +2,9 @@
 
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
+import { toAbsolutePath } from '../../model/relative-path.ts';
+import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
+import type { RecreatedZnodes } from './recreated-znodes.ts';
 import { compareNodeRecords, type ArchivedWrite, type NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry } from '../source.ts';
 import type { WriteDecisionRules } from '../write/decide.ts';
@@ -11,7 +14,17 @@ import { createCopyStrategy, skipZnode, type NodeWriteStrategy, type WriteStrate
  * Creates the strategy that reverts the writes in a change archive. The policy `unchanged` reverts a znode only if it
  * is the one that the archived job wrote, and is unchanged. `removeExtra` deletes only the znodes that the archived job created.
  */
-export function createRestoreStrategy(rules: WriteDecisionRules, tools: TransferPlatformUtils): NodeWriteStrategy {
+export function createRestoreStrategy(
+  rules: WriteDecisionRules,
+  tools: TransferPlatformUtils,
+  target?: { readonly root: string; readonly recreated: RecreatedZnodes | undefined },
+): NodeWriteStrategy {
+  const isSameZnode = (archived: NodeRecord, current: NodeRecord): boolean => {
+    if (isWrittenZnode(archived, current)) return true;
+    if (target?.recreated === undefined || current.stat === null) return false;
+    const originals = target.recreated.listOriginals(toAbsolutePath(target.root, archived.path), current.stat.czxid);
+    return originals.some((czxid) => hasWrittenCzxid(archived, czxid));
+  };
   const copy = createCopyStrategy(rules);
   const overwrite = createCopyStrategy({ ...rules, policy: 'overwrite' });
   const keepsLaterChanges = rules.policy === 'unchanged';
@@ -26,9 +39,7 @@ export function createRestoreStrategy(rules: WriteDecisionRules, tools: Transfer
       if (write?.action === 'create') {
         const isChanged =
           current !== null &&
-          (!isWrittenZnode(a, current) ||
-            hashNodeData(tools, current.data) !== write.dataHash ||
-            hasLaterAcl(a, current));
+          (!isSameZnode(a, current) || hashNodeData(tools, current.data) !== write.dataHash || hasLaterAcl(a, current));
         return rules.removeExtra && keepsLaterChanges && isChanged
           ? skipChanged(false)
           : copy.choose(path, null, b, false);
@@ -44,7 +55,7 @@ export function createRestoreStrategy(rules: WriteDecisionRules, tools: Transfer
             ? hashNodeData(tools, current.data) === write.dataHash
             : current.acl !== null && hashAcl(tools, current.acl) === write.aclHash,
       );
-      const reverts = keepsLaterChanges && isAsWritten && isWrittenZnode(a, current);
+      const reverts = keepsLaterChanges && isAsWritten && isSameZnode(a, current);
       return (reverts ? overwrite : copy).choose(path, want, current, isOwnChange);
     },
   };
@@ -57,12 +68,33 @@ const hasLaterAcl = (created: NodeRecord, current: NodeRecord): boolean =>
   compareNodeRecords(created, current, { kinds: false, acl: true }).differences.includes('acl');
 
 /** Returns false if the current znode is certainly not the one that the archived job created or updated. */
-function isWrittenZnode({ write, stat: old }: NodeRecord, { stat }: NodeRecord): boolean {
+function isWrittenZnode(archived: NodeRecord, { stat }: NodeRecord): boolean {
   if (stat === null) return true;
-  if (write?.action === 'update') return old?.czxid === stat.czxid && old.ctime === stat.ctime;
+  if (!hasWrittenCzxid(archived, stat.czxid)) return false;
+
+  // A rebuilt ensemble repeats its zxids.
+  const { write, stat: old } = archived;
+  if (write?.action === 'update') return old?.ctime === stat.ctime;
+  return write?.action !== 'create' || write.created === undefined || stat.ctime >= BigInt(write.created.firstTime);
+}
+
+function hasWrittenCzxid({ write, stat: old }: NodeRecord, czxid: bigint): boolean {
+  if (write?.action === 'update') return old?.czxid === czxid;
   if (write?.created === undefined || write.action !== 'create') return true;
-  const { firstZxid, lastZxid, firstTime } = write.created;
-  return stat.czxid >= BigInt(firstZxid) && stat.czxid <= BigInt(lastZxid) && stat.ctime >= BigInt(firstTime);
+  return czxid >= BigInt(write.created.firstZxid) && czxid <= BigInt(write.created.lastZxid);
+}
+
+/** Reads the later undos before the first znode that is not the written one, so an ordinary undo never reads them. */
+export async function* loadRecreatedZnodes(batches: ZnodePairStream, recreated: RecreatedZnodes): ZnodePairStream {
+  const isReplaced = ({ a, b }: ZnodeEntryPair): boolean => {
+    const archived = asNodeRecord(a);
+    const current = asNodeRecord(b);
+    return archived !== null && current !== null && !isWrittenZnode(archived, current);
+  };
+  for await (const batch of batches) {
+    if (batch.some(isReplaced)) await recreated.load();
+    yield batch;
+  }
 }
 
 /** Returns the state to restore. If the archived job wrote only the data or only the ACL, the other part stays. */

@@ -121,7 +121,7 @@ export class SequenceCounterCopier {
     if (this.#created === null || !log.isEnabled || log.startZxid !== null) return;
 
     const zxid = deps.moveStart?.zxid ?? (await this.#run.endpoint(this.#to).getSyncedZxid(this.#to.path));
-    await Promise.all([log.recordStartZxid(zxid), deps.moveStart?.save(zxid)]);
+    await log.recordStartZxid(zxid);
   }
 
   /** Notes that a planned create has failed, or has found that another client was faster. */

@@ -5,6 +5,7 @@
 
 import { jobMessages } from '../../messages/jobs.ts';
 import { UsageError } from '../../model/errors.ts';
+import { formatWarningPaths } from '../../model/job-warnings.ts';
 import type { JobSpec, SelectedTransferZnode } from '../api.ts';
 import { FreshCopies } from '../counters/fresh-copies.ts';
 import type { JobCheckpoint } from '../job-log.ts';
@@ -22,9 +23,12 @@ import { executeWritePlan } from '../write/execute-plan.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { createDeleteStrategy, skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
 import { ZnodePairComparator } from './compare.ts';
+import { OrphanedCopyFinder } from './orphaned-copies.ts';
 import { adaptEntriesToTargetStorage } from './write-subtree.ts';
 import { copySubtree, validateWriteTarget } from './write.ts';
 import { estimateUndoBytes } from '../../model/undo-size.ts';
+
+const MAX_NAMED_COPIES = 10;
 
 type MoveSpec = Extract<JobSpec, { kind: 'move' }>;
 
@@ -45,12 +49,21 @@ function locateTarget({ to, mappings }: MoveSpec, relative: string): string {
   return rebasePath(toAbsolutePath('/', relative), sourceRoot, targetRoot);
 }
 
+/** What the phases of one run share. */
+interface Move {
+  readonly spec: MoveSpec;
+  readonly copies: FreshCopies;
+  /** The target's zxid before the first write of this move, or of the stopped one that it completes. */
+  targetStart: bigint | null;
+}
+
 export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobCheckpoint | null): Promise<void> {
   await validateMove(run, spec);
 
   const phase = from?.phase ?? 'running';
-  const copies = new FreshCopies(run, run.endpoint(spec.to));
-  if (phase !== 'verifying' && phase !== 'removing') await copySource(run, spec, copies, from);
+  const targetStart = mayBePartlyMoved(run) ? null : (run.startZxid ?? null);
+  const move: Move = { spec, copies: new FreshCopies(run, run.endpoint(spec.to)), targetStart };
+  if (phase !== 'verifying' && phase !== 'removing') await copySource(run, move, from);
 
   if (run.options.dryRun) {
     // The real job also records each source znode that it deletes.
@@ -59,13 +72,13 @@ export async function runMoveJob(run: TransferJobRun, spec: MoveSpec, from: JobC
   }
 
   if (phase !== 'removing') {
-    await verifyCopy(run, spec, copies);
+    await verifyCopy(run, move);
     // A server that was cut off from its ensemble can pass the first check, and a znode always equals itself.
     await validateTarget(run, spec);
   }
 
   announceLosses(run);
-  await deleteSource(run, spec, phase === 'removing' ? from : null);
+  await deleteSource(run, move, phase === 'removing' ? from : null);
   run.zxidAfter = await run.endpoint(spec.from).getSyncedZxid(spec.from.path);
 }
 
@@ -83,24 +96,56 @@ async function validateMove(run: TransferJobRun, spec: MoveSpec): Promise<void> 
 const validateTarget = (run: TransferJobRun, spec: MoveSpec): Promise<void> =>
   validateWriteTarget(run, spec.from, spec.to, true, { only: toSelection(spec), mappings: spec.mappings });
 
-async function copySource(
-  run: TransferJobRun,
-  spec: MoveSpec,
-  copies: FreshCopies,
-  from: JobCheckpoint | null,
-): Promise<void> {
+async function copySource(run: TransferJobRun, move: Move, from: JobCheckpoint | null): Promise<void> {
+  const { spec, copies } = move;
   const adaptStrategy = (strategy: NodeWriteStrategy) => refuseMaskedAcls(strategy, spec);
   const copy = {
     ...spec,
     removeExtra: false,
     only: toSelection(spec),
     copies,
+    beforeWrites: () => recordStart(run, move),
     ...(run.options.acl && { adaptStrategy }),
   };
   const { missing, counterFailures } = await copySubtree(run, copy, from);
 
   if (run.options.dryRun && missing.nodes > 0) throw createMoveIncompleteError(missing, spec, true);
   if (counterFailures > 0) throw new UsageError('CountersNotKept', jobMessages.countersNotKept({ n: counterFailures }));
+}
+
+/** Lets this run, and those that continue it, tell the copies from the target's other znodes. */
+async function recordStart(run: TransferJobRun, move: Move): Promise<void> {
+  const { log, deps } = run;
+  const { to } = move.spec;
+  const readZxid = (): Promise<bigint> => run.endpoint(to).getSyncedZxid(to.path);
+
+  const target = log.startZxid ?? deps.moveStart?.zxid ?? (await readZxid());
+  if (log.isEnabled && log.startZxid === null) await log.recordStartZxid(target);
+
+  const isPartlyMoved = mayBePartlyMoved(run);
+  move.targetStart = isPartlyMoved ? await readZxid() : target;
+  await deps.moveStart?.save(target, isPartlyMoved ? null : getSourceStart(run));
+}
+
+/** Whether a stopped move may have deleted sources itself. Its copies of those are the only ones. */
+const mayBePartlyMoved = ({ deps: { moveStart } }: TransferJobRun): boolean =>
+  moveStart?.zxid != null && moveStart.sourceZxid === null;
+
+const getSourceStart = ({ deps, zxidBefore }: TransferJobRun): bigint | null =>
+  deps.moveStart?.sourceZxid ?? zxidBefore;
+
+/** Returns null if an interrupted run has not recorded where the move began. */
+function createOrphanFinder(run: TransferJobRun, { spec, targetStart }: Move): OrphanedCopyFinder | null {
+  const sourceStart = getSourceStart(run);
+  if (sourceStart === null || targetStart === null) return null;
+
+  return new OrphanedCopyFinder({
+    start: { source: sourceStart, target: targetStart },
+    source: run.endpoint(spec.from),
+    target: run.endpoint(spec.to),
+    children: spec.mappings === undefined ? spec.children : undefined,
+    locateCopy: (relative) => locateTarget(spec, relative),
+  });
 }
 
 /** Names what only the source has, while it still exists. */
@@ -110,17 +155,31 @@ function announceLosses({ deps, report, counters }: TransferJobRun): void {
   deps.onMoveCopied?.(counters.summary);
 }
 
-async function deleteSource(run: TransferJobRun, spec: MoveSpec, from: JobCheckpoint | null): Promise<void> {
+async function deleteSource(run: TransferJobRun, move: Move, from: JobCheckpoint | null): Promise<void> {
+  const { spec } = move;
   run.begin('removing', run.meter.nodes, from?.nodes ?? 0);
   if (from === null) run.checkpoint(null, [], null);
 
-  await executeWritePlan(run, swapSides(pairWithTarget(run, spec, from?.at ?? null)), {
+  // From here on, a missing source is no evidence of another client for a move that completes this one.
+  const startZxid = run.startZxid ?? move.targetStart;
+  if (startZxid !== null) await run.deps.moveStart?.save(startZxid, null);
+
+  // A resumed run cannot tell its own deletions from those of another client.
+  const orphans = from === null ? createOrphanFinder(run, move) : null;
+  const pairs = pairWithTarget(run, spec, from?.at ?? null);
+  await executeWritePlan(run, swapSides(orphans?.observe(pairs) ?? pairs), {
     target: spec.from,
     strategy: createRemovalStrategy(run),
     acls: run.options.acl,
     from,
     isMoveSource: true,
   });
+
+  for (const path of (await orphans?.find()) ?? []) {
+    const message = `another client deleted its source during the move, but the copy ${locateTarget(spec, path)} still exists`;
+    const outcome = { action: 'fail', reason: 'sourceDeleted', message } as const;
+    run.report.add({ path, differences: [], kind: 'persistent', dataLength: 0, ...outcome });
+  }
 }
 
 /** A move could never delete a znode whose ACL is masked, so it stops before it leaves a copy with another ACL. */
@@ -172,37 +231,45 @@ async function* pairWithTarget(
  * Compares the copy with the source. If the job has spent time on counters, the first pass also updates the copies whose
  * source has changed since, and a second pass then verifies them all.
  *
- * @throws UsageError MoveIncomplete if a znode that should have been copied is missing or different at the target.
+ * @throws UsageError MoveIncomplete if a znode that should have been copied is missing or different at the target, or
+ *   if the source of a copy is gone.
  */
-async function verifyCopy(run: TransferJobRun, spec: MoveSpec, copies: FreshCopies): Promise<void> {
+async function verifyCopy(run: TransferJobRun, move: Move): Promise<void> {
+  const { spec, copies } = move;
   const nodesTotal = run.meter.nodes;
   run.begin('verifying', nodesTotal);
   run.checkpoint(null, [], null);
 
   const hasSentSteps = (run.counters.summary?.steps ?? 0) > 0;
-  let result = await compareWithSource(run, spec, hasSentSteps ? copies : null);
+  let result = await compareWithSource(run, move, hasSentSteps ? copies : null);
   if (result.updated > 0 && result.missing.nodes === 0) {
     run.begin('verifying', nodesTotal);
-    result = await compareWithSource(run, spec, null);
+    result = await compareWithSource(run, move, null);
   }
-  if (result.missing.nodes === 0) return;
+  if (result.missing.nodes === 0 && result.orphans.length === 0) return;
 
   resetCheckpointToCopy(run);
+  // Another run corrects the differences by itself, but only the user can decide about these copies.
+  if (result.orphans.length > 0)
+    throw createOrphanedCopiesError(result.orphans.map((path) => locateTarget(spec, path)));
   throw createMoveIncompleteError(result.missing, { ...spec, mappings: undefined }, false);
 }
 
 /** @param copies The copies that may be updated. Those that are do not count as missing. */
 async function compareWithSource(
   run: TransferJobRun,
-  spec: MoveSpec,
+  move: Move,
   copies: FreshCopies | null,
-): Promise<{ readonly missing: UncopiedNodeSummary; readonly updated: number }> {
+): Promise<{ readonly missing: UncopiedNodeSummary; readonly updated: number; readonly orphans: readonly string[] }> {
+  const { spec } = move;
   const { acl } = run.options;
   const comparer = new ZnodePairComparator({ kinds: false, acl, ignoresEmptyParents: true });
   const missing: UncopiedNodeSummary = { nodes: 0, first: null };
   let updated = 0;
 
-  for await (const pairs of pairWithTarget(run, spec, null)) {
+  const orphans = createOrphanFinder(run, move);
+  const batches = pairWithTarget(run, spec, null);
+  for await (const pairs of orphans?.observe(batches) ?? batches) {
     const different: ZnodeEntryPair[] = [];
     for (const pair of pairs) {
       await run.step();
@@ -215,7 +282,7 @@ async function compareWithSource(
     missing.nodes += stale.length;
     missing.first ??= stale[0]?.path ?? null;
   }
-  return { missing, updated };
+  return { missing, updated, orphans: (await orphans?.find()) ?? [] };
 }
 
 /** @returns The pairs whose copy could not be updated. */
@@ -253,6 +320,12 @@ function createMoveIncompleteError(
     : `the move is incomplete, because ${znodes} ${nodes === 1 ? 'is' : 'are'} missing or different in the target. The source was not deleted`;
   const key = isDryRun ? 'reason.moveWouldNot' : 'reason.moveIncomplete';
   return new UsageError('MoveIncomplete', message, { key, params: { nodes, path } });
+}
+
+function createOrphanedCopiesError(copies: readonly string[]): UsageError {
+  const paths = formatWarningPaths({ count: copies.length, paths: copies.slice(0, MAX_NAMED_COPIES) });
+  const message = `the move is incomplete, because the target has copies whose source another client has deleted since: ${paths}. The source was not deleted. Delete the copies that should be gone too. To keep them, use copy and delete instead of a move`;
+  return new UsageError('MoveIncomplete', message, { key: 'reason.moveSourceDeleted', params: { paths } });
 }
 
 /**

@@ -5,7 +5,8 @@ import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef, ReviewSelection, SelectedTransferZnode, SubtreeRef } from '../api.ts';
-import { createRestoreStrategy } from '../archive/strategies.ts';
+import type { RecreatedZnodes } from '../archive/recreated-znodes.ts';
+import { createRestoreStrategy, loadRecreatedZnodes } from '../archive/strategies.ts';
 import { ignoreZnodes } from '../archive/undo-deletion.ts';
 import { isConfigFormat } from '../../model/config-formats.ts';
 import { ignoreConfigFileLosses, markLeftoverItems, selectKeysAndLeftovers } from '../config-files/job-rules.ts';
@@ -61,6 +62,10 @@ export interface WriteSubtreeOptions extends WriteOptions {
   /** Selects the znodes that the job neither writes nor reports. */
   readonly isIgnored?: ((pair: ZnodeEntryPair) => boolean) | undefined;
   readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
+  /** Called before the pass that writes, which follows the plan and its questions. */
+  readonly beforeWrites?: (() => Promise<void>) | undefined;
+  /** Set for the undo of an archive. */
+  readonly recreated?: RecreatedZnodes | undefined;
   /** Set for a plan that lists its differences. */
   readonly recorder?: DifferenceRecorder | undefined;
   /** Limits the pass to those differences. The plan has then also predicted the sequence counters. */
@@ -75,6 +80,8 @@ export async function writeSubtree(
 ): Promise<UncopiedNodeSummary> {
   const { to, trimLists, removeExtra, hasPrivateSourceParent } = options;
   const { dryRun } = run.options;
+  if (!dryRun) await options.beforeWrites?.();
+
   const session = await run.endpoint(to).readIdentities();
   const widening =
     hasPrivateSourceParent && new WideningGuard({ root: to.path, session, dryRun, hasPrivateSourceParent });
@@ -164,7 +171,7 @@ async function createStrategy(
   let strategy =
     file?.metadata.changes === undefined
       ? ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined)
-      : createRestoreStrategy(rules, run.deps.tools);
+      : createRestoreStrategy(rules, run.deps.tools, { root: to.path, recreated: options.recreated });
   const format = file?.metadata.format;
   if (isConfigFormat(format)) strategy = ignoreConfigFileLosses(strategy, format, isReviewed);
   if (keys && mode.kind === 'review') strategy = markLeftoverItems(strategy, keys.leftovers);
@@ -208,7 +215,8 @@ function readPairs(
     removeExtra && file?.metadata.changes === undefined
       ? pairWithWholeTarget(run, entries, options, { after, within, acl })
       : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
-  return markOmittedZnodes(observe(pairs), 'a', incompleteParents);
+  const identified = options.recreated === undefined ? pairs : loadRecreatedZnodes(pairs, options.recreated);
+  return markOmittedZnodes(observe(identified), 'a', incompleteParents);
 }
 
 /**

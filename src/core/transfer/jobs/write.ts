@@ -55,7 +55,10 @@ const NONE_MISSING: UncopiedNodeSummary = { nodes: 0, first: null };
 
 type PlanPass = Pick<WriteSubtreeOptions, 'mode' | 'adaptStrategy' | 'recorder' | 'hasPrivateSourceParent'>;
 type CopySpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'> &
-  Pick<WriteSubtreeOptions, 'adaptStrategy'> & { readonly kind: 'write' | 'move'; readonly copies?: FreshCopies };
+  Pick<WriteSubtreeOptions, 'adaptStrategy' | 'beforeWrites'> & {
+    readonly kind: 'write' | 'move';
+    readonly copies?: FreshCopies;
+  };
 
 interface CopySource {
   readonly opened: OpenedSubtree;
@@ -375,7 +378,7 @@ function recordTargetSize(run: TransferJobRun, { spec, targetNodes }: PreparedCo
 /** Deletes the parents that an archived job has created. A review does not list them, so it keeps them. */
 async function deleteParentsOfUndoneJob(run: TransferJobRun, { spec, only, opened }: PreparedCopy): Promise<void> {
   if (!spec.removeExtra || only !== null || spec.review !== undefined) return;
-  await deleteCreatedParents(run, spec.to, opened.file?.metadata.createdParents ?? []);
+  await deleteCreatedParents(run, spec.to, opened.file?.metadata.createdParents ?? [], spec.recreated);
 }
 
 async function finishCounters(run: TransferJobRun, copy: PreparedCopy): Promise<void> {

@@ -100,7 +100,7 @@ export function formatConflictAdvice(
 
   const overwrites = 'policy' in task && task.policy === 'overwrite';
   const archive = hasArchive && !hasAutomaticArchive ? ', with another --archive file' : '';
-  if (reasonKey === 'reason.moveIncomplete') {
+  if (reasonKey === 'reason.moveIncomplete' || reasonKey === 'reason.moveSourceDeleted') {
     const option = overwrites ? '--restart' : '--policy overwrite';
     return `. If an application writes to the source, stop it first. Then run the move again with ${option}${archive}`;
   }

@@ -95,6 +95,7 @@ export async function prepareTransferJobSpec(
         ...pickWriteOptions(task),
         archive,
         isUndo: sides.command.undoes !== undefined,
+        recreated: sides.command.undoes?.recreated,
         undoesMove: sides.command.undoes?.moveHalf !== undefined,
       };
     }

@@ -1,7 +1,7 @@
 /**
  * Remembers where an unfinished move began. We advise completing it with `--policy overwrite` or `--restart`, which is
  * another job with a new log. That job would otherwise take the first run's znodes for existing ones, and leave their
- * sequence counters behind.
+ * sequence counters behind. It would also miss the copies whose source has been deleted since.
  */
 
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
@@ -14,7 +14,8 @@ import type { TransferCommand } from './parsed-command.ts';
 
 /** The longer ago the move stopped, the more likely it is that a newer znode in the target belongs to an application. */
 const MAX_AGE_MS = 24 * 60 * 60 * 1000;
-const HEX_ZXID = /^0x[\da-f]+$/;
+/** The zxid of the target, and optionally that of the source, as in `0x2a 0x1f`. */
+const ZXIDS = /^0x[\da-f]+(?: 0x[\da-f]+)?$/;
 
 export interface MoveStartFile extends MoveStartStore {
   /** Deletes the file, unless the job has left znodes that a later run may complete. */
@@ -29,11 +30,11 @@ export async function openMoveStartFile(
   if (task.verb !== 'move') return undefined;
 
   const file = join(home, 'unfinished-moves', hashIdentity([task.from, task.to, networks]));
-  const zxid = await readRecentZxid(file).catch(() => null);
+  const [zxid = null, sourceZxid = null] = await readRecentZxids(file).catch(() => []);
 
-  async function save(start: bigint): Promise<void> {
+  async function save(target: bigint, source: bigint | null): Promise<void> {
     await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-    await writeFile(file, formatHexId(start), { mode: 0o600 });
+    await writeFile(file, (source === null ? [target] : [target, source]).map(formatHexId).join(' '), { mode: 0o600 });
     await deleteExpiredFiles(dirname(file));
   }
 
@@ -43,14 +44,14 @@ export async function openMoveStartFile(
     await rm(file, { force: true }).catch(() => undefined);
   }
 
-  return { zxid, save: (start) => save(start).catch(() => undefined), settle };
+  return { zxid, sourceZxid, save: (target, source) => save(target, source).catch(() => undefined), settle };
 }
 
-async function readRecentZxid(file: string): Promise<bigint | null> {
-  if (await isExpired(file)) return null;
+async function readRecentZxids(file: string): Promise<(bigint | null)[]> {
+  if (await isExpired(file)) return [];
 
   const text = await readFile(file, 'utf8');
-  return HEX_ZXID.test(text) ? parseHexId(text) : null;
+  return ZXIDS.test(text) ? text.split(' ').map(parseHexId) : [];
 }
 
 /** Nothing else deletes the file of a move that was abandoned or undone. */

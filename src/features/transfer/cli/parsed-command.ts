@@ -1,5 +1,6 @@
 /** The types of a parsed transfer command line. At this stage, no connection or file has been opened. */
 
+import type { RecreatedZnodes } from '#core/transfer/archive/recreated-znodes.ts';
 import type { ExportFormat } from '#core/transfer/api.ts';
 import type { ConfigFileChoice } from '#core/model/config-formats.ts';
 import type { CopyOptions, ExclusionOptions, RemovalOptions, TransferOptions } from '#core/transfer/options.ts';
@@ -174,6 +175,7 @@ export interface UndoneJob {
   readonly moveHalf?: MoveHalf | undefined;
   /** Set if the import deletes or reverts the copies of a move. */
   readonly originals?: MoveOriginals | undefined;
+  readonly recreated?: RecreatedZnodes | undefined;
   /** Receives the ID of the undo's own record. */
   readonly onRecorded: (id: string | undefined) => void;
   /** Called after the checks and questions, before the first write. */

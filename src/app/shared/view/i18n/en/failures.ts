@@ -285,6 +285,8 @@ export const reasonMessages = {
   existsBoth: '{path} already exists with different data and a different ACL.',
   moveIncomplete:
     'The source was not deleted, because the target does not match the source. Missing or different znodes: {nodes} (the first is {path}). If an application writes to the source, stop it before you try again.',
+  moveSourceDeleted:
+    'The source was not deleted, because the target has copies whose source another client has deleted since: {paths}. Stop that client, and delete the copies that should be gone too, before you try again.',
   moveAclMasked:
     'Cannot move {path}, because the digest hashes in its ACL are hidden and would be lost. Add credentials with ADMIN permission.',
   moveWouldNot:

@@ -275,6 +275,8 @@ export const reasonMessages: TranslationOf<typeof enReason> = {
   existsBoth: '{path} 已存在，且数据和 ACL 都不同。',
   moveIncomplete:
     '目标中有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此本次移动未删除源节点。如果有应用正在写入源节点，请先停止该应用再重试。',
+  moveSourceDeleted:
+    '目标中有些副本的源节点已被其他客户端删除，因此本次移动未删除源节点：{paths}。请先停止该客户端并删除其中不应保留的副本，再重试。',
   moveAclMasked: '{path} 的 ACL 中的 digest 哈希被隐藏，移动后会丢失，因此无法移动。请添加具有 ADMIN 权限的凭据。',
   moveWouldNot:
     '复制完成后，目标中仍会有 {nodes} 个节点缺失或与源不一致（第一个是 {path}），因此本次移动不会删除源节点。',
