@@ -20,6 +20,9 @@ export interface DeniedWrite {
   readonly path: string;
 }
 
+/** A read can be explained only with an ACL that was recorded earlier. */
+export type DeniedRequest = DeniedWrite | { readonly action: 'read'; readonly path: string };
+
 export interface DenialSession {
   readonly client: Pick<ZooKeeper, 'getACL' | 'whoAmI' | 'identifyServer'>;
   readonly clock: Clock;
@@ -32,10 +35,16 @@ export interface DenialSession {
 export const MAX_EXPLAINED_DENIALS = 3;
 const MAX_NAMED_IDS = 5;
 const EXPLANATION_TIMEOUT_MS = 3_000;
-const PERMISSION_BY_ACTION = { create: 'CREATE', delete: 'DELETE', setData: 'WRITE', setAcl: 'ADMIN' } as const;
+const PERMISSION_BY_ACTION = {
+  read: 'READ',
+  create: 'CREATE',
+  delete: 'DELETE',
+  setData: 'WRITE',
+  setAcl: 'ADMIN',
+} as const;
 
 /** The parent's ACL decides about creating and deleting. The path of a sequential create can end with a slash. */
-const getDecidingPath = ({ action, path }: DeniedWrite): string =>
+export const getDecidingPath = ({ action, path }: DeniedRequest): string =>
   action === 'create' || action === 'delete' ? (getParentPath(`${path}0`) ?? '/') : path;
 
 /** Omits a digest's hash, and the ID of a custom scheme, which can be a token. */
@@ -57,16 +66,25 @@ function describeSession({ own, reported }: SessionIdentities): KeyedMessage {
   return own.length > 0 ? messages.sessionInPart({ ids: formatIds(own) }) : messages.sessionUnknown();
 }
 
+/** Returns whether the deciding ACL allows a request, or null if that is unknown. */
+export function getPermission(
+  { action }: DeniedRequest,
+  acl: readonly Acl[],
+  session: SessionIdentities,
+): boolean | null {
+  const permission = PERMISSION_BY_ACTION[action];
+  return getEffectivePermissions(acl, session)[permission.toLowerCase() as Lowercase<typeof permission>];
+}
+
 /** @returns Null if the ACL allows the write, for example because it has changed since. */
 export function describeDenial(
-  write: DeniedWrite,
+  write: DeniedRequest,
   acl: readonly Acl[],
   identities: SessionIdentities,
 ): AccessDenial | null {
   const permission = PERMISSION_BY_ACTION[write.action];
   const granting = acl.filter(({ perms }) => (perms & Perms[permission]) !== 0);
-  const right = permission.toLowerCase() as Lowercase<typeof permission>;
-  if (getEffectivePermissions(acl, identities)[right] === true) return null;
+  if (getPermission(write, acl, identities) === true) return null;
   const holders = granting.map(({ id }) => id);
   const schemes = [...new Set(holders.map(({ scheme }) => scheme))];
   const sessionNames = [...identities.own, ...(identities.reported ?? [])].map(formatId);
@@ -84,7 +102,12 @@ export function describeDenial(
   return { text: sentences.reduce((first, second) => messages.sentences({ first, second })), schemes };
 }
 
-async function completeIdentities({ client, identities, signal }: DenialSession): Promise<SessionIdentities> {
+/** Adds the identities that only the server knows. */
+export async function completeIdentities({
+  client,
+  identities,
+  signal,
+}: Omit<DenialSession, 'clock'>): Promise<SessionIdentities> {
   if (identities.reported !== null || (await client.identifyServer()).features.whoAmI !== 'yes') return identities;
   const reply = await client.whoAmI({ signal });
   return { ...identities, reported: reply.map(({ authScheme, user }) => ({ scheme: authScheme, id: user })) };

@@ -10,6 +10,7 @@ import { holdsLaterValue } from './later-values.ts';
 import type { MissingParentFinder } from './missing-parents.ts';
 import { readBeforeImageInBulk } from './read-before-image.ts';
 import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
+import type { TemporaryUndoAcls } from './undo-acls.ts';
 import type { PlannedUndoEntry } from './undo-plan.ts';
 import {
   createUndoSkippedOutcome,
@@ -25,6 +26,7 @@ import {
 export interface UndoPredictionInput extends UndoDecisionInput {
   readonly wasRestored: RestoredByUndoPredicate;
   readonly parents: MissingParentFinder;
+  readonly temporaryAcls: TemporaryUndoAcls;
   /** Whether the target of a move stays as it is, because it has a value that its source lacks. */
   readonly hasOnlyCopies: boolean;
   /** The paths whose ACL stays if it protects a later value. See `later-values.ts`. */
@@ -37,6 +39,8 @@ export interface UndoStep {
   /** The znode as it is after the earlier steps. */
   readonly current: ZnodeBeforeImage | null;
   readonly outcome: UndoOutcome;
+  /** Whether the znode gets its own ACL only after its children. */
+  readonly needsTemporaryAcl: boolean;
 }
 
 export interface UndoPrediction {
@@ -111,7 +115,8 @@ export async function predictUndo(
     if (planned.isCopy) outcome = keepCopy(input, isOriginalMissing) ?? outcome;
     if (outcome.action === 'remove') deletedPaths.add(entry.path);
 
-    const step = { planned, entry, current: current?.image ?? null, outcome };
+    const needsTemporaryAcl = input.temporaryAcls.find(entry) !== null;
+    const step = { planned, entry, current: current?.image ?? null, outcome, needsTemporaryAcl };
     if (holdsOriginal(planned, entry) && isUndoObstacle(step)) isOriginalMissing = true;
     if (entry.action === 'delete' && isUndoObstacle(step) && current === null) lacking.set(entry.path, null);
     return step;
@@ -123,14 +128,14 @@ export async function predictUndo(
 export async function readCurrentZnode(
   client: ZooKeeper,
   entry: JournalEntry,
-  { wasRestored, guardedAcls }: UndoPredictionInput,
+  { wasRestored, guardedAcls, temporaryAcls }: UndoPredictionInput,
   signal: CancelSignal,
 ): Promise<CurrentZnodeAtUndoPath | null> {
   const { path, action, stat } = entry;
   const image = await readBeforeImageInBulk(client, path, action === 'create' ? 'delete' : action, signal);
   if (image === null) return null;
 
-  const current = await identifyCurrentZnode(image, stat.czxid, wasRestored);
+  const current = await identifyCurrentZnode(temporaryAcls.predictFinal(entry, image), stat.czxid, wasRestored);
   if (action !== 'setAcl' || !guardedAcls.has(path)) return current;
   return { ...current, hasLaterValue: await holdsLaterValue(client, entry, image, signal) };
 }

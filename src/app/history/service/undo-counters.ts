@@ -2,6 +2,7 @@
 
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
+import { getParentPath } from '#core/model/znode-path.ts';
 import type { LiveSubtreeRef } from '#core/transfer/api.ts';
 import { ListedVersionFinder, type VersionedZnode } from '#core/transfer/counters/application-numbers.ts';
 import { justifiesSteps } from '#core/transfer/counters/counter-usage.ts';
@@ -50,6 +51,7 @@ export class UndoCounterRestorer {
   /** The original czxid of each znode from an earlier run that may have a counter to restore. */
   readonly #earlier = new Map<string, bigint>();
   readonly #existing = new Set<string>();
+  readonly #incomplete = new Set<string | null>();
 
   add(entry: JournalEntry, origin: RestoredZnodeOrigin): void {
     const hasCounter = getSequenceCounter(entry.stat) > 0 || ListedVersionFinder.mayNeed(entry.path);
@@ -61,13 +63,19 @@ export class UndoCounterRestorer {
     if (origin === 'existing') this.#existing.add(entry.path);
   }
 
+  /** Leaves the counter of the entry's parent to the run that has the missing login. */
+  addDenied({ path }: JournalEntry): void {
+    this.#incomplete.add(getParentPath(path));
+  }
+
   async restore(run: TransferJobRun, context: UndoContext, target: LiveSubtreeRef): Promise<void> {
     const { endpoint, keepCounters } = context;
     const keeper = new CreatedCounterKeeper(run, target, keepCounters === true ? Infinity : undefined);
     const mayAdvance = async (path: string): Promise<boolean> =>
       keepCounters === true || this.#isCreatedByUndo(context, path);
 
-    await endpoint.scheduler.map(this.#finder.counters, endpoint.signal, async (counter) => {
+    const counters = this.#finder.counters.filter(({ path }) => !this.#incomplete.has(path));
+    await endpoint.scheduler.map(counters, endpoint.signal, async (counter) => {
       if (!(await mayAdvance(counter.path))) return reportExistingParent(run, context, counter);
 
       const isWanted = keepCounters ?? justifiesSteps(counter, context.isMove ? 'move' : 'undo');

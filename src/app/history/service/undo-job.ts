@@ -22,6 +22,7 @@ import { findMoveRoute, MoveCopies, type MoveLookup } from './move-route.ts';
 import { findOnlyCopy } from './only-copies.ts';
 import { holdsOriginal, keepCopy } from './predict-undo.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
+import { TemporaryUndoAcls } from './undo-acls.ts';
 import { UndoCounterRestorer } from './undo-counters.ts';
 import { createMissingParent, undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
@@ -101,7 +102,7 @@ class UndoJob extends ControllableJob {
   readonly #request: UndoJobRequest;
   readonly #endpoint: TransferEnsembleConnection;
   readonly #observer: UndoDetailsListener | undefined;
-  readonly #undone: number[] = [];
+  readonly #undone = new Set<number>();
   readonly #recorder: CreatedZnodeJournalWriter;
   #plan: UndoPlan | null = null;
   #undoneEarlier: ReadonlySet<number> = new Set();
@@ -192,6 +193,7 @@ class UndoJob extends ControllableJob {
       own,
       wasRestored: createRestoredByUndoPredicate(journal, operationId, path),
       parents: new MissingParentFinder(journal, operationId, source.identities),
+      temporaryAcls: await TemporaryUndoAcls.prepare(plan, () => this.#endpoint.readIdentities()),
       hasOnlyCopies: copies !== null && (await this.#hasOnlyCopies(copies, plan)),
       isMove: (await findMoveRoute(journal, operation, this.#request.moves)) !== undefined,
       keepCounters,
@@ -202,6 +204,10 @@ class UndoJob extends ControllableJob {
     const isAtomic = indexes === null && plan.damaged === 0 && isAtomicOperation(operation);
     if (isAtomic && (await this.#undoAtomically(context, plan))) return this.#restoreCounters(context);
 
+    await this.#undoStepwise(context, plan).finally(() => this.#setFinalAcls(context, plan));
+  }
+
+  async #undoStepwise(context: UndoContext, plan: UndoPlan): Promise<void> {
     const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
     const removals = plan.entries.filter(({ stage }) => stage === 'removeCreated');
     await this.#undoEntries(
@@ -216,6 +222,19 @@ class UndoJob extends ControllableJob {
       await this.#undoEntries(context, entries);
     }
     await this.#restoreCounters(context);
+  }
+
+  /** A znode that keeps its temporary ACL is not undone yet, so the next run repairs it. */
+  async #setFinalAcls({ temporaryAcls }: UndoContext, { restrictedParents }: UndoPlan): Promise<void> {
+    for (const path of await temporaryAcls.finish(this.#endpoint)) {
+      this.#undone.delete(restrictedParents.get(path) ?? -1);
+      const outcome = {
+        action: 'fail',
+        reason: 'aclNotSet',
+        message: 'it still has a temporary ACL. Undo again',
+      } as const;
+      this.#reportZnode(this.#toReportedPath(path), outcome);
+    }
   }
 
   #hasOnlyCopies(copies: MoveCopies, { entries }: UndoPlan): Promise<boolean> {
@@ -253,8 +272,7 @@ class UndoJob extends ControllableJob {
     const outcome = { action: 'create', reason: 'emptyParent', message: null } as const;
     for (const parent of parents) {
       if (!(await createMissingParent(context, parent))) continue;
-      const path = this.#toReportedPath(parent.path);
-      this.jobRun.report.add({ path, differences: [], kind: 'persistent', dataLength: 0, ...outcome });
+      this.#reportZnode(this.#toReportedPath(parent.path), outcome);
     }
   }
 
@@ -356,8 +374,12 @@ class UndoJob extends ControllableJob {
 
   #reportDamage(entries: number): void {
     const message = `the undo history has ${entries} corrupt ${entries === 1 ? 'entry' : 'entries'} for this change`;
-    const outcome = { action: 'fail', reason: 'HistoryDamaged', message } as const;
-    this.jobRun.report.add({ path: '', differences: [], kind: 'persistent', dataLength: 0, ...outcome });
+    this.#reportZnode('', { action: 'fail', reason: 'HistoryDamaged', message });
+  }
+
+  /** Reports an outcome that belongs to no entry. */
+  #reportZnode(path: string, outcome: Pick<UndoOutcome, 'action' | 'reason' | 'message'>): void {
+    this.jobRun.report.add({ path, differences: [], kind: 'persistent', dataLength: 0, ...outcome });
   }
 
   #reportEntry({ index }: PlannedUndoEntry, entry: JournalEntry, { denied, ...outcome }: UndoOutcome): void {
@@ -369,13 +391,14 @@ class UndoJob extends ControllableJob {
     const dataLength = data?.length ?? 0;
     this.jobRun.report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
     if (action === 'create') this.#observer?.onCreatedZnode(outcome);
-    if (didUndoRestoreZnode(outcome) && !isEarlier) this.#undone.push(index);
+    if (didUndoRestoreZnode(outcome) && !isEarlier) this.#undone.add(index);
     this.jobRun.count(relative, dataLength);
   }
 
   #noteCounter(entry: JournalEntry, outcome: UndoOutcome, isEarlier: boolean): void {
     if (isEarlier) this.#counters?.add(entry, 'earlier');
     else if (outcome.action === 'create') this.#counters?.add(entry, 'created');
+    else if (outcome.reason === 'NoAuth') this.#counters?.addDenied(entry);
     else if (didUndoRestoreZnode(outcome) || outcome.reason === 'exists') this.#counters?.add(entry, 'existing');
   }
 
@@ -389,7 +412,7 @@ class UndoJob extends ControllableJob {
     const undone = new Set([...this.#undoneEarlier, ...this.#undone]);
     const isComplete = this.#plan?.damaged === 0 && this.#plan.required.every((index) => undone.has(index));
     try {
-      if (this.#undone.length > 0 || isComplete) await journal.markUndone(operationId, this.#undone, isComplete);
+      if (this.#undone.size > 0 || isComplete) await journal.markUndone(operationId, [...this.#undone], isComplete);
     } finally {
       await this.#recorder.flush().finally(() => this.#request.own.end());
     }

@@ -144,7 +144,7 @@ class NodeUndo {
   async #recreateWithoutReading(): Promise<UndoOutcome | null> {
     const { path, data, acl, aclMasked, kind, ttlMs } = this.#entry;
     const want = { path, data, acl, aclMasked, kind, ttlMs, stat: null, changed: false };
-    const act = { kind: 'create', want, acl: acl ?? [] } as const;
+    const act = { kind: 'create', want, acl: this.#context.temporaryAcls.begin(this.#entry) } as const;
     const outcome = await this.#context.creates.perform({ path, act, czxid: null, free: true });
     if (outcome.kind === 'ends') throw outcome.error;
     if (outcome.kind === 'done' && outcome.created !== undefined) {
@@ -209,8 +209,9 @@ class NodeUndo {
     const entry = this.#entry;
     const isWithdrawn = (): boolean => endpoint.signal.aborted;
     if (current === undefined) {
-      const { path, data, kind, acl, ttlMs } = entry;
-      const options = { mode: toCreateMode(kind), acl: acl ?? [], isWithdrawn, ...(ttlMs !== null && { ttlMs }) };
+      const { path, data, kind, ttlMs } = entry;
+      const acl = this.#context.temporaryAcls.begin(entry);
+      const options = { mode: toCreateMode(kind), acl, isWithdrawn, ...(ttlMs !== null && { ttlMs }) };
       const { stat } = await endpoint.sendOnce((client) => client.create(path, data, options));
       recordRecreation(this.#context, this.#entry, stat);
     } else {

@@ -4,6 +4,8 @@
  */
 
 import type { RequiredSteps } from '#core/transfer/counters/created-counters.ts';
+import { getGrantedPerms } from '#core/model/acl-comparison.ts';
+import { Perms, WORLD_ANYONE_ID } from '#core/model/acl.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
@@ -43,6 +45,8 @@ export interface UndoPlan {
   readonly createdPaths: readonly string[];
   /** The paths of the znodes whose ACL the operation set, without writing their data. */
   readonly aclOnlyPaths: readonly string[];
+  /** The indexes of the deleted parents whose children are to be recreated, and not everyone may do that, by path. */
+  readonly restrictedParents: ReadonlyMap<string, number>;
   /** Whether the operation has set the ACL of a znode without reading its value. */
   readonly hasUnreadValues: boolean;
   /** The number of entries that are damaged or missing from the file. */
@@ -55,6 +59,8 @@ interface ScannedEntry extends Pick<JournalEntry, 'path' | 'action'> {
   readonly index: number;
   readonly bytes: number;
   readonly deleted: DeletedZnode | null;
+  /** Whether its ACL does not let everyone create children. */
+  readonly isRestricted: boolean;
 }
 
 /**
@@ -88,7 +94,14 @@ export async function planUndo(
     const { path, action } = image;
     if (action === 'setAcl' && image.data === null && image.stat.dataLength > 0) hasUnreadValues = true;
     const deleted = action === 'delete' ? toDeletedZnode(image) : null;
-    latest.set(toKey(action, path), { path, action, index, bytes: line.length, deleted });
+    latest.set(toKey(action, path), {
+      path,
+      action,
+      index,
+      bytes: line.length,
+      deleted,
+      isRestricted: isRestricted(image),
+    });
   }
 
   const all = [...latest.values()];
@@ -117,7 +130,24 @@ export async function planUndo(
   const damaged = Math.max(lines, operation.nodes) - valid;
   const required = all.map(({ index }) => index);
   const counterSteps = measureRequiredSteps(listDeletedZnodes(all, selected));
-  return { entries, required, createdPaths, aclOnlyPaths, hasUnreadValues, damaged, counterSteps };
+  const restrictedParents = findRestrictedParents(latest, selected);
+  return { entries, required, createdPaths, aclOnlyPaths, restrictedParents, hasUnreadValues, damaged, counterSteps };
+}
+
+const isRestricted = ({ acl }: JournalEntry): boolean =>
+  acl !== null && (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.CREATE) === 0;
+
+function findRestrictedParents(
+  latest: ReadonlyMap<string, ScannedEntry>,
+  selected: ReadonlySet<number> | null,
+): Map<string, number> {
+  const parents = new Map<string, number>();
+  for (const { index, path, deleted } of latest.values()) {
+    if (deleted === null || deleted.kind === 'ephemeral' || selected?.has(index) === false) continue;
+    const parent = latest.get(toKey('delete', getParentPath(path) ?? ''));
+    if (parent?.isRestricted === true) parents.set(parent.path, parent.index);
+  }
+  return parents;
 }
 
 /** A parent's path is shorter than those of its children, so it comes first. */

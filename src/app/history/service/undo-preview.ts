@@ -2,6 +2,7 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import { completeIdentities } from '#core/client/explain-denial.ts';
 import { isAtomicOperation, type UndoPreview, type UndoRequest } from '../contract/history.ts';
 import type { UndoJournal } from './journal.ts';
 import { listGuardedAcls } from './later-values.ts';
@@ -10,6 +11,7 @@ import { MoveCopies, type MoveLookup } from './move-route.ts';
 import { findOnlyCopy } from './only-copies.ts';
 import { isUndoWrite, predictUndo } from './predict-undo.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
+import { TemporaryUndoAcls } from './undo-acls.ts';
 import { findCommonRootOfOperation } from './undo-job.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry } from './undo-plan.ts';
 import type { UndoDecisionInput } from './undo-rules.ts';
@@ -45,6 +47,8 @@ export async function previewUndo(
   const check = copies && { journal, copies, lookup: moves, tools, conflicts, pending, checked, signal };
   const onlyCopy = check && (await findOnlyCopy(check, client.bulk));
   const wasRestored = createRestoredByUndoPredicate(journal, operationId, findCommonRootOfOperation(operation));
+  const readIdentities = () => completeIdentities({ client, identities: { own: identities, reported: null }, signal });
+  const temporaryAcls = await TemporaryUndoAcls.prepare(plan, readIdentities);
   const input = {
     tools,
     identities,
@@ -52,6 +56,7 @@ export async function previewUndo(
     acceptsAcl,
     contentPending: false,
     wasRestored,
+    temporaryAcls,
     parents: new MissingParentFinder(journal, operationId, identities),
     hasOnlyCopies: onlyCopy !== null,
     guardedAcls: await listGuardedAcls(journal, operation, plan),

@@ -87,12 +87,18 @@ export const createUndoSuccessOutcome = (action: TransferZnodeAction): UndoOutco
 export const createUndoSkippedOutcome = (reason: string): UndoOutcome => ({ action: 'leave', reason, message: null });
 export const didUndoRestoreZnode = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
 
+const INVERSE_WRITES = { create: 'delete', delete: 'create', setData: 'setData', setAcl: 'setAcl' } as const;
+
+export const toInverseWrite = ({ action, path }: JournalEntry): DeniedWrite => ({
+  action: INVERSE_WRITES[action],
+  path,
+});
+
 /** Returns the outcome for an entry whose inverse write the server has rejected. */
 export function createUndoFailedOutcome({ code, message }: KeeperError, entry: JournalEntry | undefined): UndoOutcome {
   const outcome = { action: 'fail', reason: code, message } as const;
   if (code !== 'NoAuth' || entry === undefined) return outcome;
-  const action = ({ create: 'delete', delete: 'create', setData: 'setData', setAcl: 'setAcl' } as const)[entry.action];
-  return { ...outcome, denied: { action, path: entry.path } };
+  return { ...outcome, denied: toInverseWrite(entry) };
 }
 
 const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null };

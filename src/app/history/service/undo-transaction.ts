@@ -173,7 +173,8 @@ function estimateRequestBytes({ entry: { action, path, data, acl }, current }: U
 }
 
 /** Returns null for a write that needs setACL, a container or a TTL. */
-function toMultiOp({ entry: { action, path, data, acl, kind }, current }: UndoStep): MultiOp | null {
+function toMultiOp({ entry: { action, path, data, acl, kind }, current, needsTemporaryAcl }: UndoStep): MultiOp | null {
+  if (needsTemporaryAcl) return null;
   if (current === null) return kind === 'persistent' ? Op.create(path, data, { acl: acl ?? [] }) : null;
   if (action === 'create') return Op.delete(path, current.stat.version);
   return action === 'setData' ? Op.setData(path, data, current.stat.version) : null;

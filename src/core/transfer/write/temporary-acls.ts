@@ -64,7 +64,7 @@ export class TemporaryAclTracker {
  * Replaces a znode's temporary ACL with its final ACL. Returns true if the temporary ACL is known to be gone, and false
  * if it may still be in place.
  */
-async function replaceTemporaryAcl(
+export async function replaceTemporaryAcl(
   endpoint: TransferEnsembleConnection,
   path: string,
   { final, written }: PendingAcl,
