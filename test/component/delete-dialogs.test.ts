@@ -17,13 +17,18 @@ describe.each([
     create('/t/open', 'world:anyone:cdrwa');
     if (acl !== undefined) create('/t/other', acl);
     for (let at = 0; at < largeValues; at++) harness.ensemble.put(`/t/blob${at}`, 'x'.repeat(900_000));
-    await show(() => h(dialog as typeof DeleteJobDialog, { connectionId, path: '/t' }));
+    let isClosed = false;
+    await show(() =>
+      h(dialog as typeof DeleteJobDialog, { connectionId, path: '/t', onClose: () => (isClosed = true) }),
+    );
 
     const query = { profileId: null, path: null, below: false, from: 0, count: 10 };
     const expectResult = (left: string[], operations: number) =>
       waitFor(async () => {
         expect([...harness.ensemble.nodes.keys()].filter((path) => path.startsWith('/t'))).toEqual(left);
         expect((await harness.call('history.list', query)).operations).toHaveLength(operations);
+        // The dialog without a job stays open to list the skipped znodes.
+        expect(isClosed).toBe(dialog === DeleteJobDialog || left.length === 0);
       });
     return { harness, expectResult };
   }
