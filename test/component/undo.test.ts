@@ -144,9 +144,16 @@ test.each([
 
 test('each label in a chain of undos says whether it undoes or redoes the original change', async () => {
   const { harness, connectionId, create, show } = await openWindow();
-  create('/old', 'world:anyone:cdrwa');
+  create('/a', 'world:anyone:cdrwa');
   await show();
-  await harness.call('node.rename', { connectionId, path: '/old', to: '/new' });
+  const { czxid, ctime, version } = harness.ensemble.node('/a').stat;
+  await harness.call('node.write', {
+    connectionId,
+    path: '/a',
+    data: new Uint8Array([1]),
+    version,
+    shown: { czxid, ctime },
+  });
   const list = useActivityListStore();
   const describeEntry = useActivityEntryText(() => undefined);
 
@@ -156,9 +163,11 @@ test('each label in a chain of undos says whether it undoes or redoes the origin
       return list.entries[0]!.operations;
     });
     useDialogsStore().open({ kind: 'undo', connectionId, operation: operation!, indexes: null });
-    await waitForText(`${verb}: Rename /old → new`);
-    await click(new RegExp(`^${verb} 2 changes`));
+    await waitForText(`${verb}: Set data /a`);
+    await waitForText('Restores 1 znode');
+    await click(new RegExp(`^${verb} 1 change`));
+    await waitFor(() => expect(document.querySelector('[role=dialog]')).toBeNull());
     await waitFor(() => expect(list.entries.length).toBe(count + 2));
-    expect(describeEntry(list.entries[0]!).action).toBe(`${verb}: Rename`);
+    expect(describeEntry(list.entries[0]!).action).toBe(`${verb}: Set data`);
   }
 });
