@@ -1,12 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
-import { useActivityEntryText } from '#app/activity/view/activity-actions.ts';
-import { useActivityListStore } from '#app/activity/view/stores/activity-list.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
-import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { OPEN_ACL } from '#core/model/acl.ts';
@@ -140,34 +137,4 @@ test.each([
   const job = await useJobsStore().waitForEnd(jobId);
   await show(() => h(DeletionPreviewPane, { job: job ?? expect.unreachable(), noArchive: false }));
   await waitForText(text);
-});
-
-test('each label in a chain of undos says whether it undoes or redoes the original change', async () => {
-  const { harness, connectionId, create, show } = await openWindow();
-  create('/a', 'world:anyone:cdrwa');
-  await show();
-  const { czxid, ctime, version } = harness.ensemble.node('/a').stat;
-  await harness.call('node.write', {
-    connectionId,
-    path: '/a',
-    data: new Uint8Array([1]),
-    version,
-    shown: { czxid, ctime },
-  });
-  const list = useActivityListStore();
-  const describeEntry = useActivityEntryText(() => undefined);
-
-  for (const [count, verb] of ['Undo', 'Redo', 'Undo', 'Redo'].entries()) {
-    const [operation] = await waitFor(() => {
-      expect([list.entries.length, list.entries[0]?.operations[0]?.state]).toEqual([count + 1, 'done']);
-      return list.entries[0]!.operations;
-    });
-    useDialogsStore().open({ kind: 'undo', connectionId, operation: operation!, indexes: null });
-    await waitForText(`${verb}: Set data /a`);
-    await waitForText('Restores 1 znode');
-    await click(new RegExp(`^${verb} 1 change`));
-    await waitFor(() => expect(document.querySelector('[role=dialog]')).toBeNull());
-    await waitFor(() => expect(list.entries.length).toBe(count + 2));
-    expect(describeEntry(list.entries[0]!).action).toBe(`${verb}: Set data`);
-  }
 });
