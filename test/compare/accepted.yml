@@ -3,3 +3,6 @@
 - scenarios: [lens/products]
   aspects: ['step*.line.findings']
   reason: A finding has only `severity`, and no longer `tone`.
+- scenarios: [undo/set]
+  aspects: ['step*.line.origin']
+  reason: Each entry of the history says where it came from.

@@ -13,6 +13,7 @@ export const storedFileMessages = defineMessages('storedFile', {
   job: 'job',
   commands: 'console commands',
   undoHistory: 'the undo history',
+  changeRunning: 'the change {id} is still running, or is being undone. Wait until it has ended',
   progressFile: "the job's progress file",
   inDataFolder: '{name} in the data folder',
   titleInFile: '{title} in {file}',

@@ -1,6 +1,6 @@
 /** The target scenario's attempts to write. The user tries whatever the window offers, even if it must be refused. */
 
-import { UNDO_ID_LENGTH } from '#features/console/service/writing/undo-stack.ts';
+import { getUndoId } from '#app/history/contract/history.ts';
 import { getActivityRows, getJobTab, openActivity } from '../support/activity.ts';
 import {
   clickTreeRowMenuItem,
@@ -104,8 +104,7 @@ const CONSOLE_ACTIONS: ModelActions<TargetDriver> = {
       const deletion = findUndoable(driver)!;
       const query = { profileId: null, path: deletion.path, below: true, from: 0, count: 1 };
       const [operation] = (await driver.api.call('history.list', query)).operations;
-      if (await enterLine(driver, `undo ${operation!.operationId.slice(0, UNDO_ID_LENGTH)}`))
-        await enterLine(driver, 'y');
+      if (await enterLine(driver, `undo ${getUndoId(operation!)}`)) await enterLine(driver, 'y');
       if (isAtSameAddress(deletion) && deletion.connection.canWrite) expectUndone(driver, deletion);
     },
   },

@@ -2,7 +2,7 @@
 
 import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { UNDO_ID_LENGTH } from '#features/console/service/writing/undo-stack.ts';
+import { getUndoId } from '#app/history/contract/history.ts';
 import { canListenOnPort } from '../../support/ports.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import {
@@ -77,8 +77,8 @@ describeWithPrerequisites(['wine'], 'the command line on Node for Windows', () =
     expect(readdirSync(hostPath('home\\console\\history')).filter((name) => name.startsWith('index'))).toEqual([
       'index.log',
     ]);
-    const operationId = [...text.matchAll(/"operationId":"(\w+)"/g)].at(-1)?.[1]?.slice(0, UNDO_ID_LENGTH);
-    expect(await runConsole(`undo ${operationId}`, 'get /history')).toMatchObject({
+    const operationId = [...text.matchAll(/"operationId":"(\w+)"/g)].at(-1)?.[1] ?? '';
+    expect(await runConsole(`undo ${getUndoId({ operationId })}`, 'get /history')).toMatchObject({
       code: 0,
       stdout: expect.stringContaining('before'),
     });

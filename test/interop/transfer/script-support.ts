@@ -3,10 +3,11 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach } from 'vitest';
+import { getUndoId } from '#app/history/contract/history.ts';
 import { silentLogger } from '#core/base/logger.ts';
 import type { JobWarning } from '#core/model/job-warnings.ts';
 import type { JobNodeResult, JobProgress } from '#core/transfer/api.ts';
-import { getUndoId, openCommandLineJournal } from '#features/console/cli/journal.ts';
+import { openCommandLineJournal } from '#features/console/cli/journal.ts';
 import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
 import { connect, type ZooKeeper } from '#hosts/library/client.ts';
 import { createFolder } from '../../sim/review/command-line.ts';

@@ -9,7 +9,7 @@ import { basename, join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createLogFileWriter } from '#hosts/electron/log-file.ts';
-import { createMultiProcessLogFolder } from '#features/console/node/shared-log.ts';
+import { createMultiProcessLogFolder } from '#platform/transfer/shared-log.ts';
 import { renameWithRetrySync } from '#platform/files/rename.ts';
 import { openAuditFile } from '#platform/server/audit-file.ts';
 import { openNodeStorage } from '#platform/server/node-storage.ts';

@@ -1,17 +1,32 @@
 /** Handles the `history.*` calls. */
 
 import { jobMessages } from '#core/messages/jobs.ts';
-import { operationAffectsPath, type historyCommands, type UndoRequest } from '../../history/contract/history.ts';
+import {
+  getUndoId,
+  operationAffectsPath,
+  type historyCommands,
+  type HistoryOperation,
+  type UndoPreview,
+  type UndoRequest,
+} from '../../history/contract/history.ts';
+import { isOnConnection } from '../../history/core/changes.ts';
+import { listHistory } from '../../history/service/list-history.ts';
+import { toFailure } from '../../shared/service/failure.ts';
+import type { CancelSignal } from '#core/base/signal.ts';
+import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
+import { toAbsolutePath } from '#core/model/relative-path.ts';
+import type { JobNodeResult } from '#core/transfer/api.ts';
+import { JobSequence, joinPreviews } from './undo-sequence.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
 import { isOtherTarget } from '../../connections/contract/target.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
-import type { PlatformAdapters } from '../../shared/service/ports.ts';
+import type { ArchivedChanges, PlatformAdapters } from '../../shared/service/ports.ts';
 import type { JobService } from '../../jobs/service/job-service.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
 import { findUndoObstacle } from '../../history/service/read-before-image.ts';
-import type { UndoJournal } from '../../history/service/journal.ts';
+import { createRunningError, type UndoJournal } from '../../history/service/journal.ts';
 import type { MoveLookup } from '../../history/service/move-route.ts';
 import { describeMoveRoute } from '../../jobs/service/job-journal.ts';
 import { findCommonRootOfOperation } from '../../history/service/undo-job.ts';
@@ -29,9 +44,10 @@ export interface HistoryDeps extends JobSessionDeps {
 
 export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<keyof typeof historyCommands> {
   const { journal } = deps;
+  const archives = cacheArchivedChanges(deps.ports.transfer.archivedChanges);
   return {
     'history.list': async ({ profileId, path, below, from, count }) => {
-      const all = await journal.operations();
+      const all = await listHistory(journal, archives);
       const matching = all.filter(
         (operation) =>
           (profileId === null || operation.profileId === profileId) && operationAffectsPath(operation, path, below),
@@ -41,6 +57,11 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
         total: matching.length,
         bytesOnDisk: await journal.bytesOnDisk(),
       };
+    },
+    'history.poll': async () => {
+      const revision = `${await journal.refresh()} ${await archives?.readRevision()}`;
+      const [problem] = journal.problems;
+      return { revision, running: [...(await journal.listRunning())], problem: problem ? toFailure(problem) : null };
     },
     'history.entries': async ({ operationId, from, count }) => {
       const { operation, undone } = await journal.get(operationId);
@@ -70,18 +91,26 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
       throw new UsageError('UnknownOperation', jobMessages.unknownEntry({ index }));
     },
     'history.undo': (params) => startUndo(deps, params),
-    'history.previewUndo': async (request, { signal }) => {
-      const { connection } = await resolveUndoRequest(deps, request);
-      const { identities, juteMaxBuffer } = await createJobSessionProvider(deps, connection);
-      const { tools } = deps.ports.transfer;
-      const { client } = connection;
-      const moves = createMoveLookup(deps);
-      return previewUndo({ journal, client, tools, identities, juteMaxBuffer, moves }, request, signal);
-    },
+    'history.previewUndo': (request, { signal }) => previewParts(deps, request, signal),
     'history.forecast': ({ bytes, undoes }) => journal.forecast(bytes, undoes),
     'history.forget': async ({ operationIds }) => {
       await forgetHistory(deps, operationIds);
+      await archives?.forget(operationIds);
       return {};
+    },
+  };
+}
+
+/** The window reads the list in pages, for each of which all records would be read again. */
+function cacheArchivedChanges(archives: ArchivedChanges | undefined): ArchivedChanges | undefined {
+  if (archives === undefined) return undefined;
+  let cached: { readonly revision: string; readonly operations: readonly HistoryOperation[] } | undefined;
+  return {
+    ...archives,
+    async list() {
+      const revision = await archives.readRevision();
+      if (cached?.revision !== revision) cached = { revision, operations: await archives.list() };
+      return cached.operations;
     },
   };
 }
@@ -114,34 +143,77 @@ function createMoveLookup({ connections, transfers, ports }: HistoryDeps): MoveL
 /** Also drops the versions in the memory of the affected connections, because timelines would still show their values. */
 async function forgetHistory({ journal, connections }: HistoryDeps, operationIds: string[] | null): Promise<void> {
   const ids = new Set(operationIds);
-  const forgotten = (await journal.operations()).filter(({ operationId }) => ids.has(operationId));
+  const forgotten = (await listHistory(journal, undefined)).filter(({ operationId }) => ids.has(operationId));
   await journal.forget(operationIds);
-  for (const { connectionId, profileId } of connections.list())
-    if (operationIds === null || forgotten.some((operation) => operation.profileId === profileId))
-      connections.get(connectionId).subscriptions.observed.clear();
+  for (const connection of connections.list())
+    if (operationIds === null || forgotten.some((operation) => isOnConnection(operation, connection)))
+      connections.get(connection.connectionId).subscriptions.observed.clear();
 }
 
-/** @throws UsageError UnknownOperation, UnknownConnection, OtherEnsemble, TargetUnconfirmed or Unreachable. */
-async function resolveUndoRequest(
+interface UndoPart {
+  readonly operation: HistoryOperation;
+  readonly connection: ActiveEnsembleConnection;
+}
+
+/**
+ * Checks all parts of a change before any is undone.
+ *
+ * @throws UsageError UnknownOperation, UnknownConnection, AlreadyRunning, OtherEnsemble, TargetUnconfirmed or Unreachable.
+ */
+async function resolveUndoRequest(deps: HistoryDeps, request: UndoRequest): Promise<[UndoPart, ...UndoPart[]]> {
+  await deps.journal.refresh();
+  const parts: [UndoPart, ...UndoPart[]] = [await resolvePart(deps, request)];
+  for (const part of request.laterParts ?? []) parts.push(await resolvePart(deps, { ...request, ...part }));
+
+  const running = await deps.journal.listRunning();
+  for (const { operation } of parts) if (running.has(getUndoId(operation))) throw createRunningError(operation);
+  return parts;
+}
+
+async function resolvePart(
   { connections, journal, ports }: HistoryDeps,
   { connectionId, operationId, confirmTarget }: UndoRequest,
-) {
+): Promise<UndoPart> {
   const { operation } = await journal.get(operationId);
   const connection = connections.get(connectionId);
-  if (connection.profile.id !== operation.profileId) {
+  if (!isOnConnection(operation, { profileId: connection.profile.id, target: connection.target }))
     throw new UsageError('OtherEnsemble', jobMessages.otherConnection({ name: operation.ensemble }));
-  }
+
   const mismatch =
     confirmTarget === true ? null : await findTargetMismatchInTime(ports.clock, operation.target, connection);
   if (mismatch !== null) throw mismatch;
   return { operation, connection };
 }
 
+async function previewParts(deps: HistoryDeps, request: UndoRequest, signal: CancelSignal): Promise<UndoPreview> {
+  const { journal } = deps;
+  const { tools } = deps.ports.transfer;
+  const moves = createMoveLookup(deps);
+  const parts = await resolveUndoRequest(deps, request);
+
+  const previews: UndoPreview[] = [];
+  for (const [at, { operation, connection }] of parts.entries()) {
+    const { identities, juteMaxBuffer } = await createJobSessionProvider(deps, connection);
+    const pendingSourceId = parts[at - 1]?.operation.operationId;
+    const previewDeps = {
+      journal,
+      client: connection.client,
+      tools,
+      identities,
+      juteMaxBuffer,
+      moves,
+      pendingSourceId,
+    };
+    const selection = { operationId: operation.operationId, indexes: at === 0 ? request.indexes : null };
+    previews.push(await previewUndo(previewDeps, { ...request, ...selection }, signal));
+  }
+  return previews.reduce(joinPreviews);
+}
+
 async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<JobService['startCustomJob']> {
   const { writer, transfers } = deps;
   const {
     connectionId,
-    operationId,
     indexes,
     conflicts,
     acceptsAcl,
@@ -149,20 +221,35 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
     allowsPartial = false,
     isStrict = false,
   } = request;
-  const { operation, connection } = await resolveUndoRequest(deps, request);
-  const source = await createJobSessionProvider(deps, connection);
-  const path = findCommonRootOfOperation(operation);
-  const selection = {
-    indexes: indexes === null ? null : new Set(indexes),
-    conflicts,
-    acceptsAcl,
-    keepCounters,
-    allowsPartial,
-    isStrict,
-    source,
-    moves: createMoveLookup(deps),
-  };
-  return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners, jobId) =>
-    writer.prepareUndo({ ...connection.origin, jobId }, operation, selection, listeners),
-  );
+  const [first, ...later] = await resolveUndoRequest(deps, request);
+  // The dispatcher has checked only the first connection.
+  for (const refusal of later.map(({ connection }) => connection.checkWrite())) if (refusal !== null) throw refusal;
+
+  const { operationId } = first.operation;
+  const path = findCommonRootOfOperation(first.operation);
+  const options = { conflicts, acceptsAcl, keepCounters, allowsPartial, isStrict, moves: createMoveLookup(deps) };
+  return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, async (listeners, jobId) => {
+    const sequence = new JobSequence();
+    const prepare = async ({ operation, connection }: UndoPart, selected: readonly number[] | null) => {
+      const source = await createJobSessionProvider(deps, connection);
+      const root = findCommonRootOfOperation(operation);
+      return writer.prepareUndo(
+        { ...connection.origin, jobId },
+        operation,
+        { ...options, source, indexes: selected && new Set(selected) },
+        {
+          // The job shows a relative path below its own root, which is that of the first part.
+          onItems: (items) =>
+            listeners.onItems(operation === first.operation ? items : items.map(toAbsoluteItem(root))),
+          onProgress: (progress) => listeners.onProgress(sequence.addEarlierProgress(progress)),
+        },
+      );
+    };
+    return sequence.join(await prepare(first, indexes), await Promise.all(later.map((part) => prepare(part, null))));
+  });
 }
+
+const toAbsoluteItem =
+  (root: string) =>
+  (item: JobNodeResult): JobNodeResult =>
+    item.path.startsWith('/') ? item : { ...item, path: toAbsolutePath(root, item.path) };

@@ -3,7 +3,8 @@
 import { Download } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
-import { isEntryRunning, type ActivityEntry } from '../../jobs/view/activity-entries.ts';
+import { listPendingParts } from '../../history/core/changes.ts';
+import { getEntryOrigin, isEntryRunning, type ActivityEntry } from '../../jobs/view/activity-entries.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from '../../jobs/view/stores/activity.ts';
@@ -16,6 +17,7 @@ import DetailPane from '../../shared/view/components/patterns/DetailPane.vue';
 import DetailSection from '../../shared/view/components/patterns/DetailSection.vue';
 import type { ActivityEntryText } from '../../jobs/view/activity-text.ts';
 import ActivityOperationSection from './ActivityOperationSection.vue';
+import ActivityUndoSection from './ActivityUndoSection.vue';
 
 const { entry, text } = defineProps<{ entry: ActivityEntry; text: ActivityEntryText }>();
 const emit = defineEmits<{ close: [] }>();
@@ -25,6 +27,8 @@ const activity = useActivityStore();
 const download = useExportDownload();
 
 const command = computed(() => (entry.job === null ? null : jobToConsoleCommand(entry.job.work)));
+const pending = computed(() => listPendingParts(entry.operations));
+const pendingNodes = computed(() => pending.value.reduce((sum, { nodes }) => sum + nodes, 0));
 const fields = computed(() => {
   const { job } = entry;
   const work = job?.work;
@@ -32,9 +36,11 @@ const fields = computed(() => {
   return [
     { label: t('activity.columns.result'), text: text.result },
     { label: t('activity.columns.connection'), text: text.connection },
+    { label: t('activity.origin'), text: t(`activity.origins.${getEntryOrigin(entry)}`) },
     { label: t('jobs.job.started'), text: dateTime(entry.atMs) },
     { label: t('activity.duration'), text: job?.endedAtMs ? duration(Math.round(job.elapsedMs)) : '' },
     { label: t('activity.file'), text: work?.kind === 'export' ? work.file : source, mono: true },
+    { label: t('activity.archive'), text: entry.operations[0]?.archive?.file ?? '', mono: true },
   ].filter((fact) => fact.text !== '');
 });
 </script>
@@ -58,13 +64,13 @@ const fields = computed(() => {
       <CopyAsCommandButton v-if="command" :command="command" />
     </div>
     <template v-if="!isEntryRunning(entry)">
-      <p v-if="entry.operations.length > 1" class="muted">{{ t('activity.parts', { n: entry.operations.length }) }}</p>
       <ActivityOperationSection
-        v-for="operation in entry.operations"
+        v-for="operation in entry.operations.filter(({ archive }) => archive === undefined)"
         :key="operation.operationId"
         :operation="operation"
         :names-connection="entry.operations.length > 1"
       />
+      <ActivityUndoSection v-if="pending[0]" :operation="pending[0]" :nodes="pendingNodes" />
     </template>
   </DetailPane>
 </template>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
-/** The part of the Activity detail pane that lists the first znodes of an operation and explains its undo. */
-import { Undo2 } from '@lucide/vue';
+/** The part of the Activity detail pane that lists the first znodes of an operation. */
 import { computed } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
@@ -8,12 +7,9 @@ import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { useHistoryStore, type HistoryEntriesPage, type HistoryOperation } from '../../history/view/stores/history.ts';
-import Button from '../../shared/view/components/base/Button.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
 import { useRequest } from '../../shared/view/base/use-request.ts';
-import { formatUndoSummary } from '../../history/view/operation-text.ts';
-import { getUndoVerb, useUndoPreview } from './activity-actions.ts';
 
 const MAX_LISTED_ZNODES = 6;
 
@@ -21,7 +17,6 @@ const { operation } = defineProps<{ operation: HistoryOperation; namesConnection
 const { t, count } = useText();
 const history = useHistoryStore();
 const activity = useActivityStore();
-const previewUndo = useUndoPreview();
 const { result: page, failure, load } = useRequest<HistoryEntriesPage>();
 const entries = computed(() => page.value?.entries ?? []);
 void load(() => history.listEntries(operation.operationId, 0, MAX_LISTED_ZNODES));
@@ -61,13 +56,6 @@ function toRelativePath(path: string): string {
       {{ count('activity.more', operation.nodes - MAX_LISTED_ZNODES) }}
     </p>
   </section>
-  <section v-if="operation.state !== 'undone'" class="section">
-    <h4>{{ t(`history.${getUndoVerb(operation)}`) }}</h4>
-    <p class="muted">{{ formatUndoSummary(operation, operation.nodes, getUndoVerb(operation)) }}</p>
-    <Button class="undo" variant="primary" :icon="Undo2" @click="previewUndo(operation)">{{
-      t(`history.${getUndoVerb(operation)}Asks`)
-    }}</Button>
-  </section>
 </template>
 
 <style scoped>
@@ -101,10 +89,5 @@ h4 {
 .obstacle {
   flex: none;
   color: var(--danger);
-}
-
-.undo {
-  align-self: flex-start;
-  margin-top: var(--s-1);
 }
 </style>

@@ -3,7 +3,12 @@
 import { Undo2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
-import { findOperationToUndo, isEntryRunning, type ActivityEntry } from '../../jobs/view/activity-entries.ts';
+import {
+  findOperationToUndo,
+  getEntryOrigin,
+  isEntryRunning,
+  type ActivityEntry,
+} from '../../jobs/view/activity-entries.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from '../../jobs/view/stores/activity.ts';
@@ -85,7 +90,10 @@ function undo(entry: ActivityEntry): void {
     </template>
     <template #action="{ row }">
       <span class="line action" :title="row.action"
-        ><ActivityKindIcon :kind="row.kind" /><span class="truncate">{{ row.action }}</span></span
+        ><ActivityKindIcon :kind="row.kind" /><span class="truncate">{{ row.action }}</span
+        ><span v-if="getEntryOrigin(row.entry) !== 'window'" class="origin truncate">{{
+          t(`activity.origins.${getEntryOrigin(row.entry)}`)
+        }}</span></span
       >
     </template>
     <template #connection="{ row }"
@@ -153,6 +161,13 @@ function undo(entry: ActivityEntry): void {
 
 .action {
   font-weight: var(--weight-medium);
+}
+
+/* The origin takes only the room that the action leaves. */
+.origin {
+  flex: 1 1 0;
+  color: var(--text-muted);
+  font-weight: normal;
 }
 
 .progress {

@@ -8,6 +8,7 @@ import { formatPathsInText, maskZnodeNames } from '#core/values/readable-names.t
 import {
   ACTIVITY_CATEGORIES,
   affectsSubtree,
+  getEntryOrigin,
   involvesProfile,
   isEntryRunning,
   isInCategory,
@@ -23,6 +24,7 @@ import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import ConfirmDialog from '../../shared/view/components/base/ConfirmDialog.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
+import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import SegmentedSwitch from '../../shared/view/components/base/SegmentedSwitch.vue';
 import Select from '../../shared/view/components/base/Select.vue';
 import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
@@ -32,6 +34,7 @@ import ActivityDetailPane from './ActivityDetailPane.vue';
 import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
 import ActivityTable from './ActivityTable.vue';
 import { useActivityEntryText } from './activity-actions.ts';
+import { useOtherProcesses } from './use-other-processes.ts';
 
 const PERIOD_DAYS = { all: Infinity, day: 1, week: 7, month: 30 } as const;
 const PERIODS = ['all', 'day', 'week', 'month'] as const;
@@ -43,6 +46,7 @@ const list = useActivityListStore();
 const activity = useActivityStore();
 const connections = useConnectionsStore();
 const toasts = useToastsStore();
+useOtherProcesses();
 
 const filter = ref<string>('');
 const category = ref<ActivityCategory>('all');
@@ -58,10 +62,11 @@ const profileId = computed(() => {
   return connection?.source === undefined ? connection?.profileId : undefined;
 });
 const connectionName = computed(() => connections.byId.get(connectionId ?? '')?.name ?? '');
+const ensembleTarget = computed(() => connections.byId.get(connectionId ?? '')?.target);
 const showsAll = computed(() => allConnections.value || profileId.value === undefined);
 const describe = useActivityEntryText(() => profileId.value);
 const entries = computed(() =>
-  list.entries.filter((entry) => showsAll.value || involvesProfile(entry, profileId.value ?? '')),
+  list.entries.filter((entry) => showsAll.value || involvesProfile(entry, profileId.value ?? '', ensembleTarget.value)),
 );
 const rows = computed(() => {
   const sinceMs = Date.now() - PERIOD_DAYS[period.value] * MS_PER_DAY;
@@ -103,6 +108,7 @@ watch(
 function exportRows(): void {
   const records = rows.value.map(({ entry, connection, action, target, result }) => ({
     time: new Date(entry.atMs).toISOString(),
+    origin: getEntryOrigin(entry),
     connection,
     action,
     target: maskZnodeNames(target),
@@ -144,6 +150,7 @@ function clear(): void {
         {{ summary }}
       </strong>
     </template>
+    <ErrorNote v-if="list.problem" class="problem" :failure="list.problem" :title="t('activity.commandsMissing')" />
     <div v-if="entries.length > 0 || allConnections" class="filters">
       <FilterField v-model="filter" class="text-filter" :label="t('activity.filter')" />
       <SegmentedSwitch
@@ -164,7 +171,7 @@ function clear(): void {
     <ActivityTable v-if="rows.length > 0" v-model:selected="selectedKey" :rows="rows" :shows-connections="showsAll" />
     <EmptyState v-else-if="entries.length > 0" compact :title="t('common.noMatch')" />
     <EmptyState
-      v-else-if="list.isLoaded && !list.failure"
+      v-else-if="list.isLoaded && !list.failure && !list.problem"
       class="empty"
       :icon="History"
       :title="t('activity.none')"
@@ -199,6 +206,10 @@ function clear(): void {
   align-items: center;
   gap: 6px;
   font-weight: var(--weight-strong);
+}
+
+.problem {
+  margin-bottom: var(--s-3);
 }
 
 .filters {

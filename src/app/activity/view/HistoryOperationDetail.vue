@@ -26,7 +26,7 @@ import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-scree
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
 import { formatTarget, isOtherTarget } from '../../connections/contract/target.ts';
 import { useRequest } from '../../shared/view/base/use-request.ts';
-import { getUndoVerb } from './activity-actions.ts';
+import { findOpenConnectionId, getUndoVerb, useUndoPreview } from './activity-actions.ts';
 
 const NodeDiff = defineAsyncComponent(() => import('../../jobs/view/NodeDiff.vue'));
 
@@ -36,6 +36,7 @@ const { bytes, dateTime, number } = useFormat();
 const history = useHistoryStore();
 const connections = useConnectionsStore();
 const dialogs = useDialogsStore();
+const previewUndo = useUndoPreview();
 
 const PAGE_SIZE = 500;
 const { result: page, ...pageRequest } = useRequest<HistoryEntriesPage>({ keepsResult: true });
@@ -47,9 +48,7 @@ const failure = computed(() => pageRequest.failure.value ?? versionsRequest.fail
  * The ID of the open connection that the operation belongs to. Watchers depend only on this ID, because the other
  * connection state changes with every request. This component's own requests would otherwise trigger them again.
  */
-const connectionId = computed(
-  () => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId,
-);
+const connectionId = computed(() => findOpenConnectionId(operation));
 const isElsewhere = computed(() =>
   isOtherTarget(operation.target, connections.byId.get(connectionId.value ?? '')?.target),
 );
@@ -114,7 +113,8 @@ function describeEntry({ action, undone, obstacle }: HistoryEntry): string {
 }
 
 function undo(indexes: readonly number[] | null): void {
-  if (connectionId.value !== undefined)
+  if (indexes === null) previewUndo(operation);
+  else if (connectionId.value !== undefined)
     dialogs.open({ kind: 'undo', connectionId: connectionId.value, operation, indexes });
 }
 </script>

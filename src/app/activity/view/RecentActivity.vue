@@ -12,6 +12,7 @@ import NodeName from '../../shared/view/components/base/NodeName.vue';
 import ActivityKindIcon from './ActivityKindIcon.vue';
 import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
 import { useActivityEntryText } from './activity-actions.ts';
+import { useOtherProcesses } from './use-other-processes.ts';
 
 const MAX_ROWS = 4;
 
@@ -21,11 +22,12 @@ const { shortTime } = useFormat();
 const list = useActivityListStore();
 const activity = useActivityStore();
 const connections = useConnectionsStore();
+useOtherProcesses();
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId);
 const describe = useActivityEntryText(() => profileId.value);
 const rows = computed(() =>
   list.entries
-    .filter((entry) => involvesProfile(entry, profileId.value ?? ''))
+    .filter((entry) => involvesProfile(entry, profileId.value ?? '', connections.byId.get(connectionId)?.target))
     .slice(0, MAX_ROWS)
     .map((entry) => ({ key: entry.key, time: shortTime(entry.atMs, Date.now()), ...describe(entry) })),
 );

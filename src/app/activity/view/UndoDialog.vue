@@ -43,11 +43,14 @@ const {
   connectionId,
   operation,
   indexes,
+  laterParts = [],
   skip = undefined,
 } = defineProps<{
   connectionId: string;
   operation: HistoryOperation;
   indexes: readonly number[] | null;
+  /** The further operations of the same change, such as the target of a move between two ensembles. */
+  laterParts?: readonly { readonly connectionId: string; readonly operation: HistoryOperation }[];
   /** Leaves this operation as it is, and offers the one before it. */
   skip?: (() => void) | undefined;
 }>();
@@ -64,7 +67,13 @@ const name = computed(() => getZnodeName(operation.path) || '/');
 /** The path of a move's operation is the common ancestor of both sides, which is not what was moved. */
 const moveJob = computed(() => (operation.job === 'move' ? jobs.byId.get(operation.jobId ?? '') : undefined));
 const connection = computed(() => connections.byId.get(connectionId));
-const servers = computed(() => (connection.value ? connection.value.servers.join(', ') + connection.value.chroot : ''));
+const connectionIds = computed(() => [connectionId, ...laterParts.map((part) => part.connectionId)]);
+const servers = computed(() =>
+  connectionIds.value
+    .flatMap((id) => connections.byId.get(id) ?? [])
+    .map((each) => each.servers.join(', ') + each.chroot)
+    .join('; '),
+);
 const { result: preview, failure: previewFailure, load, clear } = useRequest<UndoPreview>();
 /** Why the connection may not be the ensemble on which the operation ran. */
 const targetMismatch = shallowRef<Failure | null>(null);
@@ -78,9 +87,14 @@ const isBlocked = computed(() => changeCount.value === 0);
 const maxNodesWithoutName = operation.kind === 'setData' ? MAX_VALUES_WITHOUT_NAME : operation.renamedTo ? 2 : 1;
 const confirmation = computed(() =>
   nodeCount.value > maxNodesWithoutName && !isBlocked.value
-    ? getProductionConfirmation(connectionId, name.value)
+    ? connectionIds.value.map((id) => getProductionConfirmation(id, name.value)).find((each) => each !== undefined)
     : undefined,
 );
+const unlock = computed(() => {
+  const unlocks = connectionIds.value.flatMap((id) => getWriteUnlock(id) ?? []);
+  const run = async (): Promise<void> => void (await Promise.all(unlocks.map((each) => each.run())));
+  return unlocks[0] && { ...unlocks[0], run };
+});
 const needsCounterChoice = computed(
   () => preview.value?.counterSteps !== undefined && counterChoice.value === 'undecided',
 );
@@ -105,6 +119,7 @@ const describeChoice = (choice: 'leave' | 'overwrite'): string =>
 const toRequest = (): UndoRequest => ({
   connectionId,
   operationId: operation.operationId,
+  laterParts: laterParts.map((part) => ({ connectionId: part.connectionId, operationId: part.operation.operationId })),
   indexes: indexes && [...indexes],
   conflicts: conflicts.value,
   confirmTarget: confirmTarget.value,
@@ -142,7 +157,7 @@ async function undo(): Promise<void> {
     :width="600"
     :can-confirm="preview !== null && targetMismatch === null"
     :submit="submitLabel"
-    :unlock="isBlocked ? undefined : getWriteUnlock(connectionId)"
+    :unlock="isBlocked ? undefined : unlock"
     :action="isBlocked ? skip : undo"
     :danger="targetMismatch !== null || acceptsAcl"
     :disabled="!canUndo && !isBlocked"
@@ -150,10 +165,15 @@ async function undo(): Promise<void> {
     :failure-title="t(`history.${verb}Failed`)"
     @close="emit('close')"
   >
-    <template v-if="!moveJob && !workbench.isMixed && connection?.environment !== 'production'" #header
+    <template
+      v-if="!moveJob && laterParts.length === 0 && !workbench.isMixed && connection?.environment !== 'production'"
+      #header
       ><ConnectionBadge :connection-id="connectionId"
     /></template>
     <JobRoute v-if="moveJob" :job="moveJob" />
+    <p v-else-if="laterParts.length > 0" class="sentence">
+      {{ t('activity.onEnsembles', { names: connectionIds.map((id) => connections.byId.get(id)?.name).join(' → ') }) }}
+    </p>
     <div v-if="preview" :title="describeRecreation(operation, preview)">
       <p v-for="warning in listUndoWarnings(operation, preview)" :key="warning" class="warning text-warning">
         {{ warning }}

@@ -17,7 +17,7 @@ export function useUndoLastWrite(): (connectionId: string) => Promise<void> {
   return async function undoLastWrite(connectionId) {
     // The store loads the whole history, so it is created only when needed.
     const list = useActivityListStore();
-    if (!list.isLoaded || list.failure !== null) await list.reload();
+    await list.refresh();
     const profileId = connections.byId.get(connectionId)?.profileId ?? '';
     const last =
       list.failure === null ? (findLastWrite(list.entries, profileId, list.skippedIds) ?? 'nothing') : 'unreadable';

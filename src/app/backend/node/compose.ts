@@ -14,6 +14,8 @@ import type { ProfileEnvironment } from '../../connections/contract/connections.
 import { CancelledError, UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
+import { createArchivedChanges } from '../../history/node/archive-records.ts';
+import { listHistoryHomes, openCommandHistory, openWindowHistory } from '../../history/node/history-folders.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { createNodeJsKerberosAdapter } from '#platform/kerberos/node-kerberos.ts';
 import { isInContainer } from '#platform/runtime/container.ts';
@@ -261,7 +263,9 @@ function createPorts({
       tools: nodeJsTransferPlatformUtils,
       files: createNodeExportFiles(getExportFolder(), new Trash(dataDirectory), chooseFile),
       jobs: createLogFolderOnDisk(join(dataDirectory, 'jobs')),
-      history: createLogFolderOnDisk(join(dataDirectory, 'history')),
+      history: openWindowHistory(dataDirectory),
+      listOtherHistories: async () => (await listHistoryHomes(dataDirectory)).map(openCommandHistory),
+      archivedChanges: createArchivedChanges(dataDirectory),
     },
     runFilter: createFilterRunner(files.resources),
     readManualPage(page) {

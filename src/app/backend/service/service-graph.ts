@@ -22,6 +22,7 @@ import { createRoutePromptService } from '../../connections/service/prompt-servi
 import { NodeSourceRegistry } from '../../sources/service/source-registry.ts';
 import { JobService } from '../../jobs/service/job-service.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
+import { hashNodeData } from '#core/transfer/hashes.ts';
 import { restoreUserWatches } from '../../watches/service/watches-service.ts';
 import { AppLifecycleHooks } from '../../shared/service/hooks.ts';
 import { ServiceRegistry } from '../../shared/service/service-registry.ts';
@@ -175,6 +176,8 @@ function createJournal(
     random,
     logger,
     folder: transfer.history,
+    listOtherFolders: transfer.listOtherHistories,
+    hashData: (data) => hashNodeData(transfer.tools, data),
     base64: transfer.tools.base64,
     onChanged: (operation) => emit('history.operation', operation),
     onEvicted: (notice) => notices.add('warning', 'HistoryFull', notice),

@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
-import { CountSchema, KeyedMessageSchema, NodePathSchema } from '../../shared/contract/shapes.ts';
+import { CountSchema, FailureSchema, KeyedMessageSchema, NodePathSchema } from '../../shared/contract/shapes.ts';
 import { TransferAction, TransferJob, TransferZnodeDetails } from '../../jobs/contract/jobs.ts';
 import { EnsembleTarget } from '../../connections/contract/target.ts';
 
@@ -37,6 +37,12 @@ export const HistoryOperation = v.object({
   target: v.optional(EnsembleTarget),
   /** The arguments with which a command reached the target, for `zooscope undo`. They contain no credentials. */
   connectArguments: v.optional(v.array(v.string())),
+  /** Who made the change: `zooscope sh`, or another command. It is absent for the window and its console. */
+  origin: v.optional(v.picklist(['sh', 'command'])),
+  /** Set for a command's job, whose znodes are in an archive instead of the journal. It has no count of `nodes`. */
+  archive: v.optional(
+    v.object({ file: v.string(), isPartial: v.optional(v.boolean()), together: v.optional(v.array(v.string())) }),
+  ),
   kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo', 'create']),
   /** The affected znode, or the root of the affected subtree. */
   path: NodePathSchema,
@@ -52,7 +58,7 @@ export const HistoryOperation = v.object({
   atomic: v.optional(v.literal(true)),
   /** The `TransferJobKind` of a transfer, if it was recorded. */
   job: v.optional(v.string()),
-  /** The job that wrote this operation. A resumed job, or a move between ensembles, has several operations. */
+  /** The job that wrote this operation. A move between ensembles has two operations, and so has its undo. */
   jobId: v.optional(v.string()),
   /** The ID of the operation that this undo reverts. */
   undoes: v.optional(v.string()),
@@ -66,6 +72,12 @@ export const HistoryOperation = v.object({
   state: v.picklist(['kept', 'done', 'undone', 'partly']),
 });
 export type HistoryOperation = v.InferOutput<typeof HistoryOperation>;
+
+const UNDO_ID_LENGTH = 8;
+
+/** Returns the ID that commands print and accept. */
+export const getUndoId = ({ operationId }: Pick<HistoryOperation, 'operationId'>): string =>
+  operationId.slice(0, UNDO_ID_LENGTH);
 
 /** A rename, and a move without a job, are transactions even if they lack `atomic`. */
 export const isAtomicOperation = ({ atomic, renamedTo, moved }: HistoryOperation): boolean =>
@@ -120,6 +132,8 @@ export const isStrictUndo = ({ parents, isStepwise }: UndoPreview): boolean => (
 const UndoRequestSchema = v.object({
   connectionId: v.string(),
   operationId: v.string(),
+  /** The further operations of the same change, in order. They are undone whole, after the first. */
+  laterParts: v.optional(v.array(v.object({ connectionId: v.string(), operationId: v.string() }))),
   indexes: v.nullable(v.array(CountSchema)),
   conflicts: v.picklist(['leave', 'overwrite']),
   /** Whether the user has confirmed the connection's target, although it is not the recorded one. */
@@ -151,6 +165,18 @@ export const historyCommands = {
       count: v.pipe(CountSchema, v.maxValue(500)),
     }),
     v.object({ operations: v.array(HistoryOperation), total: CountSchema, bytesOnDisk: CountSchema }),
+  ),
+  /** Checks what other processes have done. `revision` changes with their entries. */
+  'history.poll': defineCommand(
+    'read',
+    v.object({}),
+    v.object({
+      revision: v.string(),
+      /** The undo IDs of the entries that any process is recording or undoing. */
+      running: v.array(v.string()),
+      /** Why the list lacks the entries of some commands. */
+      problem: v.nullable(FailureSchema),
+    }),
   ),
   'history.entries': defineCommand(
     'read',

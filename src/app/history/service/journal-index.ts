@@ -7,6 +7,7 @@ import { readJsonVersion } from '#core/base/json-version.ts';
 import { describeNewerFile } from '#core/model/stored-version.ts';
 import { HistoryOperation } from '../contract/history.ts';
 
+export const HISTORY_INDEX_FILE = 'index.log';
 const INDEX_VERSION = 1;
 
 /** A create may be stored as a transfer whose `job` is `create`. */

@@ -1,21 +1,36 @@
 /**
- * The undo journal stores a copy of each znode (its before-image) on disk before the app overwrites or deletes it. It
- * has one file per operation, and an index. `save` resolves only once the copies are durable. An unreadable
- * operation does not affect the others. `retention.ts` decides which operations leave a full journal.
+ * The undo journal stores a copy of each znode (its before-image) on disk before the app overwrites or deletes it.
+ * `save` resolves only once the copies are durable. An unreadable operation does not affect the others.
+ *
+ * The window and the commands record in separate stores, and each evicts only from its own (`retention.ts`). Both
+ * list and undo the operations of all stores. A process holds the lock of an operation while it records or undoes it,
+ * and no other process then undoes, evicts or clears it.
  */
 
 import { jobMessages } from '#core/messages/jobs.ts';
+import { storedFileMessages } from '#core/messages/stored-files.ts';
 import type { Clock } from '#core/base/clock.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import type { Logger } from '#core/base/logger.ts';
 import type { Random } from '#core/base/random.ts';
-import type { HistoryOperation } from '../contract/history.ts';
+import { getUndoId, type HistoryOperation } from '../contract/history.ts';
+import { mergeByTime } from '../core/changes.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
-import type { LogFolder } from '../../shared/service/ports.ts';
+import type { HistoryFolder, HistoryLock } from '../../shared/service/ports.ts';
 import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
 import { createRandomId } from '../../shared/service/util/ids.ts';
-import { parseJournalEntry, removeStoredPasswords, type JournalEntry } from './journal-entry.ts';
-import { parseIndexLine, toLogFileName, type IndexLine } from './journal-index.ts';
+import { formatJournalEntry, type JournalEntry } from './journal-entry.ts';
+import {
+  findRunOffsets,
+  findRuns,
+  groupRuns,
+  joinRuns,
+  listRunIds,
+  readJoinedLines,
+  type RunLineDeps,
+  type Runs,
+} from './journal-runs.ts';
+import { JournalStore } from './journal-store.ts';
 import { JournalOperationWriter } from './operation-writer.ts';
 import {
   forecastEvictions,
@@ -27,87 +42,129 @@ import {
 
 export type { InProgressJournalOperation } from './operation-writer.ts';
 
-export const HISTORY_INDEX_FILE = 'index.log';
-/** The index is compacted when it has more than this many lines per operation. */
-const COMPACTION_LINES_PER_OPERATION = 8;
-const MIN_LINES_FOR_COMPACTION = 1_000;
-
 type Operation = HistoryOperation;
 
 /** The metadata that is needed to begin an operation in the journal. */
 export type NewHistoryOperationFields = Omit<Operation, 'operationId' | 'atMs' | 'nodes' | 'bytes' | 'state'>;
 
-interface IndexedOperation {
-  operation: Operation;
-  fileBytes: number;
-  readonly undone: Set<number>;
+interface LocatedRuns {
+  readonly store: JournalStore;
+  readonly runs: Runs;
 }
 
 export interface UndoJournalDeps {
-  readonly folder: LogFolder;
+  /** The store in which this process records its operations. */
+  readonly folder: HistoryFolder;
+  /** The other stores. They are opened on first use, so that a command that only writes does not wait for them. */
+  readonly listOtherFolders?: (() => Promise<readonly HistoryFolder[]>) | undefined;
+  /** The origin of this process's operations. The window has none. */
+  readonly origin?: Operation['origin'];
   readonly base64: Base64Codec;
+  readonly hashData?: RunLineDeps['hashData'];
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly onChanged: (operation: Operation) => void;
   readonly onForgotten: (operationIds: readonly string[] | null) => void;
   /** Receives a notice for the user when a recent or partly undone operation is evicted. */
-  readonly onEvicted?: (notice: KeyedMessage) => void;
+  readonly onEvicted?: ((notice: KeyedMessage) => void) | undefined;
   readonly bytesMax?: number;
 }
 
 export class UndoJournal {
   readonly #deps: UndoJournalDeps;
-  readonly #operations = new Map<string, IndexedOperation>();
-  readonly #openOperationIds = new Set<string>();
-  readonly #uncleanedIds = new Set<string>();
+  readonly #own: JournalStore;
+  #others: Promise<readonly JournalStore[]> | null = null;
+  readonly #problems = new Map<JournalStore, ZooError>();
+  readonly #recordingLocks = new Map<string, HistoryLock | null | undefined>();
   readonly #pinnedIds: string[] = [];
-  readonly #index: AppendOnlyLog;
-  #indexLines = 0;
-  #pendingLines = 0;
-  #loading: Promise<void> | null = null;
 
   constructor(deps: UndoJournalDeps) {
     this.#deps = deps;
-    this.#index = deps.folder.log(HISTORY_INDEX_FILE);
+    this.#own = new JournalStore({ ...deps, isOwn: true });
   }
 
   /**
    * Begins an operation. Only the write module may call this. Nothing is written to disk until its first znode is recorded.
    *
-   * @throws UsageError FileFailed if the journal cannot be read. The caller must not overwrite anything in that case.
+   * @throws UsageError FileFailed if the journal cannot be read, or AlreadyRunning if it resumes a job that is being
+   *   undone. The caller must not overwrite anything in that case.
    */
   async beginOperation(info: NewHistoryOperationFields): Promise<JournalOperationWriter> {
-    await this.#load();
+    await this.#own.load();
+    if (info.jobId !== undefined) await this.#throwIfBeingUndone(info.jobId);
+    const { origin, random, clock } = this.#deps;
     return new JournalOperationWriter(this, {
       ...info,
-      operationId: createRandomId(this.#deps.random),
-      atMs: this.#deps.clock.wallMs(),
+      ...(info.undoes !== undefined && (await this.#inheritConnection(info, info.undoes))),
+      ...(origin && { origin }),
+      operationId: createRandomId(random),
+      atMs: clock.wallMs(),
       nodes: 0,
       bytes: 0,
       state: 'kept',
     });
   }
 
-  /** Returns all operations, newest first. */
+  async #throwIfBeingUndone(jobId: string): Promise<void> {
+    const earlierRuns = [...this.#own.operations.values()].filter(({ operation }) => operation.jobId === jobId);
+    const held = earlierRuns.length === 0 ? [] : ((await this.#own.locks?.listHeld()) ?? []);
+    for (const { operation } of earlierRuns)
+      if (held.includes(getUndoId(operation))) throw createRunningError(operation);
+  }
+
+  /** An undo belongs to the connection of its original, whoever runs it. The route of a move names its sides by that ID. */
+  async #inheritConnection(own: NewHistoryOperationFields, undoes: string): Promise<Partial<Operation>> {
+    const original = (await this.#locate(undoes))?.runs[0].operation;
+    if (original === undefined) return {};
+    const connectArguments = own.connectArguments ?? original.connectArguments;
+    return { profileId: original.profileId, ...(connectArguments && { connectArguments }) };
+  }
+
+  /** Takes in what other processes have written. Returns a number that increases whenever there was something. */
+  async refresh(): Promise<number> {
+    const stores = await this.#openStores((store) => store.refresh());
+    return stores.reduce((sum, { revision }) => sum + revision, 0);
+  }
+
+  /** Why the stores of other processes are missing from the operations. */
+  get problems(): readonly ZooError[] {
+    return [...this.#problems.values()];
+  }
+
+  /** Returns the operations of all stores, newest first. */
   async operations(): Promise<readonly Operation[]> {
-    await this.#load();
-    return [...this.#operations.values()].map(({ operation }) => operation).reverse();
+    const stores = await this.#openStores();
+    return stores.map((store) => groupRuns(store).map(joinRuns).reverse()).reduce(mergeByTime);
+  }
+
+  /** Returns the undo IDs of the entries that any process is recording or undoing. */
+  async listRunning(): Promise<ReadonlySet<string>> {
+    const running = new Set<string>();
+    for (const store of await this.#openStores()) {
+      const held = await store.listRunning();
+      if (held.size === 0) continue;
+      for (const id of held) running.add(id);
+      for (const runs of groupRuns(store)) if (isRunning(runs, held)) running.add(getUndoId(runs[0].operation));
+    }
+    return running;
   }
 
   async bytesOnDisk(): Promise<number> {
-    await this.#load();
     let bytes = 0;
-    for (const { fileBytes } of this.#operations.values()) bytes += fileBytes;
+    for (const store of await this.#openStores())
+      for (const { fileBytes } of store.operations.values()) bytes += fileBytes;
     return bytes;
   }
 
   /** @throws UsageError UnknownOperation if the journal does not have the operation. */
   async get(operationId: string): Promise<{ readonly operation: Operation; readonly undone: ReadonlySet<number> }> {
-    await this.#load();
-    const indexed = this.#operations.get(operationId);
-    if (indexed === undefined) throw new UsageError('UnknownOperation', jobMessages.unknownOperation());
-    return indexed;
+    const { store, runs } = await this.#require(operationId);
+    if (runs.length === 1) return runs[0];
+
+    const offsets = await findRunOffsets(store, runs);
+    const undone = runs.flatMap((run, at) => [...run.undone].map((index) => index + (offsets[at] ?? 0)));
+    return { operation: joinRuns(runs), undone: new Set(undone) };
   }
 
   /**
@@ -131,13 +188,14 @@ export class UndoJournal {
    * @throws UsageError UnknownOperation or FileFailed.
    */
   async *lines(operationId: string): AsyncGenerator<string> {
-    await this.get(operationId);
-    const log = this.#log(operationId);
-    try {
-      yield* log.read();
-    } finally {
-      if (!this.#openOperationIds.has(operationId)) await log.close();
-    }
+    const { store, runs } = await this.#require(operationId);
+    const { base64, hashData } = this.#deps;
+    yield* readJoinedLines(store, runs, { hashData, format: (entry) => formatJournalEntry(entry, base64) });
+  }
+
+  /** Parses one line of an operation's file. Returns null if the line is damaged. */
+  parse(line: string, operationId: string): JournalEntry | null {
+    return this.#own.parse(line, operationId);
   }
 
   /**
@@ -146,69 +204,106 @@ export class UndoJournal {
    * @param whole Whether the operation is now completely undone.
    */
   async markUndone(operationId: string, indexes: readonly number[], whole: boolean): Promise<void> {
-    const indexed = this.#operations.get(operationId);
-    if (indexed === undefined) return;
-    for (const index of indexes) indexed.undone.add(index);
-    indexed.operation = { ...indexed.operation, state: whole ? 'undone' : 'partly' };
-    await this.#write({ undone: { operationId, indexes: [...indexes], whole } });
-    this.#deps.onChanged(indexed.operation);
-    const original = this.#operations.get(indexed.operation.undoes ?? '');
+    const located = await this.#locate(operationId);
+    if (located === undefined) return;
+
+    const { store, runs } = located;
+    const offsets = await findRunOffsets(store, runs);
+    for (const [at, runId] of listRunIds(runs).entries()) {
+      const [start = 0, end = Infinity] = offsets.slice(at, at + 2);
+      const inRun = indexes.filter((index) => index >= start && index < end).map((index) => index - start);
+      await store.markUndone(runId, inRun, whole);
+    }
+    this.#reportChange(store, operationId);
+
+    const original = await this.#locate(runs[0].operation.undoes);
     if (original !== undefined) await this.#markRedone(original, operationId, whole);
   }
 
   /** Reopens an operation whose undo has been undone, so that all its entries can be undone again. */
-  async #markRedone({ operation, fileBytes }: IndexedOperation, undoId: string, whole: boolean): Promise<void> {
-    const { operationId, nodes, bytes } = operation;
-    const isStillUndone = [...this.#operations.values()].some(
-      ({ operation: other }) =>
-        other.undoes === operationId && other.operationId !== undoId && other.state !== 'undone',
+  async #markRedone({ store, runs }: LocatedRuns, undoId: string, whole: boolean): Promise<void> {
+    const runIds = listRunIds(runs);
+    const isStillUndone = (await this.operations()).some(
+      (other) => runIds.includes(other.undoes ?? '') && other.operationId !== undoId && other.state !== 'undone',
     );
-    await this.#write({ op: operation, clean: !this.#uncleanedIds.has(operationId) });
-    await this.#write({ end: { operationId, nodes, bytes, fileBytes } });
-    if (!whole || isStillUndone) await this.#write({ undone: { operationId, indexes: [], whole: false } });
-    const reopened = this.#operations.get(operationId)?.operation;
-    if (reopened !== undefined) this.#deps.onChanged(reopened);
+    for (const run of runs) await store.reopen(run, !whole || isStillUndone);
+    const { operationId, undoes, nodes } = joinRuns(runs);
+    this.#reportChange(store, operationId);
+
     // An undo that is in effect again has undone its own original again. It has an entry for each znode that it wrote.
-    const original = this.#operations.get(operation.undoes ?? '')?.operation;
+    const located = await this.#locate(undoes);
+    const original = located && joinRuns(located.runs);
     if (original !== undefined) await this.markUndone(original.operationId, [], whole && nodes >= original.nodes);
   }
 
   /**
-   * Permanently deletes operations, except those in progress.
+   * Permanently deletes operations, except those that any process is recording or undoing.
    *
    * @param operationIds The operations to delete, or null for all.
    */
   async forget(operationIds: readonly string[] | null): Promise<void> {
-    await this.#load();
-    const ids = (operationIds ?? [...this.#operations.keys()]).filter(
-      (id) => this.#operations.has(id) && !this.#openOperationIds.has(id),
-    );
-    if (ids.length === 0) return;
-    await this.#write({ forget: ids });
-    for (const id of ids) await this.#deps.folder.remove(toLogFileName(id));
-    this.#deps.onForgotten(operationIds === null ? null : ids);
+    await this.#own.load();
+    const isOwnOnly = operationIds?.every((id) => this.#own.operations.has(id)) === true;
+    const wanted = operationIds && new Set(operationIds);
+    const forgotten: string[] = [];
+    for (const store of isOwnOnly ? [this.#own] : await this.#openStores()) {
+      const running = await store.listRunning();
+      const ids = groupRuns(store)
+        .filter((runs) => !isRunning(runs, running))
+        .map(listRunIds)
+        .filter((runIds) => wanted === null || runIds.some((id) => wanted.has(id)))
+        .flat();
+      await store.remove(ids);
+      forgotten.push(...ids);
+    }
+    if (forgotten.length > 0) this.#deps.onForgotten(operationIds === null ? null : forgotten);
   }
 
-  /** Protects an operation from eviction while `work` runs. */
-  withPinned<T>(operationId: string, work: () => Promise<T>): Promise<T> {
+  /**
+   * Runs the undo of an operation, which no other process then undoes, evicts or clears.
+   *
+   * @throws UsageError AlreadyRunning if a process is recording or undoing it.
+   */
+  async withPinned<T>(operationId: string, work: () => Promise<T>): Promise<T> {
+    const locks: HistoryLock[] = [];
     this.#pinnedIds.push(operationId);
-    return work().finally(() => this.#pinnedIds.splice(this.#pinnedIds.indexOf(operationId), 1));
+    try {
+      const located = await this.#locate(operationId);
+      if (located?.store.locks !== undefined) await this.#lockRuns(located.store, operationId, locks);
+      return await work();
+    } finally {
+      this.#pinnedIds.splice(this.#pinnedIds.indexOf(operationId), 1);
+      for (const lock of locks) await lock.release();
+    }
+  }
+
+  async #lockRuns(store: JournalStore, operationId: string, locks: HistoryLock[]): Promise<void> {
+    // The job may have been resumed since the store was read.
+    await store.refresh();
+    for (const { operation } of findRuns(store, operationId) ?? []) {
+      const lock = await store.locks?.acquire(getUndoId(operation));
+      if (lock == null) throw createRunningError({ operationId });
+      locks.push(lock);
+    }
+    await this.refresh();
   }
 
   /** Returns warnings if an operation of this size will not fit or will evict others. An undo passes its original. */
   async forecast(bytes: number, undoes?: string): Promise<KeyedMessage[]> {
-    await this.#load();
+    await this.#own.load();
     return forecastEvictions(this.#getRetentionState(undoes === undefined ? [] : [undoes]), bytes);
   }
 
   /** Adds an operation to the index and returns its log file. Only JournalOperationWriter calls this. */
   async start(operation: Operation): Promise<AppendOnlyLog> {
-    this.#openOperationIds.add(operation.operationId);
-    await this.#write({ op: operation, clean: true }).catch((error: unknown) => {
-      this.#openOperationIds.delete(operation.operationId);
+    const { operationId } = operation;
+    const lock = await this.#own.locks?.acquire(getUndoId(operation));
+    await this.#own.open(operation).catch(async (error: unknown) => {
+      await lock?.release();
       throw error;
     });
-    return this.#log(operation.operationId);
+    this.#recordingLocks.set(operationId, lock);
+    return this.#own.log(operationId);
   }
 
   /**
@@ -216,16 +311,15 @@ export class UndoJournal {
    * znodes are already on disk.
    */
   async finish(log: AppendOnlyLog, operation: Operation, fileBytes: number): Promise<void> {
-    const { operationId, nodes, bytes } = operation;
-    const pathChanged = this.#operations.get(operationId)?.operation.path !== operation.path;
-    this.#openOperationIds.delete(operationId);
-    this.#operations.set(operationId, { operation, fileBytes, undone: new Set() });
-    this.#deps.onChanged(operation);
+    const { operationId, nodes } = operation;
     try {
       await log.close();
-      if (pathChanged) await this.#write({ op: operation, clean: true });
-      await this.#write({ end: { operationId, nodes, bytes, fileBytes } });
-      await (nodes === 0 ? this.forget([operationId]) : this.#evictAfter(operationId));
+      await this.#own.close(operation, fileBytes).finally(async () => {
+        await this.#recordingLocks.get(operationId)?.release();
+        this.#recordingLocks.delete(operationId);
+        this.#reportChange(this.#own, operationId);
+      });
+      await (nodes === 0 ? this.#drop([operation]) : this.#evictAfter(operationId));
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#deps.logger.log('warn', 'cannot write the result of an operation to the undo history', {
@@ -242,159 +336,85 @@ export class UndoJournal {
     return this.#deps.base64;
   }
 
-  #log(operationId: string): AppendOnlyLog {
-    return this.#deps.folder.log(toLogFileName(operationId));
+  /** Returns the stores that can be read. The failure of another process's store must not disable this one's undo. */
+  async #openStores(open = (store: JournalStore) => store.load()): Promise<JournalStore[]> {
+    await open(this.#own);
+    this.#others ??= Promise.resolve(this.#deps.listOtherFolders?.() ?? []).then((folders) =>
+      folders.map((folder) => new JournalStore({ ...this.#deps, folder, isOwn: false })),
+    );
+
+    const stores = [this.#own];
+    for (const store of await this.#others) {
+      try {
+        await open(store);
+        this.#problems.delete(store);
+        stores.push(store);
+      } catch (error) {
+        if (!(error instanceof ZooError)) throw error;
+        this.#problems.set(store, error);
+      }
+    }
+    return stores;
   }
 
-  #load(): Promise<void> {
-    this.#loading ??= this.#read().catch((error: unknown) => {
-      this.#loading = null;
-      throw error;
-    });
-    return this.#loading;
+  async #locate(operationId: string | undefined): Promise<LocatedRuns | undefined> {
+    if (operationId === undefined) return undefined;
+    await this.#own.load();
+    for (const store of this.#own.operations.has(operationId) ? [this.#own] : await this.#openStores()) {
+      const runs = findRuns(store, operationId);
+      if (runs !== undefined) return { store, runs };
+    }
+    return undefined;
   }
 
-  async #read(): Promise<void> {
-    this.#operations.clear();
-    this.#indexLines = 0;
-    for await (const text of this.#index.read()) {
-      this.#indexLines++;
-      const line = parseIndexLine(text);
-      if (line === null) this.#deps.logger.log('warn', 'skipping an unreadable line in the undo history index');
-      else this.#applyIndexLine(line);
-    }
-    const cleaned: string[] = [];
-    for (const [operationId, indexed] of this.#operations) {
-      if (this.#uncleanedIds.has(operationId))
-        await this.#logFailure(operationId, async () => {
-          const log = this.#log(operationId);
-          await removeStoredPasswords(log, this.base64).finally(() => log.close());
-          cleaned.push(operationId);
-        });
-      if (indexed.operation.state === 'kept')
-        await this.#logFailure(operationId, () => this.#recount(operationId, indexed));
-    }
-    // If this fails, the next start checks the operations again.
-    if (cleaned.length > 0) await this.#write({ cleaned }).catch(() => undefined);
+  async #require(operationId: string): Promise<LocatedRuns> {
+    const located = await this.#locate(operationId);
+    if (located === undefined) throw new UsageError('UnknownOperation', jobMessages.unknownOperation());
+    return located;
   }
 
-  /** The errors of one operation are only logged, so that the rest of the journal stays usable. */
-  async #logFailure(operationId: string, work: () => Promise<void>): Promise<void> {
-    try {
-      await work();
-    } catch (error) {
-      if (!(error instanceof ZooError)) throw error;
-      this.#deps.logger.log('warn', 'cannot read an operation in the undo history', {
-        operationId,
-        reason: error.message,
-      });
-    }
-  }
-
-  /** Parses one line of an operation's file. Returns null if the line is damaged. */
-  parse(line: string, operationId: string): JournalEntry | null {
-    try {
-      return parseJournalEntry(line, this.#deps.base64);
-    } catch (error) {
-      if (!(error instanceof ZooError)) throw error;
-      this.#deps.logger.log('warn', 'skipping an unreadable entry in the undo history', { operationId });
-      return null;
-    }
-  }
-
-  /**
-   * Counts the entries of an operation that the app's exit interrupted. Its writes may or may not have been applied.
-   */
-  async #recount(operationId: string, indexed: IndexedOperation): Promise<void> {
-    const log = this.#log(operationId);
-    let nodes = 0;
-    let bytes = 0;
-    let fileBytes = 0;
-    for await (const line of log.read()) {
-      fileBytes += line.length + 1;
-      const image = this.parse(line, operationId);
-      if (image === null) continue;
-      nodes++;
-      bytes += image.data?.length ?? 0;
-    }
-    await log.close();
-    indexed.operation = { ...indexed.operation, nodes, bytes };
-    indexed.fileBytes = fileBytes;
-  }
-
-  #applyIndexLine(line: IndexLine): void {
-    if ('cleaned' in line) {
-      for (const id of line.cleaned) this.#uncleanedIds.delete(id);
-    } else if ('op' in line) {
-      if (line.clean !== true && line.op.kind !== 'delete') this.#uncleanedIds.add(line.op.operationId);
-      this.#operations.set(line.op.operationId, { operation: line.op, fileBytes: 0, undone: new Set() });
-    } else if ('end' in line) {
-      const indexed = this.#operations.get(line.end.operationId);
-      if (indexed === undefined) return;
-      const { nodes, bytes, fileBytes } = line.end;
-      indexed.operation = { ...indexed.operation, nodes, bytes, state: 'done' };
-      indexed.fileBytes = fileBytes;
-    } else if ('undone' in line) {
-      const indexed = this.#operations.get(line.undone.operationId);
-      if (indexed === undefined) return;
-      for (const index of line.undone.indexes) indexed.undone.add(index);
-      indexed.operation = { ...indexed.operation, state: line.undone.whole ? 'undone' : 'partly' };
-    } else {
-      for (const id of line.forget) this.#operations.delete(id);
-    }
-  }
-
-  /**
-   * Appends a line to the index. Compacts the index only if no append is pending, as compaction rewrites it from
-   * memory.
-   */
-  async #write(line: IndexLine): Promise<void> {
-    this.#indexLines++;
-    this.#pendingLines++;
-    try {
-      await this.#index.append([JSON.stringify(line)]);
-      this.#applyIndexLine(line);
-    } finally {
-      this.#pendingLines--;
-    }
-    if (
-      this.#pendingLines === 0 &&
-      this.#indexLines > Math.max(MIN_LINES_FOR_COMPACTION, this.#operations.size * COMPACTION_LINES_PER_OPERATION)
-    )
-      await this.#compact();
-  }
-
-  async #compact(): Promise<void> {
-    const lines: IndexLine[] = [];
-    for (const [operationId, { operation, fileBytes, undone }] of this.#operations) {
-      lines.push({ op: operation, clean: !this.#uncleanedIds.has(operationId) });
-      const { nodes, bytes, state } = operation;
-      if (state !== 'kept') lines.push({ end: { operationId, nodes, bytes, fileBytes } });
-      if (state === 'undone' || state === 'partly')
-        lines.push({ undone: { operationId, indexes: [...undone], whole: state === 'undone' } });
-    }
-    this.#indexLines = lines.length;
-    try {
-      await this.#index.replace(lines.map((line) => JSON.stringify(line)));
-    } catch (error) {
-      if (!(error instanceof ZooError)) throw error;
-      // The uncompacted index is still complete, so the write that triggered the compaction must not fail.
-      this.#deps.logger.log('warn', 'cannot compact the undo history index', { reason: error.message });
-    }
+  #reportChange(store: JournalStore, operationId: string): void {
+    const runs = findRuns(store, operationId);
+    if (runs !== undefined) this.#deps.onChanged(joinRuns(runs));
   }
 
   #getRetentionState(alsoPinned: readonly string[]): RetentionState {
     const { clock, bytesMax = MAX_HISTORY_BYTES } = this.#deps;
-    const pinnedIds = new Set([...this.#openOperationIds, ...this.#pinnedIds, ...alsoPinned]);
-    return { operations: [...this.#operations.values()], pinnedIds, nowMs: clock.wallMs(), maxBytes: bytesMax };
+    const pinnedIds = new Set([...this.#own.openIds, ...this.#pinnedIds, ...alsoPinned]);
+    return { operations: [...this.#own.operations.values()], pinnedIds, nowMs: clock.wallMs(), maxBytes: bytesMax };
   }
 
   /** The operation that has just ended stays, however large it is. The user is most likely to want to undo that one. */
   async #evictAfter(endedId: string): Promise<void> {
-    const evictions = selectEvictions(this.#getRetentionState([endedId]));
-    // Notify first, because `forget` can fail after it has removed the operations from the index.
+    if (selectEvictions(this.#getRetentionState([endedId])).length === 0) return;
+
+    const running = await this.#own.listRunning();
+    const runningIds = [...this.#own.operations.keys()].filter((operationId) =>
+      running.has(getUndoId({ operationId })),
+    );
+    const evictions = selectEvictions(this.#getRetentionState([endedId, ...runningIds]));
+    // Notify first, because the removal can fail after it has taken the operations out of the index.
     if (evictions.some(({ needsNotice }) => needsNotice))
       this.#deps.onEvicted?.(jobMessages.historyEvicted(summarizeEvictions(evictions)));
-    await this.forget(evictions.map(({ operation }) => operation.operationId));
+    await this.#drop(evictions.map(({ operation }) => operation));
+  }
+
+  /** Removes single runs from this process's store. The other runs of their jobs stay. */
+  async #drop(operations: readonly Operation[]): Promise<void> {
+    if (operations.length === 0) return;
+    const ids = operations.map(({ operationId }) => operationId);
+    await this.#own.remove(ids);
+    this.#deps.onForgotten(ids);
+
+    const jobIds = new Set(operations.flatMap(({ jobId }) => jobId ?? []));
+    if (jobIds.size === 0) return;
+    for (const runs of groupRuns(this.#own))
+      if (jobIds.has(runs[0].operation.jobId ?? '')) this.#deps.onChanged(joinRuns(runs));
   }
 }
+
+export const createRunningError = (operation: Pick<Operation, 'operationId'>): UsageError =>
+  new UsageError('AlreadyRunning', storedFileMessages.changeRunning({ id: getUndoId(operation) }));
+
+const isRunning = (runs: Runs, running: ReadonlySet<string>): boolean =>
+  runs.some(({ operation }) => running.has(getUndoId(operation)));

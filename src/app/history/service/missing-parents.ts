@@ -11,6 +11,7 @@ import { inheritAcl, type ParentAcl } from '#core/model/inherited-acl.ts';
 import { getParentPath, listPathsFromRoot } from '#core/model/znode-path.ts';
 import { operationAffectsPath } from '../contract/history.ts';
 import type { JournalEntry } from './journal-entry.ts';
+import { isOnConnection } from '../core/changes.ts';
 import type { UndoJournal } from './journal.ts';
 import { readAclBeforeImage } from './read-before-image.ts';
 import { wouldAclBlockRestore } from './undo-rules.ts';
@@ -50,11 +51,11 @@ export class MissingParentFinder {
 
   /** Whether this operation or a later one deleted the znode. An empty substitute would obstruct its undo. */
   async #hasOriginal(path: string): Promise<boolean> {
-    const { profileId } = (await this.#journal.get(this.#operationId)).operation;
+    const undone = (await this.#journal.get(this.#operationId)).operation;
     for (const operation of await this.#journal.operations()) {
       const { operationId, state, kind } = operation;
-      const isRelevant = operation.profileId === profileId && state !== 'undone' && kind !== 'undo';
-      if (operationId === this.#operationId) break;
+      const isRelevant = isOnConnection(operation, undone) && state !== 'undone' && kind !== 'undo';
+      if (operationId === undone.operationId) break;
       if (
         isRelevant &&
         operationAffectsPath(operation, path, false) &&

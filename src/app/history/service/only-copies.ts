@@ -10,7 +10,12 @@ import type { OnlyCopy } from '../contract/history.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 import type { MoveCopies, MoveLookup } from './move-route.ts';
-import { isPlaceholderBeforeImage, readAclBeforeImage, readBeforeImageInBulk } from './read-before-image.ts';
+import {
+  findUndoObstacle,
+  isPlaceholderBeforeImage,
+  readAclBeforeImage,
+  readBeforeImageInBulk,
+} from './read-before-image.ts';
 import { loadBeforeImagesForUndo, type PlannedUndoEntry } from './undo-plan.ts';
 import type { UndoDecisionInput } from './undo-rules.ts';
 
@@ -20,6 +25,8 @@ export interface OnlyCopyCheck extends Pick<UndoDecisionInput, 'tools' | 'confli
   readonly lookup: MoveLookup | undefined;
   /** The entries that the undo reverts. It removes no copy unless it has restored all the originals among them. */
   readonly pending: readonly PlannedUndoEntry[];
+  /** For a preview, the operation on the source's ensemble, which will have been undone before this one. */
+  readonly pendingSourceId?: string | undefined;
   /** The entries whose copies are checked. */
   readonly checked: readonly PlannedUndoEntry[];
   readonly signal: CancelSignal;
@@ -73,6 +80,10 @@ async function listSuspects(check: OnlyCopyCheck): Promise<Suspect[]> {
   const originalEntries = check.pending.filter(({ isCopy }) => !isCopy);
   for await (const { action, path, data } of readImages(check, originalEntries))
     if (action !== 'create') restored.add(toKey(path, hashNodeData(tools, data)));
+  if (check.pendingSourceId !== undefined)
+    for await (const entry of check.journal.entries(check.pendingSourceId))
+      if (entry.action !== 'create' && findUndoObstacle(entry) === null)
+        restored.add(toKey(entry.path, hashNodeData(tools, entry.data)));
 
   const suspects: Suspect[] = [];
   for await (const entry of readImages(check, copyEntries)) {

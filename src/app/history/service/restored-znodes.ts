@@ -6,6 +6,7 @@
 import { ZooError } from '#core/model/errors.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
+import { isOnConnection } from '../core/changes.ts';
 import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
 import type { CurrentZnodeAtUndoPath } from './undo-rules.ts';
@@ -58,12 +59,12 @@ export function createRestoredByUndoPredicate(
  * `<new czxid> <path>` to the czxid that the znode had before it was deleted.
  */
 async function readOrigins(journal: UndoJournal, operationId: string, root: string): Promise<Map<string, string>> {
-  const { profileId } = (await journal.get(operationId)).operation;
+  const { operation } = await journal.get(operationId);
   const origins = new Map<string, string>();
   for (const later of await journal.operations()) {
-    if (later.operationId === operationId) break;
+    if (later.operationId === operation.operationId) break;
     const overlaps = isInSubtree(later.path, root) || isInSubtree(root, later.path);
-    if (later.kind !== 'undo' || later.profileId !== profileId || !overlaps) continue;
+    if (later.kind !== 'undo' || !isOnConnection(later, operation) || !overlaps) continue;
     try {
       for await (const { path, stat, restores } of journal.entries(later.operationId)) {
         if (restores !== undefined) origins.set(`${stat.czxid} ${path}`, restores);

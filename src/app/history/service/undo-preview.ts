@@ -25,7 +25,9 @@ export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'iden
   readonly journal: UndoJournal;
   readonly client: ZooKeeper;
   readonly juteMaxBuffer: number;
-  readonly moves?: MoveLookup;
+  readonly moves?: MoveLookup | undefined;
+  /** See `OnlyCopyCheck.pendingSourceId`. */
+  readonly pendingSourceId?: string | undefined;
 }
 
 /**
@@ -34,7 +36,7 @@ export interface UndoPreviewDeps extends Pick<UndoDecisionInput, 'tools' | 'iden
  * @throws UsageError UnknownOperation or FileFailed, a transient error, or CancelledError.
  */
 export async function previewUndo(
-  { journal, client, tools, identities, juteMaxBuffer, moves }: UndoPreviewDeps,
+  { journal, client, tools, identities, juteMaxBuffer, moves, pendingSourceId }: UndoPreviewDeps,
   { operationId, indexes, conflicts, acceptsAcl }: Omit<UndoRequest, 'connectionId'>,
   signal: CancelSignal,
 ): Promise<UndoPreview> {
@@ -44,7 +46,17 @@ export async function previewUndo(
   const pending = plan.entries.filter(({ index }) => !undone.has(index));
   const checked = isAtomicOperation(operation) ? pending : pending.slice(0, MAX_PREVIEW_ENTRIES);
 
-  const check = copies && { journal, copies, lookup: moves, tools, conflicts, pending, checked, signal };
+  const check = copies && {
+    journal,
+    copies,
+    lookup: moves,
+    tools,
+    conflicts,
+    pending,
+    pendingSourceId,
+    checked,
+    signal,
+  };
   const onlyCopy = check && (await findOnlyCopy(check, client.bulk));
   const wasRestored = createRestoredByUndoPredicate(journal, operationId, findCommonRootOfOperation(operation));
   const readIdentities = () => completeIdentities({ client, identities: { own: identities, reported: null }, signal });

@@ -1,6 +1,8 @@
 /** Merges jobs and undo journal operations into one list, in which each write or job appears exactly once. */
 
-import { operationAffectsPath, type HistoryOperation } from '../../history/contract/history.ts';
+import type { EnsembleTarget } from '../../connections/contract/target.ts';
+import { getUndoId, operationAffectsPath, type HistoryOperation } from '../../history/contract/history.ts';
+import { groupChanges, isOnConnection } from '../../history/core/changes.ts';
 import type { TransferJob } from '../contract/jobs.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 
@@ -11,6 +13,8 @@ export type ActivityEntry = {
   readonly atMs: number;
   /** The operations in the order in which they must be undone. */
   readonly operations: readonly HistoryOperation[];
+  /** Set while a command is making the change, or any process is undoing a command's change. */
+  readonly isCommandRunning?: true;
 } & (
   | { readonly job: TransferJob }
   | { readonly job: null; readonly operations: readonly [HistoryOperation, ...HistoryOperation[]] }
@@ -19,39 +23,45 @@ export type ActivityEntry = {
 export const ACTIVITY_CATEGORIES = ['all', 'running', 'changes', 'failed'] as const;
 export type ActivityCategory = (typeof ACTIVITY_CATEGORIES)[number];
 
-export const isEntryRunning = ({ job }: ActivityEntry): boolean =>
-  job?.state === 'running' || job?.state === 'paused' || job?.state === 'waiting';
+export const isEntryRunning = ({ job, isCommandRunning }: ActivityEntry): boolean =>
+  isCommandRunning === true || job?.state === 'running' || job?.state === 'paused' || job?.state === 'waiting';
 
 /**
  * Returns the entries, running jobs first and then newest first. Previews are omitted.
  *
  * @param operations The journal's operations, newest first.
+ * @param runningIds The undo IDs that any process is recording or undoing.
  */
 export function buildActivityEntries(
   jobs: readonly TransferJob[],
   operations: readonly HistoryOperation[],
+  runningIds: ReadonlySet<string> = new Set(),
 ): ActivityEntry[] {
   const listedJobs = new Map(jobs.filter(({ dryRun }) => !dryRun).map((job) => [job.jobId, job]));
   // An operation without a job ID is identified by the job's own link.
   const jobIdByOperation = new Map([...listedJobs.values()].map((job) => [job.operationId, job.jobId]));
-  const groups = new Map<string, [HistoryOperation, ...HistoryOperation[]]>();
-  for (const operation of operations) {
-    if (operation.nodes === 0) continue;
-    const key = operation.jobId ?? jobIdByOperation.get(operation.operationId) ?? operation.operationId;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [operation]);
-    else group.push(operation);
-  }
+  const isCommandRunning = (operation: HistoryOperation): boolean =>
+    operation.origin !== undefined && runningIds.has(getUndoId(operation));
+  const groups = groupChanges(
+    operations.filter((each) => each.nodes > 0 || each.archive !== undefined || isCommandRunning(each)),
+    ({ jobId, operationId }) => jobId ?? jobIdByOperation.get(operationId) ?? operationId,
+  );
   const entries: ActivityEntry[] = [];
   for (const [key, job] of listedJobs)
     entries.push({ key, atMs: job.startedAtMs, job, operations: sortForUndo(job, groups.get(key) ?? []) });
-  for (const [key, group] of groups)
-    if (!listedJobs.has(key)) entries.push({ key, atMs: group[0].atMs, job: null, operations: group });
+  for (const [key, group] of groups) {
+    if (listedJobs.has(key)) continue;
+    const entry = { key, atMs: group[0].atMs, job: null, operations: group };
+    entries.push(group.some(isCommandRunning) ? { ...entry, isCommandRunning: true } : entry);
+  }
   return entries.sort((a, b) => Number(isEntryRunning(b)) - Number(isEntryRunning(a)) || b.atMs - a.atMs);
 }
 
-/** The source of a move is restored before the copies are deleted, so that the data always exists somewhere. */
-function sortForUndo({ work, profiles }: TransferJob, operations: HistoryOperation[]): HistoryOperation[] {
+/** The operations of a move without a recorded route get their order from the job: the source comes first. */
+function sortForUndo(
+  { work, profiles }: TransferJob,
+  operations: readonly HistoryOperation[],
+): readonly HistoryOperation[] {
   if (work.kind !== 'move') return operations;
   const source = profiles?.[work.from.connectionId];
   return operations.toSorted((a, b) => Number(b.profileId === source) - Number(a.profileId === source));
@@ -60,6 +70,9 @@ function sortForUndo({ work, profiles }: TransferJob, operations: HistoryOperati
 /** Returns the operation that the entry's Undo button reverts next, or undefined if there is nothing to undo. */
 export const findOperationToUndo = (entry: ActivityEntry): HistoryOperation | undefined =>
   isEntryRunning(entry) ? undefined : entry.operations.find(({ state }) => state !== 'undone');
+
+export const getEntryOrigin = ({ operations }: ActivityEntry): 'window' | 'sh' | 'command' =>
+  operations[0]?.origin ?? 'window';
 
 type OperationsById = ReadonlyMap<string, HistoryOperation>;
 
@@ -76,7 +89,8 @@ export const findOriginalWrite = (
 
 /**
  * Returns the latest write to a saved connection that no undo has touched, so that repeated undos go back in time.
- * Returns `running` while a job writes to that connection.
+ * Returns `running` while a job writes to that connection. The entries of commands do not count, because the user may
+ * not know of them.
  */
 export function findLastWrite(
   entries: readonly ActivityEntry[],
@@ -85,6 +99,7 @@ export function findLastWrite(
 ): HistoryOperation | 'running' | undefined {
   const byId = new Map(entries.flatMap(({ operations }) => operations).map((each) => [each.operationId, each]));
   for (const entry of entries) {
+    if (getEntryOrigin(entry) !== 'window') continue;
     if (isEntryRunning(entry) && isInCategory(entry, 'changes') && involvesProfile(entry, profileId)) return 'running';
     const next = findOperationToUndo(entry);
     if (
@@ -100,7 +115,12 @@ export function findLastWrite(
 }
 
 /** Returns whether an entry read from or wrote to a saved connection. A job on files only belongs to every one. */
-export function involvesProfile({ job, operations }: ActivityEntry, profileId: string): boolean {
+export function involvesProfile(
+  { job, operations }: ActivityEntry,
+  profileId: string,
+  target?: EnsembleTarget,
+): boolean {
+  if (operations.some((operation) => isOnConnection(operation, { profileId, target }))) return true;
   const profileIds = [...Object.values(job?.profiles ?? {}), ...operations.map((operation) => operation.profileId)];
   return profileIds.length === 0 || profileIds.includes(profileId);
 }
@@ -125,7 +145,7 @@ export function isInCategory(entry: ActivityEntry, category: ActivityCategory): 
       return job === null || (job.work.kind !== 'export' && job.work.kind !== 'compare');
     case 'failed':
       return job === null
-        ? operations.some(({ state }) => state === 'kept')
+        ? !isEntryRunning(entry) && operations.some(({ state }) => state === 'kept')
         : job.state === 'stopped' ||
             job.state === 'interrupted' ||
             job.counts.fail > 0 ||

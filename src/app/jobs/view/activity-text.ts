@@ -43,20 +43,13 @@ export function describeActivityEntry(entry: ActivityEntry, context: ActivityTex
   const undone = describeUndoState(entry, context);
   if (entry.job === null) {
     const [operation] = entry.operations;
-    const nodes = entry.operations.reduce((sum, each) => sum + each.nodes, 0);
-    const isUncertain = entry.operations.some(({ state }) => state === 'kept');
     const kind = operation.renamedTo === undefined ? operation.kind : 'rename';
     return {
       kind: operation.job ?? kind,
       action: formatUndoAction(operation.undoes, context) ?? formatOperationName(operation),
       target: formatOperationPath(operation),
       path: (operation.renamedTo ?? operation.moved) === undefined ? operation.path : undefined,
-      result: isUncertain
-        ? t('history.states.kept')
-        : kind === 'rename'
-          ? t('jobs.job.states.done')
-          : count(`activity.results.${kind}`, nodes),
-      status: isUncertain ? 'warning' : 'success',
+      ...describeWriteResult(entry.operations, kind, isEntryRunning(entry)),
       progress: null,
       connection: [...new Set(entry.operations.map(({ ensemble }) => translateDefaultLocalName(ensemble)))].join(', '),
       ...undone,
@@ -74,6 +67,23 @@ export function describeActivityEntry(entry: ActivityEntry, context: ActivityTex
     connection: [...new Set(listConnections(job).map(({ name }) => name))].join(', '),
     ...undone,
   };
+}
+
+function describeWriteResult(
+  operations: readonly HistoryOperation[],
+  kind: HistoryOperation['kind'] | 'rename',
+  isRunning: boolean,
+): Pick<ActivityEntryText, 'result' | 'status'> {
+  if (isRunning) return { result: t('jobs.job.states.running'), status: 'running' };
+
+  const archive = operations[0]?.archive;
+  if (operations.some(({ state }) => state === 'kept'))
+    return { result: t(archive === undefined ? 'history.states.kept' : 'activity.unfinished'), status: 'warning' };
+  if (archive?.isPartial === true) return { result: t('activity.partialArchive'), status: 'warning' };
+  if (kind === 'rename' || archive !== undefined) return { result: t('jobs.job.states.done'), status: 'success' };
+
+  const nodes = operations.reduce((sum, each) => sum + each.nodes, 0);
+  return { result: count(`activity.results.${kind}`, nodes), status: 'success' };
 }
 
 export function getJobStatus(job: TransferJob): ActivityStatus {

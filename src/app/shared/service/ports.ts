@@ -7,6 +7,7 @@
 import type { MessageText } from '#core/base/keyed-message.ts';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
+import type { HistoryOperation } from '../../history/contract/history.ts';
 import type { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { FourLetterOptions } from '#core/client/four-letter.ts';
 import type { ServerAddress, Transport } from '#core/client/transport.ts';
@@ -108,14 +109,49 @@ export interface Sha1Hasher {
   sha1(bytes: Uint8Array): Uint8Array | Promise<Uint8Array>;
 }
 
+export interface SharedAppendLog extends AppendOnlyLog {
+  /** Whether another process has written since this one read the log. A log with one writer omits it. */
+  isOutdated?(): Promise<boolean>;
+}
+
 /** A folder of append-only logs. Log names consist of letters, digits, dots and dashes. */
 export interface LogFolder {
   /** Returns the log with this name. Its file is created when the first line is appended. */
-  log(name: string): AppendOnlyLog;
+  log(name: string): SharedAppendLog;
   /** @throws UsageError FileFailed if the folder cannot be read. */
   names(): Promise<readonly string[]>;
   /** Permanently deletes a log. A missing log is ignored. @throws UsageError FileFailed. */
   remove(name: string): Promise<void>;
+}
+
+export interface HistoryLock {
+  /** It never rejects. */
+  release(): Promise<void>;
+}
+
+/** The locks of the history's entries, by undo ID. A lock ends with its process. */
+export interface HistoryLocks {
+  /** Returns null if any process holds the lock, including this one. */
+  acquire(undoId: string): Promise<HistoryLock | null>;
+  listHeld(): Promise<readonly string[]>;
+}
+
+/** One store of the undo journal. */
+export interface HistoryFolder extends LogFolder {
+  /** Omitted if no other process can reach the folder. */
+  readonly locks?: HistoryLocks;
+  /** The origin of the operations in it that name none. */
+  readonly origin?: HistoryOperation['origin'];
+}
+
+/** The entries of the history that the commands' jobs keep as archives. */
+export interface ArchivedChanges {
+  /** Returns them newest first. */
+  list(): Promise<readonly HistoryOperation[]>;
+  /** Returns a text that differs whenever the list may. */
+  readRevision(): Promise<string>;
+  /** Deletes the records and their automatic archives, except those of unfinished jobs and of running undos. */
+  forget(operationIds: readonly string[] | null): Promise<void>;
 }
 
 /** Reads and writes the export files on this machine. All file names are absolute paths. */
@@ -156,7 +192,10 @@ export interface TransferStorageAdapters {
   readonly tools: TransferPlatformUtils;
   readonly files: ExportFileSystem;
   readonly jobs: LogFolder;
-  readonly history: LogFolder;
+  readonly history: HistoryFolder;
+  /** The commands' stores of the undo journal. */
+  readonly listOtherHistories?: () => Promise<readonly HistoryFolder[]>;
+  readonly archivedChanges?: ArchivedChanges;
 }
 
 export interface AppRuntimeInfo {

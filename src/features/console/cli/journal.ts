@@ -1,30 +1,31 @@
-/** Opens the undo history of the command line. It has its own, because only one process may write to that of the app. */
+/** Opens the undo history for a command, which records in the commands' store and also reads the window's. */
 
-import { join } from 'node:path';
-import type { HistoryOperation } from '#app/history/contract/history.ts';
-import { HISTORY_INDEX_FILE, UndoJournal, type UndoJournalDeps } from '#app/history/service/journal.ts';
-import type { LogFolder } from '#app/shared/service/ports.ts';
-import type { AppendOnlyLog } from '#core/transfer/ports.ts';
+import { listHistoryHomes, openCommandHistory, openWindowHistory } from '#app/history/node/history-folders.ts';
+import { UndoJournal, type UndoJournalDeps } from '#app/history/service/journal.ts';
+import type { HistoryFolder, SharedAppendLog } from '#app/shared/service/ports.ts';
+import { hashNodeData } from '#core/transfer/hashes.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
-import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
-import { createMultiProcessLogFolder } from '../node/shared-log.ts';
-import { UNDO_ID_LENGTH } from '../service/writing/undo-stack.ts';
+import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 
-export const JOURNAL_FOLDER = join('console', 'history');
+export interface CommandLineJournalOptions extends Pick<UndoJournalDeps, 'logger' | 'onEvicted' | 'origin'> {
+  /** Returns the data directory or its substitute. It is called on first use, so that a read leaves the disk alone. */
+  readonly chooseHome?: () => Promise<string>;
+}
 
-const openFolder = (dataDirectory: string): LogFolder =>
-  createMultiProcessLogFolder(join(dataDirectory, JOURNAL_FOLDER), (name) => name === HISTORY_INDEX_FILE);
-
-/** Chooses the directory on first use, so that a command that only reads leaves the disk alone. */
-function openFolderLazily(chooseDirectory: () => Promise<string>): LogFolder {
-  let opening: Promise<LogFolder> | undefined;
-  const open = () => (opening ??= chooseDirectory().then(openFolder));
+function openFolderLazily(getHome: () => Promise<string>): HistoryFolder {
+  let opening: Promise<ReturnType<typeof openCommandHistory>> | undefined;
+  const open = () => (opening ??= getHome().then(openCommandHistory));
   return {
+    origin: 'command',
+    locks: {
+      acquire: async (undoId) => (await open()).locks.acquire(undoId),
+      listHeld: async () => (await open()).locks.listHeld(),
+    },
     names: async () => (await open()).names(),
     remove: async (name) => (await open()).remove(name),
     log(name) {
-      let log: Promise<AppendOnlyLog> | undefined;
+      let log: Promise<SharedAppendLog> | undefined;
       const openLog = () => (log ??= open().then((folder) => folder.log(name)));
       return {
         async *read() {
@@ -33,25 +34,32 @@ function openFolderLazily(chooseDirectory: () => Promise<string>): LogFolder {
         append: async (lines) => (await openLog()).append(lines),
         replace: async (lines) => (await openLog()).replace(lines),
         size: async () => (await openLog()).size(),
+        isOutdated: async () => (await (await openLog()).isOutdated?.()) === true,
         close: async () => (await log)?.close(),
       };
     },
   };
 }
 
-export const openCommandLineJournal = (
-  dataDirectory: string | (() => Promise<string>),
-  deps: Pick<UndoJournalDeps, 'logger' | 'onEvicted'>,
-): UndoJournal =>
-  new UndoJournal({
-    folder: typeof dataDirectory === 'string' ? openFolder(dataDirectory) : openFolderLazily(dataDirectory),
-    base64: nodeJsTransferPlatformUtils.base64,
+export function openCommandLineJournal(
+  dataDirectory: string,
+  { chooseHome, ...deps }: CommandLineJournalOptions,
+): UndoJournal {
+  let choosing: Promise<string> | undefined;
+  const getHome = () => (choosing ??= chooseHome?.() ?? Promise.resolve(dataDirectory));
+  return new UndoJournal({
+    folder: openFolderLazily(getHome),
+    async listOtherFolders() {
+      const ownHome = await getHome();
+      const otherHomes = (await listHistoryHomes(dataDirectory)).filter((home) => home !== ownHome);
+      return [...otherHomes.map(openCommandHistory), openWindowHistory(dataDirectory)];
+    },
+    base64: tools.base64,
+    hashData: (data) => hashNodeData(tools, data),
     clock: nodeJsClock,
     random: cryptoRandomGenerator,
     onChanged: () => undefined,
     onForgotten: () => undefined,
     ...deps,
   });
-
-export const getUndoId = ({ operationId }: Pick<HistoryOperation, 'operationId'>): string =>
-  operationId.slice(0, UNDO_ID_LENGTH);
+}

@@ -16,10 +16,12 @@ import { chooseWritableDirectory } from '#platform/files/writable-directory.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { describeCommandError, type CommandOutcome } from '../service/console-error.ts';
-import type { ConsolePlatformDeps } from '../service/ports.ts';
+import type { ConsolePlatformDeps, UndoPartDeps } from '../service/ports.ts';
 import { ConsoleShell } from '../service/shell.ts';
 import { findLastUndoId } from '../service/writing/undo-stack.ts';
-import { JOURNAL_FOLDER, openCommandLineJournal } from './journal.ts';
+import { openCommandLineJournal } from './journal.ts';
+import { openMoveSource } from './move-source.ts';
+import { COMMAND_HISTORY_FOLDER } from '#app/history/node/history-folders.ts';
 import { EXIT_USAGE, getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 import type { OpenEnsembleDeps } from '#app/ensemble/cli/ensemble-connection.ts';
 import { isAttachedToTerminal } from '#app/shared/cli/terminal.ts';
@@ -55,8 +57,8 @@ export interface RunShOptions extends Omit<OpenEnsembleDeps, 'signal'> {
   readonly command: ParsedConsoleCommand;
   readonly version: string;
   readonly reportError: ErrorReporter;
-  /** The directory whose undo history to use. By default, it is the data directory or its substitute. */
-  readonly journalDirectory?: string;
+  /** Set by `zooscope undo`. `source` connects to the other ensemble of a move, whose originals the undo checks. */
+  readonly undoPart?: Omit<UndoPartDeps, 'moves'> & { readonly source: ParsedConsoleCommand | undefined };
 }
 
 const readsCommandsFromStdin = ({ texts, words, file }: ParsedConsoleCommand): boolean =>
@@ -80,13 +82,15 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
           maxBytes,
         ));
   let hasReportedEviction = false;
-  const chooseDirectory = async (): Promise<string> => {
-    const { directory, warning } = await chooseWritableDirectory(dataDirectory, JOURNAL_FOLDER);
+  const chooseHome = async (): Promise<string> => {
+    const { directory, warning } = await chooseWritableDirectory(dataDirectory, COMMAND_HISTORY_FOLDER);
     if (warning !== undefined) stderr(`zooscope: warning: ${warning}\n`);
     return directory;
   };
-  const journal = openCommandLineJournal(options.journalDirectory ?? chooseDirectory, {
+  const journal = openCommandLineJournal(dataDirectory, {
     logger,
+    chooseHome,
+    origin: command.kind === 'basic' ? 'command' : 'sh',
     onEvicted({ text }) {
       // Once the history is full, each further write of a long script would repeat the notice.
       const isInteractive = readsCommandsFromStdin(command) && terminal.isTty;
@@ -258,7 +262,9 @@ export async function runShCommand(requested: RunShOptions): Promise<number> {
   const interrupts = new InterruptHandler();
   const { signal } = interrupts;
   const output = new TerminalOutput(terminal, command.kind === 'basic' ? reportError : undefined);
-  const shell = new ConsoleShell(createConsoleHost(options, output, signal), output);
+  const moves = openMoveSource(options.undoPart?.source, options, signal);
+  const undoPart = options.undoPart && { ...options.undoPart, moves };
+  const shell = new ConsoleShell({ ...createConsoleHost(options, output, signal), undoPart }, output);
 
   shell.state.flags = { json: command.at.json, yes: command.yes, dryRun: command.dryRun };
   shell.state.isSingleCommand = command.kind === 'basic';
@@ -284,5 +290,6 @@ export async function runShCommand(requested: RunShOptions): Promise<number> {
     return EXIT_CODES[outcome];
   } finally {
     await shell.state.close();
+    await moves.close();
   }
 }

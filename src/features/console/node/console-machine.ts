@@ -12,7 +12,7 @@ import { formatLocalDateTimeWithOffset, getUtcOffsetMinutes } from '#platform/ru
 import { toFileError } from '#platform/files/file-error.ts';
 import { openRegularFile, resolveOutputFileSymlinks } from '#platform/transfer/regular-file.ts';
 import { isDeviceOrPipe, saveFileSafely } from '#platform/files/save-file.ts';
-import { createMultiProcessLogFolder } from './shared-log.ts';
+import { createMultiProcessLogFolder } from '#platform/transfer/shared-log.ts';
 
 interface ConsoleEnvironmentOptions {
   readonly dataDirectory: string;

@@ -7,6 +7,7 @@ import type { ConsoleLine } from '../contract.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import type { createTransferJob } from '#core/transfer/job.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
+import type { MoveLookup } from '#app/history/service/move-route.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
 import type { ExportFileSystem, Sha1Hasher, LogFolder } from '#app/shared/service/ports.ts';
 import type { ServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
@@ -41,6 +42,14 @@ export interface ConsoleSession {
   close(): Promise<void>;
 }
 
+export interface UndoPartDeps {
+  /** Makes one change of the undos of all parts. */
+  readonly jobId: string | undefined;
+  readonly moves: MoveLookup;
+  /** In a dry run, the part that would have been undone before this one. */
+  readonly pendingSourceId: string | undefined;
+}
+
 export interface ConsolePlatformDeps {
   readonly version: string;
   readonly clock: Clock;
@@ -48,6 +57,8 @@ export interface ConsolePlatformDeps {
   readonly tools: TransferPlatformUtils;
   readonly journal: UndoJournal;
   readonly writer: ChangeWriter;
+  /** Set by `zooscope undo`, which undoes each part of a change in a console on that part's ensemble. */
+  readonly undoPart?: UndoPartDeps | undefined;
   readonly machine: ConsoleEnvironment;
   /** `zooscope sh` loads the transfer jobs and the export formats on first use, because most commands need neither. */
   loadJobFactory(): Promise<typeof createTransferJob>;

@@ -4,50 +4,42 @@
  * expire like the entries of the trash.
  */
 
-import { readdir, readFile, rm, stat } from 'node:fs/promises';
+import { rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import * as v from 'valibot';
 import { EnsembleFingerprint } from '#app/connections/contract/target.ts';
-import { readJsonVersion } from '#core/base/json-version.ts';
+import {
+  findArchive,
+  ListedRecord,
+  listRecordedJobs,
+  listRecordNames,
+  readJobRecordName,
+  readRecord,
+  RECORD_NAME_FILE,
+  RECORD_VERSION,
+  toRecordId,
+  type RecordedJob,
+} from '#app/history/node/archive-records.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { describeNewerFile } from '#core/model/stored-version.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { createEntryName, isTrashEntry, pruneTrash } from '#platform/files/trash.ts';
-import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { getArchiveFile, listRestoreSteps } from './archive.ts';
 import { loadJobFingerprint } from './bind-ensembles.ts';
 import type { TransferCommand, UndoneJob } from './parsed-command.ts';
 import { MoveHalf, RecordedStep } from './recorded-step.ts';
 
-const VERSION = 1;
 const ID_BYTES = 4;
-/** The file in a job folder that has the name of the job's record. */
-const RECORD_NAME_FILE = 'undo-record';
 
 const UndoRecord = v.object({
-  version: v.literal(VERSION),
-  atMs: v.number(),
-  kind: v.string(),
-  ensemble: v.string(),
-  path: v.string(),
-  state: v.picklist(['unfinished', 'done', 'partly', 'undone']),
-  /** The final name of the archive, and its size once it has that name. */
-  archive: v.string(),
-  bytes: v.optional(v.number()),
-  /** Set if the archive lacks some of the job's changes. */
-  isPartial: v.optional(v.boolean()),
+  ...ListedRecord.entries,
   /** With the size, it shows that the file is still this job's. */
   modifiedMs: v.optional(v.number()),
-  /** For an undo, the job that it reverts, and its index among that job's steps. */
-  undoes: v.optional(v.object({ id: v.string(), step: v.number() })),
   /** The ID of the job that has made a step's changes again, by the step's index. Only its archive knows the new znodes. */
   redoneBy: v.optional(v.record(v.string(), v.string())),
   /** Set if the undo that was redone had left some of the job's changes. */
   wasPartlyUndone: v.optional(v.boolean()),
-  /** The name of the job's folder. */
-  job: v.string(),
   /** Only for a filtered deletion, whose archive does not identify its target. */
   fingerprint: v.optional(EnsembleFingerprint),
   steps: v.array(RecordedStep),
@@ -55,30 +47,15 @@ const UndoRecord = v.object({
   moveTarget: v.optional(RecordedStep),
   /** Set if the job is an undo that has reverted one side of a move, or of such an undo. */
   moveHalf: v.optional(MoveHalf),
-  /** The IDs of all halves of that undo, in the order in which each of these IDs undoes them. */
-  together: v.optional(v.array(v.string())),
   /** The other half by whose ID this one has been undone. */
   undoneBy: v.optional(v.string()),
 });
 export type UndoRecord = v.InferOutput<typeof UndoRecord>;
 
-export interface ArchivedJob {
-  readonly id: string;
-  /** The data directory, or its substitute, that has the record. */
-  readonly home: string;
-  readonly recordFile: string;
-  readonly record: UndoRecord;
-  /** The archive's current path, or null if it has been deleted or replaced. */
-  readonly file: string | null;
-}
-
-const toId = (name: string): string | undefined => /-([\da-f]{8})\.json$/.exec(name)?.[1];
-const readText = (file: string): Promise<string> => readFile(file, 'utf8').catch(() => '');
-const readSize = async (file: string): Promise<number | undefined> => (await stat(file).catch(() => null))?.size;
-const readRecordName = (jobFolder: string): Promise<string> => readText(join(jobFolder, RECORD_NAME_FILE));
+export type ArchivedJob = RecordedJob<UndoRecord>;
 
 export const readUndoId = async (jobFolder: string): Promise<string | undefined> =>
-  toId(await readRecordName(jobFolder));
+  toRecordId(await readJobRecordName(jobFolder));
 
 /** Keeps the record of a job that starts over, so that its next run gets another ID. */
 export const detachUndoRecord = (jobFolder: string): Promise<void> =>
@@ -104,7 +81,7 @@ export async function saveUndoRecord(
   const isDone = result?.state === 'done';
   const stats = isDone ? await stat(archive).catch(() => null) : null;
   const record: UndoRecord = {
-    version: VERSION,
+    version: RECORD_VERSION,
     atMs: Date.now(),
     kind: command.undoes === undefined ? task.verb : 'undo',
     ensemble: connect,
@@ -122,7 +99,7 @@ export async function saveUndoRecord(
     moveHalf: command.undoes?.moveHalf,
   };
 
-  const known = await readRecordName(jobFolder);
+  const known = await readJobRecordName(jobFolder);
   const file = join(home, 'undo', known || createEntryName('.json', ID_BYTES));
   try {
     if (known === '') await replaceFileAtomically(join(jobFolder, RECORD_NAME_FILE), basename(file));
@@ -132,7 +109,7 @@ export async function saveUndoRecord(
   }
 
   if (isDone) await pruneTrash(dirname(file), [file]);
-  return toId(file);
+  return toRecordId(file);
 }
 
 const listRecordedSteps = (command: TransferCommand, result?: JobResult): RecordedStep[] =>
@@ -148,49 +125,12 @@ function findPartialMoveTarget({ hasPartialArchive, ...command }: TransferComman
 
 /** Deletes the record of a job that has left no archive. */
 export async function removeUndoRecord(home: string, jobFolder: string): Promise<void> {
-  const name = await readRecordName(jobFolder);
+  const name = await readJobRecordName(jobFolder);
   if (name !== '') await rm(join(home, 'undo', name)).catch(() => undefined);
 }
 
-type StoredJob = Omit<ArchivedJob, 'file'>;
-
-const listRecordNames = (home: string): Promise<string[]> => readdir(join(home, 'undo')).catch(() => []);
-
-/**
- * Returns null for a damaged record.
- *
- * @throws UsageError StoreFailed if the record is wanted, and a newer release wrote it.
- */
-async function readRecord(home: string, name: string, isWanted = false): Promise<StoredJob | null> {
-  const id = toId(name);
-  if (id === undefined) return null;
-  const recordFile = join(home, 'undo', name);
-  const text = await readText(recordFile);
-  try {
-    return { id, home, recordFile, record: v.parse(UndoRecord, JSON.parse(text)) };
-  } catch {
-    const newerFile = isWanted ? describeNewerFile(recordFile, readJsonVersion(text), VERSION) : null;
-    if (newerFile !== null) throw new UsageError('StoreFailed', newerFile);
-    return null;
-  }
-}
-
 /** Returns the recorded jobs, newest first. Damaged records are omitted. */
-export async function listArchivedJobs(home: string): Promise<ArchivedJob[]> {
-  const found: StoredJob[] = [];
-  for (const name of await listRecordNames(home)) {
-    const job = await readRecord(home, name);
-    if (job !== null) found.push(job);
-  }
-  const jobs: ArchivedJob[] = [];
-  // A script may delete its --archive file and use the name again, which then belongs to the newest job.
-  const taken = new Set<string>();
-  for (const job of found.sort((a, b) => b.record.atMs - a.record.atMs)) {
-    jobs.push({ ...job, file: taken.has(job.record.archive) ? null : await findArchive(job.record) });
-    taken.add(job.record.archive);
-  }
-  return jobs;
-}
+export const listArchivedJobs = (home: string): Promise<ArchivedJob[]> => listRecordedJobs(UndoRecord, home);
 
 /**
  * Finds one job. It reads the other records only if the job's `--archive` file may be that of a later job.
@@ -199,19 +139,13 @@ export async function listArchivedJobs(home: string): Promise<ArchivedJob[]> {
  */
 export async function findArchivedJob(home: string, id: string): Promise<ArchivedJob | undefined> {
   const name = (await listRecordNames(home)).find((each) => each.endsWith(`-${id}.json`));
-  const job = name === undefined ? null : await readRecord(home, name, true);
+  const job = name === undefined ? null : await readRecord(UndoRecord, home, name, true);
   if (job?.id !== id) return undefined;
   const { archive, modifiedMs } = job.record;
   const file = await findArchive(job.record);
   const isUntouched = modifiedMs !== undefined && (await stat(archive).catch(() => null))?.mtimeMs === modifiedMs;
   if (file === null || isUntouched || isTrashEntry(archive)) return { ...job, file };
   return (await listArchivedJobs(home)).find((each) => each.id === id);
-}
-
-async function findArchive({ archive, bytes }: UndoRecord): Promise<string | null> {
-  if (bytes !== undefined) return (await readSize(archive)) === bytes ? archive : null;
-  for (const file of [getPartialExportPath(archive), archive]) if (await readSize(file)) return file;
-  return null;
 }
 
 /** Applies a change to the current version of a record, and returns the result. An expired record is skipped. */

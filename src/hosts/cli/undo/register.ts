@@ -26,7 +26,7 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
   define(program, onParsed, _argv, env) {
     const command = program
       .command('undo')
-      .description('revert the change of an earlier command, or list those changes')
+      .description('revert an earlier change, or list the history')
       .argument('[id]', 'the ID that the command printed (default: only list the changes)')
       .option('--dry-run', 'preview the result without writing anything')
       .addOption(createYesOption())

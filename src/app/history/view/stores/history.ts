@@ -12,6 +12,7 @@ import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 
 export type { HistoryEntry, HistoryOperation, UndoPreview } from '../../contract/history.ts';
 export type HistoryPage = CommandResult<'history.list'>;
+export type HistoryStatus = CommandResult<'history.poll'>;
 export type HistoryForecast = CommandResult<'history.forecast'>;
 export type HistoryEntriesPage = CommandResult<'history.entries'>;
 
@@ -29,6 +30,13 @@ const list = (
   only: { readonly profileId: string } | null = null,
 ): Promise<HistoryPage> =>
   getBackend().call('history.list', { profileId: only?.profileId ?? null, path, below: only === null, from, count });
+
+/**
+ * Checks what other processes have done to the history.
+ *
+ * @throws ApiError if the call fails.
+ */
+const poll = (): Promise<HistoryStatus> => getBackend().call('history.poll', {});
 
 /**
  * Returns a page of the znodes that an operation changed.
@@ -98,5 +106,17 @@ export const useHistoryStore = defineStore('history', () => {
     version.value++;
   });
 
-  return { version, newest, undoCounts, list, listEntries, readRecordedNode, previewUndo, forecast, undo, forget };
+  return {
+    version,
+    newest,
+    undoCounts,
+    list,
+    poll,
+    listEntries,
+    readRecordedNode,
+    previewUndo,
+    forecast,
+    undo,
+    forget,
+  };
 });

@@ -11,20 +11,19 @@ import type { JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { previewUndo } from '#app/history/service/undo-preview.ts';
 import {
+  getUndoId,
   hasExposedValues,
   hasSkippedEntries,
   isAtomicOperation,
   isStrictUndo,
-  operationAffectsPath,
 } from '#app/history/contract/history.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
 import { findCommonRootOfOperation } from '#app/history/service/undo-job.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
-import { ConsoleError, createCommandError } from '../console-error.ts';
-import { toZnodeLinkSegment } from '../formats.ts';
+import { createCommandError, type ConsoleError } from '../console-error.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
-import { isConsoleTextKey, type ConsoleTextKey, type ConsoleTextParams } from '../texts/texts.ts';
+import { isConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import {
   deleteAndReportNodes,
@@ -33,17 +32,13 @@ import {
   toLiveSubtreeRef,
 } from '../writing/subtree-jobs.ts';
 import { addCounterFlagHint, COUNTER_FLAGS, parseKeepCounters } from '../writing/counter-flags.ts';
-import { toConsoleWriteSession, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
+import { toConsoleWriteSession } from '../writing/undo-stack.ts';
+import { createTargetError, findOperationToUndo, listChanges } from '../writing/undo-list.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { isSameTarget } from '#app/connections/contract/target.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
-/**
- * The maximum number of operations that `undo --list` prints. It applies only if no path is given and the output is not
- * piped.
- */
-const MAX_LISTED_OPERATIONS = 20;
 /** The skip reasons that indicate a conflict: the znode was written again after the operation. */
 const CONFLICT_REASONS = ['changed', 'exists'];
 
@@ -71,26 +66,6 @@ interface UndoConsent {
   readonly keepCounters: boolean | undefined;
 }
 
-const loadOperations = async (call: CommandInvocation): Promise<HistoryOperation[]> =>
-  (await call.host.journal.operations()).filter(({ profileId }) => profileId === call.session.profileId);
-
-/** `zooscope undo` exits with 2 if it refuses an ensemble. Released scripts expect 1 from the console. */
-const createTargetError = (call: CommandInvocation, key: ConsoleTextKey, params: ConsoleTextParams): ConsoleError =>
-  new ConsoleError(call.state.isSingleCommand ? 'usage' : 'failed', key, params);
-
-async function listOperations(call: CommandInvocation): Promise<void> {
-  const filterPath = call.args.has('id|path') ? call.path(call.args.text('id|path')) : null;
-  const all = (await loadOperations(call)).filter((operation) => operationAffectsPath(operation, filterPath, true));
-  const shown = filterPath !== null || call.output.piped ? all : all.slice(0, MAX_LISTED_OPERATIONS);
-  for (const { operationId, atMs, kind, path, nodes, state: storedState } of shown) {
-    const state = storedState === 'kept' ? 'unfinished' : storedState;
-    const id = operationId.slice(0, UNDO_ID_LENGTH);
-    const summary = `${id}  ${call.host.machine.timeText(atMs)}  ${kind.padEnd(8)} ${String(nodes).padStart(6)}  ${state.padEnd(6)}  `;
-    call.printResult([summary, toZnodeLinkSegment(path)], { id, atMs, kind, path, nodes, state });
-  }
-  if (shown.length < all.length) call.note('moreOperations', { count: all.length - shown.length });
-}
-
 async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleUndoRecord> {
   const { profileId } = call.session;
   if (!call.args.has('id|path')) {
@@ -99,11 +74,7 @@ async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleUndoRe
     if (last.profileId !== profileId) throw createCommandError('undoElsewhere', { command: last.command });
     return last;
   }
-  const id = call.args.text('id|path');
-  const found = (await loadOperations(call)).find(({ operationId }) => operationId.slice(0, UNDO_ID_LENGTH) === id);
-  if (found === undefined) throw createTargetError(call, 'unknownOperation', { id });
-  if (found.state === 'undone') throw createCommandError('alreadyUndone', { id });
-  const { operationId, kind, path } = found;
+  const { operationId, kind, path } = await findOperationToUndo(call, call.args.text('id|path'));
   return (
     call.state.writes.find((write) => write.operationId === operationId) ?? {
       profileId,
@@ -127,10 +98,10 @@ async function announceUndo(call: CommandInvocation, operation: HistoryOperation
   const mayWarn = isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind);
   if (!mayWarn && !dryRun && !(asks && operation.kind === 'setData')) return { preview: null, acceptsAcl };
 
-  const { journal, tools } = call.host;
+  const { journal, tools, undoPart } = call.host;
   const { identities, juteMaxBuffer } = toLiveSubtreeRef(call, operation.path).source;
   const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };
-  const deps = { journal, tools, identities, juteMaxBuffer, client: call.session.client };
+  const deps = { journal, tools, identities, juteMaxBuffer, client: call.session.client, ...undoPart };
   let preview = await previewUndo(deps, { ...request, acceptsAcl }, call.signal);
 
   // The answer must not cover znodes that the preview has not checked.
@@ -157,9 +128,8 @@ async function restoreOperation(
   isOwnWrite: boolean,
   consent: UndoConsent,
 ): Promise<void> {
-  const { writer } = call.host;
+  const { writer, undoPart } = call.host;
   const session = toConsoleWriteSession(call.session);
-  const { operationId } = operation;
   const path = findCommonRootOfOperation(operation);
   const { source } = toLiveSubtreeRef(call, path);
   const notRestored: UnrestoredNode[] = [];
@@ -176,9 +146,15 @@ async function restoreOperation(
 
   const results = new UndoJsonResultBuilder();
   const job = await writer.prepareUndo(
-    session.origin,
+    { ...session.origin, ...(undoPart?.jobId !== undefined && { jobId: undoPart.jobId }) },
     operation,
-    { indexes: null, conflicts: getConflictChoice(call), ...consent, source },
+    {
+      indexes: null,
+      conflicts: getConflictChoice(call),
+      ...consent,
+      source,
+      ...(undoPart && { moves: undoPart.moves }),
+    },
     { onItems, onProgress: ({ nodes }) => call.reportProgress(nodes), ...(isOwnWrite && { observer: results }) },
   );
   const {
@@ -196,7 +172,7 @@ async function restoreOperation(
   if (counts.remove > 0) call.note('deletedMany', { nodes: counts.remove });
   printCountersNotRestored(call, counters);
 
-  const id = operationId.slice(0, UNDO_ID_LENGTH);
+  const id = getUndoId(operation);
   if (state !== 'done') call.note('undoInterrupted', { id });
   throwIfCancelled(call.signal);
   if (failure !== null) throw addCounterFlagHint(failure);
@@ -228,7 +204,7 @@ function predictIncompleteUndo(
   operation: HistoryOperation,
   { items }: UndoPreview,
 ): ConsoleError {
-  const id = operation.operationId.slice(0, UNDO_ID_LENGTH);
+  const id = getUndoId(operation);
   const skipped = items.filter(({ reason }) => reason !== null);
   const writes = items.filter(({ action, reason }) => reason === null && action !== 'same').length;
   const isAllOrNothing = isAtomicOperation(operation) && !call.args.isEnabled('--partial');
@@ -314,7 +290,7 @@ async function deleteCreatedZnodes(call: CommandInvocation, { created }: Console
 }
 
 async function undo(call: CommandInvocation): Promise<void> {
-  if (call.args.isEnabled('--list')) return listOperations(call);
+  if (call.args.isEnabled('--list')) return listChanges(call);
 
   const write = await selectWriteToUndo(call);
   const { command, operationId } = write;

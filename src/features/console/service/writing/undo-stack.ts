@@ -1,6 +1,7 @@
 /** Tracks the console's writes, so that `undo` can find the most recent one. */
 
 import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { getUndoId } from '#app/history/contract/history.ts';
 import { findUndoObstacle } from '#app/history/service/read-before-image.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
@@ -8,8 +9,6 @@ import type { ConsoleUndoRecord } from '../shell-state.ts';
 import type { WriteSession } from '#app/writes/service/session.ts';
 
 const MAX_UNDO_STACK_SIZE = 100;
-/** The number of leading characters of an operation id that the console shows and accepts. */
-export const UNDO_ID_LENGTH = 8;
 
 export const toConsoleWriteSession = ({
   client,
@@ -48,7 +47,7 @@ export async function findLastUndoId({ host, writes }: CommandInvocation['state'
   try {
     for await (const entry of host.journal.entries(operationId))
       if (findUndoObstacle(entry) === null && (entry.action !== 'create' || entry.kind !== 'ephemeral'))
-        return operationId.slice(0, UNDO_ID_LENGTH);
+        return getUndoId({ operationId });
   } catch {
     // The write has been made, so an unreadable record must not fail the command.
   }
@@ -66,7 +65,8 @@ export async function getUndoIdField({ scope, state }: CommandInvocation): Promi
  * runs in a new console with an empty undo stack.
  */
 export function printUndoHint(call: CommandInvocation): void {
-  const id = call.state.writes.at(-1)?.operationId?.slice(0, UNDO_ID_LENGTH);
+  const operationId = call.state.writes.at(-1)?.operationId;
+  const id = operationId == null ? undefined : getUndoId({ operationId });
   if (!call.scope.flags.json && (call.output.canAsk || id !== undefined))
     call.note('undoable', { command: call.output.canAsk ? 'undo' : `undo ${id}` });
 }

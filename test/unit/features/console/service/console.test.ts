@@ -9,7 +9,7 @@ import { randomIntBelow, createSeededRandom } from '#core/base/random.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 import { readScriptCommands } from '#features/console/cli/input.ts';
 import { quoteCommandArgument, tokenizeCommands } from '#core/model/command-tokenizer.ts';
-import { createMultiProcessLogFolder } from '#features/console/node/shared-log.ts';
+import { createMultiProcessLogFolder } from '#platform/transfer/shared-log.ts';
 import { CommandArguments } from '#features/console/service/arguments.ts';
 import { parseCommandUsage } from '#features/console/service/usage.ts';
 import { ALL_CONSOLE_COMMANDS, getConsoleCommand } from '#features/console/service/commands/registry.ts';

@@ -14,6 +14,7 @@ export const storedFile: BackendTranslations<typeof storedFileMessages> = {
     job: '任务',
     commands: '控制台命令',
     undoHistory: '撤销历史',
+    changeRunning: '变更 {id} 仍在执行或正在撤销。请等待其结束',
     progressFile: '任务的进度文件',
     inDataFolder: '数据文件夹中的 {name}',
     titleInFile: '{title}（{file}）',

@@ -3,38 +3,49 @@
  * parallel.
  */
 
-import { link, open, rm, type FileHandle } from 'node:fs/promises';
+import { link, open, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
-import type { LogFolder } from '#app/shared/service/ports.ts';
-import type { AppendOnlyLog } from '#core/transfer/ports.ts';
-import { makeDirectoryRecursive } from '#platform/files/make-directory.ts';
-import { createAppendOnlyLogFile } from '#platform/transfer/append-log.ts';
-import { readFullyAt } from '#platform/files/file-bytes.ts';
-import { toFileError } from '#platform/files/file-error.ts';
-import { createLogFolderOnDisk } from '#platform/transfer/log-folder.ts';
+import type { LogFolder, SharedAppendLog } from '#app/shared/service/ports.ts';
+import { makeDirectoryRecursive } from '../files/make-directory.ts';
+import { createAppendOnlyLogFile } from './append-log.ts';
+import { readFullyAt } from '../files/file-bytes.ts';
+import { toFileError } from '../files/file-error.ts';
+import { createLogFolderOnDisk } from './log-folder.ts';
 
 const OWNER_ONLY = 0o600;
 const OWNER_ONLY_FOLDER = 0o700;
 
-class SharedLog implements AppendOnlyLog {
+class SharedLog implements SharedAppendLog {
   readonly #file: string;
   /**
    * The number of bytes that this process has read or written. If the file is longer, another process has written to
    * it.
    */
   #knownBytes = 0;
+  /** The bytes after the last complete line when the file was read. A crash leaves them, or they are being written. */
+  #tailBytes = 0;
 
   constructor(file: string) {
     this.#file = file;
   }
 
   async *read(): AsyncGenerator<string> {
+    const size = await this.#readSize();
     this.#knownBytes = 0;
     for await (const line of createAppendOnlyLogFile(this.#file).read()) {
       this.#knownBytes += encodeUtf8(line).length + 1;
       if (line !== '') yield line;
     }
+    this.#tailBytes = Math.max(0, size - this.#knownBytes);
+  }
+
+  async isOutdated(): Promise<boolean> {
+    return (await this.#readSize()) !== this.#knownBytes + this.#tailBytes;
+  }
+
+  async #readSize(): Promise<number> {
+    return (await stat(this.#file).catch(() => null))?.size ?? 0;
   }
 
   /**
@@ -80,6 +91,7 @@ class SharedLog implements AppendOnlyLog {
     await createAppendOnlyLogFile(this.#file).replace(lines);
     const lateBytes = await useOldFile(async (old) => readFullyAt(old, size, (await old.stat()).size - size));
     if (lateBytes.length > 0) await this.append([decodeUtf8(lateBytes)]);
+    this.#tailBytes = 0;
     this.#knownBytes = lines.reduce((sum, line) => sum + encodeUtf8(line).length + 1, 0);
   }
 

@@ -1,0 +1,79 @@
+/** Groups the operations of the history into changes. The window, the console and `zooscope undo` all list these. */
+
+import { isSameTarget, type EnsembleTarget } from '../../connections/contract/target.ts';
+import { getUndoId, type HistoryOperation } from '../contract/history.ts';
+
+/**
+ * The operations of one change, in the order in which they are undone. A move between two ensembles has one for each.
+ * The first gives the change its ID.
+ */
+export type ChangeParts = readonly [HistoryOperation, ...HistoryOperation[]];
+
+/** @param operations Newest first, like the result. */
+export function groupChanges(
+  operations: readonly HistoryOperation[],
+  getKey = ({ jobId, operationId }: HistoryOperation): string => jobId ?? operationId,
+): Map<string, ChangeParts> {
+  const changes = new Map<string, [HistoryOperation, ...HistoryOperation[]]>();
+  for (const operation of operations) {
+    const parts = changes.get(getKey(operation));
+    if (parts === undefined) changes.set(getKey(operation), [operation]);
+    else parts.push(operation);
+  }
+  // The source of a move is restored before the copies are deleted, so that the data always exists somewhere.
+  for (const parts of changes.values()) parts.sort((a, b) => Number(isMoveSource(b)) - Number(isMoveSource(a)));
+  return changes;
+}
+
+const isMoveSource = ({ route, profileId, operationId, jobId, archive }: HistoryOperation): boolean =>
+  archive === undefined ? route?.ends?.from.profileId === profileId : operationId === jobId;
+
+/** @param undoId The ID of any of its parts. */
+export const findChange = (operations: readonly HistoryOperation[], undoId: string): ChangeParts | undefined =>
+  [...groupChanges(operations).values()].find((parts) => parts.some((part) => getUndoId(part) === undoId));
+
+export const listPendingParts = (parts: readonly HistoryOperation[]): HistoryOperation[] =>
+  parts.filter(({ state }) => state !== 'undone');
+
+/** Returns the state of a change, in the words of the commands' output. */
+export function getChangeState(parts: readonly HistoryOperation[]): 'done' | 'unfinished' | 'partly' | 'undone' {
+  const states = new Set(parts.map(({ state }) => state));
+  if (states.has('undone') || states.has('partly')) return listPendingParts(parts).length === 0 ? 'undone' : 'partly';
+  return states.has('kept') ? 'unfinished' : 'done';
+}
+
+/** An open connection of the window, or the session of a command, which has `connectArguments`. */
+export interface HistoryConnection {
+  readonly profileId: string;
+  readonly target?: EnsembleTarget | undefined;
+  readonly connectArguments?: readonly string[] | undefined;
+}
+
+/**
+ * Whether a connection lists an operation and may undo it. Two saved connections keep their entries apart, because
+ * their rights may differ. A command often has only an address, so it matches by the target. Whether the ensemble at
+ * that target is still the same is checked before each undo.
+ */
+export function isOnConnection(operation: HistoryOperation, connection: HistoryConnection): boolean {
+  const { profileId, target, origin, connectArguments } = operation;
+  if (profileId === connection.profileId) return true;
+
+  const involvesCommand = (origin ?? connectArguments ?? connection.connectArguments) !== undefined;
+  if (!involvesCommand || target === undefined || connection.target === undefined) return false;
+  return isSameTarget(target, connection.target);
+}
+
+/** Merges two lists that are newest first. Each keeps its own order, even if the clock was set back. */
+export function mergeByTime(
+  first: readonly HistoryOperation[],
+  second: readonly HistoryOperation[],
+): HistoryOperation[] {
+  const merged: HistoryOperation[] = [];
+  let taken = 0;
+  for (const operation of first) {
+    for (let next = second[taken]; next !== undefined && next.atMs > operation.atMs; next = second[++taken])
+      merged.push(next);
+    merged.push(operation);
+  }
+  return merged.concat(second.slice(taken));
+}

@@ -1,0 +1,66 @@
+/** Prints the history for `zooscope undo` without an ID. */
+
+import { getUndoId, type HistoryOperation } from '#app/history/contract/history.ts';
+import { getChangeState, groupChanges, type ChangeParts } from '#app/history/core/changes.ts';
+import { toJsonOutputLine } from '#app/shared/cli/json.ts';
+import type { CliRunContext } from '#app/shared/cli/run-context.ts';
+import { formatTextTable } from '#app/shared/cli/table.ts';
+import { formatCount } from '#core/base/units.ts';
+import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
+import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
+
+const MAX_LISTED = 20;
+
+/** A move is listed under its target, which is its last part. */
+function describeChange(parts: ChangeParts) {
+  const [first] = parts;
+  const { atMs, origin = 'window', archive } = first;
+  const { ensemble, path } = (archive === undefined ? parts.at(-1) : undefined) ?? first;
+  return {
+    id: getUndoId(first),
+    atMs,
+    kind: getCommandName(first),
+    state: getChangeState(parts),
+    ensemble,
+    path,
+    origin,
+    archive: archive?.file,
+    isPartial: archive?.isPartial,
+    together: archive?.together,
+  };
+}
+
+function getCommandName({ kind, job, origin, archive }: HistoryOperation): string {
+  if (kind === 'setData') return 'set';
+  // Scripts know the other jobs of `zooscope sh` as `transfer`.
+  const isNamedByJob = job === 'move' || origin === undefined || archive !== undefined;
+  return isNamedByJob ? (job ?? kind) : kind;
+}
+
+export function printChangesAsJson(operations: readonly HistoryOperation[], { deps }: CliRunContext): void {
+  // Scripts find each archive of a move's undo under its own ID.
+  const changes = groupChanges(operations, ({ archive, jobId, operationId }) =>
+    archive === undefined ? (jobId ?? operationId) : operationId,
+  );
+  for (const parts of changes.values()) deps.stdout(toJsonOutputLine(describeChange(parts)));
+}
+
+export function printChanges(operations: readonly HistoryOperation[], { deps }: CliRunContext): void {
+  const changes = [...groupChanges(operations).values()];
+  const rows = changes
+    .slice(0, MAX_LISTED)
+    .map(describeChange)
+    .map(({ id, atMs, kind, state, origin, ensemble, path, isPartial }) => [
+      id,
+      formatLocalDateTime(atMs),
+      kind,
+      isPartial ? `${state} (partial archive)` : state,
+      escapeControlCharacters(ensemble),
+      escapeForDisplay(path),
+      origin,
+    ]);
+  if (rows.length === 0) deps.stderr('zooscope: the history has no changes\n');
+  else deps.stdout(formatTextTable(['ID', 'TIME', 'COMMAND', 'STATE', 'ENSEMBLE', 'PATH', 'ORIGIN'], rows));
+  if (changes.length > rows.length)
+    deps.stderr(`and ${formatCount(changes.length - rows.length)} more (--json lists all)\n`);
+}

@@ -1,0 +1,123 @@
+/** Undoes a change of the journal with the console's `undo`, on the ensemble of each of its parts. */
+
+import { join } from 'node:path';
+import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
+import { formatTarget, isSameTarget } from '#app/connections/contract/target.ts';
+import { getUnambiguousProfileName } from '#app/connections/service/profiles/find-profile.ts';
+import { readProfiles } from '#app/connections/service/profiles/profiles-service.ts';
+import { createTarget } from '#app/connections/service/target.ts';
+import { getUndoId, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
+import { listPendingParts, type ChangeParts } from '#app/history/core/changes.ts';
+import { createRunningError } from '#app/history/service/journal.ts';
+import { createClientCommandDeps, type CliRunContext } from '#app/shared/cli/run-context.ts';
+import { createRandomId } from '#app/shared/service/util/ids.ts';
+import { tryParseConnectString } from '#core/model/connect-string.ts';
+import { UsageError } from '#core/model/errors.ts';
+import type { ParsedConsoleCommand } from '#features/console/cli/command.ts';
+import { consoleCli } from '#features/console/cli/register.ts';
+import { createJsonFileStore } from '#platform/files/json-file-store.ts';
+import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
+import type { ParsedUndoCommand } from './parsed-command.ts';
+import { parseRecorded, toCounterFlags, toFlags } from './recorded-command.ts';
+
+/** @param running The undo IDs that any process is recording or undoing. */
+export async function undoJournalChange(
+  parts: ChangeParts,
+  running: ReadonlySet<string>,
+  command: ParsedUndoCommand,
+  context: CliRunContext,
+): Promise<number> {
+  if (parts.some((part) => running.has(getUndoId(part)))) throw createRunningError(parts[0]);
+
+  // The console reports a change that is already undone.
+  const pending = listPendingParts(parts).length > 0 ? listPendingParts(parts) : [parts[0]];
+  const needsProfiles = pending.some(({ connectArguments, route }) => connectArguments === undefined || route?.ends);
+  const store = createJsonFileStore(join(context.deps.dataDirectory, 'profiles.json'));
+  const profiles = needsProfiles ? await readProfiles(store) : [];
+  const steps = pending.map((part) => ({ part, connect: requireConnectArguments(part, profiles) }));
+  if (command.dryRun !== true) for (const part of pending) throwIfReadOnly(part, profiles);
+
+  const { runShCommand } = await import('#features/console/cli/run-sh.ts');
+  const jobId = parts.length > 1 ? createRandomId(cryptoRandomGenerator) : undefined;
+  for (const [at, { part, connect }] of steps.entries()) {
+    const source = part.route?.ends?.from;
+    const sourceConnect = source && source.profileId !== part.profileId ? findConnectArguments(source, profiles) : null;
+    const exitCode = await runShCommand({
+      ...createClientCommandDeps(context),
+      version: context.files.version,
+      command: toConsoleCommand(part, connect, command, context),
+      undoPart: {
+        jobId,
+        source: sourceConnect === null ? undefined : toConsoleCommand(part, sourceConnect, command, context),
+        pendingSourceId: command.dryRun === true ? steps[at - 1]?.part.operationId : undefined,
+      },
+    });
+    // The copies that a move has made stay unless its source is restored in full.
+    if (exitCode !== 0) return exitCode;
+  }
+  return 0;
+}
+
+/** Returns the saved connection, or else the recorded address. An address behind a tunnel leads elsewhere from here. */
+function findConnectArguments({ profileId, target }: MoveEnd, profiles: readonly ConnectionProfile[]): string[] | null {
+  const profile = profiles.find(({ id }) => id === profileId);
+  if (profile !== undefined) return ['--connection', getUnambiguousProfileName(profiles, profile)];
+  return target?.route === '' ? [formatTarget(target)] : null;
+}
+
+function requireConnectArguments(part: HistoryOperation, profiles: readonly ConnectionProfile[]): readonly string[] {
+  const { connectArguments, origin, ensemble } = part;
+  const found = connectArguments ?? (origin === undefined ? findConnectArguments(part, profiles) : null);
+  if (found !== null) return found;
+
+  const id = getUndoId(part);
+  const problem =
+    origin === undefined
+      ? `${id} was made through the connection '${ensemble}', which is no longer saved`
+      : `an older release recorded ${id} without its connection options`;
+  const place = part.target === undefined || origin !== undefined ? ensemble : formatTarget(part.target);
+  throw new UsageError('UnknownOperation', `${problem}. Run "undo ${id}" in "zooscope sh" on ${place}`);
+}
+
+/** Refuses before the first part is undone. An address counts as read-only if a saved connection to it is. */
+function throwIfReadOnly(
+  { profileId, target, connectArguments }: HistoryOperation,
+  profiles: readonly ConnectionProfile[],
+): void {
+  if (connectArguments !== undefined) return;
+
+  const hasTarget = ({ connectString, access }: ConnectionProfile): boolean => {
+    const parsed = tryParseConnectString(connectString);
+    return parsed.ok && target !== undefined && isSameTarget(createTarget(parsed.target, access), target);
+  };
+  const profile =
+    profiles.find(({ id }) => id === profileId) ?? profiles.find((each) => each.readOnly && hasTarget(each));
+  if (profile?.readOnly === true)
+    throw new UsageError(
+      'ReadOnlyConnection',
+      `nothing was undone, because the connection '${profile.name}' is read-only. Undo the change in the window, or allow writes in the connection's settings`,
+    );
+}
+
+function toConsoleCommand(
+  part: HistoryOperation,
+  connectArguments: readonly string[],
+  command: ParsedUndoCommand,
+  { env }: CliRunContext,
+): ParsedConsoleCommand {
+  const { overwrite, partial, confirmTarget, acceptAcl, auth } = command;
+  const sh = parseRecorded(consoleCli, ['sh', ...connectArguments], command, env);
+  const flags = toFlags({
+    '--overwrite': overwrite,
+    '--partial': partial,
+    '--confirm-target': confirmTarget,
+    '--accept-acl': acceptAcl,
+    ...toCounterFlags(command),
+  });
+  return {
+    ...sh,
+    kind: 'basic',
+    at: { ...sh.at, auth, juteMaxBuffer: command.juteMaxbuffer },
+    words: ['undo', ...flags, getUndoId(part)],
+  };
+}

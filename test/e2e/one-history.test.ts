@@ -1,0 +1,185 @@
+/** Tests the history that the window, `zooscope sh` and the commands share, in the browser and on Apache's servers. */
+
+import { appendFileSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { startApacheStandalone } from '../support/apache.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
+import type { ServerGroupHandle } from '../support/server-group.ts';
+import { spawnCli } from './cli-process.ts';
+import { getActivityRows, openActivity } from './support/activity.ts';
+import type { WebAppProcess } from './support/app.ts';
+import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import { getTreeRow, waitUntilConnected } from './support/workbench.ts';
+
+async function run({ home }: WebAppProcess, ...args: string[]) {
+  const cli = spawnCli(home, args);
+  return { code: await cli.ended, out: cli.out(), err: cli.err() };
+}
+
+async function listChanges(app: WebAppProcess): Promise<{ id: string; kind: string; state: string; origin: string }[]> {
+  const { out } = await run(app, 'undo', '--json');
+  return out.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
+}
+
+async function confirmUndo(page: Page, row: string, verb = 'Undo'): Promise<void> {
+  await getActivityRows(page, row)
+    .getByRole('button', { name: `${verb}…` })
+    .first()
+    .click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: new RegExp(`^${verb} \\d`) })
+    .click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one history', () => {
+  const suite = setUpBrowserSuite();
+  let second: ServerGroupHandle;
+  beforeAll(async () => {
+    second = await startApacheStandalone();
+  });
+  afterAll(() => second?.stopAll());
+
+  const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString('utf8');
+
+  async function open() {
+    const { page, app } = await suite.open();
+    await waitUntilConnected(page);
+    const api = await app.api();
+    const [connection] = await api.call('connections.list', {});
+    const [profile] = await api.call('profiles.list', {});
+    const { connectionId } = connection!;
+    const saveProfile = (fields: object) =>
+      api.call('profiles.save', { ...PROFILE_DEFAULTS, id: null, auth: [], name: '', connectString: '', ...fields });
+    const save = (path: string, value: string) =>
+      api.call('node.write', { connectionId, path, data: encodeUtf8(value), version: 0 });
+    return { page, app, api, connectionId, profile: profile!, address: profile!.connectString, save, saveProfile };
+  }
+
+  test('Activity lists the changes of commands as they happen, and undoes them or shows the command', async () => {
+    const { page, app, address, save } = await open();
+    for (const path of ['/window', '/set', '/sh', '/job']) await suite.other.create(path, 'old');
+    const activity = await openActivity(page);
+    await activity.getByText('No jobs or changes yet').waitFor();
+    await captureScreenshot(page, 'one-history.empty');
+
+    await save('/window', 'new');
+    await run(app, 'set', address, '/set', 'new');
+    await run(app, 'sh', address, '-c', 'set /sh new');
+    await run(app, 'delete', address, '/job', '--recursive', '--yes');
+    await run(app, 'create', second.connectString, '/elsewhere', 'x');
+    await getActivityRows(page, 'Set data /sh').getByText('zooscope sh').waitFor();
+    await getActivityRows(page, 'Delete /job').getByText('Command', { exact: true }).click();
+    const changes = await listChanges(app);
+    expect(changes.map(({ origin }) => origin)).toEqual(['command', 'command', 'sh', 'command', 'window']);
+    await page.getByText(`zooscope undo ${changes[1]?.id}`).waitFor();
+    expect(await getActivityRows(page, 'Create /elsewhere').count()).toBe(0);
+    await captureScreenshotVariants(app, page, 'one-history');
+
+    await getTreeRow(page, '/window').click();
+    await page.keyboard.press('ControlOrMeta+z');
+    await page.getByRole('dialog', { name: 'Undo: Set data /window' }).getByRole('button', { name: 'Cancel' }).click();
+
+    await openActivity(page);
+    await confirmUndo(page, 'Set data /set');
+    await expect.poll(() => readValue('/set')).toBe('old');
+    expect((await listChanges(app)).map(({ state }) => state)).toEqual([
+      'done',
+      'done',
+      'done',
+      'done',
+      'undone',
+      'done',
+    ]);
+
+    await activity.getByRole('checkbox', { name: 'All connections' }).click();
+    await getActivityRows(page, 'Create /elsewhere').getByRole('button', { name: 'Undo…' }).click();
+    await page.getByText(`Run “zooscope undo ${changes[0]?.id}” in a terminal.`).waitFor();
+    await page.setViewportSize({ width: 760, height: 700 });
+    await captureScreenshotVariants(app, page, 'one-history.narrow');
+  });
+
+  test('a command undoes the window’s change unless its connection is read-only, and a bare undo never does', async () => {
+    const { page, app, api, address, profile, save, saveProfile } = await open();
+    await suite.other.create('/saved', 'old');
+    await save('/saved', 'new');
+    const id = (await listChanges(app))[0]!.id;
+    expect((await run(app, 'sh', address, '-c', 'undo --list')).out).toMatch(new RegExp(`^${id} .* window `));
+    expect((await run(app, 'sh', address, '-c', 'undo')).code).toBe(1);
+
+    await saveProfile({ id: profile.id, name: 'orders', connectString: address, readOnly: true });
+    expect((await run(app, 'undo', id)).err).toContain("'orders' is read-only");
+    await api.call('profiles.remove', { id: profile.id });
+    const copy = await saveProfile({ name: 'copy', connectString: address, readOnly: true });
+    expect([(await run(app, 'undo', id)).code, await readValue('/saved')]).toEqual([1, 'new']);
+
+    await api.call('profiles.remove', { id: copy.id });
+    expect([(await run(app, 'undo', id)).code, await readValue('/saved')]).toEqual([0, 'old']);
+    await page.close();
+  });
+
+  test('a move between ensembles is one entry, which the window and a command undo and redo in one step', async () => {
+    const { page, app, api, connectionId, address, saveProfile } = await open();
+    for (const path of ['/moved', '/moved/a']) await suite.other.create(path, 'value');
+    const target = await saveProfile({ name: 'staging', connectString: second.connectString });
+    const { connectionId: targetId } = await api.call('connections.open', { profileId: target.id });
+    const from = { kind: 'live', connectionId, path: '/moved' } as const;
+    const work = {
+      kind: 'move',
+      from,
+      connectionId: targetId,
+      path: '/copy',
+      policy: 'stop',
+      ephemerals: false,
+      acl: true,
+    } as const;
+    await api.call('jobs.write', { connectionId: targetId, work, previewId: null, nodesPerSecondMax: null });
+
+    const locate = async (): Promise<boolean[]> => [
+      (await run(app, 'get', address, '/moved/a')).code === 0,
+      (await run(app, 'get', second.connectString, '/copy/a')).code === 0,
+    ];
+    const expectAt = (isAtSource: boolean) =>
+      expect.poll(locate, { timeout: 20_000 }).toEqual([isAtSource, !isAtSource]);
+    await expectAt(false);
+    const [move, ...others] = await listChanges(app);
+    expect([move?.kind, others]).toEqual(['move', []]);
+    expect((await run(app, 'sh', address, '-c', `undo ${move!.id}`)).err).toContain('two ensembles');
+    expect(await run(app, 'undo', move!.id, '--dry-run')).toMatchObject({ code: 0 });
+
+    await openActivity(page);
+    await getActivityRows(page, 'Move').getByRole('button', { name: 'Undo…' }).click();
+    const submit = page.getByRole('dialog').getByRole('button', { name: 'Undo 4 changes' });
+    await submit.waitFor();
+    await captureScreenshotVariants(app, page, 'one-history.move');
+    await submit.click();
+    await expectAt(true);
+    await expect.poll(() => listChanges(app)).toMatchObject([{ kind: 'undo', state: 'done' }, { state: 'undone' }]);
+
+    expect(await run(app, 'undo', (await listChanges(app))[0]!.id)).toMatchObject({ code: 0 });
+    await expectAt(false);
+    expect(await listChanges(app)).toMatchObject([{ origin: 'command' }, { state: 'undone' }, { state: 'done' }]);
+    expect(await run(app, 'undo', move!.id)).toMatchObject({ code: 0 });
+    await expectAt(true);
+
+    await openActivity(page);
+    await confirmUndo(page, 'Undo: Move', 'Redo');
+    await expectAt(false);
+  });
+
+  test('Activity says so if it cannot read the changes of commands', async () => {
+    const { page, app } = await open();
+    mkdirSync(join(app.home, 'console/history'), { recursive: true });
+    appendFileSync(join(app.home, 'console/history/index.log'), '{"version":2}\n');
+    const activity = await openActivity(page);
+    await activity.getByText('Could not load the changes of commands').waitFor();
+    expect(await activity.getByText('No jobs or changes yet').count()).toBe(0);
+    await captureScreenshotVariants(app, page, 'one-history.failing');
+  });
+});
