@@ -22,6 +22,7 @@ import {
   type HistoryRoute,
   type WriteHook,
 } from '../../sim/undo/histories.ts';
+import { runReverseOrder } from '../../sim/undo/reverse-order.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { pickValueForRegularOrSoakRun } from '../../support/soak.ts';
 import { useScriptServer, world } from './script-support.ts';
@@ -133,5 +134,16 @@ describeWithPrerequisites(['java', 'zookeeper'], 'histories of commands', () => 
 
     const expected = seeds.length < SEEDS ? [] : EXPECTED_HISTORY_STEPS;
     expect(expected.filter((step) => !seen.has(step))).toEqual([]);
+  });
+
+  test('undos and redos always work in reverse order', { timeout: 3_600_000 }, async () => {
+    const failures: string[] = [];
+    for (const seed of listHistorySeeds(SEEDS / 2)) {
+      const route = createRoute(mkdtempSync(join(world.home, 'history-')));
+      await runReverseOrder(route, `${world.root}/h${seed}`, seed).catch(({ message }: Error) =>
+        failures.push(message),
+      );
+    }
+    expect(failures.join('\n\n')).toBe('');
   });
 });

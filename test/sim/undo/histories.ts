@@ -48,6 +48,8 @@ export interface HistoryRoute {
   /** Returns whether the undo has reported a complete success. */
   undo(id: string, overwrites: boolean, onWrite: WriteHook): Promise<boolean>;
   list(): Promise<ListedId[]>;
+  /** Runs a `set`, `create` or `mv` in the console. */
+  edit?(command: string): Promise<unknown>;
 }
 
 interface Znode {

@@ -1,10 +1,14 @@
 /** Undoes a job by importing its archive. A move takes two imports, of which the first restores the originals. */
 
+import { listArchivedRecreations } from '#app/history/node/archived-recreations.ts';
+import { listJournalRecreations } from '#app/history/service/journal-recreations.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import type { CliRunContext, EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { invariant } from '#core/base/invariant.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { RecreatedZnodes, type Recreation, type RecreationScope } from '#core/transfer/archive/recreated-znodes.ts';
+import { openCommandLineJournal } from '#features/console/cli/journal.ts';
 import {
   findMoveHalf,
   linkHalves,
@@ -15,7 +19,13 @@ import {
 import type { ExportFileArgument, ImportCommand, MoveOriginals } from '#features/transfer/cli/parsed-command.ts';
 import type { RecordedStep } from '#features/transfer/cli/recorded-step.ts';
 import { transferCli } from '#features/transfer/cli/register.ts';
-import { findArchivedJob, trackUndo, type ArchivedJob, type UndoTracker } from '#features/transfer/cli/undo-records.ts';
+import {
+  findArchivedJob,
+  listArchivedJobs,
+  trackUndo,
+  type ArchivedJob,
+  type UndoTracker,
+} from '#features/transfer/cli/undo-records.ts';
 import { parseRecorded, toCounterFlags, toFlags } from './recorded-command.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 
@@ -25,6 +35,7 @@ interface UndoRun {
   readonly requested: ArchivedJob;
   readonly command: ParsedUndoCommand;
   readonly context: CliRunContext;
+  readonly homes: readonly string[];
   /** Whether there are several imports. One undo command is then printed for all of them. */
   readonly hasOtherSteps: boolean;
   /** The IDs that the imports have recorded, last first. That is the order in which they are undone. */
@@ -47,7 +58,7 @@ export async function undoArchivedJob(
   // A job that was redone after an incomplete undo takes an import of each archive.
   const { steps, redoneBy } = job.record;
   const hasOtherSteps = halves.length > 1 || steps.length > 1 || redoneBy !== undefined;
-  const run: UndoRun = { requested: job, command, context, hasOtherSteps, undoIds: [], restored: [] };
+  const run: UndoRun = { requested: job, command, context, homes, hasOtherSteps, undoIds: [], restored: [] };
   try {
     for (const half of pending) {
       const exitCode = await undoJob(run, half);
@@ -56,7 +67,7 @@ export async function undoArchivedJob(
     }
     return 0;
   } finally {
-    await printRedoCommand(run, homes);
+    await printRedoCommand(run);
   }
 }
 
@@ -76,7 +87,7 @@ function reportAlreadyUndone(job: ArchivedJob, { json }: ParsedUndoCommand, { de
   return 0;
 }
 
-async function printRedoCommand({ undoIds, command, context }: UndoRun, homes: readonly string[]): Promise<void> {
+async function printRedoCommand({ undoIds, command, context, homes }: UndoRun): Promise<void> {
   const isLinked = undoIds.length > 1 && (await linkHalves(homes, undoIds));
   if (undoIds.length === 0 || command.json === true) return;
 
@@ -139,6 +150,7 @@ async function importArchive(run: UndoRun, job: AvailableJob, step: number, trac
     isLaterStep: step > 0 || run.undoIds.length > 0,
     moveHalf: half && reverseMoveHalf(half),
     originals: half?.hasCopies === true ? locateOriginals(run, file, half.otherSide) : undefined,
+    recreated: new RecreatedZnodes(() => listRecreations(run, { root: recorded.path, sinceMs: record.atMs })),
     begin: tracker.begin,
     onRecorded(undoId: string | undefined): void {
       if (run.hasOtherSteps && undoId !== undefined) run.undoIds.unshift(undoId);
@@ -149,6 +161,12 @@ async function importArchive(run: UndoRun, job: AvailableJob, step: number, trac
   const exitCode = await transferCli.run({ ...command, undoes }, { ...run.context, env });
   if (exitCode === 0 && half?.hasCopies === false) run.restored.push(command.task.from);
   return exitCode;
+}
+
+async function* listRecreations({ homes, context }: UndoRun, scope: RecreationScope): AsyncGenerator<Recreation> {
+  yield* listArchivedRecreations((await Promise.all(homes.map(listArchivedJobs))).flat(), scope);
+  for (const home of homes)
+    yield* listJournalRecreations(openCommandLineJournal(home, { logger: context.deps.logger }), scope);
 }
 
 function locateOriginals(run: UndoRun, file: string, otherSide: RecordedStep): MoveOriginals {
