@@ -13,6 +13,7 @@ import {
   type HistoryRoute,
   type WriteHook,
 } from './undo/histories.ts';
+import { runReverseOrder } from './undo/reverse-order.ts';
 import { UndoSimulation } from './undo/world.ts';
 
 const SEEDS = pickValueForRegularOrSoakRun({ regular: 60, soak: 1_000 });
@@ -77,6 +78,7 @@ async function startWindow(hasTwoConnections: boolean): Promise<HistoryRoute> {
       const { state, counts } = await awaitJob(job, onWrite);
       return state === 'done' && counts.leave + counts.fail === 0;
     },
+    edit: (command) => world.runConsole(command),
     list: async () =>
       (await listOperations()).map(({ operationId, path, state }) => ({
         id: operationId,
@@ -98,4 +100,13 @@ test("no undo in the window's history loses a value", async () => {
 
   const expected = seeds.length < SEEDS ? [] : EXPECTED_HISTORY_STEPS;
   expect(expected.filter((step) => !seen.has(step))).toEqual([]);
+});
+
+test("undos and redos in the window's history always work in reverse order", async () => {
+  const failures: string[] = [];
+  for (const seed of listHistorySeeds(SEEDS / 2)) {
+    const route = await startWindow(seed % 2 === 0);
+    await runReverseOrder(route, '/t', seed).catch(({ message }: Error) => failures.push(message));
+  }
+  expect(failures.join('\n\n')).toBe('');
 });

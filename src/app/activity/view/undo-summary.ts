@@ -58,13 +58,20 @@ export function describeRecreation(operation: HistoryOperation, preview: UndoPre
   return mayRecreate ? useText().t('history.outcome.recreated') : undefined;
 }
 
+function describeDenials({ denials }: UndoPreview): string[] {
+  if (denials === undefined) return [];
+  const { t, translateBackend } = useText();
+  return [t('history.outcome.denied'), ...denials.map((denial) => formatPathsInText(translateBackend(denial)))];
+}
+
 /** Returns the effects that the user would not expect of an undo, and accepts by confirming it. */
 export function listUndoWarnings(operation: HistoryOperation, preview: UndoPreview): string[] {
   const { t, count } = useText();
-  if (countUndoChanges(preview) === 0) return [];
+  if (countUndoChanges(preview) === 0) return describeDenials(preview);
   const { parents = [] } = preview;
   const unnamed = parents.length - MAX_NAMED_PARENTS;
   return [
+    ...describeDenials(preview),
     ...(isAtomicOperation(operation) && hasSkippedEntries(preview) ? [t('history.outcome.partial')] : []),
     ...(preview.isStepwise ? [t('history.outcome.stepwise')] : []),
     ...parents

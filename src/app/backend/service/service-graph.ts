@@ -176,6 +176,7 @@ function createJournal(
     random,
     logger,
     folder: transfer.history,
+    listArchivedRecreations: transfer.archivedChanges?.listRecreations,
     listOtherFolders: transfer.listOtherHistories,
     hashData: (data) => hashNodeData(transfer.tools, data),
     base64: transfer.tools.base64,

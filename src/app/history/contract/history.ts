@@ -114,6 +114,8 @@ export const UndoPreview = v.object({
   onlyCopy: v.optional(v.object({ path: NodePathSchema, originalPath: v.nullable(NodePathSchema) })),
   /** Set if restoring the counters exceeds the limit, so that the request needs `keepCounters`. */
   counterSteps: v.optional(v.object({ paths: v.string(), steps: CountSchema })),
+  /** Explains the ACLs that would deny writes, with the logins that they need. */
+  denials: v.optional(v.array(KeyedMessageSchema)),
   /** The estimated size of the undo's own record. */
   undoBytes: CountSchema,
 });

@@ -129,6 +129,10 @@ export function createArchivedChanges(dataDirectory: string): ArchivedChanges {
       const profiles = await readProfiles(createJsonFileStore(join(dataDirectory, 'profiles.json'))).catch(() => []);
       return jobs.flatMap((job) => (job.file === null ? [] : toOperation(job, job.file, profiles)));
     },
+    async *listRecreations(scope) {
+      const { listArchivedRecreations } = await import('./archived-recreations.ts');
+      yield* listArchivedRecreations(await listJobs(), scope);
+    },
     async readRevision() {
       const folders = (await listHistoryHomes(dataDirectory)).flatMap((home) => [
         join(home, 'undo'),

@@ -13,19 +13,7 @@ import { extractSubtreeEntries } from '#core/transfer/read-subtree.ts';
 import type { ZnodeEntryStream } from '#core/transfer/walk/pairs.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
-
-/** The parts of a job's undo record that lead to its archive. */
-interface RecordedJob {
-  readonly id: string;
-  readonly file: string | null;
-  readonly record: {
-    readonly kind: string;
-    readonly path: string;
-    readonly atMs: number;
-    readonly undoes?: { readonly id: string; readonly step: number } | undefined;
-    readonly steps: readonly { readonly options: readonly string[] }[];
-  };
-}
+import type { RecordedJob } from './archive-records.ts';
 
 /** An archive that is gone or damaged is skipped. Its znodes then look like another client's, which is safe. */
 export async function* listArchivedRecreations(

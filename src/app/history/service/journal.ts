@@ -16,7 +16,7 @@ import type { Random } from '#core/base/random.ts';
 import { getUndoId, type HistoryOperation } from '../contract/history.ts';
 import { mergeByTime } from '../core/changes.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
-import type { HistoryFolder, HistoryLock } from '../../shared/service/ports.ts';
+import type { ArchivedChanges, HistoryFolder, HistoryLock } from '../../shared/service/ports.ts';
 import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
 import { createRandomId } from '../../shared/service/util/ids.ts';
 import { formatJournalEntry, type JournalEntry } from './journal-entry.ts';
@@ -57,6 +57,8 @@ export interface UndoJournalDeps {
   readonly folder: HistoryFolder;
   /** The other stores. They are opened on first use, so that a command that only writes does not wait for them. */
   readonly listOtherFolders?: (() => Promise<readonly HistoryFolder[]>) | undefined;
+  /** Yields what `zooscope undo` has recreated from archives. */
+  readonly listArchivedRecreations?: ArchivedChanges['listRecreations'] | undefined;
   /** The origin of this process's operations. The window has none. */
   readonly origin?: Operation['origin'];
   readonly base64: Base64Codec;
@@ -326,6 +328,10 @@ export class UndoJournal {
         reason: error.message,
       });
     }
+  }
+
+  get listArchivedRecreations(): UndoJournalDeps['listArchivedRecreations'] {
+    return this.#deps.listArchivedRecreations;
   }
 
   get logger(): Logger {

@@ -3,10 +3,9 @@
  * that another client recreated.
  */
 
-import { ZooError } from '#core/model/errors.ts';
-import { isInSubtree } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
-import { isOnConnection } from '../core/changes.ts';
+import { RecreatedZnodes } from '#core/transfer/archive/recreated-znodes.ts';
+import { listRecreations } from './journal-recreations.ts';
 import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
 import type { CurrentZnodeAtUndoPath } from './undo-rules.ts';
@@ -31,49 +30,18 @@ export async function identifyCurrentZnode(
   return { image, identity: (await wasRestored(image.path, czxid, original)) ? 'restored' : 'other' };
 }
 
-/**
- * Creates the function that recognizes restored znodes, for one operation in the undo journal. The journal is read only
- * when that function is first called.
- */
+/** Creates the function that recognizes restored znodes, for one operation. It reads the history on its first call. */
 export function createRestoredByUndoPredicate(
   journal: UndoJournal,
   operationId: string,
   root: string,
 ): RestoredByUndoPredicate {
-  let loading: Promise<Map<string, string>> | null = null;
+  const recreated = new RecreatedZnodes(async function* () {
+    const scope = { root, sinceMs: (await journal.get(operationId)).operation.atMs };
+    yield* listRecreations(journal, scope);
+  });
   return async (path, current, original) => {
-    const origins = await (loading ??= readOrigins(journal, operationId, root));
-    const visited = new Set<string>();
-    let czxid = origins.get(`${current} ${path}`);
-    while (czxid !== undefined && !visited.has(czxid)) {
-      if (czxid === String(original)) return true;
-      visited.add(czxid);
-      czxid = origins.get(`${czxid} ${path}`);
-    }
-    return false;
+    await recreated.load();
+    return recreated.listOriginals(path, current).includes(original);
   };
-}
-
-/**
- * Finds the znodes that were recreated by undo operations after the given operation. Returns a map from
- * `<new czxid> <path>` to the czxid that the znode had before it was deleted.
- */
-async function readOrigins(journal: UndoJournal, operationId: string, root: string): Promise<Map<string, string>> {
-  const { operation } = await journal.get(operationId);
-  const origins = new Map<string, string>();
-  for (const later of await journal.operations()) {
-    if (later.operationId === operation.operationId) break;
-    const overlaps = isInSubtree(later.path, root) || isInSubtree(root, later.path);
-    if (later.kind !== 'undo' || !isOnConnection(later, operation) || !overlaps) continue;
-    try {
-      for await (const { path, stat, restores } of journal.entries(later.operationId)) {
-        if (restores !== undefined) origins.set(`${stat.czxid} ${path}`, restores);
-      }
-    } catch (error) {
-      // Skip an undo whose journal entries cannot be read. The znodes that it recreated then look as if another client
-      // had created them, which is the safe assumption.
-      if (!(error instanceof ZooError)) throw error;
-    }
-  }
-  return origins;
 }

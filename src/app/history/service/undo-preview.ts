@@ -12,6 +12,7 @@ import { findOnlyCopy } from './only-copies.ts';
 import { isUndoWrite, predictUndo } from './predict-undo.ts';
 import { createRestoredByUndoPredicate } from './restored-znodes.ts';
 import { TemporaryUndoAcls } from './undo-acls.ts';
+import { predictDenials } from './undo-denials.ts';
 import { findCommonRootOfOperation } from './undo-job.ts';
 import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry } from './undo-plan.ts';
 import type { UndoDecisionInput } from './undo-rules.ts';
@@ -77,6 +78,7 @@ export async function previewUndo(
   const loaded: PlannedUndoEntry[] = [];
   for await (const batch of loadBeforeImagesForUndo(journal, operationId, checked)) loaded.push(...batch);
   const { steps, parents } = await predictUndo(input, client.bulk, loaded, signal);
+  const denials = await predictDenials({ bulk: client.bulk, plan, temporaryAcls, readIdentities, signal }, steps);
 
   const replacedBytes = steps
     .filter((step) => isUndoWrite(step) && step.entry.action !== 'setAcl')
@@ -95,6 +97,7 @@ export async function previewUndo(
       parents: parents.map(({ path, acl }) => ({ path, acl: acl.map(formatAcl).join(',') })),
     }),
     ...(isStepwise && { isStepwise }),
+    ...(denials.length > 0 && { denials }),
     ...(onlyCopy !== null && { onlyCopy }),
     ...(counterSteps !== null && { counterSteps }),
     undoBytes: estimateUndoBytes(pending.length, (replacedBytes * pending.length) / Math.max(1, steps.length)),

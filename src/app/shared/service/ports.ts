@@ -8,6 +8,7 @@ import type { MessageText } from '#core/base/keyed-message.ts';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
 import type { HistoryOperation } from '../../history/contract/history.ts';
+import type { Recreation, RecreationScope } from '#core/transfer/archive/recreated-znodes.ts';
 import type { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { FourLetterOptions } from '#core/client/four-letter.ts';
 import type { ServerAddress, Transport } from '#core/client/transport.ts';
@@ -148,6 +149,8 @@ export interface HistoryFolder extends LogFolder {
 export interface ArchivedChanges {
   /** Returns them newest first. */
   list(): Promise<readonly HistoryOperation[]>;
+  /** Yields the znodes that the undos among them have recreated. */
+  readonly listRecreations?: (scope: RecreationScope) => AsyncIterable<Recreation>;
   /** Returns a text that differs whenever the list may. */
   readRevision(): Promise<string>;
   /** Deletes the records and their automatic archives, except those of unfinished jobs and of running undos. */

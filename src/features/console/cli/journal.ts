@@ -54,6 +54,10 @@ export function openCommandLineJournal(
       const otherHomes = (await listHistoryHomes(dataDirectory)).filter((home) => home !== ownHome);
       return [...otherHomes.map(openCommandHistory), openWindowHistory(dataDirectory)];
     },
+    async *listArchivedRecreations(scope) {
+      const { createArchivedChanges } = await import('#app/history/node/archive-records.ts');
+      yield* createArchivedChanges(dataDirectory).listRecreations?.(scope) ?? [];
+    },
     base64: tools.base64,
     hashData: (data) => hashNodeData(tools, data),
     clock: nodeJsClock,

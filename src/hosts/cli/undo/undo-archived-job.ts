@@ -1,13 +1,12 @@
 /** Undoes a job by importing its archive. A move takes two imports, of which the first restores the originals. */
 
-import { listArchivedRecreations } from '#app/history/node/archived-recreations.ts';
-import { listJournalRecreations } from '#app/history/service/journal-recreations.ts';
+import { listRecreations } from '#app/history/service/journal-recreations.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import type { CliRunContext, EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { invariant } from '#core/base/invariant.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { RecreatedZnodes, type Recreation, type RecreationScope } from '#core/transfer/archive/recreated-znodes.ts';
+import { RecreatedZnodes, type RecreationScope } from '#core/transfer/archive/recreated-znodes.ts';
 import { openCommandLineJournal } from '#features/console/cli/journal.ts';
 import {
   findMoveHalf,
@@ -19,13 +18,7 @@ import {
 import type { ExportFileArgument, ImportCommand, MoveOriginals } from '#features/transfer/cli/parsed-command.ts';
 import type { RecordedStep } from '#features/transfer/cli/recorded-step.ts';
 import { transferCli } from '#features/transfer/cli/register.ts';
-import {
-  findArchivedJob,
-  listArchivedJobs,
-  trackUndo,
-  type ArchivedJob,
-  type UndoTracker,
-} from '#features/transfer/cli/undo-records.ts';
+import { findArchivedJob, trackUndo, type ArchivedJob, type UndoTracker } from '#features/transfer/cli/undo-records.ts';
 import { parseRecorded, toCounterFlags, toFlags } from './recorded-command.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 
@@ -150,7 +143,7 @@ async function importArchive(run: UndoRun, job: AvailableJob, step: number, trac
     isLaterStep: step > 0 || run.undoIds.length > 0,
     moveHalf: half && reverseMoveHalf(half),
     originals: half?.hasCopies === true ? locateOriginals(run, file, half.otherSide) : undefined,
-    recreated: new RecreatedZnodes(() => listRecreations(run, { root: recorded.path, sinceMs: record.atMs })),
+    recreated: findRecreatedZnodes(run, { root: recorded.path, sinceMs: record.atMs }),
     begin: tracker.begin,
     onRecorded(undoId: string | undefined): void {
       if (run.hasOtherSteps && undoId !== undefined) run.undoIds.unshift(undoId);
@@ -163,10 +156,9 @@ async function importArchive(run: UndoRun, job: AvailableJob, step: number, trac
   return exitCode;
 }
 
-async function* listRecreations({ homes, context }: UndoRun, scope: RecreationScope): AsyncGenerator<Recreation> {
-  yield* listArchivedRecreations((await Promise.all(homes.map(listArchivedJobs))).flat(), scope);
-  for (const home of homes)
-    yield* listJournalRecreations(openCommandLineJournal(home, { logger: context.deps.logger }), scope);
+function findRecreatedZnodes({ context: { deps } }: UndoRun, scope: RecreationScope): RecreatedZnodes {
+  const { dataDirectory, logger } = deps;
+  return new RecreatedZnodes(() => listRecreations(openCommandLineJournal(dataDirectory, { logger }), scope));
 }
 
 function locateOriginals(run: UndoRun, file: string, otherSide: RecordedStep): MoveOriginals {

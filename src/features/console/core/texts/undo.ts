@@ -6,6 +6,7 @@ export const CONSOLE_UNDO_TEXTS_EN = {
   undoWouldSkip: 'The undo would skip {nodes} {nodes|znode|znodes}.',
   undoWillCreateParent:
     'Warning: the parent {path} has been deleted since. The undo creates it without data and with the ACL {acl}, which may differ from its old one.',
+  undoWillBeDenied: 'Warning: the server will probably deny some writes (NoAuth). Add the credentials first.',
   undoStepwise:
     'Warning: the change was one transaction, but its undo needs several. Other clients can see a part of it.',
   undoCreatedParent: 'Created the missing parent {path} without data.',

@@ -113,6 +113,8 @@ async function announceUndo(call: CommandInvocation, operation: HistoryOperation
 
   for (const parent of preview.parents ?? []) call.warn('undoWillCreateParent', parent);
   if (preview.isStepwise) call.warn('undoStepwise', {});
+  if (preview.denials !== undefined) call.warn('undoWillBeDenied', {});
+  printDenials(call, preview.denials);
   return { preview, acceptsAcl: acceptsAcl || isExposing, isExposing };
 }
 

@@ -11,6 +11,7 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     undoWouldSkip: '撤销将跳过 {nodes} 个节点。',
     undoWillCreateParent:
       '警告：父节点 {path} 此后已被删除。撤销将以空数据和 ACL {acl} 创建它，该 ACL 可能与原来的不同。',
+    undoWillBeDenied: '警告：服务器很可能会拒绝部分写入（NoAuth）。请先添加凭据。',
     undoStepwise: '警告：此变更是一个事务，但撤销需要多个事务。其他客户端可能看到中间状态。',
     undoCreatedParent: '已以空数据创建缺失的父节点 {path}。',
     undoAllOrNothing:

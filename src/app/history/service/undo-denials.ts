@@ -1,0 +1,93 @@
+/**
+ * Names the logins that an undo lacks, for example after a restart. The undo still tries its writes, because a server
+ * with skipACL accepts them.
+ */
+
+import type { KeyedMessage } from '#core/base/keyed-message.ts';
+import type { CancelSignal } from '#core/base/signal.ts';
+import type { ZooKeeper } from '#core/client/api.ts';
+import {
+  describeDenial,
+  getDecidingPath,
+  getPermission,
+  MAX_EXPLAINED_DENIALS,
+  type DeniedRequest,
+} from '#core/client/explain-denial.ts';
+import type { SessionIdentities } from '#core/model/acl-rights.ts';
+import type { Acl } from '#core/model/acl.ts';
+import { isUndoWrite, type UndoStep } from './predict-undo.ts';
+import { readAclBeforeImage } from './read-before-image.ts';
+import type { TemporaryUndoAcls } from './undo-acls.ts';
+import type { UndoPlan } from './undo-plan.ts';
+import { toInverseWrite } from './undo-rules.ts';
+
+export interface DenialCheck {
+  readonly bulk: ZooKeeper;
+  readonly plan: UndoPlan;
+  readonly temporaryAcls: TemporaryUndoAcls;
+  /** It is called only if an ACL does not grant a needed permission to everyone. */
+  readIdentities(): Promise<SessionIdentities>;
+  readonly signal: CancelSignal;
+}
+
+interface GuardedRequest {
+  readonly request: DeniedRequest;
+  readonly acl: readonly Acl[];
+}
+
+/** Explains the first requests that an ACL forbids. */
+export async function predictDenials(check: DenialCheck, steps: readonly UndoStep[]): Promise<KeyedMessage[]> {
+  const requests = [...listRecreatedParents(check, steps), ...(await listRequestsOnExistingZnodes(check, steps))];
+  const restricted = requests.filter(({ request, acl }) => !getPermission(request, acl, { own: [], reported: null }));
+  if (restricted.length === 0) return [];
+
+  const session = await check.readIdentities();
+  const denials = new Map<string, KeyedMessage>();
+  for (const { request, acl } of restricted) {
+    const denial = getPermission(request, acl, session) === false ? describeDenial(request, acl, session) : null;
+    // One explanation is enough for all znodes with the same ACL.
+    const key = JSON.stringify(acl);
+    if (denial !== null && !denials.has(key)) denials.set(key, denial.text);
+  }
+  return [...denials.values()].slice(0, MAX_EXPLAINED_DENIALS);
+}
+
+/** The children of such a parent may be beyond the checked steps. */
+function listRecreatedParents({ plan, temporaryAcls }: DenialCheck, steps: readonly UndoStep[]): GuardedRequest[] {
+  return steps
+    .filter(({ entry, outcome }) => outcome.action === 'create' && plan.restrictedParents.has(entry.path))
+    .filter(({ entry }) => temporaryAcls.find(entry) === null)
+    .map(({ entry }) => ({ request: { action: 'create', path: `${entry.path}/` }, acl: entry.acl ?? [] }));
+}
+
+async function listRequestsOnExistingZnodes(
+  { bulk, signal }: DenialCheck,
+  steps: readonly UndoStep[],
+): Promise<GuardedRequest[]> {
+  const attempts = steps.filter((step) => isUndoWrite(step) || step.outcome.reason === 'NoAuth');
+  // The undo itself sets the ACL of these znodes, in the order that lets it write.
+  const rewritten = new Set(
+    attempts
+      .filter(({ entry }) => entry.action === 'delete' || entry.action === 'setAcl')
+      .map(({ entry }) => entry.path),
+  );
+  const writes = attempts
+    .map(({ entry }) => ({ entry, request: toInverseWrite(entry) }))
+    .filter(({ request }) => request.action === 'setAcl' || !rewritten.has(getDecidingPath(request)));
+
+  const znodes = new Map(steps.map(({ entry, current }) => [entry.path, current]));
+  const unread = new Set(writes.map(({ request }) => getDecidingPath(request)).filter((path) => !znodes.has(path)));
+  await bulk.scheduler.map([...unread], signal, async (path) => {
+    znodes.set(path, await readAclBeforeImage(bulk, path, signal));
+  });
+
+  return writes.flatMap(({ entry, request }): GuardedRequest[] => {
+    const deciding = znodes.get(getDecidingPath(request));
+    if (deciding == null) return [];
+    if (deciding.acl !== null) return [{ request, acl: deciding.acl }];
+
+    // The server hides that ACL from this session. The recorded one shows which login could read the znode.
+    const isNamed = entry.acl !== null && entry.acl.every(({ id }) => id.scheme !== 'auth');
+    return isNamed ? [{ request: { action: 'read', path: entry.path }, acl: entry.acl }] : [];
+  });
+}
