@@ -26,16 +26,21 @@ export async function runUndo(command: ParsedUndoCommand, context: CliRunContext
     }
   }
 
-  const journal = openCommandLineJournal(dataDirectory, { logger });
+  // A change in the substitute must be found even if the data directory cannot be read.
+  const home = (id === undefined ? undefined : homes[0]) ?? dataDirectory;
+  const journal = openCommandLineJournal(dataDirectory, { logger, chooseHome: () => Promise.resolve(home) });
   const operations = await listHistory(journal, id === undefined ? createArchivedChanges(dataDirectory) : undefined);
   const change = id === undefined ? undefined : findChange(operations, id);
   if (change !== undefined) return undoJournalChange(change, await journal.listRunning(), command, context);
 
-  for (const { message } of journal.problems) stderr(`zooscope: warning: the history is incomplete: ${message}\n`);
   if (id === undefined) {
+    for (const { message } of journal.problems) stderr(`zooscope: warning: the history is incomplete: ${message}\n`);
     (command.json === true ? printChangesAsJson : printChanges)(operations, context);
     return 0;
   }
+
+  const [problem] = journal.problems;
+  if (problem !== undefined) throw problem;
   const message = `no recorded change has the ID '${id}'. Run "zooscope undo" to list the changes`;
   reportError({ code: 'UnknownOperation', message });
   return EXIT_USAGE;
