@@ -9,13 +9,7 @@ import { connectToWebHost } from '../support/web-host-client.ts';
 import { spawnCli } from './cli-process.ts';
 import { captureScreenshotVariants, launchBrowser } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
-import {
-  getChildrenPlaceholderRow,
-  getToast,
-  getTreeRow,
-  openBottomPanel,
-  selectNodeTab,
-} from './support/workbench.ts';
+import { getChildrenPlaceholderRow, getTreeRow, openBottomPanel, selectNodeTab } from './support/workbench.ts';
 
 const SEED_SCRIPT = `
 zk.create("/large", b"line of text\\n" * 30000)
@@ -145,7 +139,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'large rea
     await dialog.getByRole('radio', { name: 'Save large values' }).click();
     await submit.click();
     await getTreeRow(page, '/blobs').waitFor({ state: 'detached' });
-    await getToast(page, 'Deleted /blobs').getByRole('button', { name: 'Undo' }).waitFor();
+    await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo…' }).waitFor();
 
     await suite.other.run('for n in range(5): zk.create("/blobs/n%d" % n, b"x" * 900000, makepath=True)', {});
     await openDialog();

@@ -82,7 +82,7 @@ export const HEAVY_CONSOLE_ROWS: readonly CommandRow[] = [
   ['diff /blobs /solr', /model-0023/],
   ['cp -r /blobs /copy', /ACL/],
   ['mirror /apps/shop/db /blobs', /ACL/],
-  ['deleteall /blobs /names', /znodes/],
+  ['deleteall --no-archive /blobs /names', /znodes/],
 ];
 
 /** These run as one script, which must succeed. */

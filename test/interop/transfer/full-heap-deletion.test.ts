@@ -8,6 +8,8 @@ import { RIG_USERS } from '../../support/production-rig.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { EMPTY_TIGHT_TREE, TIGHT_PATHS } from '../../support/tight-rig-tree.ts';
 
+// Only the user `app` has ADMIN, without which a deletion could save nothing.
+
 /** A search through these values ends the server (`fatal-reads.test.ts`). */
 const FULL_HEAP = { ...EMPTY_TIGHT_TREE, largeValues: 52, heapMegabytes: 64 };
 
@@ -22,7 +24,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a server whose heap is full of
       const args = ['delete', ensemble.group.connectString, TIGHT_PATHS.largeValues, '--yes', ...options];
 
       const home = createTemporaryDirectory();
-      const env = { ZOOSCOPE_AUTH: `digest:${RIG_USERS.operator}` };
+      const env = { ZOOSCOPE_AUTH: `digest:${RIG_USERS.app}` };
 
       const refused = spawnCli(home, args, env);
       expect([await refused.ended, refused.err()]).toEqual([2, expect.stringContaining('--no-archive')]);
@@ -40,7 +42,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a server whose heap is full of
       spawnCli(
         createTemporaryDirectory(),
         ['sh', ensemble.group.connectString, '--yes', '-c', `deleteall ${flags} ${TIGHT_PATHS.largeValues}`],
-        { ZOOSCOPE_AUTH: `digest:${RIG_USERS.operator}` },
+        { ZOOSCOPE_AUTH: `digest:${RIG_USERS.app}` },
       ).ended;
 
     expect([await deleteAll(''), await deleteAll('--no-archive')]).toEqual([2, 0]);
