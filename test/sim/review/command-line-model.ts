@@ -139,6 +139,7 @@ async function runScenario(world: CommandLineWorld, seed: number): Promise<strin
   }
   const planned = parseItems(preview.out);
   const seen = planned.flatMap(({ action, reason }) => [action, `${reason}`]);
+  if (command.includes('--accept-acl')) seen.push('AclNotAccepted');
   let result = await runCommand(home, [...command, '--rate', '200'], { interruptAt: choices.pick([0, 0, 1, 2, 4]) });
   if (result.code === 130) {
     const flag = choices.pick(['--resume', '--restart']);

@@ -228,6 +228,30 @@ describe('overwriting with a narrower ACL', () => {
   );
 });
 
+test.each([
+  [LOCAL, 'AclNotAccepted', 'theirs'],
+  ['world:anyone:cdrwa', undefined, 'v'],
+])(
+  'a job that refuses to widen access meets a znode that another client has just created with %s',
+  async (acl, code, data) => {
+    const source = createEnsembleWithAcls({ '/a': 'v', '/a/x': 'v' });
+    const target = createEnsembleWithAcls({ '/a': 'v' });
+    target.fault = (operation) => {
+      if (/^(create|multi)/.test(operation) && !target.nodes.has('/a/x'))
+        target.put('/a/x', 'theirs', parseAclEntries(acl));
+      return null;
+    };
+
+    const spec = createCopyJobSpec(source, target.source(), { policy: 'overwrite' });
+    const { end } = await runTransferJob(spec, { refusesWidening: true });
+    expect([end.failure?.code, readZnodeText(target, '/a/x'), formatZnodeAcl(target, '/a/x')]).toEqual([
+      code,
+      data,
+      acl,
+    ]);
+  },
+);
+
 describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
   test('name the znodes that lock the session out or become more accessible', async () => {
     const source = createEnsembleWithAcls({ '/a': 'v', '/a/local': `v ${LOCAL}`, '/a/private': `v ${PRIVATE}` });
