@@ -85,6 +85,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], "an applic
     await waitUntilConnected(page);
     const dialog = page.getByRole('dialog', { name: 'New connection' });
     const field = dialog.getByLabel('Connection string', { exact: true });
+    await drop(page, 'kafka.properties', 'zookeeper.connect=zk1:2181/caf\ufffd');
+    await dialog.getByText('The text of “kafka.properties” is not valid UTF-8').waitFor();
+    await captureScreenshotVariants(app, page, 'app-config-encoding');
     await drop(page, 'application.yml', 'spring:\n  datasource:\n    password: hunter2');
     await dialog.getByText('No ZooKeeper address was found in “application.yml”').waitFor();
     await captureScreenshotVariants(app, page, 'app-config-nothing');

@@ -82,6 +82,18 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     expect(String(await downloadFromMenu('Import and export', 'Export Prometheus rules'))).toMatch(
       /readlatency_sum.* > 2000'/,
     );
+    await click('Import and export');
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByRole('menuitem', { name: 'Import rules…' }).click(),
+    ]);
+    await chooser.setFiles({
+      name: 'a.rules',
+      mimeType: 'text/plain',
+      buffer: Buffer.from('in /café at least 1', 'latin1'),
+    });
+    await page.getByText('a.rules: line 1: the text is not valid UTF-8').waitFor();
+    await captureScreenshotVariants(app, page, 'health-rules-encoding');
     await page.getByText('Path rules and test writes').click();
     await page.getByLabel('Path rules').fill('in /zookeeper at least three');
     await page.getByText('Line 1: expected a number').waitFor();
