@@ -3,12 +3,9 @@
  */
 
 import { expect, test } from 'vitest';
-import {
-  decodeUnicodeFile,
-  decodeValueForTextEditing,
-  removeEditorAddedLineEnding,
-} from '#core/values/editable-text.ts';
+import { decodeValueForTextEditing, removeEditorAddedLineEnding } from '#core/values/editable-text.ts';
 import { reencodeValueLayers, encodeValueLayers, decodeValueLayers } from '#core/values/decode-value.ts';
+import { decodeTextFile } from '#core/values/text-file.ts';
 import { preserveLeadingByteOrderMark, restoreLineEndings } from '#app/values/view/editor/monaco-text.ts';
 import { reencodeEditedValue } from '#app/values/view/layered-value.ts';
 import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '#app/values/view/utf8-text.ts';
@@ -28,7 +25,7 @@ const EXTERNAL_EDITORS: Record<string, (text: string) => Buffer> = {
 test.each(Object.entries(EXTERNAL_EDITORS))('edit keeps all other bytes with an editor that %s', (_name, save) => {
   for (const value of VALUES) {
     const { text, encode } = decodeValueForTextEditing(value.stored)!;
-    const edit = (changed: string) => encode(removeEditorAddedLineEnding(text, decodeUnicodeFile(save(changed))!));
+    const edit = (changed: string) => encode(removeEditorAddedLineEnding(text, decodeTextFile(save(changed), null)));
     expect(toHex(edit(text)), value.title).toBe(toHex(value.stored));
     expect(toHex(value.decompress(edit(changeDigit(text)))), value.title).toBe(toHex(value.expected));
   }

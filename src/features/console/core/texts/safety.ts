@@ -30,10 +30,6 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   encodingNotExact:
     'The data of {path} appears to be encoded as {encoding}, but saving it would change bytes that you did not edit. Use "get -o FILE" and "set PATH @FILE" instead.',
   fileFailed: '{message}',
-  unknownEncoding:
-    'The new text for {path} is not UTF-8 or UTF-16, and its encoding cannot be determined. Convert the file to ' +
-    'UTF-8, or omit --encode to store its bytes unchanged.',
-  assumedEncoding: 'The new text is not UTF-8 and is read as {encoding}. If that is wrong, convert the file to UTF-8.',
   javaStringUnquoted:
     'The new text is a JSON string, as "get --decode" prints it. It is stored without its quotes and escapes.',
   editingLayers:

@@ -29,9 +29,6 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     encodingNotExact:
       '{path} 的数据疑似 {encoding} 编码，但按此编码保存会改变未编辑部分的字节。请改用“get -o 文件”和“set 路径 @文件”。',
     fileFailed: '{message}',
-    unknownEncoding:
-      '要写入 {path} 的文本不是 UTF-8 或 UTF-16，且无法识别编码。请将文件转换为 UTF-8，或去掉 --encode 以写入原始字节。',
-    assumedEncoding: '新文本不是 UTF-8，将按 {encoding} 读取。如果编码有误，请将文件转换为 UTF-8。',
     javaStringUnquoted: '新文本是 JSON 字符串（与“get --decode”的输出格式相同），保存时会去掉引号并还原转义字符。',
     editingLayers: '原始数据的编码为 {layers}，已解码以便编辑，保存时将按相同方式重新编码。',
     lineEndingsChanged: '编辑器修改了 {path} 的换行符。',
