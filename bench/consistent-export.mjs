@@ -100,7 +100,7 @@ async function measureRate(session, port, rate) {
   const stop = startWriting(session, rate);
   const pairs = [];
   for (let n = 0; n < Number(values.runs); n++)
-    pairs.push({ plain: await runExport(port), consistent: await runExport(port, '--consistent') });
+    pairs.push({ plain: await runExport(port, '--no-consistent'), consistent: await runExport(port, '--consistent') });
   const reached = await stop();
   const plain = pairs.flatMap((pair) => pair.plain ?? []);
   const consistent = pairs.flatMap((pair) => pair.consistent ?? []);
@@ -132,7 +132,7 @@ try {
   }
   await session.waitForReplies();
   // A new JVM is still compiling, which would slow down the export that runs first.
-  if (Number(values.runs) > 1) await runExport(server.port);
+  if (Number(values.runs) > 1) await runExport(server.port, '--no-consistent');
   const rows = [['writes/s', 'plain, s', 'consistent, s', 'ratio', 'CPU ratio', 'peak MB', 'converged']];
   for (const rate of values.rates.split(','))
     rows.push(await measureRate(session, (proxy ?? server).port, Number(rate)));

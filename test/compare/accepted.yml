@@ -3,3 +3,6 @@
 - scenarios: [lens/products]
   aspects: ['step*.line.findings']
   reason: A finding has only `severity`, and no longer `tone`.
+- scenarios: [set/values, create/kinds]
+  aspects: [tree.acl]
+  reason: A new znode below a private parent inherits its ACL.

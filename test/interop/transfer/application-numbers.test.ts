@@ -9,6 +9,7 @@ import { createWithCounter } from './cleanup-suite.ts';
 import { at, create, OVERWRITE, readValues, run, runJson, start, useScriptServer, world } from './script-support.ts';
 
 const OVER_THE_LIMIT = 12_000;
+const SCHEMA = 'metadata format version: 1\nindex granularity:';
 
 const absolute = (path: string): string => `${world.root}/${path}`;
 const readStat = async (path: string) => (await world.superuser.getData(absolute(path))).stat;
@@ -36,7 +37,7 @@ async function createAtVersion(path: string, data: string, version: number): Pro
 async function createTable(root: string, alters: number): Promise<void> {
   const replica = `${root}/replicas/ch1`;
   await create({ [root]: '', [`${root}/replicas`]: '', [replica]: '', [`${replica}/metadata_version`]: `${alters}` });
-  await createAtVersion(`${root}/metadata`, `schema ${alters}`, alters);
+  await createAtVersion(`${root}/metadata`, `${SCHEMA} ${alters}`, alters);
 }
 
 type Route = (...options: string[]) => ReturnType<typeof run>;
@@ -118,7 +119,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     expect([code, err]).toEqual([0, expect.not.stringContaining('warning')]);
     expect([await readVersion('b/metadata'), await readVersion('b/brokers/seqid')]).toEqual([2, 7]);
     expect([await readCounter('b/block_numbers/202701'), await readCounter('b/idgen')]).toEqual([30, 20]);
-    expect(await readValues()).toHaveProperty('b/metadata', 'schema 2');
+    expect(await readValues()).toHaveProperty('b/metadata', `${SCHEMA} 2`);
   });
 
   test.each(['copy', 'move'])('a killed %s raises a version exactly to that of its source', async (verb) => {

@@ -3,7 +3,7 @@
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { readTree, toDigestId } from '../../sim/review/model.ts';
+import { toDigestId } from '../../sim/review/model.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { connect, CreateMode, Op } from '#hosts/library/client.ts';
 import { startApacheStandalone } from '../../support/apache.ts';

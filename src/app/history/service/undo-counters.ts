@@ -3,20 +3,14 @@
 import { getStatIfReadable } from '#core/client/znode-existence.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import type { LiveSubtreeRef } from '#core/transfer/api.ts';
-import { ListedVersionFinder, type VersionedZnode } from '#core/transfer/counters/application-numbers.ts';
+import { ListedVersionFinder } from '#core/transfer/counters/application-numbers.ts';
 import { justifiesSteps } from '#core/transfer/counters/counter-usage.ts';
 import {
   CreatedCounterKeeper,
-  RequiredSteps,
   toVersionCounter,
   type CreatedCounter,
 } from '#core/transfer/counters/created-counters.ts';
-import {
-  appearsInUse,
-  isEmptyContainer,
-  LowerCounterFinder,
-  type CounterSource,
-} from '#core/transfer/counters/transaction-counters.ts';
+import { appearsInUse, isEmptyContainer, LowerCounterFinder } from '#core/transfer/counters/transaction-counters.ts';
 import type { TransferJobRun } from '#core/transfer/run.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoContext } from './undo-node.ts';
@@ -28,21 +22,6 @@ import type { UndoContext } from './undo-node.ts';
  * - existing: it was there already, for example because the application has created it again.
  */
 export type RestoredZnodeOrigin = 'created' | 'earlier' | 'existing';
-
-export type DeletedZnode = CounterSource & VersionedZnode;
-
-/** Keeps only what the counters need, because a plan can have very many entries. */
-export function toDeletedZnode({ path, kind, stat: { cversion, numChildren, version } }: JournalEntry): DeletedZnode {
-  return { path, kind, acl: null, stat: { cversion, numChildren }, version };
-}
-
-/** Adds up the steps that recreating these znodes requires. Parents must precede their children. */
-export function measureRequiredSteps(znodes: readonly DeletedZnode[]): RequiredSteps {
-  const required = new RequiredSteps();
-  for (const counter of new LowerCounterFinder(znodes).counters) if (!isEmptyContainer(counter)) required.add(counter);
-  for (const znode of new ListedVersionFinder(znodes).found) required.add(toVersionCounter(znode));
-  return required;
-}
 
 export class UndoCounterRestorer {
   readonly #finder = new LowerCounterFinder();

@@ -8,7 +8,7 @@ import { getParentPath } from '#core/model/znode-path.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 import type { MoveCopies } from './move-route.ts';
-import { measureRequiredSteps, toDeletedZnode, type DeletedZnode } from './undo-counters.ts';
+import { measureRequiredSteps, toDeletedZnode, type DeletedZnode } from './required-steps.ts';
 
 /**
  * The maximum amount of an operation's journal file that is held in memory. A larger file is read in several passes.

@@ -43,16 +43,17 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.txn': '通过一个 multi 请求原子执行多个操作。\n示例：txn "check /a 3" "set /a x" "delete /b"',
     'help.check': '检查节点版本，不匹配时报错。',
     'help.undo':
-      '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销',
+      '撤销当前控制台的上一次写操作，或指定 ID 的操作。\n  --list [路径]     列出操作及 ID\n  --overwrite       同时覆盖该操作之后发生的变更\n  --partial         尽可能撤销事务中的其余部分\n  --accept-acl      即使节点现在可被更多用户读取，也恢复私有值\n  --confirm-target  即使该操作是在其他服务器上执行的，也在此处撤销\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.deleteall':
       '预览后递归删除子树。\n  --name  仅删除名称匹配的子节点，例如 deleteall --name test-* /app\n  -b      无实际作用，仅为兼容 zkCli',
     'help.cp':
-      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件',
+      '将节点从 src 复制到 dst。src 和 dst 可以是路径、zk://主机/路径、json://导出文件或 file://文件（单个节点的数据）。\n  -r  递归复制\n  -f  覆盖已有节点\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留\n  --no-consistent  即使子树在导出期间发生变化，也接受该导出',
     'help.mirror':
-      '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件',
+      '预览后创建、覆盖和删除节点，使 dst 与 src 完全一致。\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --skip-ignored, --no-skip-ignored  跳过或上传文件夹中被 git 忽略的文件\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留\n  --no-consistent  即使子树在导出期间发生变化，也接受该导出',
     'help.mv':
-      '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --no-keep-counters  重置顺序计数器',
-    'help.diff': '比较两棵子树。输出中，-- 表示仅 src 中存在，++ 表示仅 dst 中存在，+- 表示内容不同。',
+      '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
+    'help.diff':
+      '比较两棵子树。输出中，-- 表示仅 src 中存在，++ 表示仅 dst 中存在，+- 表示内容不同。\n  --no-strict  接受摘要哈希被隐藏的 ACL',
     'help.find':
       '使用选项或“搜索”视图的筛选语法，在子树中查找节点。如果筛选条件只有一个参数，则将其视为正则表达式，用于匹配节点路径。\n  --unescape  同时匹配 JSON 和 properties 反转义后的文本（默认）\n  --no-unescape  仅匹配存储时的写法\n示例：find /app name *.json value db-7\n示例：find / lock',
     'help.ifind': '与“find”相同，但正则表达式不区分大小写。',
