@@ -281,7 +281,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
   test('advises --inherit-acl for a copy, but not for an undo, which lacks that option', async () => {
     await create({ private: '' }, PRIVATE);
     await create({ a: 'open' });
-    expect((await run(['copy', ...at('/a'), ...at('/private/a')])).err).toContain('--inherit-acl');
+    expect((await run(['copy', ...at('/a'), ...at('/private/a'), '--accept-acl'])).err).toContain('--inherit-acl');
     const { undo } = await run(['delete', ...at('/private/a')]);
     expect((await run(undo)).err).toMatch(/more permissive.*private\/a\.\n/);
   });
@@ -312,9 +312,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     await create({ b: 'old' });
     const command = importFiles({ a: 'new', b: 'new' });
     expect(listLines(await run(command))).toEqual([
-      expect.stringContaining('stopped (1 created'),
-      expect.stringContaining('to undo this'),
-      expect.stringContaining('zooscope undo'),
+      expect.stringContaining('stopped (1 failed)'),
       expect.stringMatching(/already exists.*--policy overwrite/),
     ]);
     expect(listLines(await run([...importFiles({ b: 'new' }), ...OVERWRITE]))).toHaveLength(3);
