@@ -214,7 +214,7 @@ export const AREAS = {
     guards: {
       'server/log/txn-log.ts': ['sync', '#start', '#write', '#switchFile'],
       'platform/files/file-bytes.ts': ['writeFullyAt', 'syncDirectory'],
-      'platform/files/json-file-store.ts': ['replaceFileAtomically'],
+      'platform/files/replace-file.ts': ['replaceFileAtomically'],
       'platform/server/node-storage.ts': ['writeAtomically', 'sync'],
       'platform/transfer/append-log.ts': ['append'],
       'platform/transfer/export-output.ts': ['checkpoint', 'finish', '#flushAndSync'],

@@ -210,7 +210,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   Request: `${formatNumber(DEFAULT_JUTE_MAX_BUFFER)} bytes, or the connection's \`jute.maxbuffer\``,
   Response: formatMebibytes(MAX_REPLY_BYTES),
   'Response to a four-letter command': formatMebibytes(DEFAULT_MAX_COMMAND_RESPONSE_BYTES),
-  'Steps by which a move or an undo advances sequence counters': `${formatNumber(MAX_DEFAULT_COUNTER_STEPS)}, or ${formatNumber(MAX_STEPS_PER_TRANSACTION)} in one transaction`,
+  'Steps by which a job advances sequence counters and versions': `${formatNumber(MAX_DEFAULT_COUNTER_STEPS)}, or ${formatNumber(MAX_STEPS_PER_TRANSACTION)} in one transaction`,
   'Servers queried concurrently': formatNumber(MAX_CONCURRENT_SERVERS),
   'Requests in flight per session': formatNumber(DEFAULT_MAX_IN_FLIGHT),
   'Applications that the Overview checks by itself': formatNumber(MAX_FOLLOWED_PRODUCTS),

@@ -16,7 +16,7 @@ export const dataDirErrors = defineMessages('dataDir', {
   partialTree:
     'no snapshot is available for zxid {zxid}, so data and ACLs are missing. Add an older snapshot and its transaction logs',
   lostTransactions:
-    'the transaction logs are damaged or missing after zxid {zxid}, so later changes are lost. Use the files of another server, or choose the last good state (--at {zxid})',
+    'the transaction logs are damaged or missing after zxid {zxid}, so later changes are lost. Use the files of another server, or choose that zxid, which a zooscope command takes as --at {zxid}',
   noSessionChanges:
     'the transaction logs contain no changes by session {session} to persistent znodes in the subtree {path}',
   gapInSession: "cannot undo the session's changes, because transactions after zxid {zxid} are missing from the logs",

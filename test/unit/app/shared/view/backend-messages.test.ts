@@ -143,9 +143,10 @@ async function listLensKeys(): Promise<string[]> {
 }
 
 test('the window names a flag only together with the command that takes it', async () => {
-  // Traffic does not show its message.
+  // Traffic does not show its message. Only commands and the console refuse these jobs, which the window reviews.
+  const notShown = ['trafficCounters.noAdminReply', 'job.tableVersionsUnequal', 'job.widensAccess', 'job.strayFiles'];
   const texts = (await listMessages())
-    .filter(({ key }) => key !== 'trafficCounters.noAdminReply')
+    .filter(({ key }) => !notShown.includes(key))
     .map((message) => prefixMessage(message.key, message))
     .flatMap((nested) => [translateBackendMessage('en', nested), translateBackendMessage('zh-CN', nested)]);
   expect(texts.filter((text) => /--[a-z]/.test(text) && !/(zooscope |kubectl|journalctl).*--/.test(text))).toEqual([]);

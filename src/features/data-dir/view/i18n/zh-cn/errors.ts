@@ -13,7 +13,7 @@ export const dataDirTranslations: BackendTranslations<typeof dataDirErrors> = {
       '快照或事务日志已损坏，无法重建 zxid {zxid} 时的节点树。请运行 zooscope backup verify 查找损坏的文件',
     partialTree: '没有可用于重建 zxid {zxid} 时状态的快照，因此节点树缺少数据和 ACL。请补充更早的快照及对应的事务日志',
     lostTransactions:
-      'zxid {zxid} 之后的事务日志已损坏或缺失，因此之后的修改已丢失。请改用其他服务器的文件，或选择最后一个完好的状态（--at {zxid}）',
+      'zxid {zxid} 之后的事务日志已损坏或缺失，因此之后的修改已丢失。请改用其他服务器的文件，或选择该 zxid；在 zooscope 命令中使用 --at {zxid}',
     noSessionChanges: '根据事务日志，会话 {session} 未修改过子树 {path} 中的持久节点',
     gapInSession: '日志中缺少 zxid {zxid} 之后的部分事务，无法撤销该会话的变更',
     noDataDirSetting: '{file} 中没有配置 dataDir',
