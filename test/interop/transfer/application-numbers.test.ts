@@ -179,7 +179,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     await createTable('b', 1);
 
     const { code, err } = await run(getCommand());
-    expect([code > 0, err, await readVersion('b/metadata')]).toEqual([true, expect.stringContaining('--yes'), 1]);
+    expect([code !== 0, err, await readVersion('b/metadata')]).toEqual([true, expect.stringContaining('--yes'), 1]);
 
     expect([(await run([...getCommand(), '--yes'])).code, await readVersion('b/metadata')]).toEqual([0, 2]);
   });
