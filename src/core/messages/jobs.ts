@@ -25,9 +25,9 @@ export const jobMessages = defineMessages('job', {
   countersHidden:
     'cannot keep the sequence counters, because ClickHouse Keeper does not report them. To migrate from ZooKeeper, use clickhouse-keeper-converter',
   tooManyCounterSteps:
-    'an application depends on the sequence counter or version of {paths}. Keeping that takes {steps} steps, which exceeds the limit of {limit}, and resetting it makes numbers repeat',
+    'the sequence counter or version of {paths} would be too low for its application, so that numbers would repeat. Keeping it means advancing it {steps} times, which exceeds the limit of {limit}',
   tableVersionsUnequal:
-    "the overwrite would leave the version of {path} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. A version cannot be lowered. To overwrite it anyway, add --yes",
+    "the overwrite would leave the version of {path} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. If that version is too low, --keep-counters raises it. Otherwise it cannot be repaired, and only --yes overwrites it",
   countersNotKept:
     'the source was not deleted, because {n} sequence {n|counter|counters} could not be advanced in the target. Fix the listed failures and resume the job, or move without keeping the counters',
   serverHeap:

@@ -33,7 +33,7 @@ export interface CounterSummary {
    */
   readonly skipped?: number | undefined;
   /**
-   * The lower counters that are not above the sequence number of a child. A sequential create
+   * The lower counters of a move or an undo that are not above the sequence number of a child. A sequential create
    * fails with NodeExists when it reaches that child's name.
    */
   readonly colliding?: CounterDifferenceGroup | undefined;

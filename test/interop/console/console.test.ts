@@ -156,11 +156,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     ]);
   });
 
-  test('warns when a copy makes the next sequential name collide, and when an export contains secrets', async () => {
+  test('warns when a copy without counters makes the next sequential name collide, and when an export contains secrets', async () => {
     const { ok, type } = await open();
     await ok('create -p -s /line/n-; create -s /line/n- password=x');
     expect((await type('cp -r /line /line2', 'y')).notes).not.toContain('Sequence');
-    expect((await type('delete /line/n-0000000000; cp -r /line /line3', 'y')).notes).toContain(
+    expect((await type('delete /line/n-0000000000; cp -r --no-keep-counters /line /line3', 'y')).notes).toContain(
       'Under parents such as /line3',
     );
     expect((await type('create -s /line3/n-')).error).toContain('already exists');

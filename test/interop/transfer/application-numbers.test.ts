@@ -82,9 +82,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     await createParent('a/lock', OVER_THE_LIMIT);
     await enqueue('a/lock', CreateMode.EPHEMERAL_SEQUENTIAL);
     await createParent('a/empty', 40);
+    await createParent('a/phones', 40);
+    await create({ 'a/phones/0612345620': '' });
     await createAtVersion('a/metadata', 'mine', 3);
 
-    expect((await run(['copy', ...sides()])).code).toBe(0);
+    expect([(await run(['copy', ...sides()])).code, await readCounter('b/phones')]).toEqual([0, 1]);
     expect([await readCounter('b/lock'), await readCounter('b/empty'), await readVersion('b/metadata')]).toEqual([
       0, 0, 0,
     ]);
@@ -92,6 +94,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
 
   test.each(TRANSFERS)('%s of a counter above the limit fails until an option decides', async (_name, transfer) => {
     await createQueue(OVER_THE_LIMIT);
+
+    await transfer();
+    expect(await readValues()).not.toHaveProperty(`b/item-00000${OVER_THE_LIMIT}`);
 
     for (let attempt = 0; attempt < 2; attempt++) {
       const { code, err } = await transfer();
@@ -135,6 +140,28 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
 
     expect([(await run([verb, ...sides(), '--resume'])).code, await readSteps()]).toEqual([0, 300]);
   });
+
+  test.each(Object.entries(COPIES))(
+    '%s leaves the counter of an existing queue, unless all are kept',
+    async (_name, copy) => {
+      await createQueue(40);
+      await copy('--no-keep-counters');
+
+      expect([(await copy()).code, await readCounter('b')]).toEqual([0, 3]);
+      expect([(await copy('--keep-counters')).code, await readCounter('b')]).toEqual([0, 43]);
+    },
+  );
+
+  test.each(Object.entries(MOVES))(
+    '%s keeps its source if an existing znode has a lower version',
+    async (_name, move) => {
+      await create({ a: '', 'a/brokers': '', b: '', 'b/brokers': '', 'b/brokers/seqid': '' });
+      await createAtVersion('a/brokers/seqid', '', 2);
+
+      expect([(await move()).code !== 0, await readVersion('a/brokers/seqid')]).toEqual([true, 2]);
+      expect([(await move('--keep-counters')).code, await readVersion('b/brokers/seqid')]).toEqual([0, 2]);
+    },
+  );
 
   test('a move keeps its source if an ACL forbids raising a version', async () => {
     await create({ a: '', 'a/brokers': '' });

@@ -297,7 +297,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
       );
       expect(partial.code, partial.err).toBe(1);
       expect(partial.out).toContain('"reason":"NoAuth"');
-      const again = await runCliCommand({ home }, 'import', file, connect, '/shared/ugly', '--policy', 'overwrite');
+      const options = ['--policy', 'overwrite', '--accept-acl'];
+      const again = await runCliCommand({ home }, 'import', file, connect, '/shared/ugly', ...options);
       expect(again.code, again.out.slice(-2000)).toBe(0);
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/shared/ugly'))).toStrictEqual([]);
     });

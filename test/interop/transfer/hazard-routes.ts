@@ -78,7 +78,9 @@ async function review(setup: RouteSetup, job: 'move' | 'copy'): Promise<RouteRes
   const { items: rows } = await app.call('jobs.items', { jobId: preview.jobId, actions: null, from: 0, count: 100 });
   const settings = { work, nodesPerSecondMax: null, juteMaxBuffer: 1_048_575 };
   const plan = planReviewedJob({ rows, unlistedCreates: 0 }, preselectRows(rows), settings);
-  if (plan.selection.rows.length === 0) return ending(isComplete(preview), ...listCodes(preview));
+  // A move also deletes the source of the znodes that the target already has.
+  const hasWork = plan.selection.rows.length > 0 || (job === 'move' && preview.counts.same > 0);
+  if (!hasWork) return ending(isComplete(preview), ...listCodes(preview));
   const params = { connectionId, ...plan, previewId: preview.jobId, nodesPerSecondMax: null };
   const ended = await waitForJob(setup, await app.call('jobs.write', params));
   return ending(isComplete(ended) && isComplete(preview), ...listCodes(preview));

@@ -93,8 +93,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
     });
 
     test.each([
-      ['a file', () => outputFile()],
-      ['standard output', () => '-'],
+      ['a file', () => [outputFile()]],
+      ['standard output', () => ['-']],
+      ['a text format', () => [outputFile(), '--format', 'properties']],
     ])('to %s succeeds beside a lock whose contenders live for less than a round trip', async (_name, getOutput) => {
       await create({ lock: '', url: 'db-7' });
       const enter = () =>
@@ -108,7 +109,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
       };
 
       const address = await openDistantLink();
-      const { code } = await whileRepeating(handOver, () => run(['export', address, world.root, '-o', getOutput()]));
+      const { code } = await whileRepeating(handOver, () => run(['export', address, world.root, '-o', ...getOutput()]));
 
       expect(code).toBe(0);
     });
@@ -182,6 +183,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
     expect(await exportKeys(damaged)).toEqual(refused);
     expect(await exportKeys(damaged, '--at', new Date(Date.now() + 60_000).toISOString())).toEqual(refused);
     expect((await run(['copy', damaged, '/keys', ...at('/keys')])).code).toBe(2);
+    const inConsole = await run(['sh', damaged, '-c', `cp -r /keys json://${outputFile()}`]);
+    expect([inConsole.code !== 0, existsSync(outputFile())]).toEqual([true, false]);
 
     expect(await exportKeys(damaged, '--at', lastGood)).toMatchObject({ code: 0, keys: 3 });
     expect(await exportKeys(torn)).toMatchObject({ code: 0, keys: 9 });

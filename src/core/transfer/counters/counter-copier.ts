@@ -22,6 +22,7 @@ import { CounterPairTracker, type CounterPair } from './counter-pairs.ts';
 import { CounterTally } from './counter-tally.ts';
 import {
   findCounterUsage,
+  isCounterRequired,
   isCounterUnused,
   justifiesSteps,
   type CounterKeepingJob,
@@ -33,6 +34,7 @@ import {
   reportRefusedCounter,
   RequiredSteps,
   toVersionCounter,
+  type CreatedCounter,
 } from './created-counters.ts';
 import type { FreshCopies } from './fresh-copies.ts';
 
@@ -60,7 +62,11 @@ export class SequenceCounterCopier {
   #predictedSteps = 0;
   readonly #keeper: CreatedCounterKeeper;
   readonly #versions = new ListedVersionFinder<VersionPair>();
-  readonly #required = new RequiredSteps();
+  /** The steps for the new znodes. `#allSteps` adds the existing ones, so that a second run cannot pass the limit. */
+  readonly #newSteps = new RequiredSteps();
+  readonly #allSteps = new RequiredSteps();
+  /** The required counters of existing znodes that only the source of a move has. */
+  readonly #lostByMove: CreatedCounter[] = [];
   /** Set if the job keeps the counters of the znodes that it creates. */
   #created: { readonly job: CounterKeepingJob; readonly session: SessionIdentities } | null = null;
   #failures = 0;
@@ -144,18 +150,29 @@ export class SequenceCounterCopier {
       const counter = toVersionCounter(pair, pair.current?.stat?.version);
       if (counter.target >= counter.source) continue;
 
-      this.#required.add(counter);
-      if (!this.raisesVersion(pair.current)) continue;
+      const isRaised = this.raisesVersion(pair.current);
+      this.#countSteps(counter, isRaised);
+      if (!isRaised) continue;
+
       this.hasCountersToKeep = true;
       this.#keeper.add(counter);
     }
-    if (this.#created !== null) this.#required.assertWithinLimit();
+    this.#newSteps.assertWithinLimit();
   }
 
-  /** Call this after `finishPass`. */
+  /**
+   * Call this after `finishPass`.
+   *
+   * @throws UsageError TooManyCounterSteps
+   */
   async advanceCreatedCounters(): Promise<void> {
     this.#keeper.remove(this.#skipped);
     await this.#keeper.advance(this.#notCreated);
+    this.#allSteps.assertWithinLimit();
+
+    this.#failures += this.#lostByMove.length;
+    for (const { path, source, isVersion } of this.#lostByMove)
+      reportRefusedCounter(this.#run, this.#to.path, { path, wanted: source, isVersion }, 'the znode exists already');
   }
 
   /** Whether `synchronize` must run after the copy. A resumed copy does not see all pairs, so it cannot predict. */
@@ -173,6 +190,7 @@ export class SequenceCounterCopier {
       const counted = isIgnored === undefined ? pairs : pairs.filter((pair) => !isIgnored(pair));
       for (const pair of tracker.push(counted)) this.#predict(pair);
       if (!this.needsSecondPass) this.#noteVersions(counted);
+      if (!this.#run.options.dryRun) this.#assertAffordable(tracker.open);
       yield pairs;
     }
     for (const pair of tracker.finish()) this.#predict(pair);
@@ -222,6 +240,27 @@ export class SequenceCounterCopier {
     else if (!this.#scheduleAdvance(pair)) this.#record(pair, pair.target);
   }
 
+  #countSteps(counter: CreatedCounter, isNew: boolean): void {
+    if (this.#created === null) return;
+
+    this.#allSteps.add(counter);
+    if (isNew) return this.#newSteps.add(counter);
+
+    const isLost = this.copies !== undefined && counter.target < counter.source && isCounterRequired(counter);
+    if (isLost && this.#lostByMove.length < MAX_REMEMBERED_PATHS) this.#lostByMove.push(counter);
+  }
+
+  /** A job without a plan ends before it writes the entries of a queue whose counter it cannot keep. */
+  #assertAffordable(open: readonly CounterPair[]): void {
+    if (this.#created === null || !this.#isKnown) return;
+
+    const steps = new RequiredSteps();
+    for (const pair of open.filter((each) => each.isCreated && each.isSourceExact && each.numChildren > 0))
+      steps.add({ ...this.#describeParent(pair), source: pair.source, target: pair.numChildren });
+    steps.assertWithinLimit();
+    this.#newSteps.assertWithinLimit();
+  }
+
   #noteVersions(pairs: readonly ZnodeEntryPair[]): void {
     for (const { path: relative, a, b } of pairs) {
       // The name of the root is not part of its relative path.
@@ -240,9 +279,8 @@ export class SequenceCounterCopier {
     const { source, children, acl, isCreated } = pair;
     if (this.#created === null || !this.#isKnown || !pair.isSourceExact || isEmptyContainer(pair)) return false;
 
-    // An existing znode counts too, so that the same command cannot pass the limit on its second run.
     const counter = { ...this.#describeParent(pair), source, target: isCreated ? children : (pair.target ?? source) };
-    this.#required.add(counter);
+    this.#countSteps(counter, isCreated);
 
     const { job, session } = this.#created;
     if (!isCreated || source <= children || !justifiesSteps(counter, job)) return false;
@@ -272,8 +310,8 @@ export class SequenceCounterCopier {
     const parent = this.#describeParent(pair);
     const difference = { path: parent.path, source: pair.source, target };
     const isPlainCopy = !this.keeps && this.copies === undefined;
-    if (this.#created !== null || (isPlainCopy && isCounterUnused(parent)))
-      counters.addNotKept({ ...parent, ...difference });
+    const isMoveOrUndo = this.#created !== null && this.#created.job !== 'copy';
+    if (isMoveOrUndo || (isPlainCopy && isCounterUnused(parent))) counters.addNotKept({ ...parent, ...difference });
     else counters.compare(difference, findCounterUsage(parent));
   }
 

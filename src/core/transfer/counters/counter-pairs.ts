@@ -27,6 +27,8 @@ export interface CounterPair {
   readonly isCreated: boolean;
   /** The source's ACL, if it was read. */
   readonly acl: readonly Acl[] | null;
+  /** The number of children that the source's stat reports. */
+  readonly numChildren: number;
   /** The number of source children that a copy includes. */
   children: number;
   childNames: ChildNames;
@@ -39,7 +41,6 @@ const isCopied = (entry: ZnodeRecordOrSkippedEntry): entry is NodeRecord =>
 export class CounterPairTracker {
   readonly #predictsCreates: boolean;
   readonly #startZxid: bigint | null;
-  /** The current znode and its ancestors. */
   readonly #open: CounterPair[] = [];
 
   /**
@@ -49,6 +50,11 @@ export class CounterPairTracker {
   constructor(predictsCreates: boolean, startZxid: bigint | null = null) {
     this.#startZxid = startZxid;
     this.#predictsCreates = predictsCreates;
+  }
+
+  /** The current znode and its ancestors, whose children have not all been seen. */
+  get open(): readonly CounterPair[] {
+    return this.#open;
   }
 
   /** Takes pairs in traversal order, and returns the znodes that are now complete and whose counters may differ. */
@@ -72,7 +78,7 @@ export class CounterPairTracker {
     if (source === null) return;
 
     const parent = this.#findParent(path);
-    if (parent !== null) parent.childNames = addChildName(parent.childNames, path, !isCopied(source));
+    if (parent !== null) parent.childNames = addChildName(parent, path, !isCopied(source));
 
     if (!isCopied(source)) return;
     if (parent !== null) this.#countChild(parent, parseSequenceNumber(path), target === null);
@@ -106,6 +112,7 @@ export class CounterPairTracker {
       source: source.stat === null ? 0 : getSequenceCounter(source.stat),
       isSourceExact: source.stat !== null,
       acl: source.acl,
+      numChildren: source.stat?.numChildren ?? 0,
       children: 0,
       childNames: NO_CHILDREN,
       ...this.#describeTarget(target),

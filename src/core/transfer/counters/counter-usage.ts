@@ -21,19 +21,25 @@ export interface ChildNames {
   readonly kind: 'none' | 'ordinary' | 'numbered';
   /** The highest sequence number, or null if no child looks sequential. */
   readonly highest: number | null;
-  /** Whether a child that is not ephemeral looks sequential. */
+  /** Whether a child that is not ephemeral has a number that the parent may have issued. */
   readonly isQueue: boolean;
 }
 
 export const NO_CHILDREN: ChildNames = { kind: 'none', highest: null, isQueue: false };
 const ORDINARY_CHILDREN: ChildNames = { ...NO_CHILDREN, kind: 'ordinary' };
 
-export function addChildName(names: ChildNames, path: string, isEphemeral: boolean): ChildNames {
+export function addChildName(
+  { childNames: names, source: counter }: { readonly childNames: ChildNames; readonly source: number },
+  path: string,
+  isEphemeral: boolean,
+): ChildNames {
   if (!TEN_DIGITS.test(path.slice(-10))) return names.kind === 'none' ? ORDINARY_CHILDREN : names;
 
   const sequence = parseSequenceNumber(path);
   if (sequence === null) return { ...names, kind: 'numbered' };
-  return { kind: 'numbered', highest: Math.max(sequence, names.highest ?? 0), isQueue: names.isQueue || !isEphemeral };
+
+  const isEntry = !isEphemeral && sequence < counter;
+  return { kind: 'numbered', highest: Math.max(sequence, names.highest ?? 0), isQueue: names.isQueue || isEntry };
 }
 
 export interface CounterParent {

@@ -42,7 +42,7 @@ export class LowerCounterFinder {
       this.#parents.set(parent.path, {
         ...parent,
         target,
-        childNames: addChildName(parent.childNames, path, kind === 'ephemeral'),
+        childNames: addChildName(parent, path, kind === 'ephemeral'),
       });
     }
 

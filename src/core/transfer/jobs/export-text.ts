@@ -18,6 +18,7 @@ import type { NodeRecord } from '../record.ts';
 import { createSelectionWalkFilter, openSubtreeForReading } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry } from '../source.ts';
+import { SubtreeWatch } from '../consistent/subtree-watch.ts';
 import { hasReadChanges, triesConsistency } from './export.ts';
 import { reportSkippedNode } from './report-skipped.ts';
 
@@ -29,14 +30,20 @@ export async function runTextExportJob(run: TransferJobRun, spec: ExportSpec): P
   const { ephemerals, dryRun } = run.options;
   const write = (text: string): Promise<void> =>
     dryRun || text === '' ? Promise.resolve() : to.write(encodeUtf8(text));
+  const within = createSelectionWalkFilter(only);
+  let watch: SubtreeWatch | null = null;
   try {
     if (!dryRun) await to.begin(0);
+    // The watch only tells a change from the contenders of a lock.
+    if (!dryRun && triesConsistency(spec)) watch = await SubtreeWatch.start(run, from, within);
     const { source, nodesTotal } = await openSubtreeForReading(run, from, {
       data: true,
       acl: false,
       ephemerals,
       needsRoot: true,
-      within: createSelectionWalkFilter(only),
+      within,
+      nodesTotal: watch?.nodesTotal,
+      syncedZxid: watch?.syncedZxid,
     });
     run.begin('running', only === null ? nodesTotal : null);
     const writer = createWriter(run, spec);
@@ -60,9 +67,10 @@ export async function runTextExportJob(run: TransferJobRun, spec: ExportSpec): P
     const hasUnreadable = (run.report.leftOut['unreadable'] ?? 0) > 0;
     await write(writer.end(only !== null || run.options.exclude !== undefined || hasUnreadable));
     run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
-    run.mayMixStates = !dryRun && triesConsistency(spec) && hasReadChanges(run);
+    run.mayMixStates = watch !== null && !watch.isQuiet && hasReadChanges(run);
     if (!dryRun) await finish(run, to);
   } finally {
+    watch?.stop();
     await to.close();
   }
 }

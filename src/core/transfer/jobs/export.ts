@@ -36,10 +36,7 @@ export async function runExportJob(
     const isTried = triesConsistency(spec);
     const problem = await writeExport(run, spec, partial, isTried && partial === null);
     const reason = partial === null ? problem : 'resumed';
-    if (isTried && reason !== null) {
-      run.consistency = { consistent: false, reason };
-      run.mayMixStates = hasReadChanges(run);
-    }
+    if (isTried && reason !== null) run.consistency = { consistent: false, reason };
   } finally {
     await spec.to.close();
   }
@@ -140,10 +137,11 @@ async function writeExport(
       run.consistency = { consistent: true, zxid: settled.zxid };
     } else if (!hasFailed()) {
       run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
+      run.mayMixStates = triesConsistency(spec) && watch?.isQuiet !== true && hasReadChanges(run);
       await writer.finish();
     }
 
-    if (watch === null || settled !== null || watch.isQuiet) return null;
+    if (watch === null || settled !== null) return null;
     return watch.problem ?? 'unsupported';
   } finally {
     watch?.stop();

@@ -56,24 +56,22 @@ export function guardTableVersions(strategy: NodeWriteStrategy, rules: TableVers
     throw new UsageError('NotConfirmed', jobMessages.tableVersionsUnequal({ path }));
   }
 
-  function readTable(decision: NodeWriteDecision, source: NodeRecord, current: NodeRecord | null, path: string): void {
+  function checkTable(decision: NodeWriteDecision, source: NodeRecord, current: NodeRecord | null, path: string): void {
     table = predictTable(path, decision, source, current, rules);
+    if (table === null || !table.isOverwritten || table.matchesSource) return;
+
     // A move has no plan, so it must not wait for the replicas if the data already shows that this is a table.
-    const isTable =
-      decodeUtf8(source.data?.subarray(0, METADATA_SIGNATURE.length) ?? new Uint8Array()) === METADATA_SIGNATURE;
-    if (table?.isOverwritten && isTable && source.stat !== null && !table.matchesSource) refuseOverwrite(table);
+    if (source.stat !== null && hasMetadataSignature(source)) refuseOverwrite(table);
   }
 
-  function warnsAboutReplica(decision: NodeWriteDecision, { data }: NodeRecord, path: string): boolean {
-    if (table?.metadataPath !== findTableMetadataPath(path) || data === null || data.length > MAX_VERSION_DIGITS)
-      return false;
+  /** Returns whether this replica gets its table's warning. */
+  function checkReplica(decision: NodeWriteDecision, source: NodeRecord, path: string): boolean {
+    if (table?.metadataPath !== findTableMetadataPath(path)) return false;
 
-    const version = Number(decodeUtf8(data));
     const isOverwrite = table.isOverwritten || overwritesData(decision);
-    const differs = version > table.version || (version < table.version && isOverwrite && !table.matchesSource);
-    if (!differs) return false;
-
+    if (!differsFromTable(source, table, isOverwrite)) return false;
     if (isOverwrite) refuseOverwrite(table);
+
     table.warnedPath ??= path;
     return table.warnedPath === path;
   }
@@ -86,12 +84,24 @@ export function guardTableVersions(strategy: NodeWriteStrategy, rules: TableVers
       if (choice === null || source === null) return choice;
 
       const { decision } = choice;
-      if (path.endsWith('metadata') && TABLE_METADATA.test(path)) readTable(decision, source, asNodeRecord(b), path);
-      if (!path.endsWith('metadata_version') || !warnsAboutReplica(decision, source, path)) return choice;
+      if (path.endsWith('metadata') && TABLE_METADATA.test(path)) checkTable(decision, source, asNodeRecord(b), path);
+      if (!path.endsWith('metadata_version') || !checkReplica(decision, source, path)) return choice;
 
       return { ...choice, decision: { ...decision, warnings: [...(decision.warnings ?? []), 'tableVersionReset'] } };
     },
   };
+}
+
+const hasMetadataSignature = ({ data }: NodeRecord): boolean =>
+  data !== null && decodeUtf8(data.subarray(0, METADATA_SIGNATURE.length)) === METADATA_SIGNATURE;
+
+/** A replica may be behind its table, because it has not applied an ALTER yet. */
+function differsFromTable({ data }: NodeRecord, table: Table, isOverwrite: boolean): boolean {
+  if (data === null || data.length > MAX_VERSION_DIGITS) return false;
+
+  const version = Number(decodeUtf8(data));
+  if (version > table.version) return true;
+  return version < table.version && isOverwrite && !table.matchesSource;
 }
 
 function predictTable(

@@ -138,6 +138,7 @@ export function createConsoleSessionOpener(
       connectArguments: formatConnection(original === null ? connection : at),
       readOnly: readOnly || ensemble.past !== undefined || first?.profile?.readOnly === true,
       production: isTreatedAsProduction(ensemble) || (isInteractive && check.isProduction),
+      requireComplete: ensemble.requireComplete,
       async beforeWrite() {
         check.warn();
         if (!('fingerprint' in target)) target = { ...target, fingerprint: await readEnsembleFingerprint(client) };

@@ -28,6 +28,8 @@ export interface ConsoleSession {
   readonly readOnly: boolean;
   /** Whether the session logs in with SASL or Kerberos. */
   readonly usesSasl?: boolean;
+  /** Set for a data directory. It throws if the tree is too incomplete to be copied. */
+  readonly requireComplete?: (() => void) | undefined;
   readonly client: ZooKeeper;
   /** The window's connection, whose feed and caches learn about the console's writes. */
   readonly connection?: ActiveEnsembleConnection;

@@ -23,6 +23,8 @@ export interface EnsembleOrDataDir extends CliEnsembleConnection {
    * files instead of a live ensemble. There are then no servers, and writes fail with NotReadOnly.
    */
   readonly past?: ReplayedTree;
+  /** Throws unless that tree may be exported or restored. */
+  readonly requireComplete?: () => void;
 }
 
 /**
@@ -50,6 +52,7 @@ async function openDataDirAsEnsemble(
   deps: OpenDataDirDeps,
 ): Promise<EnsembleOrDataDir> {
   const { readTreeFromDataDir, wrapReplayedTreeAsLiveSubtree } = await import('./open-data-dir.ts');
+  const { throwIfIncompleteTree } = await import('../core/point-in-time.ts');
   const past = await readTreeFromDataDir(connect, moment, { ...deps, identityFile });
   const { source } = wrapReplayedTreeAsLiveSubtree(connect, past, '/');
   const client = await source.open();
@@ -70,6 +73,7 @@ async function openDataDirAsEnsemble(
     connect,
     client,
     past,
+    requireComplete: () => throwIfIncompleteTree(past),
     serverQueries,
     isSessionEstablished: true,
     juteMaxBuffer: source.juteMaxBuffer,

@@ -4,12 +4,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { DataDir } from '../core/data-dir.ts';
 import { isFollowedByLoss } from '../core/lost-transactions.ts';
-import {
-  createLostTransactionsError,
-  rebuildLatestTree,
-  rebuildTreeAtZxid,
-  findZxidAtTime,
-} from '../core/point-in-time.ts';
+import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { openReplayedTreeForJobs } from '../core/tree-session.ts';
@@ -80,13 +75,12 @@ export const resolvePointInTimeToZxid = async (
  * Rebuilds the tree at the given point in time, or the latest tree if `at` is undefined. Prints the zxid of the tree
  * and any accuracy warnings on standard error.
  *
- * @throws UsageError if the files cannot be opened or do not cover that point in time. With `refusesLoss`, also if
- *   transactions up to that point may be lost.
+ * @throws UsageError if the files cannot be opened or do not cover that point in time.
  */
 export function readTreeFromDataDir(
   path: string,
   at: PointInTimeArgument | undefined,
-  deps: OpenDataDirDeps & { readonly refusesLoss?: boolean },
+  deps: OpenDataDirDeps,
 ): Promise<ReplayedTree> {
   return withDataDir(path, deps, async (dir, readOptions) => {
     const tree = await (at === undefined
@@ -95,9 +89,7 @@ export function readTreeFromDataDir(
 
     // Unlike a zxid, a time or the latest state may lie beyond the last readable transaction.
     const isOpenEnded = at === undefined || 'atMs' in at;
-    const mayEndEarly = isOpenEnded && (await isFollowedByLoss(dir, tree.zxid, readOptions));
-    const lastGoodZxid = tree.lastGoodZxid ?? (mayEndEarly ? tree.zxid : null);
-    if (lastGoodZxid !== null && deps.refusesLoss) throw createLostTransactionsError(lastGoodZxid);
+    tree.endsEarly = isOpenEnded && (await isFollowedByLoss(dir, tree.zxid, readOptions));
 
     const notes = {
       exact: '',
@@ -110,7 +102,7 @@ export function readTreeFromDataDir(
     if (suspect !== undefined) deps.stderr(formatForeignTxnLogWarning(suspect, 'tree'));
     const requestedMs = at !== undefined && 'atMs' in at ? at.atMs : undefined;
     for (const { text } of dir.files.history?.listCaveats(tree.zxid, requestedMs) ?? []) deps.stderr(`${text}\n`);
-    if (lastGoodZxid !== null)
+    if (tree.lastGoodZxid !== null)
       deps.stderr(
         'the transactions after a gap or a corrupt log entry were not applied. Run zooscope inspect for details\n',
       );

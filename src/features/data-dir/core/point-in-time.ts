@@ -147,12 +147,10 @@ export function throwIfPartialTree({ precision, zxid }: ReplayedTree): void {
 /**
  * Throws unless the tree may be exported or restored.
  *
- * @throws UsageError BadPointInTime if it is partial, or BadDataDirectory if its replay has skipped transactions.
+ * @throws UsageError BadPointInTime if it is partial, or BadDataDirectory if it lacks logged transactions.
  */
 export function throwIfIncompleteTree(tree: ReplayedTree): void {
   throwIfPartialTree(tree);
-  if (tree.lastGoodZxid !== null) throw createLostTransactionsError(tree.lastGoodZxid);
+  if (tree.lastGoodZxid !== null)
+    throw new UsageError('BadDataDirectory', dataDirErrors.lostTransactions({ zxid: formatHexId(tree.lastGoodZxid) }));
 }
-
-export const createLostTransactionsError = (lastGoodZxid: bigint): UsageError =>
-  new UsageError('BadDataDirectory', dataDirErrors.lostTransactions({ zxid: formatHexId(lastGoodZxid) }));

@@ -66,6 +66,8 @@ export class ReplayedTree {
   snapshot: SnapshotFile | null = null;
   /** Whether the snapshot contained `/zookeeper/config`. ZooKeeper 3.4 has no such znode, but `tree` always does. */
   snapshotHasConfig = false;
+  /** Set by a caller that has asked for a state which may lie beyond the last readable transaction. */
+  endsEarly = false;
   /** The zxid from which the logs are replayed. */
   #baseZxid = 0n;
   #partial = false;
@@ -160,12 +162,12 @@ export class ReplayedTree {
     return this.#rewoundFromZxid;
   }
 
-  /** The last zxid before the transactions that this tree lacks, or null if it lacks none or its digest is right. */
+  /** The last zxid before the transactions that this tree lacks, or null if it lacks none. */
   get lastGoodZxid(): bigint | null {
     const skippedAfter = this.#skippedAfterZxid;
-    return skippedAfter === null || skippedAfter >= this.zxid || this.#lastDigest === this.tree.digest
-      ? null
-      : skippedAfter;
+    const isVerified = this.#lastDigest === this.tree.digest;
+    if (skippedAfter !== null && skippedAfter < this.zxid && !isVerified) return skippedAfter;
+    return this.endsEarly ? this.zxid : null;
   }
 
   get nodes(): number {

@@ -141,6 +141,10 @@ export async function addFailureHints(
 ): Promise<JobResult> {
   const withCause = addConnectionFailure(jobResult, withLikelyCause(sides.describeFailure()));
   const result = await addMissingChrootHint(withCause, sides);
+  if (result.failure?.code === 'CountersNotKept' && task.verb === 'move' && task.keepCounters === undefined) {
+    const message = `${result.failure.message} (--no-keep-counters). For a znode that exists already, use --keep-counters`;
+    return { ...result, failure: new UsageError(result.failure.code, message) };
+  }
   if (result.failure?.code === 'TooManyCounterSteps') {
     const message = `${result.failure.message}. Use --keep-counters to take those steps, or --no-keep-counters to reset it`;
     return { ...result, failure: new UsageError(result.failure.code, message) };

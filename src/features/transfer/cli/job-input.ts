@@ -43,7 +43,7 @@ export function toTransferJobOptions({ task, settings, undoes }: TransferCommand
     ephemerals,
     acl,
     nodesPerSecondMax: rate,
-    refusesUnequalVersions: !dryRun && undoes === undefined && !('yes' in task && task.yes),
+    refusesUnequalVersions: undoes === undefined && !('yes' in task && task.yes),
     ...(!settings.acceptAcl && { refusesWidening: true }),
     ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),
     ...(acl || inheritAcl ? {} : { openAcl: true }),

@@ -2,7 +2,7 @@
 
 import { UsageError } from '#core/model/errors.ts';
 import { formatHexId } from '#core/model/zxid.ts';
-import { throwIfPartialTree } from '../../data-dir/core/point-in-time.ts';
+import { throwIfIncompleteTree } from '../../data-dir/core/point-in-time.ts';
 import { rebuildStateBeforeSessionChanges, toRestoreSelections } from '../../data-dir/core/undo-session.ts';
 import type { SelectedTransferZnode, LiveSubtreeRef } from '#core/transfer/api.ts';
 import {
@@ -35,14 +35,14 @@ export async function readDataDirAsTransferSource(
   const { past, touched } =
     session === undefined
       ? {
-          past: await readTreeFromDataDir(connect, moment, { ...deps, identityFile, refusesLoss: requireCompleteTree }),
+          past: await readTreeFromDataDir(connect, moment, { ...deps, identityFile }),
           touched: null,
         }
       : await withDataDir(connect, { ...deps, identityFile }, async (dir, readOptions) => {
           const firstZxid = moment && (await resolvePointInTimeToZxid(dir, moment, readOptions)) + 1n;
           return rebuildStateBeforeSessionChanges(dir, { session, path, firstZxid, onlyDeletions: false }, readOptions);
         });
-  if (requireCompleteTree) throwIfPartialTree(past);
+  if (requireCompleteTree) throwIfIncompleteTree(past);
   if (requireCompleteTree && !past.tree.has(path)) {
     const advice =
       touched === null

@@ -25,6 +25,7 @@ const emit = defineEmits<{ change: [work: ReviewableJobSpec]; refresh: [] }>();
 const { t, count, translateBackend } = useText();
 
 const reasonKey = computed(() => preview.job.failure?.reason?.key);
+const needsCounterChoice = computed(() => preview.job.failure?.code === 'TooManyCounterSteps');
 /** The status line reports what could not be compared. */
 const WRITE_WARNINGS = JOB_WARNING_KINDS.filter((kind) => !isUncomparedKind(kind));
 const warnings = computed((): readonly JobWarning[] => {
@@ -68,11 +69,15 @@ function acceptEditedFile(): void {
     v-if="preview.job.failure?.code === 'NotInFile' && isFromSnapshot(preview.work)"
     :text="t('jobReview.notInSnapshot', { path: preview.work.path })"
   />
-  <ErrorNote v-else-if="preview.job.failure" :failure="preview.job.failure" :title="t('jobReview.failed')">
+  <ErrorNote
+    v-else-if="preview.job.failure"
+    :failure="preview.job.failure"
+    :title="t(needsCounterChoice ? 'jobReview.chooseCounters' : 'jobReview.failed')"
+  >
     <template v-if="reasonKey === 'reason.editedExport'" #default>
       <Button size="small" @click="acceptEditedFile">{{ t('jobs.preview.takeEdited') }}</Button>
     </template>
-    <template v-else-if="preview.job.failure.code === 'TooManyCounterSteps'" #default>
+    <template v-else-if="needsCounterChoice" #default>
       <Button size="small" @click="emit('change', { ...preview.work, keepCounters: true })">{{
         t('jobReview.keepAllCounters')
       }}</Button>

@@ -236,6 +236,7 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
   const recursive = mirrors || args.isEnabled('-r', '-R', 'recursive');
   const overwrite = mirrors || args.isEnabled('-f', 'overwrite');
 
+  if (from.kind === 'live') from.session.requireComplete?.();
   if (to.kind !== 'live' && call.scope.flags.dryRun) return call.note('dryRun');
   if (!recursive && (from.kind === 'file' || to.kind === 'file')) return copyValue(call, from, to, overwrite);
 

@@ -302,11 +302,10 @@ function warnAboutMassDeletion(
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
 export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJobOptions): Promise<void> {
   const { work: spec, session = call.session, weight = 'many', nodesMax = 0, skipIgnored } = job;
-  const { yes, dryRun } = call.scope.flags;
   const options = {
     acl: !job.inheritsAcls,
     refusesWidening: !job.acceptsAcls,
-    refusesUnequalVersions: !yes && !dryRun,
+    refusesUnequalVersions: !call.scope.flags.yes,
     skipIgnored,
   };
   throwIfSessionReadOnly(session);
@@ -321,7 +320,9 @@ export async function previewAndRunJob(call: CommandInvocation, job: ConfirmedJo
   const { create, change, remove } = preview.counts;
   const total = create + change + (spec.kind === 'move' ? 0 : remove);
   if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
-  if (total === 0 && spec.kind !== 'move') return call.note(preview.counts.leave > 0 ? 'allThere' : 'nothingToDo');
+  const counters = (preview.counters?.advanced ?? 0) + (preview.counters?.versions ?? 0);
+  if (total + counters === 0 && spec.kind !== 'move')
+    return call.note(preview.counts.leave > 0 ? 'allThere' : 'nothingToDo');
 
   const hazard = findUndecidedHazard(preview, job);
   if (hazard !== undefined && (!call.output.canAsk || call.scope.flags.yes)) {

@@ -29,6 +29,7 @@ export const jobReviewMessages = {
   },
   cut: 'Only the first {listed} differences are listed. The job also creates {n} missing {n|znode|znodes} that {n|is|are} not listed, unless an ACL needs confirmation. It leaves the other differences for the next review.',
   partialMove: 'A move deletes its source only after a complete copy. Select all rows, or choose another target.',
+  chooseCounters: 'Choose whether to keep the counters',
   keepAllCounters: 'Keep all counters',
   resetCounters: 'Reset counters',
   withoutAcls:

@@ -32,6 +32,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
   },
   cut: '仅列出前 {listed} 处差异。任务还会创建未列出的 {n} 个缺失节点（ACL 需要确认的除外），其余差异留待下次检查。',
   partialMove: '只有完整复制后，移动才会删除源节点。请选中所有行，或另选目标。',
+  chooseCounters: '请选择是否保留计数器',
   keepAllCounters: '保留所有计数器',
   resetCounters: '重置计数器',
   withoutAcls: '如果目标不需要这些 ACL，请在“选项”中取消勾选“包含 ACL”，新节点将继承父节点的 ACL。',

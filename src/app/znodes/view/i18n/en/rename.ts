@@ -7,12 +7,12 @@ export const renameMessages = {
   atomic: 'Copies {n} {n|znode|znodes} and deletes the {n|original|originals} in one transaction.',
   fixedName: 'To use another name, cancel and rename again.',
   byJob:
-    'The subtree is too large for one transaction. A job will copy it, verify the copy and delete the original znodes. You will see a preview first.',
+    'One transaction cannot hold this subtree with its counters and versions. A job will copy it, verify the copy and delete the original znodes. You will see a preview first.',
   ephemerals: '{n} {n|descendant is|descendants are} ephemeral. {n|It|They} cannot be copied, and will be deleted.',
   ephemeralsStay:
     '{n} {n|descendant is|descendants are} ephemeral. {n|It|They} will remain at the old path, together with {n|its|their} ancestors.',
   others: 'Clients that use or watch the old path will see the znode as deleted.',
-  resets: 'Renaming resets versions, zxids and timestamps. Container and TTL znodes become persistent.',
+  resets: 'Renaming resets zxids, timestamps and most versions. Container and TTL znodes become persistent.',
   resetsCounters:
     'Renaming resets the sequence {n|counter|counters} of {paths}, so new sequential znodes there would repeat earlier numbers. “Move to…” can keep counters of up to 10,000 steps in total.',
   itself: 'An ephemeral znode cannot be renamed, because it belongs to a client session.',

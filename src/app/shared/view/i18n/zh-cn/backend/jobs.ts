@@ -23,9 +23,9 @@ export const job: BackendTranslations<typeof jobMessages> = {
     countersHidden:
       'ClickHouse Keeper 不提供顺序计数器的值，因此无法保留计数器。如需从 ZooKeeper 迁移，请使用 clickhouse-keeper-converter',
     tooManyCounterSteps:
-      '有应用依赖 {paths} 的顺序计数器或版本号。保留需要 {steps} 步，超过了 {limit} 步的上限；重置则会导致编号重复',
+      '{paths} 的顺序计数器或版本号将低于应用所需的值，导致编号重复。保留它需要推进 {steps} 次，超过了 {limit} 次的上限',
     tableVersionsUnequal:
-      '覆盖后 {path} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER，且版本号无法调低。如仍要覆盖，请添加 --yes',
+      '覆盖后 {path} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER。如果该版本号偏低，可用 --keep-counters 调高；否则无法修复，只有添加 --yes 才会覆盖',
     countersNotKept:
       '目标中有 {n} 个顺序计数器未能推进，因此没有删除源节点。请解决列出的问题后继续任务，或在不保留计数器的情况下移动',
     serverHeap:
