@@ -90,7 +90,7 @@ export const jobMessages = defineMessages('job', {
   otherConnection: 'this change was made on {name}. Open that connection to undo the change',
   connectionRetargeted:
     'the connection {name} now has another address. Change it back. If the ensemble has only moved, stop the job and resume it',
-  targetUnknown: 'an older release recorded this operation without its servers. Check that it ran on {now}',
+  targetUnknown: 'this operation was recorded without its servers. Check that it ran on {now}',
   targetMoved:
     'this operation ran on {before}, but the connection now leads to {now}. Continue only if the ensemble has moved there',
   otherTarget:

@@ -3,10 +3,16 @@
 import type { KeyedMessage } from '../base/keyed-message.ts';
 import { decodeLatin1 } from '../base/latin1.ts';
 import { fileMessages } from '../messages/files.ts';
-import { decodeTextFileLeniently } from './text-file.ts';
+import { decodeTextFileLeniently, readByteOrderMark } from './text-file.ts';
 
 /** `reencoded` means that binary data was treated as text, which loses information. */
 export type FileConversion = 'gzip' | 'base64' | 'reencoded';
+
+/**
+ * Matches ASCII text in UTF-16 without a mark, such as `{\0"\0z\0o\0`. Only logs and exports need this, because other
+ * NULs are valid in them: crashes leave runs of NULs, and zkui's format does not escape znode data.
+ */
+export const UNMARKED_UTF16_START = /^\0?(?:[^\0]\0){4}/;
 
 const EXAMINED_BYTES = 4096;
 const HEADER_BYTES = 100;
@@ -29,7 +35,7 @@ export function detectFileConversion(bytes: Uint8Array): FileConversion | null {
   const text = decodeTextFileLeniently(head);
   if (BASE64_PATTERN.test(text.trim())) return 'base64';
   // Windows PowerShell writes UTF-16 with a byte order mark. PowerShell 6 to 7.3 write UTF-8.
-  if (raw.startsWith('\xff\xfe')) return BINARY_START_PATTERN.test(text) ? 'reencoded' : null;
+  if (readByteOrderMark(head) === 'utf-16le') return BINARY_START_PATTERN.test(text) ? 'reencoded' : null;
   const replaced = raw.replaceAll(UTF8_REPLACEMENT_CHARACTER, '?');
   // An intact archive can contain replacement characters, either in a text file or by coincidence.
   const isDamaged = raw.slice(0, HEADER_BYTES).includes(UTF8_REPLACEMENT_CHARACTER);

@@ -42,8 +42,8 @@ export const AlertTransition = v.object({
 export type AlertTransition = v.InferOutput<typeof AlertTransition>;
 
 /**
- * A health finding as it is stored in an event. Events from older releases have no `confidence` field. Those releases
- * did not verify their findings, so the default is `inferred`.
+ * A health finding as it is stored in an event. A finding without a `confidence` field was not verified,
+ * so the default is `inferred`.
  */
 const StoredFindingSchema = v.object({
   ...HealthFinding.entries,
@@ -55,7 +55,7 @@ export const LeaderElection = v.object({
   atMs: v.number(),
   server: v.string(),
   leaderlessMs: v.nullable(v.number()),
-  /** The new epoch. It is missing for ClickHouse Keeper, and in events that older releases stored. */
+  /** The new epoch. It is missing for ClickHouse Keeper, and in some stored events. */
   epoch: v.optional(v.number()),
 });
 export type LeaderElection = v.InferOutput<typeof LeaderElection>;

@@ -70,10 +70,7 @@ export function openLegacyDesktopSecrets(options: LegacySecretsOptions): LegacyS
           const secret = tryDecrypt(safeStorage, encrypted);
           // Decryption fails if the keychain's key has changed, for example on a new machine or for a new user.
           if (secret === null)
-            logger.log(
-              'warn',
-              'cannot decrypt a password that an earlier release saved. The password remains in secrets.json',
-            );
+            logger.log('warn', 'cannot decrypt a saved password. The password remains in secrets.json');
           return secret === null ? [] : [[name, secret]];
         }),
       );

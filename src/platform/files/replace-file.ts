@@ -1,7 +1,7 @@
 /** Replaces a file through a temporary one. After a crash, the file holds either its old or its new content. */
 
 import { closeSync, fsyncSync, openSync, writeFileSync } from 'node:fs';
-import { open, rm, type FileHandle } from 'node:fs/promises';
+import { open, rm, writeFile, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { syncDirectory } from './file-bytes.ts';
 import { makeDirectoryRecursive } from './make-directory.ts';
@@ -16,27 +16,29 @@ export interface ReplaceFileOptions {
    * `<file>.new-<pid>`.
    */
   readonly temporaryFile?: string;
+  /** The permissions of the new file, to which the umask applies. */
+  readonly mode?: number;
   /** Can change the owner or the permissions of the temporary file, before it gets its final name. */
   readonly prepare?: (temporaryFile: string, handle: FileHandle) => Promise<void>;
 }
 
 /**
- * The new file is readable only by its owner, unless `prepare` changes that.
+ * The new file is readable only by its owner, unless `mode` or `prepare` changes that.
  *
  * @throws The file system's error, such as ENOSPC or EACCES. The old file is then unchanged.
  */
 export async function replaceFileAtomically(
   file: string,
-  content: string | Uint8Array,
+  content: string | Uint8Array | Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
   options: ReplaceFileOptions = {},
 ): Promise<void> {
-  const { temporaryFile = `${file}.new-${process.pid}`, prepare } = options;
+  const { temporaryFile = `${file}.new-${process.pid}`, mode = OWNER_ONLY, prepare } = options;
   if (options.temporaryFile === undefined) await makeDirectoryRecursive(dirname(file), OWNER_ONLY_DIRECTORY);
 
   try {
-    const handle = await open(temporaryFile, 'w', OWNER_ONLY);
+    const handle = await open(temporaryFile, 'w', mode);
     try {
-      await handle.writeFile(content);
+      await writeFile(handle, content);
       await prepare?.(temporaryFile, handle);
       // Flush the data before the rename. Otherwise a crash could leave an empty file under the final name.
       await handle.sync();

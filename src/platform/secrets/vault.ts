@@ -21,7 +21,7 @@ import { getMasterKeyId, MasterKeyProvider } from './master-key-provider.ts';
 import { DEFAULT_SCRYPT_COST, encryptSecret, decryptSecret, type ScryptCost } from './encryption.ts';
 import { openSecretsFile, type MasterKeyLocation, type SecretsDocument, type SecretsFile } from './secrets-file.ts';
 
-/** The secret store of an earlier release, whose secrets are migrated to the vault. */
+/** The store in secrets.json, whose secrets are migrated to the vault. */
 export interface LegacySecretStore {
   /** Returns the secrets that can be decrypted. */
   load(): Promise<ReadonlyMap<string, string>>;
@@ -299,7 +299,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
   }
 
   /**
-   * Migrates the secrets of an earlier release if that is possible now.
+   * Migrates the secrets in secrets.json if that is possible now.
    *
    * @returns The secrets that have not been migrated yet.
    */

@@ -10,7 +10,7 @@ import { UsageError } from '../../core/model/errors.ts';
 import type { DataDirStorage, StorageFile } from '../../server/log/storage.ts';
 import { makeDirectoryRecursive } from '../files/make-directory.ts';
 import { syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
-import { renameWithRetry } from '../files/rename.ts';
+import { replaceFileAtomically } from '../files/replace-file.ts';
 
 /**
  * The name prefix of a file that is still being written. A suffix would not work: ZooKeeper determines a file's type
@@ -118,22 +118,7 @@ class NodeStorage implements DataDirStorage {
 
   async writeAtomically(name: string, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
     const temporaryFile = this.#path(`${TEMPORARY_PREFIX}${name}`);
-    const handle = await open(temporaryFile, 'w', this.#fileMode);
-    try {
-      let offset = 0;
-      for await (const part of parts) {
-        await writeFullyAt(handle, offset, part);
-        offset += part.length;
-      }
-      await handle.sync();
-      await handle.close();
-      await renameWithRetry(temporaryFile, this.#path(name));
-    } catch (error) {
-      await handle.close().catch(() => undefined);
-      await rm(temporaryFile, { force: true });
-      throw error;
-    }
-    await syncDirectory(this.#directory);
+    await replaceFileAtomically(this.#path(name), parts, { temporaryFile, mode: this.#fileMode });
   }
 
   async truncate(name: string, bytes: number, rewriteFrom = bytes): Promise<void> {

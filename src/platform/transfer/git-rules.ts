@@ -3,11 +3,14 @@
  * git may not be installed. It does not read the index, so a file that was added by force still counts as ignored.
  */
 
-import { lstat, realpath, stat } from 'node:fs/promises';
+import { lstat, readFile, realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
-import { readTextFileLeniently } from '../files/text-files.ts';
+import { EMPTY_BYTES } from '../../core/base/bytes.ts';
+import { prefixMessage } from '../../core/base/keyed-message.ts';
+import { UsageError } from '../../core/model/errors.ts';
+import { decodeFileWithComments, decodeTextFileLeniently } from '../../core/values/text-file.ts';
 import { localHomeDirectoryAccess } from '../files/home-folder.ts';
 
 /** The files that editors, tools and systems leave behind. A `!` rule in a `.gitignore` overrides an entry. */
@@ -168,14 +171,25 @@ async function findRepository(folder: string): Promise<string | null> {
   return dirname(folder) === folder ? null : findRepository(dirname(folder));
 }
 
-/** Returns no lines for a missing file. As in git, a pattern in another encoding matches no name. */
-async function readLines(file: string): Promise<string[]> {
-  if ((await stat(file).catch(() => null))?.isFile() !== true) return [];
-  return (await readTextFileLeniently(file).catch(() => '')).split(/\r\n?|\n/);
+/** Returns no bytes for a missing or unreadable file. */
+async function readBytes(file: string): Promise<Uint8Array> {
+  if ((await stat(file).catch(() => null))?.isFile() !== true) return EMPTY_BYTES;
+  return readFile(file).catch(() => EMPTY_BYTES);
+}
+
+const splitLines = (text: string): string[] => (text === '' ? [] : text.split(/\r\n?|\n/));
+
+const readLines = async (file: string): Promise<string[]> => splitLines(decodeTextFileLeniently(await readBytes(file)));
+
+/** @throws UsageError FileFailed if a pattern is damaged. It would match nothing, so a private file could be imported. */
+async function readIgnorePatterns(file: string): Promise<string[]> {
+  const { text, problem } = decodeFileWithComments(await readBytes(file), (all) => all.replace(/^#.*/gm, ''));
+  if (problem !== null) throw new UsageError('FileFailed', prefixMessage(file, problem));
+  return splitLines(text);
 }
 
 async function readLayer(depth: number, ignoreFile: string, attributesFile: string): Promise<Layer[]> {
-  const ignored = await readLines(ignoreFile);
+  const ignored = await readIgnorePatterns(ignoreFile);
   const attributes = (await readLines(attributesFile)).flatMap((line) => {
     const [pattern = '', ...values] = line.trim().split(/\s+/);
     return /^[^#!]/.test(pattern) ? [{ pattern: new Patterns([pattern]), values }] : [];

@@ -86,6 +86,11 @@ function useAppliedConfig(form: ProfileForm) {
   function select(ensemble: AppConnectionSettings): void {
     const shown = report.value;
     if (shown === null) return;
+    if (ensemble.isDamaged) {
+      report.value = { config: { kind: 'notUtf8' }, fileName: shown.fileName, applied: null };
+      return;
+    }
+
     // A file without an address, such as a jaas.conf, adds to the ensemble in the form.
     if (namesEnsemble(ensemble)) removeLastEnsemble();
     const from = copyFields(form);
@@ -167,7 +172,10 @@ export function useDroppedFile(onFile: (file: File) => void, initial: File | und
 
 /** Reads at most one byte more than the parser accepts, so that a large file is refused quickly. */
 async function readFile(parser: Parser, file: File): Promise<AppConfig> {
-  return parser.parseAppConfigFile(new Uint8Array(await file.slice(0, parser.MAX_APP_CONFIG_BYTES + 1).arrayBuffer()));
+  return parser.parseAppConfigFile(
+    file.name,
+    new Uint8Array(await file.slice(0, parser.MAX_APP_CONFIG_BYTES + 1).arrayBuffer()),
+  );
 }
 
 /**

@@ -26,7 +26,7 @@ export function openAppSecrets({ dataDirectory, logger, otherKeychain, former }:
   delete env['ZOOSCOPE_PASSPHRASE'];
   const isDisabled = env['ZOOSCOPE_KEYCHAIN'] === 'no';
   const fallbacks = otherKeychain === undefined ? [] : [otherKeychain];
-  // Even a probe can prompt. A disabled fallback only opens the key that an earlier release may have stored in it.
+  // Even a probe can prompt. A disabled fallback only opens a key that is already stored in it.
   const findProblem = () => Promise.resolve(secretMessages.noKeychain());
   const keychains = isDisabled
     ? fallbacks.map((each) => ({ ...each, findProblem }))

@@ -1,6 +1,5 @@
 /** Reads the keys of a properties file, with the extensions of Spring Boot's OriginTrackedPropertiesLoader. */
 
-import { isPlausibleLatin1 } from '../../base/latin1.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
 import {
   readPropertyLines,
@@ -8,7 +7,7 @@ import {
   unescapeProperty,
   type PropertyLine,
 } from '../../values/properties-text.ts';
-import type { PropertiesFile } from '../../values/text-file.ts';
+import { isMisreadAsLatin1, type PropertiesFile } from '../../values/text-file.ts';
 import { InvalidExportTextError } from '../format/invalid-text.ts';
 import { createBadExportError } from '../format/layout.ts';
 import { assertKeyLength, assertZnodeCount, splitPropertyName, type ConfigKey } from './keys.ts';
@@ -32,7 +31,9 @@ function rejectOtherFormats(text: string): void {
 }
 
 /** Returns the keys of each document. */
-export function readPropertiesDocuments({ text, isLatin1 }: PropertiesFile): ConfigKey[][] {
+export function readPropertiesDocuments(file: PropertiesFile): ConfigKey[][] {
+  // Each of several concatenated files may start with a byte order mark.
+  const text = file.text.replace(/^\ufeff/gm, '');
   rejectOtherFormats(text);
   const documents: ConfigKey[][] = [];
   let keyCount = 0;
@@ -47,8 +48,8 @@ export function readPropertiesDocuments({ text, isLatin1 }: PropertiesFile): Con
       comment = isSeparator ? null : each;
       continue;
     }
-    // Java would read an entry in GBK as Latin-1 too, and its garbled text would end up in a znode.
-    if (isLatin1 && !isPlausibleLatin1(each.text)) throw new InvalidExportTextError(each.line);
+    // Java would read an entry in GBK or UTF-8 as Latin-1 too, and its garbled text would end up in a znode.
+    if (file.isLatin1 && isMisreadAsLatin1(each.text)) throw new InvalidExportTextError(each.line);
     if (startsDocument) documents.push([]);
     startsDocument = false;
     for (const key of readEntry(each)) {

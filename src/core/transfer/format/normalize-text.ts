@@ -7,7 +7,7 @@
 import { concatBytes } from '../../base/bytes.ts';
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { explainFileConversion } from '../../values/file-conversion.ts';
-import { decodeTextStream, joinByteOrderMark, readByteOrderMark } from '../../values/text-file.ts';
+import { decodeTextStream, openTextStream } from '../../values/text-file.ts';
 import { InvalidExportTextError } from './invalid-text.ts';
 
 const CARRIAGE_RETURN = 0x0d;
@@ -34,23 +34,14 @@ export async function* normalizeTextStream(
   if (pendingCr) yield Uint8Array.of(LINE_FEED);
 }
 
-/** A file without a byte order mark passes unchanged. Its reader validates each line, and can name the invalid one. */
+/** UTF-8 only loses its mark. Its reader validates each line, and can name the invalid one. */
 async function* transcodeToUtf8(chunks: AsyncIterable<Uint8Array>, onChange?: () => void): AsyncGenerator<Uint8Array> {
-  const rest = joinByteOrderMark(chunks);
-  for await (const head of rest) {
-    const whole = prepend(head, rest);
-    if (readByteOrderMark(head) === null) return yield* whole;
+  const stream = await openTextStream(chunks);
+  if (stream.encoding !== null) onChange?.();
+  if (stream.encoding === null || stream.encoding === 'utf-8') return yield* stream.content;
 
-    onChange?.();
-    const problem = explainFileConversion(head) ?? undefined;
-    const createError = (): Error => new InvalidExportTextError(0, problem);
-    for await (const text of decodeTextStream(whole, createError)) yield encodeUtf8(text);
-  }
-}
-
-async function* prepend(head: Uint8Array, rest: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  yield head;
-  yield* rest;
+  const createError = (): Error => new InvalidExportTextError(0, explainFileConversion(stream.head) ?? undefined);
+  for await (const text of decodeTextStream(stream, createError)) yield encodeUtf8(text);
 }
 
 /** Returns the same array if it has no carriage return. */

@@ -7,7 +7,7 @@ import { configFileMessages } from '../../messages/config-file.ts';
 import { exportFileMessages } from '../../messages/export-file.ts';
 import { concatBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
-import { explainFileConversion } from '../../values/file-conversion.ts';
+import { explainFileConversion, UNMARKED_UTF16_START } from '../../values/file-conversion.ts';
 import { detectTextKind } from '../../values/text-kind.ts';
 import { UsageError } from '../../model/errors.ts';
 import { ChangeArchiveSorter } from '../archive/archive-sorter.ts';
@@ -29,8 +29,6 @@ import { isExportOrderError, readUnsortedExport } from './unordered.ts';
 const SNIFFED_BYTES = 4096;
 /** The number of znodes per batch for an export that is held in memory. */
 const BATCH_SIZE = 500;
-/** A NUL in later text can be znode data, which zkui's format does not escape. */
-const NUL_AT_START = /^[^]?\0/;
 /** Matches the header of a Zooscope export, or a znode's line that was cut out of one. */
 const EXPORT_LINE_FIELD = /"zooscope-export"|^\{\s*"path"/;
 /** Matches an export that a tool such as jq has indented. */
@@ -175,7 +173,7 @@ async function detectFormat(input: ExportInput): Promise<DetectedExportFormat | 
   if (normalized.length === 0)
     throw createBadExportError(0, named === null ? exportFileMessages.empty() : configFileMessages.noKeys());
   const text = decodeUtf8(normalized).trimStart();
-  if (NUL_AT_START.test(text)) throw new InvalidExportTextError(0, explainFileConversion(raw) ?? undefined);
+  if (UNMARKED_UTF16_START.test(text)) throw new InvalidExportTextError(0);
 
   const thirdPartyFormat = detectThirdPartyJson(text);
   if (thirdPartyFormat !== null) return thirdPartyFormat;

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { sliceText } from '#core/base/slice-text.ts';
 import { connectionFileMessages } from '../core/messages.ts';
-import { decodeTextFile } from '#core/values/text-file.ts';
+import { decodePropertiesFileLeniently, decodeTextFile, findDamagedLine } from '#core/values/text-file.ts';
 import { summarizeConnectionAccess } from '#app/connections/contract/access-summary.ts';
 import { usesTunnelOrProxy } from '#app/connections/contract/access.ts';
 import {
@@ -35,10 +35,12 @@ import { readPrettyZooConnections } from './prettyzoo.ts';
 import { readSavedConnections } from './saved-connections.ts';
 import { toShareableAccessSettings, readTeamConnectionFile } from './team-file.ts';
 import { extractEnvFromJson, extractEnvFromText } from './container-env.ts';
-import { readZooInspectorConnections } from './zooinspector.ts';
+import { isZooInspectorFile, readZooInspectorConnections } from './zooinspector.ts';
 import { readZooNavigatorConnections, convertSnapPackageOptionsToEnv } from './zoonavigator.ts';
 
 const MAX_NAME_LENGTH = 200;
+const PROPERTIES_COMMENT = /^[ \t]*[#!].*/gm;
+
 /**
  * Determines which connections of a file are new, already saved or unusable. The returned drafts contain the file's
  * passwords.
@@ -53,12 +55,20 @@ export function planConnectionImport(
 ): ConnectionImportPreview {
   if (bytes.length > MAX_CONNECTION_FILE_BYTES)
     throw createBadConnectionFileError(connectionFileMessages.tooLarge({ max: MAX_CONNECTION_FILE_BYTES }));
-  const text = decodeTextFile(bytes, fileName, 'BadConnectionFile');
+  const text = decodeConnectionFile(bytes, fileName);
   const { tool, found: connections } = readAnyFormat(text, home);
   if (connections.length === 0) throw createBadConnectionFileError(connectionFileMessages.noConnections({ tool }));
   if (connections.length > MAX_CONNECTIONS_PER_FILE)
     throw createBadConnectionFileError(connectionFileMessages.tooManyConnections({ max: MAX_CONNECTIONS_PER_FILE }));
   return { tool, entries: compareWithSaved(connections.map(toImportEntry), tool, saved, home) };
+}
+
+/** ZooInspector writes a properties file, which may be in Latin-1, and whose comments may have any encoding. */
+function decodeConnectionFile(bytes: Uint8Array, fileName: string | null): string {
+  const properties = decodePropertiesFileLeniently(bytes);
+  const isUsable =
+    isZooInspectorFile(properties) && findDamagedLine(properties.replace(PROPERTIES_COMMENT, '')) === null;
+  return isUsable ? properties : decodeTextFile(bytes, fileName, 'BadConnectionFile');
 }
 
 /** Marks the entries that are already saved, and gives each of the others a unique name. */

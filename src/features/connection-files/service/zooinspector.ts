@@ -13,12 +13,14 @@ import {
   type ImportedConnection,
 } from './import-helpers.ts';
 
+export const isZooInspectorFile = (text: string): boolean => /^[ \t]*hosts[ \t]*[=:]/m.test(text);
+
 /**
  * @returns null if the file is not in ZooInspector's format.
  * @throws UsageError BadConnectionFile if it contains an invalid Unicode escape.
  */
 export function readZooInspectorConnections(text: string): ImportedConnection[] | null {
-  if (!/^[ \t]*hosts[ \t]*[=:]/m.test(text)) return null;
+  if (!isZooInspectorFile(text)) return null;
   const properties = parsePropertiesSafely(text);
   const value = (name: string): string => properties.get(name)?.trim() ?? '';
   const notes: KeyedMessage[] = [];

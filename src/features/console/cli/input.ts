@@ -5,7 +5,7 @@ import { MAX_CONSOLE_INPUT_LENGTH } from '../contract.ts';
 import { fileMessages } from '#core/messages/files.ts';
 import { tokenizeCommands } from '#core/model/command-tokenizer.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { decodeTextStream } from '#core/values/text-file.ts';
+import { decodeTextStream, openTextStream } from '#core/values/text-file.ts';
 import { tokenizeCommandsWithQuotingMode, type QuotingMode } from '../service/quoting.ts';
 import type { ConsoleShell } from '../service/shell.ts';
 import { MAX_COMMAND_HISTORY_LINES } from '../service/command-history.ts';
@@ -26,15 +26,19 @@ async function* readScriptLines(name: string, chunks: AsyncIterable<Uint8Array>)
   let pending = '';
   let endedWithCarriageReturn = false;
   let linesRead = 0;
-  const createEncodingError = (): UsageError => {
+  const splitLines = (text: string): string[] =>
+    (pending + (endedWithCarriageReturn ? text.replace(/^\n/, '') : text)).split(/\r\n?|\n/);
+  const createEncodingError = (validText: string): UsageError => {
+    const line = linesRead + splitLines(validText).length;
+    const problem = fileMessages.atLine({ line, problem: fileMessages.notUtf8() });
     const progress = linesRead === 0 ? 'No commands were run' : `The script was run only up to line ${linesRead}`;
     const advice = 'To write data in another encoding, load the data from a separate file with @FILE';
-    return new UsageError('FileFailed', `${name}: ${fileMessages.notUtf8().text}. ${progress}. ${advice}`);
+    return new UsageError('FileFailed', `${name}: ${problem.text}. ${progress}. ${advice}`);
   };
 
-  for await (const text of decodeTextStream(chunks, createEncodingError)) {
+  for await (const text of decodeTextStream(await openTextStream(chunks), createEncodingError)) {
     if (text === '') continue;
-    const lines = (pending + (endedWithCarriageReturn ? text.replace(/^\n/, '') : text)).split(/\r\n?|\n/);
+    const lines = splitLines(text);
     pending = lines.pop() ?? '';
     endedWithCarriageReturn = text.endsWith('\r');
     if (pending.length > MAX_CONSOLE_INPUT_LENGTH)

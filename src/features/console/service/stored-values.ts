@@ -40,7 +40,7 @@ export function decodeStoredValue(data: Uint8Array, path: string): Uint8Array {
   const { text, reader, opened } = decodeValueAsText(data);
   if (opened.stopped !== null) throw opened.stopped;
   if (text === null && opened.layers.length === 0) throw createCommandError('notDecoded', { path });
-  // Scripts rely on getting Java's formats as JSON.
+  // Java's formats are printed as JSON, so a string is quoted too.
   if (text !== null && isJavaString(opened.layers)) return encodeUtf8(JSON.stringify(text));
   return reader === null || text === null ? opened.bytes : encodeUtf8(text);
 }

@@ -3,13 +3,15 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { CancelledError, UsageError, ZooError } from '#core/model/errors.ts';
-import { decodeTextFile } from '#core/values/text-file.ts';
+import { prefixMessage } from '#core/base/keyed-message.ts';
+import { decodeFileWithComments } from '#core/values/text-file.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { buildGrafanaDashboard } from '../core/exports/grafana-dashboard.ts';
 import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
 import {
   formatAlertRules,
   parseAlertRules,
+  removeRuleComments,
   formatRuleParseProblem,
   MAX_RULES_FILE_BYTES,
 } from '../core/rules/rules-file.ts';
@@ -112,10 +114,14 @@ async function readRulesFile(file: string): Promise<AlertRulesConfig> {
   });
   if (bytes.length > MAX_RULES_FILE_BYTES)
     throw new UsageError('FileFailed', `the rules file ${file} exceeds the limit of ${MAX_RULES_FILE_BYTES / 1000} kB`);
+
+  const { text, problem } = decodeFileWithComments(bytes, removeRuleComments);
+  if (problem !== null) throw new UsageError('InvalidParams', prefixMessage(file, problem));
+
   const {
     rules,
     problems: [first, ...others],
-  } = parseAlertRules(decodeTextFile(bytes, file, 'InvalidParams'));
+  } = parseAlertRules(text);
   if (first === undefined) return rules;
   const more =
     others.length === 0

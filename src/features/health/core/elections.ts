@@ -4,7 +4,7 @@ import type { ClusterStatus, ServerStatus } from '#app/ensemble/contract/cluster
 import type { LeaderElection } from '../contract.ts';
 
 export interface ElectionRow {
-  /** Null for ClickHouse Keeper, and for elections that an older release recorded. */
+  /** Null for ClickHouse Keeper, and for elections that were stored without it. */
   readonly epoch: number | null;
   /** The address of the elected server, or an empty string if it is unknown. */
   readonly server: string;

@@ -5,11 +5,16 @@
  */
 import { computed, reactive, ref, watch } from 'vue';
 import { prefixMessage } from '#core/base/keyed-message.ts';
-import { describeInvalidText, tryDecodeTextFile } from '#core/values/text-file.ts';
+import { decodeFileWithComments } from '#core/values/text-file.ts';
 import type { ConnectionState } from '#app/connections/contract/connections.ts';
 import { buildGrafanaDashboard } from '../core/exports/grafana-dashboard.ts';
 import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
-import { formatAlertRules, parseAlertRules, MAX_RULES_FILE_BYTES } from '../core/rules/rules-file.ts';
+import {
+  formatAlertRules,
+  parseAlertRules,
+  removeRuleComments,
+  MAX_RULES_FILE_BYTES,
+} from '../core/rules/rules-file.ts';
 import { DEFAULT_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { parseMetricValue, type MetricUnit } from '../core/units.ts';
 import { localizeAlertRuleParseProblem } from './finding-text.ts';
@@ -107,8 +112,8 @@ async function readRulesFile(file: File): Promise<{ rules?: AlertRulesConfig; er
   if (file.size > MAX_RULES_FILE_BYTES) return { errors: [t('health.rules.tooLarge')] };
 
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const text = tryDecodeTextFile(bytes);
-  if (text === null) return { errors: [translateBackend(prefixMessage(file.name, describeInvalidText(bytes)))] };
+  const { text, problem } = decodeFileWithComments(bytes, removeRuleComments);
+  if (problem !== null) return { errors: [translateBackend(prefixMessage(file.name, problem))] };
 
   const { rules, problems } = parseAlertRules(text);
   return problems.length === 0

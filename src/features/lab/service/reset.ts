@@ -16,7 +16,7 @@ import { createLabStepError, type LabSession } from './lab-session.ts';
  */
 const WALKTHROUGH_MARKER =
   'A Lab walkthrough created this znode. It is deleted with all its children when the walkthrough ends.';
-/** The marker that older releases wrote. */
+/** The stored data of a Lab ensemble can also have this marker. */
 const LEGACY_WALKTHROUGH_MARKER = 'Made by a walkthrough of the lab, and deleted with all below it when that ends.';
 
 async function deleteSubtree(session: ZooKeeper, path: string, signal: CancelSignal): Promise<void> {

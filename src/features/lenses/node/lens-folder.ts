@@ -5,7 +5,8 @@
 
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describeInvalidText, tryDecodeTextFile } from '#core/values/text-file.ts';
+import { stripComments } from 'jsonc-parser';
+import { decodeFileWithComments } from '#core/values/text-file.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { lensFileMessages } from '../core/custom/messages.ts';
 import type { CustomLensFolder } from '../service/lens-registry.ts';
@@ -26,8 +27,8 @@ export function createCustomLensFolder(dataDirectory: string): CustomLensFolder 
     if (!stats.isFile() || stats.size > MAX_LENS_FILE_BYTES)
       return { file, problem: lensFileMessages.tooLarge({ kilobytes: MAX_LENS_FILE_BYTES / 1_000 }) };
     const bytes = await readFile(join(path, file));
-    const text = tryDecodeTextFile(bytes);
-    return text === null ? { file, problem: describeInvalidText(bytes) } : { file, text };
+    const { text, problem } = decodeFileWithComments(bytes, (all) => stripComments(all, ' '));
+    return problem === null ? { file, text } : { file, problem };
   }
   return {
     path,

@@ -1,6 +1,6 @@
 /**
  * Reads the configuration of each server in the directory of a local ensemble, and checks whether the servers' ports
- * are free. Each server has its own subdirectory. The exception is a directory from an earlier release of the app,
+ * are free. Each server has its own subdirectory. The exception is a directory with the flat layout,
  * which directly contains the files of a single server.
  */
 

@@ -3,14 +3,11 @@
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { fileMessages } from '#core/messages/files.ts';
 import { isSkippableFrame } from '#core/values/compression/skippable-frames.ts';
-import { explainFileConversion } from '#core/values/file-conversion.ts';
+import { explainFileConversion, UNMARKED_UTF16_START } from '#core/values/file-conversion.ts';
 import { readByteOrderMark } from '#core/values/text-file.ts';
 import { detectFileTypeFromBytes } from '#platform/files/file-content.ts';
 import { logInputErrors } from '../contract/input-errors.ts';
 import { ZSTD_MAGIC } from './decompress.ts';
-
-/** Rotation and crashes leave runs of NUL bytes, which are ignored. Single ones mean that the text is not UTF-8. */
-const ALTERNATING_NULS = /^\0?(?:[^\0]\0){4}/;
 
 export type LogContentType = 'gzip' | 'zstd' | 'tar' | 'zip' | 'utf-16le' | 'utf-16be' | 'text';
 
@@ -50,6 +47,6 @@ export function detectLogContent(name: string, bytes: Buffer): LogContentType | 
 
   const encoding = readByteOrderMark(bytes) ?? 'utf-8';
   if (encoding !== 'utf-8') return encoding;
-  if (ALTERNATING_NULS.test(head)) return logInputErrors.converted({ name, cause: fileMessages.notUtf8() });
+  if (UNMARKED_UTF16_START.test(head)) return logInputErrors.converted({ name, cause: fileMessages.notUtf8() });
   return isBinary(head) ? logInputErrors.binary({ name }) : 'text';
 }

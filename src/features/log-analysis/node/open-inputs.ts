@@ -49,6 +49,7 @@ export interface TextInput {
   readonly pieces: AsyncIterable<Buffer>;
 }
 
+/** Unlike `decodeTextStream`, this accepts a log with a torn end or with runs of NULs. */
 async function* transcodeToUtf8(reader: ChunkReader, encoding: string): AsyncGenerator<Uint8Array> {
   const decoder = new TextDecoder(encoding);
   for await (const piece of reader.readPieces(PIECE_BYTES)) yield Buffer.from(decoder.decode(piece, { stream: true }));

@@ -45,7 +45,7 @@ export async function runUndo(command: ParsedUndoCommand, context: CliRunContext
   const message =
     operation === undefined
       ? `no recorded change has the ID '${id}'. Run "zooscope undo" to list the changes`
-      : `an older release recorded ${id} without its connection options. Run "undo ${id}" in "zooscope sh" on ${operation.ensemble}`;
+      : `${id} was recorded without its connection options. Run "undo ${id}" in "zooscope sh" on ${operation.ensemble}`;
   reportError({ code: 'UnknownOperation', message });
   return EXIT_USAGE;
 }

@@ -212,6 +212,12 @@ test.each<[string, ConfigFormat, string | Uint8Array, string]>([
   ['a cycle of merges', 'yaml', 'a: &a {<<: *a}', 'its aliases expand too far'],
   ['exponential aliases', 'yaml', ALIAS_BOMB.join('\n'), 'its aliases expand too far'],
   ['GBK', 'properties', Buffer.from('a=1\nb=\xc5\xe4\xd6\xc3', 'latin1'), 'line 2: the text is not valid UTF-8'],
+  [
+    'UTF-8 in Latin-1',
+    'properties',
+    Buffer.from('# Gr\xfc\xdfe\nname=caf\xc3\xa9\n', 'latin1'),
+    'line 2: the text is not',
+  ],
   ['Latin-1', 'yaml', Buffer.from('a: 1\nb: K\xf6ln', 'latin1'), 'line 2: the text is not valid UTF-8'],
   ['binary data', 'properties', 'PK\x03\x04\0\0', 'line 1: the text is not valid UTF-8'],
   ['YAML in it', 'properties', 'a: 1\ndb:\n  # x\n  user: u', 'line 4: the file looks like YAML'],
@@ -238,4 +244,8 @@ test.each<[string, ConfigFormat, string | Uint8Array, string]>([
     code: 'BadExport',
     message: expect.stringContaining(message),
   });
+});
+
+test('concatenated properties files lose each byte order mark', async () => {
+  expect(await read('properties', '\ufeffa=1\n\ufeffb=2\n\ufeff# c\n')).toEqual({ a: '1', b: '2' });
 });

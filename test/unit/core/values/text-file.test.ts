@@ -4,6 +4,7 @@ import {
   decodeTextFile,
   decodeTextStream,
   encodePropertiesFile,
+  openTextStream,
 } from '#core/values/text-file.ts';
 
 const TEXT = 'port=1\r\ndataDir=/data/zoë\r\n';
@@ -14,7 +15,8 @@ async function decodeByteByByte(bytes: Uint8Array): Promise<string> {
     for (const byte of bytes) yield Uint8Array.of(byte);
   }
   let text = '';
-  for await (const part of decodeTextStream(readBytes(), () => new Error('not text'))) text += part;
+  for await (const part of decodeTextStream(await openTextStream(readBytes()), () => new Error('not text')))
+    text += part;
   return text;
 }
 
@@ -37,9 +39,10 @@ test.each([
   ['truncated UTF-8', Buffer.from('a\r\r订').subarray(0, -1), 3],
   ['UTF-16 without a mark', utf16('port=1'), 1],
   ['truncated UTF-16', utf16('\ufeffab').subarray(0, -1), 1],
+  ['UTF-8 with a NUL', Buffer.from('a\nb\0'), 2],
   ['UTF-32', Buffer.from('fffe000061000000', 'hex'), 1],
 ])('a file of %s is refused with its name and line', async (_what, bytes, line) => {
-  const message = `a.txt: line ${line}: the text is not valid UTF-8. Save the file as UTF-8`;
+  const message = `a.txt: line ${line}: the text is not valid UTF-8 or has a NUL character. Save the file as UTF-8 without NULs`;
   expect(() => decodeTextFile(bytes, 'a.txt')).toThrow(message);
   await expect(decodeByteByByte(bytes)).rejects.toThrow('not text');
 });

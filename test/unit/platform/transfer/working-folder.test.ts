@@ -312,6 +312,16 @@ describe('an import of a working folder', () => {
     expect(readZnodes('/conf')).toEqual({ '': '', '/b': '' });
   });
 
+  test.each([
+    ['in Latin-1', Buffer.from('# Grüße\ncafé.key\n', 'latin1')],
+    ['that PowerShell appended', Buffer.concat([Buffer.from('tmp/\n'), Buffer.from('*.key\r\n', 'utf16le')])],
+  ])('refuses a .gitignore with a pattern %s', async (_title, bytes) => {
+    writeFiles({ 'café.key': 'secret' });
+    writeFileSync(join(folder, '.gitignore'), bytes);
+    const { failure } = await importFolder('/conf', {}, { skipIgnored: true });
+    expect(failure?.message).toContain('.gitignore: line 2: the text is not valid');
+  });
+
   test('warns if only the line endings of a file differ', async () => {
     putZnodes({ '/conf': '', '/conf/a': 'x\n', '/conf/b': 'x\n' });
     writeFiles({ a: 'x\r\n', b: 'y\r\n' });

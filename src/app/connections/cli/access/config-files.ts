@@ -102,11 +102,15 @@ async function readConfigFile(
   const bytes = await buffer(createReadStream(file, { end: MAX_APP_CONFIG_BYTES })).catch((error: unknown) => {
     throw new UsageError('FileFailed', `cannot read ${file}: ${getErrorMessage(error)}`);
   });
-  const config = parseAppConfigFile(bytes, { env, skipsCandidates });
+  const config = parseAppConfigFile(file, bytes, { env, skipsCandidates });
   if (config.kind === 'notUtf8') throw new UsageError('BadOptions', prefixMessage(file, fileMessages.notUtf8()));
   if (!('ensembles' in config)) throw new UsageError('BadOptions', `${file} ${describeProblem(config)}`);
 
   const settings = await selectEnsemble(file, config, key, deps);
+  if (settings.isDamaged) {
+    const source = settings.key === '' ? file : `${file}, in the settings for ${settings.key}`;
+    throw new UsageError('BadOptions', prefixMessage(source, fileMessages.notUtf8()));
+  }
 
   const warn = (text: string): void => terminal.print(`zooscope: warning: ${file}: ${text}\n`);
   if (settings.defaulted.length > 0) warn(`using the default for ${settings.defaulted.join(', ')}`);

@@ -9,6 +9,8 @@ import { normalizeSettingName, dropNonZooKeeperTlsSettings } from './tls-setting
 
 /** What a configuration says about the connection to one ensemble. Null means that it says nothing. */
 export interface AppConnectionSettings {
+  /** Set if a value that the connection needs is not valid text in the file's encoding. */
+  readonly isDamaged?: true;
   /** Identifies the ensemble within the configuration, such as `prod/dubbo.registry.address`. */
   readonly key: string;
   /** The line of the address, counted from 1. */

@@ -4,7 +4,7 @@
  * else is only a candidate, which the user must confirm.
  */
 
-import { decodeTextFileLeniently } from '#core/values/text-file.ts';
+import { decodePropertiesFileLeniently, decodeTextFileLeniently } from '#core/values/text-file.ts';
 import { parseEnsembleAddress, recognizeEnsembleAddress } from './address.ts';
 import {
   EMPTY_SETTINGS,
@@ -26,6 +26,7 @@ import { readZooCfgClientAddresses, ZOO_CFG_ADDRESS_NAMES } from './zoo-cfg.ts';
 
 export const MAX_APP_CONFIG_BYTES = 2 * 1024 * 1024;
 const MAX_ADDRESS_KEYS = 200;
+const PROPERTIES_FILE_NAME = /\.(?:properties|cfg)$/i;
 const NOTHING_FOUND = { kind: 'nothingFound' } as const;
 
 export type AppConfigProblem = SyntaxProblem | { readonly kind: 'tooLarge' | 'notUtf8' | 'nothingFound' };
@@ -61,15 +62,24 @@ interface TextContext {
   readonly env: Variables;
 }
 
-/** Like `parseAppConfig`, for a file. Its comments and the settings that are not used may have any encoding. */
-export function parseAppConfigFile(bytes: Uint8Array, options?: AppConfigOptions): AppConfig {
+/**
+ * Like `parseAppConfig`, for a file. Its comments and the settings that are not used may have any encoding, so the
+ * caller must refuse the selected ensemble if it `isDamaged`.
+ */
+export function parseAppConfigFile(name: string, bytes: Uint8Array, options?: AppConfigOptions): AppConfig {
   if (bytes.length > MAX_APP_CONFIG_BYTES) return { kind: 'tooLarge' };
-  const text = decodeTextFileLeniently(bytes);
+  const text = PROPERTIES_FILE_NAME.test(name) ? decodePropertiesFileLeniently(bytes) : decodeTextFileLeniently(bytes);
   if (text.includes('\0')) return { kind: 'notUtf8' };
 
   const config = parseAppConfig(text, options);
-  return 'ensembles' in config && config.ensembles.some(hasDamagedValue) ? { kind: 'notUtf8' } : config;
+  if (!('ensembles' in config)) return config;
+
+  const [first, ...more] = config.ensembles;
+  return { ...config, ensembles: [markDamage(first), ...more.map(markDamage)] };
 }
+
+const markDamage = (settings: AppConnectionSettings): AppConnectionSettings =>
+  hasDamagedValue(settings) ? { ...settings, isDamaged: true } : settings;
 
 function hasDamagedValue(settings: AppConnectionSettings): boolean {
   const { connectString, trustFile, certificateFile, digest, sasl, kerberos, secrets } = settings;

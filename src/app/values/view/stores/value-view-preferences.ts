@@ -42,7 +42,7 @@ export const toWildcardPathPattern = (path: string): string =>
     .map((name, at, all) => (at === all.length - 1 ? name.replace(ID_PATTERN, '*') : at <= 1 ? name : '*'))
     .join('/');
 
-/** Earlier releases showed integers with read-only readers, which are now layers. */
+/** A stored preference can name an integer format as a reader. It is converted to the equivalent layer. */
 const LAYERS_OF_FORMER_READERS = new Map<unknown, ValueLayerName>([
   ['number', 'long'],
   ['number-le', 'long-le'],

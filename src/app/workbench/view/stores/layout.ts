@@ -170,7 +170,7 @@ export function saveWorkbenchLayout(profileId: string, layout: WorkbenchLayout, 
     roots: layout.roots.slice(0, MAX_PATHS),
     recent: layout.recent.slice(0, 30),
   };
-  // An earlier release's favourites stay here until they have been moved to the data folder.
+  // Favourites that are stored in the layout stay there until they have been moved to the data folder.
   const favourites = loadLegacyFavourites(profileId, storage);
   const stored = { version: LAYOUT_VERSION, ...limited, ...(favourites.length > 0 && { favourites }) };
   saveVersionedEntry(getLayoutKey(profileId), stored, storage);

@@ -1,4 +1,4 @@
-/** Reads the favourites and saved watches that earlier releases stored in localStorage. */
+/** Reads the favourites and saved watches that are still stored in localStorage. */
 
 import { describeInvalidPath } from '#core/model/znode-path.ts';
 import type { Bookmarks, SavedWatch } from '../../core/bookmarks.ts';

@@ -63,7 +63,7 @@ async function classifyDamage(
   isRead: boolean,
 ): Promise<DataDirCheckProblem> {
   const fields = { file: log.file.name, detail: `byte ${damage.offset}: ${damage.what}` };
-  // The second wording occurs in log indexes that older releases stored.
+  // A stored log index can have either wording.
   if (/^(cannot decode an entry|an entry cannot be read)/.test(damage.what))
     return createDataDirProblem('logUnknownEntry', { ...fields, fatal: isRead, confidence: 'inferred' });
   const reaction = damage.offset === 0 ? 'fails' : await predictReaction(log.file, damage);

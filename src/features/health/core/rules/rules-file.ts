@@ -31,6 +31,10 @@ const MAX_LINE_LENGTH = 2_000;
 const VERSION = 3;
 const SUPPORTED_VERSIONS = ['1', '2', '3'];
 
+/** Removes each comment, which starts with a `#` that is outside quotes and begins a word. */
+export const removeRuleComments = (text: string): string =>
+  text.replace(/[^\r\n]+/g, (line) => line.replace(/("[^"]*"|'[^']*')|(?:^|\s)#.*/g, '$1'));
+
 type ExpectationKey = keyof typeof RULE_SYNTAX_ERROR_TEXTS;
 
 export interface AlertRuleParseProblem {
@@ -74,7 +78,7 @@ export function parseAlertRules(text: string): {
   text.split(/\r\n|\r|\n/).forEach((line, index) => {
     try {
       if (line.length > MAX_LINE_LENGTH) throwSyntaxError({ filter: 'shorter' });
-      const plain = line.replace(/("[^"]*"|'[^']*')|(?:^|\s)#.*/g, '$1').trim();
+      const plain = removeRuleComments(line).trim();
       if (plain !== '') rules = { ...rules, ...parseLine(plain, rules) };
     } catch (error) {
       if (!(error instanceof RuleSyntaxError)) throw error;

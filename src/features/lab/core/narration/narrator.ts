@@ -49,8 +49,8 @@ const normalizeOpName = (op = ''): string => op.replace(/2$/, '');
 const elideUuids = (text: string): string => text.replace(/_c_[\da-f-]{36}-|\b[\da-f]{32}(?=__)/g, '…');
 
 /**
- * Maps the `reason` of an `ended` event to a message key, with N in place of a number. Each reason has a second
- * wording, which occurs in traces from older releases.
+ * Maps the `reason` of an `ended` event to a message key, with N in place of a number. A stored event
+ * file can have either of the two wordings of a reason.
  */
 const END_REASON_KEYS: ReadonlyMap<string, string> = new Map([
   ['the connection was closed', 'connectionClosed'],

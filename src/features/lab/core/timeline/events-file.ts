@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { describeInvalidText, tryDecodeTextFile } from '#core/values/text-file.ts';
+import { decodeTextFileLeniently, findDamagedLine, tryDecodeTextFile } from '#core/values/text-file.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { explainFileConversion } from '#core/values/file-conversion.ts';
 import { SERVER_EVENTS_VERSION, type LabEvent } from '#core/model/server-events.ts';
@@ -119,21 +119,23 @@ export function serializeLabRecording({ events, sessions }: LabEventRecording): 
 export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
   if (bytes.length > MAX_LAB_RECORDING_BYTES)
     throw new UsageError('FileFailed', labErrors.traceTooLarge({ n: MAX_LAB_RECORDING_BYTES / 2 ** 20 }));
-  const text = tryDecodeTextFile(bytes);
-  if (text === null) throw new UsageError('FileFailed', explainFileConversion(bytes) ?? describeInvalidText(bytes));
+  // A crash can cut the last line inside a character, or leave NULs. Only the damaged lines are skipped.
+  const text = decodeTextFileLeniently(bytes);
+  const hasDamage = tryDecodeTextFile(bytes) === null;
 
   const events: LabEvent[] = [];
   const skippedLines: number[] = [];
   const sessions: Record<string, string> = {};
   for (const [index, rawLine] of text.split(/\r\n|\r|\n/).entries()) {
     if (rawLine.trim() === '') continue;
-    const line = parseLine(rawLine.trim());
+    const line = hasDamage && findDamagedLine(rawLine) !== null ? null : parseLine(rawLine.trim());
     if (line === null) skippedLines.push(index + 1);
     else if ('version' in line && line.version > SERVER_EVENTS_VERSION)
       throw new UsageError('FileFailed', labErrors.traceTooNew({ version: line.version }));
     else if (line.kind === 'saved') Object.assign(sessions, line.sessions);
     else events.push({ ...line, seq: events.length + 1 });
   }
-  if (events.length === 0) throw new UsageError('FileFailed', explainFileConversion(bytes) ?? labErrors.traceEmpty());
+  if (events.length === 0)
+    throw new UsageError('FileFailed', explainFileConversion(bytes) ?? findDamagedLine(text) ?? labErrors.traceEmpty());
   return { events, sessions, passedOver: skippedLines };
 }

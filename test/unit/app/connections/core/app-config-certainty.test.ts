@@ -255,7 +255,7 @@ test('in random files, only known keys are definite, whatever the syntax, encodi
     lines.splice(at, 0, format(key, 'zk1.test:2182'));
     const text = [head, ...lines, tail].join(pick(['\n', '\r\n', '\r']));
     const ensembles = [{ connectString: 'zk1.test:2182', line: at + 2 }];
-    expect(parseAppConfigFile(pick(encoders)(text)), text).toMatchObject(
+    expect(parseAppConfigFile('app.conf', pick(encoders)(text)), text).toMatchObject(
       kind === 'nothingFound' ? { kind } : { kind, ensembles },
     );
   }

@@ -27,7 +27,7 @@ test.each(createAppConfigSamples('zk1', 2182))('$file is read however it was sav
     Buffer.from(text.replace(/^(?=.)/gm, '    ').replace(/^ +/gm, (spaces) => '\u00a0'.repeat(spaces.length))),
     encodeValueLayers([text.includes('é') ? 'latin-1' : 'gbk'], windows),
   ])
-    expect(parseAppConfigFile(bytes)).toMatchObject({
+    expect(parseAppConfigFile('app.conf', bytes)).toMatchObject({
       ensembles: [
         { connectString: 'zk1:2182', tls: null, digest: hasDigest ? { user: 'ann', password: SAMPLE_PASSWORD } : null },
       ],

@@ -182,6 +182,15 @@ test('an event file opens in UTF-16 with CRLF, and when truncated within a line'
   });
 });
 
+test.each([
+  ['a torn character', Buffer.from('{"path":"/订').subarray(0, -1)],
+  ['NULs', Buffer.alloc(512)],
+  ['a Latin-1 event', Buffer.from('{"at":1,"server":1,"kind":"ended","reason":"café"}', 'latin1')],
+])('an event file that ends in %s loses only that line', (_what, end) => {
+  const recording = parseLabRecording(Buffer.concat([Buffer.from(STORED), end]));
+  expect(recording).toEqual({ ...fullRecording, passedOver: [LINES.length + 1] });
+});
+
 test('concatenated per-server event files give the same arrows', () => {
   const joined = [1, 2, 3]
     .flatMap((id) => LINES.filter((line) => line.includes(`"server":${id},`)))

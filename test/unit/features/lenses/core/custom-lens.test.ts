@@ -188,6 +188,8 @@ test('lens files load in common encodings, and an invalid file does not affect t
   const files = {
     'A.JSON': `\ufeff${EXAMPLE.replaceAll('\n', '\r\n')}`,
     'b.jsonc': Buffer.from(`\ufeff// mine\n${EXAMPLE}`, 'utf16le'),
+    'comment.jsonc': Buffer.concat([Buffer.from('// Grüße\n/* Köln */', 'latin1'), Buffer.from(EXAMPLE)]),
+    'damaged.json': Buffer.from(EXAMPLE.replace('"Canal"', '"Köln"'), 'latin1'),
     '._a.json': '\0',
     'README.md': '',
     'kafka.json': EXAMPLE,
@@ -197,7 +199,7 @@ test('lens files load in common encodings, and an invalid file does not affect t
   for (const [name, content] of Object.entries(files)) writeFileSync(join(home, 'lenses', name), content);
   const { names, problems } = (await loadLenses(createCustomLensFolder(home))).own;
   expect([names, problems.map(({ file }) => file)]).toEqual([
-    ['Canal', 'Canal'],
-    ['folder.json', 'kafka.json', 'large.json', 'other.yaml'],
+    ['Canal', 'Canal', 'Canal'],
+    ['damaged.json', 'folder.json', 'kafka.json', 'large.json', 'other.yaml'],
   ]);
 });

@@ -8,7 +8,7 @@ import { mergeConfigFiles } from '#app/connections/cli/access/config-files.ts';
 const folder = mkdtempSync(join(tmpdir(), 'zooscope-config-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function write(name: string, text: string): string {
+function write(name: string, text: string | Uint8Array): string {
   writeFileSync(join(folder, name), text);
   return join(folder, name);
 }
@@ -91,4 +91,12 @@ test.each([
   [join(folder, 'missing'), 'cannot read'],
 ])('an unusable --app-config is explained (case %#)', async (appConfig, message) => {
   await expect(merge({ appConfig })).rejects.toThrow(message);
+});
+
+test('a damaged value is refused only in the selected ensemble, which the error names', async () => {
+  const text = 'spring.profiles: dev\nzk.host: a:1/café\n---\nspring.profiles: prod\nzk.host: b:1';
+  const appConfig = write('damaged.yml', Buffer.from(text, 'latin1'));
+
+  expect((await merge({ appConfig, appConfigKey: 'prod' })).connectString).toBe('b:1');
+  await expect(merge({ appConfig, appConfigKey: 'dev' })).rejects.toThrow('dev/zk.host: the text is not valid UTF-8');
 });

@@ -81,7 +81,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     unknownEntry: '该变更中没有第 {index} 条记录',
     otherConnection: '此变更是在 {name} 上执行的，请打开该连接后再撤销',
     connectionRetargeted: '连接 {name} 的地址已修改。请改回原地址。如果集群只是迁移了，请停止任务后再继续',
-    targetUnknown: '此操作由旧版本记录，没有保存服务器地址。请确认它是在 {now} 上执行的',
+    targetUnknown: '此操作的记录中没有服务器地址。请确认它是在 {now} 上执行的',
     targetMoved: '此操作是在 {before} 上执行的，但连接现在指向 {now}。请仅在集群已迁移到该地址时继续',
     otherTarget: '此操作是在 {before} 上执行的，但连接现在指向 {now} 上的其他数据。请改回原连接设置并重新连接',
     targetReplaced: '{now} 现在指向另一个集群，或其数据已被替换。请检查端口转发和 DNS',
