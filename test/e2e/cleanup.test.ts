@@ -84,7 +84,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'cleanup a
     await dialog.getByRole('button', { name: 'Preview' }).click();
     await getReview(page).getByText('/table-copy/blocks (source 5, target 0)').waitFor();
     await captureScreenshotVariants(app, page, 'counters-warning');
-    await toggleReviewOption(page, 'Keep sequence counters');
+    await toggleReviewOption(page, 'Require all counters');
     await getReview(page).getByText('Advancing 1 sequence counter takes 10 create and delete operations').waitFor();
     await captureScreenshotVariants(app, page, 'counters-cost');
     await getReview(page).getByRole('button', { name: 'Copy 2 znodes' }).click();
@@ -144,10 +144,11 @@ for path, steps in [('/queues/busy', 1001), ('/queues/huge', 10001)]:
     );
   });
 
-  test('a rename and a move warn about an altered ClickHouse table, and only mention an unused counter', async () => {
+  test('a rename and a move keep the version of an altered ClickHouse table, and only mention an unused counter', async () => {
     await suite.other.run(`
 for path in ['metadata', 'replicas/ch1/metadata_version', 'hosts/web1', 'hosts/web2']:
     zk.create('/orders/' + path, b'0', makepath=True)
+zk.set('/orders/metadata', b'1')
 zk.set('/orders/replicas/ch1/metadata_version', b'1')
 zk.delete('/orders/hosts/web2')`);
     const { page, app } = await suite.openShared();
@@ -157,15 +158,37 @@ zk.delete('/orders/hosts/web2')`);
     await clickTreeRowMenuItem(page, '/orders', 'Rename');
     await page.locator('.name-field input:focus').fill('renamed');
     await page.keyboard.press('Enter');
-    await dialog.getByText('stored in /orders/replicas/ch1/metadata_version').waitFor();
+    await dialog.getByText('One transaction cannot hold').waitFor();
     await captureScreenshotVariants(app, page, 'counters-table-rename');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
 
     await clickTreeRowMenuItem(page, '/orders', 'Move to…');
     await dialog.getByRole('combobox', { name: 'Path' }).fill('/archived');
     await dialog.getByRole('button', { name: 'Preview' }).click();
-    await getReview(page).getByText('stored in /archived/replicas/ch1/metadata_version').waitFor();
+    await getReview(page).getByText('1 znode keeps its data version').waitFor();
     await getReview(page).getByText('because no child is sequential: /archived/hosts').waitFor();
     await captureScreenshotVariants(app, page, 'counters-table-move');
+  });
+
+  test('a copy of a counter in use above the limit waits for a choice', async () => {
+    await suite.other.run(`
+zk.create('/ledgers/idgen', makepath=True)
+for done in range(21):
+    transaction = zk.transaction()
+    for _ in range(500):
+        transaction.create('/ledgers/idgen/x')
+        transaction.delete('/ledgers/idgen/x')
+    transaction.commit()`);
+    const { page, app } = await suite.openShared();
+    await waitUntilConnected(page);
+
+    await clickTreeRowMenuItem(page, '/ledgers', 'Copy to…');
+    await page.getByRole('dialog').getByRole('button', { name: 'Preview' }).click();
+    await getReview(page).getByText('Choose whether to keep the counters').waitFor();
+    await captureScreenshotVariants(app, page, 'counters-choice');
+
+    await getReview(page).getByRole('button', { name: 'Keep all counters' }).click();
+    await getReview(page).getByText('Advancing 1 sequence counter takes 21,000').waitFor();
+    expect(await suite.other.exists('/ledgers-copy')).toBeNull();
   });
 });

@@ -81,15 +81,15 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     try {
       const exported = await run('export', rig.address, '/apps/billing', '-o', file);
       expect(exported.err).toContain('the export cannot restore the ACLs of 6 znodes');
-      const [plain, strict, json] = await Promise.all([
+      const [plain, lax, json] = await Promise.all([
         run('diff', ...sides),
-        run('diff', ...sides, '--strict'),
+        run('diff', ...sides, '--no-strict'),
         run('diff', ...sides, '--json'),
       ]);
-      expect([plain.code, strict.code, json.code]).toEqual([0, 1, 0]);
+      expect([plain.code, lax.code, json.code]).toEqual([1, 0, 1]);
       expect(plain.out).toContain('6 could not be compared');
       expect(plain.out).not.toContain('identical');
-      expect(strict.out).toContain('unknown    /db/url  digest hashes are hidden');
+      expect(plain.out).toContain('unknown    /db/url  digest hashes are hidden');
       expect(parseFinalJsonReport(json)['uncompared']).toEqual({ aclNotCompared: 6 });
       await setAcl('/apps/billing/db/url', OPEN_ACL_TEXT);
       const [diff, imported] = await Promise.all([
