@@ -3,6 +3,7 @@
 import { ZooError } from '../model/errors.ts';
 import type { JobFactory, JobOptions, JobResult, SubtreeRef, JobSpec } from './api.ts';
 import { ChangeArchive } from './archive/change-archive.ts';
+import { hasKeptLeftovers } from './config-files/job-rules.ts';
 import { checkExclusions } from './exclusion-check.ts';
 import { pickExclusionOptions, pickWriteOptions } from './options.ts';
 import { ControllableJob, TransferJobRun } from './run.ts';
@@ -118,7 +119,7 @@ async function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoin
       if (from === null && spec.only == null) await checkExclusions(run, [{ side: spec.from }]);
       return (spec.format ?? 'dir') === 'dir' ? runExportJob(run, spec, from) : runTextExportJob(run, spec);
     case 'write':
-      return runWriteJob(run, spec, from);
+      return runWriteJob(run, hasKeptLeftovers(run) ? { ...spec, trimLists: false } : spec, from);
     case 'move':
       return runMoveJob(run, spec, from);
     case 'delete':

@@ -39,7 +39,7 @@ export interface OpenedSubtree {
 }
 
 export interface SubtreeReadOptions extends Pick<LiveWalkOptions, 'data' | 'largeValues' | 'acl' | 'ephemerals'> {
-  /** See `ValidatedExportFile.records`. */
+  /** Set for the source of a job that copies znodes. See `ValidatedExportFile.records`. */
   readonly includesCreated?: boolean;
   /** If true, the subtree's root must exist and be readable. If 'unread', the root must exist but may be unreadable. */
   readonly needsRoot: boolean | 'unread';
@@ -93,7 +93,10 @@ async function openLive(
   const { acl, data, largeValues, ephemerals } = options;
   const kinds = subtree.kinds ?? null;
   const selected = options.mappings === undefined ? (options.within ?? null) : null;
-  const walkOptions = { acl, data, largeValues, ephemerals, isExcluded: run.exclusions.has, kinds, since };
+  // A job that lets znodes inherit their ACLs must still know which ones are private (see `IgnoredAclGuard`).
+  const checksAcls = options.includesCreated === true && run.options.openAcl !== true;
+  const aclMode: LiveWalkOptions['acl'] = acl === false && checksAcls ? 'ifPermitted' : acl;
+  const walkOptions = { acl: aclMode, data, largeValues, ephemerals, isExcluded: run.exclusions.has, kinds, since };
   const read = createSubtreeReader(options, (relative, after, within) => {
     const root = toAbsolutePath(subtree.path, relative);
     const entries = new LiveSubtreeWalker(endpoint, root, { ...walkOptions, within: within ?? selected }).read(after);

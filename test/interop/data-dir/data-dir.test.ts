@@ -136,6 +136,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's data direc
     ]);
   });
 
+  it("undoes a session's narrowing of an ACL, which a plain copy refuses", async () => {
+    const culprit = await connectTestClient(group.connectString);
+    const narrowing = formatHexId(culprit.sessionId);
+    const { stat } = await owner.create('/narrowed', null);
+    const { acl } = await owner.getACL('/narrowed');
+    await culprit.setACL('/narrowed', IP_ACL, -1);
+    await culprit.close();
+    const copy = join(home, 'narrowed');
+    await cp(group.servers[0]?.dataDir ?? '', copy, { recursive: true });
+    const command = ['copy', copy, '/narrowed', group.connectString, '/narrowed', '--policy', 'overwrite'];
+
+    expect((await run(...command, '--at', formatHexId(stat.czxid))).code).toBe(2);
+    expect((await run(...command, '--undo-session', narrowing)).code).toBe(0);
+    expect((await owner.getACL('/narrowed')).acl).toEqual(acl);
+  });
+
   const DAMAGE_CASES: readonly (readonly [string, boolean, string, (folder: string, log: Buffer) => Promise<void>])[] =
     [
       [

@@ -156,7 +156,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
       await client.create('/unreadable', null, { acl: parseAclList('ip:192.0.2.1:cdrwa') });
       await client.close();
       for (const path of ['/hashes', '/unreadable/new']) {
-        const command = ['import', createFolder(home, { a: 'new' }), lax.connectString, path, '--no-acl'];
+        const command = [
+          'import',
+          createFolder(home, { a: 'new' }),
+          lax.connectString,
+          path,
+          '--no-acl',
+          '--accept-acl',
+        ];
         expect([(await run([...command, '--dry-run'])).code, (await run(command)).code], path).toEqual([0, 0]);
       }
     } finally {

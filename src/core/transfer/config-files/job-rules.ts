@@ -74,6 +74,10 @@ export const selectKeysAndLeftovers = ({ paths, leftovers }: MatchedKeys): Selec
 export const getResumedKeyLayout = ({ report }: TransferJobRun): KeyLayout =>
   report.warnings.some(({ kind }) => kind === 'flatKeys') ? 'flat' : 'nested';
 
+/** Whether an interrupted run has announced that it keeps leftover list items. The resumed job then keeps them too. */
+export const hasKeptLeftovers = ({ report }: TransferJobRun): boolean =>
+  report.warnings.some(({ kind }) => kind === 'leftoverItem');
+
 /** Reports an inferred layout, and the znodes that Spring would read differently from the file. */
 export async function warnAboutKeys(
   run: TransferJobRun,

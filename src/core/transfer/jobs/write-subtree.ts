@@ -24,6 +24,7 @@ import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
 import { DeniedWritePredictor } from '../write/denied-writes.ts';
 import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
 import { ExtraZnodeQueue, keepExtraZnodes } from '../write/extra-znodes.ts';
+import { IgnoredAclGuard } from '../write/ignored-acls.ts';
 import type { DifferenceRecorder, PlannedDifferences } from '../write/planned-differences.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import type { PrivateValueIndex } from '../write/private-values.ts';
@@ -56,6 +57,7 @@ export interface WriteSubtreeOptions extends WriteOptions {
   readonly counters: SequenceCounterCopier;
   readonly privateValues: PrivateValueIndex | null;
   readonly mode: WriteMode;
+  readonly isUndo?: boolean;
   /** Set if the pass must not widen access. See `WideningGuard`. */
   readonly hasPrivateSourceParent?: ((path: string) => Promise<boolean>) | undefined;
   /** Selects the znodes that the job neither writes nor reports. */
@@ -78,13 +80,25 @@ export async function writeSubtree(
   const session = await run.endpoint(to).readIdentities();
   const widening =
     hasPrivateSourceParent && new WideningGuard({ root: to.path, session, dryRun, hasPrivateSourceParent });
+  const ignoredAcls = createIgnoredAclGuard(run, options);
 
   const keys = trimLists && !removeExtra ? opened.keys : undefined;
   const trimming = keys && { removeExtra: true, removalScope: selectKeysAndLeftovers(keys) };
-  const missing = await writePasses(run, opened, { ...options, ...trimming }, session, widening);
+  const missing = await writePasses(run, opened, { ...options, ...trimming }, session, widening, ignoredAcls);
 
-  run.report.refusal = widening?.refusal;
+  run.report.refusal = widening?.refusal ?? ignoredAcls?.refusal;
   return missing;
+}
+
+function createIgnoredAclGuard(
+  run: TransferJobRun,
+  { to, mode, isUndo }: WriteSubtreeOptions,
+): IgnoredAclGuard | undefined {
+  const { acl, openAcl = false, refusesWidening, dryRun } = run.options;
+  if (acl || isUndo) return undefined;
+
+  const hasAcceptedPlan = run.deps.planCheck !== undefined && mode.kind === 'write' && mode.acceptsAcls;
+  return new IgnoredAclGuard({ root: to.path, openAcl, refuses: refusesWidening === true && !hasAcceptedPlan, dryRun });
 }
 
 /** Creates and updates znodes in a first pass, and deletes the extra ones in a second. */
@@ -94,6 +108,7 @@ async function writePasses(
   options: WriteSubtreeOptions,
   session: SessionIdentities,
   widening: WideningGuard | undefined,
+  ignoredAcls: IgnoredAclGuard | undefined,
 ): Promise<UncopiedNodeSummary> {
   const { to, from, counters, mode, privateValues, differences } = options;
   const acls = run.options.acl && opened.source.acls;
@@ -101,7 +116,7 @@ async function writePasses(
     ? new DeniedWritePredictor(session, acls && policyAllowsRemoval(options.policy), mode.kind === 'preview')
     : null;
   const unguarded = await createStrategy(run, opened, options, session);
-  const unpredicted = widening?.adapt(unguarded) ?? unguarded;
+  const unpredicted = (widening ?? ignoredAcls)?.adapt(unguarded) ?? unguarded;
   const strategy = predictor?.adapt(unpredicted) ?? unpredicted;
   const selection = mode.kind === 'reviewed' ? mode.selection : undefined;
   const plan = { target: to, strategy, acls, from, counters, selection };
@@ -202,7 +217,8 @@ function readPairs(
   // Undo needs the ACL of each deleted or overwritten znode, and a preview must say if it is hidden, even if ACLs are
   // not copied. The ACL comes with the stat, so it costs no request.
   const savesAcl = run.deps.before !== null || options.privateValues !== null || (removeExtra && run.options.dryRun);
-  const acl = (run.options.acl && source.acls) || savesAcl || predictsDenials(options.mode);
+  const inheritsAcls = !run.options.acl && run.options.openAcl !== true;
+  const acl = (run.options.acl && source.acls) || savesAcl || inheritsAcls || predictsDenials(options.mode);
   // A change archive names the znodes to delete, so the rest of the target is never read.
   const pairs =
     removeExtra && file?.metadata.changes === undefined

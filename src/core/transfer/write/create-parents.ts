@@ -10,12 +10,14 @@ import type { LiveSubtreeRef } from '../api.ts';
 import { ChangeArchive } from '../archive/change-archive.ts';
 import type { TransferJobRun } from '../run.ts';
 import { NodeReader } from '../walk/node-reader.ts';
+import { isPrivateAcl } from './acl-rules.ts';
+import { createOpenBelowPrivateError } from './ignored-acls.ts';
 
 /**
  * The new znodes have no data, and inherit the ACL of the nearest existing ancestor, unless the job has `openAcl`. A dry
  * run only reports them.
  *
- * @throws UsageError BadOptions if that ACL is not known in full, or NoNode if the chroot is missing.
+ * @throws UsageError BadOptions if that ACL is not known in full, AclNotAccepted if `openAcl` needs consent, or NoNode if the chroot is missing.
  */
 export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeRef): Promise<void> {
   const endpoint = run.endpoint(to);
@@ -32,7 +34,11 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
     new NodeReader(endpoint, true).readMetadata(nearest),
     endpoint.readIdentities(),
   ]);
-  const ancestorAcl = run.options.openAcl === true ? OPEN_ACL : head.absent === null ? head.acl : null;
+  const nearestAcl = head.absent === null ? head.acl : null;
+  if (refusesOpenParents(run) && (nearestAcl === null || isPrivateAcl(nearestAcl)))
+    throw createOpenBelowPrivateError(ancestors[firstMissing] ?? to.path);
+
+  const ancestorAcl = run.options.openAcl === true ? OPEN_ACL : nearestAcl;
   const inherited = inheritAcl(ancestorAcl, listAuthenticatedIdentities(session));
   if (inherited.kind !== 'known')
     throw new UsageError(
@@ -53,6 +59,10 @@ export async function createMissingParents(run: TransferJobRun, to: LiveSubtreeR
     run.createdParents.push(path);
   }
 }
+
+/** A script may have no plan. A dry run and a terminal find the same hazard at the job's root. */
+const refusesOpenParents = ({ options, deps }: TransferJobRun): boolean =>
+  options.openAcl === true && options.refusesWidening === true && !options.dryRun && deps.planCheck?.asks !== true;
 
 /** Deletes the ancestors with these czxids, unless they have been given data, another ACL or other children. */
 export async function deleteCreatedParents(

@@ -116,7 +116,7 @@ export class TransferWritePlanner {
   }
 
   get #tracksParents(): boolean {
-    return !this.#options.openAcl && !this.#options.strategy.childrenFirst;
+    return !this.#options.strategy.childrenFirst;
   }
 
   /** Saves new before-images and write intents for znodes that changed before their write is retried. */
@@ -317,9 +317,9 @@ export class TransferWritePlanner {
 
     // A substitute ACL has its own warning, so it counts only if the ACL of the source is wider too.
     const compared = grant.masked && source.acl !== null ? [acl, source.acl] : [acl];
-    const isWiderThanParent =
-      !openAcl &&
-      compared.every((each) => ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(each, session)));
+    const isWiderThanParent = openAcl
+      ? ancestors.hasPrivateParent(relative)
+      : compared.every((each) => ancestors.isWiderThanParent(relative, expandAuthSchemeAclEntries(each, session)));
     if (isWiderThanParent) warnings.push('widerThanParent');
 
     return addReportWarnings(grant.masked ? { ...planned, ...SUBSTITUTE_ACL_REPORT } : planned, warnings);

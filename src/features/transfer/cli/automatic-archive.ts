@@ -27,7 +27,7 @@ import {
 } from './best-effort-archive.ts';
 import { isTargetReplaced, loadJobFingerprint } from './bind-ensembles.ts';
 import { markJobEnds, openEarlierJobFolder, type TransferJobFolder } from './job-folder.ts';
-import type { TransferCommand } from './parsed-command.ts';
+import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
 import { detachUndoRecord, readUndoId } from './undo-records.ts';
 
@@ -41,6 +41,34 @@ function warnAboutArchive(stderr: Print, error: unknown): void {
   stderr(
     `zooscope: warning: continuing without an archive, so this job cannot be undone: ${toSingleLine(error.message)}\n`,
   );
+}
+
+/** Whether only the plan can show that an import deletes znodes, namely the leftover items of lists. */
+const mayTrimByDefault = (task: TransferOperationAndOperands): boolean =>
+  task.verb === 'import' &&
+  task.from.config !== undefined &&
+  task.policy === 'overwrite' &&
+  !task.removeExtra &&
+  task.trimLists === undefined;
+
+/** The state of each archive that a job may give up. */
+const optionalArchives = new WeakMap<ExportOutput, { hasFailed: boolean; isRequired: boolean }>();
+
+/**
+ * Makes the archive necessary, because the plan deletes znodes.
+ *
+ * @throws UsageError FileFailed if the job has already given it up.
+ */
+export function requireArchiveForTrimming({ task, settings }: TransferCommand, output: ExportOutput | undefined): void {
+  if (!mayTrimByDefault(task) || settings.noArchive) return;
+
+  const state = output && optionalArchives.get(output);
+  if (state !== undefined) state.isRequired = true;
+  if (output === undefined || state?.hasFailed)
+    throw new UsageError(
+      'FileFailed',
+      'the import would delete list items, but cannot write its archive. Use --archive to choose another file, --no-trim-lists to keep the items, or --no-archive',
+    );
 }
 
 /** Returns the command with its archive. A job that continues a log uses the archive of that log, or none. */
@@ -66,7 +94,11 @@ export async function addAutomaticArchive(
       const file = await new Trash(folder.home).chooseArchiveFile();
       await replaceFileAtomically(
         pathFile,
-        isBestEffort ? toBestEffortArchivePath(file) : deletes ? file : toWritesArchivePath(file),
+        isBestEffort
+          ? toBestEffortArchivePath(file)
+          : deletes || mayTrimByDefault(task)
+            ? file
+            : toWritesArchivePath(file),
       );
     }
   } catch (error) {
@@ -177,7 +209,7 @@ async function hasBytes(archive: string, bytes: number): Promise<boolean> {
 }
 
 export function createWriteArchiveOutput(
-  { task, hasAutomaticArchive, archiveBudget }: TransferCommand,
+  { task, hasAutomaticArchive, hasEarlierRun, archiveBudget }: TransferCommand,
   stderr: Print,
 ): ExportOutput | undefined {
   const file = getArchiveFile(task);
@@ -185,12 +217,15 @@ export function createWriteArchiveOutput(
   const output = createArchiveOutput(file);
   if (archiveBudget !== undefined) return leaveFreeSpace(output, file);
   // Any other archive may hold the only copy of deleted znodes.
-  if (!hasAutomaticArchive || toWritesArchivePath(file) !== file) return output;
-  let hasFailed = false;
+  const isOptional = toWritesArchivePath(file) === file || (mayTrimByDefault(task) && !hasEarlierRun);
+  if (!hasAutomaticArchive || !isOptional) return output;
+
+  const state = { hasFailed: false, isRequired: false };
   const attempt = async (step: () => Promise<void>): Promise<void> => {
-    if (hasFailed) return;
+    if (state.isRequired) return step();
+    if (state.hasFailed) return;
     await step().catch(async (error: unknown) => {
-      hasFailed = true;
+      state.hasFailed = true;
       await output.close();
       // The disk may be full, and the job's log needs room too.
       await rm(getPartialExportPath(file), { force: true }).catch(() => undefined);
@@ -198,7 +233,7 @@ export function createWriteArchiveOutput(
       warnAboutArchive(stderr, new UsageError(error.code, `cannot write ${file}. Check the free space`));
     });
   };
-  return {
+  const optional: ExportOutput = {
     name: output.name,
     readPartial: () => output.readPartial(),
     begin: (bytes) => attempt(() => output.begin(bytes)),
@@ -207,6 +242,8 @@ export function createWriteArchiveOutput(
     finish: () => attempt(() => output.finish()),
     close: () => output.close(),
   };
+  optionalArchives.set(optional, state);
+  return optional;
 }
 
 /** Whether a complete archive has a line between its header and its trailer. */

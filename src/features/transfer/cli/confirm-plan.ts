@@ -20,11 +20,13 @@ interface PlanCheckOptions {
   readonly stderr: (text: string) => void;
   /** Repeats the checks that may have become outdated while a question was open. It throws to end the job. */
   readonly checkAgain: () => Promise<void>;
+  /** Called if the plan deletes znodes. It throws to end the job. */
+  readonly onDeletions: () => void;
 }
 
 /** @param withoutProgress Hides the progress line while a question is open. */
 export function createPlanCheck(
-  { command: { task, settings, undoes }, terminal, stderr, checkAgain }: PlanCheckOptions,
+  { command: { task, settings, undoes }, terminal, stderr, checkAgain, onDeletions }: PlanCheckOptions,
   printer: JobWarningPrinter,
   withoutProgress: <T>(ask: () => Promise<T>) => Promise<T>,
   isResuming: boolean,
@@ -46,6 +48,7 @@ export function createPlanCheck(
       ({ kind }) => (hasAclRisk([kind]) && !acceptsAcls) || kind === 'lockout' || kind === 'notRestorable',
     );
 
+    if (counts.remove > 0) onDeletions();
     printer.printNew(warnings);
     const bypassesFormat = unencoded?.warn() === true;
     // A question needs its reasons, even with --quiet.
@@ -81,7 +84,7 @@ export function createPlanCheck(
       proceedsInScript: plan.restoresArchive || undoesSession(task),
     });
     hasWaited ||= hasConfirmed;
-    return asks && unstated.length > 0;
+    return asks && (unstated.length > 0 || (widensAccess === true && !settings.acl));
   };
 
   return {

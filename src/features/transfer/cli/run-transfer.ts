@@ -17,9 +17,16 @@ import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
 import { assertArchiveIsNew, getArchiveFile, summarizeArchive, type ArchiveSummary } from './archive.ts';
-import { abandonEarlierJob, addAutomaticArchive, restartJob, settleAutomaticArchive } from './automatic-archive.ts';
+import {
+  abandonEarlierJob,
+  addAutomaticArchive,
+  requireArchiveForTrimming,
+  restartJob,
+  settleAutomaticArchive,
+} from './automatic-archive.ts';
 import { assertOriginalsExist } from './check-originals.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
+import { undoesSession } from './confirm-mass-deletion.ts';
 import { createPlanCheck } from './confirm-plan.ts';
 import { DeletedZnodeList } from './deleted-znodes.ts';
 import { addFailureHints, describeUnprovedResult, formatConflictAdvice } from './failure-hints.ts';
@@ -302,6 +309,12 @@ function createTextReport(
   return createTextTransferReport({ task, dryRun: settings.dryRun, ...undo, hasEarlierRun, isTty, write });
 }
 
+/** Like any undo, `--undo-session` restores the ACLs that the target had, so it may widen access. */
+const chooseJobOptions = (command: TransferCommand) => ({
+  ...toTransferJobOptions(command),
+  ...(command.settings.acl && undoesSession(command.task) && { refusesWidening: false }),
+});
+
 async function executeJob(
   sides: TransferSourceAndTarget,
   options: RunOptions,
@@ -323,10 +336,14 @@ async function executeJob(
 
   if (folder !== null) await saveUndoRecord(folder.home, folder.folder, command);
   const moveStart = await openMoveStartFile(folder?.home ?? options.dataDirectory, command);
-  const planOptions = { ...options, checkAgain: () => assertOriginalsExist(sides, options) };
+  const planOptions = {
+    ...options,
+    checkAgain: () => assertOriginalsExist(sides, options),
+    onDeletions: () => requireArchiveForTrimming(command, jobSpec.kind === 'write' ? jobSpec.archive : undefined),
+  };
   const isResuming = isResumedRun(command, folder);
 
-  const job: JobHandle = createJob(jobSpec, toTransferJobOptions(command), {
+  const job: JobHandle = createJob(jobSpec, chooseJobOptions(command), {
     clock: nodeJsClock,
     tools: nodeJsTransferPlatformUtils,
     log: folder?.log ?? null,

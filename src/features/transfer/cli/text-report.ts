@@ -303,6 +303,8 @@ function formatExpiredSessions({ progress: { sessionsLost } }: JobResult): strin
 
 function formatResumeHint(end: JobResult, { undoTitle }: TextTransferReportOptions): string[] {
   if (hasStoppedOnConflict(end)) return [];
+  if (end.failure?.code === 'AclNotAccepted')
+    return ['  to continue, change the options as the error says. If you only add --accept-acl, add --resume too'];
   return [`  to continue, run the same command ${undoTitle === undefined ? 'with --resume' : 'again'}`];
 }
 

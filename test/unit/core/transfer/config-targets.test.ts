@@ -33,6 +33,21 @@ describe('a list', () => {
     expect(before.filter((path) => !(path in app.read()))).toEqual(leftovers);
   });
 
+  test.each([false, undefined])('is resumed with the decision of a run that had trimLists %s', async (trimLists) => {
+    const app = createWith('a[0]', 'a[1]');
+    const keys = Array.from({ length: 1_200 }, (_, index) => `k${index}: 1`);
+    const spec = app.toImport(toFile('yaml', ['a: [x]', ...keys].join('\n')));
+    const log = new MemoryAppendLog();
+    const { job } = startTransferJob(app.toImport(spec.from, { trimLists }), { nodesPerSecondMax: 2_000 }, { log });
+    app.ensemble.after = () => void (app.ensemble.nodes.size > 900 && job.cancel());
+    expect((await job.run()).state).toBe('cancelled');
+
+    // A release that kept the items by default did not record the option.
+    const stored = new MemoryAppendLog(log.lines.map((line) => line.replace(',\\"trimLists\\":false', '')));
+    const { end } = await runTransferJob(spec, {}, { log: stored });
+    expect([end.state, 'a[1]' in app.read()]).toEqual(['done', trimLists === false]);
+  });
+
   test('keeps an excluded item, also in a subtree of the file', async () => {
     const app = createWith('a[0]', 'a[1]', 'a[2]');
     await runTransferJob(app.toImport(toFile('yaml', 'x: {a: [1]}', 'x'), { trimLists: true }), { exclude: ['/a?1?'] });

@@ -7,16 +7,19 @@ import { Readable } from 'node:stream';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createErrorReporter } from '#app/shared/cli/report-error.ts';
 import { parseAcl, type Acl } from '#core/model/acl.ts';
+import { UsageError } from '#core/model/errors.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import type { JobResult, JobSpec } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
+import * as archives from '#features/transfer/cli/archive.ts';
 import { settleAutomaticArchive } from '#features/transfer/cli/automatic-archive.ts';
 import * as jobFolders from '#features/transfer/cli/job-folder.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 import { posixTest } from '#test/support/platform.ts';
-import { createSeededRandom, FakeTransferEnsemble } from '#test/unit/core/transfer/engine-helpers.ts';
+import { createSeededRandom, FakeTransferEnsemble, MemoryExportFile } from '#test/unit/core/transfer/engine-helpers.ts';
 
+vi.mock('#features/transfer/cli/archive.ts', { spy: true });
 vi.mock('#features/transfer/cli/job-folder.ts', { spy: true });
 
 let home: string;
@@ -359,6 +362,38 @@ posixTest('a job that deletes nothing warns and continues if its archive cannot 
   expect(await run(COPY)).toMatchObject({ code: 2, err: expect.stringContaining('--no-archive') });
   expect(await run(COPY.slice(0, -1))).toMatchObject({ code: 0, err: expect.stringContaining('without an archive') });
   expect(ensemble.dump('/t')).toEqual(ensemble.dump('/s'));
+});
+
+posixTest('an import that trims a list needs its archive, but one that trims nothing does not', async () => {
+  vi.stubEnv('TMPDIR', home);
+  for (const name of ['trash', `zooscope-${process.getuid?.()}`]) writeFileSync(join(home, name), 'not a folder');
+  put('/t/admins[0]', '/t/admins[1]');
+  const before = ensemble.dump('/t');
+  const file = join(home, 'app.yml');
+  const command = ['import', file, 'a:1', '/t', '--policy', 'overwrite'];
+
+  writeFileSync(file, 'admins: [ann]\n');
+  expect(await run(command)).toMatchObject({ code: 2, err: expect.stringContaining('--no-archive') });
+  expect(ensemble.dump('/t')).toEqual(before);
+  expect((await run([...command, '--no-trim-lists'])).code).toBe(0);
+
+  writeFileSync(file, 'port: 80\n');
+  expect(await run(command)).toMatchObject({ code: 0, err: expect.stringContaining('without an archive') });
+});
+
+posixTest('an import that trims a list stops before the deletion if its archive fails during the run', async () => {
+  put('/t/admins[0]', '/t/admins[1]');
+  writeFileSync(join(home, 'app.yml'), 'admins: [ann]\n');
+  const output = new MemoryExportFile();
+  vi.spyOn(output, 'write').mockImplementation((lines) =>
+    Buffer.from(lines).includes('admins')
+      ? Promise.reject(new UsageError('FileFailed', 'the disk is full'))
+      : Promise.resolve(),
+  );
+  vi.mocked(archives.createArchiveOutput).mockReturnValueOnce(output);
+
+  const { err } = await run(['import', join(home, 'app.yml'), 'a:1', '/t', '--policy', 'overwrite']);
+  expect([err, ensemble.nodes.has('/t/admins[1]')]).toEqual([expect.stringContaining('the disk is full'), true]);
 });
 
 posixTest('a job that deletes nothing warns and continues if its archive fails during the run', async () => {
