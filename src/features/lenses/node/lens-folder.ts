@@ -5,9 +5,9 @@
 
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { stripComments } from 'jsonc-parser';
 import { decodeFileWithComments } from '#core/values/text-file.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
+import { removeLensComments } from '../core/custom/comments.ts';
 import { lensFileMessages } from '../core/custom/messages.ts';
 import type { CustomLensFolder } from '../service/lens-registry.ts';
 
@@ -27,7 +27,7 @@ export function createCustomLensFolder(dataDirectory: string): CustomLensFolder 
     if (!stats.isFile() || stats.size > MAX_LENS_FILE_BYTES)
       return { file, problem: lensFileMessages.tooLarge({ kilobytes: MAX_LENS_FILE_BYTES / 1_000 }) };
     const bytes = await readFile(join(path, file));
-    const { text, problem } = decodeFileWithComments(bytes, (all) => stripComments(all, ' '));
+    const { text, problem } = decodeFileWithComments(bytes, removeLensComments);
     return problem === null ? { file, text } : { file, problem };
   }
   return {
