@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
-import { encodeUtf8 } from '#core/base/utf8.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
@@ -58,7 +57,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one histo
     const saveProfile = (fields: object) =>
       api.call('profiles.save', { ...PROFILE_DEFAULTS, id: null, auth: [], name: '', connectString: '', ...fields });
     const save = (path: string, value: string) =>
-      api.call('node.write', { connectionId, path, data: encodeUtf8(value), version: 0 });
+      api.call('node.write', { connectionId, path, data: Buffer.from(value), version: 0 });
     return { page, app, api, connectionId, profile: profile!, address: profile!.connectString, save, saveProfile };
   }
 

@@ -25,9 +25,9 @@ export const jobMessages = defineMessages('job', {
   countersHidden:
     'cannot keep the sequence counters, because ClickHouse Keeper does not report them. To migrate from ZooKeeper, use clickhouse-keeper-converter',
   tooManyCounterSteps:
-    'an application depends on the sequence counter or version of {paths}. Keeping that takes {steps} steps, which exceeds the limit of {limit}, and resetting it makes numbers repeat',
+    'the sequence counter or version of {paths} would be too low for its application, so that numbers would repeat. Keeping it means advancing it {steps} times, which exceeds the limit of {limit}',
   tableVersionsUnequal:
-    "the overwrite would leave the version of {path} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. A version cannot be lowered. To overwrite it anyway, add --yes",
+    "the overwrite would leave the version of {path} unequal to the metadata_version of the table's replicas, so that ClickHouse cannot alter the table. If that version is too low, --keep-counters raises it. Otherwise it cannot be repaired, and only --yes overwrites it",
   countersNotKept:
     'the source was not deleted, because {n} sequence {n|counter|counters} could not be advanced in the target. Fix the listed failures and resume the job, or move without keeping the counters',
   serverHeap:
@@ -90,7 +90,7 @@ export const jobMessages = defineMessages('job', {
   otherConnection: 'this change was made on {name}. Open that connection to undo the change',
   connectionRetargeted:
     'the connection {name} now has another address. Change it back. If the ensemble has only moved, stop the job and resume it',
-  targetUnknown: 'an older release recorded this operation without its servers. Check that it ran on {now}',
+  targetUnknown: 'this operation was recorded without its servers. Check that it ran on {now}',
   targetMoved:
     'this operation ran on {before}, but the connection now leads to {now}. Continue only if the ensemble has moved there',
   otherTarget:

@@ -9,6 +9,7 @@ import { createWithCounter } from './cleanup-suite.ts';
 import { at, create, OVERWRITE, readValues, run, runJson, start, useScriptServer, world } from './script-support.ts';
 
 const OVER_THE_LIMIT = 12_000;
+const SCHEMA = 'metadata format version: 1\nindex granularity:';
 
 const absolute = (path: string): string => `${world.root}/${path}`;
 const readStat = async (path: string) => (await world.superuser.getData(absolute(path))).stat;
@@ -36,7 +37,7 @@ async function createAtVersion(path: string, data: string, version: number): Pro
 async function createTable(root: string, alters: number): Promise<void> {
   const replica = `${root}/replicas/ch1`;
   await create({ [root]: '', [`${root}/replicas`]: '', [replica]: '', [`${replica}/metadata_version`]: `${alters}` });
-  await createAtVersion(`${root}/metadata`, `schema ${alters}`, alters);
+  await createAtVersion(`${root}/metadata`, `${SCHEMA} ${alters}`, alters);
 }
 
 type Route = (...options: string[]) => ReturnType<typeof run>;
@@ -81,9 +82,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     await createParent('a/lock', OVER_THE_LIMIT);
     await enqueue('a/lock', CreateMode.EPHEMERAL_SEQUENTIAL);
     await createParent('a/empty', 40);
+    await createParent('a/phones', 40);
+    await create({ 'a/phones/0612345620': '' });
     await createAtVersion('a/metadata', 'mine', 3);
 
-    expect((await run(['copy', ...sides()])).code).toBe(0);
+    expect([(await run(['copy', ...sides()])).code, await readCounter('b/phones')]).toEqual([0, 1]);
     expect([await readCounter('b/lock'), await readCounter('b/empty'), await readVersion('b/metadata')]).toEqual([
       0, 0, 0,
     ]);
@@ -91,6 +94,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
 
   test.each(TRANSFERS)('%s of a counter above the limit fails until an option decides', async (_name, transfer) => {
     await createQueue(OVER_THE_LIMIT);
+
+    await transfer();
+    expect(await readValues()).not.toHaveProperty(`b/item-00000${OVER_THE_LIMIT}`);
 
     for (let attempt = 0; attempt < 2; attempt++) {
       const { code, err } = await transfer();
@@ -118,7 +124,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     expect([code, err]).toEqual([0, expect.not.stringContaining('warning')]);
     expect([await readVersion('b/metadata'), await readVersion('b/brokers/seqid')]).toEqual([2, 7]);
     expect([await readCounter('b/block_numbers/202701'), await readCounter('b/idgen')]).toEqual([30, 20]);
-    expect(await readValues()).toHaveProperty('b/metadata', 'schema 2');
+    expect(await readValues()).toHaveProperty('b/metadata', `${SCHEMA} 2`);
   });
 
   test.each(['copy', 'move'])('a killed %s raises a version exactly to that of its source', async (verb) => {
@@ -134,6 +140,28 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
 
     expect([(await run([verb, ...sides(), '--resume'])).code, await readSteps()]).toEqual([0, 300]);
   });
+
+  test.each(Object.entries(COPIES))(
+    '%s leaves the counter of an existing queue, unless all are kept',
+    async (_name, copy) => {
+      await createQueue(40);
+      await copy('--no-keep-counters');
+
+      expect([(await copy()).code, await readCounter('b')]).toEqual([0, 3]);
+      expect([(await copy('--keep-counters')).code, await readCounter('b')]).toEqual([0, 43]);
+    },
+  );
+
+  test.each(Object.entries(MOVES))(
+    '%s keeps its source if an existing znode has a lower version',
+    async (_name, move) => {
+      await create({ a: '', 'a/brokers': '', b: '', 'b/brokers': '', 'b/brokers/seqid': '' });
+      await createAtVersion('a/brokers/seqid', '', 2);
+
+      expect([(await move()).code !== 0, await readVersion('a/brokers/seqid')]).toEqual([true, 2]);
+      expect([(await move('--keep-counters')).code, await readVersion('b/brokers/seqid')]).toEqual([0, 2]);
+    },
+  );
 
   test('a move keeps its source if an ACL forbids raising a version', async () => {
     await create({ a: '', 'a/brokers': '' });
@@ -178,7 +206,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     await createTable('b', 1);
 
     const { code, err } = await run(getCommand());
-    expect([code > 0, err, await readVersion('b/metadata')]).toEqual([true, expect.stringContaining('--yes'), 1]);
+    expect([code !== 0, err, await readVersion('b/metadata')]).toEqual([true, expect.stringContaining('--yes'), 1]);
 
     expect([(await run([...getCommand(), '--yes'])).code, await readVersion('b/metadata')]).toEqual([0, 2]);
   });

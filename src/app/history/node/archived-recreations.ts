@@ -13,7 +13,7 @@ import { extractSubtreeEntries } from '#core/transfer/read-subtree.ts';
 import type { ZnodeEntryStream } from '#core/transfer/walk/pairs.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
-import type { RecordedJob } from './archive-records.ts';
+import type { RecordedJob } from './recorded-job.ts';
 
 /** An archive that is gone or damaged is skipped. Its znodes then look like another client's, which is safe. */
 export async function* listArchivedRecreations(

@@ -40,9 +40,16 @@ const copiesWithoutDeleting = (task: TransferOperationAndOperands): boolean =>
 const onlyCreates = (task: TransferOperationAndOperands): boolean =>
   copiesWithoutDeleting(task) && 'policy' in task && !policyAllowsRemoval(task.policy);
 
+/** Whether only the plan can show that an import deletes znodes, namely the leftover items of lists. */
+const mayTrimByDefault = (task: TransferOperationAndOperands): boolean =>
+  task.verb === 'import' &&
+  task.from.config !== undefined &&
+  task.policy === 'overwrite' &&
+  task.trimLists === undefined;
+
 function toArchivePath(task: TransferOperationAndOperands, file: string): string {
   if (removesSubtree(task)) return toSubtreeArchivePath(file);
-  return copiesWithoutDeleting(task) ? toWritesArchivePath(file) : file;
+  return copiesWithoutDeleting(task) && !mayTrimByDefault(task) ? toWritesArchivePath(file) : file;
 }
 
 function warnAboutArchive(stderr: Print, error: unknown): void {

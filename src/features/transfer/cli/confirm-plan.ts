@@ -81,7 +81,7 @@ export function createPlanCheck(
       proceedsInScript: plan.restoresArchive || undoesSession(task),
     });
     hasWaited ||= hasConfirmed;
-    return asks && unstated.length > 0;
+    return asks && (unstated.length > 0 || (widensAccess === true && !settings.acl));
   };
 
   return {

@@ -48,7 +48,7 @@ export function toTransferJobOptions(command: TransferCommand): JobOptions {
     // A dry run has no automatic archive.
     ...(dryRun && !settings.noArchive && { isUndoable: true }),
     ...(isSavingUndecided(command) && { refusesLargeValues: true }),
-    refusesUnequalVersions: !dryRun && undoes === undefined && !('yes' in task && task.yes),
+    refusesUnequalVersions: undoes === undefined && !('yes' in task && task.yes),
     ...(!settings.acceptAcl && { refusesWidening: true }),
     ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),
     ...(acl || inheritAcl ? {} : { openAcl: true }),

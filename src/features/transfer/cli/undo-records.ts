@@ -10,16 +10,14 @@ import * as v from 'valibot';
 import { EnsembleFingerprint } from '#app/connections/contract/target.ts';
 import {
   findArchive,
-  ListedRecord,
   listRecordedJobs,
   listRecordNames,
   readJobRecordName,
   readRecord,
   RECORD_NAME_FILE,
-  RECORD_VERSION,
   toRecordId,
-  type RecordedJob,
 } from '#app/history/node/archive-records.ts';
+import { ListedRecord, RECORD_VERSION, type RecordedJob } from '#app/history/node/recorded-job.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';

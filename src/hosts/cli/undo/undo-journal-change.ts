@@ -74,7 +74,7 @@ function requireConnectArguments(part: HistoryOperation, profiles: readonly Conn
   const problem =
     origin === undefined
       ? `${id} was made through the connection '${ensemble}', which is no longer saved`
-      : `an older release recorded ${id} without its connection options`;
+      : `${id} was recorded without its connection options`;
   const place = part.target === undefined || origin !== undefined ? ensemble : formatTarget(part.target);
   throw new UsageError('UnknownOperation', `${problem}. Run "undo ${id}" in "zooscope sh" on ${place}`);
 }

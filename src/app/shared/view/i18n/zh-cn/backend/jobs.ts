@@ -23,9 +23,9 @@ export const job: BackendTranslations<typeof jobMessages> = {
     countersHidden:
       'ClickHouse Keeper 不提供顺序计数器的值，因此无法保留计数器。如需从 ZooKeeper 迁移，请使用 clickhouse-keeper-converter',
     tooManyCounterSteps:
-      '有应用依赖 {paths} 的顺序计数器或版本号。保留需要 {steps} 步，超过了 {limit} 步的上限；重置则会导致编号重复',
+      '{paths} 的顺序计数器或版本号将低于应用所需的值，导致编号重复。保留它需要推进 {steps} 次，超过了 {limit} 次的上限',
     tableVersionsUnequal:
-      '覆盖后 {path} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER，且版本号无法调低。如仍要覆盖，请添加 --yes',
+      '覆盖后 {path} 的版本号将与该表各副本的 metadata_version 不一致，ClickHouse 将无法再对该表执行 ALTER。如果该版本号偏低，可用 --keep-counters 调高；否则无法修复，只有添加 --yes 才会覆盖',
     countersNotKept:
       '目标中有 {n} 个顺序计数器未能推进，因此没有删除源节点。请解决列出的问题后继续任务，或在不保留计数器的情况下移动',
     serverHeap:
@@ -81,7 +81,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     unknownEntry: '该变更中没有第 {index} 条记录',
     otherConnection: '此变更是在 {name} 上执行的，请打开该连接后再撤销',
     connectionRetargeted: '连接 {name} 的地址已修改。请改回原地址。如果集群只是迁移了，请停止任务后再继续',
-    targetUnknown: '此操作由旧版本记录，没有保存服务器地址。请确认它是在 {now} 上执行的',
+    targetUnknown: '此操作的记录中没有服务器地址。请确认它是在 {now} 上执行的',
     targetMoved: '此操作是在 {before} 上执行的，但连接现在指向 {now}。请仅在集群已迁移到该地址时继续',
     otherTarget: '此操作是在 {before} 上执行的，但连接现在指向 {now} 上的其他数据。请改回原连接设置并重新连接',
     targetReplaced: '{now} 现在指向另一个集群，或其数据已被替换。请检查端口转发和 DNS',
