@@ -195,6 +195,7 @@ export type NonUiErrorCode =
   | 'AmbiguousProfile'
   | 'Interrupted'
   | 'NoQuorum'
+  | 'SeedFailed'
   | 'NotConfirmed'
   | 'OnlyCopy'
   /** A deletion would read so many large values for its undo that the user must choose first. */

@@ -98,6 +98,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope ensemble --servers 3 --observers 1': { stays: true, says: matchServerAddresses(4) },
   'zooscope ensemble --engine apache': { stays: true, says: matchServerAddresses(4) },
   'zooscope ensemble --servers 1 --json': { plus: '--client-port 0', stays: true, says: /\]\}\n/ },
+  'zooscope ensemble --seed': { given: EXPORT_COMMAND, says: /\[app, zookeeper\]/ },
   'zooscope ensemble --exec': { says: /\[zookeeper\]/ },
   "zooscope ensemble --exec 'zooscope cluster": {},
   'npx --no zooscope ensemble': { says: /\[zookeeper\]/ },

@@ -1,8 +1,9 @@
 /** Defines the command-line syntax of `zooscope ensemble` and the result of parsing it. */
 
-import { Option, type Command } from 'commander';
+import { InvalidArgumentError, Option, type Command } from 'commander';
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 import { LOCAL_SERVER_ENGINES, type LocalServerEngineName } from '../contract.ts';
+import type { ServerProperties } from '../node/server-properties.ts';
 import { createIntegerParser, parsePort } from '#app/shared/cli/arguments.ts';
 
 export interface EnsembleCommand {
@@ -24,6 +25,9 @@ export interface EnsembleCommand {
   /** The directory of an Apache ZooKeeper installation. If null, the usual locations are searched. */
   readonly zookeeper: string | null;
   readonly sample: boolean;
+  /** The files and folders that are imported into a new ensemble, in this order. */
+  readonly seeds: readonly string[];
+  readonly properties: ServerProperties;
   readonly json: boolean;
   /** If undefined, the ensemble runs in the foreground until the process receives a signal. */
   readonly mode?: EnsembleRunMode;
@@ -45,6 +49,8 @@ interface RawOptions {
   readonly clientPort?: number;
   readonly zookeeper?: string;
   readonly sample?: true;
+  readonly seed?: readonly string[];
+  readonly D?: ServerProperties;
   readonly json?: true;
   readonly exec?: string;
   readonly detach?: true;
@@ -94,6 +100,16 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
       'Apache ZooKeeper installation directory for --engine apache (default: auto-detect)',
     )
     .option('--sample', 'load sample data')
+    .option(
+      '--seed <file>',
+      'import an export at its own path, or another file or folder at /, into a new ensemble (repeatable)',
+      addSeed,
+    )
+    .option(
+      '-D <name=value>',
+      'set a system property of the servers, as with zooscope server (repeatable)',
+      addProperty,
+    )
     .option('--json', 'print the connection string and the servers as one line of JSON')
     .option('--exec <command>', 'run a shell command with ZOOKEEPER_CONNECT set, then stop the ensemble')
     .option('--detach', 'run the ensemble in the background, and return when it is ready')
@@ -103,6 +119,10 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
   addHelpExamples(command, [
     ['Run three servers on ports 2181 to 2183', 'zooscope ensemble'],
     ['Run tests against a temporary ensemble', 'zooscope ensemble --exec "npm test"'],
+    [
+      'Start with data, and delete empty containers sooner',
+      'zooscope ensemble --seed app.jsonl -Dznode.container.checkIntervalMs=200 --exec "npm test"',
+    ],
     ['Start an ensemble in the background', 'zooscope ensemble --detach --dir ./zk'],
     ['Stop the ensemble that is running in ./zk', 'zooscope ensemble --stop --dir ./zk'],
   ]);
@@ -114,6 +134,18 @@ export function addEnsembleCommand(program: Command, onParsed: (command: Ensembl
   });
 }
 
+function addSeed(file: string, earlier: readonly string[] = []): readonly string[] {
+  if (file === '' || file === '-') throw new InvalidArgumentError('Specify a file or a folder.');
+  return [...earlier, file];
+}
+
+/** As in Java, a property without `=value` is set to an empty string. */
+function addProperty(text: string, earlier: ServerProperties = []): ServerProperties {
+  const [name = '', ...value] = text.split('=');
+  if (name === '') throw new InvalidArgumentError('Specify name=value.');
+  return [...earlier, [name, value.join('=')]];
+}
+
 function toEnsembleCommand({
   servers,
   observers,
@@ -122,6 +154,8 @@ function toEnsembleCommand({
   clientPort,
   zookeeper,
   sample,
+  seed: seeds = [],
+  D: properties = [],
   json,
   ...options
 }: RawOptions): EnsembleCommand {
@@ -135,6 +169,8 @@ function toEnsembleCommand({
     clientPort: clientPort ?? null,
     zookeeper: zookeeper ?? null,
     sample: sample === true,
+    seeds,
+    properties,
     json: json === true,
     ...(mode === null ? {} : { mode }),
   };

@@ -4,22 +4,36 @@
  */
 
 import { startUserCommand } from '#platform/processes/user-command.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
 
 /** The environment variable that passes the connect string to the command. */
 const CONNECT_VARIABLE = 'ZOOKEEPER_CONNECT';
+/**
+ * Matches the logins that the command needs for the servers. They were removed from this process's environment, so that
+ * no other child process gets them.
+ */
+const LOGIN_VARIABLE = /^ZOOSCOPE_(?:AUTH|SASL_PASSWORD)(?:_FROM|_TO)?$/;
 /** The exit code that shells use for "command not found". */
 const EXIT_NOT_FOUND = 127;
 
 /**
  * Runs a shell command line that inherits this process's standard streams.
  *
+ * @param env The environment with which Zooscope was started.
  * @returns The command's exit code, as a shell would report it.
  */
-export async function runShellCommandWithConnectString(commandLine: string, connectString: string): Promise<number> {
+export async function runShellCommandWithConnectString(
+  commandLine: string,
+  connectString: string,
+  env: EnvironmentVariables,
+): Promise<number> {
+  const logins = Object.entries(env).flatMap(([name, value = '']) =>
+    LOGIN_VARIABLE.test(name) ? [[name, value] as const] : [],
+  );
   const { tree, ended } = startUserCommand(commandLine, {
     output: 'terminal',
-    env: { [CONNECT_VARIABLE]: connectString },
+    env: { ...Object.fromEntries(logins), [CONNECT_VARIABLE]: connectString },
   });
   // SIGINT needs no forwarding, because the terminal sends it to the command too.
   const forward = (signal: NodeJS.Signals): void => tree.kill(signal);

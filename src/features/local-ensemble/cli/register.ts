@@ -10,9 +10,9 @@ export const localEnsembleCli: CliCommandRegistration<EnsembleCommand> = {
   group: HELP_GROUPS.localServers,
   order: 600,
   define: addEnsembleCommand,
-  async run(command, { deps, files }) {
+  async run(command, { deps, files, env }) {
     const { runEnsembleCommand } = await import('./run-ensemble-command.ts');
-    return runEnsembleCommand({ ...deps, command, files, signal: createTerminationSignal() });
+    return runEnsembleCommand({ ...deps, command, files, env, signal: createTerminationSignal() });
   },
 };
 

@@ -9,13 +9,14 @@ import { join } from 'node:path';
 import type { AppFilePaths } from '#app/shared/node/app-files.ts';
 import { createApacheLaunchSpec, createEmbeddedLaunchSpec } from '../node/engines.ts';
 import { createGuardProcessCommand } from '../node/guard-command.ts';
+import { formatPropertyArguments } from '../node/server-properties.ts';
 import { spawnDetachedLauncher, createDetachedLauncherOutput } from './detach.ts';
 import { resolveEnsembleDirectory, runEnsembleLauncher, type EnsembleLauncherOptions } from './run-ensemble.ts';
 import { stopLocalEnsemble } from './stop.ts';
 
 export interface RunEnsembleCommandOptions extends Pick<
   EnsembleLauncherOptions,
-  'command' | 'stdout' | 'stderr' | 'reportError' | 'signal'
+  'command' | 'env' | 'stdout' | 'stderr' | 'reportError' | 'signal'
 > {
   readonly files: AppFilePaths;
   readonly dataDirectory: string;
@@ -50,13 +51,15 @@ async function runInTemporaryDirectory(options: RunEnsembleCommandOptions): Prom
 function launch(options: RunEnsembleCommandOptions, defaultRoot: string): Promise<number> {
   const { command, files } = options;
   const { env, platform, execPath } = process;
+  const properties = formatPropertyArguments(command.properties);
   return runEnsembleLauncher({
     ...options,
     defaultRoot,
     findEngine: () =>
       command.engine === 'apache'
-        ? createApacheLaunchSpec({ env, platform }, command.zookeeper)
-        : Promise.resolve(createEmbeddedLaunchSpec(execPath, files.serverEntry)),
+        ? createApacheLaunchSpec({ env, platform }, command.zookeeper, properties)
+        : Promise.resolve(createEmbeddedLaunchSpec(execPath, files.serverEntry, properties)),
+    cliEntry: files.cliEntry,
     guard: createGuardProcessCommand(files.cliEntry),
     readSample: () => readFile(join(files.resources, 'sample-tree.json'), 'utf8'),
   });

@@ -14,6 +14,7 @@ import { startProcessGuard, type GuardProcessCommandLine, type ServerProcessGuar
 import { formatLocalConnectString } from '../node/layout.ts';
 import { findRunningServer } from '../node/process-record.ts';
 import { checkEnsemblePortsFree } from '../node/ports.ts';
+import { checkServerProperties } from '../node/server-properties.ts';
 import { waitForAbort } from '#core/tasks/cancel.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import type { EnsembleCommand } from './command.ts';
@@ -30,8 +31,10 @@ import {
   formatDirectoryError,
   getDefaultEnsembleName,
 } from './launcher-report.ts';
+import { importSeeds, markEnsembleAsUsed, planSeeds, type Seed } from './seed.ts';
 import { startServerProcesses, type LaunchedServerExit, type ServerProcessGroup } from './servers.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 
 export interface EnsembleLauncherOptions {
   readonly command: EnsembleCommand;
@@ -43,6 +46,10 @@ export interface EnsembleLauncherOptions {
    * @throws UsageError if Java or Apache ZooKeeper is needed but not found.
    */
   readonly findEngine: () => Promise<ServerLaunchSpec>;
+  /** The path of the built `zooscope` script. */
+  readonly cliEntry: string;
+  /** The original environment, with its passwords. */
+  readonly env: EnvironmentVariables;
   readonly guard: GuardProcessCommandLine;
   readonly readSample: () => Promise<string>;
   readonly stdout: (line: string) => void;
@@ -89,7 +96,7 @@ export async function runEnsembleLauncher(options: EnsembleLauncherOptions): Pro
     const text = error instanceof UsageError ? error.message : formatDirectoryError(directory, error);
     const code = error instanceof UsageError ? error.code : 'FileFailed';
     options.reportError({ code, message: text.replace(/\s*\n\s*/g, ' ') });
-    return error instanceof UsageError && error.code === 'NoQuorum' ? EXIT_FAILED : EXIT_USAGE;
+    return code === 'NoQuorum' || code === 'SeedFailed' ? EXIT_FAILED : EXIT_USAGE;
   }
 }
 
@@ -107,6 +114,7 @@ async function launchInDirectory(
 ): Promise<number> {
   const { command, stderr } = options;
   const opened = await openEnsembleDirectory({ directory, ...command, readConfig: readLocalServerConfig });
+  await checkServerProperties(command.properties, opened);
   const guard = startProcessGuard(options.guard, directory, () => {
     stderr('zooscope: cannot start the cleanup process. If this command is killed, the servers may keep running\n');
   });
@@ -122,8 +130,9 @@ async function launchInDirectory(
     if (!opened.fresh) await checkMyidFiles(opened.layouts);
     await checkForUnmanagedServers(directory, opened.layouts);
     await checkEnsemblePortsFree(opened.layouts);
+    const seeds = await planSeeds(command.seeds, directory, opened.fresh, stderr);
     await opened.write();
-    return await new EnsembleLaunch(directory, opened, engine, guard, options).run();
+    return await new EnsembleLaunch(directory, opened, engine, guard, options).run(seeds);
   } finally {
     await guard.release();
   }
@@ -181,16 +190,19 @@ class EnsembleLaunch {
     });
   }
 
-  async run(): Promise<number> {
+  async run(seeds: readonly Seed[]): Promise<number> {
     const { signal } = this.#options;
     const stop = (): void => this.#startAbort.abort();
     signal.addEventListener('abort', stop, { once: true });
     if (signal.aborted) stop();
     try {
-      await this.#start();
-      const { mode } = this.#options.command;
+      await this.#start(seeds);
+      const {
+        command: { mode },
+        env,
+      } = this.#options;
       if (mode?.kind === 'exec')
-        return await runShellCommandWithConnectString(mode.line, formatLocalConnectString(this.#ensemble.layouts));
+        return await runShellCommandWithConnectString(mode.line, formatLocalConnectString(this.#ensemble.layouts), env);
       this.#reportReady();
       await Promise.race([waitForAbort(signal), this.#allExited]);
       return signal.aborted ? EXIT_OK : EXIT_FAILED;
@@ -205,7 +217,7 @@ class EnsembleLaunch {
     }
   }
 
-  async #start(): Promise<void> {
+  async #start(seeds: readonly Seed[]): Promise<void> {
     const { command, startWithinMs = START_TIMEOUT_MS } = this.#options;
     const { layouts } = this.#ensemble;
     const { signal } = this.#startAbort;
@@ -214,6 +226,9 @@ class EnsembleLaunch {
       Promise.all([this.#servers.waitUntilListening(), waitUntilEnsembleAcceptsWrites(layouts, startWithinMs, signal)]),
     );
     if (command.sample) await raceWithAbort(signal, this.#seedSampleTree());
+    await importSeeds(seeds, formatLocalConnectString(layouts), { ...this.#options, signal });
+    signal.throwIfAborted();
+    await markEnsembleAsUsed(this.#directory);
     signal.throwIfAborted();
     this.#state = 'works';
   }

@@ -37,12 +37,16 @@ const DEFAULT_HEAP_MB = '1000';
  * @param command The executable that runs JavaScript.
  * @param entry The path of the built server script.
  */
-export function createEmbeddedLaunchSpec(command: string, entry: string): ServerLaunchSpec {
+export function createEmbeddedLaunchSpec(
+  command: string,
+  entry: string,
+  options: readonly string[] = [],
+): ServerLaunchSpec {
   return {
     name: 'embedded',
     command,
     env: getRunAsNodeEnv(),
-    buildArgs: (configFile) => [entry, '--exit-with-parent', configFile],
+    buildArgs: (configFile) => [entry, ...options, '--exit-with-parent', configFile],
     // With --exit-with-parent, the server stops by itself when the app exits. It therefore need not wait until it is
     // registered with the guard process, which stops orphaned servers.
     waitsForLine: false,

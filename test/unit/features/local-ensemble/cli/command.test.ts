@@ -13,6 +13,8 @@ test('the ensemble command leaves unspecified options null, so that the director
     clientPort: null,
     zookeeper: null,
     sample: false,
+    seeds: [],
+    properties: [],
     json: false,
   });
 });
@@ -32,6 +34,11 @@ test('the ensemble command parses every option', () => {
       '--zookeeper',
       '/zk',
       '--sample',
+      '--seed=a.jsonl',
+      '--seed=b.yml',
+      '-Da=b=c',
+      '-D',
+      'empty',
       '--json',
     ),
   ).toStrictEqual({
@@ -43,6 +50,11 @@ test('the ensemble command parses every option', () => {
     clientPort: 0,
     zookeeper: '/zk',
     sample: true,
+    seeds: ['a.jsonl', 'b.yml'],
+    properties: [
+      ['a', 'b=c'],
+      ['empty', ''],
+    ],
     json: true,
   });
 });
@@ -76,6 +88,8 @@ describe('a usage error', () => {
     [['--client-port', '65536'], /from 0 to 65535/],
     [['--zookeeper', '/zk'], /--zookeeper requires --engine apache/],
     [['--dir', ''], /--dir requires a directory/],
+    [['--seed', '-'], /file or a folder/i],
+    [['-D=1'], /name=value/],
     [['--dir'], /argument missing/],
     [['--exec', ' '], /--exec requires a command/],
     [['--exec', 'true', '--detach'], /only one of --exec, --detach and --stop/],
