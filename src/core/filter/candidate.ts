@@ -13,7 +13,7 @@ import { unescapeValue } from './unescape.ts';
  */
 export function extractFilterTexts(
   data: Uint8Array | null,
-): Pick<FilterCandidateNode, 'text' | 'storedText' | 'unescapedText'> & { readonly unopened: boolean } {
+): Pick<FilterCandidateNode, 'text' | 'storedText' | 'unescapedText' | 'binary'> & { readonly unopened: boolean } {
   if (data === null) return { text: '', unopened: false };
   const { opened, text, reader } = decodeValueAsText(data, { bytesMax: MAX_BULK_DECODED_VALUE_BYTES });
   // An integer is detected by a guess, so its bytes must remain searchable as text too.
@@ -24,6 +24,8 @@ export function extractFilterTexts(
     text: decoded,
     storedText: stored && decodeUtf8(stored),
     unescapedText: unescapeValue(decoded)?.text,
+    ...(text === null && { binary: 'unknown' }),
+    ...(reader !== null && { binary: 'decoded' }),
     unopened: opened.stopped !== null,
   };
 }

@@ -13,6 +13,15 @@ export interface FoundField extends TextRange {
   readonly value: string;
 }
 
+/** The text of binary data is a known format decoded to JSON, or else the bytes as far as they are UTF-8. */
+export type BinaryTextKind = 'decoded' | 'unknown';
+
+export interface FieldSubject {
+  readonly path: string;
+  readonly text: string;
+  readonly binary: BinaryTextKind | undefined;
+}
+
 /** Matches an escape of JSON, YAML or properties, or a line continuation. */
 const ESCAPE = /\\(?:(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U000[\da-fA-F]{5})|(?:\r\n?|\n)[ \t\f]*|([^]))/g;
 /** Matches characters that every syntax writes either as they are or as an ESCAPE. */
@@ -23,13 +32,18 @@ const decodeEscapes = (text: string): string =>
     code === undefined ? (literal ?? '') : String.fromCodePoint(Number.parseInt(code.slice(1), 16)),
   );
 
-/** Returns a pattern that a text must contain to have a field at the path. `localhost` is not the name `host`. */
-function createNamePattern(path: JsonPath): RegExp {
+/**
+ * Returns a pattern that a text must contain to have a field at the path. `localhost` is not the name `host`, except in
+ * binary data, where a letter may be a length.
+ */
+function createNamePattern(path: JsonPath, isBinary: boolean): RegExp {
   const names = path.map(({ key }) => key).filter((key) => typeof key === 'string');
   const name = names.findLast((each) => !/^\d+$/.test(each)) ?? '';
   const run = SIMPLE_RUN.exec(name)?.[0];
   if (run === undefined) return /[^]/;
-  return new RegExp(run === name ? `(?<![A-Za-z\\d])${escapeRegExp(run)}(?![A-Za-z\\d])` : escapeRegExp(run));
+  return new RegExp(
+    run === name && !isBinary ? `(?<![A-Za-z\\d])${escapeRegExp(run)}(?![A-Za-z\\d])` : escapeRegExp(run),
+  );
 }
 
 function toFoundField(text: string, { field, isKeyPrefix, range, keyStart }: SelectedField): FoundField {
@@ -49,29 +63,40 @@ export const createFieldMatcher = (filter: NodeFilter): FieldMatcher | undefined
 export class FieldMatcher {
   readonly #namePatterns = new Map<JsonPath, RegExp>();
   /** Several terms and the excerpt of a hit examine the same value, one after another. */
-  #last: { readonly text: string; readonly settings: Settings | SettingsProblem } | null = null;
+  #last: { readonly path: string; readonly text: string; readonly settings: Settings | SettingsProblem } | null = null;
 
-  /** Returns null if the text may have such a field, but cannot be parsed or is too large. */
-  *find(path: JsonPath, text: string): TimeSlicedTask<FoundField[] | null> {
+  /** Returns null if the value may have such a field, but is binary, cannot be parsed or is too large. */
+  *find(path: JsonPath, subject: FieldSubject): TimeSlicedTask<FoundField[] | null> {
+    const { text, binary } = subject;
+    if (binary === 'unknown') return createNamePattern(path, true).test(text) ? null : [];
     if (!this.#mayContainName(path, text)) return [];
 
-    const settings = this.#last?.text === text ? this.#last.settings : yield* readSettings(text);
-    this.#last = { text, settings };
+    const settings = yield* this.#read(subject);
     if (typeof settings === 'string') return null;
 
     const found: FoundField[] = [];
+    const options = { omitsOverridden: true, joinsDottedKeys: settings.syntax !== 'json' };
     for (const root of settings.documents) {
-      for (const selected of yield* selectFields(root, path)) {
-        // Such an alias refers to an anchored key, whose text the model does not keep.
-        if (selected.field.kind === 'alias') return null;
-        found.push(toFoundField(text, selected));
-      }
+      const selection = yield* selectFields(root, path, options);
+      // Such an alias refers to an anchored key, whose text the model does not keep.
+      if (selection === null || selection.some(({ field }) => field.kind === 'alias')) return null;
+      for (const selected of selection) found.push(toFoundField(text, selected));
     }
-    return found;
+
+    // A string inside a binary format may hold settings of its own.
+    return found.length === 0 && binary === 'decoded' ? null : found;
+  }
+
+  *#read({ path, text }: FieldSubject): TimeSlicedTask<Settings | SettingsProblem> {
+    if (this.#last?.path === path && this.#last.text === text) return this.#last.settings;
+
+    const settings = yield* readSettings(text, path);
+    this.#last = { path, text, settings };
+    return settings;
   }
 
   #mayContainName(path: JsonPath, text: string): boolean {
-    const pattern = this.#namePatterns.get(path) ?? createNamePattern(path);
+    const pattern = this.#namePatterns.get(path) ?? createNamePattern(path, false);
     this.#namePatterns.set(path, pattern);
     return pattern.test(text) || (text.includes('\\') && pattern.test(decodeEscapes(text)));
   }

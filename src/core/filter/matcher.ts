@@ -14,8 +14,9 @@ import {
   findCommonAncestor,
 } from '../model/znode-path.ts';
 import type { TimeSlicedTask } from '../tasks/time-slicer.ts';
+import { compareBooleanWords } from './boolean-words.ts';
 import type { Expression } from './expression.ts';
-import type { FieldMatcher } from './field-matcher.ts';
+import type { BinaryTextKind, FieldMatcher } from './field-matcher.ts';
 import {
   listFieldConditions,
   listFilterConditions,
@@ -45,9 +46,13 @@ export interface FilterCandidateNode {
   readonly storedText?: string | undefined;
   /** `text` with the escapes of JSON or properties decoded. */
   readonly unescapedText?: string | undefined;
+  /** Set if the data is binary. */
+  readonly binary?: BinaryTextKind | undefined;
   /** The size of the znode data, for sources that provide no stat. */
   readonly bytes?: number | undefined;
 }
+
+type FilterValue = Pick<FilterCandidateNode, 'path' | 'text' | 'binary'>;
 
 export interface FilterEvaluationContext {
   readonly nowMs: number;
@@ -108,7 +113,7 @@ export function* resolveCostlyPatterns(
   }
 
   if (filter.on === 'field' && filter.keyword === 'field') {
-    const match = node.text === null ? 'unknown' : yield* matchFieldTerm(filter, node.text, context.fieldMatcher);
+    const match = yield* matchFieldTerm(filter, node, context.fieldMatcher);
     return match === 'unknown' ? filter : toConstantFilter(match !== null);
   }
 
@@ -130,28 +135,31 @@ const toConstantFilter = (value: boolean): NodeFilter => ({ on: value ? 'all' : 
 /** Returns the range of the first field that satisfies a `field` term, or null if there is none. */
 function* matchFieldTerm(
   condition: FieldCondition,
-  text: string,
+  { path, text, binary }: FilterValue,
   matcher: FieldMatcher | undefined,
 ): TimeSlicedTask<TextRange | null | 'unknown'> {
-  const fields = matcher === undefined ? null : yield* matcher.find(condition.path, text);
+  const fields = matcher && text !== null ? yield* matcher.find(condition.path, { path, text, binary }) : null;
   if (fields === null) return 'unknown';
 
+  let isDoubtful = false;
   for (const field of fields) {
-    if (yield* matchesFieldInSteps(condition, field.value)) return field;
+    const verdict = compareBooleanWords(condition, field.value) ?? (yield* matchesFieldInSteps(condition, field.value));
+    if (verdict === true) return field;
+    if (verdict === 'doubtful') isDoubtful = true;
     yield;
   }
-  return null;
+  return isDoubtful ? 'unknown' : null;
 }
 
-/** Whether the text may have a field that the filter names, but cannot be parsed or is too large. */
+/** Whether a `field` term cannot be decided for the value, for example because the value cannot be parsed. */
 export function* hasUnparsedFields(
   filter: NodeFilter,
-  text: string,
+  value: FilterValue,
   { fieldMatcher }: FilterEvaluationContext,
 ): TimeSlicedTask<boolean> {
-  if (fieldMatcher === undefined) return false;
-  for (const { path } of listFieldConditions(filter, 'field')) {
-    if ((yield* fieldMatcher.find(path, text)) === null) return true;
+  if (fieldMatcher === undefined || value.text === null) return false;
+  for (const condition of listFieldConditions(filter, 'field')) {
+    if ((yield* matchFieldTerm(condition, value, fieldMatcher)) === 'unknown') return true;
   }
   return false;
 }
@@ -196,11 +204,11 @@ export function getFilterRootPath(filter: NodeFilter): string {
 /** Returns the range of the znode data that matches the filter, or null if there is none. */
 export function* findValueMatchRange(
   filter: NodeFilter,
-  text: string,
+  value: FilterValue,
   fieldMatcher?: FieldMatcher,
 ): TimeSlicedTask<TextRange | null> {
   for (const condition of listFilterConditions(filter, true)) {
-    const range = yield* findInValue(condition, text, fieldMatcher);
+    const range = yield* findInValue(condition, value, fieldMatcher);
     if (range !== null) return range;
   }
   return null;
@@ -337,14 +345,15 @@ function* matchesFieldInSteps(condition: FieldCondition, value: string): TimeSli
 
 function* findInValue(
   condition: FilterCondition,
-  text: string,
+  value: FilterValue,
   fieldMatcher: FieldMatcher | undefined,
 ): TimeSlicedTask<TextRange | null> {
+  const text = value.text ?? '';
   if (condition.on === 'value') return yield* findFirstInSteps(condition.pattern, text);
   if (condition.on !== 'field') return null;
 
   if (condition.keyword === 'field') {
-    const match = yield* matchFieldTerm(condition, text, fieldMatcher);
+    const match = yield* matchFieldTerm(condition, value, fieldMatcher);
     return match === 'unknown' ? null : match;
   }
 

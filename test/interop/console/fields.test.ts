@@ -144,7 +144,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the fields of a value', () => 
 
   test.each([
     ['set --field db.user /t/json a', 'has no field db.user'],
-    ['set --field db.host /t/broken a', 'not recognised as JSON, YAML or properties'],
+    ['set --field db.host /t/broken a', 'Line 2 of /t/broken is not valid YAML: a bracket or a quote is not closed'],
+    ['get --field db.host /t/text', 'not recognised as JSON, YAML or properties'],
     ['set --field $..host /t/json a', 'not the path of one field'],
     ['set -v 7 --field db.host /t/json a', 'version'],
     ['set -p --field db.host /t/json a', 'cannot be combined with -p'],

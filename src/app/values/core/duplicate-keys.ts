@@ -32,28 +32,17 @@ const PARSERS: Readonly<Record<SettingsSyntax, FieldParser>> = {
 };
 /** Applications accept several merge keys in one map. */
 const YAML_MERGE_KEY = '<<';
-/** Matches the line `#---` or `!---`, with which Spring Boot starts another document in properties. */
-const PROPERTIES_SEPARATOR = /^[#!]---[ \t]*$/m;
 
 /** Lists a key once per map, because a further occurrence of a key that is already repeated is no new problem. */
 function listDuplicates(syntax: SettingsSyntax, text: string): NamedDuplicate[] {
   const duplicates: NamedDuplicate[] = [];
-  const isSeparated = (from: number, to: number): boolean =>
-    syntax === 'properties' && PROPERTIES_SEPARATOR.test(text.slice(from, to));
 
   for (const field of listAllFields(PARSERS[syntax](text) ?? [])) {
     if (field.kind !== 'map') continue;
 
     const firstOffsets = new Map<string, number>();
     const skippedKeys = new Set<string>(syntax === 'yaml' ? [YAML_MERGE_KEY] : []);
-    let previousEnd = field.range.start;
     for (const { key, keyRange, value } of field.entries) {
-      if (isSeparated(previousEnd, keyRange.start)) {
-        firstOffsets.clear();
-        skippedKeys.clear();
-      }
-      previousEnd = value.range.end;
-
       const firstAt = firstOffsets.get(key);
       if (firstAt === undefined) {
         firstOffsets.set(key, keyRange.start);

@@ -4,7 +4,9 @@
  */
 
 import { FIELD_PARSERS } from '#core/values/fields/parsers.ts';
-import { guessFieldSyntax, hasFields } from '#core/values/fields/read-settings.ts';
+import { guessFieldSyntax } from '#core/values/fields/guess-syntax.ts';
+import { getFingerprint } from '#core/values/fields/meaning.ts';
+import { hasFields } from '#core/values/fields/read-settings.ts';
 import {
   listAllFields,
   listPathSteps,
@@ -22,7 +24,6 @@ import {
   type Sides,
 } from './merge/conflict.ts';
 import { findDoubledUnit } from './merge/edits.ts';
-import { getFingerprint } from './merge/meaning.ts';
 import { mergeDocuments } from './merge/merge-fields.ts';
 import { mergePlainText } from './merge/plain-text.ts';
 

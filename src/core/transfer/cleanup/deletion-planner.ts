@@ -33,7 +33,8 @@ export const MATCH_SKIP_MESSAGES: Readonly<Record<string, string>> = {
   aclHidden: HIDDEN_ACL_MESSAGE,
   hasChildren: 'the znode has descendants that do not match or were not deleted',
   undecodable: 'the compressed data is corrupt or too large, so the filter cannot be applied',
-  unparsed: 'the data is not recognised as JSON, YAML or properties, or is too large, so the filter cannot be applied',
+  unparsed:
+    'the data is not recognised as JSON, YAML or properties, is ambiguous, or is too large, so the filter cannot be applied',
   hashHidden: 'the server hides digest hashes without ADMIN permission, so the filter cannot be applied',
 };
 const OBSTACLE_PROBLEMS: Readonly<Record<SubtreeObstacle['reason'], string>> = {

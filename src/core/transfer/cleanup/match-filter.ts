@@ -112,13 +112,12 @@ export class DeletionMatcher {
     const verdict = yield* evaluateFilterInSteps(this.#filter, candidate, this.#context);
     if (verdict !== null) return verdict;
     const { unopened, ...texts } = extractFilterTexts(record.data);
-    const withData = unopened
-      ? null
-      : yield* evaluateFilterInSteps(this.#filter, { ...candidate, ...texts }, this.#context);
+    const node = { ...candidate, ...texts };
+    const withData = unopened ? null : yield* evaluateFilterInSteps(this.#filter, node, this.#context);
     if (withData !== null) return withData;
 
     if (needsHiddenHash(this.#filter, record.acl)) return 'hashHidden';
-    const isUnparsed = !unopened && (yield* hasUnparsedFields(this.#filter, texts.text ?? '', this.#context));
+    const isUnparsed = !unopened && (yield* hasUnparsedFields(this.#filter, node, this.#context));
     return isUnparsed ? 'unparsed' : 'undecodable';
   }
 

@@ -44,11 +44,15 @@ export interface FieldEntry {
 
 export interface MapField extends FieldBase {
   readonly kind: 'map';
+  /** Set for YAML in braces. */
+  readonly isFlow?: true;
   readonly entries: readonly FieldEntry[];
 }
 
 export interface ListField extends FieldBase {
   readonly kind: 'list';
+  /** Set for YAML in brackets. */
+  readonly isFlow?: true;
   readonly items: readonly Field[];
 }
 
@@ -75,7 +79,7 @@ export type Field = MapField | ListField | ScalarField | AliasField;
 /** The key below which an XML element lists its child elements and texts. */
 export const XML_CONTENT_KEY = '#content';
 
-/** Returns the root of each document, or null if the text cannot be parsed. Only YAML can have none or several. */
+/** Returns the root of each document, or null if the text cannot be parsed. YAML and properties can have several. */
 export type FieldParser = (text: string) => readonly Field[] | null;
 
 /** A deeper value counts as unparsable, so code that uses the tree may be recursive. */
@@ -119,6 +123,13 @@ export function listChildFields(field: Field): readonly Field[] {
   if (field.kind === 'map') return field.entries.map(({ value }) => value);
   return field.kind === 'list' ? field.items : [];
 }
+
+export const isEmptyDocument = (root: Field): boolean =>
+  root.kind === 'scalar' ? root.type === 'null' : root.kind === 'map' && root.entries.length === 0;
+
+/** SnakeYAML reads such a scalar as a date, and Spring as a string. */
+export const isPlainTimestamp = ({ style, value }: ScalarField): boolean =>
+  style === 'plain' && /^\d{4}-\d\d?-\d\d?(?:$|[Tt ]\d)/.test(value);
 
 /** Returns the given fields and all fields below them, in the order of the text. */
 export function listAllFields(roots: readonly Field[]): Field[] {

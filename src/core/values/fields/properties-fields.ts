@@ -1,23 +1,37 @@
 import { readPropertyLines, splitPropertyLine, unescapeProperty } from '../properties-text.ts';
-import { extendPath, ROOT_PATH, type FieldEntry, type FieldParser } from './model.ts';
+import { extendPath, ROOT_PATH, type Field, type FieldEntry, type FieldParser } from './model.ts';
 
 /** Matches the line continuations at an offset, with the indentation that follows them. */
 const CONTINUATIONS = /(?:\\(?:\r\n?|\n)[ \t\f]*)*/y;
 const INDENTATION = /[ \t\f]*/y;
+/** Matches the line with which Spring Boot starts another document. */
+const DOCUMENT_SEPARATOR = /^[#!]---[ \t]*$/;
 
-/** Returns one flat map. Its keys are as they are written, and `splitDottedKey` gives their steps. */
+/** Returns one flat map for each document. Its keys are as they are written, and `splitDottedKey` gives their steps. */
 export const parsePropertiesFields: FieldParser = (text) => {
   const lineStarts = [0, ...Array.from(text.matchAll(/\r\n?|\n/g), (match) => match.index + match[0].length)];
-  const entries: FieldEntry[] = [];
+  const documents: Field[] = [];
+  let entries: FieldEntry[] = [];
+
+  function endDocument(end: number): void {
+    documents.push({ kind: 'map', path: ROOT_PATH, range: { start: documents.at(-1)?.range.end ?? 0, end }, entries });
+    entries = [];
+  }
 
   for (const { text: joined, isComment, line } of readPropertyLines(text)) {
-    if (isComment) continue;
-    const entry = readEntry(text, skip(INDENTATION, text, lineStarts[line - 1] ?? 0), joined);
+    const lineStart = lineStarts[line - 1] ?? 0;
+    if (isComment) {
+      if (DOCUMENT_SEPARATOR.test(joined)) endDocument(lineStart);
+      continue;
+    }
+
+    const entry = readEntry(text, skip(INDENTATION, text, lineStart), joined);
     if (entry === null) return null;
     entries.push(entry);
   }
 
-  return [{ kind: 'map', path: ROOT_PATH, range: { start: 0, end: text.length }, entries }];
+  endDocument(text.length);
+  return documents;
 };
 
 /** @param joined The entry that begins at `start`, without its line continuations. */

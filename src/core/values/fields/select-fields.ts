@@ -1,6 +1,7 @@
 /**
  * Finds the fields at a path as an application sees them. A dotted key such as `db.host` counts as nested, and aliases
  * and merge keys are followed. Each field is visited once per step of the path, so aliases cannot multiply the work.
+ * Merge keys can, and so they have a limit.
  */
 
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
@@ -46,6 +47,8 @@ type Child = readonly [name: string | number, position: Position];
 /** Matches a key of several steps, such as `routes[0].uri`, but not `.hidden` or `a..b`. */
 const DOTTED_KEY = /^(?:[^.[\]]+|\[[^[\]]+\])(?:\.[^.[\]]+|\.?\[[^[\]]+\]){0,64}$/;
 const MERGE_KEY = '<<';
+/** Each map in a chain of merge keys repeats the entries of all earlier ones, which takes quadratic time. */
+export const MAX_MERGED_ENTRIES = 250_000;
 
 /** Returns the field that each alias of a document refers to. */
 export function resolveAliases(root: Field): Map<Field, Field> {
@@ -61,14 +64,26 @@ export function resolveAliases(root: Field): Map<Field, Field> {
   return targets;
 }
 
-/** Returns the fields of one document that match a path, in the order of the text. */
-export function* selectFields(root: Field, path: readonly FieldPathStep[]): TimeSlicedTask<SelectedField[]> {
-  const navigator = new Navigator(resolveAliases(root));
+export interface SelectionOptions {
+  /** Whether to leave out each field that a later one with the same key overrides. */
+  readonly omitsOverridden?: boolean;
+  /** Whether a dotted key and a nested one can override each other. In JSON they cannot. */
+  readonly joinsDottedKeys?: boolean;
+}
+
+/** Returns the fields of one document that match a path, in the order of the text, or null above MAX_MERGED_ENTRIES. */
+export function* selectFields(
+  root: Field,
+  path: readonly FieldPathStep[],
+  { omitsOverridden = false, joinsDottedKeys = false }: SelectionOptions = {},
+): TimeSlicedTask<SelectedField[] | null> {
+  const navigator = new Navigator(resolveAliases(root), omitsOverridden);
 
   let positions: readonly Position[] = [toPosition(root)];
   for (const step of path) positions = yield* navigator.follow(positions, step);
+  if (navigator.isExhausted) return null;
 
-  return dropPrefixesWithValue(positions)
+  return dropPrefixesWithValue(omitsOverridden && joinsDottedKeys ? keepLastScalars(positions) : positions)
     .map(({ field, keyStart, remaining }) => ({
       field: navigator.resolve(field),
       isKeyPrefix: remaining.length > 0,
@@ -79,6 +94,18 @@ export function* selectFields(root: Field, path: readonly FieldPathStep[]): Time
 }
 
 const toPosition = (field: Field): Position => ({ field, keyStart: field.range.start, remaining: [] });
+
+/** Of `db.host: a` and a later `host: b` below `db`, only the second counts. */
+function keepLastScalars(positions: readonly Position[]): readonly Position[] {
+  const scalars = positions.filter(({ field, remaining }) => field.kind === 'scalar' && remaining.length === 0);
+  if (scalars.length < 2) return positions;
+
+  const names = new DottedNameIds();
+  scalars.sort((a, b) => a.keyStart - b.keyStart);
+  const last = new Set(new Map(scalars.map((each) => [names.getId(each.field.path), each])).values());
+  const overridden = new Set(scalars.filter((each) => !last.has(each)));
+  return positions.filter((each) => !overridden.has(each));
+}
 
 /** With `log=INFO` and `log.file=a`, the path `log` means the first of them only. */
 function dropPrefixesWithValue(positions: readonly Position[]): readonly Position[] {
@@ -130,11 +157,22 @@ class PositionSet {
   }
 }
 
+const keepLastEntries = ({ entries }: MapField): FieldEntry[] => [
+  ...new Map(entries.map((entry) => [entry.key, entry])).values(),
+];
+
 class Navigator {
   readonly #aliasTargets: ReadonlyMap<Field, Field>;
+  readonly #omitsOverridden: boolean;
+  #mergedCount = 0;
 
-  constructor(aliasTargets: ReadonlyMap<Field, Field>) {
+  constructor(aliasTargets: ReadonlyMap<Field, Field>, omitsOverridden: boolean) {
     this.#aliasTargets = aliasTargets;
+    this.#omitsOverridden = omitsOverridden;
+  }
+
+  get isExhausted(): boolean {
+    return this.#mergedCount > MAX_MERGED_ENTRIES;
   }
 
   resolve(field: Field): Field {
@@ -148,6 +186,7 @@ class Navigator {
 
     // A deep step appends to the parents while it iterates over them.
     for (const parent of parents.positions) {
+      if (this.isExhausted) return [];
       for (const [name, child] of this.#listChildren(parent)) {
         if (key === null || String(key) === String(name)) found.add(child);
         if (deep) parents.add(child);
@@ -184,7 +223,11 @@ class Navigator {
       visited.add(current);
 
       const merged = current.entries.flatMap((entry) => this.#listMergedMaps(entry));
-      yield* current.entries.filter((entry) => !overridden.has(entry.key) && this.#listMergedMaps(entry).length === 0);
+      this.#mergedCount += merged.length + (current === map ? 0 : current.entries.length);
+      if (this.isExhausted) return;
+
+      const entries = this.#omitsOverridden ? keepLastEntries(current) : current.entries;
+      yield* entries.filter((entry) => !overridden.has(entry.key) && this.#listMergedMaps(entry).length === 0);
       for (const { key } of current.entries) overridden.add(key);
       for (const each of merged.reverse()) pending.push(each);
     }

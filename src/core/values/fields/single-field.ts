@@ -1,9 +1,7 @@
-/**
- * Reads or replaces one scalar of a JSON, YAML or properties text. Only the scalar's own range is replaced, because
- * printing the parsed value again would change comments, quotes and layout.
- */
+/** Reads or replaces the one scalar at a path of a JSON, YAML or properties text. */
 
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+import { changeFields, type ChangeRefusalReason } from './change-fields.ts';
 import {
   listAllFields,
   listChildFields,
@@ -13,8 +11,7 @@ import {
   type ScalarType,
 } from './model.ts';
 import { readSettings, type Settings, type SettingsProblem } from './read-settings.ts';
-import { resolveAliases, selectFields, type FieldPathStep } from './select-fields.ts';
-import { listScalarSpellings } from './spell-scalar.ts';
+import { selectFields, type FieldPathStep } from './select-fields.ts';
 
 export type FieldRefusalReason =
   | SettingsProblem
@@ -23,8 +20,7 @@ export type FieldRefusalReason =
   | 'duplicateKey'
   | 'severalDocuments'
   | 'nestedAndDotted'
-  | 'shared'
-  | 'unwritable';
+  | ChangeRefusalReason;
 
 export interface FieldRefusal {
   readonly reason: FieldRefusalReason;
@@ -34,7 +30,6 @@ export interface FieldRefusal {
 
 export interface LocatedScalar {
   readonly settings: Settings;
-  readonly root: Field;
   readonly scalar: ScalarField;
 }
 
@@ -45,18 +40,33 @@ export interface FieldReplacement {
   readonly newType: ScalarType;
 }
 
+export interface ReplacementOptions {
+  /** The name or the path of the znode. */
+  readonly name?: string;
+  /**
+   * Whether the input comes from a file or a pipe. Editors and `echo` add a final line break, so it is dropped unless
+   * the current value ends with one too.
+   */
+  readonly isFromFile?: boolean;
+  readonly isString?: boolean;
+}
+
 /** Finds the only scalar at a path. */
 export function* locateScalar(
   text: string,
   path: readonly FieldPathStep[],
+  name = '',
 ): TimeSlicedTask<LocatedScalar | FieldRefusal> {
-  const settings = yield* readSettings(text);
+  const settings = yield* readSettings(text, name);
   if (typeof settings === 'string') return { reason: settings };
 
   const matches: { readonly root: Field; readonly field: Field }[] = [];
   let isKeyPrefix = false;
   for (const root of settings.documents) {
-    for (const selected of yield* selectFields(root, path)) {
+    const selection = yield* selectFields(root, path);
+    if (selection === null) return { reason: 'tooLarge' };
+
+    for (const selected of selection) {
       if (selected.isKeyPrefix) isKeyPrefix = true;
       else matches.push({ root, field: selected.field });
     }
@@ -70,40 +80,26 @@ export function* locateScalar(
   const duplicate = findDuplicateKeyAbove(root, field);
   if (duplicate !== undefined) return { reason: 'duplicateKey', name: duplicate };
   if (matches.length > 1) return { reason: 'nestedAndDotted' };
-  return field.kind === 'scalar' ? { settings, root, scalar: field } : { reason: 'notScalar' };
+  return field.kind === 'scalar' ? { settings, scalar: field } : { reason: 'notScalar' };
 }
 
-/**
- * @param isFromFile Whether the input comes from a file or a pipe. Editors and `echo` add a final line break, so it is
- * dropped unless the current value ends with one too.
- */
 export function* replaceScalar(
   text: string,
   path: readonly FieldPathStep[],
   input: string,
-  isFromFile = false,
+  { name = '', isFromFile = false, isString = false }: ReplacementOptions = {},
 ): TimeSlicedTask<FieldReplacement | FieldRefusal> {
-  const located = yield* locateScalar(text, path);
+  const located = yield* locateScalar(text, path, name);
   if ('reason' in located) return located;
 
-  const { settings, root, scalar } = located;
-  const value = isFromFile && !scalar.value.endsWith('\n') ? input.replace(/\r?\n$/, '') : input;
-  const oldType = scalar.type;
-  if (scalar.value === value) return { text, oldType, newType: oldType };
+  const { settings, scalar } = located;
+  const typed = isFromFile && !scalar.value.endsWith('\n') ? input.replace(/\r?\n$/, '') : input;
+  const value = { kind: 'typed', text: typed, isString } as const;
+  const changed = yield* changeFields(settings, [{ kind: 'set', field: scalar, value }]);
+  if ('reason' in changed) return changed;
 
-  const anchor = findSharingAnchor(root, scalar);
-  if (anchor !== undefined) return { reason: 'shared', name: anchor };
-
-  for (const spelling of listScalarSpellings(settings.syntax, text, scalar, value)) {
-    const edited = text.slice(0, scalar.range.start) + spelling + text.slice(scalar.range.end);
-    const after = yield* readSettings(edited);
-    if (after === 'tooLarge') return { reason: after };
-
-    const replaced = after === 'unparsable' ? null : findOnlyChange(settings, after, scalar);
-    if (replaced?.value === value) return { text: edited, oldType, newType: replaced.type };
-  }
-
-  return { reason: 'unwritable' };
+  const replaced = listAllFields(changed.documents)[listAllFields(settings.documents).indexOf(scalar)] as ScalarField;
+  return { text: changed.text, oldType: scalar.type, newType: replaced.type };
 }
 
 /** Returns the field and everything that contains it, outermost first. */
@@ -126,35 +122,4 @@ function findDuplicateKeyAbove(root: Field, field: Field): string | undefined {
     if (namesakes.length > 1) return String(step);
   }
   return undefined;
-}
-
-/** Returns the anchor of the scalar, or of a map or list around it that an alias uses. */
-function findSharingAnchor(root: Field, scalar: ScalarField): string | undefined {
-  const aliased = new Set(resolveAliases(root).values());
-  return scalar.anchor ?? listEnclosingFields(root, scalar).find((field) => aliased.has(field))?.anchor;
-}
-
-/** Returns the scalar that has taken the place of `target`, or null if anything else differs. */
-function findOnlyChange(before: Settings, after: Settings, target: ScalarField): ScalarField | null {
-  const oldFields = listAllFields(before.documents);
-  const newFields = listAllFields(after.documents);
-  if (before.syntax !== after.syntax || oldFields.length !== newFields.length) return null;
-
-  const replaced = newFields[oldFields.indexOf(target)];
-  if (replaced?.kind !== 'scalar') return null;
-
-  const expected = oldFields.map((old) =>
-    old === target ? { ...old, value: replaced.value, type: replaced.type } : old,
-  );
-  return expected.every((field, at) => haveSameMeaning(field, newFields[at] as Field)) ? replaced : null;
-}
-
-/** Compares two fields without their children. */
-function haveSameMeaning(a: Field, b: Field): boolean {
-  const hasSamePlace = a.path.length === b.path.length && a.path.step === b.path.step;
-  if (!hasSamePlace || a.anchor !== b.anchor || a.tag !== b.tag) return false;
-
-  if (a.kind === 'scalar' && b.kind === 'scalar') return a.value === b.value && a.type === b.type;
-  if (a.kind === 'alias' && b.kind === 'alias') return a.name === b.name;
-  return a.kind === b.kind;
 }

@@ -72,11 +72,12 @@ class DocumentReader {
     if (anchor !== undefined) this.#anchors.add(anchor);
 
     if (isMap(node)) {
-      return { kind: 'map', ...base, entries: node.items.map((pair) => this.#readEntry(pair, path, start)) };
+      const entries = node.items.map((pair) => this.#readEntry(pair, path, start));
+      return { kind: 'map', ...base, ...(node.flow && { isFlow: true }), entries };
     }
     if (isSeq(node)) {
       const items = node.items.map((each, index) => this.read(each, extendPath(path, index), start));
-      return { kind: 'list', ...base, items };
+      return { kind: 'list', ...base, ...(node.flow && { isFlow: true }), items };
     }
     if (isAlias(node)) {
       if (!this.#anchors.has(node.source)) this.hasUnresolvedAlias = true;
@@ -84,9 +85,16 @@ class DocumentReader {
     }
     if (isScalar(node)) {
       const style = STYLES[node.type ?? 'PLAIN'];
-      return { kind: 'scalar', ...base, type: detectScalarType(node), style, value: node.source ?? '' };
+      return { kind: 'scalar', ...base, type: detectScalarType(node), style, value: this.#readScalar(node, end) };
     }
     return { kind: 'scalar', ...base, type: 'null', style: 'plain', value: '' };
+  }
+
+  /** The library ends a block with a line break even if the text has none there, but SnakeYAML does not. */
+  #readScalar({ type, source = '' }: Scalar, end: number): string {
+    const isOpenBlock = type?.startsWith('BLOCK') === true && end === this.#text.length;
+    const lastLine = isOpenBlock ? this.#text.slice(this.#text.lastIndexOf('\n') + 1) : '';
+    return lastLine.trim() === '' ? source : source.replace(/\n$/, '');
   }
 
   #readEntry(pair: Pair, parent: LinkedPath, fallbackOffset: number): FieldEntry {

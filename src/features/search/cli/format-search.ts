@@ -128,7 +128,7 @@ export function formatSkippedNodeNotes({ unopened, unparsed, ownerUnknown, hashH
     );
   if (unparsed !== undefined)
     notes.push(
-      `skipped ${formatNodeCount(unparsed.count)} whose data may have the field, but is not recognised as JSON, YAML or properties, or is too large (first: ${escapeForDisplay(unparsed.path)}). Use "value" to search it as text\n`,
+      `skipped ${formatNodeCount(unparsed.count)} whose data may have the field, but is not recognised as JSON, YAML or properties, is ambiguous, or is too large (first: ${escapeForDisplay(unparsed.path)}). Use "value" to search it as text\n`,
     );
   if (unopened !== undefined)
     notes.push(

@@ -159,7 +159,7 @@ function* findUndecidedCause(
 ): TimeSlicedTask<'ownerUnknown' | 'hashHidden' | 'unparsed' | null> {
   if ((yield* evaluateFilterInSteps(filter, node, { ...filterContext, listedSessions: undefined })) !== null)
     return 'ownerUnknown';
-  if (node.text !== null && (yield* hasUnparsedFields(filter, node.text, filterContext))) return 'unparsed';
+  if (yield* hasUnparsedFields(filter, node, filterContext)) return 'unparsed';
   return needsHiddenHash(filter, node.acl) ? 'hashHidden' : null;
 }
 
@@ -168,12 +168,12 @@ function* findExcerpt(
   node: FilterCandidateNode,
 ): TimeSlicedTask<SearchHit['excerpt']> {
   for (const text of [node.text, node.storedText].filter((each) => typeof each === 'string')) {
-    const range = yield* findValueMatchRange(filter, text, filterContext.fieldMatcher);
+    const range = yield* findValueMatchRange(filter, { ...node, text }, filterContext.fieldMatcher);
     if (range !== null) return buildExcerpt(text, range);
   }
   if (node.text === null || node.unescapedText === undefined) return null;
 
-  const range = yield* findValueMatchRange(filter, node.unescapedText);
+  const range = yield* findValueMatchRange(filter, { ...node, text: node.unescapedText });
   const source = range && unescapeValue(node.text)?.toExcerptSource(range);
   return source ? buildExcerpt(...source) : null;
 }

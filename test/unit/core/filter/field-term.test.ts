@@ -1,6 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
+import { extractFilterTexts } from '#core/filter/candidate.ts';
 import { listFilterConditions } from '#core/filter/filter.ts';
 import { createFieldMatcher } from '#core/filter/field-matcher.ts';
 import { evaluateFilterInSteps } from '#core/filter/matcher.ts';
@@ -11,10 +12,10 @@ import { MAX_SETTINGS_LENGTHS, readSettings } from '#core/values/fields/read-set
 
 const CLOCK = { nowMs: 0, zoneMinutes: 0 };
 
-function evaluate(filterText: string, text: string): boolean | null {
+function evaluate(filterText: string, data: string | Uint8Array, path = '/a'): boolean | null {
   const filter = parseFilter(filterText).filter!;
   const context = { ...CLOCK, sessionsOf: new Map(), fieldMatcher: createFieldMatcher(filter) };
-  const node = { path: '/a', kind: null, stat: null, acl: null, text };
+  const node = { path, kind: null, stat: null, acl: null, ...extractFilterTexts(Buffer.from(data)) };
   return runSlicedTaskWithoutPausing(evaluateFilterInSteps(filter, node, context));
 }
 
@@ -79,6 +80,61 @@ describe('the term "field"', () => {
     expect(evaluate('not field $.host', text)).toBeNull();
     expect(evaluate('field $.host or name a', text)).toBe(true);
     expect(evaluate('not field $.host', text.replaceAll('host', 'localhost'))).toBe(true);
+  });
+
+  it.each([
+    ['keep: true', false],
+    ['keep: True', false],
+    ['keep=TRUE ', false],
+    ['keep: false', true],
+    ['keep: yes', null],
+    ['keep=OFF', null],
+    ['keep: yes\n---\nkeep: true', false],
+    ['a=1&keep=true', null],
+    ['url=http://a/?b=1&keep=true', true],
+    ['名称: a\nkeep: true # note\nenv: |\n  A=1', false],
+    ['keep: true # note\nname: a\nb=1', null],
+    ['\0\u0001app.keep=true', null],
+    ['\0Akeep=true', null],
+    ['\0\u0001other=true', true],
+  ])('"not field $.keep = true" on %j is %s', (text, expected) => {
+    expect(evaluate('not field $.keep = true', text)).toBe(expected);
+    if (expected === false) expect(evaluate('field $.keep != true', text)).not.toBe(true);
+  });
+
+  it('is undecided for a string in a binary format that mentions the name', () => {
+    const protobuf = Buffer.concat([Buffer.from('08011209', 'hex'), Buffer.from('keep=true')]);
+    expect(evaluate('not field $.keep = true', protobuf)).toBeNull();
+  });
+
+  it('matches equal text, even if it is a doubtful boolean', () => {
+    expect(evaluate('field $.keep = yes', 'keep: yes')).toBe(true);
+    expect(evaluate('field $.keep = yes', 'keep: no')).toBe(false);
+  });
+
+  it.each([
+    ['db.host=db-7\ndb.host=db-9', false],
+    ['db:\n  host: db-7\ndb:\n  host: db-9', false],
+    ['db.host: db-7\ndb:\n  host: db-9', false],
+    ['{"db":{"host":"db-7","host":"db-9"}}', false],
+    ['{"db":{"host":"db-7"},"db.host":"db-9"}', true],
+    ['db.host=db-7\n#---\ndb.host=db-9', true],
+    ['db.host: db-7\n---\ndb.host: db-9', true],
+  ])('counts only the last definition within each document of %j', (text, matchesFirst) => {
+    expect(evaluate('field $.db.host = db-7', text)).toBe(matchesFirst);
+    expect(evaluate('field $.db.host = db-9', text)).toBe(true);
+  });
+
+  it('reads unindented lines as properties in a znode with that extension', () => {
+    expect(evaluate('field $.a = "first #1"', 'a: first #1', '/db.properties')).toBe(true);
+    expect(evaluate('field $.a = first', 'a: first #1', '/db.yml')).toBe(true);
+  });
+
+  it('gives up on a long chain of merge keys, but follows a short one', () => {
+    const chain = (length: number): string =>
+      Array.from({ length }, (_, at) => `m${at + 1}: &m${at + 1} {<<: *m${at}, k${at}: 1}\n`).join('');
+    expect(evaluate('field $..host = a', `m0: &m0 {host: a}\n${chain(1_000)}`)).toBeNull();
+    expect(evaluate('field $..host = a', `m0: &m0 {host: a}\n${chain(100)}`)).toBe(true);
   });
 
   it('ends on aliases that are recursive or would multiply', () => {

@@ -3,23 +3,13 @@
  * same item, or it would receive the other side's changes. So only a name, or all of its scalars, identify an item.
  */
 
+import { DOCUMENT_NAME, ITEM_NAME_FIELDS } from '#core/values/fields/item-names.ts';
+import { getFingerprint, groupBy } from '#core/values/fields/meaning.ts';
 import { listPathSteps, XML_CONTENT_KEY, type Field } from '#core/values/fields/model.ts';
 import { mapSides, type Sides } from './conflict.ts';
 import { findDoubledUnit } from './edits.ts';
-import { getFingerprint, groupBy } from './meaning.ts';
 
-/** The fields that name an item. The first group of which it has a field counts. */
-const NAME_FIELDS = [
-  ['id'],
-  ['groupId', 'artifactId'],
-  ['name'],
-  ['key'],
-  ['host', 'hostname', 'address', 'url', 'path'],
-];
 const OWN_NAME = /^(?:id|name|key)$/;
-/** The fields that name a document, such as one of Kubernetes or Spring. */
-const DOCUMENT_NAME =
-  /^(?:id|name|kind|metadata\.name(?:space)?|spring\.profiles|spring\.config\.activate\.on-profile)$/;
 
 type NamedScalar = readonly [key: string, value: string];
 
@@ -63,7 +53,7 @@ function findItemName(item: Field): string {
   }
 
   const scalars = listScalars(item);
-  for (const keys of NAME_FIELDS) {
+  for (const keys of ITEM_NAME_FIELDS) {
     const names = scalars.filter(([key]) => keys.includes(key));
     if (names.length > 0) return toLabel(item, names);
   }

@@ -1,6 +1,7 @@
 /** Computes what a merged text must mean: the three-way merge of the parsed sides. */
 
 import { offsetToLineColumn } from '#core/values/json-text.ts';
+import { getFingerprint, groupValuesByKey } from '#core/values/fields/meaning.ts';
 import {
   XML_CONTENT_KEY,
   type Field,
@@ -27,7 +28,6 @@ import {
   type Edit,
 } from './edits.ts';
 import { hasDoubledName, identifyItems, isXmlElement } from './match-items.ts';
-import { getFingerprint, groupValuesByKey } from './meaning.ts';
 import { mergePlainText } from './plain-text.ts';
 
 /** The field that is being merged, for the message of a conflict. */

@@ -190,7 +190,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   hashHidden:
     'Skipped {count} {count|znode|znodes}, starting with {path}, because the server hides digest hashes without ADMIN permission. Use "addauth", or omit the hash from the filter.',
   unparsed:
-    'Skipped {count} {count|znode|znodes}, starting with {path}, whose data may have the field, but is not recognised as JSON, YAML or properties, or is too large. Use "value" to search it as text.',
+    'Skipped {count} {count|znode|znodes}, starting with {path}, whose data may have the field, but is not recognised as JSON, YAML or properties, is ambiguous, or is too large. Use "value" to search it as text.',
   unreadable: 'Insufficient permission for {nodes} {nodes|znode|znodes}: {paths}',
   shownThrough: 'Decoded from {layers} ({bytes} {bytes|byte|bytes} stored)',
   notText: 'The data of {path} cannot be edited as text. Use "get -x" to view the bytes and "set -b" to write bytes.',
@@ -203,12 +203,37 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   fieldAndCreate: '--field changes only an existing field, so it cannot be combined with -p.',
   fieldDataInvalid:
     'The data of {path} is not recognised as JSON, YAML or properties. Use "get" without --field to view it.',
+  'fieldSyntax.tab':
+    'Line {line} of {path} is not valid {syntax}: indent with spaces, not with tabs. Correct it with "edit".',
+  'fieldSyntax.indent':
+    'Line {line} of {path} is not valid {syntax}: the indentation does not match the lines above. Correct it with "edit".',
+  'fieldSyntax.colon':
+    'Line {line} of {path} is not valid {syntax}: a colon is missing or misplaced. Correct it with "edit".',
+  'fieldSyntax.comma':
+    'Line {line} of {path} is not valid {syntax}: a comma is missing or misplaced. Correct it with "edit".',
+  'fieldSyntax.trailingComma':
+    'Line {line} of {path} is not valid {syntax}: a comma precedes a closing bracket. Correct it with "edit".',
+  'fieldSyntax.key': 'Line {line} of {path} is not valid {syntax}: a key is expected. Correct it with "edit".',
+  'fieldSyntax.value':
+    'Line {line} of {path} is not valid {syntax}: a value is missing, or needs quotes. Correct it with "edit".',
+  'fieldSyntax.unclosed':
+    'Line {line} of {path} is not valid {syntax}: a bracket or a quote is not closed. Correct it with "edit".',
+  'fieldSyntax.escape':
+    'Line {line} of {path} is not valid {syntax}: a string has an invalid escape sequence or character. Correct it with "edit".',
+  'fieldSyntax.alias': 'Line {line} of {path} is not valid {syntax}: an alias has no anchor. Correct it with "edit".',
+  'fieldSyntax.other':
+    'Line {line} of {path} is not valid {syntax}: the text is unexpected there. Correct it with "edit".',
+  fieldSeveralPairs:
+    'The data of {path} is one line of several pairs, so the end of {field} is uncertain. Use "get" or "edit" on the whole value.',
+  fieldMisread:
+    'YAML would read this value as another number or as a boolean, so {field} in {path} was not changed. To store a number, write it in decimal without leading zeros. To store a text, add --string.',
+  stringNeedsField: '--string requires --field.',
   fieldDataTooLarge: 'The data of {path} is too large for --field. Use "get" and "set -v" on the whole value.',
   fieldMissing: 'The data of {path} has no field {field}. Use "get" without --field to view it.',
   fieldNotScalar: '{field} in {path} is a map or a list. Specify one of its fields.',
   fieldDuplicate: '{field} is ambiguous, because {path} has the key "{name}" more than once. Remove the duplicate key.',
   fieldInSeveralDocuments:
-    '{field} is ambiguous, because it occurs in several YAML documents of {path}. Use "get" or "edit" on the whole value.',
+    '{field} is ambiguous, because it occurs in several documents of {path}. Use "get" or "edit" on the whole value.',
   fieldAmbiguous: '{field} is ambiguous, because {path} has it both nested and as a dotted key. Remove one of them.',
   fieldShared:
     'Cannot change {field} alone, because {path} shares it through the YAML anchor &{name}. Edit the whole value instead.',

@@ -13,7 +13,8 @@ import {
   type FieldRefusalReason,
 } from '#core/values/fields/single-field.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
-import { createCommandError, createUsageError } from '../console-error.ts';
+import { findSettingsSyntaxProblem } from '#app/values/core/settings-syntax.ts';
+import { ConsoleError, createCommandError, createUsageError } from '../console-error.ts';
 import { decodeWithNamedFormat, encodeWithNamedFormat } from '../custom-formats.ts';
 import { toStatJson } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
@@ -25,12 +26,14 @@ import { setNodeValue } from '../writing/single-node.ts';
 const REFUSAL_TEXTS: Readonly<Record<FieldRefusalReason, ConsoleTextKey>> = {
   tooLarge: 'fieldDataTooLarge',
   unparsable: 'fieldDataInvalid',
+  severalPairs: 'fieldSeveralPairs',
   missing: 'fieldMissing',
   notScalar: 'fieldNotScalar',
   duplicateKey: 'fieldDuplicate',
   severalDocuments: 'fieldInSeveralDocuments',
   nestedAndDotted: 'fieldAmbiguous',
   shared: 'fieldShared',
+  misread: 'fieldMisread',
   unwritable: 'fieldUnwritable',
 };
 
@@ -47,12 +50,19 @@ function readFieldPath(call: CommandInvocation): JsonPath {
 async function runFieldTask<Result extends object>(
   call: CommandInvocation,
   path: string,
+  text: string,
   task: TimeSlicedTask<Result | FieldRefusal>,
 ): Promise<Result> {
   const result = await new TimeSlicer(call.host.clock, call.signal).run(task);
   if (!('reason' in result)) return result;
 
   const { reason, name = '' } = result;
+  const problem = reason === 'unparsable' ? findSettingsSyntaxProblem(text, path) : null;
+  if (problem !== null) {
+    const { syntax, line, cause } = problem;
+    throw new ConsoleError('failed', `fieldSyntax.${cause}`, { path, syntax, line: String(line) }, 'fieldDataInvalid');
+  }
+
   throw createCommandError(REFUSAL_TEXTS[reason], { path, field: call.args.text('--field'), name });
 }
 
@@ -62,7 +72,8 @@ export async function getField(call: CommandInvocation, path: string, data: Uint
   const { text, opened } = decodeValueAsText(data ?? EMPTY_BYTES);
   if (opened.stopped !== null) throw opened.stopped;
 
-  const { scalar } = await runFieldTask(call, path, locateScalar((text ?? '').replace(/^\ufeff/, ''), steps));
+  const content = (text ?? '').replace(/^\ufeff/, '');
+  const { scalar } = await runFieldTask(call, path, content, locateScalar(content, steps, path));
   return encodeUtf8(scalar.value);
 }
 
@@ -85,15 +96,16 @@ export async function setField(
   const data = hasFormat ? await decodeWithNamedFormat(call, path, stored) : stored;
   const { text, encode } = openValueForEditing(data, path);
 
-  const replacement = replaceScalar(text, steps, value, isFromFile);
-  const { text: edited, oldType, newType } = await runFieldTask(call, path, replacement);
+  const isString = call.args.isEnabled('--string');
+  const replacement = replaceScalar(text, steps, value, { name: path, isFromFile, isString });
+  const { text: edited, oldType, newType } = await runFieldTask(call, path, text, replacement);
   if (edited === text) {
     call.printResult(null, { path, stat: toStatJson(stat), unchanged: true });
     call.printStat(stat);
     return call.note('nothingToDo');
   }
 
-  if (oldType !== newType && oldType !== 'null') {
+  if (oldType !== newType && oldType !== 'null' && !isString) {
     call.warn('fieldTypeChanges', { field: call.args.text('--field'), oldType, newType });
   }
   const encoding = findGuessedEncodingOfEdit(data, text, edited);

@@ -20,7 +20,7 @@ async function parseOperation(subcommand: CommandInvocation): Promise<ParsedOper
   const { name, args } = subcommand;
   if (
     !['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) ||
-    args.isEnabled('-p', 'recursive', '--encode', '--strict') ||
+    args.isEnabled('-p', 'recursive', '--encode', '--strict', '--string') ||
     args.has('--format', '--field')
   )
     throw createUsageError('notInTxn');

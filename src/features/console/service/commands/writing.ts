@@ -269,6 +269,7 @@ async function set(call: CommandInvocation): Promise<void> {
   const version = readVersionArgument(call);
   let data = await readValueArgument(call);
   if (call.args.isEnabled('--strict') && !call.args.has('--format')) throw createUsageError('strictNeedsFormat');
+  if (call.args.isEnabled('--string') && !call.args.has('--field')) throw createUsageError('stringNeedsField');
   if (call.args.has('--field'))
     return setField(call, path, decodeValueArgument(call, data), version, isValueFromTextFile(call));
 

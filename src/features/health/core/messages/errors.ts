@@ -25,7 +25,7 @@ export const healthErrors = defineMessages('health', {
   probeParentMissing: '{path} does not exist (NoNode)',
   probeRejected: 'the server rejected the write under {path} ({code})',
   tooManyZnodes: 'the rule covers more than {limit} znodes',
-  unparsed: 'the data of {path} is not recognised as JSON, YAML or properties, or is too large to parse',
+  unparsed: 'the data of {path} is not recognised as JSON, YAML or properties, is ambiguous, or is too large to parse',
   hashHidden: 'the server hides the digest hashes of {path} without ADMIN permission',
   ownerUnknown: 'no server lists the session that owns {path}',
   noSession: 'this connection has no session, although a server is serving',

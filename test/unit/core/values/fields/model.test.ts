@@ -8,7 +8,7 @@ import {
 } from '#core/values/fields/model.ts';
 import { parseJsonFieldsInSteps } from '#core/values/fields/json-fields.ts';
 import { FIELD_PARSERS } from '#core/values/fields/parsers.ts';
-import { guessFieldSyntax } from '#core/values/fields/read-settings.ts';
+import { guessFieldSyntax } from '#core/values/fields/guess-syntax.ts';
 
 const parse = (syntax: FieldSyntax, text: string): readonly Field[] | null => FIELD_PARSERS[syntax](text);
 

@@ -21,7 +21,7 @@ it.each([
   ['a=old', 'one\ntwo\n\n', 'one\ntwo\n'],
   ['a: |\n  old\n', 'n3w\n', 'n3w\n'],
 ])('in %j, the content %j of a file sets the field to %j', (text, input, expected) => {
-  const result = runSlicedTaskWithoutPausing(replaceScalar(text, parseJsonPath('a')!, input, true));
+  const result = runSlicedTaskWithoutPausing(replaceScalar(text, parseJsonPath('a')!, input, { isFromFile: true }));
   expect('text' in result ? read(result.text, 'a') : result).toBe(expected);
 });
 
@@ -38,7 +38,18 @@ describe('replacing a scalar', () => {
     ['a: "x"', 'y', 'a: "y"'],
     ['a: x', '8080', 'a: "8080"'],
     ['a: x', '0089', 'a: "0089"'],
-    ['a: 420', '0644', 'a: 0644'],
+    ['a: 0600', '0644', 'a: 0644'],
+    ['a: 1', '0.50', 'a: 0.50'],
+    ['a: true', 'no', 'a: no'],
+    ['a:', '012345', 'a: "012345"'],
+    ['a:', '12:30', 'a: "12:30"'],
+    ['a: ~', 'NO', 'a: "NO"'],
+    ['a:', '8080', 'a: 8080'],
+    ['a=x', 'Café', 'a=Caf\\u00e9'],
+    ['# 注释\na=x', 'é', '# 注释\na=\\u00e9'],
+    ['a=jdbc:mysql://db/shop?b=1&c=2', 'x', 'a=x'],
+    ['a=cn=app,dc=shop', 'x', 'a=x'],
+    ['a=x b=1\nc=2', 'y', 'a=y\nc=2'],
     ['a: x', 'no', 'a: "no"'],
     ['a: x', '2026-01-31', 'a: "2026-01-31"'],
     ['a: 2025-01-31', '2026-01-31', 'a: 2026-01-31'],
@@ -72,6 +83,31 @@ describe('replacing a scalar', () => {
     expect(replace('a: [x, y]', 'a[0]', 'p, q')).toMatchObject({ text: 'a: ["p, q", y]' });
   });
 
+  it.each(['x://db/shop?ssl=false', ':8080'])('quotes %s only in brackets', (value) => {
+    expect(replace('a: [x]', 'a[0]', value)).toMatchObject({ text: `a: ["${value}"]` });
+    expect(replace('a: {b: x}', 'a.b', value)).toMatchObject({ text: `a: {b: "${value}"}` });
+    expect(replace('a: x', 'a', value)).toMatchObject({ text: `a: ${value}` });
+  });
+
+  it.each(['012345', '12:30', 'NO'])('refuses %s over a number, unless it is to be a string', (value) => {
+    const asString = replaceScalar('a: 5', parseJsonPath('a')!, value, { isString: true });
+
+    expect(replace('a: 5', 'a', value)).toEqual({ reason: 'misread' });
+    expect(runSlicedTaskWithoutPausing(asString)).toMatchObject({ text: `a: "${value}"`, newType: 'string' });
+  });
+
+  it.each([
+    ['a: first #1\nb: 2', 'a: x #2\nb: 2'],
+    ['a:first\nb 2', 'a:x #2\nb 2'],
+    ['a first', 'a x #2'],
+    ['a: first\nb:\n  c: 1', 'a: "x #2"\nb:\n  c: 1'],
+    ['a: first\nb:\n- c', 'a: "x #2"\nb:\n- c'],
+    ['{"a":"first"}', '{"a":"x #2"}'],
+  ])('in a znode named *.properties, turns %j into %j', (text, expected) => {
+    const task = replaceScalar(text, parseJsonPath('a')!, 'x #2', { name: '/app/db.properties' });
+    expect(runSlicedTaskWithoutPausing(task)).toMatchObject({ text: expected });
+  });
+
   it('reports a changed type', () => {
     expect(replace('a: 5', 'a', 'many')).toEqual({ text: 'a: many', oldType: 'number', newType: 'string' });
   });
@@ -96,6 +132,12 @@ describe('replacing a scalar', () => {
     ['a: {b: 1}\na: {c: 1}', 'a.b', { reason: 'duplicateKey', name: 'a' }],
     ['a: 1\n---\na: 2', 'a', { reason: 'severalDocuments' }],
     ['{"a":{"b":1},"a.b":2}', 'a.b', { reason: 'nestedAndDotted' }],
+    ['a=1\n#---\na=2', 'a', { reason: 'severalDocuments' }],
+    ['a=db-7 port=5432', 'a', { reason: 'severalPairs' }],
+    ['a=db:5432;User Id=sa\n', 'a', { reason: 'severalPairs' }],
+    ['a=1&b=2', 'a', { reason: 'severalPairs' }],
+    ['a=1,b=2', 'a', { reason: 'severalPairs' }],
+    ['a=http://db b=2', 'a', { reason: 'severalPairs' }],
     ['a: [1]', 'a', { reason: 'notScalar' }],
     ['a.b=1', 'a', { reason: 'notScalar' }],
     ['a: 1', 'b', { reason: 'missing' }],

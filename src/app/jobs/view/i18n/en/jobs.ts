@@ -263,7 +263,7 @@ export const jobsMessages = {
     newest: 'kept as newest',
     inUse: 'still needed by a ClickHouse replica',
     hashHidden: 'the filter names a digest hash that is hidden without ADMIN permission',
-    unparsed: 'the data is not recognised as JSON, YAML or properties, or is too large to parse',
+    unparsed: 'the data is not recognised as JSON, YAML or properties, is ambiguous, or is too large to parse',
     undecodable: 'the compressed data is corrupt or too large',
     sourceDeleted: 'another client deleted the source, but its copy still exists',
     counterNotKept: 'could not advance the sequence counter',

@@ -221,7 +221,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     newest: '作为最新节点保留',
     inUse: 'ClickHouse 副本仍需要此条目',
     hashHidden: '没有 ADMIN 权限，筛选条件中的 digest 哈希被隐藏',
-    unparsed: '数据无法识别为 JSON、YAML 或 properties，或因过大而无法解析',
+    unparsed: '数据无法识别为 JSON、YAML 或 properties、有歧义，或因过大而无法解析',
     undecodable: '压缩数据已损坏或过大',
     sourceDeleted: '源节点已被其他客户端删除，但其副本仍然存在',
     counterNotKept: '未能推进顺序计数器',

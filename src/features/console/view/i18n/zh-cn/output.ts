@@ -168,7 +168,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     hashHidden:
       '已跳过 {count} 个节点（例如 {path}），因为没有 ADMIN 权限时服务器会隐藏 digest 哈希。请使用“addauth”，或从筛选条件中去掉哈希。',
     unparsed:
-      '已跳过 {count} 个节点（例如 {path}）：其数据可能包含该字段，但无法识别为 JSON、YAML 或 properties，或者过大。可使用“value”按文本搜索。',
+      '已跳过 {count} 个节点（例如 {path}）：其数据可能包含该字段，但无法识别为 JSON、YAML 或 properties、有歧义或过大。可使用“value”按文本搜索。',
     unreadable: '无权读取 {nodes} 个节点：{paths}',
     shownThrough: '已按 {layers} 解码（原始大小 {bytes} 字节）',
     notText: '{path} 的数据无法作为文本编辑。可使用“get -x”查看字节，使用“set -b”写入字节。',
@@ -179,11 +179,28 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     badFieldPath: '“{field}”不是单个字段的路径。请使用不含通配符的路径，例如 db.host 或 hosts[0]。',
     fieldAndCreate: '--field 只能修改已有字段，因此不能与 -p 一起使用。',
     fieldDataInvalid: '{path} 的数据无法识别为 JSON、YAML 或 properties。可使用不带 --field 的“get”查看。',
+    'fieldSyntax.tab': '{path} 的第 {line} 行不是有效的 {syntax}：请用空格缩进，不要用制表符。请使用“edit”更正。',
+    'fieldSyntax.indent': '{path} 的第 {line} 行不是有效的 {syntax}：缩进与上面的行不一致。请使用“edit”更正。',
+    'fieldSyntax.colon': '{path} 的第 {line} 行不是有效的 {syntax}：缺少冒号或冒号位置有误。请使用“edit”更正。',
+    'fieldSyntax.comma': '{path} 的第 {line} 行不是有效的 {syntax}：缺少逗号或逗号位置有误。请使用“edit”更正。',
+    'fieldSyntax.trailingComma': '{path} 的第 {line} 行不是有效的 {syntax}：右括号前有多余的逗号。请使用“edit”更正。',
+    'fieldSyntax.key': '{path} 的第 {line} 行不是有效的 {syntax}：此处应为键。请使用“edit”更正。',
+    'fieldSyntax.value': '{path} 的第 {line} 行不是有效的 {syntax}：缺少值，或值需要加引号。请使用“edit”更正。',
+    'fieldSyntax.unclosed': '{path} 的第 {line} 行不是有效的 {syntax}：括号或引号未闭合。请使用“edit”更正。',
+    'fieldSyntax.escape':
+      '{path} 的第 {line} 行不是有效的 {syntax}：字符串中有无效的转义序列或字符。请使用“edit”更正。',
+    'fieldSyntax.alias': '{path} 的第 {line} 行不是有效的 {syntax}：别名没有对应的锚点。请使用“edit”更正。',
+    'fieldSyntax.other': '{path} 的第 {line} 行不是有效的 {syntax}：此处有意外的内容。请使用“edit”更正。',
+    fieldSeveralPairs:
+      '{path} 的数据是包含多个键值对的一行，无法确定 {field} 在哪里结束。请使用“get”或“edit”处理整个值。',
+    fieldMisread:
+      'YAML 会将此值读成另一个数字或布尔值，因此未修改 {path} 中的 {field}。如要存为数字，请使用不带前导零的十进制写法。如要存为文本，请加上 --string。',
+    stringNeedsField: '--string 需要与 --field 一起使用。',
     fieldDataTooLarge: '{path} 的数据过大，无法使用 --field。请使用“get”和“set -v”处理整个值。',
     fieldMissing: '{path} 的数据中没有字段 {field}。可使用不带 --field 的“get”查看。',
     fieldNotScalar: '{path} 中的 {field} 是映射或列表。请指定其中的一个字段。',
     fieldDuplicate: '{field} 有歧义，因为 {path} 中的键“{name}”出现了多次。请删除重复的键。',
-    fieldInSeveralDocuments: '{field} 有歧义，因为它出现在 {path} 的多个 YAML 文档中。请使用“get”或“edit”处理整个值。',
+    fieldInSeveralDocuments: '{field} 有歧义，因为它出现在 {path} 的多个文档中。请使用“get”或“edit”处理整个值。',
     fieldAmbiguous: '{field} 有歧义，因为它在 {path} 中既有嵌套写法，又有带点的键。请删除其中之一。',
     fieldShared: '无法单独修改 {field}，因为 {path} 通过 YAML 锚点 &{name} 共用该字段。请改为编辑整个值。',
     fieldUnwritable: '将此值写入 {field} 需要改动其 YAML 标签或 {path} 的其他部分。请改为编辑整个值。',

@@ -27,7 +27,7 @@ export const healthErrorTranslations: BackendTranslations<typeof healthErrors> =
     probeParentMissing: '{path} 不存在（NoNode）',
     probeRejected: '服务器拒绝在 {path} 下写入（{code}）',
     tooManyZnodes: '规则涉及的节点超过 {limit} 个',
-    unparsed: '{path} 的数据无法识别为 JSON、YAML 或 properties，或因过大而无法解析',
+    unparsed: '{path} 的数据无法识别为 JSON、YAML 或 properties、有歧义，或因过大而无法解析',
     hashHidden: '没有 ADMIN 权限，服务器隐藏了 {path} 的 digest 哈希',
     ownerUnknown: '在各服务器上均未找到 {path} 的所属会话',
     noSession: '有服务器在提供服务，但当前连接没有会话',

@@ -23,7 +23,7 @@ export const treeScanMessages = {
   hashHidden:
     '{n} {n|znode was|znodes were} skipped because the digest hashes in {n|its ACL|their ACLs} are hidden without ADMIN permission',
   unparsed:
-    '{n} {n|znode was|znodes were} skipped because {n|its|their} data may have the field, but is not recognised as JSON, YAML or properties, or is too large',
+    '{n} {n|znode was|znodes were} skipped because {n|its|their} data may have the field, but is not recognised as JSON, YAML or properties, is ambiguous, or is too large',
   unlisted: 'A view-only link does not search below very wide parents, such as this one',
   unopened: 'The compressed data of {n} {n|znode|znodes} was not searched because it is corrupt or too large',
   unreadable:

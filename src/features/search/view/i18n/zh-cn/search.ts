@@ -22,7 +22,7 @@ const treeScanMessages: TranslationOf<typeof en.treeScanMessages> = {
   done: '已扫描 {n} 个节点（扫描时间：{time}）',
   ownerUnknown: '已跳过 {n} 个节点，因为服务器未列出这些节点的所属会话',
   hashHidden: '已跳过 {n} 个节点，因为没有 ADMIN 权限时，其 ACL 中的 digest 哈希会被隐藏',
-  unparsed: '已跳过 {n} 个节点：其数据可能包含该字段，但无法识别为 JSON、YAML 或 properties，或者过大',
+  unparsed: '已跳过 {n} 个节点：其数据可能包含该字段，但无法识别为 JSON、YAML 或 properties、有歧义或过大',
   unlisted: '只读链接不会搜索子节点过多的节点，例如',
   unopened: '未能搜索 {n} 个节点的压缩数据，因为数据已损坏或过大',
   unreadable: '有 {n} 个节点无法读取，结果中可能缺少这些节点的子树',

@@ -1,6 +1,6 @@
 /** Says what a field means to an application: its layout, its comments and the order of its keys do not count. */
 
-import type { Field, FieldEntry, MapField } from '#core/values/fields/model.ts';
+import { isPlainTimestamp, type Field, type FieldEntry, type MapField, type ScalarField } from './model.ts';
 
 /** Captures `hosts`, `0` and `name` in the key `hosts[0].name`. */
 const INDEXED_KEY = /^(.+?)\[(\d+)\]\.?(.*)$/s;
@@ -33,7 +33,7 @@ export function getFingerprint(field: Field | undefined): string {
 function describeContent(field: Field): string {
   switch (field.kind) {
     case 'scalar':
-      return field.type + JSON.stringify(field.value);
+      return describeScalar(field);
     case 'alias':
       return `*${JSON.stringify(field.name)}`;
     case 'list':
@@ -46,6 +46,12 @@ function describeContent(field: Field): string {
       return `{${settings.sort().join()}}`;
     }
   }
+}
+
+function describeScalar(field: ScalarField): string {
+  const { type, value } = field;
+  if (type === 'null') return type;
+  return (isPlainTimestamp(field) ? 'date' : type) + JSON.stringify(type === 'boolean' ? value.toLowerCase() : value);
 }
 
 /** Returns a map's values by key. The keys `hosts[0]` and `hosts[1]` give one list, whose key is `hosts[]`. */

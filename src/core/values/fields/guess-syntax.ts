@@ -1,0 +1,62 @@
+/** Decides in which syntax the fields of a value are read. */
+
+import { readPropertyLines } from '../properties-text.ts';
+import { detectTextKind } from '../text-kind.ts';
+import type { FieldSyntax } from './model.ts';
+
+/** Captures the separator after a key of any characters, as in `名称 = shop`. A quoted key is YAML's. */
+const PROPERTY_SEPARATOR = /^(?!["'])(?:[^\s=:\\]|\\.){1,1000}\s*(=|:\s|:$|:)/;
+/** Matches the start of JSON, of an INI section, of a YAML list item or of a YAML document. */
+const STRUCTURE_START = /^(?:[[{]|\/[/*]|-(?:--)?(?:\s|$))/;
+/** Matches a further pair in a value, such as ` port=` or `;User Id=`. In `cn=a,dc=b`, the comma separates none. */
+const FURTHER_PAIR = /[\s;&][\p{L}_][\p{L}\w.-]{0,200} ?=|^[^=,]*,[\p{L}_][\p{L}\w.-]{0,200}=/u;
+const URL_VALUE = /^(?:jdbc\\?:|[a-z][\w+.:\\-]{0,100}:\/\/)\S*$/i;
+
+/**
+ * Returns the only syntax in which the text may have fields. Parsing it shows whether it does.
+ *
+ * @param name The name or the path of the znode.
+ */
+export function guessFieldSyntax(text: string, name = ''): FieldSyntax {
+  const kind = detectTextKind(text);
+  if (kind === 'json' || kind === 'xml') return kind;
+  if (name.endsWith('.properties') && isFlat(text)) return 'properties';
+  return kind === 'text' ? guessUnusualSyntax(text) : kind;
+}
+
+function listEntryLines(text: string): { readonly text: string; readonly isIndented: boolean }[] {
+  const lines = text.split(/\r\n|\n|\r/);
+  return Array.from(readPropertyLines(text))
+    .filter(({ isComment }) => !isComment)
+    .map((entry) => ({ text: entry.text, isIndented: /^[ \t]/.test(lines[entry.line - 1] ?? '') }));
+}
+
+const isFlat = (text: string): boolean =>
+  listEntryLines(text).every((line) => !line.isIndented && !STRUCTURE_START.test(line.text));
+
+/** Covers what the editor takes for text, such as one `key: value` line, or keys that are not ASCII. */
+function guessUnusualSyntax(text: string): FieldSyntax {
+  // YAML would accept `{host=a}` and JSON with a comment, but with other keys than they have.
+  if (/^\s*(?:[[{]|\/[/*])/.test(text)) return 'json';
+
+  let equalsCount = 0;
+  let yamlCount = 0;
+  for (const line of listEntryLines(text)) {
+    const separator = PROPERTY_SEPARATOR.exec(line.text)?.[1];
+    const isYamlPair = separator?.startsWith(':') === true && (separator !== ':' || line.text.endsWith(':'));
+    const isNested = line.isIndented && (isYamlPair || yamlCount > 0);
+    if (separator === undefined || isNested) return 'yaml';
+
+    if (separator === '=') equalsCount++;
+    if (isYamlPair) yamlCount++;
+  }
+
+  const isStrayEqualsSign = equalsCount === 1 && yamlCount > 1;
+  return equalsCount === 0 || isStrayEqualsSign ? 'yaml' : 'properties';
+}
+
+/** Whether the whole text is a line such as `host=a port=1`, which Java would read as one property. */
+export function isLineOfSeveralPairs(text: string): boolean {
+  const value = /^[^\s=:]+ ?= ?([^\r\n]*)$/.exec(text.trim())?.[1];
+  return value !== undefined && FURTHER_PAIR.test(value) && !URL_VALUE.test(value);
+}

@@ -1,0 +1,75 @@
+/** Checks that SnakeYAML, Spring Boot and java.util.Properties read what Zooscope writes as it was meant. */
+
+import { expect, test } from 'vitest';
+import { createSeededRandom } from '#core/base/random.ts';
+import { parseJsonPath } from '#core/filter/json-path.ts';
+import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
+import { replaceScalar } from '#core/values/fields/single-field.ts';
+import { createSettingsPair } from '../../support/random-settings.ts';
+import { describeWithPrerequisites } from '../../support/requirements.ts';
+import { copyEachSetting, findWrongCopies, readAsApplications } from '../../support/settings-readers.ts';
+
+const VALUES = [
+  ...[
+    'jdbc:mysql://db/shop?useSSL=false',
+    ':8080',
+    'db:5432',
+    'a?b',
+    '?a',
+    '-a',
+    '- a',
+    '-',
+    'a, b',
+    'a]',
+    '{a}',
+    'a:',
+  ],
+  ...['012345', '089', '12:30', 'NO', 'on', 'True', '0.50', '1.5', '1e3', '1_000', '0x1F', '+1', '-0', '5', 'true', ''],
+  ...['2026-01-31', 'Café', '订单😀', 'first #1', '#a', 'a: b', '=a', ' a ', 'C:\\users', 'a\nb', 'a\n', "it's", '"a"'],
+  ...['*a', '&a', '!a', '|', '>', '%a', '@a@', '`a`', `\${a:b}`, '<<', '=', '---', 'a\tb', '\u0085'],
+];
+/** Each has the field `a`, `a[0]` or `a.b`, whose type is a string or none. */
+const TEMPLATES = [
+  ['yaml', 'a: x\nz: 1', 'a'],
+  ['yaml', 'z: 1\na:', 'a'],
+  ['yaml', "a: 'x' # note\r\nz: 1\r\n", 'a'],
+  ['yaml', 'z: 1\na: |\n  x', 'a'],
+  ['yaml', 'a: [x, y]\nz: 1', 'a[0]'],
+  ['yaml', 'a: {b: x}\nz: 1', 'a.b'],
+  ['yaml', 'a: {b: null, c: 1}\nz: 1', 'a.b'],
+  ['properties', '# 注释\na=x\nz=1', 'a'],
+  ['properties', 'a: x\nz: 1', 'a'],
+  ['properties', 'a x\nz 1', 'a'],
+  ['properties', 'z=1\na', 'a'],
+] as const;
+
+describeWithPrerequisites(['java', 'maven'], 'an application', () => {
+  test('reads a typed value exactly as it was typed', async () => {
+    const cases = TEMPLATES.flatMap(([syntax, template, key]) =>
+      VALUES.map((value) => {
+        const task = replaceScalar(template, parseJsonPath(key)!, value, { name: `app.${syntax}` });
+        const result = runSlicedTaskWithoutPausing(task);
+        return { syntax, key, value, text: 'text' in result ? result.text : `refused: ${result.reason}` };
+      }),
+    );
+    const readings = await readAsApplications(cases);
+
+    const misread = cases.filter(({ key, value }, at) => {
+      const { plain, spring } = readings[at]!;
+      const isExact = spring?.[`1 ${key}`] === value && plain?.[`1 ${key}`]?.replace(/^\w+ /, '') === value;
+      return !isExact || spring['1 z'] !== '1';
+    });
+    expect(misread).toEqual([]);
+  }, 180_000);
+
+  test('finds only the copied setting changed, and no difference after all are copied', async () => {
+    const random = createSeededRandom(141);
+    const copies = (['yaml', 'yaml', 'yaml', 'json', 'properties'] as const)
+      .flatMap((syntax) => Array.from({ length: 40 }, () => createSettingsPair(random, syntax)))
+      .flatMap(([left, right]) => [...copyEachSetting(left, right), ...copyEachSetting(right, left)]);
+
+    const { wrong, checkedCount } = await findWrongCopies(copies);
+    expect(wrong).toEqual([]);
+    expect(checkedCount).toBeGreaterThan(1_000);
+  }, 180_000);
+});
