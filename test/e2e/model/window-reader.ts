@@ -106,7 +106,7 @@ function readZnode(view: HTMLElement, root: string, focused: ConnectionName) {
     stat: readPairs(findInInspector(view, '.stat tr'), 'th', '.selectable'),
     acl: readAcl(view),
     children: readPairs(findShown(view, '.children [role=option]'), '.node-name', '.value-cell'),
-    values: readPairs(findShown(view, '.key-values .item'), '.cell', '.cell:nth-child(2)'),
+    values: readPairs(findShown(view, '.key-values .item'), '.table-cell', '.table-cell:nth-child(2)'),
     notes,
     errors: findShown(view, '.error-note').map((note) => note.getAttribute('data-code') ?? ''),
     isLoading: notes.includes('Loading…') || findShown(view, '.spinner, [aria-busy=true]').length > 0,

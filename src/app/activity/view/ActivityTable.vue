@@ -36,14 +36,14 @@ const activity = useActivityStore();
 const previewUndo = useUndoPreview();
 
 const columns = computed<TableColumn<ActivityTableRow>[]>(() => [
-  { key: 'time', label: t('activity.columns.time'), width: '44px' },
-  { key: 'action', label: t('activity.columns.action'), width: 'minmax(100px, 4fr)' },
+  { key: 'time', kind: 'whole', label: t('activity.columns.time') },
+  { key: 'action', label: t('activity.columns.action') },
   ...(showsConnections
-    ? [{ key: 'connection', label: t('activity.columns.connection'), width: 'minmax(50px, 2fr)' }]
+    ? [{ key: 'connection', spare: true, label: t('activity.columns.connection') }]
     : []),
-  { key: 'target', label: t('activity.columns.target'), width: 'minmax(60px, 4fr)', mono: true },
-  { key: 'result', label: t('activity.columns.result'), width: 'minmax(90px, 4fr)' },
-  { key: 'buttons', label: t('activity.columns.buttons'), width: '88px' },
+  { key: 'target', kind: 'name', label: t('activity.columns.target'), mono: true },
+  { key: 'result', spare: true, importance: 1, label: t('activity.columns.result'), class: 'result' },
+  { key: 'buttons', kind: 'buttons', label: t('activity.columns.buttons') },
 ]);
 
 const recentDays = computed(() => {
@@ -72,9 +72,8 @@ function undo(entry: ActivityEntry): void {
 
 <template>
   <DataTable
-    v-model:selected="selected"
+    v-model:selected="selected" table-id="activity"
     class="activity-table"
-    :class="{ 'with-connections': showsConnections }"
     filtered
     :label="t('activity.table')"
     :columns="columns"
@@ -90,7 +89,7 @@ function undo(entry: ActivityEntry): void {
     </template>
     <template #action="{ row }">
       <span class="line action" :title="row.action"
-        ><ActivityKindIcon :kind="row.kind" /><span class="truncate">{{ row.action }}</span
+        ><ActivityStatusIcon class="status" :status="row.status" /><ActivityKindIcon :kind="row.kind" /><span class="truncate">{{ row.action }}</span
         ><span v-if="getEntryOrigin(row.entry) !== 'window'" class="origin truncate">{{
           t(`activity.origins.${getEntryOrigin(row.entry)}`)
         }}</span></span
@@ -107,7 +106,7 @@ function undo(entry: ActivityEntry): void {
     <template #result="{ row }">
       <span class="line" :class="{ undone: row.status === 'undone' }" :title="row.result">
         <ActivityStatusIcon :status="row.status" /><span class="truncate">{{ row.result }}</span>
-        <span v-if="row.progress !== null" class="progress"><span :style="{ width: `${row.progress * 100}%` }" /></span>
+        <span v-if="row.progress !== null" class="progress decoration"><span :style="{ width: `${row.progress * 100}%` }" /></span>
       </span>
     </template>
     <template #buttons="{ row }">
@@ -128,20 +127,18 @@ function undo(entry: ActivityEntry): void {
 
 <style scoped>
 .activity-table {
+  --table-row-height: 36px;
+
   font-size: var(--text-sm);
 }
 
-.activity-table :deep(.row.item) {
-  height: 36px;
+.activity-table :deep(.within) {
+  --table-indent: 0px;
 }
 
-.activity-table :deep(.row.item > .cell:first-child) {
-  padding-inline-start: 0;
-}
-
-/* The focus ring of the button lies outside its cell. */
-.activity-table :deep(.row.item > .cell:last-child) {
-  overflow: visible;
+/* A narrow table omits the result, but still shows whether the entry failed. */
+.activity-table :deep(.table-row:not(:has(.result.omitted)) .status) {
+  display: none;
 }
 
 .time {
@@ -188,43 +185,5 @@ function undo(entry: ActivityEntry): void {
 
 .row-button {
   width: 100%;
-}
-
-/* In a narrow group, an entry takes two lines: the action and target, then the result and connection. */
-@container page (max-width: 560px) {
-  .activity-table :deep(.row.head) {
-    display: none;
-  }
-
-  .activity-table :deep(.row.item) {
-    grid-template: 22px 22px / 40px minmax(0, 3fr) minmax(0, 2fr) 88px;
-    gap: 0 var(--s-2);
-    align-content: center;
-    height: 50px;
-  }
-
-  .activity-table :deep(.row.item > .cell:first-child) {
-    grid-area: 1 / 1 / 3 / 2;
-  }
-
-  .activity-table :deep(.row.item > .cell:nth-last-child(3)) {
-    grid-area: 1 / 3;
-  }
-
-  .activity-table :deep(.row.item > .cell:nth-last-child(2)) {
-    grid-area: 2 / 2 / 3 / 4;
-  }
-
-  .with-connections :deep(.row.item > .cell:nth-child(3)) {
-    grid-area: 2 / 3;
-  }
-
-  .activity-table.with-connections :deep(.row.item > .cell:nth-last-child(2)) {
-    grid-area: 2 / 2;
-  }
-
-  .activity-table :deep(.row.item > .cell:last-child) {
-    grid-area: 1 / 4 / 3 / 5;
-  }
 }
 </style>

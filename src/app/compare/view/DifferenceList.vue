@@ -4,11 +4,9 @@
  * row, and Shift with a click, Space or an arrow key extends the range.
  */
 import { computed } from 'vue';
-import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { getPressedShortcut } from '../../shared/view/stores/commands.ts';
 import type { TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
-import NodeName from '../../shared/view/components/base/NodeName.vue';
 import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
 import VirtualTable from '../../shared/view/components/patterns/VirtualTable.vue';
 
@@ -17,10 +15,10 @@ interface CursorMove {
   readonly to: number;
 }
 
-const { rows, columns, pathWidth, checked, canCheck, root, checksOnRowClick } = defineProps<{
+const { rows, columns, checked, canCheck, root, checksOnRowClick } = defineProps<{
   rows: readonly TransferZnodeResult[];
   columns: readonly VirtualTableColumn<TransferZnodeResult>[];
-  pathWidth: string;
+  tableId: string;
   checked: ReadonlySet<string>;
   canCheck: (row: TransferZnodeResult) => boolean;
   /** The path to show in the row of the subtree's root. */
@@ -42,7 +40,7 @@ const checkState = computed(() => {
   const checkedCount = checkable.filter(({ path }) => checked.has(path)).length;
   return checkedCount === 0 ? 'none' : checkedCount === checkable.length ? 'all' : 'some';
 });
-const allColumns = computed(() => [{ key: 'path', label: t('jobs.items.columns.path'), width: pathWidth }, ...columns]);
+const allColumns = computed(() => [{ key: 'path', label: t('jobs.items.columns.path'), path: getShownPath }, ...columns]);
 let anchor = 0;
 /** The list moves its cursor before it reports the key that did so. */
 let move: CursorMove | null = null;
@@ -102,7 +100,7 @@ function onKey(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <VirtualTable
+  <VirtualTable :table-id="tableId"
     :active="active"
     class="difference-table text-sm"
     :label="t('compare.table')"
@@ -117,38 +115,28 @@ function onKey(event: KeyboardEvent): void {
     @shown="(first, last) => emit('shown', first, last)"
     @keydown="onKey"
   >
-    <template #path="{ row, at }">
-      <NodeName :path="getShownPath(row)" :neighbours="listNeighbours(rows, at, getShownPath)" />
-    </template>
     <template v-for="(_slot, name) in slots" #[name]="cell"><slot :name="name" v-bind="cell" /></template>
   </VirtualTable>
 </template>
 
 <style scoped>
 .difference-table {
+  --table-head-height: var(--row-list);
+
   border-top: 1px solid var(--line);
 }
 
-.difference-table :deep(.head) {
-  height: var(--row-list);
+.difference-table :deep(.table-top) {
   background: var(--bg-sunken);
-  scrollbar-gutter: auto;
 }
 
 .difference-table :deep(.list) {
   flex: none;
   max-height: max(210px, 34vh);
-  scrollbar-gutter: auto;
 }
 
 .difference-table :deep(.list:focus-visible .row.active) {
   outline-width: 2px;
   outline-offset: -2px;
-}
-
-@container page (max-width: 560px) {
-  .difference-table :deep(.line) {
-    gap: var(--s-2);
-  }
 }
 </style>

@@ -38,10 +38,10 @@ const columns = computed((): VirtualTableColumn<TransferZnodeResult>[] => [
   {
     key: 'difference',
     label: t('compare.difference'),
-    width: 'minmax(0, var(--difference-width, 5fr))',
+    text: (row) => describeDifference(row, sides),
     isLast: (row) => !canCheckDifference(row),
   },
-  ...sides.map(({ key }) => ({ key, label: '', width: 'minmax(0, 6fr)' })),
+  ...sides.map(({ key }) => ({ key, label: '' })),
 ]);
 const visibleRange = shallowRef<readonly [number, number]>([0, 12]);
 const summaries = useDifferenceSummaries(
@@ -77,7 +77,7 @@ function isRaw({ path, differences }: TransferZnodeResult, side: ComparisonSide)
     v-model:active="active"
     class="compare-table"
     checks-on-row-click
-    path-width="minmax(0, 9fr)"
+    table-id="compare"
     :columns="columns"
     :rows="rows"
     :checked="checked"
@@ -126,13 +126,6 @@ function isRaw({ path, differences }: TransferZnodeResult, side: ComparisonSide)
 }
 
 .skipped {
-  grid-column: 3 / -1;
   color: var(--text-muted);
-}
-
-@container page (max-width: 560px) {
-  .compare-table {
-    --difference-width: 9fr;
-  }
 }
 </style>

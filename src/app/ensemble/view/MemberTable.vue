@@ -1,11 +1,13 @@
 <script setup lang="ts">
 /** The table of an ensemble's servers. A server that is not online keeps its last values, with the cause below them. */
 import { Clock, Ellipsis, MapPin, TriangleAlert } from '@lucide/vue';
-import { useTemplateRef } from 'vue';
+import { computed } from 'vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
 import Tooltip from '../../shared/view/components/base/Tooltip.vue';
+import type { Column } from '../../shared/view/components/columns/column.ts';
+import TableFrame from '../../shared/view/components/columns/TableFrame.vue';
 import ServerRole from './ServerRole.vue';
 import ServerStateDot from './ServerStateDot.vue';
 import { memberColumnProviders } from './extensions.ts';
@@ -17,68 +19,61 @@ import {
   explainServerField,
   formatServerField,
   isOutlierField,
-  type ServerValueField,
 } from './server-fields.ts';
-import { useFittingColumns } from './use-fitting-columns.ts';
 import type { DisplayedServer } from './use-displayed-servers.ts';
 import { isViewer } from '../../shared/view/base/viewer.ts';
 
 const LEADING_COLUMNS = ['myid', 'server', 'role'] as const;
-const COLUMNS = [...LEADING_COLUMNS, ...VALUE_FIELDS] as const;
+const SPARE_FIELDS: readonly string[] = [...SECONDARY_FIELDS.toReversed(), ...OPTIONAL_FIELDS];
 
 defineProps<{ connectionId: string; servers: readonly DisplayedServer[]; label: string; selected: string | null }>();
 const emit = defineEmits<{ select: [address: string]; enterAddress: [server: DisplayedServer] }>();
 const { t } = useText();
-const hiddenFields = useFittingColumns(useTemplateRef<HTMLElement>('table'), OPTIONAL_FIELDS);
 
-const getColumnClasses = (column: (typeof COLUMNS)[number]): Record<string, boolean> => ({
-  [column]: true,
-  number: !['myid', 'server', 'role', 'zxid', 'version'].includes(column),
-  secondary: SECONDARY_FIELDS.includes(column as ServerValueField),
-  omitted: hiddenFields.value.includes(column as ServerValueField),
-});
+const createColumn = (key: (typeof LEADING_COLUMNS | typeof VALUE_FIELDS)[number]) =>
+  ({
+    key,
+    label: t(`cluster.field.${key}`),
+    help: t(`cluster.help.${key}`),
+    kind: key === 'server' ? 'name' : 'whole',
+    numeric: !['myid', 'server', 'role', 'zxid', 'version'].includes(key),
+    mono: key === 'zxid',
+    spare: SPARE_FIELDS.includes(key),
+    importance: SPARE_FIELDS.indexOf(key),
+  }) as const;
+const columns = computed((): (Column<never> & { help: string })[] => [
+  ...LEADING_COLUMNS.map(createColumn),
+  ...memberColumnProviders.items.map(({ title, help }) => ({ key: title, label: t(title), help: t(help), kind: 'whole' as const })),
+  ...VALUE_FIELDS.map(createColumn),
+]);
 const describeOutliers = ({ outliers }: DisplayedServer): string =>
   [...outliers].map((kind) => t(`cluster.outlier.${kind}`)).join(t('common.sentences'));
 
 function moveFocus(event: KeyboardEvent, step: number): void {
   const button = event.currentTarget as HTMLElement;
-  const buttons = [...(button.closest('table')?.querySelectorAll<HTMLElement>('.name') ?? [])];
+  const buttons = [...(button.closest('[role=table]')?.querySelectorAll<HTMLElement>('.name') ?? [])];
   buttons[buttons.indexOf(button) + step]?.focus();
 }
 </script>
 
 <template>
-  <div class="frame">
-    <table ref="table" class="plain-table numeric" :aria-label="label">
-      <thead class="table-head">
-        <tr>
-          <th v-for="column in LEADING_COLUMNS" :key="column" scope="col" :class="getColumnClasses(column)">
-            <Tooltip side="top" :text="t(`cluster.help.${column}`)">
-              <span tabindex="0">{{ t(`cluster.field.${column}`) }}</span>
-            </Tooltip>
-          </th>
-          <th v-for="{ title, help } in memberColumnProviders.items" :key="title" scope="col" class="added">
-            <Tooltip side="top" :text="t(help)">
-              <span tabindex="0">{{ t(title) }}</span>
-            </Tooltip>
-          </th>
-          <th v-for="column in VALUE_FIELDS" :key="column" scope="col" :class="getColumnClasses(column)">
-            <Tooltip side="top" :text="t(`cluster.help.${column}`)">
-              <span tabindex="0">{{ t(`cluster.field.${column}`) }}</span>
-            </Tooltip>
-          </th>
-        </tr>
-      </thead>
-      <tbody
+  <TableFrame table-id="members" class="members numeric text-sm" boxed :label="label" :columns="columns">
+    <template v-for="column in columns" :key="column.key" #[`head-${column.key}`]>
+      <Tooltip side="top" :text="column.help"><span tabindex="0">{{ column.label }}</span></Tooltip>
+    </template>
+    <template #default="{ cells }">
+      <div
         v-for="server in servers"
         :key="server.address"
+        class="server"
+        role="rowgroup"
         :class="{ stale: !server.isLive, selected: server.address === selected }"
         :data-server="server.address"
         @click="emit('select', server.address)"
       >
-        <tr>
-          <td>{{ server.myid ?? NO_VALUE }}</td>
-          <th scope="row">
+        <div class="table-row" role="row">
+          <span role="cell" :class="cells['myid']">{{ server.myid ?? NO_VALUE }}</span>
+          <span role="rowheader" :class="cells['server']">
             <span class="server-cell">
               <ServerStateDot :server="server" />
               <button
@@ -104,28 +99,24 @@ function moveFocus(event: KeyboardEvent, step: number): void {
                 </DropdownMenu>
               </span>
             </span>
-          </th>
-          <td class="role"><ServerRole :server="server" /></td>
-          <td v-for="{ title, cell } in memberColumnProviders.items" :key="title" class="added">
+          </span>
+          <span role="cell" :class="cells['role']"><ServerRole :server="server" /></span>
+          <span v-for="{ title, cell } in memberColumnProviders.items" :key="title" role="cell" :class="cells[title]">
             <component :is="cell" :connection-id="connectionId" :address="server.address" />
-          </td>
-          <td
+          </span>
+          <span
             v-for="field in VALUE_FIELDS"
             :key="field"
             class="selectable"
-            :class="[getColumnClasses(field), { mono: field === 'zxid', outlier: isOutlierField(server, field) }]"
+            role="cell"
+            :class="[cells[field], { outlier: isOutlierField(server, field) }]"
             :title="explainServerField(server, field)"
           >
             {{ formatServerField(server, field) }}
-          </td>
-        </tr>
-        <tr v-if="!server.isLive">
-          <td class="cause" />
-          <td
-            class="cause selectable"
-            :class="server.variant"
-            :colspan="COLUMNS.length + memberColumnProviders.items.length - 1"
-          >
+          </span>
+        </div>
+        <div v-if="!server.isLive" class="table-note" role="row">
+          <div class="cause selectable" role="cell" :class="server.variant">
             <p>
               <strong>{{ server.stateLabel }}</strong>
               <span v-if="server.reason">{{ server.reason }}</span>
@@ -141,58 +132,36 @@ function moveFocus(event: KeyboardEvent, step: number): void {
                 ><Clock :size="12" aria-hidden="true" />{{ server.lastKnownText }}</span
               >
             </p>
-          </td>
-        </tr>
-      </tbody>
-    </table>
-  </div>
+          </div>
+        </div>
+      </div>
+    </template>
+  </TableFrame>
 </template>
 
 <style scoped>
-.frame {
-  overflow-x: auto;
-  container: members / inline-size;
+.members {
+  --table-row-height: 36px;
 }
 
-table {
-  white-space: nowrap;
+.server {
+  min-width: calc(var(--table-width) + var(--table-end));
 }
 
-th,
-td {
-  height: 36px;
-  padding: 0 var(--s-2);
+.server + .server {
+  border-top: 1px solid var(--line);
 }
 
-thead th {
-  height: var(--control);
+.server .table-row {
+  border-bottom: 0;
 }
 
-tr > :first-child {
-  width: 1%;
-  padding-inline-start: var(--s-3);
-}
-
-tr > :last-child,
-tr > :nth-last-child(1 of :not(.secondary, .omitted)) {
-  padding-inline-end: var(--s-3);
-}
-
-tbody:hover {
+.server:hover {
   background: var(--bg-hover);
 }
 
-tbody.selected {
+.server.selected {
   background: var(--bg-selected);
-}
-
-.number {
-  text-align: end;
-}
-
-.version,
-.added {
-  padding-inline-start: var(--s-4);
 }
 
 .server-cell {
@@ -202,7 +171,6 @@ tbody.selected {
 }
 
 .name {
-  max-width: 220px;
   font-weight: var(--weight-strong);
   line-height: var(--control-small);
 }
@@ -238,19 +206,15 @@ tbody.selected {
   color: var(--danger);
 }
 
-.cause {
-  height: auto;
-  padding-bottom: var(--s-2);
+.table-note {
+  max-width: var(--table-room);
+  padding-block: 0 var(--s-2);
 }
 
-/* Size containment keeps a long cause from widening the columns. */
 .cause p {
   display: flex;
   flex-wrap: wrap;
   column-gap: var(--s-3);
-  max-width: calc(100cqi - 80px);
-  white-space: normal;
-  contain: inline-size;
 }
 
 .last-known {
@@ -261,27 +225,5 @@ tbody.selected {
 
 .cause strong {
   font-weight: var(--weight-strong);
-}
-
-.omitted {
-  display: none;
-}
-
-@container members (max-width: 1040px) {
-  .secondary {
-    display: none;
-  }
-}
-
-@container members (max-width: 860px) {
-  th,
-  td {
-    padding-inline: var(--s-1);
-  }
-
-  .version,
-  .added {
-    padding-inline-start: var(--s-2);
-  }
 }
 </style>

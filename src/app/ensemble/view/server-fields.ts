@@ -23,7 +23,7 @@ export const VALUE_FIELDS = [
 ] as const;
 export type ServerValueField = (typeof VALUE_FIELDS)[number];
 
-/** The columns that a narrow table omits. The inspector shows them. */
+/** The columns that a narrow table omits first. The inspector shows them. */
 export const SECONDARY_FIELDS: readonly ServerValueField[] = ['latency', 'roundTrip', 'nodes', 'watches'];
 /** The further columns that the table omits, in this order, if it would overflow. The inspector shows them too. */
 export const OPTIONAL_FIELDS: readonly ServerValueField[] = [

@@ -42,8 +42,10 @@ const readable = computed(() => decodeReadableName(name));
   min-width: 0;
 }
 
+/* The detail takes only the room that is left, and does not widen its column. */
 .decoded {
   flex: 1 1 0;
+  contain: inline-size;
   color: var(--text-muted);
 }
 

@@ -97,23 +97,20 @@ const columns = computed((): VirtualTableColumn<string>[] => {
 
   return [
     {
-      key: 'name',
+      key: 'name', path: String,
       label: t('node.children.name'),
-      width: 'minmax(110px, 1fr)',
       sorting: 'enabled',
       hint: t('node.children.byNumber'),
     },
-    { key: 'value', label: t('node.children.value'), width: 'minmax(0, 1fr)' },
+    { key: 'value', label: t('node.children.value') },
     {
       ...statColumn('size'),
       label: t('node.children.size'),
-      width: '64px',
       text: (name) => (getSize(name) ? bytes(getSize(name)) : ''),
     },
     {
       ...statColumn('changed'),
       label: t('node.children.changed'),
-      width: '92px',
       text: (name) => (getMtime(name) ? shortTime(getMtime(name), app.nowMs) : ''),
       title: (name) => (getMtime(name) ? dateTime(getMtime(name)) : undefined),
     },
@@ -183,7 +180,7 @@ watch(
       <VirtualTable
         ref="list"
         v-model:active="active"
-        v-model:order="order"
+        v-model:order="order" table-id="children"
         class="grow"
         :label="t('node.children.label', { path })"
         :columns="columns"

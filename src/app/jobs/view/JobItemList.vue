@@ -78,13 +78,12 @@ const itemAt = (at: number): TransferZnodeResult | undefined => pages.get(Math.f
 const rows = computed(() => ({ length: total.value ?? 0, at: itemAt }));
 /** A row is undefined until its page has loaded. */
 const columns = computed((): VirtualTableColumn<TransferZnodeResult | undefined>[] => [
-  { key: 'action', label: t('jobs.items.columns.action'), width: '92px' },
-  { key: 'path', label: t('jobs.items.columns.path'), width: 'minmax(120px, 1fr)' },
-  { key: 'what', label: t('jobs.items.columns.what'), width: 'minmax(90px, 220px)' },
+  { key: 'action', kind: 'whole', label: t('jobs.items.columns.action') },
+  { key: 'path', kind: 'name', label: t('jobs.items.columns.path') },
+  { key: 'what', label: t('jobs.items.columns.what') },
   {
-    key: 'size',
+    key: 'size', spare: true,
     label: t('jobs.items.columns.size'),
-    width: '72px',
     class: 'text-sm',
     numeric: true,
     text: (row) => (row?.dataLength ? bytes(row.dataLength) : ''),
@@ -154,7 +153,7 @@ function onEnter(): void {
 
 <template>
   <div class="items">
-    <VirtualTable
+    <VirtualTable table-id="jobItems"
       class="grow"
       dense
       :label="t('jobs.items.label')"
@@ -222,7 +221,6 @@ function onEnter(): void {
 }
 
 .faint {
-  grid-column: 2;
   color: var(--text-faint);
 }
 </style>

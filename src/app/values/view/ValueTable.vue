@@ -16,7 +16,6 @@ import type { TableColumn } from '../../shared/view/components/patterns/table-ro
 type Row = readonly string[];
 
 const MAX_CELL_LENGTH = 1000;
-const MAX_COLUMN_CHARS = 48;
 
 const { text, hidesSecrets } = defineProps<{ text: string; hidesSecrets: boolean }>();
 const { t, count } = useText();
@@ -54,14 +53,12 @@ const columns = computed(() =>
   ['#', ...table.value.columns].map((name, at): TableColumn<Row> => {
     const cell = (row: Row): string => row[at] ?? '';
     const numeric = at > 0 && rows.value.every((row) => !Number.isNaN(Number(cell(row))));
-    const widthOf = (content: string): number =>
-      content.slice(0, MAX_COLUMN_CHARS).replace(/[\u2e80-\uffef]/g, '..').length;
     return {
       key: `column${at}`,
       label: escapeForDisplay(name),
       mono: true,
       numeric,
-      width: `${8 * rows.value.reduce((widest, row) => Math.max(widest, widthOf(cell(row))), widthOf(name)) + 16}px`,
+      kind: at === 0 || numeric ? 'whole' : 'text',
       text: (row) => cell(row).slice(0, MAX_CELL_LENGTH),
       largestFirst: false,
       compare: (one, other) =>
@@ -90,8 +87,8 @@ const columns = computed(() =>
     </div>
     <div class="rows">
       <DataTable
-        :key="table.path"
-        class="wide"
+        :key="table.path" :table-id="null"
+        class="table"
         :label="t('value.table.label', { path: table.path })"
         :columns="columns"
         :rows="filteredRows"
@@ -123,10 +120,10 @@ const columns = computed(() =>
   flex: 1;
   min-height: 0;
   padding: 0 var(--s-6) var(--s-3);
-  overflow: auto;
 }
 
-.wide {
-  min-width: max-content;
+/* The table scrolls in both directions, so that its horizontal scroll bar stays on the screen. */
+.table {
+  max-height: 100%;
 }
 </style>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
-/** One row of the request log. Its cells align with the CSS grid columns that RequestsPanel defines. */
+/** One row of the request log. `RequestsPanel` defines the columns. */
 import { computed } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { RequestLogEntry } from './stores/requests.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
+import type { CellClasses } from '../../shared/view/components/columns/column.ts';
 
-const { entry } = defineProps<{ entry: RequestLogEntry }>();
+const { entry } = defineProps<{ entry: RequestLogEntry; cells: CellClasses }>();
 const { t, tryTranslate } = useText();
 const { time, dateTime, bytes, duration } = useFormat();
 const workbench = useWorkbenchStore();
@@ -18,50 +19,45 @@ const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
 </script>
 
 <template>
-  <div class="request-line request-grid" :class="{ failed: !ok }">
-    <time class="numeric" :title="dateTime(entry.atMs)"
+  <div class="request-line table-row" :class="{ failed: !ok }">
+    <time class="numeric muted" :class="cells['time']" :title="dateTime(entry.atMs)"
       >{{ time(entry.atMs) }}<span class="ms">.{{ ms }}</span></time
     >
-    <span class="mono truncate">{{ entry.operation }}</span>
-    <button
-      v-if="entry.path"
-      type="button"
-      tabindex="-1"
-      class="path truncate"
-      :title="t('panels.requestsPanel.open', { path: entry.path })"
-      @click="workbench.openNode(entry.connectionId, entry.path)"
-    >
-      <NodeName :path="entry.path" />
-    </button>
-    <span v-else />
-    <span class="muted truncate">{{ entry.purpose && t(`panels.requestsPanel.purposes.${entry.purpose}`) }}</span>
-    <span class="result truncate" :title="tryTranslate(`error.${entry.result}`)">{{ entry.result }}</span>
-    <span class="latency numeric" :class="{ slow: (entry.latencyMs ?? 0) >= SLOW_MS }">
+    <span :class="cells['operation']">{{ entry.operation }}</span>
+    <span :class="cells['path']">
+      <button
+        v-if="entry.path"
+        type="button"
+        tabindex="-1"
+        class="path"
+        :title="t('panels.requestsPanel.open', { path: entry.path })"
+        @click="workbench.openNode(entry.connectionId, entry.path)"
+      >
+        <NodeName :path="entry.path" />
+      </button>
+    </span>
+    <span :class="cells['purpose']">{{ entry.purpose && t(`panels.requestsPanel.purposes.${entry.purpose}`) }}</span>
+    <span class="result" :class="cells['result']" :title="tryTranslate(`error.${entry.result}`)">{{ entry.result }}</span>
+    <span :class="[cells['latency'], { slow: (entry.latencyMs ?? 0) >= SLOW_MS }]">
       {{ entry.latencyMs === null ? t('panels.requestsPanel.unanswered') : duration(entry.latencyMs) }}
     </span>
-    <span class="out numeric">{{ bytes(entry.bytesOut) }}</span>
-    <span class="in numeric">{{ bytes(entry.bytesIn) }}</span>
-    <span class="server mono truncate">{{ entry.server }}</span>
+    <span :class="cells['out']">{{ bytes(entry.bytesOut) }}</span>
+    <span :class="cells['in']">{{ bytes(entry.bytesIn) }}</span>
+    <span :class="cells['server']">{{ entry.server }}</span>
   </div>
 </template>
 
 <style scoped>
 .request-line {
   height: 22px;
+  border: 0;
   font-size: var(--text-sm);
-  line-height: 22px;
-  white-space: nowrap;
 }
 
-.request-line .mono {
+.path {
+  display: block;
+  width: 100%;
   line-height: 22px;
-}
-
-time,
-.out,
-.in,
-.server {
-  color: var(--text-muted);
 }
 
 .ms {

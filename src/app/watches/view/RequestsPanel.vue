@@ -14,6 +14,8 @@ import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
+import type { Column } from '../../shared/view/components/columns/column.ts';
+import TableFrame from '../../shared/view/components/columns/TableFrame.vue';
 import DroppedEntriesRow from '../../shared/view/components/panels/DroppedEntriesRow.vue';
 import NewestFirstList from '../../shared/view/components/panels/NewestFirstList.vue';
 import PanelFrame from '../../shared/view/components/panels/PanelFrame.vue';
@@ -28,10 +30,23 @@ const workbench = useWorkbenchStore();
 const toasts = useToastsStore();
 
 const ROW_HEIGHT_PX = 22;
-const COLUMNS = ['time', 'operation', 'path', 'purpose', 'result', 'latency', 'out', 'in', 'server'] as const;
+const COLUMNS = [
+  { key: 'time', kind: 'whole' },
+  { key: 'operation', kind: 'whole', mono: true },
+  { key: 'path', kind: 'name' },
+  { key: 'purpose', kind: 'whole', spare: true, importance: 1, class: 'muted' },
+  { key: 'result', kind: 'whole' },
+  { key: 'latency', numeric: true, spare: true, importance: 2 },
+  { key: 'out', numeric: true, spare: true, class: 'muted' },
+  { key: 'in', numeric: true, spare: true, class: 'muted' },
+  { key: 'server', kind: 'whole', spare: true, mono: true, class: 'muted' },
+] as const;
 
 const filter = ref<string>('');
 const failedOnly = ref<boolean>(false);
+const columns = computed((): Column<never>[] =>
+  COLUMNS.map((column) => ({ ...column, label: t(`panels.requestsPanel.columns.${column.key}`) })),
+);
 const state = computed(() => connections.byId.get(connectionId));
 const allRows = computed(() => requests.log(connectionId).rows);
 const rows = computed(() => {
@@ -90,11 +105,7 @@ requests
         <span class="muted">{{ t(`panels.requestsPanel.purposes.${purpose}`) }}</span> {{ bytes(bytesOut + bytesIn) }}
       </span>
     </div>
-    <div class="heads table-head request-grid" aria-hidden="true">
-      <span v-for="column in COLUMNS" :key="column" :class="column">{{
-        t(`panels.requestsPanel.columns.${column}`)
-      }}</span>
-    </div>
+    <TableFrame v-slot="{ cells }" table-id="requests" class="requests" virtual :columns="columns">
     <NewestFirstList
       v-if="rows.length > 0"
       v-slot="{ item }"
@@ -106,7 +117,7 @@ requests
       @open="open"
     >
       <DroppedEntriesRow v-if="isSequencedLogGap(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
-      <RequestLine v-else :entry="item" />
+      <RequestLine v-else :entry="item" :cells="cells" />
     </NewestFirstList>
     <EmptyState v-else-if="allRows.length > 0" compact class="list" :title="t('common.noMatch')" />
     <EmptyState
@@ -117,6 +128,7 @@ requests
       :title="t('panels.requestsPanel.emptyTitle')"
       :text="t('panels.requestsPanel.emptyText')"
     />
+    </TableFrame>
     <footer v-if="totals.requests > 0" class="totals view-footer numeric">
       <span>{{ count('panels.requestsPanel.totals', totals.requests) }}</span>
       <span v-if="totals.failed > 0" class="text-danger">{{
@@ -157,29 +169,16 @@ requests
   line-height: 22px;
 }
 
-.heads {
-  flex: none;
-  height: 22px;
-  border-bottom: 1px solid var(--line);
-  line-height: 22px;
+.requests {
+  --table-inset: var(--s-3);
+  --table-row-height: var(--row);
+  --table-head-height: var(--row);
+
+  flex: 1;
+  min-height: 0;
 }
 
 .list {
   flex: 1;
-}
-</style>
-
-<style>
-.request-grid {
-  display: grid;
-  grid-template-columns: 92px 112px minmax(120px, 3fr) 88px 80px 72px 62px 62px minmax(0, 2fr);
-  gap: 0 var(--s-3);
-  padding: 0 var(--s-3);
-}
-
-.request-grid .latency,
-.request-grid .out,
-.request-grid .in {
-  text-align: end;
 }
 </style>

@@ -55,7 +55,7 @@ useResizeObserver(root, () => root.value?.offsetHeight && emit('resize', root.va
 
 <style scoped>
 .detail {
-  padding: 6px var(--event-padding) 6px calc(var(--event-padding) + 18px);
+  padding: 6px var(--table-inset) 6px calc(var(--table-inset) + 18px);
   border-bottom: 1px solid var(--line);
   background: var(--bg-sheet);
 }

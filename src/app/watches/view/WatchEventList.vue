@@ -7,6 +7,8 @@ import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { isSequencedLogGap, type EventFeedEntry, type EventFeedRow } from './stores/feed.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import type { Column } from '../../shared/view/components/columns/column.ts';
+import TableFrame from '../../shared/view/components/columns/TableFrame.vue';
 import NewestFirstList from '../../shared/view/components/panels/NewestFirstList.vue';
 import { describeComparison, hasValueChange } from './event-text.ts';
 import RestoreValueDialog, { type RestorableValue } from './RestoreValueDialog.vue';
@@ -14,7 +16,14 @@ import { getRowSeq, isGapRow } from './use-watch-events.ts';
 import WatchEventDetail from './WatchEventDetail.vue';
 import WatchEventRow from './WatchEventRow.vue';
 
-const COLUMNS = ['time', 'event', 'path', 'change', 'version'] as const;
+const COLUMNS = [
+  { key: 'time', kind: 'whole' },
+  { key: 'event', kind: 'whole' },
+  { key: 'path', kind: 'name' },
+  { key: 'change' },
+  // The expanded row still shows the versions.
+  { key: 'version', numeric: true, spare: true },
+] as const;
 /** The height of an expanded diff until it has been measured. */
 const INITIAL_DETAIL_PX = 64;
 
@@ -27,6 +36,9 @@ const { t, count } = useText();
 const { time, duration } = useFormat();
 const workbench = useWorkbenchStore();
 
+const columns = computed((): Column<never>[] =>
+  COLUMNS.map((column) => ({ ...column, label: t(`watches.events.columns.${column.key}`) })),
+);
 const rowPx = dense ? 26 : 30;
 /** The heights of the expanded diffs, by sequence number. */
 const detailHeights = shallowReactive(new Map<number, number>());
@@ -96,10 +108,7 @@ watch(
 
 <template>
   <div class="events" :class="{ dense }">
-    <div class="table" :style="{ '--event-height': `${rowPx}px` }">
-      <div class="head table-head" aria-hidden="true">
-        <span v-for="column in COLUMNS" :key="column">{{ t(`watches.events.columns.${column}`) }}</span>
-      </div>
+    <TableFrame v-slot="{ cells }" table-id="watchEvents" class="table" virtual :columns="columns" :style="{ '--table-row-height': `${rowPx}px` }">
       <NewestFirstList
         v-if="rows.length > 0"
         v-slot="{ item }"
@@ -121,7 +130,7 @@ watch(
           <span class="truncate" :title="describeGap(item)">{{ describeGap(item) }}</span>
         </p>
         <template v-else>
-          <WatchEventRow :entry="item" :expanded="isExpanded(item)" @toggle="toggle(item)" @open="open(item)" />
+          <WatchEventRow :entry="item" :cells="cells" :expanded="isExpanded(item)" @toggle="toggle(item)" @open="open(item)" />
           <WatchEventDetail
             v-if="isExpanded(item)"
             :entry="item"
@@ -132,7 +141,7 @@ watch(
         </template>
       </NewestFirstList>
       <slot v-else name="empty" />
-    </div>
+    </TableFrame>
     <RestoreValueDialog v-if="restoring" :value="restoring" @close="restoring = null" />
   </div>
 </template>
@@ -141,7 +150,6 @@ watch(
 .events {
   flex: 1;
   min-height: 0;
-  overflow: auto hidden;
   container: events / inline-size;
 }
 
@@ -150,42 +158,19 @@ watch(
 }
 
 .table {
-  --event-columns: 132px 136px minmax(0, 1fr) minmax(0, 1fr) 72px;
-  --event-padding: var(--s-6);
+  --table-inset: var(--s-6);
 
-  display: flex;
-  flex-direction: column;
-  min-width: 560px;
   height: 100%;
+}
+
+.table :deep(.table-top) {
+  background: var(--bg-sunken);
 }
 
 @container events (max-width: 720px) {
   .table {
-    --event-columns: 132px 104px minmax(0, 2fr) minmax(0, 3fr);
-    --event-padding: var(--s-3);
+    --table-inset: var(--s-3);
   }
-
-  /* The expanded row still shows the versions. */
-  .head > :last-child,
-  .table :deep(.version) {
-    display: none;
-  }
-}
-
-.head {
-  display: grid;
-  flex: none;
-  grid-template-columns: var(--event-columns);
-  gap: var(--s-3);
-  align-items: center;
-  height: 28px;
-  padding: 0 var(--event-padding);
-  border-bottom: 1px solid var(--line);
-  background: var(--bg-sunken);
-}
-
-.head > :last-child {
-  text-align: end;
 }
 
 .list {
@@ -196,8 +181,8 @@ watch(
   display: flex;
   align-items: center;
   gap: var(--s-2);
-  height: var(--event-height);
-  padding: 0 var(--event-padding);
+  height: var(--table-row-height);
+  padding: 0 var(--table-inset);
   border-bottom: 1px solid var(--line);
   background: var(--warning-soft);
   font-size: var(--text-sm);

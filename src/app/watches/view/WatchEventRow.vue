@@ -9,6 +9,7 @@ import { useCustomFormatsStore } from '../../values/view/stores/custom-formats.t
 import type { EventFeedEntry } from './stores/feed.ts';
 import CopyAsCommandButton from '../../shared/view/components/base/CopyAsCommandButton.vue';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
+import type { CellClasses } from '../../shared/view/components/columns/column.ts';
 import { describeChange, describeEntryDetail, formatEventType, formatVersions, hasValueChange } from './event-text.ts';
 import { getMaskingMode } from './use-watch-events.ts';
 import ValueChange from './ValueChange.vue';
@@ -21,7 +22,7 @@ const ICONS: Readonly<Record<string, Component>> = {
   session: Link2,
 };
 
-const { entry, expanded } = defineProps<{ entry: EventFeedEntry; expanded: boolean }>();
+const { entry, expanded } = defineProps<{ entry: EventFeedEntry; expanded: boolean; cells: CellClasses }>();
 const emit = defineEmits<{ toggle: []; open: [] }>();
 const { t } = useText();
 const { time, dateTime } = useFormat();
@@ -37,8 +38,8 @@ const timeTitle = computed(
 </script>
 
 <template>
-  <div class="event" :class="{ expanded }" @click="emit('toggle')">
-    <span class="time numeric">
+  <div class="event table-row" :class="{ expanded }" @click="emit('toggle')">
+    <span :class="cells['time']"><span class="time numeric">
       <button
         v-if="change"
         type="button"
@@ -57,12 +58,12 @@ const timeTitle = computed(
         >{{ t('watches.comparison.whileDisconnected') }}</span
       >
       <time v-else :title="timeTitle">{{ timeText }}</time>
-    </span>
-    <span class="type" :class="entry.type" :title="entry.type">
+    </span></span>
+    <span :class="cells['event']"><span class="type" :class="entry.type" :title="entry.type">
       <component :is="ICONS[entry.type] ?? ICONS[entry.kind] ?? CircleDot" :size="14" aria-hidden="true" />
       <span class="truncate">{{ formatEventType(entry) }}</span>
-    </span>
-    <span class="path">
+    </span></span>
+    <span :class="cells['path']"><span class="path">
       <button
         v-if="entry.path"
         type="button"
@@ -73,27 +74,21 @@ const timeTitle = computed(
       >
         <NodeName :path="entry.path" />
       </button>
-    </span>
-    <ValueChange v-if="change" :change="change" :is-outdated="entry.beforeOutdated" :is-raw="isRaw" />
+    </span></span>
+    <span :class="cells['change']">
+<ValueChange v-if="change" :change="change" :is-outdated="entry.beforeOutdated" :is-raw="isRaw" />
     <span v-else class="change">
       <span class="note truncate" :title="describeEntryDetail(entry)">{{ describeEntryDetail(entry) }}</span>
       <CopyAsCommandButton v-if="entry.command" :command="entry.command" />
-    </span>
-    <span class="version numeric">{{ formatVersions(entry) }}</span>
+    </span></span>
+    <span class="version" :class="cells['version']">{{ formatVersions(entry) }}</span>
   </div>
 </template>
 
 <style scoped>
 .event {
-  display: grid;
-  grid-template-columns: var(--event-columns);
-  gap: var(--s-3);
-  align-items: center;
-  height: var(--event-height);
-  padding: 0 var(--event-padding);
-  border-bottom: 1px solid var(--line);
+  height: var(--table-row-height);
   font-size: var(--text-sm);
-  white-space: nowrap;
 }
 
 .expanded {
@@ -151,9 +146,5 @@ const timeTitle = computed(
 .expired svg,
 .authFailed svg {
   color: var(--danger);
-}
-
-.version {
-  text-align: end;
 }
 </style>

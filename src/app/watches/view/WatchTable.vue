@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Lists the user's watches, with their baselines and event counts. */
 import { Eye, EyeOff, TriangleAlert } from '@lucide/vue';
+import { computed } from 'vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import { MAX_BASELINE_ZNODES } from '../contract/watches.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
@@ -9,8 +10,8 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { useWatchesStore, type UserWatchStatus } from './stores/watches.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
-
-const COLUMNS = ['path', 'mode', 'baseline', 'started', 'events', 'lastEvent'] as const;
+import DataTable from '../../shared/view/components/patterns/DataTable.vue';
+import type { TableColumn } from '../../shared/view/components/patterns/table-rows.ts';
 
 const { connectionId } = defineProps<{ connectionId: string; watches: readonly UserWatchStatus[] }>();
 const { t, count } = useText();
@@ -37,6 +38,23 @@ function findWarning({ ended, unread, kind, baseline, emulated }: UserWatchStatu
   return t(emulated ? 'watches.warnings.partlyWatched' : 'watches.warnings.incomplete', { limit });
 }
 
+const columns = computed((): TableColumn<UserWatchStatus>[] => {
+  const named = (key: 'path' | 'mode' | 'baseline' | 'started' | 'events' | 'lastEvent' | 'actions') => ({
+    key,
+    label: t(`watches.columns.${key}`),
+  });
+  const detail = { class: 'muted', spare: true };
+  return [
+    named('path'),
+    { ...named('mode'), text: describeMode, title: ({ emulated }) => (emulated ? t('watches.emulatedHint') : undefined) },
+    { ...named('baseline'), ...detail, kind: 'whole', importance: 1, text: describeBaseline },
+    { ...named('started'), ...detail, kind: 'whole', text: ({ setAtMs }) => time(setAtMs) },
+    { ...named('events'), numeric: true, text: ({ events }) => number(events) },
+    { ...named('lastEvent'), ...detail, numeric: true, text: ({ lastEventAtMs: atMs }) => (atMs === null ? '–' : time(atMs)) },
+    { ...named('actions'), kind: 'buttons', numeric: true, hidesLabel: true },
+  ];
+});
+
 const remove = ({ watchId }: UserWatchStatus): Promise<void> =>
   store
     .remove(connectionId, watchId)
@@ -49,88 +67,37 @@ const restart = ({ path, kind }: UserWatchStatus): Promise<void> =>
 </script>
 
 <template>
-  <div class="frame">
-    <table class="plain-table numeric" :aria-label="t('watches.yours')">
-      <thead class="table-head">
-        <tr>
-          <th v-for="column in COLUMNS" :key="column" scope="col" :class="column">
-            {{ t(`watches.columns.${column}`) }}
-          </th>
-          <th scope="col">
-            <span class="sr-only">{{ t('watches.columns.actions') }}</span>
-          </th>
-        </tr>
-      </thead>
-      <tbody v-for="watch in watches" :key="watch.watchId" :class="{ ended: watch.ended }">
-        <tr>
-          <td class="path">
-            <button
-              type="button"
-              :title="formatZnodePath(watch.path)"
-              @click="workbench.openNode(connectionId, watch.path)"
-            >
-              <component :is="watch.ended ? EyeOff : Eye" :size="14" aria-hidden="true" />
-              <NodeName :path="watch.path" />
-            </button>
-          </td>
-          <td :title="watch.emulated ? t('watches.emulatedHint') : undefined">{{ describeMode(watch) }}</td>
-          <td class="muted">{{ describeBaseline(watch) }}</td>
-          <td class="muted started">{{ time(watch.setAtMs) }}</td>
-          <td class="events">{{ number(watch.events) }}</td>
-          <td class="muted lastEvent">{{ watch.lastEventAtMs === null ? '–' : time(watch.lastEventAtMs) }}</td>
-          <td class="actions">
-            <button v-if="watch.ended" type="button" class="link" @click="restart(watch)">
-              {{ t('watches.restart') }}
-            </button>
-            <button
-              type="button"
-              class="link"
-              :aria-label="t('watches.removePath', { path: watch.path })"
-              @click="remove(watch)"
-            >
-              {{ t('common.remove') }}
-            </button>
-          </td>
-        </tr>
-        <tr v-if="findWarning(watch)">
-          <td class="warning" :colspan="COLUMNS.length + 1">
-            <TriangleAlert :size="13" aria-hidden="true" />{{ findWarning(watch) }}
-          </td>
-        </tr>
-      </tbody>
-    </table>
-  </div>
+  <DataTable table-id="watches" class="watches numeric text-sm" boxed inert-rows :label="t('watches.yours')" :columns="columns" :rows="watches" :key-of="({ watchId }) => String(watchId)" :variant-of="({ ended }) => (ended ? 'faint' : null)" :has-note="(watch) => findWarning(watch) !== null">
+    <template #path="{ row }">
+      <button type="button" class="path" :class="{ ended: row.ended }" :title="formatZnodePath(row.path)" @click="workbench.openNode(connectionId, row.path)">
+        <component :is="row.ended ? EyeOff : Eye" :size="14" aria-hidden="true" />
+        <NodeName :path="row.path" />
+      </button>
+    </template>
+    <template #actions="{ row }">
+      <button v-if="row.ended" type="button" class="link" @click="restart(row)">{{ t('watches.restart') }}</button>
+      <button type="button" class="link" :aria-label="t('watches.removePath', { path: row.path })" @click="remove(row)">
+        {{ t('common.remove') }}
+      </button>
+    </template>
+    <template #note="{ row }">
+      <p class="warning text-warning"><TriangleAlert :size="13" aria-hidden="true" />{{ findWarning(row) }}</p>
+    </template>
+  </DataTable>
 </template>
 
 <style scoped>
-.frame {
-  position: relative;
+.watches {
+  --table-row-height: var(--row-roomy);
+
   flex: none;
   max-height: 186px;
-  overflow: auto;
+  overflow: hidden;
   border: 1px solid var(--line);
   border-radius: var(--radius-l);
-  container: watches / inline-size;
-}
-
-thead {
-  position: sticky;
-  top: 0;
-}
-
-th,
-td {
-  height: 26px;
-  white-space: nowrap;
 }
 
 .path {
-  width: 40%;
-  min-width: 140px;
-  max-width: 0;
-}
-
-.path button {
   display: flex;
   align-items: center;
   gap: 6px;
@@ -138,18 +105,8 @@ td {
   min-height: 24px;
 }
 
-.path .mono {
-  font-size: inherit;
-}
-
-.path svg {
+.path:not(.ended) svg {
   color: var(--accent);
-}
-
-.events,
-.lastEvent,
-.actions {
-  text-align: end;
 }
 
 .link {
@@ -160,28 +117,9 @@ td {
   margin-inline-start: var(--s-3);
 }
 
-.ended,
-.ended svg {
-  color: var(--text-muted);
-}
-
-.warning {
-  height: auto;
-  padding-bottom: var(--s-1);
-  color: var(--warning);
-  white-space: normal;
-}
-
 .warning svg {
   display: inline;
   margin-inline-end: 7px;
   vertical-align: -2px;
-}
-
-@container watches (max-width: 720px) {
-  .started,
-  .lastEvent {
-    display: none;
-  }
 }
 </style>

@@ -18,6 +18,13 @@ export function useTruncationTooltips(): void {
     titled?.removeAttribute('title');
     titled = null;
     if (!(target instanceof HTMLElement) || target.closest('[title], .monaco-editor, input') !== null) return;
+    // A name is shortened in one of its parts, and the tooltip has all of them.
+    const name = target.closest<HTMLElement>('.node-name');
+    if (name !== null && [...name.children].some((part) => isTruncated(part as HTMLElement))) {
+      name.title = name.textContent;
+      titled = name;
+      return;
+    }
     let element: HTMLElement | null = target;
     for (let depth = 0; element !== null && depth < MAX_DEPTH; depth++, element = element.parentElement) {
       if (!isTruncated(element)) continue;

@@ -32,30 +32,28 @@ const formatLogs = (row: SnapshotSummary): string =>
 
 const columns = computed<TableColumn<SnapshotSummary>[]>(() => {
   const figure = { numeric: true, spare: true };
-  const zxid = { key: 'zxid', label: 'zxid', width: '110px', mono: true, spare: true, text: formatZxid };
-  const logs = { ...figure, key: 'logs', label: t('backup.table.logs'), width: '150px', text: formatLogs };
+  const zxid = { key: 'zxid', label: 'zxid', kind: 'whole' as const, mono: true, spare: true, text: formatZxid };
+  const logs = { ...figure, key: 'logs', label: t('backup.table.logs'), text: formatLogs };
   return [
-    { key: 'time', label: t('backup.table.time'), width: '128px', text: formatTime },
+    { key: 'time', kind: 'whole', label: t('backup.table.time'), text: formatTime },
     overview.contents === 'exports'
-      ? { ...zxid, label: t('backup.table.consistentAt'), width: '128px', text: formatConsistency }
+      ? { ...zxid, label: t('backup.table.consistentAt'), text: formatConsistency }
       : zxid,
     {
       ...figure,
       key: 'znodes',
       label: t('backup.table.znodes'),
-      width: '76px',
       text: ({ znodes }) => format.number(znodes),
     },
     {
       key: 'size',
       label: t('backup.table.size'),
-      width: '68px',
       numeric: true,
       text: ({ bytes }) => format.bytes(bytes),
     },
     ...(overview.contents === 'logs' ? [logs] : []),
-    { key: 'verification', label: t('backup.table.verification'), width: 'minmax(0, 1fr)' },
-    { key: 'browse', label: t('backup.table.action'), width: '56px', numeric: true },
+    { key: 'verification', label: t('backup.table.verification') },
+    { key: 'browse', kind: 'buttons', label: t('backup.table.action'), numeric: true },
   ];
 });
 
@@ -67,8 +65,8 @@ function select(name: string | null): void {
 
 <template>
   <ViewSection :title="title" :note="format.number(rows.length)">
-    <DataTable
-      class="snapshots"
+    <DataTable table-id="archiveSnapshots"
+      boxed
       :label="title"
       :columns="columns"
       :rows="rows"
@@ -107,24 +105,6 @@ function select(name: string | null): void {
 </template>
 
 <style scoped>
-.snapshots :deep(.row) {
-  margin: 0;
-  padding: 0 var(--s-3);
-  border-radius: 0;
-}
-
-.snapshots :deep(.head) {
-  background: var(--bg-sunken);
-}
-
-.snapshots :deep(.row:last-child) {
-  border-bottom: 0;
-}
-
-.snapshots :deep(.more) {
-  padding: 0 var(--s-3);
-}
-
 .verification svg {
   display: inline;
   margin-inline-end: 2px;

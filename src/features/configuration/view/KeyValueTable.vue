@@ -163,11 +163,10 @@ const isEdited = ({ name }: ConfigTableRow): boolean => edits.value.has(resolveC
 const sizeOf = ({ here }: ConfigTableRow): number => here?.stat?.dataLength ?? 0;
 const mtimeMsOf = ({ here }: ConfigTableRow): number => Number(here?.stat?.mtime ?? 0n);
 const columns = computed((): TableColumn<ConfigTableRow>[] => [
-  { key: 'path', label: t('configuration.column.path'), width: 'minmax(110px, 2fr)', mono: true },
+  { key: 'path', label: t('configuration.column.path'), mono: true },
   {
     key: 'value',
     label: state.value.beside === null ? t('configuration.column.value') : localName.value,
-    width: 'minmax(90px, 3fr)',
     mono: true,
   },
   ...(state.value.beside === null
@@ -175,7 +174,6 @@ const columns = computed((): TableColumn<ConfigTableRow>[] => [
         {
           key: 'size',
           label: t('configuration.column.size'),
-          width: '64px',
           numeric: true,
           spare: true,
           text: (row: ConfigTableRow) => (sizeOf(row) === 0 ? '' : bytes(sizeOf(row))),
@@ -184,14 +182,13 @@ const columns = computed((): TableColumn<ConfigTableRow>[] => [
         {
           key: 'changed',
           label: t('configuration.column.changed'),
-          width: '96px',
           numeric: true,
           spare: true,
           text: (row: ConfigTableRow) => (mtimeMsOf(row) === 0 ? '' : shortTime(mtimeMsOf(row), app.nowMs)),
           compare: (a: ConfigTableRow, b: ConfigTableRow) => mtimeMsOf(b) - mtimeMsOf(a),
         },
       ]
-    : [{ key: 'there', label: comparedName.value, width: 'minmax(90px, 3fr)', mono: true }]),
+    : [{ key: 'there', label: comparedName.value, mono: true }]),
 ]);
 
 function reveal(name: string): void {
@@ -247,7 +244,7 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
         @end="endCompare"
       />
       <DataTable
-        v-if="allRows.length > 0"
+        v-if="allRows.length > 0" table-id="keyValues"
         :selected="selected"
         :label="title"
         :columns="columns"

@@ -32,15 +32,13 @@ const columns = computed<TableColumn<DataDirInspection['files'][number]>[]>(() =
   {
     key: 'name',
     label: t('dataDir.columns.file'),
-    width: 'minmax(110px, 1fr)',
     mono: true,
     text: ({ name }) => escapeForDisplay(name),
   },
-  { key: 'valid', label: t('dataDir.columns.checksums'), width: '90px' },
+  { key: 'valid', kind: 'whole', label: t('dataDir.columns.checksums') },
   {
-    key: 'last',
+    key: 'last', kind: 'whole',
     label: t('dataDir.changes.until'),
-    width: '110px',
     mono: true,
     spare: true,
     text: ({ lastZxid }) => (lastZxid === null ? '' : formatHexId(lastZxid)),
@@ -48,11 +46,10 @@ const columns = computed<TableColumn<DataDirInspection['files'][number]>[]>(() =
   {
     key: 'count',
     label: t('dataDir.columns.has'),
-    width: '130px',
     numeric: true,
     text: (file) => count(file.kind === 'log' ? 'dataDir.changes.found' : 'file.nodes', file.count),
   },
-  { key: 'bytes', label: t('dataDir.columns.size'), width: '80px', numeric: true, text: (file) => bytes(file.bytes) },
+  { key: 'bytes', label: t('dataDir.columns.size'), numeric: true, text: (file) => bytes(file.bytes) },
 ]);
 
 async function repair(): Promise<void> {
@@ -104,7 +101,7 @@ async function repair(): Promise<void> {
       <button type="button" class="link" @click="showFiles = true">{{ t('dataDir.showFiles') }}</button>
     </p>
     <DataTable
-      v-else
+      v-else table-id="dataFiles"
       :label="t('dataDir.files')"
       :columns="columns"
       :rows="inspection.files"

@@ -94,28 +94,25 @@ const columns = computed<TableColumn<DeletionBurst>[]>(() => [
   {
     key: 'path',
     label: t('dataDir.columns.below'),
-    width: 'minmax(110px, 2fr)',
     mono: true,
     path: ({ path }) => path,
   },
   {
     key: 'nodes',
     label: t('dataDir.columns.nodes'),
-    width: '70px',
     numeric: true,
     text: ({ nodes }) => number(nodes),
     compare: (a, b) => b.nodes - a.nodes,
   },
   {
-    key: 'when',
+    key: 'when', kind: 'whole',
     label: t('dataDir.columns.when'),
-    width: '176px',
     text: ({ firstMs }) => dateTime(firstMs),
     compare: (a, b) => b.firstMs - a.firstMs,
     largestFirst: true,
   },
-  { key: 'who', label: t('dataDir.who.title'), width: 'minmax(110px, 1fr)', spare: true },
-  { key: 'act', label: t('dataDir.columns.action'), width: '80px', spare: true },
+  { key: 'who', label: t('dataDir.who.title'), spare: true },
+  { key: 'act', kind: 'whole', label: t('dataDir.columns.action'), spare: true },
 ]);
 
 const starting = ref<boolean>(false);
@@ -169,7 +166,7 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
     </p>
     <template v-else>
       <DataTable
-        v-model:selected="selected"
+        v-model:selected="selected" table-id="deletions"
         :label="t('dataDir.deletions.title')"
         :columns="columns"
         :rows="showsAll ? deletions : deletions.slice(0, MAX_DELETIONS_SHOWN)"

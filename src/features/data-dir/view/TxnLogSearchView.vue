@@ -117,17 +117,16 @@ watch(
 const formatChangeKind = ({ multi, parts: [first], partsTotal }: LoggedTransaction): string =>
   multi && partsTotal > 1 ? count('dataDir.changes.multi', partsTotal) : t(`dataDir.kinds.${first?.kind ?? 'error'}`);
 const columns = computed<TableColumn<LoggedTransaction>[]>(() => [
-  { key: 'when', label: t('dataDir.columns.when'), width: '176px', text: ({ atMs }) => dateTime(atMs) },
-  { key: 'kind', label: t('dataDir.columns.kind'), width: '120px', text: formatChangeKind },
+  { key: 'when', kind: 'whole', label: t('dataDir.columns.when'), text: ({ atMs }) => dateTime(atMs) },
+  { key: 'kind', kind: 'whole', label: t('dataDir.columns.kind'), text: formatChangeKind },
   {
-    key: 'path',
+    key: 'path', kind: 'name',
     label: t('dataDir.columns.path'),
-    width: 'minmax(110px, 2fr)',
     mono: true,
     path: ({ parts }) => parts[0]?.path ?? '',
   },
-  { key: 'who', label: t('dataDir.who.title'), width: 'minmax(110px, 1fr)', spare: true },
-  { key: 'zxid', label: 'zxid', width: '100px', mono: true, spare: true, text: ({ zxid }) => formatHexId(zxid) },
+  { key: 'who', label: t('dataDir.who.title'), spare: true },
+  { key: 'zxid', kind: 'whole', label: 'zxid', mono: true, spare: true, text: ({ zxid }) => formatHexId(zxid) },
 ]);
 const title = computed(() =>
   searchResult.busy
@@ -189,7 +188,7 @@ function openNodeHistory(path: string): void {
     <ErrorNote v-if="searchResult.failure" :failure="searchResult.failure" :title="t('dataDir.failed')" />
     <DataTable
       v-else-if="rows.length > 0"
-      v-model:selected="selected"
+      v-model:selected="selected" table-id="transactions"
       :label="t('dataDir.view.changes.name')"
       :columns="columns"
       :rows="rows"

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 /** Lists the forecasts of a health check report: how close each quantity is to its limit, and when it gets there. */
 import { computed } from 'vue';
+import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
+import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { Forecast } from '../contract.ts';
@@ -19,36 +21,20 @@ const rows = computed(() =>
         : t(`common.confidence.${forecast.confidence}`),
   })),
 );
+const columns = computed(() =>
+  COLUMNS.map(
+    (key): TableColumn<(typeof rows.value)[number]> => ({
+      key,
+      label: t(`health.forecastTable.${key}`),
+      text: (row) => row[key],
+      ...(key === 'confidence' ? { kind: 'whole' } : { wraps: true }),
+    }),
+  ),
+);
 </script>
 
 <template>
   <ViewSection :title="t('health.forecasts.heading')" :note="t('health.forecastTable.note')">
-    <table class="plain-table numeric selectable" :aria-label="t('health.forecasts.heading')">
-      <thead class="table-head">
-        <tr>
-          <th v-for="column in COLUMNS" :key="column" scope="col">{{ t(`health.forecastTable.${column}`) }}</th>
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="row in rows" :key="row.subject">
-          <td v-for="column in COLUMNS" :key="column">{{ row[column] }}</td>
-        </tr>
-      </tbody>
-    </table>
+    <DataTable table-id="forecasts" class="numeric text-sm" boxed inert-rows :label="t('health.forecasts.heading')" :columns="columns" :rows="rows" :key-of="({ subject }) => subject" />
   </ViewSection>
 </template>
-
-<style scoped>
-th,
-td {
-  padding: var(--s-1) var(--s-3);
-}
-
-td {
-  border-top: 1px solid var(--line);
-}
-
-td:first-child {
-  overflow-wrap: anywhere;
-}
-</style>

@@ -4,6 +4,8 @@ import { computed, ref } from 'vue';
 import { MS_PER_DAY } from '#core/base/units.ts';
 import { getShortServerName } from '#app/ensemble/core/server-names.ts';
 import { NO_VALUE } from '#app/ensemble/view/server-fields.ts';
+import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
+import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -33,6 +35,24 @@ function formatElectionTime({ atMs, isObserved }: ElectionRow): string {
     ? t('cluster.elections.noticed', { time: dateTime(atMs) })
     : t('cluster.elections.fromUptime', { time: shortTime(atMs, app.nowMs) });
 }
+
+const columns = computed((): TableColumn<ElectionRow>[] => [
+  { key: 'epoch', label: t('cluster.field.epoch'), kind: 'whole', text: ({ epoch }) => String(epoch ?? NO_VALUE) },
+  {
+    key: 'leader',
+    label: t('cluster.role.leader'),
+    kind: 'whole',
+    text: ({ server }) => getShortServerName(server, addresses.value) || NO_VALUE,
+    title: ({ server }) => server,
+  },
+  { key: 'elected', label: t('cluster.elections.elected'), wraps: true },
+  {
+    key: 'leaderless',
+    label: t('cluster.elections.leaderless'),
+    numeric: true,
+    text: ({ leaderlessMs }) => (leaderlessMs === null ? NO_VALUE : duration(leaderlessMs)),
+  },
+]);
 </script>
 
 <template>
@@ -47,37 +67,8 @@ function formatElectionTime({ atMs, isObserved }: ElectionRow): string {
         {{ t(showsAll ? 'cluster.report.showLess' : 'cluster.report.showAll') }}
       </button>
     </template>
-    <table class="plain-table numeric selectable" :aria-label="t('cluster.elections.title')">
-      <thead class="table-head">
-        <tr>
-          <th scope="col">{{ t('cluster.field.epoch') }}</th>
-          <th scope="col">{{ t('cluster.role.leader') }}</th>
-          <th scope="col">{{ t('cluster.elections.elected') }}</th>
-          <th scope="col">{{ t('cluster.elections.leaderless') }}</th>
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="(row, index) in showsAll ? rows : rows.slice(0, ROWS_AT_FIRST)" :key="index">
-          <td>{{ row.epoch ?? NO_VALUE }}</td>
-          <td :title="row.server">{{ getShortServerName(row.server, addresses) || NO_VALUE }}</td>
-          <td :class="{ muted: !row.isObserved }">{{ formatElectionTime(row) }}</td>
-          <td>{{ row.leaderlessMs === null ? NO_VALUE : duration(row.leaderlessMs) }}</td>
-        </tr>
-      </tbody>
-    </table>
+    <DataTable table-id="elections" class="numeric text-sm" boxed inert-rows :label="t('cluster.elections.title')" :columns="columns" :rows="showsAll ? rows : rows.slice(0, ROWS_AT_FIRST)" :key-of="(row) => String(rows.indexOf(row))">
+      <template #elected="{ row }"><span :class="{ muted: !row.isObserved }">{{ formatElectionTime(row) }}</span></template>
+    </DataTable>
   </ViewSection>
 </template>
-
-<style scoped>
-td {
-  border-top: 1px solid var(--line);
-}
-
-tr > :first-child {
-  width: 64px;
-}
-
-tr > :last-child {
-  text-align: end;
-}
-</style>

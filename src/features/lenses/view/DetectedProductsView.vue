@@ -40,24 +40,21 @@ const searchRoot = computed(() => unescapeDisplayText(pathInput.value.trim()).re
 const problem = computed(() => getPathProblem(searchRoot.value) ?? undefined);
 
 const columns = computed<TableColumn<DetectedApplication>[]>(() => [
-  { key: 'name', label: t('lenses.product'), width: 'minmax(0, 2fr)', text: ({ name }) => name },
+  { key: 'name', label: t('lenses.product'), text: ({ name }) => name },
   {
     key: 'root',
     label: t('common.path'),
-    width: 'minmax(0, 3fr)',
     mono: true,
     text: ({ paths }) => paths.map(formatZnodePath).join(', '),
   },
   {
-    key: 'seen',
+    key: 'seen', spare: true,
     label: t('lenses.seen'),
-    width: 'minmax(0, 4fr)',
     text: ({ summary }) => summary,
   },
   {
     key: 'verdict',
     label: t('lenses.findings'),
-    width: 'minmax(190px, 3fr)',
     text: ({ status }) => status,
   },
 ]);
@@ -95,7 +92,7 @@ onMounted(() => void lenses.find(connectionId));
       }}</span>
     </template>
     <DataTable
-      v-if="applications.length > 0"
+      v-if="applications.length > 0" table-id="applications"
       :label="t('lenses.view.products.name')"
       :columns="columns"
       :rows="applications"

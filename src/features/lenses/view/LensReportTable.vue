@@ -18,20 +18,17 @@ import { formatLensCell, getLensCellReplicas, getLensCellHighlight, localizeLens
 
 /** The number of rows that are shown at first. It is small because several tables share the page. */
 const INITIAL_ROW_COUNT = 10;
-const NUMERIC_COLUMN_WIDTHS: Partial<Record<LensColumn['kind'], number>> = {
-  number: 48,
-  bytes: 64,
-  span: 76,
-  bar: 116,
-};
+const NUMERIC_KINDS: readonly LensColumn['kind'][] = ['number', 'bytes', 'span', 'bar'];
+/** An example is `10.0.0.14:20880`. */
+const ADDRESS = /^\S{1,60}:\d+$/;
 const REPLICA_STATES = ['leader', 'inSync', 'behind', 'gone', 'unknown'] as const;
 const ALL_ROWS_KEY = '*';
 
-const { table, root, filter, besideDetail } = defineProps<{
+const { table, root, filter } = defineProps<{
+  lens: string;
   table: LensTable;
   root: string;
   filter: string;
-  besideDetail: boolean;
 }>();
 const selected = defineModel<LensRow | null>('selected', { required: true });
 const emit = defineEmits<{ open: [path: string] }>();
@@ -54,7 +51,7 @@ const listRowNeighbours = (row: LensRow, getText: (row: LensRow) => string): str
 
 const nonEmptyColumns = computed(() =>
   table.columns
-    .map((column, at) => ({ ...column, at, slot: `cell${at}` }))
+    .map((column, at) => ({ ...column, at, slot: `cell-${column.key}` }))
     .filter(({ at }) => at === 0 || table.rows.some(({ cells }) => (cells[at] ?? '') !== ''))
     .map((column) => ({
       ...column,
@@ -72,7 +69,7 @@ const legend = computed(() => {
 });
 
 const searchTexts = computed(() => {
-  const texts = nonEmptyColumns.value.filter(({ kind }) => NUMERIC_COLUMN_WIDTHS[kind] === undefined);
+  const texts = nonEmptyColumns.value.filter(({ kind }) => !NUMERIC_KINDS.includes(kind));
   return table.rows.map(({ cells }) =>
     texts
       .map((column) => formatLensCell(cells[column.at], column))
@@ -92,25 +89,19 @@ const rows = computed(() =>
   matchingRows.value.filter((row) => activeSubset.value === ALL_ROWS_KEY || row.subsets.includes(activeSubset.value)),
 );
 
-/** Numeric columns have a fixed width. Text columns share the remaining space in proportion to their text length. */
-function widthOf(column: LensColumn & { at: number }): string {
-  const headerLength = localizeLensText(column.label).replace(/[^ -~]/g, '..').length;
-  const numericWidth = NUMERIC_COLUMN_WIDTHS[column.kind];
-  if (numericWidth !== undefined) return `${Math.max(numericWidth, Math.ceil(headerLength * 6.4))}px`;
-  const lengths = table.rows
-    .slice(0, 100)
-    .map(({ cells }) => formatLensCell(cells[column.at], column).length + getLensCellReplicas(cells[column.at]).length);
-  return `minmax(0, ${Math.min(48, Math.max(6, headerLength, ...lengths)) + 2}fr)`;
+function holdsAddresses(column: LensColumn & { at: number }): boolean {
+  const texts = table.rows.map(({ cells }) => formatLensCell(cells[column.at], column));
+  return column.kind === 'mono' && texts.every((text) => text === '' || ADDRESS.test(text));
 }
 
 const columns = computed<TableColumn<LensRow>[]>(() => [
   ...nonEmptyColumns.value.map((column, position): TableColumn<LensRow> => {
     const { at, kind, slot, label } = column;
-    const numeric = NUMERIC_COLUMN_WIDTHS[kind] !== undefined;
+    const numeric = NUMERIC_KINDS.includes(kind);
     return {
       key: slot,
       label: localizeLensText(label),
-      width: widthOf(column),
+      ...((kind === 'copies' || holdsAddresses(column)) && { kind: 'whole' }),
       mono: kind === 'mono',
       numeric,
       spare: position > 3,
@@ -120,16 +111,8 @@ const columns = computed<TableColumn<LensRow>[]>(() => [
           : localeCollator.value.compare(formatLensCell(a[at], column), formatLensCell(b[at], column)),
     };
   }),
-  ...(besideDetail
-    ? []
-    : [
-        {
-          key: 'node',
-          label: t('lenses.node'),
-          width: nonEmptyColumns.value.length > 5 ? '16%' : '28%',
-          spare: true,
-        },
-      ]),
+  // The path mostly repeats the first column, and the detail pane has it too.
+  { key: 'node', label: t('lenses.node'), spare: true, importance: -1 },
 ]);
 
 const toRelativePath = (path: string): string => (path.startsWith(`${root}/`) ? path.slice(root.length + 1) : path);
@@ -152,7 +135,7 @@ const toRelativePath = (path: string): string => (path.startsWith(`${root}/`) ? 
         @update:model-value="subset = $event"
       />
     </div>
-    <DataTable
+    <DataTable :table-id="`lens.${lens}.${table.key}`"
       :label="localizeLensText(table.title)"
       :columns="columns"
       :rows="rows"

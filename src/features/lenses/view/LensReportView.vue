@@ -194,11 +194,11 @@ lenses.follow({ connectionId, wanted: 'all', list: () => (onScreen.value ? [prod
       <LensReportTable
         v-for="table in report.tables"
         :key="table.key"
+        :lens="productRef.lens"
         :table="table"
         :root="productRef.root"
         :filter="filter"
         :selected="selectedRow?.row ?? null"
-        :beside-detail="Boolean(finding ?? selectedRow)"
         @update:selected="selection = $event && { table, row: $event }"
         @open="open"
       />

@@ -27,26 +27,22 @@ const columns = computed((): TableColumn<LogInput>[] => [
   {
     key: 'name',
     label: t('logAnalysis.inputs.file'),
-    width: 'minmax(0, 3fr)',
     text: ({ name }) => escapeControlCharacters(name),
   },
   {
-    key: 'layouts',
+    key: 'layouts', spare: true,
     label: t('logAnalysis.inputs.layout'),
-    width: 'minmax(0, 1fr)',
     text: ({ layouts }) => layouts.join(', ') || '–',
   },
   {
     key: 'lines',
     label: t('logAnalysis.inputs.lines'),
-    width: '80px',
     numeric: true,
     text: ({ lines }) => number(lines),
   },
   {
     key: 'unrecognized',
     label: t('logAnalysis.inputs.unrecognized'),
-    width: '110px',
     numeric: true,
     text: ({ unrecognizedLines }) => number(unrecognizedLines),
     compare: (one, other) => other.unrecognizedLines - one.unrecognizedLines,
@@ -74,7 +70,7 @@ const columns = computed((): TableColumn<LogInput>[] => [
         </li>
       </ul>
       <DataTable
-        v-if="store.result?.inputs.length"
+        v-if="store.result?.inputs.length" table-id="logInputs"
         :label="t('logAnalysis.inputs.title')"
         :columns="columns"
         :rows="store.result.inputs"

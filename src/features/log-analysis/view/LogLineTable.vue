@@ -3,6 +3,8 @@
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
 import Badge from '#app/shared/view/components/base/Badge.vue';
+import type { Column } from '#app/shared/view/components/columns/column.ts';
+import TableFrame from '#app/shared/view/components/columns/TableFrame.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { LogLine } from '../contract/report.ts';
@@ -14,7 +16,6 @@ import { useLaneName } from './use-lane-name.ts';
 type Row = Omit<LogLine, 'count'> & { readonly count?: number };
 
 const PAGE_SIZE = 100;
-const COLUMNS = ['time', 'server', 'level', 'message', 'source'] as const;
 const LEVEL_VARIANTS: Readonly<Record<string, 'warning' | 'danger'>> = {
   WARN: 'warning',
   ERROR: 'danger',
@@ -33,6 +34,16 @@ const { number } = useFormat();
 const table = useTemplateRef<HTMLElement>('table');
 const limit = ref<number>(PAGE_SIZE);
 
+const columns = computed((): Column<never>[] => [
+  ...(evidence.length > 0
+    ? [{ key: 'evidence', label: t('logAnalysis.lines.modes.evidence'), kind: 'buttons', hidesLabel: true } as const]
+    : []),
+  { key: 'time', label: t('logAnalysis.lines.columns.time'), kind: 'whole', class: 'numeric muted' },
+  { key: 'server', label: t('logAnalysis.lines.columns.server') },
+  { key: 'level', label: t('logAnalysis.lines.columns.level'), kind: 'whole', spare: true },
+  { key: 'message', label: t('logAnalysis.lines.columns.message'), kind: 'name', mono: true, wraps: true },
+  { key: 'source', label: t('logAnalysis.lines.columns.source') },
+]);
 const shown = computed(() =>
   rows.slice(0, limit.value).map((row) => ({
     row,
@@ -43,7 +54,7 @@ const shown = computed(() =>
   })),
 );
 
-watch([() => selected, table], () => table.value?.querySelector('tr.selected')?.scrollIntoView({ block: 'nearest' }), {
+watch([() => selected, table], () => table.value?.querySelector('.selected')?.scrollIntoView({ block: 'nearest' }), {
   flush: 'post',
 });
 
@@ -55,62 +66,50 @@ watch(
 );
 function onKey(event: KeyboardEvent): void {
   const step = { ArrowDown: 1, ArrowUp: -1, Home: -Infinity, End: Infinity }[event.key];
-  if (step === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (step === undefined || !(event.target as Element).matches('.source') || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault();
-  const buttons = [...(table.value?.querySelectorAll('button') ?? [])];
+  const buttons = [...(table.value?.querySelectorAll<HTMLElement>('.source') ?? [])];
   buttons[Math.min(Math.max(0, activeRow.value + step), buttons.length - 1)]?.focus();
 }
 </script>
 
 <template>
   <p v-if="rows.length === 0" class="note muted">{{ t('logAnalysis.lines.none') }}</p>
-  <div v-else class="scroller">
-    <table ref="table" :aria-label="t('logAnalysis.lines.title')" @keydown="onKey">
-      <thead class="table-head">
-        <tr>
-          <th v-if="evidence.length > 0">
-            <span class="sr-only">{{ t('logAnalysis.lines.modes.evidence') }}</span>
-          </th>
-          <th v-for="name in COLUMNS" :key="name" :class="name">{{ t(`logAnalysis.lines.columns.${name}`) }}</th>
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="({ row, index, parts, source }, at) in shown" :key="at" :class="{ selected: index === selected }">
-          <td v-if="evidence.length > 0">
-            <EvidenceNumber v-if="index >= 0" :index="index" :is-selected="index === selected" />
-          </td>
-          <td class="time numeric" :title="row.time === null ? undefined : formatLogDateTime(row.time)">
-            {{ row.time === null ? '–' : formatLogTime(row.time, true) }}
-          </td>
-          <td class="server truncate" :title="formatLaneName(row.lane)">
-            <LaneName :name="row.lane" />
-          </td>
-          <td>
-            <Badge v-if="row.level" :variant="LEVEL_VARIANTS[row.level]">{{ row.level }}</Badge>
-          </td>
-          <td class="message mono selectable">
-            <div :class="{ clamped: index < 0 }" :title="parts.join('')">
-              <b v-if="(row.count ?? 1) > 1" class="muted">{{ `${number(row.count ?? 1)}× ` }}</b>
-              <span v-for="(part, position) in parts" :key="position" :class="{ duration: position % 2 === 1 }">{{
-                part
-              }}</span>
-            </div>
-          </td>
-          <td class="source">
-            <button
-              type="button"
-              class="link"
-              :title="source"
-              :tabindex="at === activeRow ? 0 : -1"
-              @focus="activeRow = at"
-              @click="emit('open', row)"
-            >
-              <span class="truncate">{{ source.split(/[\\/]/).at(-1) }}</span>:{{ row.line }}
-            </button>
-          </td>
-        </tr>
-      </tbody>
-    </table>
+  <div v-else ref="table" class="text-sm" @keydown="onKey">
+    <TableFrame v-slot="{ cells }" table-id="logLines" boxed :label="t('logAnalysis.lines.title')" :columns="columns">
+      <div v-for="({ row, index, parts, source }, at) in shown" :key="at" class="table-row" role="row" :class="{ selected: index === selected }">
+        <span v-if="evidence.length > 0" role="cell" :class="cells['evidence']">
+          <EvidenceNumber v-if="index >= 0" :index="index" :is-selected="index === selected" />
+        </span>
+        <span role="cell" :class="cells['time']" :title="row.time === null ? undefined : formatLogDateTime(row.time)">
+          {{ row.time === null ? '–' : formatLogTime(row.time, true) }}
+        </span>
+        <span role="cell" :class="cells['server']" :title="formatLaneName(row.lane)"><LaneName :name="row.lane" /></span>
+        <span role="cell" :class="cells['level']">
+          <Badge v-if="row.level" :variant="LEVEL_VARIANTS[row.level]">{{ row.level }}</Badge>
+        </span>
+        <div class="message selectable" role="cell" :class="cells['message']">
+          <div :class="{ clamped: index < 0 }" :title="parts.join('')">
+            <b v-if="(row.count ?? 1) > 1" class="muted">{{ `${number(row.count ?? 1)}× ` }}</b>
+            <span v-for="(part, position) in parts" :key="position" :class="{ duration: position % 2 === 1 }">{{
+              part
+            }}</span>
+          </div>
+        </div>
+        <span role="cell" :class="cells['source']">
+          <button
+            type="button"
+            class="link source"
+            :title="source"
+            :tabindex="at === activeRow ? 0 : -1"
+            @focus="activeRow = at"
+            @click="emit('open', row)"
+          >
+            <span class="truncate">{{ source.split(/[\\/]/).at(-1) }}</span>:{{ row.line }}
+          </button>
+        </span>
+      </div>
+    </TableFrame>
     <button v-if="rows.length > limit" type="button" class="link note" @click="limit += 2 * PAGE_SIZE">
       {{ count('common.moreRows', rows.length - limit) }}
     </button>
@@ -118,52 +117,16 @@ function onKey(event: KeyboardEvent): void {
 </template>
 
 <style scoped>
-.scroller {
-  position: relative;
-  overflow-x: auto;
-  font-size: var(--text-sm);
+.table-row:last-child {
+  border-bottom: 0;
 }
 
-table {
-  width: 100%;
-}
-
-thead {
-  background: var(--bg-sunken);
-}
-
-th,
-td {
-  height: var(--row-list);
-  padding: var(--s-1) 0 var(--s-1) var(--s-3);
-  white-space: nowrap;
-}
-
-td {
-  border-top: 1px solid var(--line);
-}
-
-tr.selected {
+.selected {
   background: var(--bg-selected);
 }
 
-.time {
-  color: var(--text-muted);
-}
-
-.server {
-  max-width: 160px;
-}
-
-.message {
-  width: 100%;
-  min-width: 140px;
-}
-
 .message div {
-  font-size: var(--text-sm);
   white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 
 /* Evidence is never cut off, because the value that matters is often at the end of the message. */
@@ -180,13 +143,8 @@ tr.selected {
 }
 
 .source {
-  padding-inline-end: var(--s-3);
-  text-align: end;
-}
-
-.source button {
   display: inline-flex;
-  max-width: 200px;
+  max-width: 100%;
 }
 
 .note {

@@ -32,31 +32,29 @@ const formatLastLine = ({ time, message }: LogLine): string =>
 
 function createFigure(
   key: 'starts' | 'uncleanStops' | 'elections' | 'leaderless' | 'expired',
-  width: string,
   text: (row: Row) => string,
 ): TableColumn<Row> {
-  return { key, label: t(`logAnalysis.servers.${key}`), width, numeric: true, text };
+  return { key, label: t(`logAnalysis.servers.${key}`), numeric: true, text };
 }
 
 const columns = computed((): TableColumn<Row>[] => [
   {
     key: 'name',
     label: t('logAnalysis.lines.columns.server'),
-    width: 'minmax(64px, 1fr)',
   },
-  createFigure('starts', '64px', ({ starts }) => formatCount(starts)),
-  createFigure('uncleanStops', '104px', formatStops),
-  createFigure('elections', '72px', ({ elections }) => formatCount(elections)),
-  createFigure('leaderless', '80px', ({ leaderlessMs: ms }) => (ms === null ? formatCount(ms) : format.duration(ms))),
-  createFigure('expired', '112px', ({ expiredSessions }) => formatCount(expiredSessions)),
-  { key: 'lastLine', label: t('logAnalysis.servers.lastLine'), width: 'minmax(0, 3fr)', spare: true },
+  createFigure('starts', ({ starts }) => formatCount(starts)),
+  createFigure('uncleanStops', formatStops),
+  createFigure('elections', ({ elections }) => formatCount(elections)),
+  createFigure('leaderless', ({ leaderlessMs: ms }) => (ms === null ? formatCount(ms) : format.duration(ms))),
+  createFigure('expired', ({ expiredSessions }) => formatCount(expiredSessions)),
+  { key: 'lastLine', label: t('logAnalysis.servers.lastLine'), spare: true },
 ]);
 </script>
 
 <template>
   <ViewSection v-if="rows.length > 0" :title="t('logAnalysis.servers.title')">
-    <DataTable
-      class="facts"
+    <DataTable table-id="logServers"
+      class="text-sm" boxed
       :label="t('logAnalysis.servers.title')"
       :columns="columns"
       :rows="rows"
@@ -74,11 +72,6 @@ const columns = computed((): TableColumn<Row>[] => [
 </template>
 
 <style scoped>
-.facts {
-  padding: var(--s-1) var(--s-3);
-  font-size: var(--text-sm);
-}
-
 .link {
   display: block;
   max-width: 100%;

@@ -45,28 +45,24 @@ const columns = computed((): TableColumn<BundleFile>[] => [
   {
     key: 'name',
     label: t('logAnalysis.inputs.file'),
-    width: 'minmax(0, 1fr)',
     mono: true,
     text: ({ name }) => escapeControlCharacters(name),
   },
   {
     key: 'lines',
     label: t('logAnalysis.inputs.lines'),
-    width: '80px',
     numeric: true,
     text: ({ lines }) => number(lines),
   },
   {
     key: 'bytes',
     label: t('logAnalysis.bundle.size'),
-    width: '80px',
     numeric: true,
     text: (file) => bytes(file.bytes),
   },
   {
     key: 'secrets',
     label: t('logAnalysis.bundle.secrets'),
-    width: '110px',
     numeric: true,
     text: ({ secrets }) => number(secrets),
   },
@@ -128,7 +124,7 @@ async function save(): Promise<boolean> {
     <template v-if="plan">
       <div class="files">
         <DataTable
-          v-model:selected="selected"
+          v-model:selected="selected" table-id="bundleFiles"
           :label="t('logAnalysis.bundle.contents')"
           :columns="columns"
           :rows="files"

@@ -1,6 +1,9 @@
 <script setup lang="ts">
 /** The log of a rolling restart, newest entry first. */
+import { computed } from 'vue';
 import { saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
+import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
+import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import ViewSection from '#app/shared/view/components/patterns/ViewSection.vue';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
@@ -9,6 +12,13 @@ import type { RestartLogEntry } from '../contract/restart-run.ts';
 const { entries } = defineProps<{ entries: readonly RestartLogEntry[] }>();
 const { t, translateBackend } = useText();
 const { time } = useFormat();
+
+const rows = computed(() => entries.map((entry, index) => ({ ...entry, key: String(index) })).toReversed());
+const columns = computed((): TableColumn<RestartLogEntry>[] => [
+  { key: 'time', label: t('maintenance.log.time'), kind: 'whole', class: 'muted numeric', text: ({ atMs }) => time(atMs) },
+  { key: 'server', label: t('maintenance.plan.server'), kind: 'whole', text: ({ server }) => translateBackend(server) },
+  { key: 'message', label: t('maintenance.log.message'), wraps: true, text: ({ message }) => translateBackend(message) },
+]);
 
 function exportLog(): void {
   const lines = entries.map(
@@ -24,44 +34,6 @@ function exportLog(): void {
     <template #actions>
       <button type="button" class="link" @click="exportLog">{{ t('maintenance.log.export') }}</button>
     </template>
-    <table class="selectable" :aria-label="t('maintenance.log.title')">
-      <thead class="sr-only">
-        <tr>
-          <th scope="col">{{ t('maintenance.log.time') }}</th>
-          <th scope="col">{{ t('maintenance.plan.server') }}</th>
-          <th scope="col">{{ t('maintenance.log.message') }}</th>
-        </tr>
-      </thead>
-      <tbody>
-        <tr v-for="({ atMs, server, message }, index) in entries.toReversed()" :key="entries.length - index">
-          <td class="time muted numeric">{{ time(atMs) }}</td>
-          <td class="server">{{ translateBackend(server) }}</td>
-          <td class="break-anywhere">{{ translateBackend(message) }}</td>
-        </tr>
-      </tbody>
-    </table>
+    <DataTable table-id="restartLog" class="text-sm" boxed inert-rows :label="t('maintenance.log.title')" :columns="columns" :rows="rows" :key-of="({ key }) => key" />
   </ViewSection>
 </template>
-
-<style scoped>
-table {
-  width: 100%;
-  font-size: var(--text-sm);
-}
-
-td {
-  padding: var(--s-1) var(--s-3);
-  vertical-align: top;
-}
-
-tr + tr {
-  border-top: 1px solid var(--line);
-}
-
-.time,
-.server {
-  width: 1%;
-  padding-inline-end: var(--s-2);
-  white-space: nowrap;
-}
-</style>

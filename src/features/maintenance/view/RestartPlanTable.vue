@@ -3,6 +3,8 @@
 import { Crown } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import Badge from '#app/shared/view/components/base/Badge.vue';
+import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
+import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { isRunActive, type RestartRun, type RestartStep } from '../contract/restart-run.ts';
@@ -10,7 +12,7 @@ import type { MaintenanceCheck } from '../contract/stop-verdict.ts';
 import CheckIcon from './CheckIcon.vue';
 import RestartStepDetails from './RestartStepDetails.vue';
 
-const COLUMNS = ['step', 'server', 'role', 'preChecks', 'restart', 'postChecks', 'duration'] as const;
+const PHASES = ['preChecks', 'restart', 'postChecks'] as const;
 
 type IconState = MaintenanceCheck['state'] | 'running';
 interface Cell {
@@ -60,16 +62,22 @@ function describeRestart(step: RestartStep): Cell {
     : { icon: null, text: t('maintenance.check.pending') };
 }
 
-const listCells = (step: RestartStep): Cell[] => [
-  describeChecks(step, step.preChecks),
-  describeRestart(step),
-  describeChecks(step, step.postChecks),
-];
+const describePhase = (step: RestartStep, phase: (typeof PHASES)[number]): Cell =>
+  phase === 'restart' ? describeRestart(step) : describeChecks(step, step[phase]);
 
 function formatDuration(step: RestartStep): string {
   const endMs = step.endedAtMs ?? (isRunning(step) ? nowMs : null);
   return step.startedAtMs === null || endMs === null ? '' : span(endMs - step.startedAtMs);
 }
+
+const columns = computed((): TableColumn<RestartStep>[] => [
+  ...(['step', 'server', 'role', ...PHASES] as const).map((key) => ({
+    key,
+    label: t(`maintenance.plan.${key}`),
+    kind: 'whole' as const,
+  })),
+  { key: 'duration', label: t('maintenance.plan.duration'), numeric: true, spare: true, text: formatDuration },
+]);
 
 watch(
   () => current.value?.serverId,
@@ -79,108 +87,49 @@ watch(
 </script>
 
 <template>
-  <div class="frame" tabindex="0" role="group" :aria-label="t('maintenance.plan.order')">
-    <table class="plain-table" :aria-label="t('maintenance.plan.title')">
-      <thead class="table-head">
-        <tr>
-          <th v-for="column in COLUMNS" :key="column" scope="col" :class="column">
-            {{ t(`maintenance.plan.${column}`) }}
-          </th>
-        </tr>
-      </thead>
-      <tbody v-for="(step, index) in steps" :key="step.serverId">
-        <tr :class="{ current: step === current }">
-          <td>
-            <span class="cell"><CheckIcon :state="getStepIcon(step)" labelled />{{ index + 1 }}</span>
-          </td>
-          <th scope="row" class="name">
-            <button
-              v-if="step.preChecks.length > 0"
-              type="button"
-              :aria-expanded="isExpanded(step)"
-              @click="expandedId = isExpanded(step) ? undefined : step.serverId"
-            >
-              {{ step.name }}
-            </button>
-            <template v-else>{{ step.name }}</template>
-          </th>
-          <td>
-            <Badge v-if="step.role === 'offline' || step.role === 'behind'" variant="warning">{{
-              t(`maintenance.plan.${step.port === null ? 'notFound' : step.role}`)
-            }}</Badge>
-            <Badge v-else-if="step.role === 'leader'" variant="accent" :icon="Crown">{{
-              t('cluster.role.leader')
-            }}</Badge>
-            <template v-else>{{ t(`cluster.role.${step.role}`) }}</template>
-          </td>
-          <td v-for="({ icon, text }, column) in listCells(step)" :key="column">
-            <span class="cell" :class="{ muted: icon === null }"
-              ><CheckIcon v-if="icon" :state="icon" />{{ text }}</span
-            >
-          </td>
-          <td class="duration">{{ formatDuration(step) }}</td>
-        </tr>
-        <tr v-if="isExpanded(step)">
-          <td :colspan="COLUMNS.length">
-            <RestartStepDetails :step="step" :is-running="isRunning(step)" :now-ms="nowMs" />
-          </td>
-        </tr>
-      </tbody>
-    </table>
-  </div>
+  <DataTable table-id="restartPlan" class="plan numeric text-sm" boxed inert-rows :label="t('maintenance.plan.title')" :columns="columns" :rows="steps" :key-of="({ serverId }) => serverId" :variant-of="(step) => (step === current ? 'current' : null)" :has-note="isExpanded">
+    <template #step="{ row }">
+      <span class="cell"><CheckIcon :state="getStepIcon(row)" labelled />{{ steps.indexOf(row) + 1 }}</span>
+    </template>
+    <template #server="{ row }">
+      <button
+        v-if="row.preChecks.length > 0"
+        type="button"
+        class="name"
+        :aria-expanded="isExpanded(row)"
+        @click="expandedId = isExpanded(row) ? undefined : row.serverId"
+      >
+        {{ row.name }}
+      </button>
+      <span v-else class="name">{{ row.name }}</span>
+    </template>
+    <template #role="{ row }">
+      <Badge v-if="row.role === 'offline' || row.role === 'behind'" variant="warning">{{
+        t(`maintenance.plan.${row.port === null ? 'notFound' : row.role}`)
+      }}</Badge>
+      <Badge v-else-if="row.role === 'leader'" variant="accent" :icon="Crown">{{ t('cluster.role.leader') }}</Badge>
+      <template v-else>{{ t(`cluster.role.${row.role}`) }}</template>
+    </template>
+    <template v-for="phase in PHASES" :key="phase" #[phase]="{ row }">
+      <span v-for="{ icon, text } in [describePhase(row, phase)]" :key="text" class="cell" :class="{ muted: icon === null }"
+        ><CheckIcon v-if="icon" :state="icon" />{{ text }}</span
+      >
+    </template>
+    <template #note="{ row }"><RestartStepDetails :step="row" :is-running="isRunning(row)" :now-ms="nowMs" /></template>
+  </DataTable>
 </template>
 
 <style scoped>
-.frame {
-  overflow-x: auto;
-  outline-offset: -2px;
-  container-type: inline-size;
+.plan {
+  --table-row-height: 36px;
 }
 
-table {
-  font-variant-numeric: tabular-nums;
-  white-space: nowrap;
-}
-
-th,
-td {
-  height: 36px;
-}
-
-@container (width < 760px) {
-  th,
-  td {
-    padding-inline: 6px;
-  }
-
-  tr > :first-child {
-    padding-inline-start: var(--s-3);
-  }
-
-  tr > :last-child {
-    padding-inline-end: var(--s-3);
-  }
-}
-
-thead th {
-  height: var(--control);
-}
-
-.current {
-  background: var(--bg-selected);
-}
-
-.step {
-  width: 1%;
-}
-
-.name,
-.name button {
+.name {
   font-weight: var(--weight-strong);
   line-height: var(--control-small);
 }
 
-.name button:hover {
+button.name:hover {
   text-decoration: underline;
 }
 
@@ -188,9 +137,5 @@ thead th {
   display: flex;
   align-items: center;
   gap: 6px;
-}
-
-.duration {
-  text-align: end;
 }
 </style>

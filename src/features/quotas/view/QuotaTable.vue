@@ -30,11 +30,10 @@ const columns = computed<TableColumn<Quota>[]>(() => [
   {
     key: 'path',
     label: t('common.path'),
-    width: 'minmax(110px, 1fr)',
     mono: true,
     path: (quota) => quota.path,
   },
-  ...QUOTA_LIMIT_KINDS.map((key) => ({ key, label: t(`quotas.${key}`), width: 'minmax(0, 240px)', numeric: true })),
+  ...QUOTA_LIMIT_KINDS.map((key) => ({ key, label: t(`quotas.${key}`), numeric: true })),
 ]);
 
 function formatUsage(quota: Quota, measure: QuotaLimitKind): string {
@@ -59,7 +58,7 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
     </div>
     <ErrorNote v-if="failure" compact :failure="failure" :title="t('quotas.notRead')" />
     <DataTable
-      v-else-if="rows.length > 0"
+      v-else-if="rows.length > 0" table-id="quotas"
       :selected="null"
       :label="t('quotas.all')"
       :columns="columns"

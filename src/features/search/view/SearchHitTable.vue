@@ -24,7 +24,7 @@ import VirtualTable from '#app/shared/view/components/patterns/VirtualTable.vue'
 import { runBulkActionForShortcut, useRowSelection } from '#app/shared/view/components/patterns/use-row-selection.ts';
 import { groupSearchHitsByParent, sortSearchHits, type SearchHitRow } from './hit-rows.ts';
 
-const { hits, grouped, excerpts, actions } = defineProps<{
+const { connectionId, hits, grouped, excerpts, actions } = defineProps<{
   connectionId: string;
   hits: readonly SearchHit[];
   grouped: boolean;
@@ -36,7 +36,7 @@ const emit = defineEmits<{ open: [path: string] }>();
 const { t } = useText();
 const { bytes, number, shortTime } = useFormat();
 const app = useAppStore();
-const order = ref<TableSortOrder>({ key: 'path', reversed: false });
+const order = ref<TableSortOrder>({ key: 'path', path: (row) => ('rows' in row ? row.name : row.path), reversed: false });
 const collapsedGroups = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 const activeIndex = ref<number>(-1);
 const rows = computed(() =>
@@ -45,35 +45,38 @@ const rows = computed(() =>
     : sortSearchHits(hits, order.value),
 );
 
+function formatExcerpt(row: SearchHitRow): string {
+  if (!('excerpt' in row) || !row.excerpt) return '';
+  const { before, match, after } = formatSnippetForDisplay(isSecretZnode(connectionId, row.path), row.excerpt, false);
+  return before + match + after;
+}
+
 const statColumn = (
   key: 'dataLength' | 'numChildren' | 'mtime' | 'version',
-  width: string,
   format: (value: number) => string,
 ): VirtualTableColumn<SearchHitRow> => ({
   key,
   label: t(`search.columns.${key}`),
-  width,
   class: 'muted',
   numeric: true,
-  // A narrow pane leaves its room to the matching data.
-  spare: excerpts && key !== 'mtime',
+  spare: true,
+  importance: key === 'mtime' ? 1 : 0,
   sorting: 'enabled',
   text: (row) =>
     'stat' in row && row.stat && (row.stat[key] || key === 'version') ? format(Number(row.stat[key])) : '',
 });
 const columns = computed((): VirtualTableColumn<SearchHitRow>[] => [
   {
-    key: 'path',
+    key: 'path', path: (row) => ('rows' in row ? row.name : row.path),
     label: t('search.columns.path'),
-    width: 'minmax(110px, 2fr)',
     sorting: 'enabled',
     isLast: (row) => 'rows' in row,
   },
-  ...(excerpts ? [{ key: 'found', label: t('search.columns.found'), width: 'minmax(0, 3fr)' }] : []),
-  statColumn('dataLength', '60px', bytes),
-  statColumn('numChildren', '68px', number),
-  statColumn('mtime', '100px', (atMs) => shortTime(atMs, app.nowMs)),
-  statColumn('version', '60px', number),
+  ...(excerpts ? [{ key: 'found', label: t('search.columns.found'), text: formatExcerpt }] : []),
+  statColumn('dataLength', bytes),
+  statColumn('numChildren', number),
+  statColumn('mtime', (atMs) => shortTime(atMs, app.nowMs)),
+  statColumn('version', number),
 ]);
 
 const pathsOf = (row: SearchHitRow | undefined): readonly string[] =>
@@ -115,7 +118,7 @@ const groupNeighbours = computed(() => {
 <template>
   <VirtualTable
     v-model:active="activeIndex"
-    v-model:order="order"
+    v-model:order="order" table-id="searchHits"
     class="hits grow"
     :label="t('search.results')"
     :columns="columns"
@@ -151,14 +154,12 @@ const groupNeighbours = computed(() => {
         variant="found"
         :text="formatSnippetForDisplay(isSecretZnode(connectionId, row.path), row.excerpt, false)"
       />
-      <span v-else />
     </template>
   </VirtualTable>
 </template>
 
 <style scoped>
 .group {
-  grid-column: 2 / -1;
   font-weight: var(--weight-medium);
 }
 

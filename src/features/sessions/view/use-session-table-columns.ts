@@ -25,14 +25,12 @@ const formatCount = (value: number | null): string => (value === null || value =
 const createClientColumn = (): SessionColumn => ({
   key: 'who',
   label: useText().t('sessions.column.who'),
-  width: 'minmax(110px, 1.4fr)',
   compare: compareByText((row) => row.who),
 });
 
 const createEphemeralsColumn = (): SessionColumn => ({
   key: 'ephemerals',
   label: useText().t('sessions.column.ephemerals'),
-  width: '84px',
   numeric: true,
   spare: true,
   text: (row) => formatCount(row.ephemerals),
@@ -48,7 +46,6 @@ function createWatchColumns({ watchesAtMs }: SessionsReport): SessionColumn[] {
     {
       key: 'watches',
       label: t('sessions.column.watches', { time: time(watchesAtMs) }),
-      width: '150px',
       numeric: true,
       text: ({ watches }) => (watches === null ? t('common.unknown') : number(watches)),
       compare: compareDescending((row) => row.watches),
@@ -59,21 +56,18 @@ function createWatchColumns({ watchesAtMs }: SessionsReport): SessionColumn[] {
 /** Creates the columns for an ensemble in which at least one server lists its clients. */
 function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
   const { t } = useText();
-  const hasWatches = sessionsReport.watchesAtMs !== null;
   const hasRates = sessionsReport.sessions.some(({ perSecond }) => perSecond !== null);
   return [
     createClientColumn(),
     {
-      key: 'machine',
+      key: 'machine', kind: 'whole',
       label: t('sessions.column.machine'),
-      width: 'minmax(130px, 1fr)',
       mono: true,
       compare: compareByText((row) => row.address),
     },
     {
-      key: 'server',
+      key: 'server', kind: 'whole',
       label: t('sessions.column.server'),
-      width: 'minmax(90px, .9fr)',
       mono: true,
       spare: true,
       text: ({ server, originServer }) => server ?? originServer ?? '',
@@ -82,16 +76,16 @@ function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
     {
       key: 'since',
       label: t('sessions.column.since'),
-      width: '100px',
-      spare: hasWatches,
+      spare: true,
+      importance: 1,
       numeric: true,
       compare: (one, other) => (one.sinceMs ?? 0) - (other.sinceMs ?? 0),
     },
     {
       key: 'load',
       label: t(hasRates ? 'sessions.column.load' : 'sessions.column.total'),
-      width: '116px',
-      spare: hasWatches,
+      spare: true,
+      importance: 1,
       numeric: true,
       compare: compareDescending(getSessionRequestLoad),
     },
@@ -110,24 +104,21 @@ function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
   const columns: SessionColumn[] = [
     createClientColumn(),
     {
-      key: 'machine',
+      key: 'machine', kind: 'whole',
       label: t('sessions.column.hostFromData'),
-      width: 'minmax(130px, 1fr)',
       mono: true,
       compare: compareByText((row) => row.hostFromData),
     },
     {
-      key: 'began',
+      key: 'began', kind: 'whole',
       label: t('sessions.column.began'),
-      width: 'minmax(90px, .9fr)',
       mono: true,
       text: ({ originServer }) => (originServer === null ? '' : getShortServerName(originServer, addresses)),
       compare: compareByText((row) => row.originServer),
     },
     {
-      key: 'session',
+      key: 'session', kind: 'whole',
       label: t('sessions.column.session'),
-      width: '150px',
       mono: true,
       spare: true,
       text: ({ session }) => formatHexId(session),
@@ -135,9 +126,8 @@ function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
     createEphemeralsColumn(),
     ...createWatchColumns(sessionsReport),
     {
-      key: 'among',
+      key: 'among', spare: true,
       label: t('sessions.column.among'),
-      width: 'minmax(120px, 2fr)',
       mono: true,
       path: ({ nodes }) => nodes[0] ?? '',
     },

@@ -40,23 +40,28 @@ const isLive = computed(() => connections.byId.get(connectionId)?.source === und
 const columns = computed(() => {
   const column = (
     key: 'name' | 'time' | 'size' | 'state' | 'actions',
-    width: string,
     rest: Partial<TableColumn<SubtreeSnapshot>> = {},
-  ): TableColumn<SubtreeSnapshot> => ({ key, label: t(`snapshots.columns.${key}`), width, ...rest });
+  ): TableColumn<SubtreeSnapshot> => ({ key, label: t(`snapshots.columns.${key}`), ...rest });
   return [
-    column('name', 'minmax(0, 5fr)'),
-    column('time', '156px', {
+    // The name and the state wrap, because any part of them may be what tells two snapshots apart.
+    column('name', { wraps: true }),
+    column('time', {
+ kind: 'whole',
+ spare: true,
+ importance: 2,
       text: ({ atMs }) => dateTime(atMs),
       compare: (a, b) => b.atMs - a.atMs,
       largestFirst: true,
     }),
-    column('size', 'minmax(0, 2fr)', {
+    column('size', {
+ kind: 'whole',
+ spare: true,
       text: ({ content }) => (content ? count('snapshots.size', content.nodes, { size: bytes(content.bytes) }) : '–'),
       compare: (a, b) => (b.content?.bytes ?? 0) - (a.content?.bytes ?? 0),
       largestFirst: true,
     }),
-    column('state', 'minmax(0, 3fr)', { spare: true }),
-    column('actions', '128px'),
+    column('state', { wraps: true, spare: true, importance: 1 }),
+    column('actions', { kind: 'buttons' }),
   ];
 });
 
@@ -111,8 +116,7 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
 </script>
 
 <template>
-  <DataTable
-    class="snapshots"
+  <DataTable table-id="snapshots"
     :label="t('snapshots.title')"
     :columns="columns"
     :rows="snapshots"
@@ -157,18 +161,6 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
 </template>
 
 <style scoped>
-/* Rows wrap instead of clipping, because any part of a name, path or state may be what tells them apart. */
-:global(.table.snapshots > .row.item) {
-  height: auto;
-  min-height: var(--row-list);
-  padding-block: var(--s-1);
-}
-
-:global(.table.snapshots > .row.item .truncate) {
-  overflow-wrap: anywhere;
-  white-space: normal;
-}
-
 .name {
   display: flex;
   flex-direction: column;

@@ -13,11 +13,10 @@ const { t } = useText();
 const { number } = useFormat();
 
 const columns = computed((): TableColumn<ConnectionAttempts>[] => [
-  { key: 'host', label: t('traffic.attempts.host'), width: 'minmax(96px, 1fr)', mono: true, text: ({ host }) => host },
+  { key: 'host', kind: 'whole', label: t('traffic.attempts.host'), mono: true, text: ({ host }) => host },
   ...(['connects', 'refused', 'fourLetterCommands'] as const).map((key) => ({
     key,
     label: t(`traffic.attempts.${key}`),
-    width: key === 'fourLetterCommands' ? '148px' : '84px',
     numeric: true,
     text: (row: ConnectionAttempts) => number(row[key]),
   })),
@@ -26,8 +25,8 @@ const columns = computed((): TableColumn<ConnectionAttempts>[] => [
 
 <template>
   <ViewSection :title="t('traffic.attempts.title')">
-    <DataTable
-      class="rows"
+    <DataTable table-id="trafficAttempts"
+      class="text-sm" boxed
       :label="t('traffic.attempts.title')"
       :columns="columns"
       :rows="rows"
@@ -36,10 +35,3 @@ const columns = computed((): TableColumn<ConnectionAttempts>[] => [
     />
   </ViewSection>
 </template>
-
-<style scoped>
-.rows {
-  padding: var(--s-1) var(--s-3);
-  font-size: var(--text-sm);
-}
-</style>

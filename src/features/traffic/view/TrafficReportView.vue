@@ -77,8 +77,7 @@ function createColumn(
   key: 'rate' | 'reads' | 'writes' | 'mean' | 'p99' | 'errors',
   text: (figures: TrafficRow['figures']) => string,
 ): Column {
-  const width = key === 'reads' || key === 'writes' ? '56px' : key === 'rate' ? '68px' : '84px';
-  return { key, label: t(`traffic.column.${key}`), width, numeric: true, text: ({ figures }) => text(figures) };
+  return { key, label: t(`traffic.column.${key}`), numeric: true, text: ({ figures }) => text(figures) };
 }
 const toRate = (requests: number | null): string =>
   formatRate(requests && requests / Math.max(0.001, report.durationMs / 1_000));
@@ -86,9 +85,8 @@ const rateColumn = computed(() => createColumn('rate', ({ requestsPerSecond }) =
 
 const clientColumns = computed(() => {
   const address: Column = {
-    key: 'address',
+    key: 'address', kind: 'whole',
     label: t('traffic.column.address'),
-    width: 'minmax(0, 112px)',
     mono: true,
     spare: true,
     text: ({ client }) => escapeControlCharacters(splitAddress(client?.address ?? '')?.host ?? ''),
@@ -105,7 +103,6 @@ const pathColumns = computed(() => {
   const operation: Column = {
     key: 'operation',
     label: t('traffic.operations.name'),
-    width: 'minmax(0, 96px)',
     spare: true,
     text: ({ path }) => path?.operations.map((each) => each.operation).join(t('common.list')) ?? '',
   };

@@ -57,9 +57,9 @@ const tableRows = computed(() => {
   return [...shown.value, { key: REMAINDER_KEY, name, figures: addUp(rest), hasFinding: false }];
 });
 const allColumns = computed(() => [
-  { key: 'name', label: t(`traffic.${kind}.name`), width: 'minmax(96px, 1fr)' },
+  { key: 'name', label: t(`traffic.${kind}.name`) },
   ...columns,
-  { key: 'share', label: t('traffic.column.share'), width: '88px', numeric: true },
+  { key: 'share', label: t('traffic.column.share'), numeric: true },
 ]);
 
 /** The rows are sorted by load, so similar paths need not be adjacent. */
@@ -89,8 +89,8 @@ function select(key: string | null): void {
         {{ t(isExpanded ? 'traffic.showFewer' : 'traffic.showMore') }}
       </button>
     </template>
-    <DataTable
-      class="rows"
+    <DataTable :table-id="`traffic.${kind}`"
+      class="text-sm" boxed
       :label="t(`traffic.${kind}.title`)"
       :columns="allColumns"
       :rows="tableRows"
@@ -117,7 +117,7 @@ function select(key: string | null): void {
       <template #share="{ row }">
         <span v-if="!row.isStale" class="share-cell">
           <ProportionBar :share="getShare(row)" :variant="row.hasFinding ? 'warning' : 'accent'" />
-          {{ formatShare(getShare(row)) }}
+          <span class="percent">{{ formatShare(getShare(row)) }}</span>
         </span>
       </template>
     </DataTable>
@@ -125,26 +125,6 @@ function select(key: string | null): void {
 </template>
 
 <style scoped>
-.rows {
-  overflow-x: auto;
-  font-size: var(--text-sm);
-}
-
-.rows :deep(.row) {
-  min-width: min-content;
-  margin: 0;
-  padding: 0 var(--s-3);
-  border-radius: 0;
-}
-
-.rows :deep(.head) {
-  background: var(--bg-sunken);
-}
-
-.rows :deep(.row:last-of-type) {
-  border-bottom: 0;
-}
-
 .name,
 .share-cell {
   display: flex;
@@ -153,7 +133,11 @@ function select(key: string | null): void {
 }
 
 .share-cell {
-  justify-content: space-between;
+  justify-content: end;
+}
+
+.percent {
+  min-width: 4.5ch;
 }
 
 .name svg {

@@ -26,14 +26,12 @@ const columns = computed((): VirtualTableColumn<ReviewRow>[] => [
   {
     key: 'difference',
     label: differenceHeading.value,
-    width: 'minmax(0, 5fr)',
     text: (row) => describeRowDifference(row, kind.value),
   },
-  { key: 'effect', label: t(`jobReview.columns.${kind.value}`), width: 'minmax(0, 10fr)' },
+  { key: 'effect', label: t(`jobReview.columns.${kind.value}`), text: describeEffect },
   {
-    key: 'modified',
+    key: 'modified', kind: 'whole', spare: true,
     label: t('jobReview.columns.modified'),
-    width: 'minmax(0, 3fr)',
     class: 'numeric',
     text: ({ review }) => (review?.modifiedMs ? shortTime(review.modifiedMs, preview.job.startedAtMs) : '–'),
     title: ({ review }) => (review?.modifiedMs ? dateTime(review.modifiedMs) : undefined),
@@ -57,7 +55,7 @@ function getEffectClass(row: ReviewRow): string {
   <DifferenceList
     v-model:active="active"
     class="review-table"
-    path-width="minmax(0, 8fr)"
+    table-id="review"
     :columns="columns"
     :rows="preview.shownRows"
     :checked="selected"

@@ -3,6 +3,7 @@
 import { computed } from 'vue';
 import type { TimelineRow } from '#app/history/core/merge-timeline.ts';
 import Badge from '#app/shared/view/components/base/Badge.vue';
+import type { CellClasses } from '#app/shared/view/components/columns/column.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { describeChange } from '#app/watches/view/event-text.ts';
 import ValueChange from '#app/watches/view/ValueChange.vue';
@@ -23,7 +24,7 @@ const EVENT_TYPES = { create: 'NodeCreated', setData: 'NodeDataChanged', delete:
 
 const { row, mode } = defineProps<{
   row: TimelineRow;
-  columns: readonly string[];
+  cells: CellClasses;
   mode: MaskingMode;
   isCurrent: boolean;
   isBase: boolean;
@@ -45,38 +46,43 @@ const change = computed(() => {
   <p v-if="row.kind === 'gap'" class="item gap hstack muted">
     <span class="truncate">{{ describeGap(row) }}</span>
   </p>
-  <div v-else-if="row.kind === 'unconfirmed'" class="item cells muted">
-    <span class="numeric truncate">{{ formatTime(row.write.atMs) }}</span>
-    <span class="wide truncate">{{
+  <div v-else-if="row.kind === 'unconfirmed'" class="item table-row muted">
+    <span class="numeric" :class="cells['time']">{{ formatTime(row.write.atMs) }}</span>
+    <span class="table-cell spans">{{
       t('timeline.unconfirmed', { action: t(`history.kinds.${row.write.change}`) })
     }}</span>
   </div>
-  <div v-else class="item cells">
-    <span class="numeric muted truncate" :title="describeTime(row)">{{ describeTime(row) }}</span>
+  <div v-else class="item table-row">
+    <span class="numeric muted" :class="cells['time']" :title="describeTime(row)">{{ describeTime(row) }}</span>
+    <span :class="cells['version']">
     <span class="hstack gap-1">
-      <span class="numeric truncate" :class="{ 'text-danger': row.kind === 'delete' }">{{ formatVersion(row) }}</span>
+      <span class="numeric" :class="{ 'text-danger': row.kind === 'delete' }">{{ formatVersion(row) }}</span>
       <Badge v-if="isBase">{{ t('timeline.base') }}</Badge>
       <Badge v-else-if="isCurrent">{{ t('timeline.current') }}</Badge>
     </span>
+    </span>
+    <span :class="cells['change']">
     <span v-if="change" class="hstack clipped">
       <ValueChange class="clipped" :change="change" :hides-before="row.previous === null" :is-raw="isRaw" />
       <span v-if="row.previous && row.skipsVersions" class="since muted truncate">{{
         t(row.kind === 'setAcl' ? 'timeline.sinceAcl' : 'timeline.since', { n: String(row.previous.version) })
       }}</span>
     </span>
-    <span v-else class="muted truncate">{{
+    <span v-else class="muted">{{
       t(row.kind === 'setAcl' ? 'timeline.aclUnknown' : 'timeline.valueUnknown')
     }}</span>
+    </span>
     <span
-      v-if="columns.includes('author')"
-      class="author truncate"
-      :class="{ muted: !hasAuthor(row) }"
+      v-if="cells['author']"
+      class="author"
+      :class="[cells['author'], { muted: !hasAuthor(row) }]"
       :title="describeAuthor(row, true)"
       >{{ hasAuthor(row) ? describeAuthor(row) : t('timeline.noAuthor') }}</span
     >
-    <span v-if="columns.includes('source')" class="source muted truncate" :title="describeOrigins(row, true)">{{
+    <span v-if="cells['source']" class="source muted" :class="cells['source']" :title="describeOrigins(row, true)">{{
       describeOrigins(row)
     }}</span>
+    <span :class="cells['restore']">
     <button
       v-if="row.data !== undefined && !isCurrent"
       type="button"
@@ -86,31 +92,19 @@ const change = computed(() => {
     >
       {{ t('timeline.restore') }}
     </button>
+    </span>
   </div>
 </template>
 
 <style scoped>
 .item {
-  align-items: center;
   height: 100%;
-  padding: 0 var(--s-6);
-  border-bottom: 1px solid var(--line);
+  min-height: 0;
   font-size: var(--text-sm);
-  white-space: nowrap;
-}
-
-.cells {
-  display: grid;
-  grid-template-columns: var(--timeline-columns);
-  gap: var(--s-3);
 }
 
 .clipped {
   overflow: hidden;
-}
-
-.wide {
-  grid-column: 2 / -1;
 }
 
 .since {
@@ -119,6 +113,8 @@ const change = computed(() => {
 }
 
 .gap {
+  padding: 0 var(--table-inset);
+  border-bottom: 1px solid var(--line);
   font-size: var(--text-xs);
 }
 
@@ -131,18 +127,10 @@ const change = computed(() => {
 
 .link {
   min-height: 24px;
-  text-align: end;
-}
-
-@container timeline (max-width: 760px) {
-  .source {
-    display: none;
-  }
 }
 
 /* The gap below the row already names the versions that were not seen. */
 @container timeline (max-width: 600px) {
-  .author,
   .since {
     display: none;
   }

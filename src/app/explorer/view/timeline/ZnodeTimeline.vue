@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The History tab of a znode: every known version, newest first, with the gaps between them. */
 import { History as HistoryIcon } from '@lucide/vue';
-import { refDebounced } from '@vueuse/core';
+import { refDebounced, useElementSize } from '@vueuse/core';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { ChangeRow, TimelineRow } from '#app/history/core/merge-timeline.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
@@ -10,7 +10,10 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
+import Splitter from '#app/shared/view/components/base/Splitter.vue';
 import VirtualList from '#app/shared/view/components/base/VirtualList.vue';
+import type { Column } from '#app/shared/view/components/columns/column.ts';
+import TableFrame from '#app/shared/view/components/columns/TableFrame.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
@@ -26,7 +29,17 @@ import TimelineRowItem from './TimelineRowItem.vue';
 import { useTimeline } from './use-timeline.ts';
 
 const ROW_PX = 28;
-const MIN_VISIBLE_ROWS = 3;
+/** The room of the headings and of a line below the rows. */
+const LIST_FRAME_PX = 64;
+const LIST_SHARE = { min: 15, atFirst: 55, max: 85 };
+const COLUMN_TRAITS = {
+  time: { kind: 'text' },
+  version: { kind: 'whole' },
+  change: { kind: 'name' },
+  // The detail still names the author and the source.
+  author: { spare: true },
+  source: { spare: true },
+} as const;
 const SEARCH_NOTICE_DELAY_MS = 300;
 
 const { tab } = defineProps<{ tab: ZnodeTab }>();
@@ -49,7 +62,20 @@ const selected = computed(() => rows.value[selectedAt.value]);
 watch([selected, state.isLoaded], ([row, isLoaded]) => {
   if (row && isLoaded && formats.find(connectionId, path, tab.doc.chosenFormatId)) selectedKey.value = row.key;
 });
-const columns = computed(() => listColumns(rows.value));
+const columns = computed((): Column<never>[] => [
+  ...listColumns(rows.value).map((key) => ({ key, label: t(`timeline.columns.${key}`), ...COLUMN_TRAITS[key] })),
+  { key: 'restore', label: '', kind: 'buttons' },
+]);
+const { height: heightPx } = useElementSize(useTemplateRef<HTMLElement>('panes'));
+const chosenShare = ref<number>();
+/** Until the user moves the divider, a short list leaves its room to the diff. */
+const listShare = computed({
+  get() {
+    const needed = (100 * (rows.value.length * ROW_PX + LIST_FRAME_PX)) / Math.max(1, heightPx.value);
+    return chosenShare.value ?? Math.max(LIST_SHARE.min, Math.min(LIST_SHARE.atFirst, needed));
+  },
+  set: (share) => (chosenShare.value = share),
+});
 const rowAt = (at: number): TimelineRow => rows.value[at] as TimelineRow;
 const mode = computed(() => getMaskingMode(connectionId, path));
 const restoring = shallowRef<RestorableValue | null>(null);
@@ -111,7 +137,7 @@ function restore(row: TimelineRow | undefined): void {
 </script>
 
 <template>
-  <div class="timeline" :class="columns.map((column) => `has-${column}`)">
+  <div class="timeline">
     <SlotOutlet :of="znodeHistorySlot" :props="{ connectionId, path }" />
     <ErrorNote v-if="failure" class="failure" :failure="failure" :title="t('history.failed')" />
     <NoticeBar v-for="(note, at) in notes" :key="at" severity="warning" :text="describeNote(note)">
@@ -122,18 +148,14 @@ function restore(row: TimelineRow | undefined): void {
       />
       <Button v-else-if="note.kind === 'failed'" size="small" @click="state.reload()">{{ t('common.retry') }}</Button>
     </NoticeBar>
-    <template v-if="rows.length > 0">
-      <div class="head table-head" aria-hidden="true">
-        <span v-for="column in columns" :key="column" :class="column">{{ t(`timeline.columns.${column}`) }}</span>
-      </div>
+    <div ref="panes" class="panes">
+    <Splitter v-model="listShare" direction="vertical" :label="t('common.resize')" :min="LIST_SHARE.min" :max="LIST_SHARE.max" :single="rows.length === 0">
+    <template #first><div class="pane-content">
+    <TableFrame v-if="rows.length > 0" v-slot="{ cells }" table-id="timeline" class="versions grow" virtual :columns="columns">
       <VirtualList
         v-slot="{ item }"
         ref="list"
         class="list"
-        :style="{
-          minHeight: `${Math.min(rows.length, MIN_VISIBLE_ROWS) * ROW_PX}px`,
-          maxHeight: `${rows.length * ROW_PX}px`,
-        }"
         role="list"
         :label="t('timeline.label')"
         :count="rows.length"
@@ -145,7 +167,7 @@ function restore(row: TimelineRow | undefined): void {
       >
         <TimelineRowItem
           :row="item"
-          :columns="columns"
+          :cells="cells"
           :mode="mode"
           :is-current="isCurrent(item)"
           :is-base="item.key === baseKey"
@@ -153,7 +175,7 @@ function restore(row: TimelineRow | undefined): void {
           @restore="restore(item)"
         />
       </VirtualList>
-    </template>
+    </TableFrame>
     <LoadingIndicator v-else-if="!state.isLoaded.value && !state.isSearchCancelled.value" />
     <EmptyState
       v-else-if="state.isLoaded.value && !failure && notes.length === 0"
@@ -172,6 +194,8 @@ function restore(row: TimelineRow | undefined): void {
         t('timeline.older')
       }}</Button>
     </div>
+    </div></template>
+<template #second><div class="pane-content">
     <NoticeBar v-if="showsAdvice" :text="t(isWatched ? 'timeline.watchedAdvice' : 'timeline.advice')">
       <Button v-if="!isWatched" size="small" @click="startWatch">{{ t('timeline.watch') }}</Button>
       <Button v-for="(open, at) in backupViewOpeners.items" :key="at" size="small" @click="open(connectionId)">{{
@@ -191,6 +215,7 @@ function restore(row: TimelineRow | undefined): void {
       @restore="restore(selected)"
       @focusin="selectedKey = selected.key"
     />
+</div></template></Splitter></div>
     <RestoreValueDialog v-if="restoring" :value="restoring" @close="restoring = null" />
   </div>
 </template>
@@ -204,32 +229,23 @@ function restore(row: TimelineRow | undefined): void {
   container: timeline / inline-size;
 }
 
-.head,
-.list {
-  --timeline-columns: minmax(64px, 1.1fr) 152px minmax(0, 3fr) var(--author-column,) var(--source-column,) 64px;
+.panes {
+  flex: 1 1 0;
+  min-height: 200px;
 }
 
-.has-author {
-  --author-column: minmax(132px, 1.2fr);
+.pane-content {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
 }
 
-.has-source {
-  --source-column: minmax(0, 1.2fr);
-}
-
-.head {
-  display: grid;
-  flex: none;
-  grid-template-columns: var(--timeline-columns);
-  gap: var(--s-3);
-  align-items: center;
-  height: var(--row-roomy);
-  padding: 0 var(--s-6);
-  white-space: nowrap;
+.versions {
+  --table-inset: var(--s-6);
 }
 
 .list {
-  flex: 58 1 0;
+  flex: 1;
 }
 
 .list :deep(.active) {
@@ -245,30 +261,7 @@ function restore(row: TimelineRow | undefined): void {
 }
 
 .detail {
-  flex: 42 1 0;
-  min-height: 110px;
-}
-
-@container timeline (max-width: 760px) {
-  .head,
-  .list {
-    --timeline-columns: minmax(0, 100px) minmax(0, 140px) minmax(60px, 2fr) var(--author-column,) 64px;
-  }
-
-  .source {
-    display: none;
-  }
-}
-
-/* The detail still names the author. */
-@container timeline (max-width: 600px) {
-  .head,
-  .list {
-    --timeline-columns: minmax(0, 64px) minmax(0, 120px) minmax(60px, 1fr) 56px;
-  }
-
-  .author {
-    display: none;
-  }
+  flex: 1;
+  min-height: 0;
 }
 </style>

@@ -124,30 +124,26 @@ const columns = computed((): TableColumn<DetectedRecipe>[] => [
     key: 'path',
     path: ({ path }) => path,
     label: t('coordination.locks.column.path'),
-    width: 'minmax(110px, 2fr)',
     mono: true,
     compare: (a, b) => (a.path < b.path ? -1 : 1),
   },
   {
-    key: 'kind',
+    key: 'kind', kind: 'whole',
     label: t('coordination.locks.column.kind'),
-    width: '108px',
     spare: true,
     text: ({ kind }) => t(`coordination.locks.kind.${kind}`),
   },
-  { key: 'holder', label: t('coordination.locks.column.holder'), width: 'minmax(132px, 1.4fr)' },
+  { key: 'holder', label: t('coordination.locks.column.holder') },
   {
-    key: 'machine',
+    key: 'machine', kind: 'whole',
     label: t('coordination.locks.column.machine'),
-    width: 'minmax(90px, 1fr)',
     mono: true,
     spare: true,
     text: formatHosts,
   },
   {
-    key: 'held',
+    key: 'held', spare: true, importance: 2,
     label: t('coordination.locks.column.heldFor'),
-    width: '92px',
     numeric: true,
     text: (recipe) => formatDuration(getHoldTimeMs(recipe)),
     compare: (a, b) => getHoldTimeMs(b) - getHoldTimeMs(a),
@@ -155,15 +151,13 @@ const columns = computed((): TableColumn<DetectedRecipe>[] => [
   {
     key: 'waiting',
     label: t('coordination.locks.column.waiting'),
-    width: '64px',
     numeric: true,
     text: ({ waitingTotal }) => (waitingTotal === 0 ? '' : number(waitingTotal)),
     compare: (a, b) => b.waitingTotal - a.waitingTotal,
   },
   {
-    key: 'longest',
+    key: 'longest', spare: true, importance: 1,
     label: t('coordination.locks.column.longest'),
-    width: '88px',
     numeric: true,
     text: (recipe) => formatDuration(getLongestWaitMs(recipe, nowMs.value)),
     compare: (a, b) => getLongestWaitMs(b, nowMs.value) - getLongestWaitMs(a, nowMs.value),
@@ -237,7 +231,7 @@ function showFinding(finding: Finding): void {
     />
     <SessionListGapNote v-else-if="state.report?.gap && recipes.length > 0" :gap="state.report.gap" />
     <DataTable
-      v-if="recipes.length > 0"
+      v-if="recipes.length > 0" table-id="locks"
       :selected="selected"
       :label="t('coordination.view.locks.name')"
       :columns="visibleColumns"

@@ -26,14 +26,12 @@ const nameColumns = computed((): TableColumn<RecipeParticipantDetails>[] => [
   {
     key: 'name',
     label: t('coordination.services.names.name'),
-    width: 'minmax(140px, 1fr)',
     mono: true,
     path: ({ node }) => getZnodeName(node),
   },
   {
     key: 'addresses',
     label: t('coordination.services.names.addresses'),
-    width: 'minmax(140px, 2fr)',
     mono: true,
     text: ({ instance }) => instance?.address ?? '',
   },
@@ -42,35 +40,30 @@ const sequenceColumns = computed((): TableColumn<DetectedRecipe>[] => [
   {
     key: 'path',
     label: t('coordination.locks.column.path'),
-    width: 'minmax(110px, 1fr)',
     mono: true,
     path: ({ path }) => path,
   },
   {
     key: 'newest',
     label: t('coordination.services.sequences.newest'),
-    width: 'minmax(110px, 1fr)',
     mono: true,
     text: ({ holders: [newest] }) => (newest ? formatZnodePath(getZnodeName(newest.node)) : ''),
   },
   {
-    key: 'given',
+    key: 'given', kind: 'whole',
     label: t('coordination.services.sequences.given'),
-    width: '180px',
     spare: true,
     text: ({ holders: [newest] }) => (newest?.sinceMs == null ? '' : dateTime(newest.sinceMs)),
   },
   {
     key: 'kept',
     label: t('coordination.services.sequences.kept'),
-    width: '80px',
     numeric: true,
     text: ({ holdersTotal }) => number(holdersTotal),
   },
   {
     key: 'next',
     label: t('coordination.services.sequences.next'),
-    width: '100px',
     numeric: true,
     text: ({ nextNumber }) => (nextNumber === undefined ? t('common.unknown') : number(nextNumber)),
   },
@@ -93,7 +86,7 @@ function open(path: string | null): void {
     "
     :title="t('coordination.services.names.title')"
   >
-    <DataTable
+    <DataTable table-id="serviceNames"
       :selected="null"
       :label="t('coordination.services.names.title')"
       :columns="nameColumns"
@@ -104,7 +97,7 @@ function open(path: string | null): void {
     />
   </DetailSection>
   <DetailSection v-if="sequences.length > 0" class="part" :title="t('coordination.services.sequences.title')">
-    <DataTable
+    <DataTable table-id="sequences"
       :selected="null"
       :label="t('coordination.services.sequences.title')"
       :columns="sequenceColumns"

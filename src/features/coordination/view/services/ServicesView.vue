@@ -84,30 +84,27 @@ function formatCallShare(row: ServiceInstanceRow): string {
   return share === null ? '' : percent(share);
 }
 const columns = computed((): TableColumn<ServiceInstanceRow>[] => [
-  { key: 'instance', label: t('coordination.services.column.instance'), width: 'minmax(140px, 2fr)' },
+  { key: 'instance', label: t('coordination.services.column.instance') },
   {
     key: 'version',
     label: t('coordination.services.column.version'),
-    width: 'minmax(60px, 1fr)',
     spare: true,
     text: ({ instance }) => (instance === null ? '' : escapeForDisplay(getServiceInstanceVersion(instance))),
   },
   {
-    key: 'share',
+    key: 'share', spare: true, importance: 2,
     label: t('coordination.services.column.share'),
-    width: '116px',
     numeric: true,
     text: formatCallShare,
   },
   {
-    key: 'since',
+    key: 'since', spare: true, importance: 1,
     label: t('coordination.services.column.since'),
-    width: '80px',
     numeric: true,
     text: (row) => (getAgeMs(row) < 0 ? '' : span(getAgeMs(row))),
     compare: (a, b) => getAgeMs(b) - getAgeMs(a),
   },
-  { key: 'state', label: t('coordination.services.column.state'), width: 'minmax(100px, 1fr)' },
+  { key: 'state', kind: 'whole', label: t('coordination.services.column.state') },
 ]);
 /** Hides the columns that are empty in every row. */
 const visibleColumns = computed(() =>
@@ -198,7 +195,7 @@ function selectNewInstance(path: string): void {
     />
     <DataTable
       v-if="services.length > 0"
-      v-model:selected="selected"
+      v-model:selected="selected" table-id="services"
       :label="t('coordination.view.services.name')"
       :columns="visibleColumns"
       :rows="rows"

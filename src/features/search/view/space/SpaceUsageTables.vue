@@ -32,9 +32,8 @@ const createNumericColumn = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'chi
 ): TableColumn<Record<Key, number> & { isLowerBound?: boolean | undefined; isUnlisted?: boolean | undefined }> => ({
   key,
   label: t(`search.space.${key}`),
-  width: '84px',
   numeric: true,
-  spare: key === 'ephemerals',
+  spare: key === 'ephemerals' || key === 'nodes',
   text(row) {
     if (row.isLowerBound ? row[key] === 0 : row.isUnlisted && key === 'bytes') return t('common.unknown');
     return row[key] === 0 ? '' : `${row.isLowerBound ? '≥ ' : ''}${(key === 'bytes' ? bytes : number)(row[key])}`;
@@ -44,24 +43,23 @@ const createNumericColumn = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'chi
 const pathColumn = computed<TableColumn<{ path: string }>>(() => ({
   key: 'path',
   label: t('common.path'),
-  width: 'minmax(110px, 1fr)',
   mono: true,
   path: ({ path }) => path,
 }));
 const subtreeColumns = computed<TableColumn<SubtreeSize>[]>(() => [
   pathColumn.value,
-  { key: 'share', label: t('search.space.share'), width: '80px' },
+  { key: 'share', kind: 'decoration', label: t('search.space.share') },
   createNumericColumn('bytes'),
   createNumericColumn('nodes'),
   createNumericColumn('ephemerals'),
-  { key: 'actions', label: t('search.space.actions'), width: '160px', numeric: true },
+  { key: 'actions', kind: 'buttons', label: t('search.space.actions'), numeric: true },
 ]);
 const replySizeColumns = computed<TableColumn<ZnodeDataOrChildListSize>[]>(() => [
   pathColumn.value,
   ...(table.value === 'lists'
     ? [createNumericColumn('children'), { ...createNumericColumn('bytes'), label: t('search.space.listBytes') }]
     : [createNumericColumn('bytes')]),
-  { key: 'limit', label: t('search.space.ofLimit', { limit: bytes(limit) }), width: '190px', numeric: true },
+  { key: 'limit', label: t('search.space.ofLimit', { limit: bytes(limit) }), numeric: true },
 ]);
 const replySizes = computed(() =>
   table.value === 'subtrees' ? [] : report[table.value].filter(({ path }) => isInSubtree(path, whole.path)),
@@ -78,7 +76,7 @@ const replySizes = computed(() =>
     />
     <DataTable
       v-if="table === 'subtrees'"
-      v-model:selected="selected"
+      v-model:selected="selected" table-id="largestSubtrees"
       :label="t('search.space.tables.subtrees')"
       :columns="subtreeColumns"
       :rows="parts"
@@ -95,7 +93,7 @@ const replySizes = computed(() =>
       </template>
     </DataTable>
     <DataTable
-      v-else
+      v-else :table-id="`largest.${table}`"
       :selected="null"
       :label="t(`search.space.tables.${table}`)"
       :columns="replySizeColumns"

@@ -15,8 +15,8 @@ interface Client {
   readonly requests: number;
 }
 const columns: readonly TableColumn<Client>[] = [
-  { key: 'name', label: 'Name', width: '1fr' },
-  { key: 'requests', label: 'Requests', width: '80px', compare: (one, other) => other.requests - one.requests },
+  { key: 'name', label: 'Name' },
+  { key: 'requests', label: 'Requests', compare: (one, other) => other.requests - one.requests },
 ];
 const clients: readonly Client[] = [
   { name: 'a', server: 'zk-2', requests: 3 },

@@ -162,16 +162,17 @@ defineExpose({
   outline-offset: -2px;
 }
 
+/* Unlike `hidden`, `clip` lets the first column of a table stick to the list's edge. */
 .all {
   position: relative;
-  overflow: hidden;
+  overflow: clip;
 }
 
 .row {
   position: absolute;
   inset: 0 0 auto;
   contain: layout style;
-  overflow: hidden;
+  overflow: clip;
   cursor: default;
 }
 

@@ -119,10 +119,6 @@ function onShown(first: number, last: number): void {
   flex: 1;
 }
 
-.list :deep(.all) {
-  min-width: 560px;
-}
-
 .list:focus-within :deep(.active) {
   background: var(--bg-selected-idle);
   box-shadow: inset 2px 0 var(--accent);

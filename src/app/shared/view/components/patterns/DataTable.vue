@@ -4,21 +4,17 @@
  * each row is a button, so that Tab, the arrow keys and Enter can do everything that the mouse can.
  */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
-import { computed, ref, useTemplateRef } from 'vue';
+import { computed, ref } from 'vue';
 import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import NodeName from '../base/NodeName.vue';
-import SortButton from './SortButton.vue';
+import TableFrame from '../columns/TableFrame.vue';
 import {
-  getColumnSortDirection,
   limitGroupedRows,
   groupTableRows,
   sortTableRows,
-  getNextSortOrder,
-  toGridStyle,
   type TableColumn,
-  type SortDirection,
   type TableSortOrder,
 } from './table-rows.ts';
 
@@ -33,8 +29,11 @@ const {
   first = null,
   variantOf = undefined,
   counts = undefined,
+  hasNote = undefined,
   rowsAtFirst = PAGE_SIZE,
 } = defineProps<{
+  /** The name under which the user's choice of columns is remembered, or null if the columns depend on the data. */
+  tableId: string | null;
   /** The name of the table for screen readers. */
   label: string;
   columns: readonly TableColumn<Row>[];
@@ -52,19 +51,24 @@ const {
   /** The initial sort order. */
   first?: TableSortOrder | null | undefined;
   /** Returns the style of a row. A `changed` row flashes once. */
-  variantOf?: ((row: Row) => 'changed' | 'faint' | null) | undefined;
+  variantOf?: ((row: Row) => 'changed' | 'faint' | 'current' | null) | undefined;
+  /** Returns whether the slot `note` is shown below a row. */
+  hasNote?: ((row: Row) => boolean) | undefined;
+  /** Whether the rows cannot be selected. Their first cell is then no button, and their text can be selected. */
+  inertRows?: boolean | undefined;
+  /** Whether the table fills a box, such as that of a `ViewSection`. */
+  boxed?: boolean | undefined;
 }>();
 const selected = defineModel<string | null>('selected', { default: null });
 /** `edit` is emitted for F2 on a row. */
 const emit = defineEmits<{ edit: [row: Row] }>();
-defineSlots<Record<string, (props: { row: Row }) => unknown>>();
+const slots = defineSlots<Record<string, (props: { row: Row }) => unknown>>();
 const { t, count } = useText();
 const { number } = useFormat();
 
 const order = ref<TableSortOrder | null>(first);
 const rowLimit = ref<number>(rowsAtFirst);
 const collapsedGroups = ref<ReadonlySet<string>>(new Set());
-const table = useTemplateRef<HTMLElement>('table');
 
 const sorted = computed(() => sortTableRows(rows, columns, order.value));
 const groups = computed(() =>
@@ -87,11 +91,10 @@ const hiddenRowCount = computed(() =>
   Math.max(0, expandedGroups.value.reduce((sum, group) => sum + group.rows.length, 0) - rowLimit.value),
 );
 
-const getColumnDirection = ({
-  key,
-  numeric = false,
-  largestFirst = numeric,
-}: TableColumn<Row>): SortDirection | undefined => getColumnSortDirection(order.value, key, largestFirst);
+const frameColumns = computed(() =>
+  columns.map((column) => (column.compare ? { ...column, sorting: 'enabled' as const } : column)),
+);
+const listHeadSlots = () => Object.keys(slots).filter((name): name is `head-${string}` => name.startsWith('head-'));
 
 function toggleGroup(name: string): void {
   const next = new Set(collapsedGroups.value);
@@ -109,7 +112,7 @@ function onKey(event: KeyboardEvent): void {
   if (event.key === 'Escape') selected.value = null;
   const step = { ArrowDown: 1, ArrowUp: -1, Home: -Infinity, End: Infinity }[event.key];
   if (step === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
-  const buttons = [...(table.value?.querySelectorAll<HTMLElement>('[data-row]') ?? [])];
+  const buttons = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('[data-row]')];
   const at = buttons.indexOf(document.activeElement as HTMLElement);
   if (at < 0) return;
   event.preventDefault();
@@ -118,142 +121,127 @@ function onKey(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <div
-    ref="table"
-    class="table"
-    role="table"
-    :aria-label="label"
-    :aria-rowcount="rows.length + 1"
-    :style="toGridStyle(columns)"
+  <TableFrame
+    v-model:order="order"
+    class="data-table"
+    :table-id="tableId"
+    :columns="frameColumns"
+    :label="label"
+    :row-count="rows.length + 1"
+    :boxed="boxed"
+    :focusable="inertRows"
     @keydown="onKey"
   >
-    <div class="row head table-head" role="row">
-      <span
-        v-for="column in columns"
-        :key="column.key"
-        role="columnheader"
-        :class="{ numeric: column.numeric, spare: column.spare }"
-        :aria-sort="getColumnDirection(column)"
-      >
-        <SortButton
-          v-if="column.compare"
-          :direction="getColumnDirection(column)"
-          @click="order = getNextSortOrder(order, column.key)"
-          >{{ column.label }}</SortButton
-        >
-        <template v-else>{{ column.label }}</template>
-      </span>
-    </div>
-    <template v-for="group in shownGroups" :key="group.name">
-      <div v-if="groupOf" class="group" role="row">
-        <span role="rowheader"
-          ><button type="button" :aria-expanded="!collapsedGroups.has(group.name)" @click="toggleGroup(group.name)">
-            <component
-              :is="collapsedGroups.has(group.name) ? ChevronRight : ChevronDown"
-              :size="14"
-              aria-hidden="true"
-            />
-            <span class="truncate">{{ group.name }}</span><span class="size numeric">{{
-              number(groupSizes.get(group.name) ?? 0)
-            }}</span>
+    <template v-for="name in listHeadSlots()" #[name]><component :is="slots[name]" /></template>
+    <template #default="{ cells }">
+      <template v-for="group in shownGroups" :key="group.name">
+        <div v-if="groupOf" class="group" role="row">
+          <span role="rowheader"
+            ><button type="button" :aria-expanded="!collapsedGroups.has(group.name)" @click="toggleGroup(group.name)">
+              <component
+                :is="collapsedGroups.has(group.name) ? ChevronRight : ChevronDown"
+                :size="14"
+                aria-hidden="true"
+              />
+              <span class="truncate">{{ group.name }}</span><span class="size numeric">{{
+                number(groupSizes.get(group.name) ?? 0)
+              }}</span>
+            </button></span
+          >
+        </div>
+        <template v-for="(row, index) in group.rows" :key="keyOf(row)">
+          <div
+            class="table-row item"
+            :class="[
+              variantOf?.(row),
+              { selected: keyOf(row) === selected, within: groupOf, selectable: inertRows, noted: hasNote?.(row) },
+            ]"
+            role="row"
+            @click="inertRows || toggleSelected(row)"
+            @keydown.f2.exact="emit('edit', row)"
+          >
+            <span
+              v-for="(column, at) in columns"
+              :key="column.key"
+              role="cell"
+              :class="cells[column.key]"
+              :title="column.title?.(row)"
+            >
+              <button
+                v-if="at === 0 && !inertRows"
+                type="button"
+                class="opener"
+                data-row
+                :aria-pressed="keyOf(row) === selected"
+                @click.stop="toggleSelected(row)"
+              >
+                <slot :name="column.key" :row="row"
+                  ><NodeName
+                    v-if="column.path"
+                    :path="column.path(row)"
+                    :neighbours="listNeighbours(group.rows, index, column.path)"
+                  /><template v-else>{{ column.text?.(row) }}</template></slot
+                >
+              </button>
+              <slot v-else :name="column.key" :row="row"
+                ><NodeName
+                  v-if="column.path"
+                  :path="column.path(row)"
+                  :neighbours="listNeighbours(group.rows, index, column.path)"
+                /><template v-else>{{ column.text?.(row) }}</template></slot
+              >
+            </span>
+          </div>
+          <div v-if="hasNote?.(row)" class="table-note note" role="row">
+            <div role="cell"><slot name="note" :row="row" /></div>
+          </div>
+        </template>
+      </template>
+      <div v-if="hiddenRowCount > 0" class="table-note" role="row">
+        <span role="cell"
+          ><button type="button" class="link more" @click="rowLimit += PAGE_SIZE">
+            {{ count('common.moreRows', hiddenRowCount) }}
           </button></span
         >
       </div>
-      <div
-        v-for="(row, index) in group.rows"
-        :key="keyOf(row)"
-        class="row item"
-        :class="[variantOf?.(row), { selected: keyOf(row) === selected, within: groupOf }]"
-        role="row"
-        @click="toggleSelected(row)"
-        @keydown.f2.exact="emit('edit', row)"
-      >
-        <span
-          v-for="(column, at) in columns"
-          :key="column.key"
-          class="cell truncate"
-          role="cell"
-          :class="{ numeric: column.numeric, mono: column.mono, spare: column.spare }"
-        >
-          <button
-            v-if="at === 0"
-            type="button"
-            class="opener truncate"
-            data-row
-            :aria-pressed="keyOf(row) === selected"
-            @click.stop="toggleSelected(row)"
-          >
-            <slot :name="column.key" :row="row"
-              ><NodeName
-                v-if="column.path"
-                :path="column.path(row)"
-                :neighbours="listNeighbours(group.rows, index, column.path)"
-              /><template v-else>{{ column.text?.(row) }}</template></slot
-            >
-          </button>
-          <slot v-else :name="column.key" :row="row"
-            ><NodeName
-              v-if="column.path"
-              :path="column.path(row)"
-              :neighbours="listNeighbours(group.rows, index, column.path)"
-            /><template v-else>{{ column.text?.(row) }}</template></slot
-          >
-        </span>
-      </div>
+      <p v-if="rows.length === 0" class="table-note none">{{ t(filtered ? 'common.noMatch' : 'common.noRows') }}</p>
     </template>
-    <div v-if="hiddenRowCount > 0" role="row">
-      <span role="cell"
-        ><button type="button" class="link more" @click="rowLimit += PAGE_SIZE">
-          {{ count('common.moreRows', hiddenRowCount) }}
-        </button></span
-      >
-    </div>
-    <p v-if="rows.length === 0" class="none">{{ t(filtered ? 'common.noMatch' : 'common.noRows') }}</p>
-  </div>
+  </TableFrame>
 </template>
 
 <style scoped>
 /* Rows extend past the text on both sides, so that the highlight does not touch the text. */
-.row {
-  display: grid;
-  grid-template-columns: var(--columns);
-  gap: var(--s-3);
-  align-items: center;
-  height: var(--row-list);
-  margin: 0 -8px;
-  padding: 0 8px;
+:where(.data-table:not(.boxed)) {
+  margin-inline: calc(-1 * var(--s-2));
+}
+
+.noted,
+.boxed :is(.item, .note):last-child {
+  border-bottom: 0;
+}
+
+.note {
   border-bottom: 1px solid var(--line);
-}
-
-.head {
-  height: 26px;
-  white-space: nowrap;
-}
-
-.numeric {
-  text-align: end;
-}
-
-/* A right-aligned number followed by left-aligned text needs extra space between them. */
-.row > .numeric + :not(.numeric) {
-  padding-inline-start: var(--s-2);
 }
 
 .opener {
   display: block;
   width: 100%;
-  height: 100%;
+  min-height: calc(var(--table-row-height) - 1px);
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: inherit;
 }
 
-.item {
+.data-table:not(.boxed) .item {
   border-radius: var(--radius-s);
 }
 
-.item:hover {
+.item:not(.selectable):hover {
   background: var(--bg-hover);
 }
 
-.item.selected {
+.data-table .item:is(.selected, .current) {
   background: var(--bg-selected);
 }
 
@@ -280,6 +268,12 @@ function onKey(event: KeyboardEvent): void {
   }
 }
 
+.group {
+  position: sticky;
+  left: 0;
+  padding-inline: var(--table-inset);
+}
+
 .group button {
   display: flex;
   align-items: center;
@@ -295,26 +289,16 @@ function onKey(event: KeyboardEvent): void {
   font-weight: normal;
 }
 
-.within .cell:first-child {
-  padding-inline-start: 18px;
+.within {
+  --table-indent: 18px;
 }
 
 .more {
-  height: var(--row-list);
+  height: var(--row);
 }
 
 .none {
-  padding: var(--s-2) 0;
+  padding-block: var(--s-2);
   color: var(--text-faint);
-}
-
-@container page (max-width: 700px) {
-  .row {
-    grid-template-columns: var(--columns-narrow);
-  }
-
-  .spare {
-    display: none;
-  }
 }
 </style>

@@ -10,7 +10,7 @@ defineProps<{
 </script>
 
 <template>
-  <span class="share" aria-hidden="true"
+  <span class="share decoration" aria-hidden="true"
     ><span :class="variant" :style="{ width: `${Math.min(1, share || 0) * 100}%` }"
   /></span>
 </template>

@@ -4,17 +4,14 @@
  * sorts and selects them. A slot named after a column replaces its cells, and `head-KEY` replaces its heading.
  */
 import { computed, useTemplateRef } from 'vue';
+import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { useText } from '../../i18n/use-text.ts';
+import NodeName from '../base/NodeName.vue';
 import VirtualList from '../base/VirtualList.vue';
+import { CHECK_COLUMN_KEY } from '../columns/column.ts';
+import TableFrame from '../columns/TableFrame.vue';
 import RowCheckbox from './RowCheckbox.vue';
-import SortButton from './SortButton.vue';
-import {
-  getColumnSortDirection,
-  getNextSortOrder,
-  toGridStyle,
-  type TableSortOrder,
-  type VirtualTableColumn,
-} from './table-rows.ts';
+import type { TableSortOrder, VirtualTableColumn } from './table-rows.ts';
 import type { SelectionState } from './use-row-selection.ts';
 
 const {
@@ -26,6 +23,8 @@ const {
   checkAllLabel = undefined,
   attributes = undefined,
 } = defineProps<{
+  /** The name under which the user's choice of columns is remembered. */
+  tableId: string;
   label: string;
   columns: readonly VirtualTableColumn<Row>[];
   rows: { readonly length: number; at(index: number): Row | undefined };
@@ -52,18 +51,26 @@ const emit = defineEmits<{
   keydown: [event: KeyboardEvent];
   shown: [first: number, last: number];
 }>();
-defineSlots<
+const slots = defineSlots<
   Record<string, (props: { row: Row; at: number }) => unknown> & Record<'notice' | `head-${string}`, () => unknown>
 >();
 const { t } = useText();
 const list = useTemplateRef<{ scrollTo: (offset: number) => void; shift: (by: number) => void }>('list');
 
 const rowPx = computed(() => (dense ? 22 : 30));
-const gridStyle = computed(() => toGridStyle(checkStateOf ? [{ width: '14px' }, ...columns] : columns));
+const frameColumns = computed(() =>
+  checkStateOf ? [{ key: CHECK_COLUMN_KEY, label: '', kind: 'buttons' as const }, ...columns] : columns,
+);
 const checkState = computed(() => checkStateOf?.());
 
 const getRowAttributes = (row: Row) => ({ 'aria-selected': checkStateOf?.(row) === 'all', ...attributes?.(row) });
 const listCells = (row: Row) => columns.slice(0, columns.findIndex(({ isLast }) => isLast?.(row)) + 1 || undefined);
+const listHeadSlots = () => Object.keys(slots).filter((name): name is `head-${string}` => name.startsWith('head-'));
+
+function listChecked(): Row[] {
+  if (checkStateOf === undefined || checkState.value === 'none') return [];
+  return Array.from({ length: rows.length }, (_, at) => rows.at(at) as Row).filter((row) => checkStateOf(row) === 'all');
+}
 
 defineExpose({
   scrollToTop: () => list.value?.scrollTo(0),
@@ -73,12 +80,21 @@ defineExpose({
 </script>
 
 <template>
-  <div class="virtual-table" :class="{ dense }" :style="gridStyle">
-    <div class="line head table-head" :aria-hidden="!checkStateOf && !order ? true : undefined">
+  <TableFrame
+    class="virtual-table"
+    :class="{ dense }"
+    virtual
+    :table-id="tableId"
+    :columns="frameColumns"
+    :order="order"
+    :list-checked="listChecked"
+    @update:order="emit('update:order', $event)"
+  >
+    <template #head-check>
       <button
         v-if="checkState"
         type="button"
-        class="check"
+        class="check-all"
         role="checkbox"
         :aria-checked="checkState === 'some' ? 'mixed' : checkState === 'all'"
         :aria-label="checkAllLabel ?? t('common.chooseAll')"
@@ -87,115 +103,74 @@ defineExpose({
       >
         <RowCheckbox :state="checkState" />
       </button>
-      <template v-for="{ key, label: name, numeric, spare, sorting, hint } in columns" :key="key">
-        <SortButton
-          v-if="sorting"
-          :class="{ end: numeric, spare }"
-          :direction="getColumnSortDirection(order, key, numeric === true)"
-          :aria-pressed="order?.key === key"
-          :disabled="sorting === 'disabled'"
-          :title="hint"
-          @click="emit('update:order', getNextSortOrder(order, key))"
-          >{{ name }}</SortButton
-        >
-        <slot v-else :name="`head-${key}`"
-          ><span class="truncate" :class="{ end: numeric, spare }">{{ name }}</span></slot
-        >
-      </template>
-    </div>
-    <slot name="notice" />
-    <VirtualList
-      v-if="!hidesRows"
-      ref="list"
-      v-slot="{ item: row, at }"
-      class="list grow"
-      role="listbox"
-      :aria-multiselectable="checkStateOf && true"
-      :label="label"
-      :count="rows.length"
-      :row-px="rowPx"
-      :item-of="(at) => rows.at(at) as Row"
-      :active="active"
-      :attributes="getRowAttributes"
-      @activate="emit('update:active', $event)"
-      @click="(row, at, event) => emit('click', row, at, event)"
-      @dblclick="(row) => emit('dblclick', row)"
-      @keydown="emit('keydown', $event)"
-      @shown="(first, last) => emit('shown', first, last)"
-    >
-      <span class="line">
-        <span v-if="checkStateOf" class="check" @click="emit('check', at, $event)"
-          ><RowCheckbox :state="checkStateOf(row)"
-        /></span>
-        <template v-for="column in listCells(row)" :key="column.key">
-          <slot v-if="$slots[column.key]" :name="column.key" :row="row" :at="at" />
+    </template>
+    <template v-for="name in listHeadSlots()" #[name]><slot :name="name" /></template>
+    <template #default="{ cells }">
+      <slot name="notice" />
+      <VirtualList
+        v-if="!hidesRows"
+        ref="list"
+        v-slot="{ item: row, at }"
+        class="list grow"
+        role="listbox"
+        :aria-multiselectable="checkStateOf && true"
+        :label="label"
+        :count="rows.length"
+        :row-px="rowPx"
+        :item-of="(at) => rows.at(at) as Row"
+        :active="active"
+        :attributes="getRowAttributes"
+        @activate="emit('update:active', $event)"
+        @click="(row, at, event) => emit('click', row, at, event)"
+        @dblclick="(row) => emit('dblclick', row)"
+        @keydown="emit('keydown', $event)"
+        @shown="(first, last) => emit('shown', first, last)"
+      >
+        <span class="table-row line">
+          <span v-if="checkStateOf" :class="cells[CHECK_COLUMN_KEY]" @click="emit('check', at, $event)"
+            ><RowCheckbox :state="checkStateOf(row)"
+          /></span>
           <span
-            v-else
-            :class="[column.class, column.numeric ? 'numeric end' : 'truncate', { spare: column.spare }]"
+            v-for="column in listCells(row)"
+            :key="column.key"
+            :class="column.isLast?.(row) ? `${cells[column.key]} spans` : cells[column.key]"
             :title="column.title?.(row)"
-            >{{ column.text?.(row) }}</span
           >
-        </template>
-      </span>
-    </VirtualList>
-  </div>
+            <slot v-if="slots[column.key]" :name="column.key" :row="row" :at="at" />
+            <NodeName v-else-if="column.path" :path="column.path(row)" :neighbours="listNeighbours(rows, at, column.path)" />
+            <template v-else>{{ column.text?.(row) }}</template>
+          </span>
+        </span>
+      </VirtualList>
+    </template>
+  </TableFrame>
 </template>
 
 <style scoped>
 .virtual-table {
-  display: flex;
-  flex-direction: column;
-  container-type: inline-size;
+  --table-inset: var(--s-6);
+}
+
+.dense {
+  --table-inset: var(--s-3);
+  --table-row-height: var(--row);
+  --table-head-height: var(--row);
 }
 
 .line {
-  display: grid;
-  grid-template-columns: var(--columns);
-  gap: var(--s-3);
-  align-items: center;
   height: 100%;
-  padding: 0 var(--s-6);
-  border-bottom: 1px solid var(--line);
-  white-space: nowrap;
-}
-
-/* The header also reserves the scroll bar's width, so that it is as wide as the rows. */
-.head,
-.list {
-  scrollbar-gutter: stable;
-}
-
-.head {
-  flex: none;
-  height: var(--row-roomy);
-  overflow: hidden;
 }
 
 .dense .line {
-  padding: 0 var(--s-3);
-}
-
-.dense .head {
-  height: var(--row);
-}
-
-.dense .list .line {
   border: none;
 }
 
 /* The padding makes the click target larger than the checkbox. */
-.check {
-  display: flex;
-  align-items: center;
-  height: 100%;
-  margin-inline: calc(-1 * var(--s-3));
-  padding-inline: var(--s-3);
+.check-all {
+  display: block;
+  margin-inline: -6px;
+  padding: 5px 6px;
   outline-offset: -2px;
-}
-
-.end {
-  justify-content: end;
-  text-align: end;
 }
 
 .list:focus-visible {
@@ -205,16 +180,5 @@ defineExpose({
 .list:focus :deep(.active) {
   outline: 1px solid var(--focus);
   outline-offset: -1px;
-}
-
-@container (max-width: 520px) {
-  .line {
-    grid-template-columns: var(--columns-narrow);
-    gap: var(--s-2);
-  }
-
-  .line > .spare {
-    display: none;
-  }
 }
 </style>

@@ -1,54 +1,19 @@
 /** Sorts, groups and limits the rows of a data table. */
 
-export interface TableColumn<Row> {
-  /** The id of the column, which is also the name of the slot that renders its cells. */
-  readonly key: string;
-  readonly label: string;
-  /** The column width, in the syntax of `grid-template-columns`. */
-  readonly width: string;
-  /** Returns the text of a cell. It is used if no slot renders the cell. */
-  readonly text?: (row: Row) => string;
-  /** Returns the stored path or name of the znode that a cell shows. Use it instead of `text`. */
-  readonly path?: (row: Row) => string;
-  readonly mono?: boolean;
-  /** Whether the column is right-aligned with tabular digits. */
-  readonly numeric?: boolean;
-  /**
-   * Whether the column is hidden when the table is narrow. Set this only if the detail pane also shows the column's
-   * information.
-   */
-  readonly spare?: boolean;
+import type { Column } from '../columns/column.ts';
+
+export interface TableColumn<Row> extends Omit<Column<Row>, 'sorting'> {
   /**
    * A comparator that makes the column sortable. The first click on the header sorts in the comparator's order, and a
    * second click reverses that order.
    */
   readonly compare?: (one: Row, other: Row) => number;
-  /** Whether `compare` puts the largest or newest row first. The default is the value of `numeric`. */
-  readonly largestFirst?: boolean;
 }
 
-/** A column of a `VirtualTable`. A numeric column sorts its largest value first. */
-export interface VirtualTableColumn<Row> extends Pick<
-  TableColumn<Row>,
-  'key' | 'label' | 'width' | 'text' | 'numeric' | 'spare'
-> {
-  readonly class?: string;
-  /** Returns the tooltip of a cell. */
-  readonly title?: (row: Row) => string | undefined;
-  /** Makes the heading a sort button, whose tooltip is `hint`. */
-  readonly sorting?: 'enabled' | 'disabled';
-  readonly hint?: string | undefined;
-  /** Returns whether a row omits the following columns, so that this cell can span them. */
+export interface VirtualTableColumn<Row> extends Omit<Column<Row>, 'wraps'> {
+  /** Returns whether a row omits the following columns, so that this cell spans them. */
   readonly isLast?: (row: Row) => boolean;
 }
-
-/** Returns the custom properties with the column widths of a wide and of a narrow table. */
-export const toGridStyle = (
-  columns: readonly Pick<TableColumn<never>, 'width' | 'spare'>[],
-): Record<string, string> => ({
-  '--columns': columns.map(({ width }) => width).join(' '),
-  '--columns-narrow': columns.flatMap(({ width, spare }) => (spare ? [] : width)).join(' '),
-});
 
 export interface TableSortOrder {
   readonly key: string;

@@ -37,6 +37,14 @@ export const commonMessages = {
   appName: 'Zooscope',
   moreRows: 'Show more ({n} {n|row|rows} hidden)',
   noRows: 'No rows',
+  table: {
+    menu: 'Table options',
+    columns: 'Columns',
+    resize: 'Resize with arrow keys',
+    reset: 'Reset columns',
+    width: 'Width of column {name}',
+    copy: { row: 'Copy row', checked: 'Copy selected rows', shown: 'Copy shown rows' },
+  },
   /** The severity of a finding. */
   severity: { error: 'Error', warning: 'Warning', info: 'Info' },
   confidence: { inferred: 'Inferred', unknown: 'Unknown' },

@@ -39,6 +39,14 @@ export const commonMessages: TranslationOf<typeof en> = {
   appName: 'Zooscope',
   moreRows: '显示更多（还有 {n} 行未显示）',
   noRows: '暂无数据',
+  table: {
+    menu: '表格选项',
+    columns: '列',
+    resize: '用方向键调整列宽',
+    reset: '重置列',
+    width: '“{name}”列的宽度',
+    copy: { row: '复制此行', checked: '复制所选行', shown: '复制显示的行' },
+  },
   severity: { error: '错误', warning: '警告', info: '提示' },
   confidence: { inferred: '推断', unknown: '未知' },
   confidenceHint: {

@@ -1,0 +1,142 @@
+/**
+ * Decides which columns a table shows, and how wide they are. When room runs out, decoration goes first and then the
+ * spare columns. After that, names and texts shrink to their minimum, and finally the table scrolls.
+ */
+
+import type { ColumnKind } from './column.ts';
+
+/** The widths that a column's heading and widest cell need, including their padding. */
+export interface ColumnMeasurement {
+  readonly headingPx: number;
+  readonly contentPx: number;
+  /** The width of the content without the decoration in its cells. */
+  readonly plainPx: number;
+}
+
+export interface ColumnDemand extends ColumnMeasurement {
+  readonly kind: ColumnKind;
+  readonly spare: boolean;
+  readonly importance: number;
+  /** Whether the column stays in place while the table scrolls. */
+  readonly isPinned: boolean;
+  /** The width that the user has set. */
+  readonly chosenPx?: number | undefined;
+  /** Whether the user has shown or hidden the column. */
+  readonly isChosen?: boolean | undefined;
+}
+
+export interface ColumnFit {
+  /** The width of each column, or null if it is hidden. */
+  readonly widths: readonly (number | null)[];
+  readonly showsDecoration: boolean;
+  readonly scrolls: boolean;
+}
+
+const MIN_NAME_PX = 140;
+const MIN_TEXT_PX = 96;
+/** A spare column is hidden before a text gets less than this. */
+const PREFERRED_TEXT_PX = 200;
+/** A spare column is hidden before a name gets less than this share of the table. A pinned column gets no more. */
+const NAME_SHARE = 0.6;
+/** A longer heading is data, such as a key of a JSON value, and may be cut. */
+const MAX_HEADING_PX = 280;
+/** A table with room to spare adds up to this much to each column that is never cut. */
+const SPACING_PX = 16;
+
+/** The widths that a column takes as the table gets more room. */
+interface Track {
+  readonly demand: ColumnDemand;
+  /** Whether the column takes a share of the room that is left over. */
+  readonly grows: boolean;
+  readonly minPx: number;
+  readonly preferredPx: number;
+  readonly fullPx: number;
+  widthPx: number;
+}
+
+const sum = (tracks: readonly Track[], getPx: (track: Track) => number): number =>
+  tracks.reduce((total, track) => total + getPx(track), 0);
+
+export const canCutColumn = (kind: ColumnKind): boolean => kind === 'name' || kind === 'text';
+
+function toTrack(demand: ColumnDemand, roomPx: number, showsDecoration: boolean): Track {
+  const { kind, chosenPx, isPinned } = demand;
+  const headingPx = Math.min(demand.headingPx, MAX_HEADING_PX);
+  const fullPx = Math.max(headingPx, showsDecoration ? demand.contentPx : demand.plainPx);
+  const limit = (px: number): number => Math.max(headingPx, Math.min(fullPx, px));
+  const fix = (px: number): Track => ({ demand, grows: false, minPx: px, preferredPx: px, fullPx: px, widthPx: px });
+
+  if (!canCutColumn(kind)) return fix(Math.max(fullPx, chosenPx ?? 0));
+  // A pinned column that filled the table would cover the columns that scroll behind it.
+  if (chosenPx !== undefined) return fix(Math.max(headingPx, Math.min(chosenPx, isPinned ? roomPx * 0.8 : Infinity)));
+
+  const minPx = limit(kind === 'name' ? MIN_NAME_PX : MIN_TEXT_PX);
+  const preferredPx = Math.max(minPx, limit(kind === 'name' ? roomPx * NAME_SHARE : PREFERRED_TEXT_PX));
+  return { demand, grows: true, minPx, preferredPx, fullPx, widthPx: minPx };
+}
+
+/** Removes spare columns, the least important first, until the others have their preferred widths. */
+function dropSpareTracks(tracks: readonly Track[], roomPx: number): readonly Track[] {
+  const spare = tracks
+    .filter(({ demand }) => demand.spare && demand.isChosen !== true)
+    .toReversed()
+    .toSorted((one, other) => one.demand.importance - other.demand.importance);
+  const kept = new Set(tracks);
+  let neededPx = sum(tracks, ({ preferredPx }) => preferredPx);
+  for (const track of spare) {
+    if (neededPx <= roomPx) break;
+    kept.delete(track);
+    neededPx -= track.preferredPx;
+  }
+  return [...kept];
+}
+
+/** Widens the narrowest tracks first, each up to its limit, and returns the room that is left. */
+function widen(tracks: readonly Track[], roomPx: number, getLimitPx: (track: Track) => number): number {
+  const getWidthAt = (track: Track, levelPx: number): number =>
+    Math.max(track.widthPx, Math.min(levelPx, getLimitPx(track)));
+  const budgetPx = roomPx + sum(tracks, ({ widthPx }) => widthPx);
+
+  let levelPx = 0;
+  for (let stepPx = 2 ** 14; stepPx >= 1; stepPx /= 2) {
+    const nextPx = levelPx + stepPx;
+    if (sum(tracks, (track) => getWidthAt(track, nextPx)) <= budgetPx) levelPx = nextPx;
+  }
+
+  for (const track of tracks) track.widthPx = getWidthAt(track, levelPx);
+  return budgetPx - sum(tracks, ({ widthPx }) => widthPx);
+}
+
+function shareRoom(tracks: readonly Track[], roomPx: number): void {
+  const growing = tracks.filter(({ grows }) => grows);
+  const names = growing.filter(({ demand }) => demand.kind === 'name');
+  const spaced = tracks.filter(({ demand }) => demand.kind === 'whole' && demand.chosenPx === undefined);
+
+  let restPx = roomPx - sum(tracks, ({ widthPx }) => widthPx);
+  restPx = widen(names, restPx, ({ preferredPx }) => preferredPx);
+  restPx = widen(growing, restPx, ({ preferredPx }) => preferredPx);
+  restPx = widen(names, restPx, ({ fullPx }) => fullPx);
+  restPx = widen(growing, restPx, ({ fullPx }) => fullPx);
+  restPx = widen(spaced, restPx, ({ fullPx }) => fullPx + SPACING_PX);
+  widen(growing.length > 0 ? growing : spaced, restPx, () => Infinity);
+}
+
+export function fitColumns(demands: readonly ColumnDemand[], roomPx: number): ColumnFit {
+  const wanted = demands.filter(({ isChosen }) => isChosen !== false);
+  const decorated = wanted.map((demand) => toTrack(demand, roomPx, true));
+  const showsDecoration =
+    sum(decorated, ({ demand, fullPx, preferredPx }) => (demand.kind === 'name' ? fullPx : preferredPx)) <= roomPx;
+
+  const plain = wanted
+    .filter(({ kind, isChosen }) => kind !== 'decoration' || isChosen === true)
+    .map((demand) => toTrack(demand, roomPx, false));
+  const tracks = showsDecoration ? decorated : dropSpareTracks(plain, roomPx);
+
+  const scrolls = sum(tracks, ({ minPx }) => minPx) > roomPx;
+  if (!scrolls) shareRoom(tracks, roomPx);
+  // A table that scrolls anyway gains nothing from the narrowest columns.
+  else for (const track of tracks) track.widthPx = track.preferredPx;
+
+  const widths = new Map(tracks.map(({ demand, widthPx }) => [demand, widthPx]));
+  return { widths: demands.map((demand) => widths.get(demand) ?? null), showsDecoration, scrolls };
+}
