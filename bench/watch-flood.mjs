@@ -153,7 +153,10 @@ try {
   await page.evaluate(findElement, { selector: '[data-key="/flood"]', text: 'flood', click: true });
   await page.evaluate(findElement, { selector: 'header button', text: 'Watch', click: true });
   await page.evaluate(findElement, { selector: '.rail button', text: 'Watches', click: true });
-  await page.evaluate(findElement, { selector: '.watch-table .table-cell', text: znodes < 1_000 ? 'znodes' : 'incomplete' });
+  await page.evaluate(findElement, {
+    selector: '.watch-table .table-cell',
+    text: znodes < 1_000 ? 'znodes' : 'incomplete',
+  });
   for (const name of ['first half', 'second half']) {
     const cpuBefore = await readCpuMs();
     const received = await queryReceivedCount();

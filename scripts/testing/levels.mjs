@@ -4,7 +4,7 @@ import { createFilter } from 'vite';
 /** Only `npm run test:all` runs these. Never add a feature's main test, or the only test of a guard. */
 const FULL_LEVEL_FILES = [
   // Matrices and long random runs.
-  'test/e2e/{member-states,values,window-examples,window-model}.test.ts',
+  'test/e2e/{member-states,table-matrix,values,window-examples,window-model}.test.ts',
   'test/interop/backup/{remote-files,sources}.test.ts',
   'test/interop/cli/conventions.test.ts',
   'test/interop/client/{compatibility,compatibility-keeper}.test.ts',

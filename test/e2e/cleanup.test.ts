@@ -6,7 +6,7 @@ import { findAxeViolations } from './support/accessibility.ts';
 import { getReview, toggleReviewOption, waitForJobAndOpenDetail } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
-import { clickTreeRowMenuItem, getTreeRow, retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
+import { clickTreeRowMenuItem, getTreeRow, retryUntilPasses, waitUntilConnected , revealDeleteMatches } from './support/workbench.ts';
 
 const CREATE_TREE_SCRIPT = `
 for path in ['/jobs/job-1', '/jobs/job-2/notes', '/jobs/job-3', '/jobs/job-4', '/jobs/job-5', '/table/blocks']:
@@ -32,11 +32,13 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'cleanup a
     await search('name != keep-*');
     await page.getByText('treats its wildcards as ordinary characters').waitFor();
     await page.locator('section.search').getByRole('checkbox').first().click();
-    for (const name of ['Delete matches…', /^Replace/, 'Delete…', /ACL/])
+    for (const name of [/^Replace/, 'Delete…', /ACL/])
       expect(await getButton(name).isDisabled()).toBe(true);
+    expect(await (await revealDeleteMatches(page)).isDisabled()).toBe(true);
+    await page.keyboard.press('Escape');
     await captureScreenshotVariants(app, page, 'near-miss-search');
     await search('not name keep-* name != typo');
-    await getButton('Delete matches…').click();
+    await (await revealDeleteMatches(page)).click();
     await dialog.getByRole('textbox', { name: 'Keep newest' }).fill('0');
     await dialog.getByText('Enter a whole number above 0').waitFor();
     await dialog.getByRole('textbox', { name: 'Keep newest' }).fill('');
@@ -60,7 +62,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'cleanup a
     await page.keyboard.press('ControlOrMeta+Shift+F');
     await page.getByRole('combobox', { name: 'Filter' }).fill('below /blobs name blob*');
     await page.keyboard.press('Enter');
-    await page.getByRole('button', { name: 'Delete matches…' }).click();
+    await (await revealDeleteMatches(page)).click();
     await dialog.getByRole('button', { name: 'Preview' }).click();
     await dialog.getByText('heap is almost full').waitFor();
     expect(await dialog.getByRole('button', { name: 'Delete 5 znodes' }).isDisabled()).toBe(true);
@@ -83,7 +85,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'cleanup a
     await page.keyboard.press('ControlOrMeta+Shift+F');
     await page.getByRole('combobox', { name: 'Filter' }).fill('below /jobs name job*');
     await page.keyboard.press('Enter');
-    await page.getByRole('button', { name: 'Delete matches…' }).click();
+    await (await revealDeleteMatches(page)).click();
     await dialog.getByRole('textbox', { name: 'Keep newest' }).fill('1');
     expect(await findAxeViolations(page)).toEqual([]);
     await captureScreenshotVariants(app, page, 'cleanup-form');

@@ -21,7 +21,7 @@ import {
   getTreeRow,
   clickTreeRowMenuItem,
   getToast,
-} from './support/workbench.ts';
+ revealDeleteMatches } from './support/workbench.ts';
 
 const CREATE_TREE_SCRIPT = `
 from kazoo.security import make_digest_acl
@@ -152,12 +152,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.keyboard.press('ControlOrMeta+Shift+F');
     const search = view(page, 'Search');
     const field = search.getByRole('combobox', { name: 'Filter' });
-    const deleteMatches = search.getByRole('button', { name: 'Delete matches…' });
     await field.fill('below /escaped value 订单');
     await field.press('Enter');
     await getViewSummary(search, '2 found').waitFor();
     expect(await search.getByRole('option', { name: /app\.json/ }).textContent()).toMatch(/订单.*"password":"?•+"?\}/);
-    expect(await deleteMatches.isDisabled()).toBe(false);
+    expect(await (await revealDeleteMatches(page)).isDisabled()).toBe(false);
+    await page.keyboard.press('Escape');
     await captureScreenshotVariants(app, page, 'search-unescaped');
 
     await field.fill('below /escaped not value db7:3306');

@@ -18,6 +18,7 @@ import { LOG_SCREENS } from './log-screens.ts';
 import {
   clickButton,
   clickFirstRow,
+  clickRole,
   fill,
   openDialog,
   openNode,
@@ -126,9 +127,9 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     nothing: search('nowhere'),
     hits: [...search('value true'), selectAll],
     change: [clickButton(englishMessages.bulkEdit.changeValues), fill(englishMessages.bulkEdit.replace.value, 'false')],
-    deleteMatches: [clickButton(englishMessages.search.deleteMatches)],
+    deleteMatches: [clickButton(englishMessages.search.more), clickRole('menuitem', englishMessages.search.deleteMatches)],
     deleteMatchesPreview: [
-      clickButton(englishMessages.search.deleteMatches),
+      clickButton(englishMessages.search.more), clickRole('menuitem', englishMessages.search.deleteMatches),
       clickButton('Preview'),
       waitForVisibleText(englishMessages.transfer.preview.takesNow),
     ],

@@ -140,6 +140,12 @@ export async function revealMenuItem(page: Page, name: string): Promise<Locator>
   return item;
 }
 
+/** Opens the Search view's menu, and locates its item that deletes all matches. */
+export async function revealDeleteMatches(page: Page): Promise<Locator> {
+  await page.getByRole('button', { name: 'Actions for all matches' }).click();
+  return page.getByRole('menuitem', { name: 'Delete matches…' });
+}
+
 /** Locates the title bar's field for paths and commands. */
 export const getPathField = (page: Page): Locator =>
   page.getByRole('navigation', { name: 'Path' }).getByRole('combobox');

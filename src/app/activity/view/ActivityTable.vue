@@ -38,9 +38,7 @@ const previewUndo = useUndoPreview();
 const columns = computed<TableColumn<ActivityTableRow>[]>(() => [
   { key: 'time', kind: 'whole', label: t('activity.columns.time') },
   { key: 'action', label: t('activity.columns.action') },
-  ...(showsConnections
-    ? [{ key: 'connection', spare: true, label: t('activity.columns.connection') }]
-    : []),
+  ...(showsConnections ? [{ key: 'connection', spare: true, label: t('activity.columns.connection') }] : []),
   { key: 'target', kind: 'name', label: t('activity.columns.target'), mono: true },
   { key: 'result', spare: true, importance: 1, label: t('activity.columns.result'), class: 'result' },
   { key: 'buttons', kind: 'buttons', label: t('activity.columns.buttons') },
@@ -72,7 +70,8 @@ function undo(entry: ActivityEntry): void {
 
 <template>
   <DataTable
-    v-model:selected="selected" table-id="activity"
+    v-model:selected="selected"
+    table-id="activity"
     class="activity-table"
     filtered
     :label="t('activity.table')"
@@ -89,7 +88,9 @@ function undo(entry: ActivityEntry): void {
     </template>
     <template #action="{ row }">
       <span class="line action" :title="row.action"
-        ><ActivityStatusIcon class="status" :status="row.status" /><ActivityKindIcon :kind="row.kind" /><span class="truncate">{{ row.action }}</span
+        ><ActivityStatusIcon class="status" :status="row.status" /><ActivityKindIcon :kind="row.kind" /><span
+          class="truncate"
+          >{{ row.action }}</span
         ><span v-if="getEntryOrigin(row.entry) !== 'window'" class="origin truncate">{{
           t(`activity.origins.${getEntryOrigin(row.entry)}`)
         }}</span></span
@@ -106,7 +107,9 @@ function undo(entry: ActivityEntry): void {
     <template #result="{ row }">
       <span class="line" :class="{ undone: row.status === 'undone' }" :title="row.result">
         <ActivityStatusIcon :status="row.status" /><span class="truncate">{{ row.result }}</span>
-        <span v-if="row.progress !== null" class="progress decoration"><span :style="{ width: `${row.progress * 100}%` }" /></span>
+        <span v-if="row.progress !== null" class="progress decoration"
+          ><span :style="{ width: `${row.progress * 100}%` }"
+        /></span>
       </span>
     </template>
     <template #buttons="{ row }">

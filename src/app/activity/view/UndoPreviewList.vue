@@ -28,8 +28,20 @@ const columns = computed((): TableColumn<UndoPreview['items'][number]>[] => [
 </script>
 
 <template>
-  <DataTable v-if="items.length > 0" table-id="undoPreview" class="undo-preview" boxed inert-rows :label="t('history.preview')" :columns="columns" :rows="items" :key-of="({ index }) => String(index)">
-    <template #action="{ row }"><span class="text-sm" :class="row.action">{{ t(`history.previewActions.${row.action}`) }}</span></template>
+  <DataTable
+    v-if="items.length > 0"
+    table-id="undoPreview"
+    class="undo-preview"
+    boxed
+    inert-rows
+    :label="t('history.preview')"
+    :columns="columns"
+    :rows="items"
+    :key-of="({ index }) => String(index)"
+  >
+    <template #action="{ row }"
+      ><span class="text-sm" :class="row.action">{{ t(`history.previewActions.${row.action}`) }}</span></template
+    >
   </DataTable>
   <p v-if="preview.total > items.length" class="text-note">
     {{ t('history.previewCut', { checked: number(items.length), total: number(preview.total) }) }}

@@ -40,7 +40,10 @@ const checkState = computed(() => {
   const checkedCount = checkable.filter(({ path }) => checked.has(path)).length;
   return checkedCount === 0 ? 'none' : checkedCount === checkable.length ? 'all' : 'some';
 });
-const allColumns = computed(() => [{ key: 'path', label: t('jobs.items.columns.path'), path: getShownPath }, ...columns]);
+const allColumns = computed(() => [
+  { key: 'path', label: t('jobs.items.columns.path'), path: getShownPath },
+  ...columns,
+]);
 let anchor = 0;
 /** The list moves its cursor before it reports the key that did so. */
 let move: CursorMove | null = null;
@@ -100,7 +103,8 @@ function onKey(event: KeyboardEvent): void {
 </script>
 
 <template>
-  <VirtualTable :table-id="tableId"
+  <VirtualTable
+    :table-id="tableId"
     :active="active"
     class="difference-table text-sm"
     :label="t('compare.table')"

@@ -43,7 +43,12 @@ const createColumn = (key: (typeof LEADING_COLUMNS | typeof VALUE_FIELDS)[number
   }) as const;
 const columns = computed((): (Column<never> & { help: string })[] => [
   ...LEADING_COLUMNS.map(createColumn),
-  ...memberColumnProviders.items.map(({ title, help }) => ({ key: title, label: t(title), help: t(help), kind: 'whole' as const })),
+  ...memberColumnProviders.items.map(({ title, help }) => ({
+    key: title,
+    label: t(title),
+    help: t(help),
+    kind: 'whole' as const,
+  })),
   ...VALUE_FIELDS.map(createColumn),
 ]);
 const describeOutliers = ({ outliers }: DisplayedServer): string =>
@@ -59,7 +64,9 @@ function moveFocus(event: KeyboardEvent, step: number): void {
 <template>
   <TableFrame table-id="members" class="members numeric text-sm" boxed :label="label" :columns="columns">
     <template v-for="column in columns" :key="column.key" #[`head-${column.key}`]>
-      <Tooltip side="top" :text="column.help"><span tabindex="0">{{ column.label }}</span></Tooltip>
+      <Tooltip side="top" :text="column.help"
+        ><span tabindex="0">{{ column.label }}</span></Tooltip
+      >
     </template>
     <template #default="{ cells }">
       <div

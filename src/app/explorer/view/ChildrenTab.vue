@@ -97,7 +97,8 @@ const columns = computed((): VirtualTableColumn<string>[] => {
 
   return [
     {
-      key: 'name', path: String,
+      key: 'name',
+      path: String,
       label: t('node.children.name'),
       sorting: 'enabled',
       hint: t('node.children.byNumber'),
@@ -180,7 +181,8 @@ watch(
       <VirtualTable
         ref="list"
         v-model:active="active"
-        v-model:order="order" table-id="children"
+        v-model:order="order"
+        table-id="children"
         class="grow"
         :label="t('node.children.label', { path })"
         :columns="columns"

@@ -4,11 +4,11 @@ import { computed, defineAsyncComponent } from 'vue';
 import AclTab from '../../acl/view/AclTab.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import NodeWatchTab from '../../watches/view/NodeWatchTab.vue';
 import NodeChildren from './NodeChildren.vue';
 import NodeReadPlaceholder from './NodeReadPlaceholder.vue';
 import type { ZnodeTab } from './znode-tab.ts';
 
+const NodeWatchTab = defineAsyncComponent(() => import('../../watches/view/NodeWatchTab.vue'));
 const ZnodeTimeline = defineAsyncComponent(() => import('./timeline/ZnodeTimeline.vue'));
 
 const { tab } = defineProps<{ tab: ZnodeTab }>();

@@ -1,6 +1,6 @@
 /** Arranges the znode commands into a short menu with submenus. */
 
-export type NodeSubmenuName = 'copy' | 'transfer' | 'more';
+export type NodeSubmenuName = 'copy' | 'transfer' | 'history' | 'access' | 'view';
 
 export interface NodeMenuLayout<Id extends string> {
   /** The commands that the menu shows directly. */
@@ -21,40 +21,29 @@ export const NODE_TOOLBAR_COMMANDS: readonly string[] = [
 ];
 
 /** These commands have their own group in the tree's menu. Tables and the znode editor do not offer them. */
-export const CLIPBOARD_COMMANDS: readonly string[] = ['cutNodes', 'copyNodes', 'pasteNodes', 'duplicateNodes'];
+export const CLIPBOARD_COMMANDS: readonly string[] = ['cutNodes', 'copyNodes', 'pasteNodes'];
 
-const MAIN_COMMANDS = [
-  'createChild',
-  'watchNode',
-  'snapshotNode',
-  'restoreSnapshot',
-  'exportNode',
-  'importNode',
-  'renameNode',
-  'deleteNode',
-  'refreshBranch',
+/** The everyday commands. In the tree's menu, those of `EDIT_COMMANDS` follow the clipboard's. */
+const MAIN_COMMANDS = ['createChild', 'searchBelow', 'watchNode', 'exportNode', 'renameNode', 'deleteNode'];
+export const EDIT_COMMANDS: readonly string[] = ['renameNode', 'deleteNode'];
+
+/** The other commands, by purpose. */
+const SUBMENUS: readonly { readonly name: NodeSubmenuName; readonly ids: readonly string[] }[] = [
+  { name: 'copy', ids: ['copyPath', 'copyName'] },
+  { name: 'transfer', ids: ['importNode', 'duplicateNodes', 'copyNode', 'moveNode', 'compareNode'] },
+  { name: 'history', ids: ['snapshotNode', 'restoreSnapshot', 'showSnapshots', 'subtreeHistory'] },
+  { name: 'access', ids: ['setAclBelow', 'editQuota'] },
+  { name: 'view', ids: ['refreshBranch', 'readNewest', 'asConfiguration', 'spaceBelow'] },
 ];
-const TRANSFER_COMMANDS = ['copyNode', 'moveNode', 'compareNode'];
 
-/**
- * Puts each command into exactly one place. Commands without a fixed place go into "More", so the menu stays short when
- * a feature adds one.
- *
- * @param getGroup Returns the `menu` value of a command's definition.
- */
-export function layOutNodeMenu<Id extends string>(
-  ids: readonly Id[],
-  getGroup: (id: Id) => string | undefined,
-): NodeMenuLayout<Id> {
-  const findPlace = (id: Id): NodeSubmenuName | 'main' => {
-    if (MAIN_COMMANDS.includes(id)) return 'main';
-    if (TRANSFER_COMMANDS.includes(id)) return 'transfer';
-    return getGroup(id) === 'node:copy' ? 'copy' : 'more';
-  };
-  return {
-    main: MAIN_COMMANDS.flatMap((wanted) => ids.filter((id) => id === wanted)),
-    submenus: (['copy', 'transfer', 'more'] as const)
-      .map((name) => ({ name, ids: ids.filter((id) => findPlace(id) === name) }))
-      .filter((submenu) => submenu.ids.length > 0),
-  };
+/** Puts each command into exactly one place. One without a fixed place goes into "View", so the menu stays short. */
+export function layOutNodeMenu<Id extends string>(ids: readonly Id[]): NodeMenuLayout<Id> {
+  const pick = (wanted: readonly string[]): Id[] => wanted.flatMap((each) => ids.filter((id) => id === each));
+  const placed = new Set([...MAIN_COMMANDS, ...SUBMENUS.flatMap((submenu) => submenu.ids)]);
+  const unplaced = ids.filter((id) => !placed.has(id));
+  const submenus = SUBMENUS.map(({ name, ids: wanted }) => ({
+    name,
+    ids: [...pick(wanted), ...(name === 'view' ? unplaced : [])],
+  }));
+  return { main: pick(MAIN_COMMANDS), submenus: submenus.filter((submenu) => submenu.ids.length > 0) };
 }

@@ -1,6 +1,6 @@
 /** Builds the menus of a znode: the context menu in the tree, and the menu in the header of the znode editor. */
 
-import { ArrowLeftRight, ArrowUp, Copy, Ellipsis, EyeOff, Link, Star } from '@lucide/vue';
+import { ArrowLeftRight, ArrowUp, Copy, EyeOff, History, Link, ScanSearch, ShieldCheck, Star } from '@lucide/vue';
 import { getParentPath } from '#core/model/znode-path.ts';
 import {
   canRunCommand,
@@ -19,12 +19,16 @@ import { useWatchesStore } from '../../watches/view/stores/watches.ts';
 import type { MenuAction, MenuItem } from '../../shared/view/components/base/menu-item.ts';
 import { useBookmarksStore } from '../../workbench/view/stores/bookmarks.ts';
 import { useCopyLink } from '../../workbench/view/use-copy-link.ts';
-import { CLIPBOARD_COMMANDS, layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
+import { CLIPBOARD_COMMANDS, EDIT_COMMANDS, layOutNodeMenu, NODE_TOOLBAR_COMMANDS } from './node-menu-layout.ts';
 import { getNodeCommandMenuLabel, useNodeCommands } from './use-node-commands.ts';
 import { usePasteStore } from '../../tree/view/stores/paste.ts';
 import { isViewer } from '../../shared/view/base/viewer.ts';
 
-const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, more: Ellipsis };
+const SUBMENU_ICONS = { copy: Copy, transfer: ArrowLeftRight, history: History, access: ShieldCheck, view: ScanSearch };
+
+/** The header has its own buttons and its own Refresh, and a duplicate is named in the tree. */
+const isOutsideHeaderMenu = (id: string): boolean =>
+  NODE_TOOLBAR_COMMANDS.includes(id) || id === 'refreshBranch' || id === 'duplicateNodes';
 
 /** Lists the znode commands that a connection supports, without those that act on the whole tree. */
 function listOfferedCommands(connectionId: string): NodeCommandId[] {
@@ -111,7 +115,7 @@ export function useNodeMenu() {
 
   function createSections(target: ZnodeCommandTarget, inTree: boolean) {
     const offered = listOfferedCommands(target.connectionId).filter((id) => !CLIPBOARD_COMMANDS.includes(id));
-    const layout = layOutNodeMenu(offered, (id) => getCommandDefinition(id)?.menu);
+    const layout = layOutNodeMenu(offered.filter((id) => inTree || !isOutsideHeaderMenu(id)));
     const submenus = layout.submenus.map(({ name, ids }) => ({
       kind: 'submenu' as const,
       id: name,
@@ -120,7 +124,7 @@ export function useNodeMenu() {
       items: [
         ...ids.map((id) => createAction(id, target, inTree)),
         ...(name === 'copy' ? createLinkItems(target) : []),
-        ...(name === 'more' && !isViewer() ? [createFavouriteItem(target)] : []),
+        ...(name === 'view' && !isViewer() ? [createFavouriteItem(target)] : []),
       ],
     }));
     return { main: layout.main.map((id) => createAction(id, target, inTree)), submenus };
@@ -131,7 +135,12 @@ export function useNodeMenu() {
     buildTreeGroups(target: ZnodeCommandTarget): MenuItem[][] {
       const { main, submenus } = createSections(target, true);
       const clipboard = listOfferedCommands(target.connectionId).filter((id) => CLIPBOARD_COMMANDS.includes(id));
-      return [main, clipboard.map((id) => createAction(id, target, true)), submenus];
+      const edits = main.filter(({ id }) => EDIT_COMMANDS.includes(id));
+      return [
+        main.filter((action) => !edits.includes(action)),
+        [...clipboard.map((id) => createAction(id, target, true)), ...edits],
+        submenus,
+      ];
     },
     /** Returns the actions that have a button in the header of the znode editor. */
     buildToolbar(target: ZnodeCommandTarget): MenuAction[] {
@@ -143,14 +152,8 @@ export function useNodeMenu() {
     /** Returns the groups of the header's menu, which has all other commands. The destructive ones come last. */
     buildHeaderGroups(target: ZnodeCommandTarget): { groups: MenuItem[][]; destructive: MenuAction[] } {
       const { main, submenus } = createSections(target, false);
-      const others = main.filter(
-        ({ id, danger }) => !NODE_TOOLBAR_COMMANDS.includes(id) && id !== 'refreshBranch' && danger !== true,
-      );
       return {
-        groups: [
-          [...others, createParentItem(target), ...submenus.filter(({ id }) => id !== 'more')],
-          submenus.find(({ id }) => id === 'more')?.items.filter(({ id }) => !NODE_TOOLBAR_COMMANDS.includes(id)) ?? [],
-        ],
+        groups: [[...main.filter(({ danger }) => danger !== true), createParentItem(target)], submenus],
         destructive: main.filter(({ danger }) => danger),
       };
     },

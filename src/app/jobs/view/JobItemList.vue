@@ -82,7 +82,8 @@ const columns = computed((): VirtualTableColumn<TransferZnodeResult | undefined>
   { key: 'path', kind: 'name', label: t('jobs.items.columns.path') },
   { key: 'what', label: t('jobs.items.columns.what') },
   {
-    key: 'size', spare: true,
+    key: 'size',
+    spare: true,
     label: t('jobs.items.columns.size'),
     class: 'text-sm',
     numeric: true,
@@ -153,7 +154,8 @@ function onEnter(): void {
 
 <template>
   <div class="items">
-    <VirtualTable table-id="jobItems"
+    <VirtualTable
+      table-id="jobItems"
       class="grow"
       dense
       :label="t('jobs.items.label')"

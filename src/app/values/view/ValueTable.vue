@@ -87,7 +87,8 @@ const columns = computed(() =>
     </div>
     <div class="rows">
       <DataTable
-        :key="table.path" :table-id="null"
+        :key="table.path"
+        :table-id="null"
         class="table"
         :label="t('value.table.label', { path: table.path })"
         :columns="columns"

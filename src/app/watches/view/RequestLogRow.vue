@@ -37,7 +37,9 @@ const ms = computed(() => String(entry.atMs % 1000).padStart(3, '0'));
       </button>
     </span>
     <span :class="cells['purpose']">{{ entry.purpose && t(`panels.requestsPanel.purposes.${entry.purpose}`) }}</span>
-    <span class="result" :class="cells['result']" :title="tryTranslate(`error.${entry.result}`)">{{ entry.result }}</span>
+    <span class="result" :class="cells['result']" :title="tryTranslate(`error.${entry.result}`)">{{
+      entry.result
+    }}</span>
     <span :class="[cells['latency'], { slow: (entry.latencyMs ?? 0) >= SLOW_MS }]">
       {{ entry.latencyMs === null ? t('panels.requestsPanel.unanswered') : duration(entry.latencyMs) }}
     </span>

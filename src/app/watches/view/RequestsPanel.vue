@@ -106,28 +106,28 @@ requests
       </span>
     </div>
     <TableFrame v-slot="{ cells }" table-id="requests" class="requests" virtual :columns="columns">
-    <NewestFirstList
-      v-if="rows.length > 0"
-      v-slot="{ item }"
-      class="list"
-      :items="rows"
-      :height-of="heightOf"
-      :id-of="idOf"
-      :label="t('panels.requestsPanel.label', { name: state?.name ?? '' })"
-      @open="open"
-    >
-      <DroppedEntriesRow v-if="isSequencedLogGap(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
-      <RequestLine v-else :entry="item" :cells="cells" />
-    </NewestFirstList>
-    <EmptyState v-else-if="allRows.length > 0" compact class="list" :title="t('common.noMatch')" />
-    <EmptyState
-      v-else
-      compact
-      class="list"
-      :icon="ScrollText"
-      :title="t('panels.requestsPanel.emptyTitle')"
-      :text="t('panels.requestsPanel.emptyText')"
-    />
+      <NewestFirstList
+        v-if="rows.length > 0"
+        v-slot="{ item }"
+        class="list"
+        :items="rows"
+        :height-of="heightOf"
+        :id-of="idOf"
+        :label="t('panels.requestsPanel.label', { name: state?.name ?? '' })"
+        @open="open"
+      >
+        <DroppedEntriesRow v-if="isSequencedLogGap(item)" :from-seq="item.fromSeq" :to-seq="item.toSeq" />
+        <RequestLine v-else :entry="item" :cells="cells" />
+      </NewestFirstList>
+      <EmptyState v-else-if="allRows.length > 0" compact class="list" :title="t('common.noMatch')" />
+      <EmptyState
+        v-else
+        compact
+        class="list"
+        :icon="ScrollText"
+        :title="t('panels.requestsPanel.emptyTitle')"
+        :text="t('panels.requestsPanel.emptyText')"
+      />
     </TableFrame>
     <footer v-if="totals.requests > 0" class="totals view-footer numeric">
       <span>{{ count('panels.requestsPanel.totals', totals.requests) }}</span>

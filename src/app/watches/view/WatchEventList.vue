@@ -108,7 +108,14 @@ watch(
 
 <template>
   <div class="events" :class="{ dense }">
-    <TableFrame v-slot="{ cells }" table-id="watchEvents" class="table" virtual :columns="columns" :style="{ '--table-row-height': `${rowPx}px` }">
+    <TableFrame
+      v-slot="{ cells }"
+      table-id="watchEvents"
+      class="table"
+      virtual
+      :columns="columns"
+      :style="{ '--table-row-height': `${rowPx}px` }"
+    >
       <NewestFirstList
         v-if="rows.length > 0"
         v-slot="{ item }"
@@ -130,7 +137,13 @@ watch(
           <span class="truncate" :title="describeGap(item)">{{ describeGap(item) }}</span>
         </p>
         <template v-else>
-          <WatchEventRow :entry="item" :cells="cells" :expanded="isExpanded(item)" @toggle="toggle(item)" @open="open(item)" />
+          <WatchEventRow
+            :entry="item"
+            :cells="cells"
+            :expanded="isExpanded(item)"
+            @toggle="toggle(item)"
+            @open="open(item)"
+          />
           <WatchEventDetail
             v-if="isExpanded(item)"
             :entry="item"

@@ -39,48 +39,53 @@ const timeTitle = computed(
 
 <template>
   <div class="event table-row" :class="{ expanded }" @click="emit('toggle')">
-    <span :class="cells['time']"><span class="time numeric">
-      <button
-        v-if="change"
-        type="button"
-        class="toggle"
-        tabindex="-1"
-        :aria-label="t('watches.events.showValues')"
-        :aria-expanded="expanded"
-      >
-        <component :is="expanded ? ChevronDown : ChevronRight" :size="14" aria-hidden="true" />
-      </button>
-      <span v-else class="toggle" />
-      <span
-        v-if="entry.whileDisconnected"
-        class="truncate"
-        :title="t('watches.comparison.foundAt', { time: timeTitle })"
-        >{{ t('watches.comparison.whileDisconnected') }}</span
-      >
-      <time v-else :title="timeTitle">{{ timeText }}</time>
-    </span></span>
-    <span :class="cells['event']"><span class="type" :class="entry.type" :title="entry.type">
-      <component :is="ICONS[entry.type] ?? ICONS[entry.kind] ?? CircleDot" :size="14" aria-hidden="true" />
-      <span class="truncate">{{ formatEventType(entry) }}</span>
-    </span></span>
-    <span :class="cells['path']"><span class="path">
-      <button
-        v-if="entry.path"
-        type="button"
-        class="truncate"
-        tabindex="-1"
-        :title="t('watches.events.openPath', { path: entry.path })"
-        @click.stop="emit('open')"
-      >
-        <NodeName :path="entry.path" />
-      </button>
-    </span></span>
+    <span :class="cells['time']"
+      ><span class="time numeric">
+        <button
+          v-if="change"
+          type="button"
+          class="toggle"
+          tabindex="-1"
+          :aria-label="t('watches.events.showValues')"
+          :aria-expanded="expanded"
+        >
+          <component :is="expanded ? ChevronDown : ChevronRight" :size="14" aria-hidden="true" />
+        </button>
+        <span v-else class="toggle" />
+        <span
+          v-if="entry.whileDisconnected"
+          class="truncate"
+          :title="t('watches.comparison.foundAt', { time: timeTitle })"
+          >{{ t('watches.comparison.whileDisconnected') }}</span
+        >
+        <time v-else :title="timeTitle">{{ timeText }}</time>
+      </span></span
+    >
+    <span :class="cells['event']"
+      ><span class="type" :class="entry.type" :title="entry.type">
+        <component :is="ICONS[entry.type] ?? ICONS[entry.kind] ?? CircleDot" :size="14" aria-hidden="true" />
+        <span class="truncate">{{ formatEventType(entry) }}</span>
+      </span></span
+    >
+    <span :class="cells['path']"
+      ><span class="path">
+        <button
+          v-if="entry.path"
+          type="button"
+          class="truncate"
+          tabindex="-1"
+          :title="t('watches.events.openPath', { path: entry.path })"
+          @click.stop="emit('open')"
+        >
+          <NodeName :path="entry.path" />
+        </button> </span
+    ></span>
     <span :class="cells['change']">
-<ValueChange v-if="change" :change="change" :is-outdated="entry.beforeOutdated" :is-raw="isRaw" />
-    <span v-else class="change">
-      <span class="note truncate" :title="describeEntryDetail(entry)">{{ describeEntryDetail(entry) }}</span>
-      <CopyAsCommandButton v-if="entry.command" :command="entry.command" />
-    </span></span>
+      <ValueChange v-if="change" :change="change" :is-outdated="entry.beforeOutdated" :is-raw="isRaw" />
+      <span v-else class="change">
+        <span class="note truncate" :title="describeEntryDetail(entry)">{{ describeEntryDetail(entry) }}</span>
+        <CopyAsCommandButton v-if="entry.command" :command="entry.command" /> </span
+    ></span>
     <span class="version" :class="cells['version']">{{ formatVersions(entry) }}</span>
   </div>
 </template>

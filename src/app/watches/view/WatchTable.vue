@@ -46,11 +46,20 @@ const columns = computed((): TableColumn<UserWatchStatus>[] => {
   const detail = { class: 'muted', spare: true };
   return [
     named('path'),
-    { ...named('mode'), text: describeMode, title: ({ emulated }) => (emulated ? t('watches.emulatedHint') : undefined) },
+    {
+      ...named('mode'),
+      text: describeMode,
+      title: ({ emulated }) => (emulated ? t('watches.emulatedHint') : undefined),
+    },
     { ...named('baseline'), ...detail, kind: 'whole', importance: 1, text: describeBaseline },
     { ...named('started'), ...detail, kind: 'whole', text: ({ setAtMs }) => time(setAtMs) },
     { ...named('events'), numeric: true, text: ({ events }) => number(events) },
-    { ...named('lastEvent'), ...detail, numeric: true, text: ({ lastEventAtMs: atMs }) => (atMs === null ? '–' : time(atMs)) },
+    {
+      ...named('lastEvent'),
+      ...detail,
+      numeric: true,
+      text: ({ lastEventAtMs: atMs }) => (atMs === null ? '–' : time(atMs)),
+    },
     { ...named('actions'), kind: 'buttons', numeric: true, hidesLabel: true },
   ];
 });
@@ -67,9 +76,26 @@ const restart = ({ path, kind }: UserWatchStatus): Promise<void> =>
 </script>
 
 <template>
-  <DataTable table-id="watches" class="watches numeric text-sm" boxed inert-rows :label="t('watches.yours')" :columns="columns" :rows="watches" :key-of="({ watchId }) => String(watchId)" :variant-of="({ ended }) => (ended ? 'faint' : null)" :has-note="(watch) => findWarning(watch) !== null">
+  <DataTable
+    table-id="watches"
+    class="watches numeric text-sm"
+    boxed
+    inert-rows
+    :label="t('watches.yours')"
+    :columns="columns"
+    :rows="watches"
+    :key-of="({ watchId }) => String(watchId)"
+    :variant-of="({ ended }) => (ended ? 'faint' : null)"
+    :has-note="(watch) => findWarning(watch) !== null"
+  >
     <template #path="{ row }">
-      <button type="button" class="path" :class="{ ended: row.ended }" :title="formatZnodePath(row.path)" @click="workbench.openNode(connectionId, row.path)">
+      <button
+        type="button"
+        class="path"
+        :class="{ ended: row.ended }"
+        :title="formatZnodePath(row.path)"
+        @click="workbench.openNode(connectionId, row.path)"
+      >
         <component :is="row.ended ? EyeOff : Eye" :size="14" aria-hidden="true" />
         <NodeName :path="row.path" />
       </button>

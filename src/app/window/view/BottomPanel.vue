@@ -83,12 +83,13 @@ function onKey(event: KeyboardEvent): void {
   border-top: 1px solid var(--line);
 }
 
+/* In a narrow panel, the buttons move to a second line rather than cover a tab. */
 .bar {
   display: flex;
   flex: none;
+  flex-wrap: wrap;
   align-items: center;
-  gap: var(--s-2);
-  height: 27px;
+  gap: 0 var(--s-2);
   padding: 0 var(--s-2) 0 var(--s-4);
   background: var(--bg-sunken);
 }
@@ -96,7 +97,7 @@ function onKey(event: KeyboardEvent): void {
 .list {
   display: flex;
   gap: var(--s-1);
-  height: 100%;
+  height: 27px;
 }
 
 .tab {
@@ -124,7 +125,6 @@ function onKey(event: KeyboardEvent): void {
   align-items: center;
   justify-content: flex-end;
   gap: var(--s-2);
-  min-width: 0;
 }
 
 .content {
@@ -140,7 +140,7 @@ function onKey(event: KeyboardEvent): void {
 }
 
 /* In a narrow panel, the tab icons are hidden to leave room for the labels and the buttons. */
-@container (width < 520px) {
+@container (width < 640px) {
   .tab svg {
     display: none;
   }

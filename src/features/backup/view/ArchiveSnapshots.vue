@@ -65,7 +65,8 @@ function select(name: string | null): void {
 
 <template>
   <ViewSection :title="title" :note="format.number(rows.length)">
-    <DataTable table-id="archiveSnapshots"
+    <DataTable
+      table-id="archiveSnapshots"
       boxed
       :label="title"
       :columns="columns"

@@ -244,7 +244,8 @@ useNodeSaveAction({ canSave: hasEdits, isSaving: () => false, isWaiting: () => r
         @end="endCompare"
       />
       <DataTable
-        v-if="allRows.length > 0" table-id="keyValues"
+        v-if="allRows.length > 0"
+        table-id="keyValues"
         :selected="selected"
         :label="title"
         :columns="columns"

@@ -37,7 +37,8 @@ const columns = computed<TableColumn<DataDirInspection['files'][number]>[]>(() =
   },
   { key: 'valid', kind: 'whole', label: t('dataDir.columns.checksums') },
   {
-    key: 'last', kind: 'whole',
+    key: 'last',
+    kind: 'whole',
     label: t('dataDir.changes.until'),
     mono: true,
     spare: true,
@@ -101,7 +102,8 @@ async function repair(): Promise<void> {
       <button type="button" class="link" @click="showFiles = true">{{ t('dataDir.showFiles') }}</button>
     </p>
     <DataTable
-      v-else table-id="dataFiles"
+      v-else
+      table-id="dataFiles"
       :label="t('dataDir.files')"
       :columns="columns"
       :rows="inspection.files"

@@ -105,7 +105,8 @@ const columns = computed<TableColumn<DeletionBurst>[]>(() => [
     compare: (a, b) => b.nodes - a.nodes,
   },
   {
-    key: 'when', kind: 'whole',
+    key: 'when',
+    kind: 'whole',
     label: t('dataDir.columns.when'),
     text: ({ firstMs }) => dateTime(firstMs),
     compare: (a, b) => b.firstMs - a.firstMs,
@@ -166,7 +167,8 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
     </p>
     <template v-else>
       <DataTable
-        v-model:selected="selected" table-id="deletions"
+        v-model:selected="selected"
+        table-id="deletions"
         :label="t('dataDir.deletions.title')"
         :columns="columns"
         :rows="showsAll ? deletions : deletions.slice(0, MAX_DELETIONS_SHOWN)"

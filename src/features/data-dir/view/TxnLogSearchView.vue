@@ -18,6 +18,7 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
+import Splitter from '#app/shared/view/components/base/Splitter.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { chosenTabs } from '#app/explorer/view/node-tabs.ts';
 import NodeDiff from '#app/jobs/view/NodeDiff.vue';
@@ -43,6 +44,7 @@ const form = reactive({ path: '', session: '', since: '', until: '', kind: 'all'
 const query = shallowRef<TxnSearchFilter>({});
 const problems = shallowRef<Partial<Record<keyof typeof form, string>>>({});
 const olderThan = ref<bigint | null>(null);
+const diffShare = ref<number>(38);
 const selected = ref<string | null>(null);
 const searchResult = useDataDirQuery('dataDir.changes', () => ({
   connectionId,
@@ -120,7 +122,8 @@ const columns = computed<TableColumn<LoggedTransaction>[]>(() => [
   { key: 'when', kind: 'whole', label: t('dataDir.columns.when'), text: ({ atMs }) => dateTime(atMs) },
   { key: 'kind', kind: 'whole', label: t('dataDir.columns.kind'), text: formatChangeKind },
   {
-    key: 'path', kind: 'name',
+    key: 'path',
+    kind: 'name',
     label: t('dataDir.columns.path'),
     mono: true,
     path: ({ parts }) => parts[0]?.path ?? '',
@@ -161,6 +164,8 @@ function openNodeHistory(path: string): void {
 </script>
 
 <template>
+  <Splitter v-model="diffShare" direction="vertical" of="second" :label="t('common.resize')" :min="15" :max="75" :single="changedPath === null">
+<template #first>
   <ViewPage :label="t('dataDir.view.changes.name')" :title="title" :waiting="searchResult.busy">
     <template #about>
       <span>{{ t('dataDir.changes.about') }}</span>
@@ -188,7 +193,8 @@ function openNodeHistory(path: string): void {
     <ErrorNote v-if="searchResult.failure" :failure="searchResult.failure" :title="t('dataDir.failed')" />
     <DataTable
       v-else-if="rows.length > 0"
-      v-model:selected="selected" table-id="transactions"
+      v-model:selected="selected"
+      table-id="transactions"
       :label="t('dataDir.view.changes.name')"
       :columns="columns"
       :rows="rows"
@@ -202,16 +208,6 @@ function openNodeHistory(path: string): void {
       drawing="empty"
       :title="t(incomplete.length === 0 ? 'dataDir.changes.none' : 'dataDir.changes.noneRead')"
     />
-    <div v-if="changedPath && diff.value && !diff.busy" class="difference">
-      <NodeDiff
-        :path="changedPath"
-        :a="diff.value.before"
-        :b="diff.value.after"
-        :origins="Array(2).fill({ connectionId, path: changedPath })"
-        :label-a="t('dataDir.nodeHistory.before')"
-        :label-b="t('dataDir.nodeHistory.after')"
-      />
-    </div>
     <template #detail>
       <DetailPane
         v-if="selectedChange"
@@ -253,6 +249,20 @@ function openNodeHistory(path: string): void {
     </template>
   </ViewPage>
 </template>
+<template #second>
+    <div v-if="changedPath && diff.value && !diff.busy" class="difference">
+      <NodeDiff
+        :path="changedPath"
+        :a="diff.value.before"
+        :b="diff.value.after"
+        :origins="Array(2).fill({ connectionId, path: changedPath })"
+        :label-a="t('dataDir.nodeHistory.before')"
+        :label-b="t('dataDir.nodeHistory.after')"
+      />
+    </div>
+</template>
+</Splitter>
+</template>
 
 <style scoped>
 form {
@@ -269,14 +279,10 @@ form > :not(.go) {
 }
 
 .difference {
-  position: sticky;
-  bottom: calc(-1 * var(--s-6));
   display: grid;
   grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-  height: clamp(190px, 28vh, 360px);
-  margin-inline: calc(-1 * var(--s-2));
-  padding: var(--s-2);
-  background: var(--bg-sheet);
+  height: 100%;
+  padding: var(--s-2) var(--s-4);
 }
 
 .parts {

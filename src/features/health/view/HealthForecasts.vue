@@ -22,19 +22,26 @@ const rows = computed(() =>
   })),
 );
 const columns = computed(() =>
-  COLUMNS.map(
-    (key): TableColumn<(typeof rows.value)[number]> => ({
-      key,
-      label: t(`health.forecastTable.${key}`),
-      text: (row) => row[key],
-      ...(key === 'confidence' ? { kind: 'whole' } : { wraps: true }),
-    }),
-  ),
+  COLUMNS.map((key): TableColumn<(typeof rows.value)[number]> => ({
+    key,
+    label: t(`health.forecastTable.${key}`),
+    text: (row) => row[key],
+    ...(key === 'confidence' ? { kind: 'whole' } : { wraps: true }),
+  })),
 );
 </script>
 
 <template>
   <ViewSection :title="t('health.forecasts.heading')" :note="t('health.forecastTable.note')">
-    <DataTable table-id="forecasts" class="numeric text-sm" boxed inert-rows :label="t('health.forecasts.heading')" :columns="columns" :rows="rows" :key-of="({ subject }) => subject" />
+    <DataTable
+      table-id="forecasts"
+      class="numeric text-sm"
+      boxed
+      inert-rows
+      :label="t('health.forecasts.heading')"
+      :columns="columns"
+      :rows="rows"
+      :key-of="({ subject }) => subject"
+    />
   </ViewSection>
 </template>

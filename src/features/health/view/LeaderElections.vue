@@ -67,8 +67,19 @@ const columns = computed((): TableColumn<ElectionRow>[] => [
         {{ t(showsAll ? 'cluster.report.showLess' : 'cluster.report.showAll') }}
       </button>
     </template>
-    <DataTable table-id="elections" class="numeric text-sm" boxed inert-rows :label="t('cluster.elections.title')" :columns="columns" :rows="showsAll ? rows : rows.slice(0, ROWS_AT_FIRST)" :key-of="(row) => String(rows.indexOf(row))">
-      <template #elected="{ row }"><span :class="{ muted: !row.isObserved }">{{ formatElectionTime(row) }}</span></template>
+    <DataTable
+      table-id="elections"
+      class="numeric text-sm"
+      boxed
+      inert-rows
+      :label="t('cluster.elections.title')"
+      :columns="columns"
+      :rows="showsAll ? rows : rows.slice(0, ROWS_AT_FIRST)"
+      :key-of="(row) => String(rows.indexOf(row))"
+    >
+      <template #elected="{ row }"
+        ><span :class="{ muted: !row.isObserved }">{{ formatElectionTime(row) }}</span></template
+      >
     </DataTable>
   </ViewSection>
 </template>

@@ -48,7 +48,8 @@ const columns = computed<TableColumn<DetectedApplication>[]>(() => [
     text: ({ paths }) => paths.map(formatZnodePath).join(', '),
   },
   {
-    key: 'seen', spare: true,
+    key: 'seen',
+    spare: true,
     label: t('lenses.seen'),
     text: ({ summary }) => summary,
   },
@@ -92,7 +93,8 @@ onMounted(() => void lenses.find(connectionId));
       }}</span>
     </template>
     <DataTable
-      v-if="applications.length > 0" table-id="applications"
+      v-if="applications.length > 0"
+      table-id="applications"
       :label="t('lenses.view.products.name')"
       :columns="columns"
       :rows="applications"

@@ -135,7 +135,8 @@ const toRelativePath = (path: string): string => (path.startsWith(`${root}/`) ? 
         @update:model-value="subset = $event"
       />
     </div>
-    <DataTable :table-id="`lens.${lens}.${table.key}`"
+    <DataTable
+      :table-id="`lens.${lens}.${table.key}`"
       :label="localizeLensText(table.title)"
       :columns="columns"
       :rows="rows"

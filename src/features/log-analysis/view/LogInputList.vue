@@ -30,7 +30,8 @@ const columns = computed((): TableColumn<LogInput>[] => [
     text: ({ name }) => escapeControlCharacters(name),
   },
   {
-    key: 'layouts', spare: true,
+    key: 'layouts',
+    spare: true,
     label: t('logAnalysis.inputs.layout'),
     text: ({ layouts }) => layouts.join(', ') || '–',
   },
@@ -70,7 +71,8 @@ const columns = computed((): TableColumn<LogInput>[] => [
         </li>
       </ul>
       <DataTable
-        v-if="store.result?.inputs.length" table-id="logInputs"
+        v-if="store.result?.inputs.length"
+        table-id="logInputs"
         :label="t('logAnalysis.inputs.title')"
         :columns="columns"
         :rows="store.result.inputs"

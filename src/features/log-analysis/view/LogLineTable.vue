@@ -66,7 +66,14 @@ watch(
 );
 function onKey(event: KeyboardEvent): void {
   const step = { ArrowDown: 1, ArrowUp: -1, Home: -Infinity, End: Infinity }[event.key];
-  if (step === undefined || !(event.target as Element).matches('.source') || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (
+    step === undefined ||
+    !(event.target as Element).matches('.source') ||
+    event.ctrlKey ||
+    event.metaKey ||
+    event.altKey
+  )
+    return;
   event.preventDefault();
   const buttons = [...(table.value?.querySelectorAll<HTMLElement>('.source') ?? [])];
   buttons[Math.min(Math.max(0, activeRow.value + step), buttons.length - 1)]?.focus();
@@ -77,14 +84,22 @@ function onKey(event: KeyboardEvent): void {
   <p v-if="rows.length === 0" class="note muted">{{ t('logAnalysis.lines.none') }}</p>
   <div v-else ref="table" class="text-sm" @keydown="onKey">
     <TableFrame v-slot="{ cells }" table-id="logLines" boxed :label="t('logAnalysis.lines.title')" :columns="columns">
-      <div v-for="({ row, index, parts, source }, at) in shown" :key="at" class="table-row" role="row" :class="{ selected: index === selected }">
+      <div
+        v-for="({ row, index, parts, source }, at) in shown"
+        :key="at"
+        class="table-row"
+        role="row"
+        :class="{ selected: index === selected }"
+      >
         <span v-if="evidence.length > 0" role="cell" :class="cells['evidence']">
           <EvidenceNumber v-if="index >= 0" :index="index" :is-selected="index === selected" />
         </span>
         <span role="cell" :class="cells['time']" :title="row.time === null ? undefined : formatLogDateTime(row.time)">
           {{ row.time === null ? '–' : formatLogTime(row.time, true) }}
         </span>
-        <span role="cell" :class="cells['server']" :title="formatLaneName(row.lane)"><LaneName :name="row.lane" /></span>
+        <span role="cell" :class="cells['server']" :title="formatLaneName(row.lane)"
+          ><LaneName :name="row.lane"
+        /></span>
         <span role="cell" :class="cells['level']">
           <Badge v-if="row.level" :variant="LEVEL_VARIANTS[row.level]">{{ row.level }}</Badge>
         </span>

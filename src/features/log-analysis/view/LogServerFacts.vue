@@ -53,8 +53,10 @@ const columns = computed((): TableColumn<Row>[] => [
 
 <template>
   <ViewSection v-if="rows.length > 0" :title="t('logAnalysis.servers.title')">
-    <DataTable table-id="logServers"
-      class="text-sm" boxed
+    <DataTable
+      table-id="logServers"
+      class="text-sm"
+      boxed
       :label="t('logAnalysis.servers.title')"
       :columns="columns"
       :rows="rows"

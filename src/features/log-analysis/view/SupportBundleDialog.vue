@@ -124,7 +124,8 @@ async function save(): Promise<boolean> {
     <template v-if="plan">
       <div class="files">
         <DataTable
-          v-model:selected="selected" table-id="bundleFiles"
+          v-model:selected="selected"
+          table-id="bundleFiles"
           :label="t('logAnalysis.bundle.contents')"
           :columns="columns"
           :rows="files"

@@ -15,9 +15,20 @@ const { time } = useFormat();
 
 const rows = computed(() => entries.map((entry, index) => ({ ...entry, key: String(index) })).toReversed());
 const columns = computed((): TableColumn<RestartLogEntry>[] => [
-  { key: 'time', label: t('maintenance.log.time'), kind: 'whole', class: 'muted numeric', text: ({ atMs }) => time(atMs) },
+  {
+    key: 'time',
+    label: t('maintenance.log.time'),
+    kind: 'whole',
+    class: 'muted numeric',
+    text: ({ atMs }) => time(atMs),
+  },
   { key: 'server', label: t('maintenance.plan.server'), kind: 'whole', text: ({ server }) => translateBackend(server) },
-  { key: 'message', label: t('maintenance.log.message'), wraps: true, text: ({ message }) => translateBackend(message) },
+  {
+    key: 'message',
+    label: t('maintenance.log.message'),
+    wraps: true,
+    text: ({ message }) => translateBackend(message),
+  },
 ]);
 
 function exportLog(): void {
@@ -34,6 +45,15 @@ function exportLog(): void {
     <template #actions>
       <button type="button" class="link" @click="exportLog">{{ t('maintenance.log.export') }}</button>
     </template>
-    <DataTable table-id="restartLog" class="text-sm" boxed inert-rows :label="t('maintenance.log.title')" :columns="columns" :rows="rows" :key-of="({ key }) => key" />
+    <DataTable
+      table-id="restartLog"
+      class="text-sm"
+      boxed
+      inert-rows
+      :label="t('maintenance.log.title')"
+      :columns="columns"
+      :rows="rows"
+      :key-of="({ key }) => key"
+    />
   </ViewSection>
 </template>

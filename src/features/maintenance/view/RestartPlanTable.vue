@@ -87,7 +87,18 @@ watch(
 </script>
 
 <template>
-  <DataTable table-id="restartPlan" class="plan numeric text-sm" boxed inert-rows :label="t('maintenance.plan.title')" :columns="columns" :rows="steps" :key-of="({ serverId }) => serverId" :variant-of="(step) => (step === current ? 'current' : null)" :has-note="isExpanded">
+  <DataTable
+    table-id="restartPlan"
+    class="plan numeric text-sm"
+    boxed
+    inert-rows
+    :label="t('maintenance.plan.title')"
+    :columns="columns"
+    :rows="steps"
+    :key-of="({ serverId }) => serverId"
+    :variant-of="(step) => (step === current ? 'current' : null)"
+    :has-note="isExpanded"
+  >
     <template #step="{ row }">
       <span class="cell"><CheckIcon :state="getStepIcon(row)" labelled />{{ steps.indexOf(row) + 1 }}</span>
     </template>
@@ -111,7 +122,11 @@ watch(
       <template v-else>{{ t(`cluster.role.${row.role}`) }}</template>
     </template>
     <template v-for="phase in PHASES" :key="phase" #[phase]="{ row }">
-      <span v-for="{ icon, text } in [describePhase(row, phase)]" :key="text" class="cell" :class="{ muted: icon === null }"
+      <span
+        v-for="{ icon, text } in [describePhase(row, phase)]"
+        :key="text"
+        class="cell"
+        :class="{ muted: icon === null }"
         ><CheckIcon v-if="icon" :state="icon" />{{ text }}</span
       >
     </template>

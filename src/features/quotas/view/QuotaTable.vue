@@ -58,7 +58,8 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
     </div>
     <ErrorNote v-if="failure" compact :failure="failure" :title="t('quotas.notRead')" />
     <DataTable
-      v-else-if="rows.length > 0" table-id="quotas"
+      v-else-if="rows.length > 0"
+      table-id="quotas"
       :selected="null"
       :label="t('quotas.all')"
       :columns="columns"

@@ -36,7 +36,7 @@ const emit = defineEmits<{ open: [path: string] }>();
 const { t } = useText();
 const { bytes, number, shortTime } = useFormat();
 const app = useAppStore();
-const order = ref<TableSortOrder>({ key: 'path', path: (row) => ('rows' in row ? row.name : row.path), reversed: false });
+const order = ref<TableSortOrder>({ key: 'path', reversed: false });
 const collapsedGroups = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 const activeIndex = ref<number>(-1);
 const rows = computed(() =>
@@ -67,7 +67,8 @@ const statColumn = (
 });
 const columns = computed((): VirtualTableColumn<SearchHitRow>[] => [
   {
-    key: 'path', path: (row) => ('rows' in row ? row.name : row.path),
+    key: 'path',
+    path: (row) => ('rows' in row ? row.name : row.path),
     label: t('search.columns.path'),
     sorting: 'enabled',
     isLast: (row) => 'rows' in row,
@@ -118,7 +119,8 @@ const groupNeighbours = computed(() => {
 <template>
   <VirtualTable
     v-model:active="activeIndex"
-    v-model:order="order" table-id="searchHits"
+    v-model:order="order"
+    table-id="searchHits"
     class="hits grow"
     :label="t('search.results')"
     :columns="columns"

@@ -3,7 +3,7 @@
  * The Search view. It shows the filter, the cost estimate, the results as they arrive, and the actions for the selected
  * results.
  */
-import { Download, Replace, Trash2 } from '@lucide/vue';
+import { Download, Ellipsis, Replace, Trash2 } from '@lucide/vue';
 import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
 import type { SearchHit } from '../contract.ts';
@@ -25,6 +25,7 @@ import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
+import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
 import { saveLocalFileOrShowError } from '#app/shared/view/base/local-files.ts';
@@ -196,6 +197,17 @@ function fill(filter: string): void {
   field.value?.focus();
 }
 
+const listMoreActions = () => [
+  {
+    id: 'deleteMatches',
+    icon: Trash2,
+    label: t('search.deleteMatches'),
+    danger: true,
+    disabled: search.nearMiss !== null,
+    run: deleteMatches,
+  },
+];
+
 /** The arrow keys also click a choice, and must keep the focus in the switch. */
 const focusAfterClick = ({ detail }: MouseEvent): void => void (detail > 0 && field.value?.focus());
 
@@ -230,16 +242,10 @@ watch(
             @click="replace"
             >{{ t('search.replace') }}</Button
           >
-          <Button
-            v-if="access.capabilities.write"
-            :icon="Trash2"
-            :disabled="search.nearMiss !== null"
-            @click="deleteMatches"
-            >{{ t('search.deleteMatches') }}</Button
-          >
           <DropdownMenu :items="exportMenuItems" align="end"
             ><Button :icon="Download">{{ t('search.save') }}</Button></DropdownMenu
           >
+          <DropdownMenu v-if="access.capabilities.write" :items="listMoreActions" align="end"><IconButton :icon="Ellipsis" :label="t('search.more')" /></DropdownMenu>
         </template>
         <template #about>
           <span v-if="summary" :role="walk.isActive ? undefined : 'status'">{{ formatScanProgress(state) }}</span>

@@ -158,7 +158,8 @@ runWhileOnScreen(
       <OwnerScanStatus :report="report" />
       <DataTable
         v-if="allSessions.length > 0"
-        v-model:selected="selected" table-id="sessions"
+        v-model:selected="selected"
+        table-id="sessions"
         :label="t('sessions.view.sessions.name')"
         :columns="columns"
         :rows="rows"

@@ -60,13 +60,15 @@ function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
   return [
     createClientColumn(),
     {
-      key: 'machine', kind: 'whole',
+      key: 'machine',
+      kind: 'whole',
       label: t('sessions.column.machine'),
       mono: true,
       compare: compareByText((row) => row.address),
     },
     {
-      key: 'server', kind: 'whole',
+      key: 'server',
+      kind: 'whole',
       label: t('sessions.column.server'),
       mono: true,
       spare: true,
@@ -104,20 +106,23 @@ function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
   const columns: SessionColumn[] = [
     createClientColumn(),
     {
-      key: 'machine', kind: 'whole',
+      key: 'machine',
+      kind: 'whole',
       label: t('sessions.column.hostFromData'),
       mono: true,
       compare: compareByText((row) => row.hostFromData),
     },
     {
-      key: 'began', kind: 'whole',
+      key: 'began',
+      kind: 'whole',
       label: t('sessions.column.began'),
       mono: true,
       text: ({ originServer }) => (originServer === null ? '' : getShortServerName(originServer, addresses)),
       compare: compareByText((row) => row.originServer),
     },
     {
-      key: 'session', kind: 'whole',
+      key: 'session',
+      kind: 'whole',
       label: t('sessions.column.session'),
       mono: true,
       spare: true,
@@ -126,7 +131,8 @@ function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
     createEphemeralsColumn(),
     ...createWatchColumns(sessionsReport),
     {
-      key: 'among', spare: true,
+      key: 'among',
+      spare: true,
       label: t('sessions.column.among'),
       mono: true,
       path: ({ nodes }) => nodes[0] ?? '',

@@ -46,16 +46,16 @@ const columns = computed(() => {
     // The name and the state wrap, because any part of them may be what tells two snapshots apart.
     column('name', { wraps: true }),
     column('time', {
- kind: 'whole',
- spare: true,
- importance: 2,
+      kind: 'whole',
+      spare: true,
+      importance: 2,
       text: ({ atMs }) => dateTime(atMs),
       compare: (a, b) => b.atMs - a.atMs,
       largestFirst: true,
     }),
     column('size', {
- kind: 'whole',
- spare: true,
+      kind: 'whole',
+      spare: true,
       text: ({ content }) => (content ? count('snapshots.size', content.nodes, { size: bytes(content.bytes) }) : '–'),
       compare: (a, b) => (b.content?.bytes ?? 0) - (a.content?.bytes ?? 0),
       largestFirst: true,
@@ -116,7 +116,8 @@ function confirmDelete(snapshot: SubtreeSnapshot): void {
 </script>
 
 <template>
-  <DataTable table-id="snapshots"
+  <DataTable
+    table-id="snapshots"
     :label="t('snapshots.title')"
     :columns="columns"
     :rows="snapshots"

@@ -25,8 +25,10 @@ const columns = computed((): TableColumn<ConnectionAttempts>[] => [
 
 <template>
   <ViewSection :title="t('traffic.attempts.title')">
-    <DataTable table-id="trafficAttempts"
-      class="text-sm" boxed
+    <DataTable
+      table-id="trafficAttempts"
+      class="text-sm"
+      boxed
       :label="t('traffic.attempts.title')"
       :columns="columns"
       :rows="rows"

@@ -13,6 +13,8 @@ import { useTrafficLinks } from './use-traffic-links.ts';
 const COLLAPSED_FINDING_COUNT = 3;
 /** The hint replaces this advice. Only the command line can select an AdminServer port. */
 const SETTING_ADVICE_KEY = /^trafficCounters\.(disabled|adminAlternative|adminPortNeeded|noAdminReply)$/;
+/** What a kind of source never shows. Unlike a gap in this report, it is explained only on request. */
+const GENERAL_LIMIT_KEY = /\.(notLinked|pathLimits|clientLimits|txnNotVisible)$/;
 
 const { connectionId, source, findings } = defineProps<{
   connectionId: string;
@@ -22,8 +24,14 @@ const { connectionId, source, findings } = defineProps<{
 const { t, count, translateBackend } = useText();
 const { names, listActions } = useTrafficLinks(connectionId);
 const showsAll = ref(false);
+const showsGeneralLimits = ref(false);
 
-const limits = computed(() => source.notVisible.filter(({ key }) => !SETTING_ADVICE_KEY.test(key)));
+const limits = computed(() =>
+  source.notVisible.filter(
+    ({ key }) => !SETTING_ADVICE_KEY.test(key) && (showsGeneralLimits.value || !GENERAL_LIMIT_KEY.test(key)),
+  ),
+);
+const hasGeneralLimits = computed(() => source.notVisible.some(({ key }) => GENERAL_LIMIT_KEY.test(key)));
 const disabledTitle = computed(() => {
   const { commands, servers } = source.notVisible.find(({ key }) => key === 'trafficCounters.disabled')?.params ?? {};
   if (typeof commands !== 'object' || typeof servers !== 'object') return null;
@@ -50,6 +58,7 @@ const cards = computed(() =>
       <p>
         <strong>{{ t('traffic.sourceLabel') }}</strong> {{ formatSentences([source.description]) }}
         <template v-if="source.kind === 'capture'">{{ t('traffic.keepsNoValues') }}</template>
+        <button v-if="hasGeneralLimits" type="button" class="link" :aria-expanded="showsGeneralLimits" @click="showsGeneralLimits = !showsGeneralLimits">{{ t('traffic.showLimits') }}</button>
       </p>
       <p v-if="limits.length > 0">
         <strong>{{ t('traffic.notVisibleLabel') }}</strong> {{ formatSentences(limits) }}
@@ -90,6 +99,10 @@ const cards = computed(() =>
 .source {
   flex-wrap: nowrap;
   background: var(--bg-sunken);
+}
+
+.source .link {
+  margin-inline-start: var(--s-1);
 }
 
 .source svg {

@@ -85,7 +85,8 @@ const rateColumn = computed(() => createColumn('rate', ({ requestsPerSecond }) =
 
 const clientColumns = computed(() => {
   const address: Column = {
-    key: 'address', kind: 'whole',
+    key: 'address',
+    kind: 'whole',
     label: t('traffic.column.address'),
     mono: true,
     spare: true,

@@ -89,8 +89,10 @@ function select(key: string | null): void {
         {{ t(isExpanded ? 'traffic.showFewer' : 'traffic.showMore') }}
       </button>
     </template>
-    <DataTable :table-id="`traffic.${kind}`"
-      class="text-sm" boxed
+    <DataTable
+      :table-id="`traffic.${kind}`"
+      class="text-sm"
+      boxed
       :label="t(`traffic.${kind}.title`)"
       :columns="allColumns"
       :rows="tableRows"

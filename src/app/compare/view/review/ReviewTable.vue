@@ -30,7 +30,9 @@ const columns = computed((): VirtualTableColumn<ReviewRow>[] => [
   },
   { key: 'effect', label: t(`jobReview.columns.${kind.value}`), text: describeEffect },
   {
-    key: 'modified', kind: 'whole', spare: true,
+    key: 'modified',
+    kind: 'whole',
+    spare: true,
     label: t('jobReview.columns.modified'),
     class: 'numeric',
     text: ({ review }) => (review?.modifiedMs ? shortTime(review.modifiedMs, preview.job.startedAtMs) : '–'),

@@ -55,22 +55,20 @@ const change = computed(() => {
   <div v-else class="item table-row">
     <span class="numeric muted" :class="cells['time']" :title="describeTime(row)">{{ describeTime(row) }}</span>
     <span :class="cells['version']">
-    <span class="hstack gap-1">
-      <span class="numeric" :class="{ 'text-danger': row.kind === 'delete' }">{{ formatVersion(row) }}</span>
-      <Badge v-if="isBase">{{ t('timeline.base') }}</Badge>
-      <Badge v-else-if="isCurrent">{{ t('timeline.current') }}</Badge>
-    </span>
+      <span class="hstack gap-1">
+        <span class="numeric" :class="{ 'text-danger': row.kind === 'delete' }">{{ formatVersion(row) }}</span>
+        <Badge v-if="isBase">{{ t('timeline.base') }}</Badge>
+        <Badge v-else-if="isCurrent">{{ t('timeline.current') }}</Badge>
+      </span>
     </span>
     <span :class="cells['change']">
-    <span v-if="change" class="hstack clipped">
-      <ValueChange class="clipped" :change="change" :hides-before="row.previous === null" :is-raw="isRaw" />
-      <span v-if="row.previous && row.skipsVersions" class="since muted truncate">{{
-        t(row.kind === 'setAcl' ? 'timeline.sinceAcl' : 'timeline.since', { n: String(row.previous.version) })
-      }}</span>
-    </span>
-    <span v-else class="muted">{{
-      t(row.kind === 'setAcl' ? 'timeline.aclUnknown' : 'timeline.valueUnknown')
-    }}</span>
+      <span v-if="change" class="hstack clipped">
+        <ValueChange class="clipped" :change="change" :hides-before="row.previous === null" :is-raw="isRaw" />
+        <span v-if="row.previous && row.skipsVersions" class="since muted truncate">{{
+          t(row.kind === 'setAcl' ? 'timeline.sinceAcl' : 'timeline.since', { n: String(row.previous.version) })
+        }}</span>
+      </span>
+      <span v-else class="muted">{{ t(row.kind === 'setAcl' ? 'timeline.aclUnknown' : 'timeline.valueUnknown') }}</span>
     </span>
     <span
       v-if="cells['author']"
@@ -83,15 +81,15 @@ const change = computed(() => {
       describeOrigins(row)
     }}</span>
     <span :class="cells['restore']">
-    <button
-      v-if="row.data !== undefined && !isCurrent"
-      type="button"
-      class="link"
-      tabindex="-1"
-      @click="emit('restore')"
-    >
-      {{ t('timeline.restore') }}
-    </button>
+      <button
+        v-if="row.data !== undefined && !isCurrent"
+        type="button"
+        class="link"
+        tabindex="-1"
+        @click="emit('restore')"
+      >
+        {{ t('timeline.restore') }}
+      </button>
     </span>
   </div>
 </template>

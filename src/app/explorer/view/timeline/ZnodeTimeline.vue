@@ -69,12 +69,9 @@ const columns = computed((): Column<never>[] => [
 const { height: heightPx } = useElementSize(useTemplateRef<HTMLElement>('panes'));
 const chosenShare = ref<number>();
 /** Until the user moves the divider, a short list leaves its room to the diff. */
-const listShare = computed({
-  get() {
+const listShare = computed(() => {
     const needed = (100 * (rows.value.length * ROW_PX + LIST_FRAME_PX)) / Math.max(1, heightPx.value);
     return chosenShare.value ?? Math.max(LIST_SHARE.min, Math.min(LIST_SHARE.atFirst, needed));
-  },
-  set: (share) => (chosenShare.value = share),
 });
 const rowAt = (at: number): TimelineRow => rows.value[at] as TimelineRow;
 const mode = computed(() => getMaskingMode(connectionId, path));
@@ -149,73 +146,95 @@ function restore(row: TimelineRow | undefined): void {
       <Button v-else-if="note.kind === 'failed'" size="small" @click="state.reload()">{{ t('common.retry') }}</Button>
     </NoticeBar>
     <div ref="panes" class="panes">
-    <Splitter v-model="listShare" direction="vertical" :label="t('common.resize')" :min="LIST_SHARE.min" :max="LIST_SHARE.max" :single="rows.length === 0">
-    <template #first><div class="pane-content">
-    <TableFrame v-if="rows.length > 0" v-slot="{ cells }" table-id="timeline" class="versions grow" virtual :columns="columns">
-      <VirtualList
-        v-slot="{ item }"
-        ref="list"
-        class="list"
-        role="list"
-        :label="t('timeline.label')"
-        :count="rows.length"
-        :row-px="ROW_PX"
-        :item-of="rowAt"
-        :key-of="({ key }) => key"
-        :active="selectedAt"
-        @activate="selectedKey = rowAt($event).key"
+      <Splitter
+        :model-value="listShare" @choose="chosenShare = $event"
+        direction="vertical"
+        :label="t('common.resize')"
+        :min="LIST_SHARE.min"
+        :max="LIST_SHARE.max"
+        :single="rows.length === 0"
       >
-        <TimelineRowItem
-          :row="item"
-          :cells="cells"
-          :mode="mode"
-          :is-current="isCurrent(item)"
-          :is-base="item.key === baseKey"
-          :is-raw="isRaw(item)"
-          @restore="restore(item)"
-        />
-      </VirtualList>
-    </TableFrame>
-    <LoadingIndicator v-else-if="!state.isLoaded.value && !state.isSearchCancelled.value" />
-    <EmptyState
-      v-else-if="state.isLoaded.value && !failure && notes.length === 0"
-      :icon="HistoryIcon"
-      :title="t('timeline.none')"
-      :text="t('timeline.noneText')"
-    />
-    <NoticeBar v-if="state.isSearchCancelled.value" severity="warning" :text="t('timeline.searchCancelled')">
-      <Button size="small" @click="state.reload(['logs'])">{{ t('common.retry') }}</Button>
-    </NoticeBar>
-    <NoticeBar v-else-if="showsSearch" :text="searchText">
-      <Button size="small" @click="state.cancelSearch">{{ t('common.cancel') }}</Button>
-    </NoticeBar>
-    <div v-else-if="state.hasOlder.value" class="older">
-      <Button size="small" variant="ghost" :busy="state.isLoadingOlder.value" @click="state.loadOlder">{{
-        t('timeline.older')
-      }}</Button>
+        <template #first
+          ><div class="pane-content">
+            <TableFrame
+              v-if="rows.length > 0"
+              v-slot="{ cells }"
+              table-id="timeline"
+              class="versions grow"
+              virtual
+              :columns="columns"
+            >
+              <VirtualList
+                v-slot="{ item }"
+                ref="list"
+                class="list"
+                role="list"
+                :label="t('timeline.label')"
+                :count="rows.length"
+                :row-px="ROW_PX"
+                :item-of="rowAt"
+                :key-of="({ key }) => key"
+                :active="selectedAt"
+                @activate="selectedKey = rowAt($event).key"
+              >
+                <TimelineRowItem
+                  :row="item"
+                  :cells="cells"
+                  :mode="mode"
+                  :is-current="isCurrent(item)"
+                  :is-base="item.key === baseKey"
+                  :is-raw="isRaw(item)"
+                  @restore="restore(item)"
+                />
+              </VirtualList>
+            </TableFrame>
+            <LoadingIndicator v-else-if="!state.isLoaded.value && !state.isSearchCancelled.value" />
+            <EmptyState
+              v-else-if="state.isLoaded.value && !failure && notes.length === 0"
+              :icon="HistoryIcon"
+              :title="t('timeline.none')"
+              :text="t('timeline.noneText')"
+            />
+            <NoticeBar v-if="state.isSearchCancelled.value" severity="warning" :text="t('timeline.searchCancelled')">
+              <Button size="small" @click="state.reload(['logs'])">{{ t('common.retry') }}</Button>
+            </NoticeBar>
+            <NoticeBar v-else-if="showsSearch" :text="searchText">
+              <Button size="small" @click="state.cancelSearch">{{ t('common.cancel') }}</Button>
+            </NoticeBar>
+            <div v-else-if="state.hasOlder.value" class="older">
+              <Button size="small" variant="ghost" :busy="state.isLoadingOlder.value" @click="state.loadOlder">{{
+                t('timeline.older')
+              }}</Button>
+            </div>
+          </div></template
+        >
+        <template #second
+          ><div class="pane-content">
+            <NoticeBar v-if="showsAdvice" :text="t(isWatched ? 'timeline.watchedAdvice' : 'timeline.advice')">
+              <Button v-if="!isWatched" size="small" @click="startWatch">{{ t('timeline.watch') }}</Button>
+              <Button
+                v-for="(open, at) in backupViewOpeners.items"
+                :key="at"
+                size="small"
+                @click="open(connectionId)"
+                >{{ t('timeline.backUp') }}</Button
+              >
+            </NoticeBar>
+            <TimelineDetail
+              v-if="selected && selected.kind !== 'gap'"
+              :key="selected.key"
+              v-model:base-key="baseKey"
+              class="detail"
+              :connection-id="connectionId"
+              :path="path"
+              :row="selected"
+              :rows="rows"
+              :is-current="isCurrent(selected)"
+              @restore="restore(selected)"
+              @focusin="selectedKey = selected.key"
+            /></div></template
+      ></Splitter>
     </div>
-    </div></template>
-<template #second><div class="pane-content">
-    <NoticeBar v-if="showsAdvice" :text="t(isWatched ? 'timeline.watchedAdvice' : 'timeline.advice')">
-      <Button v-if="!isWatched" size="small" @click="startWatch">{{ t('timeline.watch') }}</Button>
-      <Button v-for="(open, at) in backupViewOpeners.items" :key="at" size="small" @click="open(connectionId)">{{
-        t('timeline.backUp')
-      }}</Button>
-    </NoticeBar>
-    <TimelineDetail
-      v-if="selected && selected.kind !== 'gap'"
-      :key="selected.key"
-      v-model:base-key="baseKey"
-      class="detail"
-      :connection-id="connectionId"
-      :path="path"
-      :row="selected"
-      :rows="rows"
-      :is-current="isCurrent(selected)"
-      @restore="restore(selected)"
-      @focusin="selectedKey = selected.key"
-    />
-</div></template></Splitter></div>
     <RestoreValueDialog v-if="restoring" :value="restoring" @close="restoring = null" />
   </div>
 </template>

@@ -3,6 +3,7 @@
  * The page for the open connections. The sidebar and the bottom panel show the connection of the
  * focused editor group.
  */
+import { useWindowSize } from '@vueuse/core';
 import { computed, provide, ref, useTemplateRef, watch } from 'vue';
 import type { ConnectionState } from '#app/connections/contract/connections.ts';
 import Splitter from '#app/shared/view/components/base/Splitter.vue';
@@ -11,7 +12,8 @@ import EditorArea from '../EditorArea.vue';
 import { PANEL_AUTOFOCUS_KEY } from '#app/workbench/view/panel-actions.ts';
 import WorkbenchSidebar from '../WorkbenchSidebar.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
-import { TREE_WIDTH_LIMITS_PX } from '#app/workbench/view/stores/layout.ts';
+import { useDetailPanesStore } from '#app/shared/view/stores/detail-panes.ts';
+import { chooseTreeWidth, TREE_WIDTH_LIMITS_PX } from '#app/workbench/view/stores/layout.ts';
 import { useWorkbenchStore, type ConnectionWorkspace } from '#app/workbench/view/stores/workbench.ts';
 import ViewRail from '../ViewRail.vue';
 import { useCachedConnectionIds } from '../use-cached-connection-ids.ts';
@@ -28,6 +30,12 @@ const workspace = computed<ConnectionWorkspace | undefined>(
 );
 /** Only a live ensemble has a session for the bottom panel to show. */
 const isPanelOpen = computed(() => connection.value?.source === undefined && workspace.value?.panelOpen === true);
+
+const { width: windowPx } = useWindowSize();
+const detailPanes = useDetailPanesStore();
+const treePx = computed(
+  () => workspace.value?.treePx ?? chooseTreeWidth(windowPx.value, workbench.rightId !== null || detailPanes.count > 0),
+);
 
 const panelAutofocus = ref<boolean>(true);
 provide(PANEL_AUTOFOCUS_KEY, panelAutofocus);
@@ -55,7 +63,7 @@ watch(
         <ViewRail v-if="workbench.shownId === id" :connection="connection" />
       </KeepAlive>
       <Splitter
-        v-model="workspace.treePx"
+        :model-value="treePx"
         class="grow"
         direction="horizontal"
         unit="px"
@@ -63,6 +71,7 @@ watch(
         :label="t('workbench.resize.sidebar')"
         :min="TREE_WIDTH_LIMITS_PX.min"
         :max="TREE_WIDTH_LIMITS_PX.max"
+        @choose="workspace.treePx = $event"
       >
         <template #first>
           <KeepAlive v-for="id in cachedIds" :key="id">

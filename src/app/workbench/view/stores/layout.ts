@@ -18,8 +18,8 @@ export interface WorkbenchLayout {
   readonly previewTabs: readonly string[];
   /** The width of the right editor group, as a percentage. */
   readonly rightShare: number;
-  /** The width of the sidebar, in pixels. */
-  readonly treePx: number;
+  /** The width of the sidebar in pixels, or null until the user sets it. See `chooseTreeWidth`. */
+  readonly treePx: number | null;
   readonly isTreeHidden: boolean;
   /** The height of the bottom panel, as a percentage. */
   readonly panelShare: number;
@@ -49,9 +49,9 @@ export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
   rightActive: null,
   previewTabs: [],
   rightShare: 45,
-  treePx: 340,
+  treePx: null,
   isTreeHidden: false,
-  panelShare: 25,
+  panelShare: 38,
   panelOpen: false,
   panel: null,
   expanded: ['/'],
@@ -66,6 +66,18 @@ export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
 
 /** The minimum and maximum width of the tree. */
 export const TREE_WIDTH_LIMITS_PX = { min: 180, max: 720 } as const;
+
+/**
+ * Returns the width of a tree that the user has not resized.
+ *
+ * @param isCrowded Whether the window is split, or shows a detail pane.
+ */
+export function chooseTreeWidth(windowPx: number, isCrowded: boolean): number {
+  if (windowPx >= 1_600) return 300;
+  if (isCrowded) return 200;
+  return windowPx >= 1_100 ? 272 : 232;
+}
+
 /**
  * The default value of the legacy `treeShare` field, which stored the tree's width as a percentage of the window's
  * width. If a saved layout has this value, the user never resized the tree.
@@ -73,7 +85,9 @@ export const TREE_WIDTH_LIMITS_PX = { min: 180, max: 720 } as const;
 const LEGACY_DEFAULT_TREE_SHARE = 26;
 
 /** Version 1 had no `version` field and no right group, and showed Cluster in the bottom panel. */
-const LAYOUT_VERSION = 2;
+const LAYOUT_VERSION = 3;
+/** Versions 1 and 2 stored their default sizes like sizes that the user had set. */
+const OLD_DEFAULT_SIZES = { treePx: 340, panelShare: 25 };
 /** The views of version 1 that are now part of another view. */
 const MERGED_VIEWS = new Map<unknown, string>([['comparisons', 'lab']]);
 const MAX_PATHS = 100;
@@ -84,7 +98,7 @@ export function loadWorkbenchLayout(profileId: string, storage: Storage = localS
     const text = storage.getItem(getLayoutKey(profileId));
     const stored: unknown = text === null ? null : JSON.parse(text);
     return typeof stored === 'object' && stored !== null
-      ? parseLayout(upgradeLayout(stored as Record<string, unknown>))
+      ? parseLayout(forgetOldDefaultSizes(upgradeLayout(stored as Record<string, unknown>)))
       : DEFAULT_WORKBENCH_LAYOUT;
   } catch {
     return DEFAULT_WORKBENCH_LAYOUT;
@@ -100,6 +114,12 @@ function upgradeLayout(stored: Record<string, unknown>): Record<string, unknown>
   const view = findView(stored['panel']);
   if (view?.location !== 'tab' || stored['panelOpen'] !== true) return renamed;
   return { ...renamed, tabs: [...tabs, view.name], panelOpen: false };
+}
+
+function forgetOldDefaultSizes(stored: Record<string, unknown>): Record<string, unknown> {
+  if (Number(stored['version']) >= 3) return stored;
+  const defaults = Object.entries(OLD_DEFAULT_SIZES).filter(([name, size]) => Math.round(Number(stored[name])) === size);
+  return { ...stored, ...Object.fromEntries(defaults.map(([name]) => [name, undefined])) };
 }
 
 /** Returns whether a tab can be reopened after a restart. */
@@ -148,7 +168,7 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
 }
 
 /** Returns the saved tree width. A legacy percentage is converted using the current window width. */
-function parseTreeWidth({ treePx, treeShare }: Record<string, unknown>): number {
+function parseTreeWidth({ treePx, treeShare }: Record<string, unknown>): number | null {
   const clamp = (px: number): number =>
     Math.min(TREE_WIDTH_LIMITS_PX.max, Math.max(TREE_WIDTH_LIMITS_PX.min, Math.round(px)));
   if (typeof treePx === 'number' && Number.isFinite(treePx)) return clamp(treePx);

@@ -128,21 +128,25 @@ const columns = computed((): TableColumn<DetectedRecipe>[] => [
     compare: (a, b) => (a.path < b.path ? -1 : 1),
   },
   {
-    key: 'kind', kind: 'whole',
+    key: 'kind',
+    kind: 'whole',
     label: t('coordination.locks.column.kind'),
     spare: true,
     text: ({ kind }) => t(`coordination.locks.kind.${kind}`),
   },
   { key: 'holder', label: t('coordination.locks.column.holder') },
   {
-    key: 'machine', kind: 'whole',
+    key: 'machine',
+    kind: 'whole',
     label: t('coordination.locks.column.machine'),
     mono: true,
     spare: true,
     text: formatHosts,
   },
   {
-    key: 'held', spare: true, importance: 2,
+    key: 'held',
+    spare: true,
+    importance: 2,
     label: t('coordination.locks.column.heldFor'),
     numeric: true,
     text: (recipe) => formatDuration(getHoldTimeMs(recipe)),
@@ -156,7 +160,9 @@ const columns = computed((): TableColumn<DetectedRecipe>[] => [
     compare: (a, b) => b.waitingTotal - a.waitingTotal,
   },
   {
-    key: 'longest', spare: true, importance: 1,
+    key: 'longest',
+    spare: true,
+    importance: 1,
     label: t('coordination.locks.column.longest'),
     numeric: true,
     text: (recipe) => formatDuration(getLongestWaitMs(recipe, nowMs.value)),
@@ -231,7 +237,8 @@ function showFinding(finding: Finding): void {
     />
     <SessionListGapNote v-else-if="state.report?.gap && recipes.length > 0" :gap="state.report.gap" />
     <DataTable
-      v-if="recipes.length > 0" table-id="locks"
+      v-if="recipes.length > 0"
+      table-id="locks"
       :selected="selected"
       :label="t('coordination.view.locks.name')"
       :columns="visibleColumns"

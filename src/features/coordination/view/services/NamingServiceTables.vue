@@ -50,7 +50,8 @@ const sequenceColumns = computed((): TableColumn<DetectedRecipe>[] => [
     text: ({ holders: [newest] }) => (newest ? formatZnodePath(getZnodeName(newest.node)) : ''),
   },
   {
-    key: 'given', kind: 'whole',
+    key: 'given',
+    kind: 'whole',
     label: t('coordination.services.sequences.given'),
     spare: true,
     text: ({ holders: [newest] }) => (newest?.sinceMs == null ? '' : dateTime(newest.sinceMs)),
@@ -86,7 +87,8 @@ function open(path: string | null): void {
     "
     :title="t('coordination.services.names.title')"
   >
-    <DataTable table-id="serviceNames"
+    <DataTable
+      table-id="serviceNames"
       :selected="null"
       :label="t('coordination.services.names.title')"
       :columns="nameColumns"
@@ -97,7 +99,8 @@ function open(path: string | null): void {
     />
   </DetailSection>
   <DetailSection v-if="sequences.length > 0" class="part" :title="t('coordination.services.sequences.title')">
-    <DataTable table-id="sequences"
+    <DataTable
+      table-id="sequences"
       :selected="null"
       :label="t('coordination.services.sequences.title')"
       :columns="sequenceColumns"

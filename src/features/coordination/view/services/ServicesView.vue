@@ -92,13 +92,17 @@ const columns = computed((): TableColumn<ServiceInstanceRow>[] => [
     text: ({ instance }) => (instance === null ? '' : escapeForDisplay(getServiceInstanceVersion(instance))),
   },
   {
-    key: 'share', spare: true, importance: 2,
+    key: 'share',
+    spare: true,
+    importance: 2,
     label: t('coordination.services.column.share'),
     numeric: true,
     text: formatCallShare,
   },
   {
-    key: 'since', spare: true, importance: 1,
+    key: 'since',
+    spare: true,
+    importance: 1,
     label: t('coordination.services.column.since'),
     numeric: true,
     text: (row) => (getAgeMs(row) < 0 ? '' : span(getAgeMs(row))),
@@ -195,7 +199,8 @@ function selectNewInstance(path: string): void {
     />
     <DataTable
       v-if="services.length > 0"
-      v-model:selected="selected" table-id="services"
+      v-model:selected="selected"
+      table-id="services"
       :label="t('coordination.view.services.name')"
       :columns="visibleColumns"
       :rows="rows"

@@ -76,7 +76,8 @@ const replySizes = computed(() =>
     />
     <DataTable
       v-if="table === 'subtrees'"
-      v-model:selected="selected" table-id="largestSubtrees"
+      v-model:selected="selected"
+      table-id="largestSubtrees"
       :label="t('search.space.tables.subtrees')"
       :columns="subtreeColumns"
       :rows="parts"
@@ -93,7 +94,8 @@ const replySizes = computed(() =>
       </template>
     </DataTable>
     <DataTable
-      v-else :table-id="`largest.${table}`"
+      v-else
+      :table-id="`largest.${table}`"
       :selected="null"
       :label="t(`search.space.tables.${table}`)"
       :columns="replySizeColumns"

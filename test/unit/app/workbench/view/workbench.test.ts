@@ -323,7 +323,10 @@ describe('the stored layout', () => {
   });
 
   test.each([
-    ['{"treeShare": 26}', 340],
+    ['{"treeShare": 26}', null],
+    ['{"version": 2, "treePx": 340}', null],
+    ['{"version": 3, "treePx": 340}', 340],
+    ['{"version": 3, "treePx": null}', null],
     ['{"treeShare": 40}', 512],
     ['{"treeShare": 90}', 720],
     ['{"treePx": 9000}', 720],

@@ -57,13 +57,13 @@ describe('escapes in properties', () => {
   });
 });
 
-test('each znode command has one place in the menu, and unknown commands go into More', () => {
+test('each znode command has one place in the menu, and unknown commands go into View', () => {
   const ids = ['deleteNode', 'createChild', 'copyPath', 'added'];
-  expect(layOutNodeMenu(ids, (id) => (id === 'copyPath' ? 'node:copy' : 'node:read'))).toEqual({
+  expect(layOutNodeMenu(ids)).toEqual({
     main: ['createChild', 'deleteNode'],
     submenus: [
       { name: 'copy', ids: ['copyPath'] },
-      { name: 'more', ids: ['added'] },
+      { name: 'view', ids: ['added'] },
     ],
   });
 });

@@ -33,6 +33,8 @@ const {
   hidesFirst?: boolean | undefined;
 }>();
 const size = defineModel<number>({ required: true });
+/** Unlike a change of the model, this does not follow from a resized window. */
+const emit = defineEmits<{ choose: [size: number] }>();
 const id = useId();
 const frame = useTemplateRef<HTMLElement>('frame');
 const framePx = ref<number>(1_000);
@@ -50,6 +52,7 @@ function getPaneProps(pane: 'first' | 'second'): Record<string, unknown> {
 const firstPane = useTemplateRef<{ resize: (size: number) => void }>('first');
 const secondPane = useTemplateRef<{ resize: (size: number) => void }>('second');
 let renderedSize = 0;
+let isDragging = false;
 onBeforeMount(() => (renderedSize = size.value));
 
 // The size also changes from outside, for example when another connection with its own layout is shown.
@@ -66,7 +69,13 @@ function onLayout(sizes: number[]): void {
   const newSize = sizes[of === 'first' ? 0 : 1];
   if (sizes.length !== 2 || newSize === undefined) return;
   renderedSize = newSize;
-  if (Math.abs(newSize - size.value) > ROUNDING_TOLERANCE[unit]) size.value = newSize;
+  if (Math.abs(newSize - size.value) <= ROUNDING_TOLERANCE[unit]) return;
+  size.value = newSize;
+  if (isDragging || document.activeElement?.id === `${id}-handle`) emit('choose', newSize);
+}
+
+function setDragging(next: boolean): void {
+  isDragging = next;
 }
 
 useResizeObserver(frame, ([entry]) => {
@@ -94,6 +103,7 @@ useResizeObserver(frame, ([entry]) => {
           class="handle"
           :class="[direction, { hidden: hidesFirst }]"
           :aria-label="label"
+          @dragging="setDragging"
         />
         <SplitterPanel :id="`${id}-second`" ref="second" class="pane" :order="2" v-bind="getPaneProps('second')">
           <slot name="second" />

@@ -40,7 +40,13 @@ const items = computed((): MenuItem[] => {
     layout.placed.value.filter(({ kind }) => kind !== 'buttons').map(createColumnItem),
     [
       { id: 'resize', icon: MoveHorizontal, label: t('common.table.resize'), run: startResizing },
-      { id: 'reset', icon: RotateCcw, label: t('common.table.reset'), disabled: !layout.hasChoices.value, run: layout.reset },
+      {
+        id: 'reset',
+        icon: RotateCcw,
+        label: t('common.table.reset'),
+        disabled: !layout.hasChoices.value,
+        run: layout.reset,
+      },
     ],
   ]);
   if (!scopes.includes('row')) return joinMenuGroups([columns, copying]);

@@ -45,29 +45,30 @@ function useChoices(getTableId: () => string | null) {
   });
 }
 
+/** Returns the widths that the user has set, reduced if the table has become narrower since. */
+function scaleWidths(choices: ColumnChoices, roomPx: number): ReadonlyMap<string, number> {
+  const scale = roomPx < choices.roomPx ? roomPx / choices.roomPx : 1;
+  return new Map(Object.entries(choices.widths).map(([key, px]) => [key, Math.round(px * scale)]));
+}
+
 export function useColumnLayout(
   getTableId: () => string | null,
   getColumns: () => readonly Column<never>[],
   { byKey, roomPx, remeasure }: ColumnMeasurements,
 ): ColumnLayout {
   const choices = useChoices(getTableId);
-  const chosenWidths = computed(() => {
-    const scale = Math.min(1, roomPx.value / choices.value.roomPx);
-    return new Map(Object.entries(choices.value.widths).map(([key, px]) => [key, Math.round(px * scale)]));
-  });
+  const chosenWidths = computed(() => scaleWidths(choices.value, roomPx.value));
 
   const demands = computed(() =>
-    getColumns().map(
-      ({ key, spare = false, importance = 0 }, at, columns): ColumnDemand => ({
-        ...(byKey.value.get(key) ?? { headingPx: 0, contentPx: 0, plainPx: 0 }),
-        kind: getColumnKind(columns, at),
-        spare,
-        importance,
-        isPinned: at <= findFirstColumnIndex(columns),
-        chosenPx: chosenWidths.value.get(key),
-        isChosen: choices.value.shown[key],
-      }),
-    ),
+    getColumns().map(({ key, spare = false, importance = 0 }, at, columns): ColumnDemand => ({
+      ...(byKey.value.get(key) ?? { headingPx: 0, contentPx: 0, plainPx: 0 }),
+      kind: getColumnKind(columns, at),
+      spare,
+      importance,
+      isPinned: at <= findFirstColumnIndex(columns),
+      chosenPx: chosenWidths.value.get(key),
+      isChosen: choices.value.shown[key],
+    })),
   );
   const fit = computed(() => (byKey.value.size === 0 ? null : fitColumns(demands.value, roomPx.value)));
   const placed = computed(() =>
@@ -75,7 +76,14 @@ export function useColumnLayout(
       const { kind, isPinned, isChosen } = demands.value[at] as ColumnDemand;
       const widthPx = fit.value?.widths[at];
       const isHiddenByUser = isChosen === false;
-      return { column, kind, isPinned, isHiddenByUser, isShown: widthPx !== null && !isHiddenByUser, widthPx: widthPx ?? 0 };
+      return {
+        column,
+        kind,
+        isPinned,
+        isHiddenByUser,
+        isShown: widthPx !== null && !isHiddenByUser,
+        widthPx: widthPx ?? 0,
+      };
     }),
   );
 
@@ -89,7 +97,11 @@ export function useColumnLayout(
       [key, Math.max(MIN_CHOSEN_PX, Math.round(widthPx))] as const,
     ]);
     const couldVanish = spare === true || placed.value[at]?.kind === 'decoration';
-    choices.value = { widths, roomPx: roomPx.value, shown: { ...choices.value.shown, ...(couldVanish && { [key]: true }) } };
+    choices.value = {
+      widths,
+      roomPx: roomPx.value,
+      shown: { ...choices.value.shown, ...(couldVanish && { [key]: true }) },
+    };
   }
 
   function fitToContent(at: number): void {
@@ -109,7 +121,8 @@ export function useColumnLayout(
     hasChoices: computed(() => Object.keys({ ...choices.value.widths, ...choices.value.shown }).length > 0),
     resize,
     fitToContent,
-    setShown: (key, isShown) => (choices.value = { ...choices.value, shown: { ...choices.value.shown, [key]: isShown } }),
+    setShown: (key, isShown) =>
+      (choices.value = { ...choices.value, shown: { ...choices.value.shown, [key]: isShown } }),
     reset,
   };
 }

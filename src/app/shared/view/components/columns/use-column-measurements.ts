@@ -10,9 +10,10 @@ import { measureColumns } from './measure-columns.ts';
 
 /** The columns are measured this long after the last scroll event, so that scrolling never waits for them. */
 const SCROLL_PAUSE_MS = 120;
-/** After a measurement, the next one waits this many times its duration. A table that keeps changing so costs 5%. */
+/** A measurement earns a pause of this many times its duration, so a table that keeps changing costs 5% of a core. */
 const PAUSE_FACTOR = 20;
-const MAX_PAUSE_MS = 2_000;
+/** This much pause is waived, so that the few changes after a table appears are measured at once. */
+const WAIVED_PAUSE_MS = 2_000;
 
 export interface ColumnMeasurements {
   /** The measurements by the key of the column. There are none until the table has been on the screen. */
@@ -44,17 +45,18 @@ export function useColumnMeasurements(
   const roomPx = shallowRef<number>(0);
   let isOutdated = true;
   let startsOver = false;
-  let pausedUntilMs = 0;
+  let pausedUntilMs = -Infinity;
+  let scrolledAtMs = -Infinity;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let frameRequest = 0;
 
   function update(): void {
-    const startMs = performance.now();
     const room = readRoom(top.value);
     if (frame.value === null || room <= 0) return;
     roomPx.value = room;
     if (!isOutdated) return;
 
+    const startMs = performance.now();
     const keys = getColumns().map(({ key }) => key);
     const earlier = startsOver ? undefined : byKey.value;
     const measured = measureColumns(frame.value, keys.length);
@@ -63,13 +65,12 @@ export function useColumnMeasurements(
 
     isOutdated = false;
     startsOver = measured.every(({ contentPx }) => contentPx === 0);
-    const endMs = performance.now();
-    pausedUntilMs = startsOver ? 0 : endMs + Math.min(MAX_PAUSE_MS, PAUSE_FACTOR * (endMs - startMs));
+    pausedUntilMs = Math.max(pausedUntilMs, startMs - WAIVED_PAUSE_MS) + PAUSE_FACTOR * (performance.now() - startMs);
   }
 
   function updateAfterPause(): void {
     clearTimeout(timer);
-    const waitMs = pausedUntilMs - performance.now();
+    const waitMs = Math.max(pausedUntilMs, scrolledAtMs + SCROLL_PAUSE_MS) - performance.now();
     if (waitMs > 0) timer = setTimeout(updateAfterPause, waitMs);
     else update();
   }
@@ -90,8 +91,7 @@ export function useColumnMeasurements(
     frameRequest = requestAnimationFrame(update);
   });
   useMutationObserver(frame, onContentChanged, { childList: true, characterData: true, subtree: true });
-  const pause = (): number => (pausedUntilMs = performance.now() + SCROLL_PAUSE_MS);
-  useEventListener(frame, 'scroll', pause, { capture: true, passive: true });
+  useEventListener(frame, 'scroll', () => (scrolledAtMs = performance.now()), { capture: true, passive: true });
   useEventListener(document.fonts, 'loadingdone', remeasure);
   watch(() => JSON.stringify(getColumns().map(({ key, label }) => [key, label])), remeasure, { flush: 'post' });
   onMounted(update);

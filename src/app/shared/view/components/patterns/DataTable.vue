@@ -62,7 +62,9 @@ const {
 const selected = defineModel<string | null>('selected', { default: null });
 /** `edit` is emitted for F2 on a row. */
 const emit = defineEmits<{ edit: [row: Row] }>();
-const slots = defineSlots<Record<string, (props: { row: Row }) => unknown>>();
+const slots = defineSlots<
+  Record<string, (props: { row: Row }) => unknown> & Record<'note', (props: { row: Row }) => unknown> & Record<`head-${string}`, () => unknown>
+>();
 const { t, count } = useText();
 const { number } = useFormat();
 
@@ -132,7 +134,7 @@ function onKey(event: KeyboardEvent): void {
     :focusable="inertRows"
     @keydown="onKey"
   >
-    <template v-for="name in listHeadSlots()" #[name]><component :is="slots[name]" /></template>
+    <template v-for="name in listHeadSlots()" #[name]><slot :name="name" /></template>
     <template #default="{ cells }">
       <template v-for="group in shownGroups" :key="group.name">
         <div v-if="groupOf" class="group" role="row">

@@ -4,6 +4,8 @@
  */
 import { X } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
+import { useDetailPanesStore } from '../../stores/detail-panes.ts';
+import { runWhileOnScreen } from '../base/use-is-on-screen.ts';
 import IconButton from '../base/IconButton.vue';
 import { useRegionLabel } from '../../base/editor-group-context.ts';
 
@@ -15,6 +17,11 @@ const { title, address = undefined } = defineProps<{
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const toRegionLabel = useRegionLabel();
+const panes = useDetailPanesStore();
+runWhileOnScreen(
+  () => panes.count++,
+  () => panes.count--,
+);
 </script>
 
 <template>

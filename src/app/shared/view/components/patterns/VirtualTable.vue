@@ -69,7 +69,9 @@ const listHeadSlots = () => Object.keys(slots).filter((name): name is `head-${st
 
 function listChecked(): Row[] {
   if (checkStateOf === undefined || checkState.value === 'none') return [];
-  return Array.from({ length: rows.length }, (_, at) => rows.at(at) as Row).filter((row) => checkStateOf(row) === 'all');
+  return Array.from({ length: rows.length }, (_, at) => rows.at(at) as Row).filter(
+    (row) => checkStateOf(row) === 'all',
+  );
 }
 
 defineExpose({
@@ -137,7 +139,11 @@ defineExpose({
             :title="column.title?.(row)"
           >
             <slot v-if="slots[column.key]" :name="column.key" :row="row" :at="at" />
-            <NodeName v-else-if="column.path" :path="column.path(row)" :neighbours="listNeighbours(rows, at, column.path)" />
+            <NodeName
+              v-else-if="column.path"
+              :path="column.path(row)"
+              :neighbours="listNeighbours(rows, at, column.path)"
+            />
             <template v-else>{{ column.text?.(row) }}</template>
           </span>
         </span>

@@ -1,7 +1,7 @@
 /** Messages for the znode tree. */
 
 export const treeMessages = {
-  submenus: { copy: 'Copy as text', transfer: 'Transfer and compare', more: 'More' },
+  submenus: { copy: 'Copy as text', transfer: 'Transfer and compare', history: 'Snapshots and changes', access: 'Access and quota', view: 'View' },
   create: 'New znode…',
   exportNode: 'Export subtree…',
   importNode: 'Import subtree…',
@@ -111,7 +111,7 @@ export const treeMessages = {
     refreshBranch: 'Refresh',
     createChild: 'New child…',
     setAclBelow: 'Set ACL recursively…',
-    subtreeHistory: 'Show subtree history',
+    subtreeHistory: 'Show my changes in subtree',
     removeRoot: 'Remove from tree',
   },
 };

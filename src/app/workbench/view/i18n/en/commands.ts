@@ -57,7 +57,7 @@ export const commandMessages = {
   togglePanel: 'Toggle panel',
   setAclBelow: 'Set ACL recursively…',
   toggleFavourite: 'Toggle favourite',
-  subtreeHistory: 'Show subtree history',
+  subtreeHistory: 'Show my changes in subtree',
   themeSystem: 'Theme: system',
   themeLight: 'Theme: light',
   themeDark: 'Theme: dark',

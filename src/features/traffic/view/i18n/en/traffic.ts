@@ -5,6 +5,7 @@ export const trafficMessages = {
   command: { openTraffic: 'Show traffic' },
   source: 'Source',
   sourceLabel: 'Source:',
+  showLimits: 'Limits of this source',
   notVisibleLabel: 'Not visible:',
   keepsNoValues: 'Only paths, sizes and times are kept.',
   findings: 'Findings',

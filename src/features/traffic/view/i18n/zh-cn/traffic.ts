@@ -8,6 +8,7 @@ export const trafficMessages: TranslationOf<typeof en> = {
   command: { openTraffic: '显示流量' },
   source: '来源',
   sourceLabel: '来源：',
+  showLimits: '此来源的局限',
   notVisibleLabel: '不可见：',
   keepsNoValues: '只保留路径、大小和时间。',
   findings: '诊断结果',

@@ -1,0 +1,122 @@
+/**
+ * Finds tables that do not fit. It judges only what the browser has drawn, and knows nothing of the column model, so it
+ * also works on an earlier release.
+ */
+
+import type { JSHandle, Page } from 'playwright-core';
+
+const ROWS = 'tr, [role=row], .table-head:not(thead), .row-list:not([role=tree]) [role=option], .row-list [role=listitem]';
+
+/** A text in a row, as it is drawn. */
+interface DrawnText {
+  readonly element: Element;
+  readonly row: Element;
+  readonly text: string;
+  /** The visible part of each line. */
+  readonly lines: readonly { left: number; right: number; top: number; bottom: number }[];
+  /** The width of the element that cuts the text, or null if it is whole. */
+  readonly cutAtPx: number | null;
+  /** Whether the text ends beyond the edge of something that scrolls. */
+  readonly needsScrolling: boolean;
+}
+
+const readDrawnTexts = (page: Page): Promise<JSHandle<DrawnText[]>> =>
+  page.evaluateHandle((rowSelector) => {
+    function measure(node: Node, element: Element, row: Element): DrawnText {
+      const range = new Range();
+      range.selectNodeContents(node);
+      const whole = range.getBoundingClientRect();
+      let [left, right, top, bottom] = [-Infinity, Infinity, -Infinity, Infinity];
+      let needsScrolling = false;
+      for (let outer: Element | null = element; outer !== null; outer = outer.parentElement) {
+        const { overflowX, display } = getComputedStyle(outer);
+        if (overflowX === 'visible' || display === 'inline') continue;
+        const box = outer.getBoundingClientRect();
+        // The headings of a virtual list follow the scroll position of its rows.
+        const scroller = outer.contains(row) ? (outer.parentElement?.querySelector('.row-list') ?? outer) : outer;
+        if ([outer, scroller].some((each) => getComputedStyle(each).overflowX === 'auto')) {
+          needsScrolling = whole.right > box.right + 1.5;
+          break;
+        }
+        [left, right] = [Math.max(left, box.left), Math.min(right, box.right)];
+        if (row.contains(outer)) [top, bottom] = [Math.max(top, box.top), Math.min(bottom, box.bottom)];
+      }
+      const lines = [...range.getClientRects()].map((line) => ({
+        left: Math.max(left, line.left),
+        right: Math.min(right, line.right),
+        top: Math.max(top, line.top),
+        bottom: Math.min(bottom, line.bottom),
+      }));
+      const isCut = whole.left < left - 1 || whole.right > right + 1;
+      const text = (element.closest('.node-name') ?? node).textContent?.trim() ?? '';
+      return { element, row, text, lines, cutAtPx: isCut ? right - left : null, needsScrolling };
+    }
+
+    const texts: DrawnText[] = [];
+    for (const row of document.querySelectorAll(rowSelector)) {
+      const walker = document.createTreeWalker(row, NodeFilter.SHOW_TEXT);
+      for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+        const element = node.parentElement as Element;
+        if (node.textContent?.trim() === '' || element.closest('.sr-only, .monaco-editor') !== null) continue;
+        if (element.checkVisibility({ visibilityProperty: true })) texts.push(measure(node, element, row));
+      }
+    }
+    return texts;
+  }, ROWS);
+
+function findCutTexts(texts: DrawnText[]): string[] {
+  const NUMBER = /^[≥<]? ?[\d.,]+ ?\S{0,3}$/;
+  const ADDRESS = /^[\d.]+:\d+$/;
+  const MIN_READABLE_PX = 48;
+
+  function describeCut({ element, row, text, cutAtPx, needsScrolling }: DrawnText): string | null {
+    const cells = [...(row.querySelector(':scope > :only-child')?.children ?? row.children)];
+    const cell = cells.find((each) => each.contains(element)) ?? row;
+    const table = row.closest('table, [role=table], .row-list') ?? row;
+    const showsBars = [...table.querySelectorAll('.share')].some((bar) => bar.checkVisibility());
+    const isPinned = [...row.querySelectorAll('*')].some((each) => getComputedStyle(each).position === 'sticky');
+
+    if (needsScrolling && (showsBars || !isPinned) && cells.length > 1) return 'beyond the edge';
+    if (cutAtPx === null) return null;
+    if (row.matches('.table-head, thead tr')) return 'clipped heading';
+    if (NUMBER.test(text)) return 'clipped number';
+    if (ADDRESS.test(text)) return 'clipped address';
+    if (element.matches('button:not([data-row], .truncate), button > .label')) return 'clipped button';
+    if (showsBars && cell === cells[0]) return 'name cut beside decoration';
+    return cell.getBoundingClientRect().width < MIN_READABLE_PX ? 'squeezed' : null;
+  }
+
+  return texts.flatMap((each) => {
+    const problem = describeCut(each);
+    return problem === null ? [] : [`${problem}: “${each.text.slice(0, 40)}”`];
+  });
+}
+
+function findCollisions(texts: DrawnText[]): string[] {
+  type Box = DrawnText['lines'][number];
+  const overlaps = (one: Box, other: Box): boolean =>
+    Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1.5 &&
+    Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 5;
+  const problems: string[] = [];
+
+  for (const [at, one] of texts.entries()) {
+    const lineCount = new Set(one.lines.map(({ top }) => top)).size;
+    if (lineCount > 2 && one.text.length / lineCount < 4) problems.push(`wraps by the letter: “${one.text}”`);
+    for (const other of texts.slice(at + 1)) {
+      if (other.row !== one.row) break;
+      if (one.lines.some((line) => other.lines.some((each) => overlaps(line, each))))
+        problems.push(`overlap: “${one.text}” and “${other.text}”`);
+    }
+  }
+
+  const controls = [...document.querySelectorAll('.panel-area > .bar :is(button, input)')];
+  for (const tab of controls.filter(({ role }) => role === 'tab'))
+    if (controls.some((each) => each !== tab && overlaps(tab.getBoundingClientRect(), each.getBoundingClientRect())))
+      problems.push(`covered tab: “${tab.textContent.trim()}”`);
+  return problems;
+}
+
+export async function findTableProblems(page: Page): Promise<string[]> {
+  await using texts = await readDrawnTexts(page);
+  return [...new Set([...(await texts.evaluate(findCutTexts)), ...(await texts.evaluate(findCollisions))])];
+}

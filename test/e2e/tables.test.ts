@@ -1,0 +1,129 @@
+/** Tests the tables that are hardest to fit, and what users do with columns. `table-matrix.test.ts` has every view. */
+
+import type { Locator } from 'playwright-core';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { describeWithPrerequisites } from '../support/prerequisites.ts';
+import { findAxeViolations } from './support/accessibility.ts';
+import { captureScreenshot } from './support/browser.ts';
+import { SETTINGS_PATH, TABLE_SCREENS, TableWindow } from './support/table-screens.ts';
+import { getTreeRow, retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
+
+const readWidth = async (locator: Locator): Promise<number> => Math.round((await locator.boundingBox())?.width ?? 0);
+const expectWidth = (locator: Locator, px: number): Promise<void> =>
+  retryUntilPasses(async () => expect(await readWidth(locator)).toBe(px));
+
+describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
+  const window = new TableWindow();
+  const check = (name: keyof typeof TABLE_SCREENS, width: number, height: number): Promise<void> =>
+    window.check(`quick-${name}`, TABLE_SCREENS[name], { sizes: [[width, height]], languages: ['en'] });
+  const getHeading = (name: string): Locator => window.page.getByRole('columnheader', { name }).first();
+  const readClipboard = (): Promise<string> => window.page.evaluate(() => navigator.clipboard.readText());
+
+  async function chooseOption(name: string): Promise<void> {
+    await window.page.getByRole('button', { name: 'Table options' }).first().press('Enter');
+    await window.page.getByRole('menu').getByText(name, { exact: true }).click();
+    await window.page.getByRole('menu').waitFor({ state: 'detached' });
+  }
+
+  test.each(['dubbo', 'sessions', 'locks'] as const)('%s fits, also beside its details', (name) => check(name, 1280, 720));
+  test('the buttons of a narrow panel fit beside its tabs', () => check('console', 900, 600));
+
+  test('a column is resized by dragging, by a double click and with the keyboard', async () => {
+    const { page } = window;
+    await window.run(TABLE_SCREENS.locks.steps);
+    const heading = getHeading('Path');
+    const edge = heading.locator('.column-edge');
+    const box = (await edge.boundingBox())!;
+    const before = await readWidth(heading);
+    await page.mouse.move(box.x + 3, box.y + 5);
+    await page.mouse.down();
+    await page.mouse.move(box.x + 3 - 100, box.y + 5, { steps: 3 });
+    await page.mouse.up();
+    await expectWidth(heading, before - 100);
+
+    await edge.dblclick();
+    const fitted = await readWidth(heading);
+    const overflows = await page
+      .locator('[data-row] .truncate')
+      .evaluateAll((all) => all.map((each) => each.scrollWidth - each.clientWidth));
+    expect([fitted === before - 100, Math.max(...overflows)]).toEqual([false, 0]);
+
+    await chooseOption('Resize with arrow keys');
+    await page.locator('.column-edge:focus').waitFor();
+    await page.keyboard.press('ArrowRight');
+    await expectWidth(heading, fitted + 16);
+    expect(await findAxeViolations(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await page.locator('.table-menu:focus').waitFor();
+  });
+
+  test('a hidden column and a width are remembered until the columns are reset', async () => {
+    const { page } = window;
+    await window.run(TABLE_SCREENS.locks.steps);
+    const width = await readWidth(getHeading('Path'));
+    await getHeading('Waiting').click({ button: 'right' });
+    await captureScreenshot(page, 'tables-menu');
+    await page.getByRole('menuitemcheckbox', { name: 'Waiting', checked: true }).click();
+    await getHeading('Waiting').waitFor({ state: 'hidden' });
+
+    await page.reload();
+    await waitUntilConnected(page);
+    await window.run(TABLE_SCREENS.locks.steps);
+    await expectWidth(getHeading('Path'), width);
+    expect(await getHeading('Waiting').count()).toBe(0);
+    await chooseOption('Reset columns');
+    await getHeading('Waiting').waitFor();
+  });
+
+  test('copied rows and the tooltip of a cut text keep a secret masked', async () => {
+    const { page } = window;
+    await window.run(TABLE_SCREENS.children.steps);
+    await page.setViewportSize({ width: 900, height: 600 });
+    const row = page.getByRole('option', { name: /^datasource/ });
+    await retryUntilPasses(async () => {
+      await page.mouse.move(0, 0);
+      await row.locator('.value-cell').hover({ position: { x: 4, y: 4 } });
+      expect(await row.locator('[title*="upstream"]').getAttribute('title', { timeout: 500 })).toMatch(/^password=•+.*db-1$/);
+    });
+
+    await row.click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Copy row' }).click();
+    await retryUntilPasses(async () => expect(await readClipboard()).toMatch(/^datasource\.properties\tpassword=•+.*db-1\t44 B\t/));
+
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await window.run(TABLE_SCREENS.keyValues.steps);
+    await page.getByRole('button', { name: 'upstream-url' }).press('ControlOrMeta+c');
+    await retryUntilPasses(async () => expect(await readClipboard()).toMatch(/^upstream-url\thttps:\S+\/v2\t/));
+    await window.run(TABLE_SCREENS.keyValues.after);
+  });
+
+  test("the znode's menu has the everyday commands at the top, and groups the others", async () => {
+    const { page } = window;
+    await getTreeRow(page, SETTINGS_PATH).click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Find in subtree…' }).waitFor();
+    await captureScreenshot(page, 'tables-znode-menu');
+    expect(await page.locator('[role=menuitem]:not([aria-haspopup])').count()).toBeLessThanOrEqual(12);
+    await page.keyboard.press('Escape');
+  });
+
+  describe('in a split', () => {
+    beforeAll(() => window.split());
+
+    test('backups fits', () => check('backups', 1280, 720));
+    test('search fits', () => check('search', 1440, 900));
+
+    test('the tree yields to the split until the user has set its width', async () => {
+      const { page } = window;
+      const tree = page.locator('.pane', { has: page.getByRole('tree') });
+      await expectWidth(tree, 200);
+      await page.setViewportSize({ width: 1920, height: 1080 });
+      await expectWidth(tree, 300);
+
+      await tree.locator('+ [role=separator]').press('ArrowRight');
+      await expectWidth(tree, 316);
+      await page.setViewportSize({ width: 1280, height: 720 });
+      await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+      await expectWidth(tree, 316);
+    });
+  });
+});
