@@ -3,7 +3,7 @@
 import { beforeAll, describe, test } from 'vitest';
 import { runCommand } from '../sheet/steps.ts';
 import { englishMessages } from '../support/messages.ts';
-import { describeWithPrerequisites } from '../support/prerequisites.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { listOneTimeScreens, TABLE_SCREENS, TableWindow, type WindowVariants } from './support/table-screens.ts';
 
 const VARIANTS: WindowVariants = {

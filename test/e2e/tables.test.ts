@@ -2,7 +2,7 @@
 
 import type { Locator } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { describeWithPrerequisites } from '../support/prerequisites.ts';
+import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshot } from './support/browser.ts';
 import { SETTINGS_PATH, TABLE_SCREENS, TableWindow } from './support/table-screens.ts';
@@ -61,18 +61,18 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
     const { page } = window;
     await window.run(TABLE_SCREENS.locks.steps);
     const width = await readWidth(getHeading('Path'));
-    await getHeading('Waiting').click({ button: 'right' });
+    await getHeading('Waiters').click({ button: 'right' });
     await captureScreenshot(page, 'tables-menu');
-    await page.getByRole('menuitemcheckbox', { name: 'Waiting', checked: true }).click();
-    await getHeading('Waiting').waitFor({ state: 'hidden' });
+    await page.getByRole('menuitemcheckbox', { name: 'Waiters', checked: true }).click();
+    await getHeading('Waiters').waitFor({ state: 'hidden' });
 
     await page.reload();
     await waitUntilConnected(page);
     await window.run(TABLE_SCREENS.locks.steps);
     await expectWidth(getHeading('Path'), width);
-    expect(await getHeading('Waiting').count()).toBe(0);
+    expect(await getHeading('Waiters').count()).toBe(0);
     await chooseOption('Reset columns');
-    await getHeading('Waiting').waitFor();
+    await getHeading('Waiters').waitFor();
   });
 
   test('copied rows and the tooltip of a cut text keep a secret masked', async () => {
@@ -114,7 +114,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
 
     test('the tree yields to the split until the user has set its width', async () => {
       const { page } = window;
-      const tree = page.locator('.pane', { has: page.getByRole('tree') });
+      const tree = page.locator('[data-panel]', { has: page.getByRole('tree') });
       await expectWidth(tree, 200);
       await page.setViewportSize({ width: 1920, height: 1080 });
       await expectWidth(tree, 300);

@@ -57,6 +57,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Traffic tab', 
     await captureScreenshotVariants(app, page, 'traffic-logs-form');
     await clickButton(page, 'Analyse');
     await paths.getByText('/jobs/job-').waitFor();
+    await page.getByRole('button', { name: 'Limits of this source' }).click();
     await page.getByText('Transaction logs contain no reads').waitFor();
     await captureScreenshotVariants(app, page, 'traffic-logs');
 

@@ -35,7 +35,7 @@ const readDrawnTexts = (page: Page): Promise<JSHandle<DrawnText[]>> =>
         // The headings of a virtual list follow the scroll position of its rows.
         const scroller = outer.contains(row) ? (outer.parentElement?.querySelector('.row-list') ?? outer) : outer;
         if ([outer, scroller].some((each) => getComputedStyle(each).overflowX === 'auto')) {
-          needsScrolling = whole.right > box.right + 1.5;
+          needsScrolling = Math.min(whole.right, right) > box.right + 1.5;
           break;
         }
         [left, right] = [Math.max(left, box.left), Math.min(right, box.right)];
