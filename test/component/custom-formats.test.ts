@@ -535,7 +535,7 @@ describe('comparisons', () => {
     const values = { before: toUtf8Bytes('one'), after: toUtf8Bytes('two') };
     const fields = { connectionId, path, seq: 1, atMs: 0, zxid: 1n, server: null, detail: null, watchId: 'w' };
     const entry = { ...fields, ...values, kind: 'watch', type: 'NodeDataChanged' } as const;
-    await show(() => h(WatchEventRow, { entry, expanded: false }));
+    await show(() => h(WatchEventRow, { entry, expanded: false, cells: {} }));
     expect(document.querySelector('.change')?.textContent).toBe(text);
   });
 

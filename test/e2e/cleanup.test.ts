@@ -6,7 +6,13 @@ import { findAxeViolations } from './support/accessibility.ts';
 import { getReview, toggleReviewOption, waitForJobAndOpenDetail } from './support/activity.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
-import { clickTreeRowMenuItem, getTreeRow, retryUntilPasses, waitUntilConnected , revealDeleteMatches } from './support/workbench.ts';
+import {
+  clickTreeRowMenuItem,
+  getTreeRow,
+  retryUntilPasses,
+  waitUntilConnected,
+  revealDeleteMatches,
+} from './support/workbench.ts';
 
 const CREATE_TREE_SCRIPT = `
 for path in ['/jobs/job-1', '/jobs/job-2/notes', '/jobs/job-3', '/jobs/job-4', '/jobs/job-5', '/table/blocks']:
@@ -32,8 +38,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'cleanup a
     await search('name != keep-*');
     await page.getByText('treats its wildcards as ordinary characters').waitFor();
     await page.locator('section.search').getByRole('checkbox').first().click();
-    for (const name of [/^Replace/, 'Delete…', /ACL/])
-      expect(await getButton(name).isDisabled()).toBe(true);
+    for (const name of [/^Replace/, 'Delete…', /ACL/]) expect(await getButton(name).isDisabled()).toBe(true);
     expect(await (await revealDeleteMatches(page)).isDisabled()).toBe(true);
     await page.keyboard.press('Escape');
     await captureScreenshotVariants(app, page, 'near-miss-search');

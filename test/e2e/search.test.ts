@@ -21,7 +21,8 @@ import {
   getTreeRow,
   clickTreeRowMenuItem,
   getToast,
- revealDeleteMatches } from './support/workbench.ts';
+  revealDeleteMatches,
+} from './support/workbench.ts';
 
 const CREATE_TREE_SCRIPT = `
 from kazoo.security import make_digest_acl

@@ -20,7 +20,9 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables at every size', () => {
 
   describe('in a split', () => {
     beforeAll(() => window.split());
-    test.each(Object.entries(TABLE_SCREENS))('%s fits', (name, screen) => window.check(`split-${name}`, screen, VARIANTS));
+    test.each(Object.entries(TABLE_SCREENS))('%s fits', (name, screen) =>
+      window.check(`split-${name}`, screen, VARIANTS),
+    );
   });
 
   describe('alone', () => {

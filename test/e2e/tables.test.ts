@@ -25,7 +25,9 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
     await window.page.getByRole('menu').waitFor({ state: 'detached' });
   }
 
-  test.each(['dubbo', 'sessions', 'locks'] as const)('%s fits, also beside its details', (name) => check(name, 1280, 720));
+  test.each(['dubbo', 'sessions', 'locks'] as const)('%s fits, also beside its details', (name) =>
+    check(name, 1280, 720),
+  );
   test('the buttons of a narrow panel fit beside its tabs', () => check('console', 900, 600));
 
   test('a column is resized by dragging, by a double click and with the keyboard', async () => {
@@ -83,12 +85,16 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
     await retryUntilPasses(async () => {
       await page.mouse.move(0, 0);
       await row.locator('.value-cell').hover({ position: { x: 4, y: 4 } });
-      expect(await row.locator('[title*="upstream"]').getAttribute('title', { timeout: 500 })).toMatch(/^password=•+.*db-1$/);
+      expect(await row.locator('[title*="upstream"]').getAttribute('title', { timeout: 500 })).toMatch(
+        /^password=•+.*db-1$/,
+      );
     });
 
     await row.click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Copy row' }).click();
-    await retryUntilPasses(async () => expect(await readClipboard()).toMatch(/^datasource\.properties\tpassword=•+.*db-1\t44 B\t/));
+    await retryUntilPasses(async () =>
+      expect(await readClipboard()).toMatch(/^datasource\.properties\tpassword=•+.*db-1\t44 B\t/),
+    );
 
     await page.setViewportSize({ width: 1280, height: 720 });
     await window.run(TABLE_SCREENS.keyValues.steps);
@@ -115,7 +121,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
     test('the tree yields to the split until the user has set its width', async () => {
       const { page } = window;
       const tree = page.locator('[data-panel]', { has: page.getByRole('tree') });
-      await expectWidth(tree, 200);
+      await expectWidth(tree, 220);
       await page.setViewportSize({ width: 1920, height: 1080 });
       await expectWidth(tree, 300);
 

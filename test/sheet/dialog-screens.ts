@@ -89,7 +89,11 @@ export function listWriteScreens(isProduction: boolean): Screens {
       waitForVisibleText(/will change$/),
     ],
     bulkAcls: [clickButton('Set ACL…'), waitForVisibleText(/will change$/)],
-    deleteMatches: [...chooseFromMenu('Actions for all matches', 'Delete matches…'), clickButton('Preview'), waitForVisibleText(/^Delete [1-9]/)],
+    deleteMatches: [
+      ...chooseFromMenu('Actions for all matches', 'Delete matches…'),
+      clickButton('Preview'),
+      waitForVisibleText(/^Delete [1-9]/),
+    ],
     keyValue: [
       openNode('/shop'),
       runCommand('Show subtree as key/value table'),

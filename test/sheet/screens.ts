@@ -127,9 +127,13 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     nothing: search('nowhere'),
     hits: [...search('value true'), selectAll],
     change: [clickButton(englishMessages.bulkEdit.changeValues), fill(englishMessages.bulkEdit.replace.value, 'false')],
-    deleteMatches: [clickButton(englishMessages.search.more), clickRole('menuitem', englishMessages.search.deleteMatches)],
+    deleteMatches: [
+      clickButton(englishMessages.search.more),
+      clickRole('menuitem', englishMessages.search.deleteMatches),
+    ],
     deleteMatchesPreview: [
-      clickButton(englishMessages.search.more), clickRole('menuitem', englishMessages.search.deleteMatches),
+      clickButton(englishMessages.search.more),
+      clickRole('menuitem', englishMessages.search.deleteMatches),
       clickButton('Preview'),
       waitForVisibleText(englishMessages.transfer.preview.takesNow),
     ],

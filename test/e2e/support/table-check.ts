@@ -5,7 +5,8 @@
 
 import type { JSHandle, Page } from 'playwright-core';
 
-const ROWS = 'tr, [role=row], .table-head:not(thead), .row-list:not([role=tree]) [role=option], .row-list [role=listitem]';
+const ROWS =
+  'tr, [role=row], .table-head:not(thead), .row-list:not([role=tree]) [role=option], .row-list [role=listitem]';
 
 /** A text in a row, as it is drawn. */
 interface DrawnText {
@@ -26,7 +27,10 @@ const readDrawnTexts = (page: Page): Promise<JSHandle<DrawnText[]>> =>
       const range = new Range();
       range.selectNodeContents(node);
       const whole = range.getBoundingClientRect();
-      let [left, right, top, bottom] = [-Infinity, Infinity, -Infinity, Infinity];
+      let left = -Infinity;
+      let right = Infinity;
+      let top = -Infinity;
+      let bottom = Infinity;
       let needsScrolling = false;
       for (let outer: Element | null = element; outer !== null; outer = outer.parentElement) {
         const { overflowX, display } = getComputedStyle(outer);

@@ -52,7 +52,10 @@ interface Screen {
 }
 
 const withDetails = (...steps: step.Step[]): Screen => ({ steps: [...steps, waitForRow], hasDetails: true });
-const inPanel = (show: string): Screen => ({ steps: [runCommand(show)], after: [runCommand(text.command.togglePanel)] });
+const inPanel = (show: string): Screen => ({
+  steps: [runCommand(show)],
+  after: [runCommand(text.command.togglePanel)],
+});
 
 export const TABLE_SCREENS = {
   overview: { steps: [runCommand(text.view.overview.show), waitForVisibleText('held by')] },
@@ -83,7 +86,9 @@ export const TABLE_SCREENS = {
     ...withDetails(openNode(SETTINGS_PATH), runCommand(text.configuration.command.asConfiguration)),
     after: [step.selectRadio(text.node.children.list)],
   },
-  history: { steps: [openNode('/config/app/rate-limit'), openTab('History'), waitForVisibleText(text.timeline.current)] },
+  history: {
+    steps: [openNode('/config/app/rate-limit'), openTab('History'), waitForVisibleText(text.timeline.current)],
+  },
   requests: inPanel(text.view.requests.show),
   feed: inPanel(text.view.feed.show),
   console: inPanel(text.console.view.console.show),

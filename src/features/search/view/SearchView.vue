@@ -245,7 +245,9 @@ watch(
           <DropdownMenu :items="exportMenuItems" align="end"
             ><Button :icon="Download">{{ t('search.save') }}</Button></DropdownMenu
           >
-          <DropdownMenu v-if="access.capabilities.write" :items="listMoreActions" align="end"><IconButton :icon="Ellipsis" :label="t('search.more')" /></DropdownMenu>
+          <DropdownMenu v-if="access.capabilities.write" :items="listMoreActions" align="end"
+            ><IconButton :icon="Ellipsis" :label="t('search.more')"
+          /></DropdownMenu>
         </template>
         <template #about>
           <span v-if="summary" :role="walk.isActive ? undefined : 'status'">{{ formatScanProgress(state) }}</span>

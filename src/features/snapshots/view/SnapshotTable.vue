@@ -46,9 +46,7 @@ const columns = computed(() => {
     // The name and the state wrap, because any part of them may be what tells two snapshots apart.
     column('name', { wraps: true }),
     column('time', {
-      kind: 'whole',
-      spare: true,
-      importance: 2,
+      wraps: true,
       text: ({ atMs }) => dateTime(atMs),
       compare: (a, b) => b.atMs - a.atMs,
       largestFirst: true,

@@ -58,7 +58,15 @@ const cards = computed(() =>
       <p>
         <strong>{{ t('traffic.sourceLabel') }}</strong> {{ formatSentences([source.description]) }}
         <template v-if="source.kind === 'capture'">{{ t('traffic.keepsNoValues') }}</template>
-        <button v-if="hasGeneralLimits" type="button" class="link" :aria-expanded="showsGeneralLimits" @click="showsGeneralLimits = !showsGeneralLimits">{{ t('traffic.showLimits') }}</button>
+        <button
+          v-if="hasGeneralLimits"
+          type="button"
+          class="link"
+          :aria-expanded="showsGeneralLimits"
+          @click="showsGeneralLimits = !showsGeneralLimits"
+        >
+          {{ t('traffic.showLimits') }}
+        </button>
       </p>
       <p v-if="limits.length > 0">
         <strong>{{ t('traffic.notVisibleLabel') }}</strong> {{ formatSentences(limits) }}

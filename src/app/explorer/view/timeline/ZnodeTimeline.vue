@@ -70,8 +70,8 @@ const { height: heightPx } = useElementSize(useTemplateRef<HTMLElement>('panes')
 const chosenShare = ref<number>();
 /** Until the user moves the divider, a short list leaves its room to the diff. */
 const listShare = computed(() => {
-    const needed = (100 * (rows.value.length * ROW_PX + LIST_FRAME_PX)) / Math.max(1, heightPx.value);
-    return chosenShare.value ?? Math.max(LIST_SHARE.min, Math.min(LIST_SHARE.atFirst, needed));
+  const needed = (100 * (rows.value.length * ROW_PX + LIST_FRAME_PX)) / Math.max(1, heightPx.value);
+  return chosenShare.value ?? Math.max(LIST_SHARE.min, Math.min(LIST_SHARE.atFirst, needed));
 });
 const rowAt = (at: number): TimelineRow => rows.value[at] as TimelineRow;
 const mode = computed(() => getMaskingMode(connectionId, path));
@@ -147,7 +147,8 @@ function restore(row: TimelineRow | undefined): void {
     </NoticeBar>
     <div ref="panes" class="panes">
       <Splitter
-        :model-value="listShare" @choose="chosenShare = $event"
+        :model-value="listShare"
+        @choose="chosenShare = $event"
         direction="vertical"
         :label="t('common.resize')"
         :min="LIST_SHARE.min"

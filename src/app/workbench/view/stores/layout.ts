@@ -74,8 +74,8 @@ export const TREE_WIDTH_LIMITS_PX = { min: 180, max: 720 } as const;
  */
 export function chooseTreeWidth(windowPx: number, isCrowded: boolean): number {
   if (windowPx >= 1_600) return 300;
-  if (isCrowded) return 200;
-  return windowPx >= 1_100 ? 272 : 232;
+  // In a narrower tree, the buttons would move below the filter, and the rows with them.
+  return isCrowded || windowPx < 1_100 ? 220 : 272;
 }
 
 /**
@@ -118,7 +118,9 @@ function upgradeLayout(stored: Record<string, unknown>): Record<string, unknown>
 
 function forgetOldDefaultSizes(stored: Record<string, unknown>): Record<string, unknown> {
   if (Number(stored['version']) >= 3) return stored;
-  const defaults = Object.entries(OLD_DEFAULT_SIZES).filter(([name, size]) => Math.round(Number(stored[name])) === size);
+  const defaults = Object.entries(OLD_DEFAULT_SIZES).filter(
+    ([name, size]) => Math.round(Number(stored[name])) === size,
+  );
   return { ...stored, ...Object.fromEntries(defaults.map(([name]) => [name, undefined])) };
 }
 

@@ -81,5 +81,7 @@ test.each([
   ['null', NO_COLUMN_CHOICES],
   ['{', NO_COLUMN_CHOICES],
 ])('the stored choices %s are read without their invalid parts', (stored, choices) => {
-  expect(loadColumnChoices('locks', { getItem: (key) => (key === 'zooscope.columns.locks' ? stored : null) })).toEqual(choices);
+  expect(loadColumnChoices('locks', { getItem: (key) => (key === 'zooscope.columns.locks' ? stored : null) })).toEqual(
+    choices,
+  );
 });

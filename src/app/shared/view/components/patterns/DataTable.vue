@@ -63,7 +63,9 @@ const selected = defineModel<string | null>('selected', { default: null });
 /** `edit` is emitted for F2 on a row. */
 const emit = defineEmits<{ edit: [row: Row] }>();
 const slots = defineSlots<
-  Record<string, (props: { row: Row }) => unknown> & Record<'note', (props: { row: Row }) => unknown> & Record<`head-${string}`, () => unknown>
+  Record<string, (props: { row: Row }) => unknown> &
+    Record<'note', (props: { row: Row }) => unknown> &
+    Record<`head-${string}`, () => unknown>
 >();
 const { t, count } = useText();
 const { number } = useFormat();

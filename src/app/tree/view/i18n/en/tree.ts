@@ -1,7 +1,13 @@
 /** Messages for the znode tree. */
 
 export const treeMessages = {
-  submenus: { copy: 'Copy as text', transfer: 'Transfer and compare', history: 'Snapshots and changes', access: 'Access and quota', view: 'View' },
+  submenus: {
+    copy: 'Copy as text',
+    transfer: 'Transfer and compare',
+    history: 'Snapshots and changes',
+    access: 'Access and quota',
+    view: 'View',
+  },
   create: 'New znode…',
   exportNode: 'Export subtree…',
   importNode: 'Import subtree…',
