@@ -128,11 +128,11 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     hits: [...search('value true'), selectAll],
     change: [clickButton(englishMessages.bulkEdit.changeValues), fill(englishMessages.bulkEdit.replace.value, 'false')],
     deleteMatches: [
-      clickButton(englishMessages.search.more),
+      clickButton(englishMessages.search.matchActions),
       clickRole('menuitem', englishMessages.search.deleteMatches),
     ],
     deleteMatchesPreview: [
-      clickButton(englishMessages.search.more),
+      clickButton(englishMessages.search.matchActions),
       clickRole('menuitem', englishMessages.search.deleteMatches),
       clickButton('Preview'),
       waitForVisibleText(englishMessages.transfer.preview.takesNow),

@@ -334,7 +334,7 @@ header {
 
 .filter {
   display: flex;
-  flex: 1 1 100px;
+  flex: 1 1 76px;
   align-items: center;
   gap: 5px;
   min-width: 0;
@@ -354,6 +354,7 @@ header {
   border: 0;
   background: none;
   color: var(--text);
+  text-overflow: ellipsis;
 }
 
 .filter input:focus-visible {

@@ -246,7 +246,7 @@ watch(
             ><Button :icon="Download">{{ t('search.save') }}</Button></DropdownMenu
           >
           <DropdownMenu v-if="access.capabilities.write" :items="listMoreActions" align="end"
-            ><IconButton :icon="Ellipsis" :label="t('search.more')"
+            ><IconButton :icon="Ellipsis" :label="t('search.matchActions')"
           /></DropdownMenu>
         </template>
         <template #about>

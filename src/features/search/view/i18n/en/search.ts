@@ -80,7 +80,7 @@ export const searchMessages = {
   found: '{n} found',
   foundByName: '{n} found by name',
   nearMiss: 'To change or delete these results, edit the filter and search again.',
-  more: 'Actions for all matches',
+  matchActions: 'Actions for all matches',
   deleteMatches: 'Delete matches…',
   replace: 'Replace…',
   results: 'Search results',

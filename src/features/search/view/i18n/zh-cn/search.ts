@@ -78,7 +78,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   found: '找到 {n} 个',
   foundByName: '按名称找到 {n} 个',
   nearMiss: '如需修改或删除这些结果，请编辑筛选条件后重新搜索。',
-  more: '对全部匹配项的操作',
+  matchActions: '对全部匹配项的操作',
   deleteMatches: '删除匹配项…',
   replace: '替换…',
   results: '搜索结果',
