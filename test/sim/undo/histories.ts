@@ -322,11 +322,16 @@ class History {
   }
 }
 
-/** Returns the seeds of a run. ZOOSCOPE_SEEDS sets their number, and ZOOSCOPE_SEED repeats one history. */
+/** Returns the seeds of a run. ZOOSCOPE_SEEDS sets their number or a range such as 501-1000, and ZOOSCOPE_SEED repeats one. */
 export function listHistorySeeds(defaultCount: number): number[] {
   const only = process.env['ZOOSCOPE_SEED'];
-  const length = Number(process.env['ZOOSCOPE_SEEDS'] ?? defaultCount);
-  return only === undefined ? Array.from({ length }, (_, index) => index + 1) : [Number(only)];
+  if (only !== undefined) return [Number(only)];
+
+  const [last = 0, first = 1] = (process.env['ZOOSCOPE_SEEDS'] ?? `${defaultCount}`)
+    .split('-')
+    .map(Number)
+    .toReversed();
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
 
 /** What a run with the default number of seeds must have covered. */
