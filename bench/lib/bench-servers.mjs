@@ -26,7 +26,10 @@ const REPLY_TIMEOUT_MS = 250;
 
 export const SERVER_KINDS = /** @type {const} */ (['apache', 'ours']);
 
-/** @typedef {typeof SERVER_KINDS[number] | { checkout: string }} BenchServerKind `checkout` names another build. */
+/**
+ * `recording` is our server as a local ensemble runs it, and `checkout` names another build.
+ * @typedef {typeof SERVER_KINDS[number] | 'recording' | { checkout: string }} BenchServerKind
+ */
 
 /** Finds or downloads the server, which must not count towards its start time. @param {BenchServerKind} kind */
 export function prepareBenchServer(kind) {
@@ -47,9 +50,12 @@ function buildCommandLine(kind, configFile, nodeOptions) {
       ],
     ];
   }
-  const entry = kind === 'ours' ? SERVER_ENTRY : join(kind.checkout, 'out/main/server.js');
+  const entry = typeof kind === 'string' ? SERVER_ENTRY : join(kind.checkout, 'out/main/server.js');
   if (!existsSync(entry)) throw new Error(`${entry} does not exist. Run npm run build in its checkout.`);
-  return [process.execPath, [...nodeOptions, entry, configFile]];
+  return [
+    process.execPath,
+    [...nodeOptions, entry, ...(kind === 'recording' ? ['--record-sessions'] : []), configFile],
+  ];
 }
 
 /**

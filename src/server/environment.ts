@@ -6,6 +6,7 @@ import type { Random } from '../core/base/random.ts';
 import type { AuditSink } from './audit-logger.ts';
 import type { HttpListenerFactory } from './admin/http/http-types.ts';
 import type { SocketListenerFactory } from './clients/listener.ts';
+import type { SessionRecorder } from './clients/recording/session-recorder.ts';
 import type { HashFunctionProvider } from '../core/base/message-digests.ts';
 import type { CompressionCodec } from './log/stream-codec.ts';
 import type { DataDirStorage } from './log/storage.ts';
@@ -33,6 +34,8 @@ export interface ServerPlatformDeps {
   readonly audit?: AuditSink;
   /** Receives the server's trace events. Omit it to disable tracing. */
   readonly events?: ServerEventSink | undefined;
+  /** Records what the clients do. Only the servers of a local ensemble have one. */
+  readonly recorder?: SessionRecorder | undefined;
   readonly listen: SocketListenerFactory;
   readonly listenHttp: HttpListenerFactory;
   readonly host: HostMachineInspector;

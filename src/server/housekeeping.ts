@@ -135,7 +135,7 @@ export class ServerHousekeeping {
         continue;
       }
       stats.count(sessionless ? 'sessionless_connections_expired' : 'connection_drop_count');
-      connection.destroy();
+      connection.destroy('idle');
     }
     return nextTimeoutMs;
   }

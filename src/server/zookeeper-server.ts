@@ -9,7 +9,7 @@ import { executeFourLetterCommand } from './admin/four-letter-commands.ts';
 import type { ServerStateForAdminCommands } from './admin/admin-view.ts';
 import type { EnsembleAdminStatus } from './admin/ensemble-view.ts';
 import type { AuditLogger } from './audit-logger.ts';
-import { ClientConnection, type ClientConnectionOwner } from './clients/client-connection.ts';
+import { ClientConnection, type ClientConnectionOwner, type ConnectionEndReason } from './clients/client-connection.ts';
 import type { ServerSettings } from './config/server-settings.ts';
 import type { ServerConfig } from './config/server-config.ts';
 import type { ClientConnectionRegistry } from './clients/connection-registry.ts';
@@ -33,6 +33,7 @@ import { RequestThrottler } from './processors/throttle/request-throttler.ts';
 import type { ServerStats } from './processors/server-stats.ts';
 import { createAccessControl, createAuditLogger, createSaslServer } from './server-security.ts';
 import { createAdminView } from './create-admin-view.ts';
+import { createSessionControl } from './create-session-control.ts';
 import type { ZkDatabase } from './tree/zk-database.ts';
 import type { Transaction } from './txn/transaction.ts';
 import { ServerWatchRegistry } from './watches/server-watches.ts';
@@ -109,18 +110,21 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   /** The access control for the eager ACL check, or null if only PrepRequestProcessor checks the ACLs of writes. */
   readonly #eagerAccess: AccessControl | null;
   readonly #voters: (() => number) | undefined;
+  readonly #expiresGlobalSessions: boolean;
   #stopping = false;
 
   /** @throws ConfigError for an invalid JAAS file, unavailable MD5, or an unknown enforced auth scheme. */
   constructor(deps: ZooKeeperServerDeps, role: RoleSpecificServerOptions) {
     const { settings, environment, database } = deps;
+    const { clock, events, recorder } = environment;
 
     this.#deps = deps;
-    this.#tap = environment.events === undefined ? null : new ClientEventTap(environment.events);
+    this.#tap = events === undefined && recorder === undefined ? null : new ClientEventTap(clock, events, recorder);
     this.#watches = new ServerWatchRegistry((type, watchers) => deps.stats.recordWatchTrigger(type, watchers));
     this.#sessions = role.sessions;
     this.#readOnly = role.readOnly ?? false;
     this.#voters = role.voters;
+    this.#expiresGlobalSessions = role.expires !== null;
 
     const access = createAccessControl(environment, settings, deps.config);
     this.#eagerAccess = role.checksAclsEarly === true ? access : null;
@@ -157,12 +161,24 @@ export class ZooKeeperServer implements ClientConnectionOwner {
 
   /** Starts the periodic housekeeping tasks. */
   start(): void {
+    const { environment, database, connections } = this.#deps;
+    environment.recorder?.onServing(
+      createSessionControl({
+        database,
+        connections,
+        sessions: this.#sessions,
+        watches: this.#watches,
+        requests: this.#requests,
+        expiresGlobalSessions: this.#expiresGlobalSessions,
+      }),
+    );
     this.#housekeeping.start();
   }
 
   /** Stops accepting requests. Connections stay open, so that requests in progress still get their replies. */
   stop(): void {
     this.#stopping = true;
+    this.#deps.environment.recorder?.onNotServing();
     this.#housekeeping.stop();
     this.#throttle.stop();
   }
@@ -170,7 +186,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   /** Closes all client connections. Call it after `stop`. */
   closeAll(): void {
     this.#deps.connections.abandonRequests();
-    for (const connection of [...this.#deps.connections.all()]) connection.end();
+    for (const connection of [...this.#deps.connections.all()]) connection.end('notServing');
   }
 
   /** Accepts a client connection, or returns null to reject it. */
@@ -201,6 +217,10 @@ export class ZooKeeperServer implements ClientConnectionOwner {
 
   onMessage(connection: ClientConnection, input: Parameters<ClientRequestHandler['handleInput']>[1]): void {
     if (!this.#stopping) this.#requests.handleInput(connection, input);
+  }
+
+  onEnded(connection: ClientConnection, reason: ConnectionEndReason): void {
+    this.#tap?.disconnected(connection, reason);
   }
 
   onClosed(connection: ClientConnection): void {
@@ -235,7 +255,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
       stats.recordLatencySince('propagation_latency', txn.header, environment.clock.wallMs());
       this.#finalProcessor.triggerWatches(changes);
       if (request !== null) this.#requests.onCommitted(request, result);
-      this.#requests.onApplied(txn);
+      this.#requests.onApplied(txn, changes);
       for (const read of released) this.#requests.answer(read);
     }
     for (const read of effects.answer) this.#requests.answer(read);
@@ -315,6 +335,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
           stats.count('watch_bytes', frame.length);
           connections.get(key)?.send(frame);
         },
+        onEventDenied: (notice) => this.#tap?.deniedWatch(connections.get(notice.connection)?.sessionId ?? 0n, notice),
       },
     });
   }

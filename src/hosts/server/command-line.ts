@@ -13,6 +13,8 @@ export interface ServerCommandLine {
   readonly events?: string;
   /** The port of the Lab proxy, through which this server connects to the other servers. */
   readonly proxyPort?: number;
+  /** Whether to record the clients, and to accept calls about them. Only a local ensemble sets this. */
+  readonly recordsSessions: boolean;
 }
 
 const SYNOPSIS = 'zooscope server [-D name=value]... [--exit-with-parent] [--events FILE|tcp:PORT] <zoo.cfg>';
@@ -44,12 +46,15 @@ export function parseServerCommandLine(argv: readonly string[]): ServerCommandLi
   const defines = new Map<string, string>();
   const files: string[] = [];
   let exitWithParent = false;
+  let recordsSessions = false;
   const labOptions: { events?: string; proxyPort?: number } = {};
   for (let i = 0; i < argv.length; i++) {
     const argument = argv[i] as string;
     if (argument === '--help' || argument === '-h') return null;
     if (argument === '--exit-with-parent') {
       exitWithParent = true;
+    } else if (argument === '--record-sessions') {
+      recordsSessions = true;
     } else if (argument === '--events') {
       labOptions.events = argv[++i] ?? '';
       if (labOptions.events === '')
@@ -73,7 +78,7 @@ export function parseServerCommandLine(argv: readonly string[]): ServerCommandLi
   if (configFile === undefined) throw new UsageError('BadOptions', `no configuration file specified; ${USAGE}`);
   if (extraFiles.length > 0)
     throw new UsageError('BadOptions', `expected one configuration file, but got ${files.length}; ${USAGE}`);
-  return { configFile, defines, exitWithParent, ...labOptions };
+  return { configFile, defines, exitWithParent, recordsSessions, ...labOptions };
 }
 
 /** Adds a `-D` option to the system properties. As in Java, a property without `=value` is set to an empty string. */

@@ -4,7 +4,7 @@ import { realpath } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../core/model/errors.ts';
 import type { DataDirStorage } from '../../server/log/storage.ts';
-import { acquireInstanceLock, type InstanceLock } from '../../platform/files/instance-lock.ts';
+import { acquireInstanceLock, type InstanceLock, type LockRequestHandler } from '../../platform/files/instance-lock.ts';
 import { makeDirectoryRecursive } from '../../platform/files/make-directory.ts';
 import { openNodeStorage } from '../../platform/server/node-storage.ts';
 
@@ -24,19 +24,21 @@ const VERSION_DIRECTORY = 'version-2';
  * Opens the data directories and locks them for this process, because two servers would corrupt a shared directory.
  *
  * @param onStop Called when `zooscope ensemble --stop` asks the owner of a directory to stop.
+ * @param onRequest Answers the other requests on the socket of `dataDir`.
  * @throws UsageError with a one-line message if a directory is unusable or another server has locked it.
  */
 export async function openDataDirectories(
   dataDir: string,
   dataLogDir: string,
   onStop: () => void,
+  onRequest?: LockRequestHandler,
 ): Promise<ServerDataDirectories> {
   const locks: InstanceLock[] = [];
   const release = async (): Promise<void> => {
     for (const lock of locks.splice(0)) await lock.release();
   };
   try {
-    const data = await lockDirectory('dataDir', dataDir, locks, onStop);
+    const data = await lockDirectory('dataDir', dataDir, locks, onStop, onRequest);
     const sameDirectory = resolve(dataDir) === resolve(dataLogDir);
     const log = sameDirectory ? data : await lockDirectory('dataLogDir', dataLogDir, locks, onStop);
     const snapshots = await openNodeStorage(data);
@@ -59,11 +61,12 @@ async function lockDirectory(
   directory: string,
   locks: InstanceLock[],
   onStop: () => void,
+  onRequest?: LockRequestHandler,
 ): Promise<string> {
   try {
     await makeDirectoryRecursive(directory);
     const real = await realpath(directory);
-    const lock = await acquireInstanceLock(real, onStop);
+    const lock = await acquireInstanceLock(real, onStop, onRequest);
     if (lock === null)
       throw new UsageError('DataDirLocked', `${key}=${directory}: another server is using this directory`);
     locks.push(lock);

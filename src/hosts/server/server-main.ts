@@ -13,6 +13,8 @@ import { createDeferred } from '../../core/base/deferred.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { getErrorMessage } from '../../core/base/error-info.ts';
 import { escapeControlCharacters, toSingleLine } from '../../core/model/display-escape.ts';
+import { SessionRecorder } from '../../server/clients/recording/session-recorder.ts';
+import { answerSessionSocketRequest } from '../../server/clients/recording/session-socket-calls.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
 import { isAuditEnabled } from '../../server/config/server-settings.ts';
 import { readQuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
@@ -24,6 +26,7 @@ import type { EnsembleConfig } from '../../server/peer/ensemble-config.ts';
 import { StandaloneServer } from '../../server/standalone-server.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { openAuditFile, type AuditFile } from '../../platform/server/audit-file.ts';
+import { createHighResolutionWallClock } from '../../platform/runtime/high-resolution-clock.ts';
 import { nodeJsClock } from '../../platform/runtime/node-clock.ts';
 import { nodeJsMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../platform/runtime/node-gzip.ts';
@@ -101,7 +104,12 @@ async function runServer(
   const stopped = createDeferred<typeof STOP>();
   const stop = (): void => stopped.settle(STOP);
   const failed = createDeferred<unknown>();
-  const directories = await openDataDirectories(resolve(config.dataDir), resolve(config.dataLogDir), stop);
+  const recorder = commandLine.recordsSessions
+    ? new SessionRecorder({ ...nodeJsClock, wallMs: createHighResolutionWallClock() })
+    : undefined;
+  const onRequest =
+    recorder && ((line: string) => Promise.resolve().then(() => answerSessionSocketRequest(recorder, line)));
+  const directories = await openDataDirectories(resolve(config.dataDir), resolve(config.dataLogDir), stop, onRequest);
   warnAboutRelativeDirs(config, logger);
   const audit = openAudit(config, dirname(directories.logDirectory), logger);
   try {
@@ -110,7 +118,7 @@ async function runServer(
     const server = await startServer(
       configuration,
       jaas,
-      { directories, logger, audit, line: commandLine },
+      { directories, logger, audit, recorder, line: commandLine },
       { onFailure: failed.settle, onServing: served.settle },
     );
     // Install the handlers before printing, because a script may stop the server as soon as it reads the first line.
@@ -156,6 +164,7 @@ interface StartServerDeps {
   readonly directories: ServerDataDirectories;
   readonly logger: Logger;
   readonly audit: AuditFile | null;
+  readonly recorder: SessionRecorder | undefined;
 }
 
 /** Opens the audit log if it is enabled. It is stored in the transaction log directory, next to `version-2`. */
@@ -173,7 +182,7 @@ interface ServerCallbacks {
 async function startServer(
   { file, config, text: configText, ensemble }: ServerStartupConfig,
   jaas: string | null,
-  { directories, logger, audit, line: commandLine }: StartServerDeps,
+  { directories, logger, audit, recorder, line: commandLine }: StartServerDeps,
   callbacks: ServerCallbacks,
 ): Promise<StandaloneServer | QuorumPeer> {
   const ownId = async (): Promise<number> =>
@@ -183,6 +192,7 @@ async function startServer(
       commandLine.events === undefined
         ? undefined
         : await openServerEventStream(commandLine.events, await ownId(), logger),
+    recorder,
     clock: nodeJsClock,
     random: cryptoRandomGenerator,
     logger,

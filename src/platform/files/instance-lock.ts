@@ -125,12 +125,16 @@ export async function isInstanceLockHeld(directory: string): Promise<boolean> {
  *
  * @returns The reply, an empty string if the holder did not reply, or null if the lock is not held.
  */
-export async function sendToLockHolder(directory: string, request: string): Promise<string | null> {
+export async function sendToLockHolder(
+  directory: string,
+  request: string,
+  timeoutMs = REPLY_TIMEOUT_MS,
+): Promise<string | null> {
   for (const path of getLockPaths(directory)) {
     if (!(await isHeld(path))) continue;
     // Another user may have created the fallback directory.
     if (dirname(path) === getPrivateTempDirectory()) await ensurePrivateDirectory(dirname(path));
-    return exchangeLine(path, request, REPLY_TIMEOUT_MS);
+    return exchangeLine(path, request, timeoutMs);
   }
   return null;
 }

@@ -22,7 +22,8 @@ export interface AuthDeps {
 
 export interface AuthReply {
   readonly frame: Uint8Array;
-  readonly endsConnection: boolean;
+  /** Any error ends the connection. */
+  readonly err: number;
 }
 
 /** Adds the packet's identities to the connection, or rejects it. */
@@ -37,10 +38,10 @@ export function handleAuthPacket(
   if (identities === null) {
     stats.count('auth_failed_count');
     logger.log('warn', 'authentication failed', { remote, scheme });
-    return { frame: encodeReplyFrame(xid, 0n, ErrorCode.AuthFailed), endsConnection: true };
+    return { frame: encodeReplyFrame(xid, 0n, ErrorCode.AuthFailed), err: ErrorCode.AuthFailed };
   }
   connection.identities = identities;
-  return { frame: encodeReplyFrame(xid, 0n, 0), endsConnection: false };
+  return { frame: encodeReplyFrame(xid, 0n, 0), err: 0 };
 }
 
 /** As in Apache's server, the reply has a null token if SASL is not configured. */
@@ -60,9 +61,9 @@ export function handleSaslToken(
         toFramePart(ReplyHeader, { xid, zxid: 0n, err }),
         toFramePart(SaslToken, { token: null }),
       );
-      return { frame, endsConnection: true };
+      return { frame, err };
     }
   }
   const reply = answer === null || answer.kind === 'refused' ? null : answer.token;
-  return { frame: encodeReplyFrame(xid, 0n, 0, SaslToken, { token: reply }), endsConnection: false };
+  return { frame: encodeReplyFrame(xid, 0n, 0, SaslToken, { token: reply }), err: 0 };
 }

@@ -5,6 +5,7 @@
  */
 
 import type { Id } from '../../core/model/acl.ts';
+import type { DisconnectReason } from '../../core/model/session-timeline.ts';
 import type { ClientSocket, SocketHandler } from './listener.ts';
 import { ClientInputDecoder, type DecodedClientMessage } from '../processors/client-input-decoder.ts';
 import { ConnectionStats } from '../processors/server-stats.ts';
@@ -17,8 +18,12 @@ const OUTPUT_HIGH_WATER_BYTES = 1024 * 1024;
 /** The server closes a connection that has more than this many bytes of unsent replies and watch events. */
 const MAX_OUTPUT_BUFFER_BYTES = 256 * 1024 * 1024;
 
+export type ConnectionEndReason = DisconnectReason | 'sessionEnded';
+
 export interface ClientConnectionOwner {
   onMessage(connection: ClientConnection, message: DecodedClientMessage): void;
+  /** Called once, as soon as no reply can reach the client. The socket may close later. */
+  onEnded(connection: ClientConnection, reason: ConnectionEndReason): void;
   onClosed(connection: ClientConnection): void;
   /** Returns whether the server has too many outstanding requests overall (globalOutstandingLimit). */
   isOverloaded(): boolean;
@@ -124,7 +129,7 @@ export class ClientConnection implements SocketHandler {
   }
 
   onClose(): void {
-    this.#ended = true;
+    this.#markEnded('client');
     this.#isSocketClosed = true;
     this.#owner.onClosed(this);
   }
@@ -165,17 +170,23 @@ export class ClientConnection implements SocketHandler {
   }
 
   /** Flushes the pending output and then closes the connection. */
-  end(): void {
+  end(reason: ConnectionEndReason = 'server'): void {
     if (this.#ended) return;
-    this.#ended = true;
+    this.#markEnded(reason);
     this.#socket.end();
   }
 
   /** Closes the connection immediately. */
-  destroy(): void {
+  destroy(reason: ConnectionEndReason = 'server'): void {
     if (this.#isSocketClosed) return;
-    this.#ended = true;
+    this.#markEnded(reason);
     this.#socket.destroy();
+  }
+
+  #markEnded(reason: ConnectionEndReason): void {
+    if (this.#ended) return;
+    this.#ended = true;
+    this.#owner.onEnded(this, reason);
   }
 
   #isThrottled(): boolean {

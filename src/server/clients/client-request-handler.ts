@@ -23,6 +23,7 @@ import { encodeReplyFrame } from '../processors/reply/reply-frames.ts';
 import type { EncodedReply, FinalRequestProcessor } from '../processors/reply/final-request-processor.ts';
 import { needsCommit, type ServerRequest } from '../processors/server-request.ts';
 import type { ServerSessionStore } from '../processors/sessions.ts';
+import type { TreeChange } from '../tree/tree-change.ts';
 import type { TxnApplyResult } from '../tree/tree-reader.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
@@ -73,14 +74,16 @@ export class ClientRequestHandler {
         this.#connect(connection, input.request);
         return;
       case 'auth':
-        this.#sendAuthReply(connection, handleAuthPacket(this.#deps, connection, input.xid, input.packet));
+        this.#sendAuthReply(connection, OpCode.auth, handleAuthPacket(this.#deps, connection, input.xid, input.packet));
         return;
       case 'sasl':
         if (input.token === null) connection.destroy();
-        else this.#sendAuthReply(connection, handleSaslToken(this.#deps, connection, input.xid, input.token));
+        else
+          this.#sendAuthReply(connection, OpCode.sasl, handleSaslToken(this.#deps, connection, input.xid, input.token));
         return;
       case 'unknown':
-        if (this.#rejectUnauthenticated(connection, input.xid)) return;
+        if (this.#rejectUnauthenticated(connection, input.xid, input.type)) return;
+        this.#deps.tap?.directReply(connection, input.type, ErrorCode.Unimplemented);
         this.#send(connection, encodeReplyFrame(input.xid, -1n, ErrorCode.Unimplemented));
         connection.end();
         return;
@@ -100,7 +103,7 @@ export class ClientRequestHandler {
   /** Closes a session that has timed out. */
   expire(sessionId: bigint): void {
     this.#deps.stats.count('stale_sessions_expired');
-    this.#deps.tap?.session('expired', sessionId);
+    this.#deps.tap?.expiring(sessionId);
     this.#deps.submit(this.#ownRequest(sessionId, OpCode.closeSession, NO_BODY));
   }
 
@@ -128,12 +131,16 @@ export class ClientRequestHandler {
       if (connection !== undefined) this.#onCreated(connection, request);
       return;
     }
-    if (connection === undefined) return;
+    if (connection === undefined) {
+      if (request.connection !== null)
+        this.#deps.tap?.lostReply(request, this.#deps.finalProcessor.processWrite(request, result));
+      return;
+    }
     const reply = this.#deps.finalProcessor.processWrite(request, result);
     // A multi reports errors only in its per-operation results, so look for SessionMoved there.
     const moved = result.type === OpCode.multi && result.parts.some(({ err }) => err === ErrorCode.SessionMoved);
     this.#reply(connection, request, moved ? { ...reply, err: ErrorCode.SessionMoved } : reply);
-    if (request.type === OpCode.closeSession) connection.end();
+    if (request.type === OpCode.closeSession) connection.end('sessionEnded');
   }
 
   /** Stops counting a dropped request as outstanding. */
@@ -142,8 +149,10 @@ export class ClientRequestHandler {
   }
 
   /** Updates the session tracker after any transaction, including those from other servers. */
-  onApplied({ header: { sessionId }, body }: Transaction): void {
-    const { sessions, clock } = this.#deps;
+  onApplied({ header, body }: Transaction, changes: readonly TreeChange[]): void {
+    const { sessions, clock, tap } = this.#deps;
+    const { sessionId } = header;
+    tap?.applied(header, changes);
     if (body.type === OpCode.createSession) sessions.commitSession(sessionId, body.timeoutMs, clock.monotonicMs());
     else if (body.type === OpCode.closeSession) this.#onSessionClosed(sessionId);
   }
@@ -155,8 +164,9 @@ export class ClientRequestHandler {
     if (type === OpCode.closeSession) {
       if (connection !== undefined) {
         this.#reply(connection, request, this.#deps.finalProcessor.processRead(connection.key, request));
-        connection.end();
+        connection.end('sessionEnded');
       }
+      this.#deps.tap?.localSessionClosed(request);
       this.#onSessionClosed(sessionId);
     } else if (connection !== undefined) {
       this.#onCreated(connection, request);
@@ -167,7 +177,7 @@ export class ClientRequestHandler {
     const { sessions, stats, clock, guards } = this.#deps;
     const receivedMs = clock.monotonicMs();
     stats.count('bytes_received_count', body.length + 12);
-    if (this.#rejectUnauthenticated(connection, xid)) return;
+    if (this.#rejectUnauthenticated(connection, xid, type)) return;
     // Ignore requests of a closing or closed session. Its connection is about to be closed too.
     if (!sessions.touch(connection.sessionId, connection.timeoutMs, receivedMs)) return;
     if (!guards.largeRequests.tryAcquire(body.length)) {
@@ -188,10 +198,11 @@ export class ClientRequestHandler {
   }
 
   /** Sends an error and disconnects if authentication is required and the client has not authenticated. */
-  #rejectUnauthenticated(connection: ClientConnection, xid: number): boolean {
+  #rejectUnauthenticated(connection: ClientConnection, xid: number, type: number): boolean {
     const { guards, logger } = this.#deps;
     if (guards.isAuthenticated(connection.identities)) return false;
     logger.log('warn', 'closing an unauthenticated client connection', { remote: connection.remoteAddress });
+    this.#deps.tap?.directReply(connection, type, ErrorCode.SessionClosedRequireSaslAuth);
     this.#send(connection, encodeReplyFrame(xid, 0n, ErrorCode.SessionClosedRequireSaslAuth));
     connection.end();
     return true;
@@ -237,7 +248,7 @@ export class ClientRequestHandler {
       return;
     }
 
-    connections.findBySession(decision.sessionId)?.destroy();
+    connections.findBySession(decision.sessionId)?.destroy('replaced');
     stats.count('connection_revalidate_count');
     const { sessionId, timeoutMs, passwordFits } = decision;
     const { revalidate } = this.#deps;
@@ -259,26 +270,27 @@ export class ClientRequestHandler {
   /** Sends the connect response to a reconnecting client. If its session has expired, the connection is then closed. */
   #attach(connection: ClientConnection, sessionId: bigint, valid: boolean): void {
     if (!valid) {
+      this.#deps.tap?.rejected(connection, sessionId);
       this.#send(connection, this.#connectFrame(connection, null));
       connection.end();
       return;
     }
     connection.sessionId = sessionId;
     this.#deps.connections.attach(connection);
-    this.#sendSession(connection);
+    this.#sendSession(connection, true);
   }
 
   /** Sends the connect response, now that the new session is durable. */
   #onCreated(connection: ClientConnection, request: ServerRequest): void {
     this.#deps.connections.attach(connection);
     connection.connecting = false;
-    this.#sendSession(connection);
+    this.#sendSession(connection, false);
     this.#recordStats(connection, request, this.#deps.lastZxid());
     connection.processInput();
   }
 
-  #sendSession(connection: ClientConnection): void {
-    this.#deps.tap?.session('attached', connection.sessionId);
+  #sendSession(connection: ClientConnection, isReconnect: boolean): void {
+    this.#deps.tap?.connected(connection, isReconnect);
     const session = { id: connection.sessionId, timeoutMs: connection.timeoutMs };
     this.#send(connection, this.#connectFrame(connection, session));
   }
@@ -296,12 +308,13 @@ export class ClientRequestHandler {
     const holder = connections.findBySession(sessionId);
     if (holder === undefined || holder.ended) return;
     logger.log('info', 'session expired', { session: formatHexId(sessionId) });
-    holder.end();
+    holder.end('sessionEnded');
   }
 
-  #sendAuthReply(connection: ClientConnection, { frame, endsConnection }: AuthReply): void {
+  #sendAuthReply(connection: ClientConnection, type: number, { frame, err }: AuthReply): void {
+    this.#deps.tap?.directReply(connection, type, err);
     this.#send(connection, frame);
-    if (endsConnection) connection.end();
+    if (err !== 0) connection.end();
   }
 
   async #runCommand(connection: ClientConnection, command: FourLetterCommandRequest): Promise<void> {
@@ -327,13 +340,14 @@ export class ClientRequestHandler {
   }
 
   #reply(connection: ClientConnection, request: ServerRequest, reply: EncodedReply): void {
+    const { stats, tap } = this.#deps;
     // The session has moved to another server (ZOOKEEPER-710), so close this stale connection.
     if (reply.err === ErrorCode.SessionMoved) {
-      connection.end();
+      tap?.lostReply(request, reply);
+      connection.end('replaced');
       return;
     }
-    const { stats, tap, clock } = this.#deps;
-    tap?.reply(request, reply, clock.monotonicMs());
+    tap?.reply(request, reply);
     this.#send(connection, reply.frame);
     stats.replySizes.add(reply.frame.length - 4);
     stats.count('response_bytes', reply.frame.length);

@@ -16,6 +16,13 @@ export type { ClientConnectionId };
  */
 export type ServerWatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'recursive';
 
+/** A current watch. The registry does not distinguish `exist` from `data`. */
+export interface ListedWatch {
+  readonly connection: ClientConnectionId;
+  readonly path: string;
+  readonly kind: Exclude<ServerWatchKind, 'exist'>;
+}
+
 /** A watch event for one connection. */
 export interface WatchNotification {
   readonly connection: ClientConnectionId;
@@ -52,6 +59,11 @@ export interface WatchSummary {
 
 const NO_ZXID = -1n;
 const NO_NOTIFICATIONS: readonly WatchNotification[] = [];
+
+function getParent(path: string): string {
+  const slash = path.lastIndexOf('/');
+  return slash <= 0 ? '/' : path.slice(0, slash);
+}
 
 export class ServerWatchRegistry {
   readonly #data = new WatchManager();
@@ -206,10 +218,36 @@ export class ServerWatchRegistry {
     return this.#data.byPath();
   }
 
+  /** Returns the watches of all kinds that a connection has. */
+  *listByConnection(connection: ClientConnectionId): Generator<ListedWatch> {
+    for (const path of this.#data.pathsOf(connection)) yield* this.#listDataWatches(connection, path);
+    for (const path of this.#child.pathsOf(connection))
+      if (this.#child.has(connection, path, WatcherMode.ONCE)) yield { connection, path, kind: 'child' };
+  }
+
+  /** Returns the watches of all kinds on a path, and the recursive watches on its ancestors. */
+  *listByPath(path: string): Generator<ListedWatch> {
+    for (const connection of this.#data.connectionsOf(path)) yield* this.#listDataWatches(connection, path);
+    for (const connection of this.#child.connectionsOf(path))
+      if (this.#child.has(connection, path, WatcherMode.ONCE)) yield { connection, path, kind: 'child' };
+
+    for (let ancestor = path; ancestor !== '/';) {
+      ancestor = getParent(ancestor);
+      for (const connection of this.#data.connectionsOf(ancestor))
+        if (this.#data.has(connection, ancestor, WatcherMode.RECURSIVE))
+          yield { connection, path: ancestor, kind: 'recursive' };
+    }
+  }
+
+  *#listDataWatches(connection: ClientConnectionId, path: string): Generator<ListedWatch> {
+    if (this.#data.has(connection, path, WatcherMode.ONCE)) yield { connection, path, kind: 'data' };
+    if (this.#data.has(connection, path, WatcherMode.PERSISTENT)) yield { connection, path, kind: 'persistent' };
+    if (this.#data.has(connection, path, WatcherMode.RECURSIVE)) yield { connection, path, kind: 'recursive' };
+  }
+
   #notifyParent(out: WatchNotification[], change: TreeChange, acl: readonly Acl[]): void {
     if (this.#child.size === 0) return;
-    const slash = change.path.lastIndexOf('/');
-    const parent = slash <= 0 ? '/' : change.path.slice(0, slash);
+    const parent = getParent(change.path);
     this.#addNotifications(out, this.#child.fire(parent), EventType.NodeChildrenChanged, change, parent, acl);
   }
 

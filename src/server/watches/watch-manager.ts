@@ -88,9 +88,16 @@ export class WatchManager {
   }
 
   *byPath(): IterableIterator<readonly [string, readonly ClientConnectionId[]]> {
-    for (const [path, watchers] of this.#watchers) {
-      yield [path, typeof watchers === 'number' ? [Math.floor(watchers / MODE_RADIX)] : [...watchers.keys()]];
-    }
+    for (const path of this.#watchers.keys()) yield [path, [...this.connectionsOf(path)]];
+  }
+
+  pathsOf(connection: ClientConnectionId): Iterable<string> {
+    return this.#paths.get(connection) ?? [];
+  }
+
+  connectionsOf(path: string): Iterable<ClientConnectionId> {
+    const watchers = this.#watchers.get(path);
+    return typeof watchers === 'number' ? [Math.floor(watchers / MODE_RADIX)] : (watchers?.keys() ?? []);
   }
 
   #fireAt(path: string, triggered: Set<ClientConnectionId>): void {

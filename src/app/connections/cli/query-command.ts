@@ -15,7 +15,7 @@ import {
 import { createIdentityOption, looksLikeDataDirPath } from '../../shared/cli/server-files/data-dir-arguments.ts';
 
 const HELP_FOOTER =
-  '\nThis command is read-only.\nExit codes: 0 success, 1 not found or query failed, 2 usage error, 130 interrupted.\nDocumentation: docs/';
+  'Exit codes: 0 success, 1 not found or query failed, 2 usage error, 130 interrupted.\nDocumentation: docs/';
 
 export interface ReadOnlySubcommandDefinition<Options, Task> {
   readonly name: string;
@@ -24,6 +24,8 @@ export interface ReadOnlySubcommandDefinition<Options, Task> {
   readonly description: string;
   /** The page in docs/ that the help refers to. */
   readonly page: string;
+  /** Replaces the help's statement that the command is read-only, if some of its options change something. */
+  readonly effects?: string;
   readonly examples?: readonly HelpExample[];
   readonly options: readonly Option[];
   /** Whether the user may pass the path of a server's data directory instead of a connect string. */
@@ -49,13 +51,13 @@ export function addReadOnlySubcommand<Options extends RawEnsembleConnectionOptio
   env: EnvironmentVariables,
   query: ReadOnlySubcommandDefinition<Options, Task>,
 ): void {
-  const { name, argument = '', acceptsFiles = false } = query;
+  const { name, argument = '', acceptsFiles = false, effects = 'This command is read-only.' } = query;
   const usesSavedConnection = hasConnectionOption(argv);
   const command = program
     .command(`${name} ${usesSavedConnection ? '' : '<connect> '}${argument}`.trim())
     .description(query.description)
     .allowExcessArguments(false)
-    .addHelpText('after', `${HELP_FOOTER}${query.page}\n`);
+    .addHelpText('after', `\n${effects}\n${HELP_FOOTER}${query.page}\n`);
   addHelpExamples(command, query.examples ?? []);
   for (const option of [...query.options, ...createEnsembleConnectionOptions(), createAllowReadOnlyOption()])
     if (acceptsFiles || option.long !== '--at') command.addOption(option);

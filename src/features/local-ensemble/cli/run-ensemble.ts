@@ -9,6 +9,7 @@ import { join, resolve } from 'node:path';
 import { isSystemError } from '#core/base/error-info.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
+import { publishRunningEnsemble } from '#platform/server/running-ensembles.ts';
 import { checkMyidFiles, openEnsembleDirectory, type OpenedEnsembleDirectory } from '../node/directory.ts';
 import { startProcessGuard, type GuardProcessCommandLine, type ServerProcessGuard } from '../node/guard.ts';
 import { formatLocalConnectString } from '../node/layout.ts';
@@ -40,6 +41,8 @@ export interface EnsembleLauncherOptions {
   readonly command: EnsembleCommand;
   /** The parent directory of ensembles that are started without `--dir`. */
   readonly defaultRoot: string;
+  /** The data folder, which has a record of the ensemble while it runs. */
+  readonly dataDirectory: string;
   /**
    * Locates the server program.
    *
@@ -132,7 +135,9 @@ async function launchInDirectory(
     await checkEnsemblePortsFree(opened.layouts);
     const seeds = await planSeeds(command.seeds, directory, opened.fresh, stderr);
     await opened.write();
-    return await new EnsembleLaunch(directory, opened, engine, guard, options).run(seeds);
+    const running = { directory, servers: opened.layouts };
+    const withdraw = engine.name === 'embedded' ? await publishRunningEnsemble(options.dataDirectory, running) : null;
+    return await new EnsembleLaunch(directory, opened, engine, guard, options).run(seeds).finally(withdraw);
   } finally {
     await guard.release();
   }

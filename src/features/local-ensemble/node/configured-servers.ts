@@ -27,6 +27,7 @@ export interface ConfiguredLocalServer {
   readonly observer: boolean;
   readonly directory: string;
   readonly configFile: string;
+  readonly dataDir: string;
   readonly logFile: string;
   readonly clientPort: number;
   /** The quorum and election ports, or null for a standalone server. */
@@ -62,6 +63,7 @@ export async function readLocalServers(dir: string): Promise<readonly Configured
           observer: false,
           directory: dir,
           configFile: legacyConfigFile,
+          dataDir: join(dir, 'data'),
           logFile: join(dir, 'server.log'),
           clientPort,
           peers: null,

@@ -46,7 +46,7 @@ export function createEmbeddedLaunchSpec(
     name: 'embedded',
     command,
     env: getRunAsNodeEnv(),
-    buildArgs: (configFile) => [entry, ...options, '--exit-with-parent', configFile],
+    buildArgs: (configFile) => [entry, ...options, '--exit-with-parent', '--record-sessions', configFile],
     // With --exit-with-parent, the server stops by itself when the app exits. It therefore need not wait until it is
     // registered with the guard process, which stops orphaned servers.
     waitsForLine: false,
@@ -68,7 +68,7 @@ export function createDetachedEmbeddedServerSpec(
   return {
     name: 'embedded',
     env: getRunAsNodeEnv(),
-    ...delayUntilStdinLine(platform, command, (configFile) => [entry, ...options, configFile]),
+    ...delayUntilStdinLine(platform, command, (configFile) => [entry, '--record-sessions', ...options, configFile]),
   };
 }
 

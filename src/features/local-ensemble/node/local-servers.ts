@@ -27,6 +27,7 @@ import {
   type ServerProcess,
   type SpawnedServerProcess,
 } from '#platform/processes/server-process.ts';
+import { publishRunningEnsemble } from '#platform/server/running-ensembles.ts';
 import { describeServerExit } from '../service/exit-reason.ts';
 import type {
   LocalServerExit,
@@ -61,6 +62,8 @@ export interface LocalServerManagerOptions {
   readonly guard: GuardProcessCommandLine;
   /** The directory for the lock of the guard process. That process stops the local servers if the app is killed. */
   readonly guardDirectory: string;
+  /** The app's data folder, which gets a record of each started ensemble. Without it, Sessions cannot find them. */
+  readonly dataDirectory?: string;
   /**
    * The environment variables and the platform. They default to `process.env` and `process.platform`, and tests can
    * override them.
@@ -155,6 +158,7 @@ class NodeLocalServerManager implements LocalServerManager {
       const engine = await this.#createLaunchSpec(startOptions, id);
       const clientPort = await ensureFreeClientPort(dir, serverLayout, startOptions.movesPort);
       await checkPeerPortsFree(serverLayout);
+      if (engine.name === 'embedded') await this.#publish(dir);
       const started = await this.#launch({ ...serverLayout, clientPort }, engine, startOptions, (exit) => {
         release();
         onExit(exit);
@@ -229,6 +233,12 @@ class NodeLocalServerManager implements LocalServerManager {
 
   close(): Promise<void> {
     return this.#guard.close();
+  }
+
+  async #publish(directory: string): Promise<void> {
+    const { dataDirectory } = this.#options;
+    if (dataDirectory !== undefined)
+      await publishRunningEnsemble(dataDirectory, { directory, servers: await readLocalServers(directory) });
   }
 
   async #createLaunchSpec(

@@ -17,6 +17,7 @@ export const createBackend: BackendFeatureFactory = ({ files, dataDirectory, log
       env: localEnv,
       guard: createGuardProcessCommand(files.cliEntry, localEnv),
       guardDirectory: dataDirectory,
+      dataDirectory,
       onGuardLost: () =>
         logger.log(
           'warn',

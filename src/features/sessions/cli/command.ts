@@ -1,5 +1,5 @@
 /**
- * Defines the command-line syntax of the read-only commands `zooscope sessions` and `zooscope who`, and the result of
+ * Defines the command-line syntax of the commands `zooscope sessions` and `zooscope who`, and the result of
  * parsing it.
  */
 
@@ -14,8 +14,10 @@ import type {
 import { addReadOnlySubcommand } from '#app/connections/cli/query-command.ts';
 import { formatClientAddress } from '#app/ensemble/service/queries/parse-cons.ts';
 
+export type SessionOrOwner = { readonly path: string } | { readonly session: bigint };
+
 /** `address` is a client's `IP:PORT`, in the form in which `sessions` and `top` print it. */
-type WhoTarget = { readonly path: string } | { readonly session: bigint } | { readonly address: string };
+type WhoTarget = SessionOrOwner | { readonly address: string };
 
 export type SessionsOrWhoArguments =
   | { readonly verb: 'sessions'; readonly watches: boolean; readonly forceDump: boolean; readonly deepScan: boolean }
@@ -25,9 +27,14 @@ export type SessionsOrWhoArguments =
       readonly watches: boolean;
     };
 
+/** The tasks that only a local ensemble supports. Each verb is the name of its option. */
+export type LocalSessionsTask =
+  | { readonly verb: 'follow'; readonly session: bigint | null }
+  | { readonly verb: 'expire' | 'disconnect'; readonly of: SessionOrOwner };
+
 export interface SessionsCommand {
   readonly kind: 'look';
-  readonly task: SessionsOrWhoArguments;
+  readonly task: SessionsOrWhoArguments | LocalSessionsTask;
   readonly at: EnsembleConnectionArguments;
 }
 
@@ -35,6 +42,10 @@ interface RawOptions extends RawEnsembleConnectionOptions {
   readonly watches?: true;
   readonly allEphemerals?: true;
   readonly deep?: true;
+  readonly follow?: true;
+  readonly session?: bigint;
+  readonly expire?: SessionOrOwner;
+  readonly disconnect?: SessionOrOwner;
 }
 
 /**
@@ -49,7 +60,7 @@ export function addSessionsCommands(
   argv: readonly string[],
   env: EnvironmentVariables,
 ): void {
-  const chooseTask = (task: SessionsOrWhoArguments, at: EnsembleConnectionArguments): void =>
+  const chooseTask = (task: SessionsCommand['task'], at: EnsembleConnectionArguments): void =>
     onParsed({ kind: 'look', task, at });
   const forceDump = new Option(
     '--all-ephemerals',
@@ -59,18 +70,14 @@ export function addSessionsCommands(
     '--deep',
     'if the servers do not list their ephemeral znodes, scan the whole tree to find them, even if it has more than 50,000 znodes',
   );
-  addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {
+  addReadOnlySubcommand<RawOptions, SessionsCommand['task']>(program, chooseTask, argv, env, {
     name: 'sessions',
     examples: [['List the sessions of an ensemble', 'zooscope sessions zk-1:2181,zk-2:2181,zk-3:2181']],
-    description: 'list the client sessions on all servers',
+    description: 'list the client sessions on all servers, or follow, expire or disconnect those of a local ensemble',
+    effects: 'Without --expire and --disconnect, this command is read-only.',
     page: 'sessions.md',
-    options: [createWatchesOption(), forceDump, deepScan],
-    readTask: (_argument, options) => ({
-      verb: 'sessions',
-      watches: options.watches === true,
-      forceDump: options.allEphemerals === true,
-      deepScan: options.deep === true,
-    }),
+    options: [createWatchesOption(), forceDump, deepScan, ...createLocalOptions()],
+    readTask: (_argument, options) => readSessionsTask(options),
   });
   addReadOnlySubcommand<RawOptions, SessionsOrWhoArguments>(program, chooseTask, argv, env, {
     name: 'who',
@@ -85,6 +92,58 @@ export function addSessionsCommands(
     options: [createWatchesOption()],
     readTask: (argument, { watches }) => ({ verb: 'who', of: parseWhoTarget(argument), watches: watches === true }),
   });
+}
+
+function readSessionsTask(options: RawOptions): SessionsCommand['task'] {
+  const { follow, session = null, expire, disconnect } = options;
+  if (follow === true) return { verb: 'follow', session };
+  if (session !== null)
+    throw new InvalidArgumentError('--session requires --follow. To show one session, use "zooscope who"');
+  if (expire !== undefined) return { verb: 'expire', of: expire };
+  if (disconnect !== undefined) return { verb: 'disconnect', of: disconnect };
+  return {
+    verb: 'sessions',
+    watches: options.watches === true,
+    forceDump: options.allEphemerals === true,
+    deepScan: options.deep === true,
+  };
+}
+
+function createLocalOptions(): Option[] {
+  const listOptions = ['watches', 'allEphemerals', 'deep'];
+  return [
+    new Option(
+      '--follow',
+      "print what a local ensemble's clients have done, and keep printing: requests, watch events, connects and ends",
+    ).conflicts([...listOptions, 'expire', 'disconnect']),
+    new Option('--session <id>', 'with --follow, print only this session, and exit when it has ended').argParser(
+      (text) => parseSessionId(text, 'Expected a session ID, such as 0x1000a1f3c5e0003.'),
+    ),
+    new Option(
+      '--expire <id-or-path>',
+      'expire a session of a local ensemble, or the owner of an ephemeral znode, and wait until its ephemeral znodes are gone',
+    )
+      .argParser(parseSessionOrOwner)
+      .conflicts([...listOptions, 'disconnect']),
+    new Option(
+      '--disconnect <id-or-path>',
+      'like --expire, but only close the connection, so that the session survives',
+    )
+      .argParser(parseSessionOrOwner)
+      .conflicts(listOptions),
+  ];
+}
+
+function parseSessionId(text: string, expectation: string): bigint {
+  const session = parseHexId(text);
+  if (session === null) throw new InvalidArgumentError(expectation);
+  return session;
+}
+
+function parseSessionOrOwner(text: string): SessionOrOwner {
+  if (text.startsWith('/')) return { path: parsePathArgument(text) };
+  const expectation = 'Expected a session ID, such as 0x1000a1f3c5e0003, or the path of an ephemeral znode.';
+  return { session: parseSessionId(text, expectation) };
 }
 
 const createWatchesOption = (): Option =>

@@ -32,6 +32,7 @@ import {
   formatTopWatchers,
   formatWatchListCost,
 } from './format-sessions.ts';
+import { runLocalSessionsTask } from './run-local-sessions.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 
 const EXIT_OK = 0;
@@ -49,13 +50,16 @@ export function runSessionsCommand(options: RunSessionsCommandOptions): Promise<
     path,
     readsNodes: path !== null,
     open: () => connectEnsembleAndCheckLogin(at, options),
-    answer: (ensemble, printMessage) => queryAndPrint(task, ensemble, options, printMessage),
+    answer: (ensemble, printMessage) =>
+      task.verb === 'sessions' || task.verb === 'who'
+        ? queryAndPrint(task, ensemble, options, printMessage)
+        : runLocalSessionsTask(task, ensemble, options),
   });
 }
 
 type Report = Awaited<ReturnType<EnsembleSessionCollector['list']>>;
-const pathOf = (task: SessionsOrWhoArguments): string | null =>
-  task.verb === 'who' && 'path' in task.of ? task.of.path : null;
+const pathOf = (task: SessionsCommand['task']): string | null =>
+  'of' in task && 'path' in task.of ? task.of.path : null;
 
 function queryAndPrint(
   task: SessionsOrWhoArguments,

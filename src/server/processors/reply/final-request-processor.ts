@@ -33,6 +33,8 @@ export interface EncodedReply {
   readonly frame: Uint8Array;
   readonly zxid: bigint;
   readonly err: number;
+  /** The response before encoding, if there is one. */
+  readonly body: unknown;
 }
 
 /** Delivers watch events to client connections. */
@@ -40,6 +42,8 @@ export interface WatchEventSink {
   /** Returns the identities of a connection, or null if it has closed. */
   identitiesOf(connection: ClientConnectionId): readonly Id[] | null;
   sendEvent(connection: ClientConnectionId, frame: Uint8Array, notice: WatchNotification): void;
+  /** Called instead of `sendEvent` if the client may not read the znode. */
+  onEventDenied(notice: WatchNotification): void;
 }
 
 export interface FinalRequestProcessorDeps {
@@ -100,7 +104,10 @@ export class FinalRequestProcessor {
         this.#deps.options.eventsNeedRead &&
         event.acl !== null &&
         !this.#deps.access.allows(event.acl, Perms.READ, identities);
-      if (hidden) continue;
+      if (hidden) {
+        this.#deps.events.onEventDenied(event);
+        continue;
+      }
       if (frame === null || last?.type !== event.type || last.path !== event.path || last.zxid !== event.zxid) {
         frame = encodeWatchEventFrame(event.type, event.path, event.zxid);
       }
@@ -118,7 +125,7 @@ export class FinalRequestProcessor {
     const zxid = isRejectedByEagerAclCheck(request) ? 0n : this.#deps.tree.lastZxid;
     const xid = request.type === OpCode.ping && err === 0 ? ReservedXid.PING : request.cxid;
     const frame = encodeReplyFrame(xid, zxid, err, payload?.codec ?? null, payload?.body as never);
-    return { frame, zxid, err };
+    return { frame, zxid, err, body: payload?.body };
   }
 }
 

@@ -12,6 +12,7 @@ function addConnection(
   const socket = new TestClientSocket('1.1.1.1');
   const owner: ClientConnectionOwner = {
     onMessage: () => undefined,
+    onEnded: () => undefined,
     isOverloaded: () => false,
     nowMs: () => 0,
     onClosed: (connection) => connections.remove(connection),

@@ -6,6 +6,7 @@ import { silentLogger, type Logger } from '#core/base/logger.ts';
 import { parseZooCfg } from '#server/config/zoo-cfg.ts';
 import type { HttpHandler } from '#server/admin/http/http-types.ts';
 import type { ClientSocket, SocketHandler } from '#server/clients/listener.ts';
+import { SessionRecorder } from '#server/clients/recording/session-recorder.ts';
 import { StandaloneServer } from '#server/standalone-server.ts';
 import { nodeJsMessageDigests } from '#platform/runtime/node-digests.ts';
 import { nodeGzip } from '#platform/runtime/node-gzip.ts';
@@ -151,18 +152,20 @@ export class ServerHarness {
   readonly clock: TestClock;
   readonly disk: MemoryDisk;
   readonly server: StandaloneServer;
+  readonly recorder: SessionRecorder;
   readonly failures: unknown[];
   /** The handlers of the admin HTTP ports, in the order in which the ports were opened. */
   readonly http: readonly HttpHandler[];
   readonly #accept: (socket: ClientSocket) => SocketHandler | null;
 
   private constructor(
-    parts: Pick<ServerHarness, 'clock' | 'disk' | 'server' | 'failures' | 'http'>,
+    parts: Pick<ServerHarness, 'clock' | 'disk' | 'server' | 'recorder' | 'failures' | 'http'>,
     accept: (socket: ClientSocket) => SocketHandler | null,
   ) {
     this.clock = parts.clock;
     this.disk = parts.disk;
     this.server = parts.server;
+    this.recorder = parts.recorder;
     this.failures = parts.failures;
     this.http = parts.http;
     this.#accept = accept;
@@ -171,6 +174,7 @@ export class ServerHarness {
   static async start(options: ServerHarnessOptions = {}): Promise<ServerHarness> {
     const clock = new TestClock();
     const disk = options.disk ?? createMemoryDisk();
+    const recorder = new SessionRecorder(clock);
     const failures: unknown[] = [];
     const http: HttpHandler[] = [];
     const keys = {
@@ -190,6 +194,7 @@ export class ServerHarness {
     const server = await StandaloneServer.start(
       {
         clock,
+        recorder,
         random: createSeededRandom(1),
         logger: options.logger ?? silentLogger,
         digests: nodeJsMessageDigests,
@@ -215,7 +220,7 @@ export class ServerHarness {
       },
       { config, onFailure: (error) => failures.push(error) },
     );
-    return new ServerHarness({ clock, disk, server, failures, http }, accept);
+    return new ServerHarness({ clock, disk, server, recorder, failures, http }, accept);
   }
 
   /** Opens a connection. Returns undefined if the server refuses it. */

@@ -1,0 +1,243 @@
+/** Tests what a server records about its clients, through the socket's client. Requests are encoded independently. */
+
+import { describe, expect, test } from 'vitest';
+import type { SessionSockets } from '#core/model/session-socket.ts';
+import { isFailedRequest, type SessionEvent } from '#core/model/session-timeline.ts';
+import { OpCode } from '#core/wire/op-code.ts';
+import { formatSessionEvent } from '#features/sessions/core/event-text.ts';
+import { findRecordedEnsemble, RecordedEnsemble } from '#features/sessions/service/recorded-ensemble.ts';
+import { nodeJsClock } from '#platform/runtime/node-clock.ts';
+import { answerSessionSocketRequest } from '#server/clients/recording/session-socket-calls.ts';
+import { juteEncoders } from '#test/support/raw-client.ts';
+import { ServerHarness, waitUntilIdle } from './harness.ts';
+
+const { int, long, bool, string, buffer, vector, acl } = juteEncoders;
+const RUNNING = { directory: '/ensemble', servers: [{ id: 1, clientPort: 2181, dataDir: '/data' }] };
+const EPHEMERAL = 1;
+const WRITE_ONLY = 2;
+
+const read = (path: string, watch = false): Buffer => Buffer.concat([string(path), bool(watch)]);
+const create = (path: string, flags = 0, perms = 31): Buffer =>
+  Buffer.concat([string(path), buffer(Buffer.from('value')), vector([acl(perms, 'world', 'anyone')]), int(flags)]);
+const set = (path: string): Buffer => Buffer.concat([string(path), buffer(Buffer.from('value')), int(-1)]);
+const check = (path: string): Buffer => Buffer.concat([string(path), int(-1)]);
+const multi = (ops: readonly (readonly [number, Buffer])[]): Buffer =>
+  Buffer.concat([
+    ...ops.flatMap(([type, body]) => [int(type), bool(false), int(-1), body]),
+    int(-1),
+    bool(true),
+    int(-1),
+  ]);
+
+async function start() {
+  const harness = await ServerHarness.start({ config: { maxClientCnxns: '0' } });
+  const sockets: SessionSockets = {
+    listEnsembles: () => Promise.resolve([RUNNING]),
+    send: (_server, line) => Promise.resolve(answerSessionSocketRequest(harness.recorder, line)),
+  };
+  const deps = { sockets, clock: nodeJsClock };
+  const ensemble = new RecordedEnsemble(deps, RUNNING);
+  async function readAll(session: bigint | null, from: string | null = null) {
+    const events: SessionEvent[] = [];
+    for (let cursor = from; ;) {
+      const page = await ensemble.readTimeline(session, cursor);
+      events.push(...page.events);
+      cursor = page.cursor;
+      if (!page.hasMore) return { events, cursor };
+    }
+  }
+  const readText = async (session: bigint): Promise<string[]> =>
+    (await readAll(session)).events
+      .flatMap((event) => formatSessionEvent(event, false, () => '').split('\n'))
+      .map((line) => line.slice('  server 1 '.length));
+  return { harness, deps, ensemble, readAll, readText };
+}
+
+describe('the timeline', () => {
+  test('shows results, watches that were set, fired and denied, and hides pings', async () => {
+    const { harness, ensemble, readText } = await start();
+    const client = await harness.join();
+    await client.request(OpCode.ping, undefined, -2);
+    await client.request(OpCode.getData, read('/a', true));
+    await client.request(OpCode.exists, read('/a', true));
+    await client.request(OpCode.getChildren2, read('/', true));
+    await client.request(OpCode.create, create('/a', 0, WRITE_ONLY));
+    await client.request(
+      OpCode.multiRead,
+      multi([
+        [OpCode.getChildren, read('/', true)],
+        [OpCode.getData, read('/a')],
+      ]),
+    );
+    await client.request(OpCode.setData, string('/truncated'));
+    await client.request(OpCode.closeSession);
+
+    expect(await readText(client.sessionId)).toEqual([
+      '  connected from 127.0.0.1:5555, session timeout 5 s',
+      '! getData /a: NoNode',
+      '  exists /a: NoNode (existence watch set)',
+      '  getChildren2 / (child watch set)',
+      '  watch fired: NodeCreated /a (not sent, because the client may not read the znode)',
+      '  watch fired: NodeChildrenChanged /',
+      '  create /a',
+      '! multiRead',
+      '    getChildren /',
+      '!   getData /a: NoAuth',
+      '! setData /truncated: MarshallingError',
+      '  closeSession',
+      '  session closed by its client',
+    ]);
+    expect((await ensemble.listSessions()).sessions).toMatchObject([{ requests: 7, failures: 3 }]);
+  });
+
+  test('shows a write that took effect after its connection was lost, and the expiry that follows', async () => {
+    const { harness, readText } = await start();
+    const client = await harness.join();
+    client.sendRequest(OpCode.create, create('/lock', EPHEMERAL));
+    client.handler?.onClose();
+    await waitUntilIdle();
+    await harness.clock.advance(7_000);
+
+    expect((await readText(client.sessionId)).slice(1)).toEqual([
+      '  disconnected: the client or the network closed the connection',
+      '  create /lock (EPHEMERAL) (the reply was lost with the connection)',
+      '  session expired',
+      '    deleted ephemeral znode /lock',
+    ]);
+  });
+
+  test('shows a failed login without its credentials, and the watches that a reconnect restores', async () => {
+    const { harness, readText } = await start();
+    const first = await harness.join();
+    await first.request(OpCode.auth, Buffer.concat([int(0), string('nosuch'), buffer(Buffer.from('bob:secret'))]), -4);
+    const second = await harness.join({ sessionId: first.sessionId, password: first.password });
+    const lists = [['/gone'], ['/awaited'], []].map((paths) => vector(paths.map(string)));
+    await second.request(OpCode.setWatches, Buffer.concat([long(0n), ...lists]), -8);
+
+    expect((await readText(first.sessionId)).slice(1)).toEqual([
+      '! auth: AuthFailed',
+      '  disconnected: the server closed the connection',
+      '  reconnected from 127.0.0.1:5555, session timeout 5 s',
+      '  watch fired: NodeDeleted /gone',
+      '  setWatches',
+      '    data watch on /gone',
+      '    existence watch on /awaited',
+    ]);
+  });
+
+  test('lists the failing operation of a multi that is too large to list, and shortens a very long path', async () => {
+    const { harness, readAll } = await start();
+    const client = await harness.join();
+    const paths = Array.from({ length: 2_000 }, (_, at) => (at === 1_500 ? `/${'x'.repeat(5_000)}` : '/'));
+    await client.request(OpCode.multi, multi(paths.map((path) => [OpCode.check, check(path)])));
+
+    const event = (await readAll(client.sessionId)).events.at(-1);
+    if (event?.kind !== 'request') throw new Error('the multi was not recorded');
+    expect(isFailedRequest(event)).toBe(true);
+    expect(event.operations?.at(-1)).toEqual({ op: 'check', path: `/${'x'.repeat(2_047)}…`, error: 'NoNode' });
+    expect((event.operations?.length ?? 0) + (event.omitted ?? 0)).toBe(2_000);
+  });
+});
+
+describe('the limits', () => {
+  test('busy clients lose their own oldest events behind a gap, and a quiet client loses none', async () => {
+    const { harness, readAll } = await start();
+    const quiet = await harness.join();
+    await quiet.request(OpCode.exists, read('/quiet'));
+    const busy = [];
+    for (let count = 0; count < 8; count++) busy.push(await harness.join());
+    const toPath = (at: number): string => `/${'p'.repeat(1_000)}${at}`;
+    for (const client of busy) for (let at = 0; at < 1_000; at++) client.sendRequest(OpCode.exists, read(toPath(at)));
+
+    expect((await readAll(quiet.sessionId)).events).toMatchObject([{ kind: 'connected' }, { path: '/quiet' }]);
+    for (const { sessionId } of busy) {
+      const [gap, ...kept] = (await readAll(sessionId)).events;
+      expect(gap).toMatchObject({ kind: 'gap', reason: 'evicted', session: sessionId });
+      expect(kept.length).toBeGreaterThan(500);
+      expect(kept.map((event) => 'path' in event && event.path)).toEqual(
+        kept.map((_, at) => toPath(1_000 - kept.length + at)),
+      );
+    }
+  });
+
+  test('pages of interleaved sessions hold each event once and in order, and a cursor continues after them', async () => {
+    const { harness, readAll } = await start();
+    const clients = [await harness.join(), await harness.join(), await harness.join()];
+    const { cursor } = await readAll(null);
+    const paths = Array.from({ length: 7_000 }, (_, at) => `/${at}`);
+    paths.forEach((path, at) => clients[at % 3]?.sendRequest(OpCode.exists, read(path)));
+
+    const next = await readAll(null, cursor);
+    expect(next.events.map((event) => 'path' in event && event.path)).toEqual(paths);
+    expect((await readAll(null, next.cursor)).events).toEqual([]);
+  });
+
+  test('many short sessions push out each other behind a gap, but not one that had an ephemeral znode', async () => {
+    const { harness, ensemble, readAll } = await start();
+    const owner = await harness.join();
+    await owner.request(OpCode.create, create('/lock', EPHEMERAL));
+    await owner.request(OpCode.closeSession);
+    const short = await Promise.all(Array.from({ length: 205 }, () => harness.join()));
+    await Promise.all(short.map((client) => client.request(OpCode.closeSession)));
+
+    const { sessions } = await ensemble.listSessions();
+    expect(sessions).toHaveLength(201);
+    expect(sessions[0]).toMatchObject({ session: owner.sessionId, end: { reason: 'closed', ephemerals: ['/lock'] } });
+    const gaps = (await readAll(null)).events.filter(({ kind }) => kind === 'gap');
+    expect(gaps).toMatchObject([{ reason: 'evicted', session: null }]);
+  });
+});
+
+describe('watches and control', () => {
+  test('lists all kinds of watches by session and by znode, until they fire', async () => {
+    const { harness, ensemble } = await start();
+    const client = await harness.join();
+    await client.request(OpCode.create, create('/a'));
+    await client.request(OpCode.getData, read('/a', true));
+    await client.request(OpCode.getChildren, read('/a', true));
+    await client.request(OpCode.exists, read('/b', true));
+    await client.request(OpCode.addWatch, Buffer.concat([string('/a'), int(0)]));
+    await client.request(OpCode.addWatch, Buffer.concat([string('/'), int(1)]));
+    const format = ({ watches }: { watches: { kind: string; path: string }[] }): string[] =>
+      watches.map(({ kind, path }) => `${kind} ${path}`).sort();
+
+    const ofZnode = ['children /a', 'data /a', 'persistent /a', 'persistentRecursive /'];
+    expect(format(await ensemble.listZnodeWatches('/a'))).toEqual(ofZnode);
+    expect(format(await ensemble.listSessionWatches(client.sessionId))).toEqual([...ofZnode, 'exists /b'].sort());
+    await client.request(OpCode.setData, set('/a'));
+    expect(format(await ensemble.listZnodeWatches('/a'))).not.toContain('data /a');
+  });
+
+  test('disconnect and expire affect only the given session, and refuse one that is not connected or has ended', async () => {
+    const { harness, ensemble } = await start();
+    const client = await harness.join();
+    const bystander = await harness.join();
+    await client.request(OpCode.create, create('/lock', EPHEMERAL));
+
+    expect(await ensemble.disconnect(client.sessionId)).toBe(1);
+    expect(client.closed).toBe(true);
+    await expect(ensemble.disconnect(client.sessionId)).rejects.toThrow('is not connected');
+    expect((await bystander.request(OpCode.exists, read('/lock'))).err).toBe(0);
+
+    expect(await ensemble.expire(client.sessionId)).toMatchObject({ reason: 'forced', ephemerals: ['/lock'] });
+    expect((await bystander.request(OpCode.exists, read('/lock'))).err).toBe(-101);
+    await expect(ensemble.expire(client.sessionId)).rejects.toThrow('has already ended');
+  });
+
+  test('expire is refused while no server is serving', async () => {
+    const { harness, ensemble } = await start();
+    const client = await harness.join();
+    await harness.server.stop();
+    await expect(ensemble.expire(client.sessionId)).rejects.toMatchObject({ code: 'NotServing' });
+  });
+
+  test("an ensemble is found only if it has the caller's port and holds the caller's session", async () => {
+    const { harness, deps } = await start();
+    const { sessionId } = await harness.join();
+    const find = (session: bigint, port: number) => findRecordedEnsemble(deps, { session, servers: [{ port }] });
+
+    expect(await find(sessionId, 2181)).toBeInstanceOf(RecordedEnsemble);
+    expect(await find(sessionId + 1n, 2181)).toBeNull();
+    expect(await find(sessionId, 2182)).toBeNull();
+  });
+});
