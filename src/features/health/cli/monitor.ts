@@ -26,6 +26,7 @@ import {
   sendTestAlerts,
   type AlertReceiver,
 } from '../service/alert-outbox.ts';
+import { ChatRateLimiter } from '../service/chat-rate-limiter.ts';
 import { cancellableSleep, waitForAbort } from '#core/tasks/cancel.ts';
 import type { HealthCheckCommandDeps } from './check.ts';
 import { HealthMonitorOutput } from './monitor-output.ts';
@@ -100,6 +101,7 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
   };
   const outbox = new AlertOutbox(
     nodeJsClock,
+    new ChatRateLimiter(nodeJsClock),
     (_receiver, failure) => failure !== null && printMessage(`failed to deliver an alert to ${failure.text}`),
   );
   const metricsServer = listen === undefined ? null : await startMetricsServer(listen, monitor, printMessage);

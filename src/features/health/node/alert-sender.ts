@@ -5,15 +5,19 @@
 
 import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
-import { KeyedError, prefixMessage, type MessageText } from '#core/base/keyed-message.ts';
+import { getErrorText, KeyedError, prefixMessage, type MessageText } from '#core/base/keyed-message.ts';
+import { formatProxyUrl, parseProxyUrl } from '#core/model/proxy-url.ts';
+import { findProxyVariable, type ProxyVariable } from '#core/model/proxy-variables.ts';
 import { healthErrors } from '../core/messages/errors.ts';
 import type { AlertSender } from '../service/ports.ts';
+import { waitForLoginEnvironment } from '#platform/processes/login-environment.ts';
 import { runUserCommand, type UserCommand } from '#platform/processes/user-command.ts';
 import { CRYPTO_RUNTIME_LABEL } from '#platform/runtime/crypto-library.ts';
-import { postJson } from '#platform/network/post-json.ts';
+import { getUrlAddress, postJson, type WebProxy } from '#platform/network/post-json.ts';
 
 const POST_TIMEOUT_MS = 10_000;
 const RUN_TIMEOUT_MS = 30_000;
+const PROXY_FAILURE_STATUSES = [403, 407, 502, 503, 504];
 
 class AlertDeliveryError extends KeyedError {}
 
@@ -25,16 +29,40 @@ function describePostError({ code, message }: NodeJS.ErrnoException): MessageTex
   return healthErrors.unreachable({ cause: tlsReason ?? code ?? message });
 }
 
+async function send(url: URL, json: string, via: WebProxy | null): ReturnType<AlertSender['post']> {
+  const signal = AbortSignal.timeout(POST_TIMEOUT_MS);
+  return postJson(url, json, via, signal).catch((error: unknown) => {
+    if (signal.aborted) throw new AlertDeliveryError(healthErrors.responseTimeout({ seconds: POST_TIMEOUT_MS / 1000 }));
+    throw error instanceof KeyedError ? error : new AlertDeliveryError(describePostError(error as Error));
+  });
+}
+
+async function sendThroughProxy(url: URL, json: string, variable: ProxyVariable): ReturnType<AlertSender['post']> {
+  const { name } = variable;
+  const parsed = parseProxyUrl(variable.url);
+  if (!parsed.ok) throw new AlertDeliveryError(healthErrors.invalidProxy({ name, cause: parsed.problem }));
+
+  const proxy = formatProxyUrl({ ...parsed.proxy, user: null });
+  const blameProxy = (cause: MessageText) => new AlertDeliveryError(healthErrors.proxyFailed({ name, proxy, cause }));
+  const response = await send(url, json, parsed).catch((error: unknown) => {
+    throw blameProxy(getErrorText(error));
+  });
+
+  // Without a tunnel, the proxy reports its own failures in the same way as the webhook.
+  const { status } = response;
+  if (url.protocol === 'http:' && PROXY_FAILURE_STATUSES.includes(status))
+    throw blameProxy(healthErrors.httpStatus({ status }));
+  return response;
+}
+
 async function post(address: string, json: string): ReturnType<AlertSender['post']> {
   if (!URL.canParse(address)) throw new AlertDeliveryError(healthErrors.invalidUrl());
-  const signal = AbortSignal.timeout(POST_TIMEOUT_MS);
-  return postJson(new URL(address), json, signal).catch((error: unknown) => {
-    throw new AlertDeliveryError(
-      signal.aborted
-        ? healthErrors.responseTimeout({ seconds: POST_TIMEOUT_MS / 1000 })
-        : describePostError(error as Error),
-    );
-  });
+
+  // The proxy may come from the login shell.
+  await waitForLoginEnvironment();
+  const url = new URL(address);
+  const variable = findProxyVariable(process.env, url.protocol === 'https:' ? 'https' : 'http', getUrlAddress(url));
+  return variable === null ? send(url, json, null) : sendThroughProxy(url, json, variable);
 }
 
 /** Runs an alert command with the JSON as its standard input. @throws Error if it times out or fails. */

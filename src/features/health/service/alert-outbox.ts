@@ -12,7 +12,7 @@ import { toSingleLine } from '#core/model/display-escape.ts';
 import { createHealthFinding } from '../core/rules/create-finding.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { formatMetricValue } from '../core/units.ts';
-import { buildWebhookRequest } from '../core/webhooks/request.ts';
+import { buildWebhookRequest, takeChatText } from '../core/webhooks/request.ts';
 import { findWebhookDeliveryFailure } from '../core/webhooks/response.ts';
 import { formatWebhook, getWebhookHost, parseWebhook, type Webhook } from '../core/webhooks/webhook.ts';
 import {
@@ -21,10 +21,11 @@ import {
   chooseViewToInvestigateFinding,
 } from '../core/messages/format-findings.ts';
 import { createCancelSource, cancellableSleep, withTimeout } from '#core/tasks/cancel.ts';
+import type { ChatRateLimiter } from './chat-rate-limiter.ts';
 import type { AlertSender } from './ports.ts';
 
 const RETRY_DELAYS_MS = [5 * MS_PER_SECOND, 30 * MS_PER_SECOND, 2 * MS_PER_MINUTE];
-const MAX_QUEUE_LENGTH = 100;
+const MAX_QUEUE_LENGTH = 1_000;
 const CLOSE_GRACE_MS = 3 * MS_PER_SECOND;
 
 class DeliveryError extends KeyedError {}
@@ -72,6 +73,8 @@ export interface AlertReceiver {
   readonly id: string;
   /** A display name that contains no secrets. */
   readonly name: string;
+  /** Whether it gets only the text, so that waiting alerts can share a message. */
+  readonly isChat?: boolean;
   send(message: AlertMessage): Promise<void>;
 }
 
@@ -96,6 +99,7 @@ function createWebhookReceiver(name: string, webhook: Webhook, messenger: AlertS
   return {
     id: formatWebhook(webhook),
     name,
+    isChat: webhook.format !== 'json',
     async send(message) {
       const signer = { nowMs: clock.wallMs(), hmacSha256: messenger.hmacSha256 };
       const { url, body } = buildWebhookRequest(webhook, message, signer);
@@ -163,17 +167,29 @@ export async function sendTestAlerts(
   };
 }
 
+/** Removes the next message from a queue. For a chat, it has the texts of as many alerts as fit. */
+function takeMessage(receiver: AlertReceiver, queue: AlertMessage[]): AlertMessage | undefined {
+  const [first] = queue;
+  return first !== undefined && receiver.isChat ? { ...first, text: takeChatText(queue) } : queue.shift();
+}
+
 /** Keeps a queue of alerts for each receiver, and makes up to four attempts to deliver each alert. */
 export class AlertOutbox {
   readonly #clock: Clock;
+  readonly #chatRate: ChatRateLimiter;
   readonly #onAttempt: (receiver: AlertReceiver, failure: KeyedMessage | null) => void;
   readonly #queues = new Map<string, AlertMessage[]>();
   readonly #cancel = createCancelSource();
   #drained = Promise.resolve();
 
   /** @param onAttempt Called after each delivery attempt, with null if it succeeded. */
-  constructor(clock: Clock, onAttempt: (receiver: AlertReceiver, failure: KeyedMessage | null) => void) {
+  constructor(
+    clock: Clock,
+    chatRate: ChatRateLimiter,
+    onAttempt: (receiver: AlertReceiver, failure: KeyedMessage | null) => void,
+  ) {
     this.#clock = clock;
+    this.#chatRate = chatRate;
     this.#onAttempt = onAttempt;
   }
 
@@ -193,17 +209,25 @@ export class AlertOutbox {
   }
 
   async #drain(receiver: AlertReceiver, queue: AlertMessage[]): Promise<void> {
-    const { signal } = this.#cancel;
     this.#queues.set(receiver.id, queue);
-    for (let message = queue.shift(); message !== undefined; message = queue.shift()) {
-      for (let attempt = 0; !signal.aborted; attempt++) {
-        const failure = await sendOnce(receiver, message);
-        const waitMs = RETRY_DELAYS_MS[attempt];
-        this.#onAttempt(receiver, failure);
-        if (failure === null || waitMs === undefined) break;
-        await cancellableSleep(this.#clock, waitMs, signal).catch(() => undefined);
-      }
-    }
+    while (queue.length > 0 && !this.#cancel.signal.aborted) await this.#deliverNext(receiver, queue);
     this.#queues.delete(receiver.id);
+  }
+
+  async #deliverNext(receiver: AlertReceiver, queue: AlertMessage[]): Promise<void> {
+    const { signal } = this.#cancel;
+    let message: AlertMessage | undefined;
+
+    for (const retryMs of [...RETRY_DELAYS_MS, null]) {
+      if (receiver.isChat) await this.#chatRate.waitForTurn(receiver.id, signal);
+      // The message is taken after the wait, so that it includes the alerts that have arrived meanwhile.
+      message ??= takeMessage(receiver, queue);
+      if (message === undefined || signal.aborted) return;
+
+      const failure = await sendOnce(receiver, message);
+      this.#onAttempt(receiver, failure);
+      if (failure === null || retryMs === null) return;
+      await cancellableSleep(this.#clock, retryMs, signal).catch(() => undefined);
+    }
   }
 }

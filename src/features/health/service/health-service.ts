@@ -21,6 +21,7 @@ import type { ProfilesService } from '#app/connections/service/profiles/profiles
 import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { forgetRefusedCommands } from '#app/ensemble/service/refused-commands.ts';
 import { createJobStartDetector } from './job-starts.ts';
+import { ChatRateLimiter } from './chat-rate-limiter.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
 import { createAlertReceivers, sendTestAlerts } from './alert-outbox.ts';
 import type { HealthMonitorAdapters } from './ports.ts';
@@ -60,6 +61,7 @@ function parseRulesOrThrow(text: string): AlertRulesConfig {
 /** Implements the `health.*` calls. */
 export class HealthService {
   readonly #deps: HealthServiceDeps;
+  readonly #chatRate: ChatRateLimiter;
   readonly #monitored = new Map<string, MonitoredConnection>();
   readonly #isJobStart = createJobStartDetector();
   /** Resolves when all stopped monitors have finished closing. */
@@ -68,6 +70,7 @@ export class HealthService {
 
   constructor(deps: HealthServiceDeps) {
     this.#deps = deps;
+    this.#chatRate = new ChatRateLimiter(deps.ports.clock);
     this.#stopListening = deps.events.on((event) => {
       if (event.name === 'connections.changed') this.#startMonitoring(event.payload.connectionId);
       else if (event.name === 'jobs.changed') this.#recordJobStart(event.payload);
@@ -157,7 +160,16 @@ export class HealthService {
       };
     };
     const monitored = new MonitoredConnection(
-      { ...healthPorts, connectionId, key: toFilePrefix(connection.profile.id), target, clock, logger, emit },
+      {
+        ...healthPorts,
+        connectionId,
+        key: toFilePrefix(connection.profile.id),
+        target,
+        clock,
+        chatRate: this.#chatRate,
+        logger,
+        emit,
+      },
       this.#closing,
     );
     this.#monitored.set(connectionId, monitored);

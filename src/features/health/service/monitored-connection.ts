@@ -22,6 +22,7 @@ import type { ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { HealthMonitorAdapters } from './ports.ts';
 import { HealthMonitor } from './health-monitor.ts';
 import { toAlertMessage, AlertOutbox, createAlertReceivers } from './alert-outbox.ts';
+import type { ChatRateLimiter } from './chat-rate-limiter.ts';
 import { StoredHealthTimeline } from './stored-timeline.ts';
 import { GROWTH_RECORD_INTERVAL_MS, repeatGrowthMeasurements } from './growth-recorder.ts';
 import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
@@ -43,6 +44,7 @@ export interface MonitoredConnectionDeps extends HealthMonitorAdapters {
   readonly key: string;
   readonly target: () => HealthMonitorTarget;
   readonly clock: Clock;
+  readonly chatRate: ChatRateLimiter;
   readonly logger: Logger;
   readonly emit: ServiceEventEmitFn;
 }
@@ -68,7 +70,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
     this.#deps = deps;
     this.monitor = new HealthMonitor(deps.target, DEFAULT_ALERT_RULES, deps.logger);
     this.stored = new StoredHealthTimeline(deps.folder, deps.key);
-    this.#outbox = new AlertOutbox(deps.clock, ({ id }, reason) => {
+    this.#outbox = new AlertOutbox(deps.clock, deps.chatRate, ({ id }, reason) => {
       if (reason === null) this.#problems.delete(`to ${id}`);
       else this.#problems.set(`to ${id}`, { part: 'delivery', ...toTextFields('reason', reason) });
       this.emitState();

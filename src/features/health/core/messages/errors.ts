@@ -11,6 +11,8 @@ export const healthErrors = defineMessages('health', {
   tlsHandshake:
     'the TLS handshake failed. The server may require a client certificate, or a cipher suite or certificate type that {runtime} does not support',
   unreachable: 'cannot connect ({cause})',
+  invalidProxy: "{name} is invalid ({cause}). Correct it, or add the webhook's host to NO_PROXY",
+  proxyFailed: "{cause}. {name} selects the proxy {proxy}. To bypass it, add the webhook's host to NO_PROXY",
   responseTimeout: 'the request timed out after {seconds} s',
   httpStatus: 'the service responded with HTTP status {status}',
   serviceError: 'the service responded with an error',

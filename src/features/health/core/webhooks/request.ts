@@ -28,6 +28,18 @@ function truncateText(text: string): string {
   return decodeUtf8(bytes, 0, end) + ELLIPSIS;
 }
 
+/** Removes the first alert, and those after it that fit into the same chat message. Each gets one line. */
+export function takeChatText(alerts: { readonly text: string }[]): string {
+  let text = alerts.shift()?.text ?? '';
+  for (let next = alerts[0]; next !== undefined; next = alerts[0]) {
+    const longer = `${text}\n${next.text}`;
+    if (encodeUtf8(longer).length > MAX_CHAT_TEXT_BYTES) break;
+    text = longer;
+    alerts.shift();
+  }
+  return text;
+}
+
 /** Signs a DingTalk request. The signature goes in the URL's query string, and the timestamp is in milliseconds. */
 function signDingTalkUrl(url: string, secret: string, { nowMs, hmacSha256 }: WebhookSigningDeps): string {
   const timestamp = Math.floor(nowMs);

@@ -13,6 +13,8 @@ export const healthErrorTranslations: BackendTranslations<typeof healthErrors> =
       '服务器证书不受信任（{code}）。请将其 CA 添加到系统证书中，或将 SSL_CERT_FILE 设为该 CA 文件，然后重启 Zooscope',
     tlsHandshake: 'TLS 握手失败。服务器可能要求客户端证书，或使用了 {runtime} 不支持的加密套件或证书类型',
     unreachable: '无法连接（{cause}）',
+    invalidProxy: '{name} 无效（{cause}）。请更正该变量，或将 Webhook 的主机加入 NO_PROXY',
+    proxyFailed: '{cause}。{name} 指定了代理 {proxy}。如需绕过代理，请将 Webhook 的主机加入 NO_PROXY',
     responseTimeout: '请求超时（{seconds} 秒）',
     httpStatus: '服务返回 HTTP 状态码 {status}',
     serviceError: '服务返回错误',
