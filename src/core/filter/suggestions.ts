@@ -48,6 +48,23 @@ export function suggestBroaderFilter(filter: NodeFilter): string | null {
   return `${root === '/' ? '' : `below ${quoteFilterTextIfNeeded(escapeForDisplay(root))} `}value ${quoteFilterTextIfNeeded(only.pattern.text)}`;
 }
 
+/** Matches alternatives, such as `{a,b}`, which only `like` interprets. */
+const ALTERNATIVES = /\{[^{}]*,[^{}]*\}/;
+
+/** Rewrites with `like` the first condition on a name or path whose alternatives are taken literally, if there is one. */
+export function suggestGlobCondition(filter: NodeFilter): string | null {
+  for (const each of listFilterConditions(filter, true)) {
+    if (each.on === 'below' && ALTERNATIVES.test(each.path))
+      return `path like ${quoteFilterTextIfNeeded(`${each.path}{,/**}`)}`;
+    if (each.on !== 'name' && each.on !== 'path') continue;
+
+    const { how, text } = each.pattern;
+    if ((how === 'contains' || how === 'equals') && ALTERNATIVES.test(text))
+      return `${each.on} like ${quoteFilterTextIfNeeded(text)}`;
+  }
+  return null;
+}
+
 /**
  * Returns the completions for the word at the caret.
  *

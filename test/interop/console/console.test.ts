@@ -67,6 +67,31 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     ]);
   });
 
+  test('names a missing chroot, and only for a missing parent suggests -p', async () => {
+    const west = openTestConsole(app, await app.open(`${group.connectString}/west`, { name: 'west' }));
+    for (const command of ['create /app', 'create -p /app/db', 'set -p /app/db x'])
+      expect((await west.type(command)).error).toContain('The chroot /west does not exist');
+
+    await other.ok('create /west');
+    expect((await west.type('create /app/db')).error).toContain('create -p');
+    await west.ok('create -p /app/db');
+  });
+
+  test('grep marks where it cuts a long line, and find suggests like for alternatives', async () => {
+    const { ok, type } = await open();
+    const padding = 'x'.repeat(150);
+    await ok(`create -p /cut/long '${padding}${padding}needle${padding}"port":1234567890'`);
+    await ok(`create /cut/short $'${padding}${padding}\\nneedle "port":1234567890\\n${padding}${padding}'`);
+
+    expect((await ok('grep /cut needle')).sort()).toEqual([
+      `/cut/long: …${'x'.repeat(160)}needle${padding}"port":123…`,
+      '/cut/short: needle "port":1234567890',
+    ]);
+
+    expect((await type('find /cut path /cut/{long,short}')).notes).toContain('path like "/cut/{long,short}"');
+    expect(await ok('find /cut path like /cut/{long,short}')).toHaveLength(2);
+  });
+
   test('uses a custom format only with --format, and writes only what it can read back', async () => {
     const formats = [
       { name: 'gz', decoder: 'gzip -d', encoder: 'gzip' },
@@ -149,7 +174,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     expect((await type('stat /half')).error).toContain('does not exist');
     for (const command of ['create /guarded/y', 'delete /guarded/z'])
       expect((await type(command)).notes).toContain('ACL of its parent');
-    expect((await type('deleteall /guarded', 'y')).notes).toContain('Deleted 0 znodes');
+    expect((await type('deleteall /guarded/z', 'y')).notes).toContain('Deleted 0 znodes');
     expect(await ok('undo --list /guarded')).toEqual([
       expect.stringContaining('setAcl'),
       expect.stringContaining('create'),
@@ -375,7 +400,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
       'echo %s "rm /r/a"',
     ];
     for (const write of writes) {
-      expect.soft((await readOnly.type(`${write} --yes`)).error, write).toContain('read-only');
+      expect.soft((await readOnly.type(`${write} --yes`)).error, write).toMatch(/read-only.*Allow writes/);
       expect
         .soft(await dry.type(`${write} --yes --dry-run`), write)
         .toMatchObject({ error: null, notes: expect.stringContaining('Dry run') });

@@ -6,7 +6,7 @@ import type { ZnodeDataOrChildListSize, SearchHit, SpaceUsageReport, SubtreeSize
 import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import { listFieldConditions, type NodeFilter } from '#core/filter/filter.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
-import { suggestBroaderFilter } from '#core/filter/suggestions.ts';
+import { suggestBroaderFilter, suggestGlobCondition } from '#core/filter/suggestions.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
@@ -140,6 +140,9 @@ export function formatSkippedNodeNotes({ unopened, unparsed, ownerUnknown, hashH
 /** Says that nothing matched, and which other filter might. */
 export function formatNoMatchesNote(filter: NodeFilter, { nodes }: SubtreeScanCounters): string {
   const note = `no matches in ${formatNodeCount(nodes)}`;
+
+  const glob = suggestGlobCondition(filter);
+  if (glob !== null) return `${note}. Only "like" reads braces as alternatives: ${glob}\n`;
 
   const broader = suggestBroaderFilter(filter);
   if (broader !== null) return `${note}. To search znode data instead of names, use the filter: ${broader}\n`;

@@ -184,9 +184,14 @@ function buildExcerpt(text: string, range: TextRange): SearchHit['excerpt'] {
   // Copy the text through UTF-8, because a slice would keep the whole value in memory.
   const copySlice = (from: number, to: number): string =>
     decodeUtf8(encodeUtf8(sliceText(text, Math.max(0, from), to)));
+  const from = start - MAX_EXCERPT_LENGTH;
+  const to = end + MAX_EXCERPT_LENGTH;
+  // Both marks disappear with the neighbouring lines, unless it is the match's own line that is cut.
+  const markCut = (next = '\n'): string => (next === '\n' || next === '\r' ? '' : '…');
+
   return {
-    before: copySlice(start - MAX_EXCERPT_LENGTH, start).replace(/^[^]*[\r\n]/, ''),
+    before: (markCut(text[from - 1]) + copySlice(from, start)).replace(/^[^]*[\r\n]/, ''),
     match: copySlice(start, end),
-    after: copySlice(end, end + MAX_EXCERPT_LENGTH).replace(/[\r\n][^]*/, ''),
+    after: (copySlice(end, to) + markCut(text[to])).replace(/[\r\n][^]*/, ''),
   };
 }

@@ -9,7 +9,7 @@ import type { HistoryOperation } from '#app/history/contract/history.ts';
 import type { SearchHit } from '../contract.ts';
 import { isNameOnlyFilter, filterNeedsZnodeData, listFieldConditions } from '#core/filter/filter.ts';
 import { getFilterRootPath } from '#core/filter/matcher.ts';
-import { suggestBroaderFilter } from '#core/filter/suggestions.ts';
+import { suggestBroaderFilter, suggestGlobCondition } from '#core/filter/suggestions.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { EMPTY_ROW_SELECTION, type RowSelection } from '#app/shared/view/base/row-selection.ts';
@@ -118,6 +118,8 @@ const noneTitle = computed(() => {
   return t(byName.value ? 'search.noName' : 'search.none');
 });
 const noneText = computed(() => {
+  const condition = executedFilter.value && suggestGlobCondition(executedFilter.value);
+  if (condition) return t('search.useLike', { condition });
   if (byName.value) return t('search.noNameText');
   if (executedFilter.value && listFieldConditions(executedFilter.value, 'value').length > 0)
     return t('search.noJsonText');

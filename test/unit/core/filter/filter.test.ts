@@ -9,7 +9,7 @@ import {
   evaluateFilter,
   type FilterCandidateNode,
 } from '#core/filter/matcher.ts';
-import { getFilterCompletions, suggestBroaderFilter } from '#core/filter/suggestions.ts';
+import { getFilterCompletions, suggestBroaderFilter, suggestGlobCondition } from '#core/filter/suggestions.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { quoteFilterText } from '#core/filter/tokenizer.ts';
 import { isInSubtree, listPathsFromRoot } from '#core/model/znode-path.ts';
@@ -203,6 +203,17 @@ test('completions and a broader filter are suggested for the typed text', () => 
   expect(
     ['below /a db-7.prod', 'value=db-7', 'value db-7'].map((text) => suggestBroaderFilter(parseOrThrow(text))),
   ).toEqual(['below /a value db-7.prod', 'value db-7', null]);
+});
+
+test.each([
+  ['path /a/{b,c}', 'path like "/a/{b,c}"'],
+  ['size > 1 name = {b,c}', 'name like "{b,c}"'],
+  ['below /a/{b,c}', 'path like "/a/{b,c}{,/**}"'],
+  ['path like /a/{b,c}', null],
+  ['path /a/{b}', null],
+  ['value {b,c}', null],
+])('for %s without matches, the suggestion is %s', (text, suggestion) => {
+  expect(suggestGlobCondition(parseOrThrow(text))).toBe(suggestion);
 });
 
 describe('random filters', () => {

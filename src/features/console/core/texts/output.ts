@@ -32,6 +32,8 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
     'The server requires authentication (SessionClosedRequireAuth). Edit the connection and choose the SASL or Kerberos login, or run "addauth" as the first command. Digest credentials do not count as a SASL login.',
   noParent:
     'Node does not exist: {path} (NoNode). The parent znode is missing. Use "create -p" to create missing parents.',
+  noChroot:
+    'Node does not exist: {path} (NoNode). The chroot {chroot} does not exist. Correct the connection string, or create that znode without the chroot.',
   noTtl: 'TTL znodes are disabled on these servers. Set extendedTypesEnabled=true in zoo.cfg.',
 
   unknownCommand: 'Unknown command "{name}". Type "help" to list the commands.',
@@ -96,6 +98,8 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   stopped: 'The operation stopped early: {reason}',
   ownCredentials: "These credentials apply only to the console's session.",
 
+  readOnlyInWindow:
+    '{name} is open in read-only mode, so nothing was written. Click Read-only in the status bar, and then Allow writes.',
   readOnly:
     '{name} is open in read-only mode, so nothing was written. For a saved connection, you can turn off read-only mode in the connection settings.',
   ask: 'Continue? [y/N]',
@@ -167,6 +171,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   utf16File:
     '{file} is encoded as UTF-16, which is the default in Windows PowerShell. The bytes are stored unchanged, but most applications expect UTF-8.',
   emptyFile: "{file} is empty, so the znode's data will be empty.",
+  useLike: 'Only "like" reads braces as alternatives: {condition}',
   noMatch: 'No znodes with matching data were found.',
   unopened:
     'Could not search {count} {count|encoded value|encoded values} (corrupt or too large), starting with {path}.',

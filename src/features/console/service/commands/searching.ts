@@ -6,6 +6,7 @@
 import { RESERVED_FILTER_KEYWORDS, type NodeFilter } from '#core/filter/filter.ts';
 import { CLI_FILTER_OPTION_DEFINITIONS, joinFilterArguments } from '#core/filter/find-options.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
+import { suggestGlobCondition } from '#core/filter/suggestions.ts';
 import { createContainsPattern, createRegexPattern, type TextPattern } from '#core/filter/text-pattern.ts';
 import { findMatchingNodes } from '#features/search/service/find-nodes.ts';
 import { findSessionIdsForFilteredHosts } from '#features/search/service/host-sessions.ts';
@@ -80,6 +81,9 @@ async function search(
   if (ownerUnknown !== undefined) call.note('ownerUnknown', ownerUnknown);
   if (hashHidden !== undefined) throw createCommandError('hashHidden', hashHidden);
   if (unparsed !== undefined) throw createCommandError('unparsed', unparsed);
+
+  const condition = found === 0 ? suggestGlobCondition(filter) : null;
+  if (condition !== null) call.note('useLike', { condition });
 
   if (call.output.canAsk) call.note('found', { found: Math.min(found, limit), nodes });
   else if (found === 0 && call.name.endsWith('grep')) throw createCommandError('noMatch');

@@ -15,7 +15,7 @@ import { haveLineEndingsChanged, removeEditorAddedLineEnding } from '#core/value
 import { decodeTextFile, readByteOrderMark } from '#core/values/text-file.ts';
 import type { NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
 import type { NodeAndParentAcls } from '#app/shared/service/znodes/create-with-parents.ts';
-import { createUsageError, createCommandError } from '../console-error.ts';
+import { ConsoleError, createUsageError, createCommandError } from '../console-error.ts';
 import { encodeWithNamedFormat } from '../custom-formats.ts';
 import { toZnodeLinkSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
@@ -237,7 +237,10 @@ export async function createSingleNode(
       call.warn('sequentialUnknown', { path: getParentOfNewZnode(path) });
     }
     if (isKeeperError(error, 'NoAuth')) call.note('parentDecides');
-    if (isKeeperError(error, 'NoNode')) throw createCommandError('noParent', { path });
+    if (isKeeperError(error, 'NoNode'))
+      throw found === UNSEEN_PARENT
+        ? new ConsoleError('failed', 'noChroot', { path, chroot: call.client.chroot }, 'noParent')
+        : createCommandError('noParent', { path });
     if (error instanceof UnsupportedError) throw error;
     throw isKeeperError(error, 'Unimplemented') && ttlMs !== undefined ? createCommandError('noTtl') : error;
   }

@@ -37,8 +37,9 @@ interface WriteProposal {
  *
  * @throws ConsoleError if the session is read-only.
  */
-export function throwIfSessionReadOnly({ readOnly, name }: ConsoleSession): void {
-  if (readOnly) throw createCommandError('readOnly', { name });
+export function throwIfSessionReadOnly({ readOnly, name, connection }: ConsoleSession): void {
+  if (!readOnly) return;
+  throw new ConsoleError('failed', connection === undefined ? 'readOnly' : 'readOnlyInWindow', { name }, 'readOnly');
 }
 
 /**

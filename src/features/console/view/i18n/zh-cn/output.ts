@@ -28,6 +28,8 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     SessionClosedRequireSaslAuth:
       '服务器要求先认证（SessionClosedRequireAuth）。请编辑连接并选择 SASL 或 Kerberos 登录，或在连接后首先执行“addauth”。',
     noParent: '节点不存在：{path}（NoNode）。父节点不存在，可使用“create -p”自动创建。',
+    noChroot:
+      '节点不存在：{path}（NoNode）。chroot {chroot} 不存在。请更正连接字符串，或在不带 chroot 的连接中创建该节点。',
     noTtl: '服务器未启用 TTL 节点。请在 zoo.cfg 中设置 extendedTypesEnabled=true。',
 
     unknownCommand: '未知命令“{name}”。输入“help”可查看全部命令。',
@@ -85,6 +87,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     stopped: '操作提前终止：{reason}',
     ownCredentials: '这些凭据仅对控制台的会话有效。',
 
+    readOnlyInWindow: '{name} 处于只读模式，未写入任何内容。请点击状态栏中的“只读”，然后点击“允许写入”。',
     readOnly: '{name} 处于只读模式，未写入任何内容。对于已保存的连接，可在连接设置中关闭只读模式。',
     ask: '是否继续？[y/N]',
     askProduction: '{ensemble} 是生产环境，是否写入？[y/N]',
@@ -149,6 +152,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     moreOperations: '另有 {count} 个更早的操作未显示。可使用“undo --list 路径”按节点筛选。',
     utf16File: '{file} 是 UTF-16 编码（Windows PowerShell 的默认编码）。内容将原样写入，但多数应用需要 UTF-8。',
     emptyFile: '{file} 是空文件，节点数据将为空。',
+    useLike: '只有“like”会把花括号解释为多个备选项：{condition}',
     noMatch: '没有任何节点的数据与条件匹配。',
     unopened: '未能搜索 {count} 个节点（例如 {path}），因为其中经过编码的数据已损坏或过大。',
     ownerUnknown: '已跳过 {count} 个节点（例如 {path}），因为在所有服务器上都找不到其所属会话。',

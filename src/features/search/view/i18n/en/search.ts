@@ -104,6 +104,7 @@ export const searchMessages = {
   noneText:
     'Text without a filter keyword is searched only in names, unless you select Data. The = operator requires an exact match. Quoted text is case-sensitive.',
   noJsonText: '“value $…” searches only JSON. Use “field $…” to search YAML and properties too.',
+  useLike: 'Only “like” reads braces as alternatives: {condition}',
   noValueText:
     'With the = operator, your text must equal the znode’s entire data. Quoted text is case-sensitive. Compressed data is searched only if its uncompressed size is at most 4 MiB.',
   noName: 'No znodes with a matching name',

@@ -101,6 +101,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   noneRead: '可搜索的节点中没有匹配项',
   noneText: '不含筛选关键字的文本只在名称中搜索，除非选择了“数据”。运算符 = 表示完全匹配。加引号的文本区分大小写。',
   noJsonText: '“value $…”只搜索 JSON。要同时搜索 YAML 和 properties，请使用“field $…”。',
+  useLike: '只有“like”会把花括号解释为多个备选项：{condition}',
   noValueText:
     '使用 = 时，输入的文本必须与节点数据完全一致。加引号的文本区分大小写。对于压缩数据，只搜索解压后不超过 4 MiB 的节点。',
   noName: '未找到名称匹配的节点',
