@@ -159,7 +159,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'reviews on the pro
     await toggleReviewRow(page, 'flag');
     await toggleReviewOption(page, 'Include ACLs');
     await review.getByText('ACLs not compared').waitFor();
-    await getDifferenceRow(page, 'flag').getByText('Keep it').waitFor();
+    await getDifferenceRow(page, 'flag').getByText('If selected: may expose a private value').waitFor();
     await toggleReviewOption(page, 'Include ACLs');
     await getDifferenceRow(page, 'gone').getByText('If selected: without its source ACL').click();
     await review.getByText('The ACL in the source is not written: digest:app:x:cdrwa').waitFor();

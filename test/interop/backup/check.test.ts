@@ -32,10 +32,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a continuous backup of an Apac
     const patience = { timeout: 90_000, interval: 1_000 };
     await expect.poll(check, patience).toBe('ok');
     await source.kill();
-    expect(await check()).toBe('wrong backupSourceDown');
+    expect(await check()).toBe('error backupSourceDown');
     await source.start();
-    await expect.poll(check, patience).toMatch(/^(fine|risky backupGap)$/);
+    await expect.poll(check, patience).toMatch(/^(ok|warning backupGap)$/);
     backup.child.kill('SIGKILL');
-    expect(await check()).toMatch(/^wrong backupStopped/);
+    expect(await check()).toMatch(/^error backupStopped/);
   }, 300_000);
 });

@@ -137,6 +137,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's data direc
   });
 
   it("undoes a session's narrowing of an ACL, which a plain copy refuses", async () => {
+    owner = await connectTestClient(group.connectString);
     const culprit = await connectTestClient(group.connectString);
     const narrowing = formatHexId(culprit.sessionId);
     const { stat } = await owner.create('/narrowed', null);

@@ -93,7 +93,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a filter on a hidden digest ha
     ['/whole', `not acl ${ANN}`, ['--subtrees'], ['ann', 'open']],
   ])('delete %s --where "%s" keeps the undecided znode', async (root, filter, flags, remaining) => {
     await createTree(root);
-    const { code, out, err } = await run('delete', root, '--where', filter, ...flags, '--yes');
+    // With an archive, every znode with a hidden hash would stay.
+    const { code, out, err } = await run('delete', root, '--where', filter, ...flags, '--no-archive', '--yes');
     expect([code, out + err]).toEqual([1, expect.stringContaining('1 with a hidden digest hash')]);
     expect((await fixture.client.getChildren(root)).children.toSorted()).toEqual(remaining);
   });

@@ -201,14 +201,16 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     ['copy', () => ['copy', ...sides(), ...OVERWRITE]],
     ['move', () => ['move', ...sides(), ...OVERWRITE]],
     ['mirror', () => ['sh', world.address, '-c', `cp -r -f ${consoleSides()}`]],
-  ])('a %s that would leave the versions of a ClickHouse table unequal needs --yes', async (_name, getCommand) => {
+  ])('a %s that would leave the versions of a ClickHouse table unequal needs --yes', async (name, getCommand) => {
     await createTable('a', 3);
     await createTable('b', 1);
 
     const { code, err } = await run(getCommand());
     expect([code !== 0, err, await readVersion('b/metadata')]).toEqual([true, expect.stringContaining('--yes'), 1]);
 
-    expect([(await run([...getCommand(), '--yes'])).code, await readVersion('b/metadata')]).toEqual([0, 2]);
+    const forced = await run([...getCommand(), '--yes']);
+    // A move keeps its source, which alone has the right version.
+    expect([forced.code, await readVersion('b/metadata')], forced.err).toEqual([name === 'move' ? 3 : 0, 2]);
   });
 
   test('an overwrite that leaves those versions equal needs no option', async () => {

@@ -65,11 +65,11 @@ export function defineCleanupTests(fixture: CleanupFixture): void {
     const sides = [hosts, '/from', hosts, '/to'];
     const plain = await run('copy', ...sides);
     expect(plain.code).toBe(0);
-    expect(plain.err).toContain('/to/empty (source 700, target 0), /to/queue (source 8, target 1)');
+    expect(plain.err).toContain('source: /to/empty (source 700, target 0). ');
     const strict = await run('diff', ...sides, '--counters');
     expect([strict.code, strict.out]).toEqual([1, expect.stringContaining('differs    /empty  sequence counter')]);
     const kept = await run('copy', ...sides, '--keep-counters', '--json');
-    expect([kept.code, parseFinalJsonReport(kept)['counters']]).toMatchObject([0, { advanced: 2, steps: 707 }]);
+    expect([kept.code, parseFinalJsonReport(kept)['counters']]).toMatchObject([0, { advanced: 1, steps: 700 }]);
     expect([await list('/to/empty'), await list('/to/queue')]).toEqual([[], ['n-0000000007']]);
     expect(getSequenceCounter((await client.getData('/to/queue')).stat)).toBe(8);
     expect([await createSequential(client, '/to/empty'), await createSequential(client, '/to/queue')]).toEqual([

@@ -107,7 +107,11 @@ async function runInDialog(setup: RouteSetup, job: JobName): Promise<RouteResult
   const preview = await app.call('node.deletePreview', { connectionId, path, limit: 100, jobId: 'preview' });
   const { left } = await app.call('node.delete', { connectionId, path, token: preview.token, jobId: 'delete' });
   const { ephemerals, undeletable, unseen, unsavable } = preview;
-  const codes = [ephemerals && 'ephemeral', undeletable + unseen && 'unreadable', unsavable && 'unreadable'];
+  const codes = [
+    ephemerals && 'ephemeral',
+    undeletable + unseen && 'unreadable',
+    unsavable && 'unreadable notUndoable',
+  ];
   return ending(left.length + undeletable === 0, ...codes);
 }
 

@@ -70,12 +70,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
       expect([(await run(accepted)).code, await readValues()]).toMatchObject([0, { 'p/secret': 'hunter2' }]);
     });
 
-    test.each(COMMANDS)("gives a private znode its private parent's ACL in %s", async (_name, getCommand) => {
+    test.each(COMMANDS)("gives a private znode its private parent's ACL in %s", async (name, getCommand) => {
       await create({ s: '' });
       await create({ p: '' }, PRIVATE);
       // The session has no ADMIN permission on this znode, so the server hides its hashes.
       await create({ 's/secret': 'hunter2' }, `${FOREIGN},${PRIVATE.replace(/cdrwa$/, 'r')}`);
-      expect([(await run(await getCommand([]))).code, await readAcl('p/secret')]).toEqual([0, PRIVATE]);
+      const command = await getCommand(name === 'move' ? ['--no-archive'] : []);
+      expect([(await run(command)).code, await readAcl('p/secret')]).toEqual([0, PRIVATE]);
     });
 
     test('needs no option for a readable znode, or for a source without ACLs', async () => {

@@ -21,7 +21,11 @@ export function keepUnsavableZnodes(strategy: NodeWriteStrategy): NodeWriteStrat
 
       // An undo deletes what its own job has created, and that job's archive has the whole ACL.
       const revertsCreate = asNodeRecord(a)?.write?.action === 'create';
-      return hasUnsavableAcl(b) && !revertsCreate ? skipZnode('aclHidden', HIDDEN_ACL_MESSAGE, false) : choice;
+      // A preview without credentials stands for a job that has them, and that may see the hashes.
+      const isForOtherLogin = choice.decision.warnings?.includes('needsAuth') === true;
+      return hasUnsavableAcl(b) && !revertsCreate && !isForOtherLogin
+        ? skipZnode('aclHidden', HIDDEN_ACL_MESSAGE, false)
+        : choice;
     },
   };
 }
