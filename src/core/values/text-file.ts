@@ -3,13 +3,14 @@
  * must be UTF-8. Znode names and values follow other rules: see `base/utf8.ts` and `charsets`.
  */
 
-import { getBOMEncoding, TextDecoder } from '@exodus/bytes/encoding-lite.js';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { concatBytes, EMPTY_BYTES } from '../base/bytes.ts';
 import { prefixMessage, type KeyedMessage } from '../base/keyed-message.ts';
 import { decodeLatin1, isPlausibleLatin1 } from '../base/latin1.ts';
 import { decodeUtf8Strict, encodeUtf8 } from '../base/utf8.ts';
 import { fileMessages } from '../messages/files.ts';
 import { UsageError } from '../model/errors.ts';
+import { createDecoder, decodeOrNull, tryDecodeTextFile } from './text-decoder.ts';
 
 const MARK_BYTES = { 'utf-8': 3, 'utf-16le': 2, 'utf-16be': 2 };
 const MAX_MARK_BYTES = 3;
@@ -20,23 +21,6 @@ const NON_ASCII = /[^\0-\x7f]/g;
 type MarkedEncoding = keyof typeof MARK_BYTES;
 
 export const readByteOrderMark = (head: Uint8Array): MarkedEncoding | null => getBOMEncoding(head);
-
-const createDecoder = (head: Uint8Array, fatal: boolean) => new TextDecoder(getBOMEncoding(head) ?? 'utf-8', { fatal });
-
-/** Returns null for malformed bytes, and for a NUL, which means binary data, UTF-32 or UTF-16 without a mark. */
-function decodeOrNull(decoder: TextDecoder, bytes: Uint8Array, stream: boolean): string | null {
-  try {
-    const text = decoder.decode(bytes, { stream });
-    return text.includes('\0') ? null : text;
-  } catch (error) {
-    if (error instanceof TypeError) return null;
-    throw error;
-  }
-}
-
-/** Returns null if the file is not text. */
-export const tryDecodeTextFile = (bytes: Uint8Array): string | null =>
-  decodeOrNull(createDecoder(bytes, true), bytes, false);
 
 /**
  * Replaces malformed bytes with U+FFFD. This is for files in which a comment may have any encoding. The caller must

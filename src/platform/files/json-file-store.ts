@@ -7,7 +7,7 @@ import { open, readdir, readFile, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { MessageText } from '../../core/base/keyed-message.ts';
 import { storedFileMessages } from '../../core/messages/stored-files.ts';
-import { tryDecodeTextFile } from '../../core/values/text-file.ts';
+import { tryDecodeTextFile } from '../../core/values/text-decoder.ts';
 import { getErrorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import type { DocumentStore, DocumentLoadResult } from '../../app/shared/service/ports.ts';
 import { renameWithRetry } from './rename.ts';

@@ -4,7 +4,8 @@
  */
 
 import * as v from 'valibot';
-import { decodeTextFileLeniently, findDamagedLine, tryDecodeTextFile } from '#core/values/text-file.ts';
+import { tryDecodeTextFile } from '#core/values/text-decoder.ts';
+import { decodeTextFileLeniently, findDamagedLine } from '#core/values/text-file.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { explainFileConversion } from '#core/values/file-conversion.ts';
 import { SERVER_EVENTS_VERSION, type LabEvent } from '#core/model/server-events.ts';
