@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Lists what an undo would do to each znode. Znodes that it would skip come first. */
 import { computed } from 'vue';
+import { comparePathsNaturally } from '#core/model/natural-order.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { UndoPreview } from '../../history/view/stores/history.ts';
@@ -12,7 +13,11 @@ const { preview } = defineProps<{ preview: UndoPreview }>();
 const { t } = useText();
 const { number } = useFormat();
 const describeItem = useZnodeJobResultFormatter();
-const items = computed(() => preview.items.toSorted((a, b) => Number(b.reason !== null) - Number(a.reason !== null)));
+const items = computed(() =>
+  preview.items.toSorted(
+    (a, b) => Number(b.reason !== null) - Number(a.reason !== null) || comparePathsNaturally(a.path, b.path),
+  ),
+);
 const columns = computed((): TableColumn<UndoPreview['items'][number]>[] => [
   { key: 'action', label: t('jobs.items.columns.action'), kind: 'whole' },
   { key: 'path', label: t('jobs.items.columns.path'), kind: 'name', path: ({ path }) => path },

@@ -7,6 +7,7 @@
  * production connection, the user must confirm by typing the connection name.
  */
 import { computed, ref, watch } from 'vue';
+import { comparePathsNaturally } from '#core/model/natural-order.ts';
 import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '#app/shared/view/base/row-selection.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { MAX_BULK_EDIT_NODES, type BulkEditState, type BulkWriteResult } from './store.ts';
@@ -58,7 +59,7 @@ const sortedNodes = computed(() => {
   const flaggedPaths = new Set([...state.late, ...state.uncertain, ...state.refused.map(({ path }) => path)]);
   const rank = (node: Node | SkippedNodePreview): number =>
     flaggedPaths.has(node.path) ? 0 : isPreviewOfChangedZnode(node) ? 1 : 2;
-  return nodes.toSorted((a, b) => rank(a) - rank(b));
+  return nodes.toSorted((a, b) => rank(a) - rank(b) || comparePathsNaturally(a.path, b.path));
 });
 const includedNodes = computed(() =>
   nodes.filter((node): node is Node => isPreviewOfChangedZnode(node) && !leftOut.value.names.has(node.path)),
