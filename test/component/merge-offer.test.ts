@@ -18,7 +18,7 @@ async function openOffer(texts: Sides<string>, isSecret = false) {
   const onMerge = ({ data }: MergedValue) => merged.push(new TextDecoder().decode(data));
 
   const { show } = await openWindow();
-  await show(() => h(MergeOffer, { sides: sides.value, within: undefined, isSecret, onMerge }));
+  await show(() => h(MergeOffer, { path: '/app', sides: sides.value, within: undefined, isSecret, onMerge }));
   return { sides, merged };
 }
 

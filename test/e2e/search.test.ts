@@ -92,8 +92,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await captureScreenshotVariants(app, page, 'search-delete');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
     await search.getByRole('button', { name: 'Change values…' }).click();
-    await dialog.getByRole('radio', { name: 'Set property' }).click();
-    await dialog.getByLabel('Key, such as').fill('db.host');
+    await dialog.getByRole('radio', { name: 'Set field' }).click();
+    await dialog.getByLabel('Field, such as').fill('db.host');
     await dialog.getByLabel('New value').fill('db-8');
     const confirmButton = dialog.getByRole('button', { name: 'Change 30 znodes' });
     expect(await confirmButton.isDisabled()).toBe(true);
@@ -176,7 +176,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     await page.getByRole('option', { name: 'Toggle favourite' }).click();
     await getTreeRow(page, '/blobs/b.json').click({ modifiers: ['ControlOrMeta'] });
     await clickTreeRowMenuItem(page, '/blobs/b.json', 'Change values…');
-    await dialog.getByRole('radio', { name: 'Set JSON field' }).click();
+    await dialog.getByRole('radio', { name: 'Set field' }).click();
     await dialog.getByLabel('Field, such as').fill('port');
     await dialog.getByLabel('New value').fill('2');
     await dialog.getByRole('button', { name: 'Change 2 znodes' }).click();

@@ -8,6 +8,7 @@ import { DEFAULT_MAX_IN_FLIGHT, DEFAULT_MAX_QUEUED_REQUESTS } from '../../src/co
 import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from '../../src/core/client/four-letter.ts';
 import { MAX_FIELD_DEPTH } from '../../src/core/values/fields/model.ts';
 import { MAX_SETTINGS_LENGTHS } from '../../src/core/values/fields/read-settings.ts';
+import { MAX_MERGED_ENTRIES } from '../../src/core/values/fields/select-fields.ts';
 import { MAX_REPLY_BYTES } from '../../src/core/client/framed-connection.ts';
 import { MAX_CONSOLE_LINES } from '../../src/features/console/contract.ts';
 import {
@@ -145,6 +146,7 @@ const LIMITS: Readonly<Record<string, string>> = {
     `${formatNumber(MAX_SETTINGS_LENGTHS.yaml)} characters of YAML`,
     `${formatNumber(MAX_SETTINGS_LENGTHS.json)} of JSON or properties`,
     `${MAX_FIELD_DEPTH} levels`,
+    `${formatNumber(MAX_MERGED_ENTRIES)} entries that YAML merge keys repeat`,
   ].join(', '),
   'Nested encodings': formatNumber(MAX_VALUE_LAYERS),
   'Binary format shown as JSON': `${formatMebibytes(MAX_BINARY_DECODE_BYTES)}, ${MAX_DECODE_DEPTH} levels`,

@@ -49,6 +49,8 @@ const CLICKHOUSE_KEY = /\n(?:primary|partition|sorting) $/;
 const CONTAINER = /^(?:\{\s*\\?["']?[\p{L}\w.-]+\\?["']?\s*:[^]*\}|\[\s*(?:\\?["'{]|[^,\]]*,)[^]*\])$/u;
 const CONTAINED_VALUE =
   /\\"((?:[^"\\]|\\\\\\.|\\[^"])*)\\"|"((?:[^"\\]|\\.)*)"|'([^']*)'|[^\s,:[\]{}](?:[^,:[\]{}\n]*[^\s,:[\]{}])?/dg;
+/** Matches what may follow a secret on its line: another pair, or a comment. */
+const POSSIBLE_END = /\s(?:[\w.-]{1,200} ?=|[;#]|\/\/)|[;&,][\w.-]{2,200}=/;
 
 /** In `db.password.order-service` and `DB_PASSWORD_ORDER_SERVICE`, the service only says whose password it is. */
 const namesOwner = (name: string): boolean =>
@@ -151,10 +153,24 @@ export function findMaskedSpans(text: string): SecretSpan[] {
   return mergeSpans([...spans, ...doubtful]);
 }
 
-/** Returns what a double-click in a mask selects: the secret, or one value if the mask covers an object or a list. */
+/** A mask covers too much rather than too little, but typing over it must not replace the rest of the line. */
+function narrowUncertainSecret(text: string, mask: SecretSpan): SecretSpan {
+  const secret = text.slice(mask.start, mask.end);
+  const isEnclosed = mask.start === 0 || /["'>[]/.test(text.charAt(mask.start - 1));
+  const possibleEnd = isEnclosed || /[\r\n]/.test(secret) ? -1 : secret.search(POSSIBLE_END);
+  if (possibleEnd === -1) return mask;
+
+  const [firstWord = ''] = secret.slice(0, possibleEnd).split(/\s/, 1);
+  return { start: mask.start, end: mask.start + firstWord.length };
+}
+
+/**
+ * Returns what a double-click in a mask selects: the secret, its first word if its end is uncertain, or one value if
+ * the mask covers an object or a list.
+ */
 export function findValueInMask(text: string, mask: SecretSpan, offset: number): SecretSpan | undefined {
   const secret = text.slice(mask.start, mask.end);
-  if (!CONTAINER.test(secret)) return mask;
+  if (!CONTAINER.test(secret)) return narrowUncertainSecret(text, mask);
   for (const { index, indices, 0: token } of secret.matchAll(CONTAINED_VALUE)) {
     const [start = 0, end = 0] = indices?.findLast(Boolean) ?? [];
     const at = offset - mask.start - index;

@@ -46,6 +46,8 @@ const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
 /** Matches secrets that are recognizable without a name: the password in a URL, and a PEM private key. */
 const INLINE_SECRET =
   /(?<=:\\?\/\\?\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|[\w+/\\](?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,200}.)(?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
+/** Matches the password in a DSN of Go's MySQL driver, such as `root:pw1@tcp(db:3306)/shop` or `root:pw1@/shop`. */
+const DSN_PASSWORD = /(?<=\w\\?:)(?!\\?\/\\?\/)[^\s"']{1,200}?(?=@(?:(?:tcp[46]?|unix|cloudsql)\(|\/\w))/g;
 
 export function matchEnd(pattern: RegExp, text: string, start: number): number | null {
   pattern.lastIndex = start;
@@ -91,7 +93,11 @@ export function findSecretSpans(text: string, rules?: MaskRules): SecretSpan[] {
     .filter((found) => !rules?.isReadable(found))
     .map(({ start, end }) => ({ start, end }));
 
-  return mergeSpans([...named, ...findMatches(text, INLINE_SECRET), ...nested, ...logins]);
+  const inline = [
+    ...findMatches(text, INLINE_SECRET),
+    ...(/@[tuc/]/.test(text) ? findMatches(text, DSN_PASSWORD) : []),
+  ];
+  return mergeSpans([...named, ...inline, ...nested, ...logins]);
 }
 
 /** Finds the values that directly follow a name which `isWanted` accepts. */

@@ -46,7 +46,8 @@ const TEMPLATES = [
 describeWithPrerequisites(['java', 'maven'], 'an application', () => {
   test('reads a typed value exactly as it was typed', async () => {
     const cases = TEMPLATES.flatMap(([syntax, template, key]) =>
-      VALUES.map((value) => {
+      // An empty field has the empty value already, so nothing would be written.
+      VALUES.filter((value) => value !== '' || !template.endsWith(':')).map((value) => {
         const task = replaceScalar(template, parseJsonPath(key)!, value, { name: `app.${syntax}` });
         const result = runSlicedTaskWithoutPausing(task);
         return { syntax, key, value, text: 'text' in result ? result.text : `refused: ${result.reason}` };

@@ -82,6 +82,7 @@ const saslOffer = useSaslOffer(() =>
     <MergeOffer
       v-if="doc.base && doc.draft && !doc.draft.formatId && !doc.conflict && !saves.isSaving(edit)"
       button-only
+      :path="doc.path"
       :sides="[doc.base.data, doc.draft.data, remoteChange.data]"
       :within="doc.draft.within"
       @merge="nodes.rebase(doc.connectionId, doc.path, $event)"

@@ -14,6 +14,7 @@ import {
   type FieldParser,
   type FieldSyntax,
 } from '#core/values/fields/model.ts';
+import { proposeBySettings } from './merge/by-settings.ts';
 import { proposeMergedTexts } from './merge/candidates.ts';
 import {
   catchConflict,
@@ -24,6 +25,7 @@ import {
   type Sides,
 } from './merge/conflict.ts';
 import { findDoubledUnit } from './merge/edits.ts';
+import { alignLineEndings } from './merge/line-endings.ts';
 import { mergeDocuments } from './merge/merge-fields.ts';
 import { mergePlainText } from './merge/plain-text.ts';
 
@@ -37,9 +39,19 @@ export type TextMergeResult = MergedText | MergeConflict;
 
 type Documents = readonly Field[];
 
+export interface MergeRequest {
+  readonly texts: Sides<string>;
+  /** The path of the znode. */
+  readonly name: string;
+}
+
+/** Matches one line such as `{host: a}`, which is not JSON. */
+const YAML_MAP_IN_BRACES = /^\s*\{ *[\w.-]+: [^\r\n]*[\r\n]*$/;
+
 /** This takes seconds for a megabyte of YAML, so the window runs it in a worker. */
-export async function mergeText(texts: Sides<string>): Promise<TextMergeResult> {
-  const syntax = guessFieldSyntax(texts[0]);
+export async function mergeText(sides: Sides<string>, name = ''): Promise<TextMergeResult> {
+  const texts = alignLineEndings(sides);
+  const syntax = YAML_MAP_IN_BRACES.test(texts[0]) ? 'yaml' : guessFieldSyntax(texts[0], name);
   const parse = FIELD_PARSERS[syntax];
   const documents = mapSides(texts, (text) => parse(text));
 
@@ -70,6 +82,13 @@ function mergeParsedText(texts: Sides<string>, sides: Sides<Documents>, syntax: 
         return proposal;
       }
       rejected.add(proposal);
+    }
+  }
+
+  if (syntax !== 'xml') {
+    const settings = mapSides([0, 1, 2] as const, (at) => ({ syntax, text: texts[at], documents: sides[at] }));
+    for (const { text, documents } of proposeBySettings(settings)) {
+      if (documents.map(getFingerprint).join() === expected) return text;
     }
   }
 

@@ -30,6 +30,7 @@ export async function mergeValues(
   values: MergeSides,
   layers?: readonly ValueLayerName[],
   signal?: AbortSignal,
+  path = '',
 ): Promise<MergedValue | MergeConflict> {
   if (values.includes(null)) return { reason: 'notText' };
 
@@ -45,7 +46,7 @@ export async function mergeValues(
   if (!isEverySide(decoded, (side) => side !== null)) return { reason: 'notText' };
 
   const texts = mapSides(decoded, ({ text }) => text);
-  const text = await mergeAndCheckSyntax(texts, signal);
+  const text = await mergeAndCheckSyntax(texts, path, signal);
   if (typeof text !== 'string') return text;
 
   const [base, mine, theirs] = decoded;
@@ -54,15 +55,19 @@ export async function mergeValues(
   return edit.unwritable === null ? { data, within: edit } : { reason: 'encoding' };
 }
 
-async function mergeAndCheckSyntax(texts: Sides<string>, signal?: AbortSignal): Promise<string | MergeConflict> {
-  const merged = await mergeInWorker(texts, signal);
+async function mergeAndCheckSyntax(
+  texts: Sides<string>,
+  path: string,
+  signal?: AbortSignal,
+): Promise<string | MergeConflict> {
+  const merged = await mergeInWorker({ texts, name: path }, signal);
   if (merged === 'unfinished') return { reason: 'unfinished' };
   if ('reason' in merged) return merged;
 
   const { text, isParsed } = merged;
   if (isParsed) return text;
 
-  const problem = await findValueSyntaxProblem({ text, previous: texts[0], path: '' }, checkYamlInWorker);
+  const problem = await findValueSyntaxProblem({ text, previous: texts[0], path }, checkYamlInWorker);
   if (problem?.key === 'unchecked') return { reason: 'unfinished' };
   return problem?.isNew ? { reason: 'syntax' } : text;
 }

@@ -1,9 +1,8 @@
 /** The entry point of the worker that merges. It replies to three texts with the merged text or the conflict. */
 
-import { mergeText } from '../core/merge-text.ts';
-import type { Sides } from '../core/merge/conflict.ts';
+import { mergeText, type MergeRequest } from '../core/merge-text.ts';
 
-self.addEventListener('message', ({ data }: MessageEvent<Sides<string>>) => {
+self.addEventListener('message', ({ data }: MessageEvent<MergeRequest>) => {
   // A rejection, such as for a parser that cannot be loaded, would not reach the window.
-  mergeText(data).then((result) => self.postMessage(result), reportError);
+  mergeText(data.texts, data.name).then((result) => self.postMessage(result), reportError);
 });

@@ -1,5 +1,6 @@
 /** Checks the syntax of an edited value in every text format that Zooscope recognises. */
 
+import { guessFieldSyntax } from '#core/values/fields/guess-syntax.ts';
 import { findJsonSyntaxProblem, offsetToLineColumn, type JsonSyntaxErrorKind } from '#core/values/json-text.ts';
 import { detectTextKind, type TextValueKind } from '#core/values/text-kind.ts';
 import type { YamlErrorKind } from '../core/yaml-syntax.ts';
@@ -47,8 +48,14 @@ const TEMPLATE_TAG = /\{\{.{0,200}?\}\}|\{%.{0,200}?%\}|<%.{0,200}?%>|\$\{.{0,20
 /** Matches a comment that starts a logical line, or a backslash with what it escapes. */
 const PROPERTIES_TOKEN = /^[ \t\f]*[#!].*|\\(?:u[\da-fA-F]{4}|\r?\n[ \t\f]*[#!]?|[^])/gm;
 
+/** In a znode with this extension, `key: value` is a property and not YAML. */
+const isPropertiesFile = (text: string, path: string): boolean =>
+  path.endsWith('.properties') && guessFieldSyntax(text, path) === 'properties';
+
 /** A broken edit may no longer look like its format, so the stored text and the znode's name come first. */
 function chooseFormat({ text, previous, path, selected, shown }: ValueSyntaxInput): TextValueKind {
+  if (isPropertiesFile(previous || text, path)) return selected ?? 'properties';
+
   const extension = /\.(json|xml|yaml|yml|properties)$/.exec(path)?.[1]?.replace('yml', 'yaml');
   const candidates = [detectTextKind(previous), shown, extension as TextValueKind | undefined];
   // Detection takes a single `key: value` line for text, because it is too little for highlighting.
@@ -142,7 +149,7 @@ export async function findDuplicateKeyProblem(
 
   // Any text parses as properties. If prose has replaced them, two lines with the same first word are no duplicate.
   const isNoLongerProperties = syntax === 'properties' && (input.selected ?? detectTextKind(text)) !== 'properties';
-  if (isNoLongerProperties) return null;
+  if (isNoLongerProperties && !isPropertiesFile(text, input.path)) return null;
 
   const found = await checkKeys({ syntax, text, previous });
   if (found === null || found === 'unchecked') return null;

@@ -49,7 +49,7 @@ export interface DocumentSettingPair extends SettingPair {
   readonly document: DocumentLabel | null;
 }
 
-interface Comparison {
+export interface Comparison {
   readonly source: Settings;
   readonly target: Settings;
   readonly pairs: readonly DocumentSettingPair[];
@@ -70,7 +70,12 @@ export function* diffSettings(left: string, right: string, name = ''): TimeSlice
   }));
 
   yield;
-  return { isComparable: true, syntax: source.syntax, differences, formattingDiffers: differsOtherwise(comparison) };
+  return {
+    isComparable: true,
+    syntax: source.syntax,
+    differences,
+    formattingDiffers: differsBesidesSettings(comparison),
+  };
 }
 
 /** Gives the target these settings of the source, by setting, adding or removing them. Its other bytes stay. */
@@ -157,7 +162,7 @@ function describeValue(settings: Settings, pair: SettingPair, side: 'source' | '
 }
 
 /** Whether the texts would still differ after all settings were copied. */
-function differsOtherwise({ source, target, pairs }: Comparison): boolean {
+export function differsBesidesSettings({ source, target, pairs }: Comparison): boolean {
   if (pairs.length === 0) return source.text !== target.text;
 
   const plan = planChanges(target, listChanges(pairs));

@@ -1,14 +1,8 @@
 <script setup lang="ts">
-/** Applies one edit to the values of many znodes: replaces text, sets a property or sets a JSON field. */
+/** Applies one edit to the values of many znodes: replaces text or sets a field. */
 import { computed, onScopeDispose, reactive, ref, shallowRef, watch } from 'vue';
 import { VALUE_LAYER_CODECS } from '#core/values/layers.ts';
-import {
-  createTextReplaceEdit,
-  createRegexReplaceEdit,
-  createSetJsonFieldEdit,
-  createSetPropertyEdit,
-  type ValueEditFn,
-} from '#app/values/view/value-edits.ts';
+import { createTextReplaceEdit, createRegexReplaceEdit, type ValueEditFn } from '#app/values/view/value-edits.ts';
 import { LatestOnlyTaskRunner, type TimeSlicedTask } from '#app/shared/view/base/time-slicing.ts';
 import { confirmUnencoded } from '#app/values/view/confirm-unencoded.ts';
 import { confirmIntroducedMask } from '#app/values/view/confirm-introduced-mask.ts';
@@ -27,8 +21,10 @@ import {
   type SkippedNodePreview,
   type ValueChangePreview,
 } from './preview-rows.ts';
+import { confirmNewSyntaxErrors } from './confirm-syntax.ts';
+import { createSetFieldEdit } from './set-field-edit.ts';
 
-const EDIT_MODES = ['replace', 'property', 'field'] as const;
+const EDIT_MODES = ['replace', 'field'] as const;
 
 const {
   connectionId,
@@ -50,7 +46,6 @@ const { state, writeValues } = useBulkEdit(connectionId, paths, 'value');
 const mode = ref<(typeof EDIT_MODES)[number]>('replace');
 const forms = reactive({
   replace: { what: sought?.text ?? '', value: '', option: sought?.expression ?? false },
-  property: { what: '', value: '', option: false },
   field: { what: '', value: '', option: false },
 });
 const form = computed(() => forms[mode.value]);
@@ -69,7 +64,7 @@ const edit = computed(() => {
   const { what, value, option } = form.value;
   if (what === '') return null;
   if (mode.value === 'replace') return (option ? createRegexReplaceEdit : createTextReplaceEdit)(what, value);
-  return (mode.value === 'field' ? createSetJsonFieldEdit : createSetPropertyEdit)(what.trim(), value, option);
+  return createSetFieldEdit(what.trim(), value, option);
 });
 const problem = computed(() =>
   edit.value === null && form.value.what !== ''
@@ -108,7 +103,11 @@ watch(
   },
   { immediate: true },
 );
-onScopeDispose(() => previewRunner.stop());
+const closing = new AbortController();
+onScopeDispose(() => {
+  previewRunner.stop();
+  closing.abort();
+});
 /** The znodes that might match, but whose values cannot be edited as text. */
 const uneditableNodes = computed(() =>
   nodes.value.filter((node) => 'stays' in node && ['binary', 'packed', 'unwritable'].includes(node.stays ?? '')),
@@ -117,7 +116,10 @@ const uneditableNodes = computed(() =>
 async function write(previews: readonly ValueChangePreview[]): ReturnType<typeof writeValues> {
   const stored = new Map(state.nodes.map((node) => [node.path, node.kind === 'value' ? node.data : null]));
   const changes = previews.map(({ path, data }) => ({ path, before: stored.get(path) ?? null, after: data }));
-  const isConfirmed = (await confirmIntroducedMask(changes)) && (await confirmUnencoded(connectionId, previews));
+  // Setting a field has checked its result already.
+  const keepsSyntax = mode.value === 'field' || (await confirmNewSyntaxErrors(previews, closing.signal));
+  const isConfirmed =
+    keepsSyntax && (await confirmIntroducedMask(changes)) && (await confirmUnencoded(connectionId, previews));
   return isConfirmed ? writeValues(previews) : null;
 }
 </script>

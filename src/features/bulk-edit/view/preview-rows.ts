@@ -12,10 +12,11 @@ import {
   type DecodedValue,
 } from '#core/values/decode-value.ts';
 import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
+import { applyTextSplices, type TextSplice } from '#core/values/text-splices.ts';
 import { returnNullOnValueError } from '#core/values/value-error.ts';
 import { isTextEncodingLayer } from '#app/values/view/layered-value.ts';
 import { encodeUtf8Text, decodeUtf8Text } from '#app/values/view/utf8-text.ts';
-import { applyTextSplices, type TextSplice, type ValueEditFn } from '#app/values/view/value-edits.ts';
+import type { FieldEditProblem, ValueEditFn } from '#app/values/view/value-edits.ts';
 import type { HighlightedSnippet } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
 
 /**
@@ -38,6 +39,8 @@ export interface NodeChangePreview {
 
 export interface ValueChangePreview extends NodeChangePreview {
   readonly data: Uint8Array<ArrayBuffer>;
+  /** Returns the decoded value before and after the edit. */
+  readonly getTexts: () => { readonly previous: string; readonly text: string };
 }
 
 export interface SkippedNodePreview {
@@ -53,8 +56,7 @@ export interface SkippedNodePreview {
     | 'unwritable'
     | 'same'
     | 'tooLarge'
-    | 'notJson'
-    | 'notProperties'
+    | FieldEditProblem
     | 'notThere'
     | null;
 }
@@ -140,6 +142,14 @@ function createLazyEncoder(
   return worstCaseBytes > bytesMax && stored().length > bytesMax ? 'tooLarge' : stored;
 }
 
+const truncate = (match: string): string => truncateText(match, 4 * MAX_CONTEXT_CHARS);
+
+/** Whether a splice inserts whole lines, so that the lines beside it are not its context. */
+function isNewLine(text: string, start: number, end: number, inserted: string): boolean {
+  const isAtLineStart = start === 0 || text[start - 1] === '\n';
+  return start === end && (isAtLineStart ? inserted.endsWith('\n') : end === text.length && /^\r?\n/.test(inserted));
+}
+
 function* previewContentEdit(
   { path, stat }: ValueNode,
   decoded: DecodedValue,
@@ -152,7 +162,7 @@ function* previewContentEdit(
   if (form === null || /[\u0000-\u0008\u000e-\u001f]/.test(form.text)) return { path, stays: 'binary' };
 
   const { text, bom } = form;
-  const started = edit?.(text) ?? null;
+  const started = edit?.(text, path) ?? null;
   const all = typeof started === 'object' && started !== null && 'next' in started ? yield* started : started;
   if (all === null || typeof all === 'string') return { path, stays: all };
   const splices = all.filter(({ start, end, text: replacement }) => text.slice(start, end) !== replacement);
@@ -179,13 +189,18 @@ function* previewContentEdit(
     get data() {
       return stored();
     },
+    getTexts: () => ({ previous: text, text: applyTextSplices(text, splices) }),
     getDiff(index) {
       const { start, end, text: replacement } = splices[index] as TextSplice;
+      if (isNewLine(text, start, end, replacement)) {
+        const blank = { before: '', match: '', after: '' };
+        return { goes: blank, comes: { ...blank, match: truncate(replacement.replace(/^[\r\n]+|[\r\n]+$/g, '')) } };
+      }
+
       const context = {
         before: sliceText(text, Math.max(0, start - MAX_CONTEXT_CHARS), start).replace(/^[^]*[\r\n]/, ''),
         after: sliceText(text, end, end + MAX_CONTEXT_CHARS).replace(/[\r\n][^]*/, ''),
       };
-      const truncate = (match: string): string => truncateText(match, 4 * MAX_CONTEXT_CHARS);
       return {
         goes: { ...context, match: truncate(text.slice(start, end)) },
         comes: { ...context, match: truncate(replacement) },

@@ -65,6 +65,9 @@ test.each([
   'storm.zookeeper.auth.payload: "«pw1»"\nauth:\n  scheme: digest\n  payload: «app:pw1»',
   'digest=md5\nacl=digest:app:hash:r\npayload=order:17\nzk.superDigest=«super:x»',
   'addauth digest app:«pw1»',
+  'root:«abc123»@tcp(db:3306)/shop',
+  '{"dsn":"app:«p@s:/s»@unix(/run/mysql.sock)/shop","b":"app:«x»@/shop","c":"app@tcp(db:3306)/shop"}',
+  'dsn=mysql://root:«abc»@tcp(db:3306)/shop\nmail=mailto:ann@test.org',
   'jwt:\n  pem: |\n    -----BEGIN PRIVATE KEY-----\n    «MIIE\n    ab==»\n    -----END PRIVATE KEY-----\n  ttl: 5',
   'jwt:\n  pem: |\n    -----BEGIN PUBLIC KEY-----\n    MIIB\n    -----END PUBLIC KEY-----',
   '<pem>\r\n\t-----BEGIN EC PRIVATE KEY-----\r\n\t«MIIE»\r\n\t-----END EC PRIVATE KEY-----\r\n</pem>',
@@ -190,6 +193,12 @@ test.each([
   'secrets: {db: «a b», api: c}\nhost: a',
   'password=«{cipher}a:b}»',
   'password=«[abc]»',
+  'password=«x» user=app host=db1',
+  '[db]\npassword = «s3cret» ; rotated in May\nhost = a',
+  '[db]\npassword = «s3cret»  # rotated',
+  'host=a\npassword=«xy»;user=app',
+  'password=«correct horse battery»',
+  'password="«x user=app»"',
 ])('a double-click selects one value in %j', (marked) => {
   const text = marked.replace(/[«»]/g, '');
   const start = marked.indexOf('«');

@@ -16,7 +16,8 @@ import { mergeValues, type MergedValue, type MergeSides } from '#app/values/view
 const CHECK_DELAY_MS = 300;
 const MAX_FIELD_NAME_LENGTH = 120;
 
-const { sides, within, isSecret } = defineProps<{
+const { path, sides, within, isSecret } = defineProps<{
+  path: string;
   sides: MergeSides;
   within: LayeredValueEdit | undefined;
   /** Whether the whole value is masked, and so its field names are too. */
@@ -36,7 +37,7 @@ const isCurrent = (used: readonly unknown[]): boolean => used.every((input, at) 
 async function runMerge(signal: AbortSignal): Promise<void> {
   const merged: MergedValue | MergeConflict = within?.unwritable
     ? { reason: 'encoding' }
-    : await mergeValues(sides, within && getLayerNames(within), signal);
+    : await mergeValues(sides, within && getLayerNames(within), signal, path);
   if (!signal.aborted) result.value = merged;
 }
 
@@ -67,9 +68,9 @@ onScopeDispose(() => attempt?.controller.abort());
 update();
 
 /** The names inside a secret are masked in the diff, so the path ends at the secret's own name. */
-function formatField({ path = [] }: MergeConflict): string {
-  const secretAt = path.findIndex((step) => isMaskedName(String(step)));
-  const steps = secretAt === -1 ? path : path.slice(0, secretAt + 1);
+function formatField({ path: field = [] }: MergeConflict): string {
+  const secretAt = field.findIndex((step) => isMaskedName(String(step)));
+  const steps = secretAt === -1 ? field : field.slice(0, secretAt + 1);
   const text = steps.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join('');
 
   const name = text.replace(/^\./, '');

@@ -215,6 +215,7 @@ const problems = computed(() => {
       />
       <MergeOffer
         v-if="doc.base && doc.conflict && !doc.isDecoding && !doc.decodeFailure && !saves.isSaving(editRef)"
+        :path="doc.path"
         :sides="[doc.base.data, getCurrentNodeData(doc), doc.conflict.data]"
         :within="draftLayers"
         :is-secret="isSecretZnode(doc.connectionId, doc.path)"

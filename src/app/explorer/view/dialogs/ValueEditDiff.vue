@@ -127,6 +127,7 @@ const name = computed(() =>
         <MergeOffer
           v-if="!decoding?.decodeFailure"
           class="choices"
+          :path="edit.path"
           :sides="stored"
           :within="within"
           :is-secret="isSecretZnode(edit.connectionId, edit.path)"

@@ -146,7 +146,7 @@ export class SecretMasks {
       // In a whole configuration below a secret path, the user means one setting.
       const text = model.getValue();
       const isOneSecret =
-        !/\n|\w=\w[^=]*[&;,]\w{2,40}=/.test(text.trim()) && !['json', 'xml'].includes(detectTextKind(text));
+        !/\n|\w=\w[^=]*[&;, ]\w{2,40}=/.test(text.trim()) && !['json', 'xml'].includes(detectTextKind(text));
       const isDocument = this.#getHidden()?.isWholeValue === true && !isOneSecret;
       const span = findSpanAt(isDocument ? findHiddenSpans(text, { isWholeValue: false }) : this.#spans, offset);
       const value = span && findValueInMask(text, span, offset);

@@ -146,7 +146,6 @@ test.each<[...Case, ConflictReason]>([
   ['json', 'one name, added in two places', ['{"id', '{"n":1,"id'], [']}', '],"n":2}'], 'bothAdded'],
   ['json', 'one name in two spellings', ['{"id', '{"\\u006e":1,"id'], [']}', '],"n":2}'], 'bothAdded'],
   ['properties', 'one new setting', ['db.pass', 'ttl=5\ndb.pass'], ['pool', 'ttl=9\npool'], 'bothAdded'],
-  ['properties', 'one new line', ['db.pass', 'ttl=5\ndb.pass'], ['pool', 'ttl=5\npool'], 'otherMeaning'],
   ['properties', 'one key in two styles', ['db.pass', 'ttl=5\ndb.pass'], ['pool', '  ttl : 9\npool'], 'bothAdded'],
   ['properties', 'one comment', ['orders database', 'orders'], ['orders database', 'database'], 'sameLines'],
   ['properties', 'one new comment', ['pool', '#ttl=5\npool'], ['pool', '#ttl=5\n\npool'], 'sameLines'],
@@ -159,7 +158,6 @@ test.each<[...Case, ConflictReason]>([
     ['cache:', 'server.ttl: 2\ncache:'],
     'bothAdded',
   ],
-  ['yaml', 'the indentation and a key', ['  port', '    port'], ['gateway\n', 'gateway\n  ttl: 1\n'], 'otherMeaning'],
   ['lists', 'one list in brackets', ['  1,', '  4,'], ['  3', '  5'], 'scalarList'],
   ['lists', 'an anchor and its new alias', ['&b ', ''], ['end: 0', 'end: *b'], 'otherMeaning'],
   ['lists', 'an item and its similar replacement', ['host: a', 'host: b'], ['x: 1', 'x: 2'], 'changedAndRemoved'],
@@ -190,6 +188,35 @@ test.each([
   ['a=1', 'a=1\nb=2', 'a=1\nc=3', 'a=1\nc=3\nb=2'],
 ])('both sides may append a key to %j', async (base, mine, theirs, merged) => {
   expect(await merge(base, mine, theirs)).toBe(merged);
+});
+
+test.each([
+  ['CRLF', 'a: 1\nb: 2\n', 'a: 5\nb: 2\nc: 3\n', 'a: 1\r\nb: 6\r\n', 'a: 5\r\nb: 6\r\nc: 3\r\n'],
+  ['LF in plain text', 'a\r\nb\r\nc', 'A\r\nb\r\nc', 'a\nb\nC', 'A\nb\nC'],
+  ['a line with another ending', 'a=1\r\nb=2\r\n', 'a=5\r\nb=2\r\n', 'a=1\r\nb=2\r\nc=3\n', 'a=5\r\nb=2\r\nc=3\n'],
+  ['a map in braces', 'db: {a: 1, b: 2} # n', 'db: {a: 5, b: 2} # n', 'db: {a: 1, c: 3} # n', 'db: {a: 5, c: 3} # n'],
+  ['a value in braces', '{a: 1, b: 2}', '{a: 5, b: 2}', '{a: 1, b: 6}', '{a: 5, b: 6}'],
+  ['minified JSON', '{\n  "a": 1,\n  "b": 2\n}', '{\n  "a": 5,\n  "b": 2\n}', '{"a":1,"b":6}', '{"a":5,"b":6}'],
+  ['the indentation', 'a:\n  b: 1\n', 'a:\n  b: 1\n  c: 2\n', 'a:\n    b: 1\n', 'a:\n    b: 1\n    c: 2\n'],
+  ['one key in braces', 'db: {a: 1}', 'db: {a: 2}', 'db: {a: 3}', 'bothChanged'],
+  ['comments beside braces', 'db: {a: 1, b: 2}', 'db: {a: 5, b: 2} # x', 'db: {a: 1, b: 6} # y', 'sameLines'],
+  [
+    'braces with an alias',
+    'db: {a: &x 1, b: *x, c: 1, d: 1}',
+    'db: {a: &x 1, b: *x, c: 2, d: 1}',
+    'db: {a: &x 1, b: *x, c: 1, d: 2}',
+    'sameLines',
+  ],
+])('a merge after a change of %s keeps both changes or says why not', async (_case, base, mine, theirs, expected) => {
+  expect([await merge(base, mine, theirs), await merge(base, theirs, mine)]).toEqual([expected, expected]);
+});
+
+test('a setting that both sides added in different places occurs once', async () => {
+  expect(await merge('a=1\nb=2\n', 'n=5\na=1\nb=2\n', 'a=1\nb=2\nn=5\n')).toBe('a=1\nb=2\nn=5\n');
+});
+
+test('in a znode named *.properties, the text after # belongs to the value', async () => {
+  expect(await mergeText(['a: 1 #x', 'a: 2 #x', 'a: 1 #y'], '/db.properties')).toMatchObject({ reason: 'bothChanged' });
 });
 
 test('a conflict names its field, and its line unless the value has only one', async () => {

@@ -5,16 +5,11 @@ import type { Stat } from '#core/model/stat.ts';
 import { fuzzyMatchPaths } from '#app/tree/view/path-field/fuzzy-paths.ts';
 import { runSlicedTaskWithoutPausing } from '#core/tasks/time-slicer.ts';
 import { isPreviewOfChangedZnode, previewValueEdit } from '#features/bulk-edit/view/preview-rows.ts';
+import { createSetFieldEdit } from '#features/bulk-edit/view/set-field-edit.ts';
 import { toBulkEditSelection, formatSearchHitsAsCsv } from '#features/search/view/hit-rows.ts';
 import { layOutTreemap } from '#features/search/view/space/treemap-layout.ts';
 import { formatSnippetForDisplay } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
-import {
-  createTextReplaceEdit,
-  createRegexReplaceEdit,
-  createSetJsonFieldEdit,
-  createSetPropertyEdit,
-  type ValueEditFn,
-} from '#app/values/view/value-edits.ts';
+import { createTextReplaceEdit, createRegexReplaceEdit, type ValueEditFn } from '#app/values/view/value-edits.ts';
 
 /** Returns the edited value, or the reason why the value is skipped. */
 function applyEdit(value: string | Uint8Array, edit: ValueEditFn | null): string | null {
@@ -39,35 +34,49 @@ describe('a bulk edit', () => {
     ['old', createRegexReplaceEdit('.*', 'new'), 'new'],
     [
       '# host=a\r\nhost : a\r\nhosts=a\r\n',
-      createSetPropertyEdit('host', 'b', false),
+      createSetFieldEdit('host', 'b', false),
       '# host=a\r\nhost : b\r\nhosts=a\r\n',
     ],
     [
       'x=1,\\\n  host=2\nhost=a,\\\n b\ny=1',
-      createSetPropertyEdit('host', 'C:\\d', false),
+      createSetFieldEdit('host', 'C:\\d', false),
       'x=1,\\\n  host=2\nhost=C:\\\\d\ny=1',
     ],
-    ['host: a  # main', createSetPropertyEdit('host', 'b', false), 'host: b  # main'],
-    ['host', createSetPropertyEdit('host', 'b', false), 'host=b'],
-    ['a = 1\r\n', createSetPropertyEdit('b', '2', true), 'a = 1\r\nb = 2\r\n'],
+    ['host: a  # main', createSetFieldEdit('host', 'b', false), 'host: b  # main'],
+    ['a=1\nhost', createSetFieldEdit('host', 'b', false), 'a=1\nhost=b'],
+    ['', createSetFieldEdit('db.host', 'Café', true), 'db.host=Caf\\u00e9\n'],
+    ['h=a\nh=b\n#---\nh=c', createSetFieldEdit('h', 'x', true), 'h=x\nh=x\n#---\nh=x'],
+    ['db:\n  host: db-7\n', createSetFieldEdit('db.host', 'db-9', true), 'db:\n  host: db-9\n'],
+    ['db:\n  pool: 5\nz: 1', createSetFieldEdit('db.host', 'db-9', true), 'db:\n  pool: 5\n  host: db-9\nz: 1'],
+    ['a:\n    b: 1', createSetFieldEdit('db.host', 'NO', true), 'a:\n    b: 1\ndb:\n    host: "NO"'],
+    ['db.pool: 5\n', createSetFieldEdit('db.host', 'x', true), 'db.pool: 5\ndb.host: x\n'],
+    ['zip: 10115', createSetFieldEdit('zip', '"012345"', false), 'zip: "012345"'],
+    ['s:\n- p: 1\n- q: 1\n', createSetFieldEdit('s[*].p', '2', true), 's:\n- p: 2\n- q: 1\n  p: 2\n'],
+    ['{"a":[1],"b":{"a":"x"}}', createSetFieldEdit('$..a', '[2, 3]', false), '{"a":[2, 3],"b":{"a":"[2, 3]"}}'],
+    ['a = 1\r\n', createSetFieldEdit('b', '2', true), 'a = 1\r\nb = 2\r\n'],
     [
       '{ "id": 9007199254740993,"port":1, "s":{"port":"1"}}',
-      createSetJsonFieldEdit('$..port', '2', false),
+      createSetFieldEdit('$..port', '2', false),
       '{ "id": 9007199254740993,"port":2, "s":{"port":"2"}}',
     ],
-    ['{"a":{"a":1}}', createSetJsonFieldEdit('$..a', 'x"y', false), '{"a":"x\\"y"}'],
-    ['{\n\t"a": 1\n}', createSetJsonFieldEdit('b', 'true', true), '{\n\t"a": 1,\n\t"b": true\n}'],
-    ['{"db":{}}', createSetJsonFieldEdit('db.host', 'x', true), '{"db":{"host":"x"}}'],
+    ['{"a":{"a":1}}', createSetFieldEdit('$..a', 'x"y', false), '{"a":"x\\"y"}'],
+    ['{\n\t"a": 1\n}', createSetFieldEdit('b', 'true', true), '{\n\t"a": 1,\n\t"b": true\n}'],
+    ['{"db":{}}', createSetFieldEdit('db.host', 'x', true), '{"db":{"host":"x"}}'],
   ])('changes only the intended part of %j', (value, edit, expected) => expect(applyEdit(value, edit)).toBe(expected));
 
   test.each([
     ['binary', new Uint8Array([97, 255]), createTextReplaceEdit('a', 'b')],
     ['binary', '\n\u0001a', createTextReplaceEdit('a', 'bb')],
     ['same', 'a', createTextReplaceEdit('a', 'a')],
-    ['notThere', 'a=1', createSetPropertyEdit('b', '2', false)],
-    ['notProperties', '{"b": 1}', createSetPropertyEdit('b', '2', true)],
-    ['notProperties', 'some words', createSetPropertyEdit('b', '2', true)],
-    ['notJson', '{"a":', createSetJsonFieldEdit('a', '1', true)],
+    ['notThere', 'a=1', createSetFieldEdit('b', '2', false)],
+    ['same', 'a: 1', createSetFieldEdit('a', '1', false)],
+    ['notScalar', 'a: [1]', createSetFieldEdit('a', '1', true)],
+    ['notSettable', 'a: 1', createSetFieldEdit('a.b', '1', true)],
+    ['misread', 'a: 1', createSetFieldEdit('a', '012', false)],
+    ['shared', 'a: &x {b: 1}\nc: *x', createSetFieldEdit('a.n', '1', true)],
+    ['severalPairs', 'a=1 b=2', createSetFieldEdit('a', '2', false)],
+    ['unparsable', 'some words', createSetFieldEdit('b', '2', true)],
+    ['unparsable', '{"a":', createSetFieldEdit('a', '1', true)],
     ['tooLarge', 'a', createTextReplaceEdit('a', '汉'.repeat(400))],
   ])('skips a value with the reason %s', (reason, value, edit) => expect(applyEdit(value, edit)).toBe(reason));
 });
