@@ -1,5 +1,6 @@
 import { mkdirSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { createSessionSockets, publishRunningEnsemble } from '#platform/server/running-ensembles.ts';
@@ -57,4 +58,11 @@ test('a request reaches the holder of the data directory, and gets null without 
   const lock = await acquireInstanceLock(server.dataDir, undefined, (line) => Promise.resolve(`${line} back`));
   onTestFinished(() => lock?.release());
   expect(await sockets.send(server, 'hello')).toBe('hello back');
+});
+
+test('reads a record of version 1', async () => {
+  const home = fileURLToPath(new URL('../../../vectors/stored/7debe265', import.meta.url));
+  expect(await createSessionSockets(home).listEnsembles()).toEqual([
+    { directory: '/data/ensemble', servers: [{ id: 1, clientPort: 2181, dataDir: '/data/ensemble/server-1/data' }] },
+  ]);
 });

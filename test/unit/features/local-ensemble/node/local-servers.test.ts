@@ -5,6 +5,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { createOrphanedServerGuard } from '#features/local-ensemble/node/app-guard.ts';
+import { createSessionSockets } from '#platform/server/running-ensembles.ts';
 import { createLocalServerManager } from '#features/local-ensemble/node/local-servers.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import type {
@@ -24,7 +25,7 @@ afterEach(() => removeTemporaryDirectory(folder));
 
 /** A fake server that listens on the client port in its zoo.cfg. */
 const FAKE_SERVER_SCRIPT = `
-  const [file] = process.argv.slice(2);
+  const file = process.argv.at(-1);
   const port = Number(/clientPort=(\\d+)/.exec(require('node:fs').readFileSync(file, 'utf8'))[1]);
   require('node:net').createServer().listen(port, '127.0.0.1');
 `;
@@ -65,6 +66,7 @@ describe('local servers', () => {
       entry,
       guard: FAKE_GUARD,
       guardDirectory: folder,
+      dataDirectory: folder,
     });
     managers.push(manager);
     return manager;
@@ -199,6 +201,18 @@ describe('local servers', () => {
     await server.stop();
     const free = await vi.waitUntil(() => acquireInstanceLock(join(dir, '.guard')));
     await free?.release();
+  });
+
+  test('get a record in the data folder, with the port on which they start', async () => {
+    const manager = testServers();
+    const { dir } = await manager.create('abc', ensembleOfSize(1));
+    const server = await manager.start(dir, 1, START_OPTIONS, () => undefined);
+    const ensembles = await createSessionSockets(folder).listEnsembles();
+    await server.stop();
+    expect(ensembles).toContainEqual({
+      directory: dir,
+      servers: [{ id: 1, clientPort: server.clientPort, dataDir: join(dir, 'server-1', 'data') }],
+    });
   });
 
   test('are removed with all their files, and other directories are never removed', async () => {
