@@ -77,7 +77,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one histo
     await getActivityRows(page, 'Delete /job').getByText('Command', { exact: true }).click();
     const changes = await listChanges(app);
     expect(changes.map(({ origin }) => origin)).toEqual(['command', 'command', 'sh', 'command', 'window']);
-    await page.getByText(`zooscope undo ${changes[1]?.id}`).waitFor();
+    await page.locator('.activity-detail').getByText('/job', { exact: true }).last().waitFor();
     expect(await getActivityRows(page, 'Create /elsewhere').count()).toBe(0);
     await captureScreenshotVariants(app, page, 'one-history');
 
@@ -97,11 +97,36 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one histo
       'done',
     ]);
 
+    await confirmUndo(page, 'Delete /job');
+    await expect.poll(() => readValue('/job')).toBe('old');
+    await expect
+      .poll(async () => (await listChanges(app)).find(({ id }) => id === changes[1]?.id)?.state)
+      .toBe('undone');
+
     await activity.getByRole('checkbox', { name: 'All connections' }).click();
     await getActivityRows(page, 'Create /elsewhere').getByRole('button', { name: 'Undo…' }).click();
     await page.getByText(`Run “zooscope undo ${changes[0]?.id}” in a terminal.`).waitFor();
     await page.setViewportSize({ width: 760, height: 700 });
     await captureScreenshotVariants(app, page, 'one-history.narrow');
+  });
+
+  test('the window undoes the move of a command in one step, and a command redoes it', async () => {
+    const { page, app, address } = await open();
+    for (const path of ['/from', '/from/a']) await suite.other.create(path, 'value');
+    await run(app, 'move', address, '/from', address, '/to');
+
+    await openActivity(page);
+    await getActivityRows(page, 'Move').getByText('Command', { exact: true }).click();
+    await page.locator('.activity-detail').getByRole('button', { name: 'Undo…' }).waitFor();
+    await captureScreenshotVariants(app, page, 'one-history.command-move');
+    await confirmUndo(page, 'Move');
+    await expect.poll(() => listChanges(app)).toMatchObject([{ kind: 'undo', state: 'done' }, { state: 'undone' }]);
+    expect(await readValue('/from/a')).toBe('value');
+
+    expect(await run(app, 'undo', (await listChanges(app))[0]!.id)).toMatchObject({ code: 0 });
+    expect(await readValue('/to/a')).toBe('value');
+    expect(await listChanges(app)).toMatchObject([{ origin: 'command' }, { state: 'undone' }, { state: 'done' }]);
+    await page.close();
   });
 
   test('a command undoes the window’s change unless its connection is read-only, and a bare undo never does', async () => {

@@ -87,7 +87,7 @@ async function undoByCommand(_window: BackendWindow, id: string): Promise<Outcom
 
 async function undoInWindow(window: BackendWindow, id: string): Promise<Outcome> {
   const parts = (await window.listChanges()).get(id)!;
-  return (await window.needsUndoCommand(parts)) ? undoByCommand(window, id) : window.undo(parts, 'leave');
+  return window.undo(parts, 'leave');
 }
 
 test.each([

@@ -14,6 +14,7 @@ export const storedFileMessages = defineMessages('storedFile', {
   commands: 'console commands',
   undoHistory: 'the undo history',
   changeRunning: 'the change {id} is still running, or is being undone. Wait until it has ended',
+  archiveGone: 'cannot undo the change {id}, because {file} has been deleted or replaced',
   progressFile: "the job's progress file",
   inDataFolder: '{name} in the data folder',
   titleInFile: '{title} in {file}',

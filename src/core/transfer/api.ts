@@ -3,7 +3,6 @@
  * and results. The caller provides the sessions, files and logs. The caller is the app's transfer service or the CLI.
  */
 
-import type { RecreatedZnodes } from './archive/recreated-znodes.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Acl } from '../model/acl.ts';
 import type { ZooError } from '../model/errors.ts';
@@ -136,12 +135,6 @@ export type JobSpec =
       readonly review?: 'list' | ReviewSelection | undefined;
       /** Receives the previous state of each written znode, instead of `TransferJobDeps.before`. */
       readonly archive?: ExportOutput | undefined;
-      /** Whether the job undoes the one that wrote its source, instead of importing all of that file. */
-      readonly isUndo?: boolean;
-      /** Whether the undone job is a move, or derived from one by undos. Only a move's own archive says so itself. */
-      readonly undoesMove?: boolean;
-      /** What later undos have recreated. The undo of an archive takes those znodes for the ones that they replace. */
-      readonly recreated?: RecreatedZnodes | undefined;
     })
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
   | (CopyOptions & {
@@ -426,8 +419,6 @@ export interface WritePlanCheck {
   readonly acceptsAcls: boolean;
   /** Whether `confirm` asks the user. The plan then includes those znodes. */
   readonly asks: boolean;
-  /** Whether to plan even a script's large job into an empty target. */
-  readonly isRequired?: boolean;
   /** Whether `confirm` has waited for the user. The plan may then be outdated, so the job compares all znodes again. */
   readonly hasWaitedForUser?: boolean;
   /** Receives the planned results. */

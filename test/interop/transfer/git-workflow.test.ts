@@ -14,7 +14,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
-import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
+import { listArchivedJobs } from '#app/history/node/archive-records.ts';
 import { parseCliArguments } from '../../support/command-line.ts';
 import { startApacheStandalone } from '../../support/apache.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../support/process-guard.ts';

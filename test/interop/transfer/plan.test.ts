@@ -315,12 +315,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the plan of a command', () => 
     expect(await read('/a')).toEqual(await read('/source'));
   });
 
-  test.each(['copy', 'restore'])('a %s does not lock an application out without consent', async (kind) => {
+  test('a copy does not lock an application out without consent', async () => {
     await create({ config: 'value' }, HIDDEN);
-    const command =
-      kind === 'copy'
-        ? ['copy', ...at('/config'), ...at('/copy')]
-        : (await run([...importFiles({ a: 'old' }), ...MIRROR])).undo;
+    const command = ['copy', ...at('/config'), ...at('/copy')];
     expect(await run(command)).toMatchObject({
       code: 1,
       writes: 0,

@@ -174,7 +174,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a command that saves what it d
     const { undo } = await run(COMMANDS.where());
     await create({ 'a/n0': 'later' });
     await set('a', 'later');
-    expect(await runJson(undo)).toMatchObject({ code: 1, items: ['create n1', 'leave n0 changed'] });
+    expect(await runJson(undo)).toMatchObject({ code: 1, items: ['create n1', 'leave n0 exists'] });
     expect(await runJson([...undo, '--overwrite'])).toMatchObject({ code: 0, items: ['change n0'] });
     expect(await readValues()).toEqual({ a: 'later', 'a/n0': 'old', 'a/n1': 'old' });
   });

@@ -8,7 +8,7 @@ import { silentLogger } from '#core/base/logger.ts';
 import type { JobWarning } from '#core/model/job-warnings.ts';
 import type { JobNodeResult, JobProgress } from '#core/transfer/api.ts';
 import { openCommandLineJournal } from '#features/console/cli/journal.ts';
-import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
+import { listArchivedJobs } from '#app/history/node/archive-records.ts';
 import { connect, type ZooKeeper } from '#hosts/library/client.ts';
 import { createFolder } from '../../sim/review/command-line.ts';
 import { readTree, toDigestId } from '../../sim/review/model.ts';

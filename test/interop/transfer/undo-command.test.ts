@@ -83,7 +83,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     const { undo } = await run(getCommand());
     await set('a', 'later');
     const preview = await run([...undo, '--dry-run']);
-    expect([preview.code, listLines(preview).join()]).toEqual([1, expect.stringMatching(/has changed|was modified/)]);
+    expect([preview.code, listLines(preview).join()]).toEqual([1, expect.stringMatching(/was modified/)]);
     expect(preview.err).not.toContain('This will undo');
     expect([await run(undo), await readValues()]).toMatchObject([
       { code: 1, err: expect.stringContaining('--overwrite') },
@@ -112,7 +112,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     const child = await run(['delete', ...at('/p/a')]);
     const parent = await run(['delete', ...at('/p')]);
     const refusal = await run(child.undo);
-    expect(refusal).toMatchObject({ code: 2, err: expect.stringContaining('Undo its deletion first') });
+    expect(refusal).toMatchObject({ code: 1, err: expect.stringContaining('Undo its deletion first') });
     const restored = await run(parent.undo);
     expect(restored.err).toContain('it skips znodes without sequential children');
     expect(refusal.err + restored.err).not.toContain('--');
@@ -278,12 +278,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the command line', ()
     expect((await runAtTerminal(['set', ...at('/a'), 'newer'], 'n', ANONYMOUS)).out).toContain('run:');
   });
 
-  test('advises --inherit-acl for a copy, but not for an undo, which lacks that option', async () => {
+  test('advises --inherit-acl for a copy, but not for an undo, which restores the former ACL', async () => {
     await create({ private: '' }, PRIVATE);
     await create({ a: 'open' });
     expect((await run(['copy', ...at('/a'), ...at('/private/a'), '--accept-acl'])).err).toContain('--inherit-acl');
     const { undo } = await run(['delete', ...at('/private/a')]);
-    expect((await run(undo)).err).toMatch(/more permissive.*private\/a\.\n/);
+    expect(await run(undo)).toMatchObject({ code: 0, err: '' });
   });
 
   test('prints no undo ID for a write that has none', async () => {

@@ -2,17 +2,17 @@
 
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { getUndoId } from '#app/history/contract/history.ts';
+import { getChangeState, groupChanges } from '#app/history/core/changes.ts';
 import { createErrorReporter } from '#app/shared/cli/report-error.ts';
-import type { CliRunContext } from '#app/shared/cli/run-context.ts';
+import { rawOutputWriters, type CliRunContext } from '#app/shared/cli/run-context.ts';
 import { silentLogger } from '#core/base/logger.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { UsageError } from '#core/model/errors.ts';
-import type { JobSpec, SubtreeRef } from '#core/transfer/api.ts';
-import { createTransferJob } from '#core/transfer/job.ts';
+import { openCommandLineJournal } from '#features/console/cli/journal.ts';
+import type { ProcessHooks } from '#features/transfer/cli/process-hooks.ts';
 import { transferCli } from '#features/transfer/cli/register.ts';
-import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
-import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
 import { undoCli } from '#hosts/cli/undo/register.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 import {
@@ -30,28 +30,45 @@ import { useScriptServer, world } from './script-support.ts';
 const SEEDS = pickValueForRegularOrSoakRun({ regular: 40, soak: 700 });
 const EXIT_INTERRUPTED = 130;
 
-function observeSide<Side extends SubtreeRef>(side: Side, onWrite: () => void): Side {
-  if (side.kind !== 'live') return side;
-  const open = async (): Promise<ZooKeeper> => {
-    const client = await side.source.open();
-    for (const name of ['create', 'setData', 'setACL', 'delete', 'multi'] as const) {
-      const send = client.bulk[name].bind(client.bulk) as (...args: unknown[]) => unknown;
-      const observed = (...args: unknown[]): unknown => {
-        queueMicrotask(onWrite);
-        return send(...args);
-      };
-      Object.assign(client.bulk, { [name]: observed });
-    }
-    return client;
-  };
-  return { ...side, source: { ...side.source, open } };
-}
+/** The hooks of the command that is running. */
+const current = vi.hoisted(() => ({ onWrite: (): void => undefined, signal: (_exitCode: number): void => undefined }));
 
-function observeWrites(spec: JobSpec, onWrite: () => void): JobSpec {
-  if (spec.kind === 'delete') return { ...spec, at: observeSide(spec.at, onWrite) };
-  if (spec.kind === 'write') return { ...spec, to: observeSide(spec.to, onWrite) };
-  if (spec.kind !== 'move') return spec;
-  return { ...spec, from: observeSide(spec.from, onWrite), to: observeSide(spec.to, onWrite) };
+vi.mock(import('#features/transfer/cli/process-hooks.ts'), () => ({
+  createProcessHooks(): ProcessHooks {
+    const prompt = () => Promise.resolve(null);
+    return {
+      columns: null,
+      terminal: { isTty: false, prompt, askHidden: prompt, print: () => undefined },
+      onSignal(handler) {
+        current.signal = handler;
+        return () => (current.signal = () => undefined);
+      },
+      exitNow: () => undefined,
+    };
+  },
+}));
+
+vi.mock(import('#app/connections/cli/ensemble-source.ts'), async (importOriginal) => {
+  const original = await importOriginal();
+  return {
+    ...original,
+    async createCliSessionProvider(...args) {
+      const source = await original.createCliSessionProvider(...args);
+      return { ...source, open: async () => observeWrites(await source.open()) };
+    },
+  };
+});
+
+function observeWrites(client: ZooKeeper): ZooKeeper {
+  for (const name of ['create', 'setData', 'setACL', 'delete', 'multi'] as const) {
+    const send = client.bulk[name].bind(client.bulk) as (...args: unknown[]) => unknown;
+    const observed = (...args: unknown[]): unknown => {
+      queueMicrotask(current.onWrite);
+      return send(...args);
+    };
+    Object.assign(client.bulk, { [name]: observed });
+  }
+  return client;
 }
 
 /** Runs a command as a script would, and returns whether it has exited with 0. */
@@ -64,27 +81,10 @@ async function runCommand(home: string, argv: readonly string[], hook: WriteHook
     reportError: createErrorReporter(output, false),
   };
   const context = { deps, env: {} } as unknown as CliRunContext;
-  const prompt = () => Promise.resolve(null);
-
-  let signal = (_exitCode: number): void => undefined;
-  const onWrite = (): void => {
-    if (hook().stops) signal(EXIT_INTERRUPTED);
+  current.onWrite = () => {
+    if (hook().stops) current.signal(EXIT_INTERRUPTED);
   };
-  vi.spyOn(transferCli, 'run').mockImplementation((command, { env }) =>
-    runTransfer({
-      ...deps,
-      command,
-      env,
-      columns: null,
-      terminal: { isTty: false, prompt, askHidden: prompt, print: () => undefined },
-      onSignal(handler) {
-        signal = handler;
-        return () => undefined;
-      },
-      exitNow: () => undefined,
-      createJob: (spec, options, jobDeps) => createTransferJob(observeWrites(spec, onWrite), options, jobDeps),
-    }),
-  );
+  Object.assign(rawOutputWriters, output);
 
   const command = parseCliArguments(argv, '1', {});
   try {
@@ -107,18 +107,19 @@ function createRoute(home: string): HistoryRoute {
       return runCommand(home, [verb, world.address, from, ...operands, flag], onWrite);
     },
     undo: (id, overwrites, onWrite) => runCommand(home, ['undo', id, ...(overwrites ? ['--overwrite'] : [])], onWrite),
-    list: async () =>
-      (await listArchivedJobs(home)).map(({ id, record }) => ({
-        id,
-        path: record.kind === 'move' ? '/' : record.path,
-        isUndone: record.state === 'undone',
-      })),
+    async list() {
+      const operations = await openCommandLineJournal(home, { logger: silentLogger }).listAll();
+      return [...groupChanges(operations).values()].map((parts) => ({
+        id: getUndoId(parts[0]),
+        path: parts.length > 1 ? '/' : parts[0].path,
+        isUndone: getChangeState(parts) === 'undone',
+      }));
+    },
   };
 }
 
 describeWithPrerequisites(['java', 'zookeeper'], 'histories of commands', () => {
   useScriptServer();
-  afterEach(() => void vi.restoreAllMocks());
 
   test('no undo loses a value', { timeout: 3_600_000 }, async () => {
     const seeds = listHistorySeeds(SEEDS);

@@ -1,6 +1,6 @@
 /** Tests that `zooscope undo` destroys no only copy and exposes no later secret, on Apache's server. */
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { connect } from '#hosts/library/client.ts';
@@ -42,19 +42,6 @@ async function moveAndUndo(): Promise<string[]> {
   await create({ a: 'root', 'a/x': 'one' });
   const { lines } = await runJson((await move()).undo);
   return lines.flatMap(({ undoId }) => undoId ?? []);
-}
-
-const HALF_FIELDS = ['moveHalf', 'together'];
-const LINK_FIELDS = [...HALF_FIELDS, 'undoes'];
-
-/** Removes optional fields from all undo records. */
-function removeRecordFields(fields: readonly string[]): void {
-  const missing = Object.fromEntries(fields.map((field) => [field, undefined]));
-  const folder = join(world.home, 'undo');
-  for (const name of readdirSync(folder).filter((each) => each.endsWith('.json'))) {
-    const record = JSON.parse(readFileSync(join(folder, name), 'utf8')) as object;
-    writeFileSync(join(folder, name), JSON.stringify({ ...record, ...missing }));
-  }
 }
 
 const MOVED = { b: 'root', 'b/x': 'one' };
@@ -195,31 +182,23 @@ describeWithPrerequisites(['java', 'zookeeper'], 'zooscope undo', () => {
     expect([(await run(['undo', source!])).code, await readValues()]).toMatchObject([1, RESTORED]);
   });
 
-  test.each([[LINK_FIELDS], [HALF_FIELDS]])('guards the halves whose records lack %j', async (fields) => {
-    const [source, target] = await moveAndUndo();
-    removeRecordFields(fields);
-    expect([(await run(['undo', source!])).code, await readValues()]).toEqual([1, RESTORED]);
-
-    const copied = await run(['undo', target!]);
-    expect([copied.code, (await run(['undo', source!])).code, await readValues()]).toEqual([0, 0, MOVED]);
-    removeRecordFields(fields);
-    expect([(await run(copied.undo)).code, await readValues()]).toEqual([1, MOVED]);
-  });
-
-  test('does not take the undo of a deletion without `undoes` for a half of an earlier move', async () => {
-    await moveAndUndo();
-    const deletion = await run(['delete', ...at('/a'), '--recursive', '--yes']);
-    const { undo: redo } = await run(deletion.undo);
-    removeRecordFields(LINK_FIELDS);
-    expect([(await run(redo)).code, await readValues()]).toEqual([0, {}]);
-  });
-
-  test('does not take a value that the undo has put back for the original of a redo', async () => {
+  test('keeps the values that an undo has put back if the redo cannot write their copies', async () => {
     await create({ a: 'moved', b: 'old' });
-    const { lines } = await runJson((await move(...OVERWRITE)).undo);
-    removeRecordFields(HALF_FIELDS);
-    const source = lines.find(({ undoId }) => undoId !== undefined)!.undoId!;
-    expect([(await run(['undo', source])).code, await readValues()]).toEqual([1, { a: 'moved', b: 'old' }]);
+    const { undo: redo } = await run((await move(...OVERWRITE)).undo);
+    await set('b', 'later');
+    expect([(await run(redo)).code, await readValues()]).toEqual([1, { a: 'moved', b: 'later' }]);
+  });
+
+  test('the console lists the move of a command once, and undoes and redoes it whole', async () => {
+    await create(RESTORED);
+    const sh = (command: string) => run(['sh', world.address, '--yes', '-c', command]);
+    const { undo } = await move();
+    expect((await sh('undo --list')).out.trim().split('\n')).toEqual([expect.stringContaining(undo[1]!)]);
+
+    expect([(await sh(undo.join(' '))).code, await readValues()]).toEqual([0, RESTORED]);
+    const changes = (await runJson(['undo'])).lines as unknown as { id: string }[];
+    expect(changes).toMatchObject([{ kind: 'undo' }, { kind: 'move', state: 'undone' }]);
+    expect([(await run(['undo', changes[0]!.id])).code, await readValues()]).toEqual([0, MOVED]);
   });
 
   test('warns in the manual steps of a move that the second one checks nothing', async () => {

@@ -7,7 +7,7 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import type { JobSpec } from '#core/transfer/api.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import { runTransfer } from '#features/transfer/cli/run-transfer.ts';
-import { listArchivedJobs } from '#features/transfer/cli/undo-records.ts';
+import { listArchivedJobs } from '#app/history/node/archive-records.ts';
 import { parseCliArguments } from '#test/support/command-line.ts';
 
 export interface CommandOptions {
@@ -71,7 +71,7 @@ export async function runCommand(home: string, argv: readonly string[], { answer
   return { ...seen, code, undo, earlierUndo: await findRestoreCommand(home, /undo ID (\w+)/.exec(seen.err)?.[1]) };
 }
 
-/** Returns the import that `zooscope undo` would run. */
+/** Returns the import that restores the job's archive. */
 async function findRestoreCommand(home: string, id: string | undefined): Promise<string[]> {
   const job = id === undefined ? undefined : (await listArchivedJobs(home)).find((each) => each.id === id);
   return (

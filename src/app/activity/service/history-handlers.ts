@@ -9,8 +9,7 @@ import {
   type UndoPreview,
   type UndoRequest,
 } from '../../history/contract/history.ts';
-import { isOnConnection } from '../../history/core/changes.ts';
-import { listHistory } from '../../history/service/list-history.ts';
+import { findCommonRootOfOperation, isOnConnection } from '../../history/core/changes.ts';
 import { toFailure } from '../../shared/service/failure.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
@@ -21,7 +20,7 @@ import { UsageError, ZooError } from '#core/model/errors.ts';
 import { isOtherTarget } from '../../connections/contract/target.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
-import type { ArchivedChanges, PlatformAdapters } from '../../shared/service/ports.ts';
+import type { PlatformAdapters } from '../../shared/service/ports.ts';
 import type { JobService } from '../../jobs/service/job-service.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
@@ -29,8 +28,7 @@ import { findUndoObstacle } from '../../history/service/read-before-image.ts';
 import { createRunningError, type UndoJournal } from '../../history/service/journal.ts';
 import type { MoveLookup } from '../../history/service/move-route.ts';
 import { describeMoveRoute } from '../../jobs/service/job-journal.ts';
-import { findCommonRootOfOperation } from '../../history/service/undo-job.ts';
-import { previewUndo } from '../../history/service/undo-preview.ts';
+import { createUndoJob, previewUndo } from '../../history/service/undo-engine.ts';
 import { findTargetMismatchInTime } from '../../connections/service/target.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
 
@@ -44,10 +42,10 @@ export interface HistoryDeps extends JobSessionDeps {
 
 export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<keyof typeof historyCommands> {
   const { journal } = deps;
-  const archives = cacheArchivedChanges(deps.ports.transfer.archivedChanges);
+  const archives = deps.ports.transfer.archivedChanges;
   return {
     'history.list': async ({ profileId, path, below, from, count }) => {
-      const all = await listHistory(journal, archives);
+      const all = await journal.listAll();
       const matching = all.filter(
         (operation) =>
           (profileId === null || operation.profileId === profileId) && operationAffectsPath(operation, path, below),
@@ -65,13 +63,15 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
     },
     'history.entries': async ({ operationId, from, count }) => {
       const { operation, undone } = await journal.get(operationId);
+      const isUndone = (index: number): boolean => operation.state === 'undone' || undone.has(index);
       const entries = [];
       let total = 0;
       for await (const image of journal.entries(operationId)) {
+        if (image.isAncestor === true && image.action === 'delete') continue;
         if (total++ < from || entries.length >= count) continue;
         const { index, path, action, data, kind } = image;
         const obstacle = findUndoObstacle(image);
-        const entry = { index, path, action, dataLength: data?.length ?? 0, kind, undone: undone.has(index) };
+        const entry = { index, path, action, dataLength: data?.length ?? 0, kind, undone: isUndone(index) };
         entries.push(obstacle === null ? entry : { ...entry, obstacle });
       }
       return { entries, total, ...(operation.nodes > total && { damaged: operation.nodes - total }) };
@@ -101,20 +101,6 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
   };
 }
 
-/** The window reads the list in pages, for each of which all records would be read again. */
-function cacheArchivedChanges(archives: ArchivedChanges | undefined): ArchivedChanges | undefined {
-  if (archives === undefined) return undefined;
-  let cached: { readonly revision: string; readonly operations: readonly HistoryOperation[] } | undefined;
-  return {
-    ...archives,
-    async list() {
-      const revision = await archives.readRevision();
-      if (cached?.revision !== revision) cached = { revision, operations: await archives.list() };
-      return cached.operations;
-    },
-  };
-}
-
 function createMoveLookup({ connections, transfers, ports }: HistoryDeps): MoveLookup {
   return {
     async findJobRoute(jobId) {
@@ -127,9 +113,12 @@ function createMoveLookup({ connections, transfers, ports }: HistoryDeps): MoveL
         throw error;
       }
     },
-    async findClient({ profileId, target }) {
-      const open = connections.list().find((each) => each.profileId === profileId);
-      if (open === undefined) return null;
+    async findClient(end) {
+      const { profileId, target, connectArguments } = end;
+      const matching = connections.list().filter((each) => isOnConnection(end, each));
+      const open = matching.find((each) => each.profileId === profileId) ?? matching[0];
+      // Without a target, the saved connection of a command may lead to the copies by now.
+      if (open === undefined || (target === undefined && connectArguments !== undefined)) return null;
 
       const connection = connections.get(open.connectionId);
       const mismatch = await findTargetMismatchInTime(ports.clock, target, connection);
@@ -143,7 +132,7 @@ function createMoveLookup({ connections, transfers, ports }: HistoryDeps): MoveL
 /** Also drops the versions in the memory of the affected connections, because timelines would still show their values. */
 async function forgetHistory({ journal, connections }: HistoryDeps, operationIds: string[] | null): Promise<void> {
   const ids = new Set(operationIds);
-  const forgotten = (await listHistory(journal, undefined)).filter(({ operationId }) => ids.has(operationId));
+  const forgotten = (await journal.listAll()).filter(({ operationId }) => ids.has(operationId));
   await journal.forget(operationIds);
   for (const connection of connections.list())
     if (operationIds === null || forgotten.some((operation) => isOnConnection(operation, connection)))
@@ -194,7 +183,7 @@ async function previewParts(deps: HistoryDeps, request: UndoRequest, signal: Can
   const previews: UndoPreview[] = [];
   for (const [at, { operation, connection }] of parts.entries()) {
     const { identities, juteMaxBuffer } = await createJobSessionProvider(deps, connection);
-    const pendingSourceId = parts[at - 1]?.operation.operationId;
+    const earlierPart = parts[at - 1]?.operation;
     const previewDeps = {
       journal,
       client: connection.client,
@@ -202,7 +191,7 @@ async function previewParts(deps: HistoryDeps, request: UndoRequest, signal: Can
       identities,
       juteMaxBuffer,
       moves,
-      pendingSourceId,
+      earlierPart,
     };
     const selection = { operationId: operation.operationId, indexes: at === 0 ? request.indexes : null };
     previews.push(await previewUndo(previewDeps, { ...request, ...selection }, signal));
@@ -221,7 +210,8 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
     allowsPartial = false,
     isStrict = false,
   } = request;
-  const [first, ...later] = await resolveUndoRequest(deps, request);
+  const parts = await resolveUndoRequest(deps, request);
+  const [first, ...later] = parts;
   // The dispatcher has checked only the first connection.
   for (const refusal of later.map(({ connection }) => connection.checkWrite())) if (refusal !== null) throw refusal;
 
@@ -230,13 +220,16 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
   const options = { conflicts, acceptsAcl, keepCounters, allowsPartial, isStrict, moves: createMoveLookup(deps) };
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, async (listeners, jobId) => {
     const sequence = new JobSequence();
-    const prepare = async ({ operation, connection }: UndoPart, selected: readonly number[] | null) => {
+    const prepare = async (part: UndoPart, selected: readonly number[] | null) => {
+      const { operation, connection } = part;
+      const earlierPart = parts[parts.indexOf(part) - 1]?.operation;
       const source = await createJobSessionProvider(deps, connection);
       const root = findCommonRootOfOperation(operation);
       return writer.prepareUndo(
+        createUndoJob,
         { ...connection.origin, jobId },
         operation,
-        { ...options, source, indexes: selected && new Set(selected) },
+        { ...options, source, earlierPart, indexes: selected && new Set(selected) },
         {
           // The job shows a relative path below its own root, which is that of the first part.
           onItems: (items) =>

@@ -65,10 +65,10 @@ const fields = computed(() => {
     </div>
     <template v-if="!isEntryRunning(entry)">
       <ActivityOperationSection
-        v-for="operation in entry.operations.filter(({ archive }) => archive === undefined)"
+        v-for="operation in entry.operations"
         :key="operation.operationId"
         :operation="operation"
-        :names-connection="entry.operations.length > 1"
+        :names-connection="entry.operations.some(({ ensemble }) => ensemble !== operation.ensemble)"
       />
       <ActivityUndoSection v-if="pending[0]" :operation="pending[0]" :nodes="pendingNodes" />
     </template>

@@ -19,6 +19,8 @@ const history = useHistoryStore();
 const activity = useActivityStore();
 const { result: page, failure, load } = useRequest<HistoryEntriesPage>();
 const entries = computed(() => page.value?.entries ?? []);
+/** Only its archive knows the size of a command's job. */
+const nodes = computed(() => page.value?.total ?? operation.nodes);
 void load(() => history.listEntries(operation.operationId, 0, MAX_LISTED_ZNODES));
 
 function toRelativePath(path: string): string {
@@ -52,8 +54,8 @@ function toRelativePath(path: string): string {
       <span v-if="obstacle" class="obstacle">{{ t('jobs.itemWarnings.notUndoable') }}</span>
       <span v-else class="muted">{{ t(`history.actions.${action}`) }}</span>
     </p>
-    <p v-if="operation.nodes > MAX_LISTED_ZNODES" class="muted">
-      {{ count('activity.more', operation.nodes - MAX_LISTED_ZNODES) }}
+    <p v-if="nodes > MAX_LISTED_ZNODES" class="muted">
+      {{ count('activity.more', nodes - MAX_LISTED_ZNODES) }}
     </p>
   </section>
 </template>

@@ -9,7 +9,7 @@ import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-t
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { formatUndoCommand, getUndoVerb, needsUndoCommand, useUndoPreview } from './activity-actions.ts';
 
-/** `operation` is the first of the change's parts that are not undone, which have `nodes` znodes together. */
+/** `operation` is the first of the change's parts that are not undone, which have `nodes` znodes, or 0 if unknown. */
 const { operation } = defineProps<{ operation: HistoryOperation; nodes: number }>();
 const { t } = useText();
 const previewUndo = useUndoPreview();
@@ -22,14 +22,14 @@ const command = computed(() => formatUndoCommand(operation));
   <section class="section">
     <h4>{{ t(`history.${verb}`) }}</h4>
     <template v-if="needsUndoCommand(operation)">
-      <p class="muted">{{ t(operation.archive ? 'activity.commandOfJob' : 'activity.commandOfClosed') }}</p>
+      <p class="muted">{{ t('activity.commandOfClosed') }}</p>
       <code class="mono selectable">{{ command }}</code>
       <Button class="undo" :icon="Copy" @click="copyText(command, t('common.copied'))">{{
         t('activity.copyCommand')
       }}</Button>
     </template>
     <template v-else>
-      <p class="muted">{{ formatUndoSummary(operation, nodes, verb) }}</p>
+      <p v-if="nodes > 0" class="muted">{{ formatUndoSummary(operation, nodes, verb) }}</p>
       <Button class="undo" variant="primary" :icon="Undo2" @click="previewUndo(operation)">{{
         t(`history.${verb}Asks`)
       }}</Button>

@@ -40,6 +40,7 @@ const previewUndo = useUndoPreview();
 
 const PAGE_SIZE = 500;
 const { result: page, ...pageRequest } = useRequest<HistoryEntriesPage>({ keepsResult: true });
+const nodes = computed(() => Math.max(operation.nodes, page.value?.total ?? 0));
 const selectedIndex = ref<number>(0);
 const { result: versions, ...versionsRequest } =
   useRequest<Record<'previous' | 'current', TransferZnodeDetails | null>>();
@@ -129,7 +130,7 @@ function undo(indexes: readonly number[] | null): void {
       >
       <span class="grow" />
       <Button
-        v-if="entry && operation.nodes > 1"
+        v-if="entry && nodes > 1"
         size="small"
         :disabled="!connectionId || entry.undone"
         @click="undo([entry.index])"
@@ -143,7 +144,7 @@ function undo(indexes: readonly number[] | null): void {
         :disabled="!connectionId || operation.state === 'undone'"
         @click="undo(null)"
       >
-        {{ t(`history.${getUndoVerb(operation)}${operation.nodes > 1 ? 'All' : 'Asks'}`) }}
+        {{ t(`history.${getUndoVerb(operation)}${nodes > 1 ? 'All' : 'Asks'}`) }}
       </Button>
     </header>
     <p v-if="!connectionId" class="line">

@@ -67,7 +67,7 @@ const name = computed(() => getZnodeName(operation.path) || '/');
 /** The path of a move's operation is the common ancestor of both sides, which is not what was moved. */
 const moveJob = computed(() => (operation.job === 'move' ? jobs.byId.get(operation.jobId ?? '') : undefined));
 const connection = computed(() => connections.byId.get(connectionId));
-const connectionIds = computed(() => [connectionId, ...laterParts.map((part) => part.connectionId)]);
+const connectionIds = computed(() => [...new Set([connectionId, ...laterParts.map((part) => part.connectionId)])]);
 const servers = computed(() =>
   connectionIds.value
     .flatMap((id) => connections.byId.get(id) ?? [])

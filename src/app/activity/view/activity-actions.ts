@@ -40,9 +40,8 @@ export function findOpenConnectionId(operation: HistoryOperation): string | unde
   return (matching.find(({ profileId }) => profileId === operation.profileId) ?? matching[0])?.connectionId;
 }
 
-/** The window never connects to what a command has recorded, which may be a tunnel. Nor does it read archives. */
+/** The window never connects to what a command has recorded, which may be a tunnel. */
 export function needsUndoCommand(operation: HistoryOperation): boolean {
-  if (operation.archive !== undefined) return true;
   if (findOpenConnectionId(operation) !== undefined) return false;
   const isOfCommand = (operation.origin ?? operation.connectArguments) !== undefined;
   return isOfCommand && !useProfilesStore().profiles.some(({ id }) => id === operation.profileId);

@@ -14,8 +14,8 @@ import type { ProfileEnvironment } from '../../connections/contract/connections.
 import { CancelledError, UsageError } from '#core/model/errors.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { localHomeDirectoryAccess } from '#platform/files/home-folder.ts';
-import { createArchivedChanges } from '../../history/node/archive-records.ts';
-import { listHistoryHomes, openCommandHistory, openWindowHistory } from '../../history/node/history-folders.ts';
+import { createArchivedChanges } from '../../history/node/archived-changes.ts';
+import { openCommandHistories, openWindowHistory } from '../../history/node/history-folders.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { createNodeJsKerberosAdapter } from '#platform/kerberos/node-kerberos.ts';
 import { isInContainer } from '#platform/runtime/container.ts';
@@ -264,7 +264,7 @@ function createPorts({
       files: createNodeExportFiles(getExportFolder(), new Trash(dataDirectory), chooseFile),
       jobs: createLogFolderOnDisk(join(dataDirectory, 'jobs')),
       history: openWindowHistory(dataDirectory),
-      listOtherHistories: async () => (await listHistoryHomes(dataDirectory)).map(openCommandHistory),
+      listOtherHistories: () => openCommandHistories(dataDirectory),
       archivedChanges: createArchivedChanges(dataDirectory),
     },
     runFilter: createFilterRunner(files.resources),

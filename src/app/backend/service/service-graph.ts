@@ -176,7 +176,7 @@ function createJournal(
     random,
     logger,
     folder: transfer.history,
-    listArchivedRecreations: transfer.archivedChanges?.listRecreations,
+    openArchives: () => Promise.resolve(transfer.archivedChanges),
     listOtherFolders: transfer.listOtherHistories,
     hashData: (data) => hashNodeData(transfer.tools, data),
     base64: transfer.tools.base64,

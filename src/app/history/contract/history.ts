@@ -12,14 +12,28 @@ import { EnsembleTarget } from '../../connections/contract/target.ts';
 
 const MovedPaths = v.array(v.object({ from: NodePathSchema, to: NodePathSchema }));
 
-const MoveEnd = v.object({ profileId: v.string(), target: v.optional(EnsembleTarget) });
+/** How the job of a command has reached one of its sides. */
+const JobSide = v.object({
+  /** The suffix of the variables that have its credentials. */
+  name: v.picklist(['FROM', 'TO']),
+  /** See `JobSessionProvider.network`. */
+  network: v.optional(v.string()),
+  juteMaxBuffer: v.optional(v.number()),
+});
+
+const MoveEnd = v.object({
+  profileId: v.string(),
+  target: v.optional(EnsembleTarget),
+  connectArguments: v.optional(v.array(v.string())),
+  jobSide: v.optional(JobSide),
+});
 export type MoveEnd = v.InferOutput<typeof MoveEnd>;
 
 /** Where a move, or the undo of one, took its znodes. An undo checks `from` before it removes the copies in `to`. */
 const MoveRoute = v.object({
   /** It is empty if they are unknown. */
   paths: MovedPaths,
-  /** Set for a move between two connections. */
+  /** Set for a move between two connections, and for that of a command. */
   ends: v.optional(v.object({ from: MoveEnd, to: MoveEnd })),
   /** A zxid of the source from before the move, in decimal. */
   sourceZxid: v.optional(v.pipe(v.string(), v.regex(/^-?\d{1,20}$/))),
@@ -39,9 +53,11 @@ export const HistoryOperation = v.object({
   connectArguments: v.optional(v.array(v.string())),
   /** Who made the change: `zooscope sh`, or another command. It is absent for the window and its console. */
   origin: v.optional(v.picklist(['sh', 'command'])),
+  /** Set for a command's job, and for its undos. */
+  jobSide: v.optional(JobSide),
   /** Set for a command's job, whose znodes are in an archive instead of the journal. It has no count of `nodes`. */
   archive: v.optional(
-    v.object({ file: v.string(), isPartial: v.optional(v.boolean()), together: v.optional(v.array(v.string())) }),
+    v.object({ file: v.string(), isPartial: v.optional(v.boolean()), isLost: v.optional(v.boolean()) }),
   ),
   kind: v.picklist(['setData', 'setAcl', 'delete', 'transfer', 'undo', 'create']),
   /** The affected znode, or the root of the affected subtree. */
@@ -78,6 +94,9 @@ const UNDO_ID_LENGTH = 8;
 /** Returns the ID that commands print and accept. */
 export const getUndoId = ({ operationId }: Pick<HistoryOperation, 'operationId'>): string =>
   operationId.slice(0, UNDO_ID_LENGTH);
+
+/** The ID of a command's job is its undo ID. The second side of a move adds `-1`. */
+export const isArchiveId = (operationId: string): boolean => /^[\da-f]{8}(?:-\d)?$/.test(operationId);
 
 /** A rename, and a move without a job, are transactions even if they lack `atomic`. */
 export const isAtomicOperation = ({ atomic, renamedTo, moved }: HistoryOperation): boolean =>
@@ -229,6 +248,7 @@ export function operationAffectsPath(operation: HistoryOperation, path: string |
   if (path === null || operation.path === path) return true;
   const { renamedTo } = operation;
   if (renamedTo !== undefined && (isInSubtree(path, renamedTo) || (below && isInSubtree(renamedTo, path)))) return true;
-  if ((operation.nodes > 1 || operation.below === true) && isInSubtree(path, operation.path)) return true;
+  const mayHaveDescendants = operation.nodes > 1 || operation.below === true || operation.archive !== undefined;
+  if (mayHaveDescendants && isInSubtree(path, operation.path)) return true;
   return below && isInSubtree(operation.path, path);
 }

@@ -1,11 +1,12 @@
 /** Groups the operations of the history into changes. The window, the console and `zooscope undo` all list these. */
 
+import { findCommonAncestor } from '#core/model/znode-path.ts';
 import { isSameTarget, type EnsembleTarget } from '../../connections/contract/target.ts';
-import { getUndoId, type HistoryOperation } from '../contract/history.ts';
+import { getUndoId, type HistoryOperation, type MoveEnd } from '../contract/history.ts';
 
 /**
- * The operations of one change, in the order in which they are undone. A move between two ensembles has one for each.
- * The first gives the change its ID.
+ * The operations of one change, in the order in which they are undone. A move between two ensembles, and every move of a
+ * command, has one for each side. The first gives the change its ID.
  */
 export type ChangeParts = readonly [HistoryOperation, ...HistoryOperation[]];
 
@@ -25,12 +26,20 @@ export function groupChanges(
   return changes;
 }
 
-const isMoveSource = ({ route, profileId, operationId, jobId, archive }: HistoryOperation): boolean =>
-  archive === undefined ? route?.ends?.from.profileId === profileId : operationId === jobId;
+/** The two sides of a command's move may be on one ensemble, and still have different credentials. */
+export const isSameEnd = (a: MoveEnd, b: MoveEnd): boolean =>
+  a.profileId === b.profileId && a.jobSide?.name === b.jobSide?.name;
+
+const isMoveSource = (operation: HistoryOperation): boolean =>
+  operation.route?.ends !== undefined && isSameEnd(operation.route.ends.from, operation);
 
 /** @param undoId The ID of any of its parts. */
 export const findChange = (operations: readonly HistoryOperation[], undoId: string): ChangeParts | undefined =>
   [...groupChanges(operations).values()].find((parts) => parts.some((part) => getUndoId(part) === undoId));
+
+/** Returns the root of the subtree that contains every znode of an operation. */
+export const findCommonRootOfOperation = ({ path, renamedTo }: HistoryOperation): string =>
+  renamedTo === undefined ? path : findCommonAncestor([path, renamedTo]);
 
 export const listPendingParts = (parts: readonly HistoryOperation[]): HistoryOperation[] =>
   parts.filter(({ state }) => state !== 'undone');
@@ -54,7 +63,10 @@ export interface HistoryConnection {
  * their rights may differ. A command often has only an address, so it matches by the target. Whether the ensemble at
  * that target is still the same is checked before each undo.
  */
-export function isOnConnection(operation: HistoryOperation, connection: HistoryConnection): boolean {
+export function isOnConnection(
+  operation: MoveEnd & Pick<HistoryOperation, 'origin'>,
+  connection: HistoryConnection,
+): boolean {
   const { profileId, target, origin, connectArguments } = operation;
   if (profileId === connection.profileId) return true;
 

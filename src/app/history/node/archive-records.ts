@@ -1,48 +1,50 @@
-/** Reads the undo records of the commands' jobs, and presents each as an operation of the history. */
+/** Reads and updates the undo records of the commands' jobs. */
 
-import { readdir, readFile, rm, stat } from 'node:fs/promises';
+import { readdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import * as v from 'valibot';
 import { readJsonVersion } from '#core/base/json-version.ts';
-import { tryParseConnectString } from '#core/model/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { describeNewerFile } from '#core/model/stored-version.ts';
 import { toFileError } from '#platform/files/file-error.ts';
+import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
+import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { isTrashEntry } from '#platform/files/trash.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
-import { createPlainTcpAccessSettings } from '../../connections/contract/access.ts';
-import type { EnsembleTarget } from '../../connections/contract/target.ts';
-import { readProfiles } from '../../connections/service/profiles/profiles-service.ts';
-import type { ConnectionProfile } from '../../connections/contract/connections.ts';
-import { getQualifiedProfileName } from '../../connections/contract/profile-name.ts';
-import { createTarget } from '../../connections/service/target.ts';
-import { createJsonFileStore } from '#platform/files/json-file-store.ts';
-import type { ArchivedChanges } from '../../shared/service/ports.ts';
-import type { HistoryOperation } from '../contract/history.ts';
-import { createHistoryLocks, listHistoryHomes } from './history-folders.ts';
-import { ListedRecord, RECORD_VERSION, type ListedStep, type RecordedJob } from './recorded-job.ts';
+import { EnsembleFingerprint } from '../../connections/contract/target.ts';
+import type { ArchiveClaim } from '../contract/stored-changes.ts';
+import { createHistoryLocks } from './history-folders.ts';
+import { RECORD_VERSION, UndoRecord, type RecordedJob, type RecordedState } from './recorded-job.ts';
+
+/** The file in a job folder that has the name of the job's record. */
+export const RECORD_NAME_FILE = 'undo-record';
+export const JOB_LOG_FILE = 'job.log';
+
+export const readJobRecordName = (jobFolder: string): Promise<string> =>
+  readFile(join(jobFolder, RECORD_NAME_FILE), 'utf8').catch(() => '');
 
 export const toRecordId = (name: string): string | undefined => /-([\da-f]{8})\.json$/.exec(name)?.[1];
-export const listRecordNames = (home: string): Promise<string[]> => readdir(join(home, 'undo')).catch(() => []);
+const listRecordNames = (home: string): Promise<string[]> => readdir(join(home, 'undo')).catch(() => []);
 const readSize = async (file: string): Promise<number | undefined> => (await stat(file).catch(() => null))?.size;
+
+/** Returns undefined if the job folder has no fingerprint of that side's ensemble. */
+export const loadJobFingerprint = (jobFolder: string, side = 'to'): Promise<EnsembleFingerprint | undefined> =>
+  readFile(join(jobFolder, `fingerprint-${side}.json`), 'utf8')
+    .then((text) => v.parse(EnsembleFingerprint, JSON.parse(text)))
+    .catch(() => undefined);
 
 /**
  * Returns null for a damaged record.
  *
  * @throws UsageError StoreFailed if the record is wanted, and a newer release wrote it.
  */
-export async function readRecord<Record extends ListedRecord>(
-  schema: v.GenericSchema<unknown, Record>,
-  home: string,
-  name: string,
-  isWanted = false,
-): Promise<Omit<RecordedJob<Record>, 'file'> | null> {
+async function readRecord(home: string, name: string, isWanted = false): Promise<Omit<RecordedJob, 'file'> | null> {
   const id = toRecordId(name);
   if (id === undefined) return null;
   const recordFile = join(home, 'undo', name);
   const text = await readFile(recordFile, 'utf8').catch(() => '');
   try {
-    return { id, home, recordFile, record: v.parse(schema, JSON.parse(text)) };
+    return { id, home, recordFile, record: v.parse(UndoRecord, JSON.parse(text)) };
   } catch {
     const newerFile = isWanted ? describeNewerFile(recordFile, readJsonVersion(text), RECORD_VERSION) : null;
     if (newerFile !== null) throw new UsageError('StoreFailed', newerFile);
@@ -51,16 +53,13 @@ export async function readRecord<Record extends ListedRecord>(
 }
 
 /** Returns the recorded jobs, newest first. Damaged records are omitted. */
-export async function listRecordedJobs<Record extends ListedRecord>(
-  schema: v.GenericSchema<unknown, Record>,
-  home: string,
-): Promise<RecordedJob<Record>[]> {
-  const found: Omit<RecordedJob<Record>, 'file'>[] = [];
+export async function listArchivedJobs(home: string): Promise<RecordedJob[]> {
+  const found: Omit<RecordedJob, 'file'>[] = [];
   for (const name of await listRecordNames(home)) {
-    const job = await readRecord(schema, home, name);
+    const job = await readRecord(home, name);
     if (job !== null) found.push(job);
   }
-  const jobs: RecordedJob<Record>[] = [];
+  const jobs: RecordedJob[] = [];
   // A script may delete its --archive file and use the name again, which then belongs to the newest job.
   const taken = new Set<string>();
   for (const job of found.sort((a, b) => b.record.atMs - a.record.atMs)) {
@@ -70,48 +69,77 @@ export async function listRecordedJobs<Record extends ListedRecord>(
   return jobs;
 }
 
-export async function findArchive({ archive, bytes }: ListedRecord): Promise<string | null> {
+/**
+ * Finds one job. It reads the other records only if the job's `--archive` file may be that of a later job.
+ *
+ * @throws UsageError StoreFailed if a newer release wrote the record.
+ */
+export async function findArchivedJob(home: string, id: string): Promise<RecordedJob | undefined> {
+  const name = (await listRecordNames(home)).find((each) => each.endsWith(`-${id}.json`));
+  const job = name === undefined ? null : await readRecord(home, name, true);
+  if (job?.id !== id) return undefined;
+  const { archive, modifiedMs } = job.record;
+  const file = await findArchive(job.record);
+  const isUntouched = modifiedMs !== undefined && (await stat(archive).catch(() => null))?.mtimeMs === modifiedMs;
+  if (file === null || isUntouched || isTrashEntry(archive)) return { ...job, file };
+  return (await listArchivedJobs(home)).find((each) => each.id === id);
+}
+
+async function findArchive({ archive, bytes }: UndoRecord): Promise<string | null> {
   if (bytes !== undefined) return (await readSize(archive)) === bytes ? archive : null;
   for (const file of [getPartialExportPath(archive), archive]) if (await readSize(file)) return file;
   return null;
 }
 
-export function createArchivedChanges(dataDirectory: string): ArchivedChanges {
-  async function listJobs(): Promise<RecordedJob[]> {
-    const homes = await listHistoryHomes(dataDirectory);
-    const jobs = await Promise.all(homes.map((home) => listRecordedJobs(ListedRecord, home)));
-    return jobs.flat().sort((a, b) => b.record.atMs - a.record.atMs);
-  }
+export async function setStepState({ home, recordFile }: RecordedJob, step: number, state: RecordedState) {
+  const record = (await readRecord(home, basename(recordFile)))?.record;
+  if (record === undefined) return;
 
+  const stepStates = record.steps.map((_step, at) => (at === step ? state : (record.stepStates?.[at] ?? record.state)));
+  const updated = { ...record, stepStates, state: stepStates.every((each) => each === state) ? state : 'partly' };
+  await replaceFileAtomically(recordFile, JSON.stringify(updated));
+}
+
+/** Returns the folder from which the job can be resumed, or null if there is none. */
+export async function findJobFolder({ home, record, recordFile }: RecordedJob): Promise<string | null> {
+  const folder = join(home, 'transfers', basename(record.job));
+  return (await readJobRecordName(folder)) === basename(recordFile) ? folder : null;
+}
+
+/** See `ArchivedOperation.claim`. */
+export async function claimJob(job: RecordedJob): Promise<ArchiveClaim | null> {
+  const lock = await createHistoryLocks(job.home).acquire(job.id);
+  if (lock === null) return null;
+
+  const claim = await claimJobFolder(await findJobFolder(job)).catch(async (error: unknown) => {
+    await lock.release();
+    throw toFileError(job.record.job, error);
+  });
+  if (claim === null) await lock.release();
+  return claim && { release: (endsJob) => claim.release(endsJob).finally(() => lock.release()) };
+}
+
+/** The job's progress is set aside first, so that it cannot be resumed after the undo has been killed. */
+async function claimJobFolder(folder: string | null): Promise<ArchiveClaim | null> {
+  if (folder === null) return { release: () => Promise.resolve() };
+  const lock = await acquireInstanceLock(folder);
+  if (lock === null) return null;
+
+  const files = [RECORD_NAME_FILE, JOB_LOG_FILE].map((name) => join(folder, name));
+  for (const file of files) await rename(file, `${file}.undoing`).catch(() => rm(file, { force: true }));
   return {
-    async list() {
-      const jobs = await listJobs();
-      const profiles = await readProfiles(createJsonFileStore(join(dataDirectory, 'profiles.json'))).catch(() => []);
-      return jobs.flatMap((job) => (job.file === null ? [] : toOperation(job, job.file, profiles)));
-    },
-    async *listRecreations(scope) {
-      const { listArchivedRecreations } = await import('./archived-recreations.ts');
-      yield* listArchivedRecreations(await listJobs(), scope);
-    },
-    async readRevision() {
-      const folders = (await listHistoryHomes(dataDirectory)).flatMap((home) => [
-        join(home, 'undo'),
-        join(home, 'trash'),
-      ]);
-      const stats = await Promise.all(folders.map((folder) => stat(folder).catch(() => null)));
-      return stats.map((each) => each?.mtimeMs).join();
-    },
-    async forget(operationIds) {
-      const wanted = operationIds && new Set(operationIds);
-      for (const job of await listJobs()) if (wanted?.has(job.id) ?? true) await forgetJob(job);
+    async release(endsJob) {
+      if (endsJob) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
+      else for (const file of files.toReversed()) await rename(`${file}.undoing`, file).catch(() => undefined);
+      await lock.release();
     },
   };
 }
 
 /** A user's `--archive FILE` stays, and so does a job that is running or can be resumed. */
-async function forgetJob({ id, home, recordFile, record, file }: RecordedJob): Promise<void> {
-  const jobFolder = join(home, 'transfers', basename(record.job));
-  if (record.state === 'unfinished' && (await readJobRecordName(jobFolder)) === basename(recordFile)) return;
+export async function forgetJob(job: RecordedJob): Promise<void> {
+  const { id, home, recordFile, record, file } = job;
+  if (record.state === 'unfinished' && (await findJobFolder(job)) !== null) return;
 
   const lock = await createHistoryLocks(home).acquire(id);
   if (lock === null) return;
@@ -124,53 +152,4 @@ async function forgetJob({ id, home, recordFile, record, file }: RecordedJob): P
   } finally {
     await lock.release();
   }
-}
-
-/** The file in a job folder that has the name of the job's record. */
-export const RECORD_NAME_FILE = 'undo-record';
-
-export const readJobRecordName = (jobFolder: string): Promise<string> =>
-  readFile(join(jobFolder, RECORD_NAME_FILE), 'utf8').catch(() => '');
-
-function toOperation(
-  { id, record }: RecordedJob,
-  file: string,
-  profiles: readonly ConnectionProfile[],
-): HistoryOperation {
-  const { atMs, kind, ensemble, path, state, isPartial, together, undoes, steps } = record;
-  const profile = findProfile(steps.at(-1), profiles);
-  const target = findTarget(steps.at(-1));
-  return {
-    operationId: id,
-    atMs,
-    ensemble,
-    profileId: profile?.id ?? '',
-    ...(target && { target }),
-    origin: 'command',
-    archive: { file, ...(isPartial && { isPartial }), ...(together && { together }) },
-    ...(kind === 'delete' || kind === 'undo' ? { kind } : { kind: 'transfer', job: kind }),
-    path,
-    ...(together?.[0] !== undefined && { jobId: together[0] }),
-    ...(undoes && { undoes: undoes.id }),
-    nodes: 0,
-    bytes: 0,
-    state: state === 'unfinished' ? 'kept' : state,
-  };
-}
-
-function findProfile(
-  step: ListedStep | undefined,
-  profiles: readonly ConnectionProfile[],
-): ConnectionProfile | undefined {
-  const at = step?.options.indexOf('--connection') ?? -1;
-  const name = at < 0 ? undefined : step?.options[at + 1]?.toLowerCase();
-  return profiles.find((each) => [each.name, getQualifiedProfileName(each)].some((own) => own.toLowerCase() === name));
-}
-
-/** Behind a tunnel, the same address may be another ensemble, so only a direct route gives a target. */
-function findTarget(step: ListedStep | undefined): EnsembleTarget | undefined {
-  const [connect] = step?.connect ?? [];
-  if (connect === undefined || step?.network !== undefined) return undefined;
-  const parsed = tryParseConnectString(connect);
-  return parsed.ok ? createTarget(parsed.target, createPlainTcpAccessSettings()) : undefined;
 }

@@ -2,14 +2,27 @@
 
 import { readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { MS_PER_DAY } from '#core/base/units.ts';
 import { acquireInstanceLock, isInstanceLockHeld } from '#platform/files/instance-lock.ts';
 import { findSubstituteDirectory } from '#platform/files/writable-directory.ts';
 import { createMultiProcessLogFolder } from '#platform/transfer/shared-log.ts';
-import type { HistoryFolder, HistoryLock, HistoryLocks } from '../../shared/service/ports.ts';
+import type { HistoryFolder, HistoryLock, HistoryLocks, TextCompressor } from '../../shared/service/ports.ts';
 import { HISTORY_INDEX_FILE } from '../service/journal-index.ts';
 
 export const COMMAND_HISTORY_FOLDER = join('console', 'history');
+/** The store in which `zooscope undo` records the undos of the commands' jobs. */
+export const JOB_UNDO_HISTORY_FOLDER = join('undo', 'history');
+const COMMAND_STORES = [COMMAND_HISTORY_FOLDER, JOB_UNDO_HISTORY_FOLDER];
+
+/** It loads zlib on first use, which a small edit never needs. */
+export const gzipCompressor: TextCompressor = {
+  compress: async (text) => (await promisify((await import('node:zlib')).gzip)(text)).toString('base64'),
+  async decompress(line) {
+    const { gunzip } = await import('node:zlib');
+    return (await promisify(gunzip)(Buffer.from(line, 'base64')).catch(() => null))?.toString() ?? null;
+  },
+};
 
 /** Returns the folders in which commands keep their records: the substitute of the data directory, and itself. */
 export async function listHistoryHomes(dataDirectory: string): Promise<string[]> {
@@ -22,14 +35,25 @@ type SharedFolder = HistoryFolder & { readonly locks: HistoryLocks };
 const openFolder = (home: string, name: string): SharedFolder => ({
   ...createMultiProcessLogFolder(join(home, name), (log) => log === HISTORY_INDEX_FILE),
   locks: createHistoryLocks(home),
+  compressor: gzipCompressor,
 });
 
 export const openWindowHistory = (dataDirectory: string): HistoryFolder => openFolder(dataDirectory, 'history');
 
-export const openCommandHistory = (home: string): SharedFolder => ({
-  ...openFolder(home, COMMAND_HISTORY_FOLDER),
+export const openCommandHistory = (home: string, store = COMMAND_HISTORY_FOLDER): SharedFolder => ({
+  ...openFolder(home, store),
   origin: 'command',
 });
+
+/** Opens the commands' stores in the data directory and its substitute, except those that `isOwn` selects. */
+export async function openCommandHistories(
+  dataDirectory: string,
+  isOwn: (home: string, store: string) => boolean = () => false,
+): Promise<HistoryFolder[]> {
+  return (await listHistoryHomes(dataDirectory)).flatMap((home) =>
+    COMMAND_STORES.filter((store) => !isOwn(home, store)).map((store) => openCommandHistory(home, store)),
+  );
+}
 
 const NO_LOCK: HistoryLock = { release: () => Promise.resolve() };
 

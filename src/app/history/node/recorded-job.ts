@@ -1,45 +1,74 @@
 /** The stored undo record of a command's job. */
 
 import * as v from 'valibot';
+import { EnsembleFingerprint, EnsembleTarget } from '../../connections/contract/target.ts';
 
 export const RECORD_VERSION = 1;
 
-const ListedStep = v.object({
+const Side = v.picklist(['FROM', 'TO']);
+const State = v.picklist(['unfinished', 'done', 'partly', 'undone']);
+export type RecordedState = v.InferOutput<typeof State>;
+
+/** Where the job has written. `connect`, `path` and `options` are the arguments of an import that would revert it. */
+const RecordedStep = v.object({
+  side: v.optional(Side, 'TO'),
   connect: v.array(v.string()),
+  path: v.string(),
   options: v.array(v.string()),
   network: v.optional(v.string()),
+  target: v.optional(EnsembleTarget),
 });
+export type RecordedStep = v.InferOutput<typeof RecordedStep>;
 
-/** The fields of an undo record that the history lists. */
-export const ListedRecord = v.object({
+const MoveHalf = v.object({
+  /** The side of the move on which the job has written. */
+  side: Side,
+  /** Whether the job has written copies there, which its undo may remove only while `otherSide` has the originals. */
+  hasCopies: v.boolean(),
+  otherSide: RecordedStep,
+});
+export type MoveHalf = v.InferOutput<typeof MoveHalf>;
+
+export const UndoRecord = v.object({
   version: v.literal(RECORD_VERSION),
   atMs: v.number(),
   kind: v.string(),
   ensemble: v.string(),
   path: v.string(),
-  state: v.picklist(['unfinished', 'done', 'partly', 'undone']),
+  state: State,
+  /** The state of each step, once an undo has begun. */
+  stepStates: v.optional(v.array(State)),
   /** The final name of the archive, and its size once it has that name. */
   archive: v.string(),
   bytes: v.optional(v.number()),
+  /** With the size, it shows that the file is still this job's. */
+  modifiedMs: v.optional(v.number()),
   /** Set if the archive lacks some of the job's changes. */
   isPartial: v.optional(v.boolean()),
-  /** For an undo, the job that it reverts, and its index among that job's steps. */
-  undoes: v.optional(v.object({ id: v.string(), step: v.number() })),
   /** The name of the job's folder. */
   job: v.string(),
-  steps: v.array(ListedStep),
-  /** The IDs of all halves of a move's undo, in the order in which each of these IDs undoes them. */
+  /** Only for a filtered deletion, whose archive does not identify its target. */
+  fingerprint: v.optional(EnsembleFingerprint),
+  /** A move has two, of which the source comes first. */
+  steps: v.array(RecordedStep),
+  /** The target of a move whose archive is partial, and which therefore has no step there. */
+  moveTarget: v.optional(RecordedStep),
+
+  // Up to 1.0.0-rc.8, an undo was an import with its own archive. Only the record of such an undo has these fields.
+  /** The job that it reverts, and its index among that job's steps. */
+  undoes: v.optional(v.object({ id: v.string(), step: v.number() })),
+  moveHalf: v.optional(MoveHalf),
+  /** The IDs of both halves of a move's undo. */
   together: v.optional(v.array(v.string())),
 });
-export type ListedRecord = v.InferOutput<typeof ListedRecord>;
-export type ListedStep = ListedRecord['steps'][number];
+export type UndoRecord = v.InferOutput<typeof UndoRecord>;
 
-export interface RecordedJob<Record extends ListedRecord = ListedRecord> {
+export interface RecordedJob {
   readonly id: string;
   /** The data directory, or its substitute, that has the record. */
   readonly home: string;
   readonly recordFile: string;
-  readonly record: Record;
+  readonly record: UndoRecord;
   /** The archive's current path, or null if it has been deleted or replaced. */
   readonly file: string | null;
 }

@@ -9,9 +9,11 @@ import { computeCrc32OfText } from '#core/base/checksum.ts';
 import { AclSchema } from '../../shared/contract/shapes.ts';
 import { dropAuthId } from '#core/model/acl.ts';
 import { UsageError } from '#core/model/errors.ts';
-import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
+import type { JournalEntry } from '../contract/stored-changes.ts';
 import { dropListedAuthIds } from './written-acl.ts';
+
+export type { IndexedEntry, JournalEntry } from '../contract/stored-changes.ts';
 
 const Int64Schema = v.pipe(
   v.string(),
@@ -50,15 +52,15 @@ const EntrySchema = v.object({
 /** The last field of a line is the CRC-32 of the text before it. A line without this field is accepted unchecked. */
 const CHECKSUM_FIELD = ',"crc":';
 
-/** The state of one znode before a write, as recorded in the undo journal. */
-export interface JournalEntry extends ZnodeBeforeImage {
-  /** The hash of the new data or ACL that the write stored, or null if it is unknown. */
-  readonly after: string | null;
-  /**
-   * Set only if an undo recreated this znode. The value is the czxid that the znode had before it was deleted, as a
-   * decimal string.
-   */
-  readonly restores?: string | undefined;
+/** The objects of a parsed entry, without its path and its data. */
+const ENTRY_OVERHEAD_BYTES = 700;
+
+export const estimateEntryBytes = ({ path, data }: JournalEntry): number =>
+  ENTRY_OVERHEAD_BYTES + path.length + (data?.length ?? 0);
+
+export function dropChecksum(line: string): string {
+  const checksumAt = line.lastIndexOf(CHECKSUM_FIELD);
+  return checksumAt < 0 ? line : `${line.slice(0, checksumAt)}}`;
 }
 
 /** Formats an entry as one line, without a line ending. */

@@ -8,7 +8,8 @@ import { describeNewerFile } from '#core/model/stored-version.ts';
 import { HistoryOperation } from '../contract/history.ts';
 
 export const HISTORY_INDEX_FILE = 'index.log';
-const INDEX_VERSION = 1;
+/** An index gets this version before the first operation with compressed entries. */
+export const INDEX_VERSION = 2;
 
 /** A create may be stored as a transfer whose `job` is `create`. */
 const StoredOperationSchema = v.pipe(
@@ -19,26 +20,33 @@ const StoredOperationSchema = v.pipe(
   }),
 );
 
-const IndexLineSchema = v.union([
+/** The schema of each kind of line, by its key. A union would try them all, for thousands of lines. */
+const INDEX_LINE_SCHEMAS = {
   // An operation without `clean` may contain a password until a `cleaned` line names it.
-  v.object({ op: StoredOperationSchema, clean: v.optional(v.boolean()) }),
-  v.object({ cleaned: v.array(v.string()) }),
-  v.object({ end: v.object({ operationId: v.string(), nodes: v.number(), bytes: v.number(), fileBytes: v.number() }) }),
-  v.object({ undone: v.object({ operationId: v.string(), indexes: v.array(v.number()), whole: v.boolean() }) }),
-  v.object({ forget: v.array(v.string()) }),
-]);
-export type IndexLine = v.InferOutput<typeof IndexLineSchema>;
+  op: v.object({ op: StoredOperationSchema, clean: v.optional(v.boolean()) }),
+  cleaned: v.object({ cleaned: v.array(v.string()) }),
+  end: v.object({
+    end: v.object({ operationId: v.string(), nodes: v.number(), bytes: v.number(), fileBytes: v.number() }),
+  }),
+  undone: v.object({ undone: v.object({ operationId: v.string(), indexes: v.array(v.number()), whole: v.boolean() }) }),
+  version: v.object({ version: v.literal(INDEX_VERSION) }),
+  forget: v.object({ forget: v.array(v.string()) }),
+};
+type IndexLineKind = keyof typeof INDEX_LINE_SCHEMAS;
+export type IndexLine = v.InferOutput<(typeof INDEX_LINE_SCHEMAS)[IndexLineKind]>;
+const INDEX_LINE_KINDS = Object.keys(INDEX_LINE_SCHEMAS) as IndexLineKind[];
 
 export const toLogFileName = (operationId: string): string => `${operationId}.log`;
 
 /**
  * Returns null for a damaged line. Version 1 has no marker, and a later version adds a line such as `{"version":2}`.
  *
- * @throws UsageError StoreFailed for such a line.
+ * @throws UsageError StoreFailed for an unknown version.
  */
 export function parseIndexLine(text: string): IndexLine | null {
   try {
-    return v.parse(IndexLineSchema, JSON.parse(text));
+    const line = JSON.parse(text) as object;
+    return v.parse(INDEX_LINE_SCHEMAS[INDEX_LINE_KINDS.find((kind) => kind in line) ?? 'op'], line);
   } catch {
     const newerFile = describeNewerFile(storedFileMessages.undoHistory(), readJsonVersion(text), INDEX_VERSION);
     if (newerFile !== null) throw new UsageError('StoreFailed', newerFile);

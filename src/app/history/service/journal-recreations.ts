@@ -1,14 +1,15 @@
 /** Finds the znodes that undos have recreated, by any route. */
 
 import { ZooError } from '#core/model/errors.ts';
-import { isInScope, type Recreation, type RecreationScope } from '#core/transfer/archive/recreated-znodes.ts';
+import type { Recreation, RecreationScope } from '../contract/stored-changes.ts';
+import { isInScope } from '../core/recreated-znodes.ts';
 import type { UndoJournal } from './journal.ts';
 
 /** The connection of an undo does not matter, because a recreation names the path and the czxids of both znodes. */
 export async function* listRecreations(journal: UndoJournal, scope: RecreationScope): AsyncGenerator<Recreation> {
   for (const { operationId, kind, path, atMs } of await journal.operations())
     if (kind === 'undo' && atMs >= scope.sinceMs && isInScope(path, scope)) yield* readOperation(journal, operationId);
-  yield* journal.listArchivedRecreations?.(scope) ?? [];
+  yield* (await journal.openArchives())?.listRecreations(scope) ?? [];
 }
 
 async function* readOperation(journal: UndoJournal, operationId: string): AsyncGenerator<Recreation> {

@@ -11,8 +11,10 @@ import type { JournalStore, StoredOperation } from './journal-store.ts';
 /** The runs of one operation, oldest first. */
 export type Runs = readonly [StoredOperation, ...StoredOperation[]];
 
-const toRunKey = ({ operationId, jobId, profileId, target }: HistoryOperation): string =>
-  jobId === undefined ? operationId : `${jobId} ${profileId} ${target === undefined ? '' : formatTarget(target)}`;
+function toRunKey({ operationId, jobId, profileId, target, jobSide }: HistoryOperation): string {
+  if (jobId === undefined) return operationId;
+  return [jobId, profileId, target && formatTarget(target), jobSide?.name].join(' ');
+}
 
 /** Returns the runs of each operation of a store, oldest first. */
 export function groupRuns(store: JournalStore): Runs[] {
@@ -65,10 +67,21 @@ export async function findRunOffsets(store: JournalStore, runs: Runs): Promise<n
   return offsets;
 }
 
+/** A run that is undone whole does not list its entries. Only an earlier one can be undone while the others are not. */
+export function listUndoneIndexes(runs: Runs, offsets: readonly number[]): Set<number> {
+  const undone = new Set<number>();
+  for (const [at, run] of runs.entries()) {
+    const [start = 0, end = start] = offsets.slice(at, at + 2);
+    for (const index of run.undone) undone.add(start + index);
+    if (run.operation.state === 'undone') for (let index = start; index < end; index++) undone.add(index);
+  }
+  return undone;
+}
+
 async function* readRun(store: JournalStore, operationId: string): AsyncGenerator<string> {
   const log = store.log(operationId);
   try {
-    yield* log.read();
+    yield* store.readLines(log);
   } finally {
     if (!store.openIds.has(operationId)) await log.close();
   }

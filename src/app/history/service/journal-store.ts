@@ -9,7 +9,8 @@ import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
 import type { HistoryFolder, SharedAppendLog } from '../../shared/service/ports.ts';
 import { getUndoId, type HistoryOperation } from '../contract/history.ts';
 import { parseJournalEntry, removeStoredPasswords, type JournalEntry } from './journal-entry.ts';
-import { HISTORY_INDEX_FILE, parseIndexLine, toLogFileName, type IndexLine } from './journal-index.ts';
+import { HISTORY_INDEX_FILE, INDEX_VERSION, parseIndexLine, toLogFileName, type IndexLine } from './journal-index.ts';
+import { isPackedLine, packLines, unpackLines } from './packed-lines.ts';
 
 /** The index is compacted when it has more than this many lines per operation. */
 const COMPACTION_LINES_PER_OPERATION = 8;
@@ -40,6 +41,7 @@ export class JournalStore {
   readonly #countedSizes = new Map<string, CountedSize>();
   readonly #openIds = new Set<string>();
   #indexLines = 0;
+  #hasVersion = false;
   #isLoaded = false;
   #queue: Promise<unknown> = Promise.resolve();
   #revision = 0;
@@ -80,6 +82,18 @@ export class JournalStore {
 
   log(operationId: string): AppendOnlyLog {
     return this.#deps.folder.log(toLogFileName(operationId));
+  }
+
+  /** Yields one line for each entry in an operation's file. */
+  readLines(log: AppendOnlyLog): AsyncIterable<string> {
+    return unpackLines(log.read(), this.#deps.folder.compressor);
+  }
+
+  /** Returns the lines that store these entries. */
+  async pack(lines: readonly string[]): Promise<string[]> {
+    const packed = await packLines(lines, this.#deps.folder.compressor);
+    if (!this.#hasVersion && packed.some(isPackedLine)) await this.#write({ version: INDEX_VERSION });
+    return packed;
   }
 
   /** Parses one line of an operation's file. Returns null if the line is damaged. */
@@ -162,6 +176,7 @@ export class JournalStore {
     }
 
     this.#operations = new Map();
+    this.#hasVersion = false;
     this.#indexLines = lines.length;
     for (const line of lines) this.#applyIndexLine(line);
     this.#revision++;
@@ -206,8 +221,8 @@ export class JournalStore {
   async #count(operationId: string): Promise<void> {
     const log = this.log(operationId);
     const size = { nodes: 0, bytes: 0, fileBytes: 0 };
-    for await (const line of log.read()) {
-      size.fileBytes += line.length + 1;
+    for await (const line of log.read()) size.fileBytes += line.length + 1;
+    for await (const line of this.readLines(log)) {
       const image = this.parse(line, operationId);
       if (image === null) continue;
       size.nodes++;
@@ -237,7 +252,9 @@ export class JournalStore {
   }
 
   #applyIndexLine(line: IndexLine): void {
-    if ('cleaned' in line) {
+    if ('version' in line) {
+      this.#hasVersion = true;
+    } else if ('cleaned' in line) {
       for (const id of line.cleaned) this.#uncleanedIds.delete(id);
     } else if ('op' in line) {
       const operation = this.#withOrigin(line.op);
@@ -277,6 +294,7 @@ export class JournalStore {
     try {
       if (await this.#isOutdated()) await this.#read();
       const lines = [...this.#operations.values()].flatMap((stored) => this.#toIndexLines(stored));
+      if (this.#hasVersion) lines.unshift({ version: INDEX_VERSION });
       this.#indexLines = lines.length;
       await this.#index.replace(lines.map((line) => JSON.stringify(line)));
     } catch (error) {

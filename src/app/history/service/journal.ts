@@ -3,7 +3,7 @@
  * `save` resolves only once the copies are durable. An unreadable operation does not affect the others.
  *
  * The window and the commands record in separate stores, and each evicts only from its own (`retention.ts`). Both
- * list and undo the operations of all stores. A process holds the lock of an operation while it records or undoes it,
+ * list and undo the operations of all stores, and the jobs of commands, which have archives. A process holds the lock of an operation while it records or undoes it,
  * and no other process then undoes, evicts or clears it.
  */
 
@@ -13,24 +13,27 @@ import type { Clock } from '#core/base/clock.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import type { Logger } from '#core/base/logger.ts';
 import type { Random } from '#core/base/random.ts';
-import { getUndoId, type HistoryOperation } from '../contract/history.ts';
-import { mergeByTime } from '../core/changes.ts';
+import { getUndoId, isArchiveId, type HistoryOperation } from '../contract/history.ts';
+import { findChange, mergeByTime, type ChangeParts } from '../core/changes.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
-import type { ArchivedChanges, HistoryFolder, HistoryLock } from '../../shared/service/ports.ts';
+import type { ArchivedChanges, ArchivedOperation } from '../contract/stored-changes.ts';
+import type { HistoryFolder, HistoryLock } from '../../shared/service/ports.ts';
 import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
 import { createRandomId } from '../../shared/service/util/ids.ts';
-import { formatJournalEntry, type JournalEntry } from './journal-entry.ts';
+import { formatJournalEntry, type IndexedEntry, type JournalEntry } from './journal-entry.ts';
 import {
   findRunOffsets,
   findRuns,
   groupRuns,
   joinRuns,
   listRunIds,
+  listUndoneIndexes,
   readJoinedLines,
   type RunLineDeps,
   type Runs,
 } from './journal-runs.ts';
 import { JournalStore } from './journal-store.ts';
+import { markUndone } from './mark-undone.ts';
 import { JournalOperationWriter } from './operation-writer.ts';
 import {
   forecastEvictions,
@@ -43,6 +46,9 @@ import {
 export type { InProgressJournalOperation } from './operation-writer.ts';
 
 type Operation = HistoryOperation;
+
+/** In characters of the lines. */
+const MAX_BATCH_LENGTH = 256 * 1024;
 
 /** The metadata that is needed to begin an operation in the journal. */
 export type NewHistoryOperationFields = Omit<Operation, 'operationId' | 'atMs' | 'nodes' | 'bytes' | 'state'>;
@@ -57,8 +63,8 @@ export interface UndoJournalDeps {
   readonly folder: HistoryFolder;
   /** The other stores. They are opened on first use, so that a command that only writes does not wait for them. */
   readonly listOtherFolders?: (() => Promise<readonly HistoryFolder[]>) | undefined;
-  /** Yields what `zooscope undo` has recreated from archives. */
-  readonly listArchivedRecreations?: ArchivedChanges['listRecreations'] | undefined;
+  /** Opens the records of the commands' jobs. It is called on first use. */
+  readonly openArchives?: (() => Promise<ArchivedChanges | undefined>) | undefined;
   /** The origin of this process's operations. The window has none. */
   readonly origin?: Operation['origin'];
   readonly base64: Base64Codec;
@@ -70,13 +76,15 @@ export interface UndoJournalDeps {
   readonly onForgotten: (operationIds: readonly string[] | null) => void;
   /** Receives a notice for the user when a recent or partly undone operation is evicted. */
   readonly onEvicted?: ((notice: KeyedMessage) => void) | undefined;
-  readonly bytesMax?: number;
+  readonly bytesMax?: number | undefined;
+  readonly oldBytesMax?: number | undefined;
 }
 
 export class UndoJournal {
   readonly #deps: UndoJournalDeps;
   readonly #own: JournalStore;
   #others: Promise<readonly JournalStore[]> | null = null;
+  #archives: Promise<ArchivedChanges | undefined> | undefined;
   readonly #problems = new Map<JournalStore, ZooError>();
   readonly #recordingLocks = new Map<string, HistoryLock | null | undefined>();
   readonly #pinnedIds: string[] = [];
@@ -117,10 +125,11 @@ export class UndoJournal {
 
   /** An undo belongs to the connection of its original, whoever runs it. The route of a move names its sides by that ID. */
   async #inheritConnection(own: NewHistoryOperationFields, undoes: string): Promise<Partial<Operation>> {
-    const original = (await this.#locate(undoes))?.runs[0].operation;
+    const original = await this.find(undoes);
     if (original === undefined) return {};
     const connectArguments = own.connectArguments ?? original.connectArguments;
-    return { profileId: original.profileId, ...(connectArguments && { connectArguments }) };
+    const { profileId, jobSide } = original;
+    return { profileId, ...(connectArguments && { connectArguments }), ...(jobSide && { jobSide }) };
   }
 
   /** Takes in what other processes have written. Returns a number that increases whenever there was something. */
@@ -138,6 +147,24 @@ export class UndoJournal {
   async operations(): Promise<readonly Operation[]> {
     const stores = await this.#openStores();
     return stores.map((store) => groupRuns(store).map(joinRuns).reverse()).reduce(mergeByTime);
+  }
+
+  /** Returns the current operations of all processes, including the jobs of commands, newest first. */
+  async listAll(): Promise<readonly Operation[]> {
+    await this.refresh();
+    return mergeByTime(await this.operations(), (await (await this.openArchives())?.list()) ?? []);
+  }
+
+  /** Finds a change by the ID that commands print. It reads no other job's record. */
+  async findChange(undoId: string): Promise<ChangeParts | undefined> {
+    const archived = (await (await this.openArchives())?.findChange(undoId)) ?? [];
+    if (archived.length > 0) return findChange(archived, undoId);
+    await this.refresh();
+    return findChange(await this.operations(), undoId);
+  }
+
+  openArchives(): Promise<ArchivedChanges | undefined> {
+    return (this.#archives ??= Promise.resolve(this.#deps.openArchives?.()));
   }
 
   /** Returns the undo IDs of the entries that any process is recording or undoing. */
@@ -159,14 +186,27 @@ export class UndoJournal {
     return bytes;
   }
 
-  /** @throws UsageError UnknownOperation if the journal does not have the operation. */
+  async find(operationId: string | undefined): Promise<Operation | undefined> {
+    const archived = await this.#findArchived(operationId);
+    if (archived !== undefined) return archived.operation;
+    const located = await this.#locate(operationId);
+    return located && joinRuns(located.runs);
+  }
+
+  /**
+   * `undone` has the entries that a partial undo has restored. An archive does not remember them.
+   *
+   * @throws UsageError UnknownOperation if the journal does not have the operation.
+   */
   async get(operationId: string): Promise<{ readonly operation: Operation; readonly undone: ReadonlySet<number> }> {
+    const archived = await this.#findArchived(operationId);
+    if (archived !== undefined) return { operation: archived.operation, undone: new Set() };
+
     const { store, runs } = await this.#require(operationId);
     if (runs.length === 1) return runs[0];
 
     const offsets = await findRunOffsets(store, runs);
-    const undone = runs.flatMap((run, at) => [...run.undone].map((index) => index + (offsets[at] ?? 0)));
-    return { operation: joinRuns(runs), undone: new Set(undone) };
+    return { operation: joinRuns(runs), undone: listUndoneIndexes(runs, offsets) };
   }
 
   /**
@@ -176,16 +216,38 @@ export class UndoJournal {
    * @throws UsageError UnknownOperation or FileFailed.
    */
   async *entries(operationId: string): AsyncGenerator<JournalEntry & { readonly index: number }> {
-    let index = 0;
-    for await (const line of this.lines(operationId)) {
-      const image = this.parse(line, operationId);
-      if (image !== null) yield { ...image, index };
-      index++;
-    }
+    for await (const batch of this.readEntries(operationId))
+      for (const { index, image } of batch) if (image !== null) yield { ...image, index };
   }
 
   /**
-   * Yields the unparsed lines of an operation.
+   * Yields the entries of an operation in batches, by ascending index, whatever its stored form.
+   *
+   * @throws UsageError UnknownOperation, FileFailed, or BadExport for a damaged archive.
+   */
+  async *readEntries(
+    operationId: string,
+    isWanted: (index: number) => boolean = () => true,
+  ): AsyncGenerator<readonly IndexedEntry[]> {
+    const archived = await this.#findArchived(operationId);
+    if (archived !== undefined) return yield* archived.readEntries(isWanted);
+
+    let batch: IndexedEntry[] = [];
+    let length = 0;
+    let index = -1;
+    for await (const line of this.lines(operationId)) {
+      if (!isWanted(++index)) continue;
+      batch.push({ index, image: this.parse(line, operationId) });
+      if ((length += line.length) < MAX_BATCH_LENGTH) continue;
+      yield batch;
+      batch = [];
+      length = 0;
+    }
+    if (batch.length > 0) yield batch;
+  }
+
+  /**
+   * Yields the unparsed lines of an operation that has no archive.
    *
    * @throws UsageError UnknownOperation or FileFailed.
    */
@@ -205,7 +267,13 @@ export class UndoJournal {
    *
    * @param whole Whether the operation is now completely undone.
    */
-  async markUndone(operationId: string, indexes: readonly number[], whole: boolean): Promise<void> {
+  markUndone(operationId: string, indexes: readonly number[], whole: boolean): Promise<void> {
+    return markUndone(this, operationId, indexes, whole);
+  }
+
+  /** Updates the state of one operation. Only `markUndone` calls this. */
+  async setUndone(operationId: string, indexes: readonly number[], whole: boolean): Promise<void> {
+    await this.#setArchivedState(operationId, whole ? 'undone' : 'partly');
     const located = await this.#locate(operationId);
     if (located === undefined) return;
 
@@ -217,25 +285,23 @@ export class UndoJournal {
       await store.markUndone(runId, inRun, whole);
     }
     this.#reportChange(store, operationId);
-
-    const original = await this.#locate(runs[0].operation.undoes);
-    if (original !== undefined) await this.#markRedone(original, operationId, whole);
   }
 
-  /** Reopens an operation whose undo has been undone, so that all its entries can be undone again. */
-  async #markRedone({ store, runs }: LocatedRuns, undoId: string, whole: boolean): Promise<void> {
-    const runIds = listRunIds(runs);
-    const isStillUndone = (await this.operations()).some(
-      (other) => runIds.includes(other.undoes ?? '') && other.operationId !== undoId && other.state !== 'undone',
-    );
-    for (const run of runs) await store.reopen(run, !whole || isStillUndone);
-    const { operationId, undoes, nodes } = joinRuns(runs);
-    this.#reportChange(store, operationId);
+  /** Lets all entries of an operation be undone again. Only `markUndone` calls this. */
+  async reopen(operationId: string, isPartlyUndone: boolean): Promise<void> {
+    await this.#setArchivedState(operationId, isPartlyUndone ? 'partly' : 'done');
+    const located = await this.#locate(operationId);
+    if (located === undefined) return;
 
-    // An undo that is in effect again has undone its own original again. It has an entry for each znode that it wrote.
-    const located = await this.#locate(undoes);
-    const original = located && joinRuns(located.runs);
-    if (original !== undefined) await this.markUndone(original.operationId, [], whole && nodes >= original.nodes);
+    for (const run of located.runs) await located.store.reopen(run, isPartlyUndone);
+    this.#reportChange(located.store, operationId);
+  }
+
+  async #setArchivedState(operationId: string, state: 'done' | 'partly' | 'undone'): Promise<void> {
+    const archived = await this.#findArchived(operationId);
+    if (archived === undefined) return;
+    await archived.setState(state);
+    this.#deps.onChanged({ ...archived.operation, state });
   }
 
   /**
@@ -264,9 +330,14 @@ export class UndoJournal {
   /**
    * Runs the undo of an operation, which no other process then undoes, evicts or clears.
    *
+   * @param mayHaveWritten It is called after the work. If so, the unfinished job of a command can no longer be resumed.
    * @throws UsageError AlreadyRunning if a process is recording or undoing it.
    */
-  async withPinned<T>(operationId: string, work: () => Promise<T>): Promise<T> {
+  async withPinned<T>(operationId: string, work: () => Promise<T>, mayHaveWritten = () => true): Promise<T> {
+    const claim = await (await this.#findArchived(operationId))?.claim();
+    if (claim === null) throw createRunningError({ operationId });
+    if (claim !== undefined) return work().finally(() => claim.release(mayHaveWritten()));
+
     const locks: HistoryLock[] = [];
     this.#pinnedIds.push(operationId);
     try {
@@ -330,8 +401,8 @@ export class UndoJournal {
     }
   }
 
-  get listArchivedRecreations(): UndoJournalDeps['listArchivedRecreations'] {
-    return this.#deps.listArchivedRecreations;
+  get ownStore(): JournalStore {
+    return this.#own;
   }
 
   get logger(): Logger {
@@ -363,6 +434,11 @@ export class UndoJournal {
     return stores;
   }
 
+  async #findArchived(operationId: string | undefined): Promise<ArchivedOperation | undefined> {
+    if (operationId === undefined || !isArchiveId(operationId)) return undefined;
+    return (await this.openArchives())?.find(operationId);
+  }
+
   async #locate(operationId: string | undefined): Promise<LocatedRuns | undefined> {
     if (operationId === undefined) return undefined;
     await this.#own.load();
@@ -385,9 +461,9 @@ export class UndoJournal {
   }
 
   #getRetentionState(alsoPinned: readonly string[]): RetentionState {
-    const { clock, bytesMax = MAX_HISTORY_BYTES } = this.#deps;
+    const { clock, bytesMax: maxBytes = MAX_HISTORY_BYTES, oldBytesMax: maxOldBytes } = this.#deps;
     const pinnedIds = new Set([...this.#own.openIds, ...this.#pinnedIds, ...alsoPinned]);
-    return { operations: [...this.#own.operations.values()], pinnedIds, nowMs: clock.wallMs(), maxBytes: bytesMax };
+    return { operations: [...this.#own.operations.values()], pinnedIds, nowMs: clock.wallMs(), maxBytes, maxOldBytes };
   }
 
   /** The operation that has just ended stays, however large it is. The user is most likely to want to undo that one. */

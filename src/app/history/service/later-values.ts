@@ -14,19 +14,19 @@ import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage, readBeforeImageInBulk } from './read-before-image.ts';
 import type { UndoPlan } from './undo-plan.ts';
 
-/** Returns the paths whose ACL the undo of an operation keeps if it protects a later value. */
-export async function listGuardedAcls(
+/** Returns a test for the paths whose ACL the undo of an operation keeps if it protects a later value. */
+export async function findGuardedAcls(
   journal: UndoJournal,
   operation: HistoryOperation,
-  { aclOnlyPaths, hasUnreadValues }: UndoPlan,
-): Promise<ReadonlySet<string>> {
+  { dataAndAclPaths, summary }: UndoPlan,
+): Promise<(path: string) => boolean> {
   // A transfer without `job` is the console's `cp` or `setAcl -R`. Only a copy reads the values.
-  const isUnnamedAclJob = operation.kind === 'transfer' && operation.job === undefined && hasUnreadValues;
-  if (isUnnamedAclJob) return new Set();
+  const isUnnamedAclJob = operation.kind === 'transfer' && operation.job === undefined && summary.hasUnreadValues;
+  if (isUnnamedAclJob) return () => false;
 
   const { kind, job } = await findOriginalOperation(journal, operation);
-  const copiesValues = kind === 'transfer' && job !== 'setAcl';
-  return new Set(copiesValues ? aclOnlyPaths : []);
+  const copiesValues = operation.jobSide !== undefined || (kind === 'transfer' && job !== 'setAcl');
+  return (path) => copiesValues && !dataAndAclPaths.has(path);
 }
 
 /** Returns the operation that began a chain of undos, or the oldest one that the journal still has. */

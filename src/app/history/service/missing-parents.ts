@@ -7,9 +7,10 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { widensAccess } from '#core/model/acl-comparison.ts';
 import type { Acl, Id } from '#core/model/acl.ts';
+import { ZooError } from '#core/model/errors.ts';
 import { inheritAcl, type ParentAcl } from '#core/model/inherited-acl.ts';
 import { getParentPath, listPathsFromRoot } from '#core/model/znode-path.ts';
-import { operationAffectsPath } from '../contract/history.ts';
+import { operationAffectsPath, type HistoryOperation } from '../contract/history.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { isOnConnection } from '../core/changes.ts';
 import type { UndoJournal } from './journal.ts';
@@ -20,6 +21,7 @@ export class MissingParentFinder {
   readonly #journal: UndoJournal;
   readonly #operationId: string;
   readonly #identities: readonly Id[];
+  #operations: Promise<readonly HistoryOperation[]> | undefined;
   /** The paths that each operation has deleted, by its ID. */
   readonly #deletions = new Map<string, Promise<Set<string>>>();
 
@@ -52,7 +54,7 @@ export class MissingParentFinder {
   /** Whether this operation or a later one deleted the znode. An empty substitute would obstruct its undo. */
   async #hasOriginal(path: string): Promise<boolean> {
     const undone = (await this.#journal.get(this.#operationId)).operation;
-    for (const operation of await this.#journal.operations()) {
+    for (const operation of await (this.#operations ??= this.#journal.listAll())) {
       const { operationId, state, kind } = operation;
       const isRelevant = isOnConnection(operation, undone) && state !== 'undone' && kind !== 'undo';
       if (operationId === undone.operationId) break;
@@ -70,7 +72,13 @@ export class MissingParentFinder {
   #listDeletions(operationId: string): Promise<Set<string>> {
     const read = async (): Promise<Set<string>> => {
       const paths = new Set<string>();
-      for await (const { action, path } of this.#journal.entries(operationId)) if (action === 'delete') paths.add(path);
+      try {
+        for await (const { action, path, isAncestor } of this.#journal.entries(operationId))
+          if (action === 'delete' && !isAncestor) paths.add(path);
+      } catch (error) {
+        // A later change whose record is damaged cannot bring a parent back.
+        if (!(error instanceof ZooError) || operationId === this.#operationId) throw error;
+      }
       return paths;
     };
     const deletions = this.#deletions.get(operationId) ?? read();

@@ -5,6 +5,7 @@ import { ZooError } from '#core/model/errors.ts';
 import { toAbsolutePath, toRelativePath } from '#core/model/relative-path.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
 import type { HistoryOperation, MoveEnd, MoveRoute } from '../contract/history.ts';
+import { isSameEnd } from '../core/changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 
@@ -66,7 +67,7 @@ export class MoveCopies {
   ): Promise<MoveCopies | null> {
     const route = await findMoveRoute(journal, operation, lookup);
     if (route === undefined) return null;
-    const isTarget = route.ends === undefined || route.ends.to.profileId === operation.profileId;
+    const isTarget = route.ends === undefined || isSameEnd(route.ends.to, operation);
     return isTarget ? new MoveCopies(operation, route) : null;
   }
 

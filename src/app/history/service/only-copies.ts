@@ -1,36 +1,38 @@
-/** Keeps the undo of a move from destroying the only copy of a value, by the same rules as `zooscope undo`. */
+/** Keeps the undo of a move from destroying the only copy of a value. */
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ZooError } from '#core/model/errors.ts';
 import type { Stat } from '#core/model/stat.ts';
-import { holdsCopiedData, isCopiedZnode } from '#core/transfer/archive/originals.ts';
+import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
+import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import type { OnlyCopy } from '../contract/history.ts';
+import { hashText, SortedHashes } from '../core/text-hashes.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import type { UndoJournal } from './journal.ts';
-import type { MoveCopies, MoveLookup } from './move-route.ts';
+import type { MoveCopies } from './move-route.ts';
 import {
   findUndoObstacle,
   isPlaceholderBeforeImage,
   readAclBeforeImage,
   readBeforeImageInBulk,
 } from './read-before-image.ts';
-import { loadBeforeImagesForUndo, type PlannedUndoEntry } from './undo-plan.ts';
-import type { UndoDecisionInput } from './undo-rules.ts';
+import type { EntryFilter } from './undo-plan.ts';
+import type { PlannedUndo } from './undo-setup.ts';
 
-export interface OnlyCopyCheck extends Pick<UndoDecisionInput, 'tools' | 'conflicts'> {
-  readonly journal: UndoJournal;
-  readonly copies: MoveCopies;
-  readonly lookup: MoveLookup | undefined;
-  /** The entries that the undo reverts. It removes no copy unless it has restored all the originals among them. */
-  readonly pending: readonly PlannedUndoEntry[];
-  /** For a preview, the operation on the source's ensemble, which will have been undone before this one. */
-  readonly pendingSourceId?: string | undefined;
-  /** The entries whose copies are checked. */
-  readonly checked: readonly PlannedUndoEntry[];
+/** The number of suspects that are read together. */
+const BATCH_SIZE = 5_000;
+
+export interface OnlyCopyCheck {
+  readonly tools: TransferPlatformUtils;
+  /** The operation on the move's source, which the same undo has restored in full, or will have in a preview. */
+  readonly restoredSourceId: string | undefined;
+  /** Selects the copies to check. The default is all that the undo reverts. */
+  readonly isChecked?: EntryFilter;
   readonly signal: CancelSignal;
 }
+
+type Search = OnlyCopyCheck & PlannedUndo & { readonly copies: MoveCopies };
 
 /** A copy whose original the undo itself does not restore. */
 interface Suspect {
@@ -38,62 +40,72 @@ interface Suspect {
   readonly hash: string | null;
   /** Null if the route is unknown. */
   readonly originalPath: string | null;
+  /** A zxid of the source's ensemble from before the copy was made, or null if none is known. */
   readonly copiedZxid: bigint | null;
 }
 
 /**
  * Finds a copy that the undo would delete or revert, and whose original is gone, different or unreadable. The undo of a
- * complete move on one connection sends no request here.
+ * complete move sends no request here.
  *
  * @param bulk The `bulk` client of the operation's own connection.
  */
-export async function findOnlyCopy(check: OnlyCopyCheck, bulk: ZooKeeper): Promise<OnlyCopy | null> {
-  const suspects = await listSuspects(check);
-  if (suspects.length === 0) return null;
+export async function findOnlyCopy(undo: PlannedUndo, check: OnlyCopyCheck, bulk: ZooKeeper): Promise<OnlyCopy | null> {
+  const { copies } = undo;
+  if (copies === null) return null;
 
-  const lacking = await selectWithoutOriginal(check, suspects, bulk);
-  let found: OnlyCopy | null = null;
-  await bulk.scheduler.map(lacking, check.signal, async (suspect) => {
-    const { path, originalPath } = suspect;
-    if (found === null && (await wouldRemoveCopy(check, suspect, bulk))) found ??= { path, originalPath };
-  });
-  return found;
-}
-
-async function* readImages(
-  { journal, copies }: OnlyCopyCheck,
-  entries: readonly PlannedUndoEntry[],
-): AsyncGenerator<JournalEntry> {
-  for await (const batch of loadBeforeImagesForUndo(journal, copies.operation.operationId, entries))
-    for (const { image } of batch)
-      if (image !== null && image.action !== 'setAcl' && !isPlaceholderBeforeImage(image)) yield image;
-}
-
-async function listSuspects(check: OnlyCopyCheck): Promise<Suspect[]> {
-  const { copies, tools } = check;
-  const copyEntries = check.checked.filter(({ isCopy }) => isCopy);
-  if (copyEntries.length === 0) return [];
-
-  // Without a route, an original with the same data counts wherever it is.
-  const toKey = (path: string | null, hash: string | null): string => `${hash} ${copies.isRouteKnown ? path : ''}`;
-  const restored = new Set<string>();
-  const originalEntries = check.pending.filter(({ isCopy }) => !isCopy);
-  for await (const { action, path, data } of readImages(check, originalEntries))
-    if (action !== 'create') restored.add(toKey(path, hashNodeData(tools, data)));
-  if (check.pendingSourceId !== undefined)
-    for await (const entry of check.journal.entries(check.pendingSourceId))
-      if (entry.action !== 'create' && findUndoObstacle(entry) === null)
-        restored.add(toKey(entry.path, hashNodeData(tools, entry.data)));
-
-  const suspects: Suspect[] = [];
-  for await (const entry of readImages(check, copyEntries)) {
-    const { path, after: hash } = entry;
-    const originalPath = copies.locateOriginal(path);
-    const isParentOfTarget = copies.isRouteKnown && originalPath === null;
-    if (isParentOfTarget || restored.has(toKey(originalPath, hash))) continue;
-    suspects.push({ path, hash, originalPath, copiedZxid: getCopiedZxid(copies, entry) });
+  const search = { ...undo, ...check, copies };
+  for await (const suspects of listSuspects(search)) {
+    let found: OnlyCopy | null = null;
+    await bulk.scheduler.map(await selectWithoutOriginal(search, suspects, bulk), check.signal, async (suspect) => {
+      const { path, originalPath } = suspect;
+      if (found === null && (await wouldRemoveCopy(search, suspect, bulk))) found ??= { path, originalPath };
+    });
+    if (found !== null) return found;
   }
-  return suspects;
+  return null;
+}
+
+/** Without a route, an original with the same data counts wherever it is. */
+const hashValue = ({ copies }: Search, path: string | null, dataHash: string | null): number =>
+  hashText(`${dataHash} ${copies.isRouteKnown ? path : ''}`);
+
+/** The undo removes no copy unless it has restored all these values. Their applications may change them afterwards. */
+async function listRestoredValues(search: Search): Promise<SortedHashes> {
+  const { plan, isPending, restoredSourceId, tools } = search;
+  const hashes: number[] = [];
+  const add = ({ action, path, data }: JournalEntry): void => {
+    if (action === 'delete' || action === 'setData') hashes.push(hashValue(search, path, hashNodeData(tools, data)));
+  };
+
+  for await (const batch of plan.read((index, { isCopy }) => !isCopy && isPending(index)))
+    for (const { image } of batch) if (!isPlaceholderBeforeImage(image)) add(image);
+  if (restoredSourceId !== undefined)
+    for await (const batch of search.options.journal.readEntries(restoredSourceId))
+      for (const { image } of batch) if (image !== null && findUndoObstacle(image) === null) add(image);
+  return new SortedHashes(hashes);
+}
+
+async function* listSuspects(search: Search): AsyncGenerator<readonly Suspect[]> {
+  const { copies, plan, isPending, isChecked = isPending } = search;
+  let restored: SortedHashes | undefined;
+  let suspects: Suspect[] = [];
+
+  for await (const batch of plan.read((index, group) => group.isCopy && isChecked(index, group))) {
+    restored ??= await listRestoredValues(search);
+    for (const { image } of batch) {
+      if (image.action === 'setAcl' || isPlaceholderBeforeImage(image)) continue;
+      const { path, after: hash } = image;
+      const originalPath = copies.locateOriginal(path);
+      const isParentOfTarget = copies.isRouteKnown && originalPath === null;
+      if (isParentOfTarget || restored.has(hashValue(search, originalPath, hash))) continue;
+      suspects.push({ path, hash, originalPath, copiedZxid: getCopiedZxid(copies, image) });
+    }
+    if (suspects.length < BATCH_SIZE) continue;
+    yield suspects;
+    suspects = [];
+  }
+  if (suspects.length > 0) yield suspects;
 }
 
 function getCopiedZxid({ operation, route }: MoveCopies, { action, stat }: JournalEntry): bigint | null {
@@ -104,22 +116,22 @@ function getCopiedZxid({ operation, route }: MoveCopies, { action, stat }: Journ
 }
 
 async function selectWithoutOriginal(
-  check: OnlyCopyCheck,
+  search: Search,
   suspects: readonly Suspect[],
   bulk: ZooKeeper,
 ): Promise<readonly Suspect[]> {
-  const { copies, lookup, signal } = check;
+  const { copies, options, signal } = search;
   const select = async (client: ZooKeeper): Promise<Suspect[]> => {
     // A server that lags may still show a deleted znode.
     await client.sync('/', { signal });
-    const found = await client.scheduler.map(suspects, signal, (suspect) => hasOriginal(check, suspect, client));
+    const found = await client.scheduler.map(suspects, signal, (suspect) => hasOriginal(search, suspect, client));
     return suspects.filter((_suspect, at) => found[at] !== true);
   };
 
   const { ends } = copies.route;
   if (ends === undefined) return select(bulk);
   try {
-    const client = (await lookup?.findClient(ends.from)) ?? null;
+    const client = (await options.moves?.findClient(ends.from)) ?? null;
     return client === null ? suspects : await select(client);
   } catch (error) {
     if (error instanceof ZooError && !signal.aborted) return suspects;
@@ -128,7 +140,7 @@ async function selectWithoutOriginal(
 }
 
 async function hasOriginal(
-  { tools, signal }: OnlyCopyCheck,
+  { tools, signal }: Search,
   { originalPath, hash, copiedZxid }: Suspect,
   client: ZooKeeper,
 ): Promise<boolean> {
@@ -137,12 +149,20 @@ async function hasOriginal(
   if (copiedZxid !== null) {
     const head = await readAclBeforeImage(client, originalPath, signal);
     if (head === null || isPlaceholderBeforeImage(head)) return false;
-    if (isCopiedZnode(head, copiedZxid)) return true;
+    // This is the very znode that was copied, even if its application has replaced the value since.
+    if (head.kind !== 'ephemeral' && head.stat.czxid <= copiedZxid) return true;
   }
 
   const original = await readBeforeImageInBulk(client, originalPath, 'delete', signal);
   return original !== null && !isPlaceholderBeforeImage(original) && holdsCopiedData(tools, original, hash);
 }
+
+/** Whether a znode has the data of a copy, and will keep it after its session has ended. */
+const holdsCopiedData = (
+  tools: TransferPlatformUtils,
+  { kind, data }: ZnodeBeforeImage,
+  hash: string | null,
+): boolean => kind !== 'ephemeral' && hashNodeData(tools, data) === hash;
 
 /**
  * Such a copy holds no value, and its children are checked themselves. Its original is often the container of a lock,
@@ -152,12 +172,12 @@ const isEmptyParent = ({ dataLength, cversion }: Stat): boolean => dataLength ==
 
 /** The undo leaves a copy alone if it is gone, or if another client has changed it. */
 async function wouldRemoveCopy(
-  { tools, conflicts, signal }: OnlyCopyCheck,
+  { tools, options, signal }: Search,
   { path, hash }: Suspect,
   bulk: ZooKeeper,
 ): Promise<boolean> {
   const copy = await readBeforeImageInBulk(bulk, path, 'delete', signal);
   if (copy === null || isEmptyParent(copy.stat)) return false;
   const isUnknown = hash === null || isPlaceholderBeforeImage(copy);
-  return conflicts === 'overwrite' || isUnknown || holdsCopiedData(tools, copy, hash);
+  return options.conflicts === 'overwrite' || isUnknown || holdsCopiedData(tools, copy, hash);
 }

@@ -5,9 +5,10 @@ import { ZooError } from '#core/model/errors.ts';
 import type { ZnodeBeforeImage, UndoBeforeImageStore } from '#core/transfer/api.ts';
 import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
 import { formatJournalEntry, parseJournalEntry } from './journal-entry.ts';
+import type { JournalStore } from './journal-store.ts';
 
 /**
- * Discarded entries are removed from a journal file only if the file is at most this large. The removal loads the whole
+ * Discarded entries are removed from a journal file only if its text is at most this large. The removal loads the whole
  * file into memory.
  */
 const MAX_REWRITE_BYTES = 32 * 1024 * 1024;
@@ -17,6 +18,8 @@ export interface InProgressJournalOperation extends UndoBeforeImageStore {
   readonly operationId: string;
   /** The number of znodes recorded so far. */
   readonly nodes: number;
+  /** Adds the operation to the index before its first entry, so that it is listed even after a crash. */
+  open?(): Promise<unknown>;
   /**
    * Marks a journal entry for removal. The entry is removed when the operation ends. Call this if the write did not
    * happen, so that the History tab does not list the znode as changed.
@@ -32,15 +35,20 @@ export interface InProgressJournalOperation extends UndoBeforeImageStore {
 /** The undo journal's methods that are needed to write one operation. */
 interface OperationStore {
   readonly base64: Base64Codec;
+  readonly ownStore: Pick<JournalStore, 'pack' | 'readLines'>;
   start(operation: HistoryOperation): Promise<AppendOnlyLog>;
   finish(log: AppendOnlyLog, operation: HistoryOperation, fileBytes: number): Promise<void>;
 }
+
+const measureLines = (lines: readonly string[]): number => lines.reduce((sum, line) => sum + line.length + 1, 0);
 
 export class JournalOperationWriter implements InProgressJournalOperation {
   readonly #journal: OperationStore;
   #operation: HistoryOperation;
   #log: Promise<AppendOnlyLog> | null = null;
   #fileBytes = 0;
+  /** The size of the entries before compression. */
+  #textBytes = 0;
   readonly #discarded = new Set<string>();
 
   constructor(journal: OperationStore, operation: HistoryOperation) {
@@ -81,15 +89,18 @@ export class JournalOperationWriter implements InProgressJournalOperation {
     const lines = images.map((image) =>
       formatJournalEntry({ ...image, after: image.after ?? null }, this.#journal.base64),
     );
-    await log.append(lines);
+    const packed = await this.#journal.ownStore.pack(lines);
+    await log.append(packed);
+
     let bytes = 0;
     for (const { data } of images) bytes += data?.length ?? 0;
-    for (const line of lines) this.#fileBytes += line.length + 1;
+    this.#textBytes += measureLines(lines);
+    this.#fileBytes += measureLines(packed);
     this.#operation = { ...this.#operation, nodes: this.nodes + images.length, bytes: this.#operation.bytes + bytes };
   }
 
   discard(path: string, action: ZnodeBeforeImage['action']): void {
-    if (this.#fileBytes <= MAX_REWRITE_BYTES) this.#discarded.add(`${action} ${path}`);
+    if (this.#textBytes <= MAX_REWRITE_BYTES) this.#discarded.add(`${action} ${path}`);
   }
 
   async end(): Promise<void> {
@@ -97,7 +108,7 @@ export class JournalOperationWriter implements InProgressJournalOperation {
     if (log === null) return;
     this.#log = null;
     this.#operation = { ...this.#operation, state: 'done' };
-    if (this.#discarded.size > 0 && this.#fileBytes <= MAX_REWRITE_BYTES) await this.#removeDiscarded(await log);
+    if (this.#discarded.size > 0 && this.#textBytes <= MAX_REWRITE_BYTES) await this.#removeDiscarded(await log);
     await this.#journal.finish(await log, this.#operation, this.#fileBytes);
   }
 
@@ -105,19 +116,20 @@ export class JournalOperationWriter implements InProgressJournalOperation {
     const lines: string[] = [];
     let bytes = 0;
     try {
-      for await (const line of log.read()) {
+      for await (const line of this.#journal.ownStore.readLines(log)) {
         const { action, path, data } = parseJournalEntry(line, this.#journal.base64);
         if (this.#discarded.has(`${action} ${path}`)) continue;
         lines.push(line);
         bytes += data?.length ?? 0;
       }
-      await log.replace(lines);
+      const packed = await this.#journal.ownStore.pack(lines);
+      await log.replace(packed);
+      this.#fileBytes = measureLines(packed);
     } catch (error) {
       // If the rewrite fails, the file is unchanged. The discarded entries then remain in it, which is harmless.
       if (error instanceof ZooError) return;
       throw error;
     }
-    this.#fileBytes = lines.reduce((sum, line) => sum + line.length + 1, 0);
     this.#operation = { ...this.#operation, nodes: lines.length, bytes };
   }
 }

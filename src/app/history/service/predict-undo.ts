@@ -5,11 +5,12 @@ import type { ZooKeeper } from '#core/client/api.ts';
 import type { ParentAcl } from '#core/model/inherited-acl.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
+import { keepsCreatedZnodes, noteSubstituteAcl, withSubstituteAcl, type CommandJobRules } from './command-job-rules.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { holdsLaterValue } from './later-values.ts';
 import type { MissingParentFinder } from './missing-parents.ts';
 import { readBeforeImageInBulk } from './read-before-image.ts';
-import { identifyCurrentZnode, type RestoredByUndoPredicate } from './restored-znodes.ts';
+import { identifyCurrentZnode, type OriginalsFinder } from './restored-znodes.ts';
 import type { TemporaryUndoAcls } from './undo-acls.ts';
 import type { PlannedUndoEntry } from './undo-plan.ts';
 import {
@@ -19,18 +20,21 @@ import {
   didUndoRestoreZnode,
   INVERSE_UNDO_ACTIONS,
   type CurrentZnodeAtUndoPath,
+  type UndoDecision,
   type UndoDecisionInput,
   type UndoOutcome,
 } from './undo-rules.ts';
 
-export interface UndoPredictionInput extends UndoDecisionInput {
-  readonly wasRestored: RestoredByUndoPredicate;
+export interface UndoPredictionInput extends UndoDecisionInput, CommandJobRules {
+  readonly findOriginals: OriginalsFinder;
+  /** Whether the undo recreates a child of this znode. */
+  readonly isParent: (path: string) => boolean;
   readonly parents: MissingParentFinder;
   readonly temporaryAcls: TemporaryUndoAcls;
   /** Whether the target of a move stays as it is, because it has a value that its source lacks. */
   readonly hasOnlyCopies: boolean;
-  /** The paths whose ACL stays if it protects a later value. See `later-values.ts`. */
-  readonly guardedAcls: ReadonlySet<string>;
+  /** Whether the ACL of a znode stays if it protects a later value. See `later-values.ts`. */
+  readonly isAclGuarded: (path: string) => boolean;
 }
 
 export interface UndoStep {
@@ -57,96 +61,158 @@ export const isUndoObstacle = ({ outcome }: UndoStep): boolean =>
   !didUndoRestoreZnode(outcome) && outcome.reason !== 'ephemeral';
 
 /** Whether the entry has a value that must be restored before the copies of a move are removed. */
-export const holdsOriginal = ({ isCopy }: PlannedUndoEntry, { action, kind }: JournalEntry): boolean =>
+export const holdsOriginal = ({ isCopy, image: { action, kind } }: PlannedUndoEntry): boolean =>
   !isCopy && kind !== 'ephemeral' && (action === 'delete' || action === 'setData');
 
-/** Returns the outcome of every entry in the target of a move, or null if those may be undone. */
-export function keepCopy({ hasOnlyCopies }: UndoPredictionInput, isOriginalMissing: boolean): UndoOutcome | null {
-  if (isOriginalMissing) return createUndoSkippedOutcome('sourceNotRestored');
-  return hasOnlyCopies ? createUndoSkippedOutcome('onlyCopy') : null;
+/** What has become of the entries so far. */
+interface EarlierOutcomes {
+  isOriginalMissing: boolean;
+  /** See `keepsCreatedZnodes`. */
+  hasFailedWrites: boolean;
 }
 
-/** @param bulk The session's `bulk` client. */
-export async function predictUndo(
-  input: UndoPredictionInput,
-  bulk: ZooKeeper,
-  loaded: readonly PlannedUndoEntry[],
-  signal: CancelSignal,
-): Promise<UndoPrediction> {
-  const entries = loaded.flatMap((planned) => (planned.image === null ? [] : [{ planned, entry: planned.image }]));
-  const deleted = entries.map(({ entry }) => entry).filter(({ action }) => action === 'delete');
-  const childByParent = new Map(deleted.map((entry) => [getParentPath(entry.path), entry]));
-  for (const { path } of deleted) childByParent.delete(path);
+/** Returns the outcome of an entry whose znode must stay because of other ones, and otherwise null. */
+export function keepZnode(
+  { hasOnlyCopies }: UndoPredictionInput,
+  { isCopy, stage }: PlannedUndoEntry,
+  { isOriginalMissing, hasFailedWrites }: EarlierOutcomes,
+): UndoOutcome | null {
+  if (isCopy && isOriginalMissing) return createUndoSkippedOutcome('sourceNotRestored');
+  if (isCopy && hasOnlyCopies) return createUndoSkippedOutcome('onlyCopy');
+  return stage === 'removeCreated' && hasFailedWrites ? createUndoSkippedOutcome('writesFailed') : null;
+}
 
-  const [found, outerParents] = await Promise.all([
-    bulk.scheduler.map(entries, signal, ({ entry }) => readCurrentZnode(bulk, entry, input, signal)),
-    bulk.scheduler.map(
-      [...childByParent],
-      signal,
-      async ([path, child]) => [path, await input.parents.find(bulk, child, signal)] as const,
-    ),
-  ]);
-
+/** Predicts consecutive batches of one undo. Each `bulk` is the session's `bulk` client. */
+export class UndoPredictor {
+  readonly #input: UndoPredictionInput;
+  readonly #pendingAcls = new Set<string>();
+  readonly #laterValues = new Set<string>();
+  readonly #earlier: EarlierOutcomes = { isOriginalMissing: false, hasFailedWrites: false };
   /** What each parent lacks. Null means that it stays missing. */
-  const lacking = new Map(outerParents);
-  const parents = new Map<string, ParentAcl>();
-  const deletedPaths = new Set<string>();
-  let isOriginalMissing = false;
+  readonly #lacking = new Map<string | null, readonly ParentAcl[] | null>();
+  readonly #namedParents = new Set<string>();
+  /** The parents that do not exist, so that their children need not be read. */
+  readonly #absent = new Set<string | null>();
+  /** The znodes that the undo removes in order to recreate their predecessors, or recreates for an earlier entry. */
+  readonly #replaced = new Set<string>();
+  readonly #recreated = new Set<string>();
+  readonly #removedChildren = new Map<string | null, number>();
 
-  const pendingAcls = new Set<string>();
-  const laterValues = new Set<string>();
-  for (const [at, { entry }] of entries.entries()) {
-    const decision = entry.action === 'setData' ? decideUndo(input, entry, found[at] ?? null) : 'write';
-    if (typeof decision !== 'string' && decision.reason === 'changed') laterValues.add(entry.path);
+  constructor(input: UndoPredictionInput) {
+    this.#input = { ...input, pendingAcls: this.#pendingAcls, laterValues: this.#laterValues };
   }
 
-  const steps = entries.map(({ planned, entry }, at): UndoStep => {
-    const current = applyDeletions(found[at] ?? null, deletedPaths);
-    const decision = decideUndo({ ...input, pendingAcls, laterValues }, entry, current);
-    if (entry.action === 'setAcl' && decision === 'write') pendingAcls.add(entry.path);
+  /** Notes the values that another client has replaced, for the ACLs of an earlier batch. */
+  async findLaterValues(bulk: ZooKeeper, entries: readonly JournalEntry[], signal: CancelSignal): Promise<void> {
+    await bulk.scheduler.map(entries, signal, async (entry) =>
+      this.#noteLaterValue(entry, await readCurrentZnode(bulk, entry, this.#input, signal)),
+    );
+  }
 
-    const action = decision === 'replace' ? 'change' : INVERSE_UNDO_ACTIONS[entry.action];
-    let outcome = typeof decision === 'string' ? createUndoSuccessOutcome(action) : decision;
+  /** It may be repeated after a failed request. */
+  async predict(bulk: ZooKeeper, batch: readonly PlannedUndoEntry[], signal: CancelSignal): Promise<UndoPrediction> {
+    const [found] = await Promise.all([
+      bulk.scheduler.map(batch, signal, async ({ image }) =>
+        this.#absent.has(getParentPath(image.path)) ? null : readCurrentZnode(bulk, image, this.#input, signal),
+      ),
+      this.#findOuterParents(bulk, batch, signal),
+    ]);
+    for (const [at, { image }] of batch.entries()) this.#noteLaterValue(image, found[at] ?? null);
 
-    const missing = outcome.action === 'create' ? lacking.get(getParentPath(entry.path)) : [];
+    const parents: ParentAcl[] = [];
+    const steps = batch.map((planned, at) => this.#predictStep(planned, found[at] ?? null, parents));
+    return { steps, parents };
+  }
+
+  async #findOuterParents(bulk: ZooKeeper, batch: readonly PlannedUndoEntry[], signal: CancelSignal): Promise<void> {
+    const deleted = batch.map(({ image }) => image).filter(({ action }) => action === 'delete');
+    const childByParent = new Map(deleted.map((entry) => [getParentPath(entry.path), entry]));
+    for (const { path } of deleted) childByParent.delete(path);
+
+    const unknown = [...childByParent].filter(([path]) => !this.#lacking.has(path));
+    await bulk.scheduler.map(unknown, signal, async ([path, child]) => {
+      this.#lacking.set(path, await this.#input.parents.find(bulk, child, signal));
+    });
+  }
+
+  #noteLaterValue(entry: JournalEntry, current: CurrentZnodeAtUndoPath | null): void {
+    const decision = entry.action === 'setData' ? decideUndo(this.#input, entry, current) : 'write';
+    if (typeof decision !== 'string' && decision.reason === 'changed') this.#laterValues.add(entry.path);
+  }
+
+  /** @param parents Receives the missing parents that no earlier step has needed. */
+  #predictStep(planned: PlannedUndoEntry, found: CurrentZnodeAtUndoPath | null, parents: ParentAcl[]): UndoStep {
+    const input = this.#input;
+    const entry = withSubstituteAcl(input, planned.image);
+    const current = this.#applyRemovals(found);
+    let outcome = noteSubstituteAcl(this.#toOutcome(entry, decideUndo(input, entry, current)), planned.image);
+
+    const missing = outcome.action === 'create' ? this.#lacking.get(getParentPath(entry.path)) : [];
     if (missing === null) outcome = createUndoSkippedOutcome('parentMissing');
-    for (const parent of missing ?? []) parents.set(parent.path, parent);
+    for (const parent of missing ?? []) {
+      if (!this.#namedParents.has(parent.path)) parents.push(parent);
+      this.#namedParents.add(parent.path);
+    }
 
-    if (planned.isCopy) outcome = keepCopy(input, isOriginalMissing) ?? outcome;
-    if (outcome.action === 'remove') deletedPaths.add(entry.path);
-
+    outcome = keepZnode(input, planned, this.#earlier) ?? outcome;
     const needsTemporaryAcl = input.temporaryAcls.find(entry) !== null;
     const step = { planned, entry, current: current?.image ?? null, outcome, needsTemporaryAcl };
-    if (holdsOriginal(planned, entry) && isUndoObstacle(step)) isOriginalMissing = true;
-    if (entry.action === 'delete' && isUndoObstacle(step) && current === null) lacking.set(entry.path, null);
+    this.#noteStep(step, found === null);
     return step;
-  });
-  return { steps, parents: [...parents.values()] };
+  }
+
+  #toOutcome({ action, path }: JournalEntry, decision: UndoDecision): UndoOutcome {
+    if (typeof decision !== 'string') return decision;
+    if (decision === 'recreate') {
+      const isFirst = !this.#recreated.has(path);
+      this.#recreated.add(path);
+      return createUndoSuccessOutcome(isFirst ? 'create' : 'same');
+    }
+    if (action === 'setAcl' && decision === 'write') this.#pendingAcls.add(path);
+    return createUndoSuccessOutcome(decision === 'replace' ? 'change' : INVERSE_UNDO_ACTIONS[action]);
+  }
+
+  #noteStep(step: UndoStep, isAbsent: boolean): void {
+    const { planned, entry, current, outcome } = step;
+    const { path } = entry;
+    if (outcome.action === 'remove') {
+      const parent = getParentPath(path);
+      this.#removedChildren.set(parent, (this.#removedChildren.get(parent) ?? 0) + 1);
+      this.#removedChildren.delete(path);
+      if (planned.stage === 'removeReplacement') this.#replaced.add(path);
+    }
+
+    if (holdsOriginal(planned) && isUndoObstacle(step)) this.#earlier.isOriginalMissing = true;
+    if (keepsCreatedZnodes(this.#input, entry, outcome)) this.#earlier.hasFailedWrites = true;
+
+    if (entry.action !== 'delete' || !this.#input.isParent(path)) return;
+    this.#lacking.set(path, isUndoObstacle(step) && current === null ? null : []);
+    if (isAbsent) this.#absent.add(path);
+  }
+
+  /** Returns a znode as it will be after the removals of the earlier steps. */
+  #applyRemovals(current: CurrentZnodeAtUndoPath | null): CurrentZnodeAtUndoPath | null {
+    if (current === null || this.#replaced.has(current.image.path)) return null;
+    const { path, stat } = current.image;
+    const numChildren = stat.numChildren - (this.#removedChildren.get(path) ?? 0);
+    return { ...current, image: { ...current.image, stat: { ...stat, numChildren } } };
+  }
 }
 
 /** Reads the state that the undo of an entry would replace. */
 export async function readCurrentZnode(
   client: ZooKeeper,
   entry: JournalEntry,
-  { wasRestored, guardedAcls, temporaryAcls }: UndoPredictionInput,
+  { findOriginals, isAclGuarded, temporaryAcls }: UndoPredictionInput,
   signal: CancelSignal,
 ): Promise<CurrentZnodeAtUndoPath | null> {
-  const { path, action, stat } = entry;
-  const image = await readBeforeImageInBulk(client, path, action === 'create' ? 'delete' : action, signal);
+  const { path, action, isAncestor } = entry;
+  // Only the existence of a saved ancestor matters.
+  const replacedBy = isAncestor && action === 'delete' ? 'setAcl' : action;
+  const image = await readBeforeImageInBulk(client, path, action === 'create' ? 'delete' : replacedBy, signal);
   if (image === null) return null;
 
-  const current = await identifyCurrentZnode(temporaryAcls.predictFinal(entry, image), stat.czxid, wasRestored);
-  if (action !== 'setAcl' || !guardedAcls.has(path)) return current;
+  const current = await identifyCurrentZnode(temporaryAcls.predictFinal(entry, image), entry, findOriginals);
+  if (action !== 'setAcl' || !isAclGuarded(path)) return current;
   return { ...current, hasLaterValue: await holdsLaterValue(client, entry, image, signal) };
-}
-
-/** Returns a znode as it will be after the earlier steps of the undo have deleted `deletedPaths`. */
-function applyDeletions(
-  current: CurrentZnodeAtUndoPath | null,
-  deletedPaths: ReadonlySet<string>,
-): CurrentZnodeAtUndoPath | null {
-  if (current === null || deletedPaths.has(current.image.path)) return null;
-  const { path, stat } = current.image;
-  const numChildren = stat.numChildren - [...deletedPaths].filter((each) => getParentPath(each) === path).length;
-  return { ...current, image: { ...current.image, stat: { ...stat, numChildren } } };
 }

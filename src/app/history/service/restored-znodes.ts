@@ -1,47 +1,55 @@
 /**
- * Recognizes znodes that an earlier undo recreated. Such a znode has a new czxid, so it would otherwise look like one
- * that another client recreated.
+ * Recognizes the znode of an entry. One that an earlier undo recreated has a new czxid, so it would otherwise look like
+ * one that another client recreated.
  */
 
+import type { Stat } from '#core/model/stat.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
-import { RecreatedZnodes } from '#core/transfer/archive/recreated-znodes.ts';
+import type { HistoryOperation } from '../contract/history.ts';
+import { RecreatedZnodes } from '../core/recreated-znodes.ts';
+import type { JournalEntry } from './journal-entry.ts';
 import { listRecreations } from './journal-recreations.ts';
 import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
 import type { CurrentZnodeAtUndoPath } from './undo-rules.ts';
 
-/**
- * Returns whether the znode at `path` was created by an undo, to replace a deleted znode. `current` is the czxid of the
- * existing znode, and `original` is the czxid of the deleted one.
- */
-export type RestoredByUndoPredicate = (path: string, current: bigint, original: bigint) => Promise<boolean>;
+/** Returns the czxids of the deleted znodes that undos have replaced with the one that has this czxid. */
+export type OriginalsFinder = (path: string, czxid: bigint) => Promise<readonly bigint[]>;
 
-/** Determines whether an existing znode is the recorded one, which had the czxid `original`, or a replacement. */
+type RecordedZnode = Pick<JournalEntry, 'stat' | 'createdIn'>;
+
+/** Determines whether an existing znode is the recorded one, or a replacement. */
 export async function identifyCurrentZnode(
   image: ZnodeBeforeImage,
-  original: bigint,
-  wasRestored: RestoredByUndoPredicate,
+  recorded: RecordedZnode,
+  findOriginals: OriginalsFinder,
 ): Promise<CurrentZnodeAtUndoPath> {
   const { czxid } = image.stat;
   // In a placeholder image, the czxid 0 means "unknown". Otherwise 0 is a real czxid: the znodes that a new server
   // starts with have it.
   const isKnown = czxid !== 0n || !isPlaceholderBeforeImage(image);
-  if (isKnown && czxid === original) return { image, identity: 'same' };
-  return { image, identity: (await wasRestored(image.path, czxid, original)) ? 'restored' : 'other' };
+  if (isKnown && hasCzxid(recorded, czxid) && hasCtime(recorded, image.stat)) return { image, identity: 'same' };
+
+  const originals = await findOriginals(image.path, czxid);
+  return { image, identity: originals.some((original) => hasCzxid(recorded, original)) ? 'restored' : 'other' };
 }
 
-/** Creates the function that recognizes restored znodes, for one operation. It reads the history on its first call. */
-export function createRestoredByUndoPredicate(
-  journal: UndoJournal,
-  operationId: string,
-  root: string,
-): RestoredByUndoPredicate {
-  const recreated = new RecreatedZnodes(async function* () {
-    const scope = { root, sinceMs: (await journal.get(operationId)).operation.atMs };
-    yield* listRecreations(journal, scope);
-  });
-  return async (path, current, original) => {
+function hasCzxid({ stat, createdIn }: RecordedZnode, czxid: bigint): boolean {
+  if (createdIn === undefined) return czxid === stat.czxid;
+  return czxid >= createdIn.firstZxid && czxid <= (createdIn.lastZxid ?? czxid);
+}
+
+/** A rebuilt ensemble repeats its zxids. The reply to a multi has no ctime, which is then recorded as 0. */
+function hasCtime({ stat, createdIn }: RecordedZnode, { ctime }: Stat): boolean {
+  if (createdIn !== undefined) return ctime >= createdIn.firstTime;
+  return stat.ctime === 0n || ctime === stat.ctime;
+}
+
+/** The result reads the history on its first call. */
+export function createOriginalsFinder(journal: UndoJournal, { atMs }: HistoryOperation, root: string): OriginalsFinder {
+  const recreated = new RecreatedZnodes(() => listRecreations(journal, { root, sinceMs: atMs }));
+  return async (path, czxid) => {
     await recreated.load();
-    return recreated.listOriginals(path, current).includes(original);
+    return recreated.listOriginals(path, czxid);
   };
 }

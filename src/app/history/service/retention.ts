@@ -34,6 +34,8 @@ export interface RetentionState {
   readonly pinnedIds: ReadonlySet<string>;
   readonly nowMs: number;
   readonly maxBytes: number;
+  /** The default is `MAX_OLD_HISTORY_BYTES`. */
+  readonly maxOldBytes?: number | undefined;
 }
 
 export interface Eviction {
@@ -44,10 +46,10 @@ export interface Eviction {
 
 /** @param plannedBytes The size of a further operation that has not run yet. */
 export function selectEvictions(state: RetentionState, plannedBytes = 0): Eviction[] {
-  const { operations, maxBytes } = state;
+  const { operations, maxBytes, maxOldBytes = MAX_OLD_HISTORY_BYTES } = state;
   let excessCount = operations.length + (plannedBytes > 0 ? 1 : 0) - MAX_HISTORY_OPERATIONS;
   let bytes = sumBytes(operations) + plannedBytes;
-  if (excessCount <= 0 && bytes <= Math.min(maxBytes, MAX_OLD_HISTORY_BYTES)) return [];
+  if (excessCount <= 0 && bytes <= Math.min(maxBytes, maxOldBytes)) return [];
 
   const candidates = listCandidates(state);
   let oldBytes = sumBytes(candidates.filter(({ rank }) => rank === 'old'));
@@ -62,7 +64,7 @@ export function selectEvictions(state: RetentionState, plannedBytes = 0): Evicti
   for (const candidate of creates.slice(0, -MAX_PROTECTED_CREATES)) if (excessCount > 0) evict(candidate);
   for (const rank of EVICTION_ORDER) {
     for (const candidate of candidates) {
-      if (excessCount <= 0 && bytes <= maxBytes && oldBytes <= MAX_OLD_HISTORY_BYTES) break;
+      if (excessCount <= 0 && bytes <= maxBytes && oldBytes <= maxOldBytes) break;
       if (candidate.rank === rank && !evicted.has(candidate)) evict(candidate);
     }
   }

@@ -70,13 +70,13 @@ export class UndoCounterRestorer {
     await keeper.advance();
   }
 
-  async #isCreatedByUndo({ endpoint, wasRestored }: UndoContext, path: string): Promise<boolean> {
+  async #isCreatedByUndo({ endpoint, findOriginals }: UndoContext, path: string): Promise<boolean> {
     if (this.#existing.has(path)) return false;
     const original = this.#earlier.get(path);
     if (original === undefined) return true;
 
     const stat = await endpoint.read((client) => getStatIfReadable(client, path));
-    return stat != null && wasRestored(path, stat.czxid, original);
+    return stat != null && (await findOriginals(path, stat.czxid)).includes(original);
   }
 }
 

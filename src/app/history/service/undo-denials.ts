@@ -31,6 +31,7 @@ export interface DenialCheck {
 }
 
 interface GuardedRequest {
+  readonly step: UndoStep;
   readonly request: DeniedRequest;
   readonly acl: readonly Acl[];
 }
@@ -38,13 +39,11 @@ interface GuardedRequest {
 /** Explains the first requests that an ACL forbids. */
 export async function predictDenials(check: DenialCheck, steps: readonly UndoStep[]): Promise<KeyedMessage[]> {
   const requests = [...listRecreatedParents(check, steps), ...(await listRequestsOnExistingZnodes(check, steps))];
-  const restricted = requests.filter(({ request, acl }) => !getPermission(request, acl, { own: [], reported: null }));
-  if (restricted.length === 0) return [];
+  const { denied, session } = await selectDenied(check, requests);
 
-  const session = await check.readIdentities();
   const denials = new Map<string, KeyedMessage>();
-  for (const { request, acl } of restricted) {
-    const denial = getPermission(request, acl, session) === false ? describeDenial(request, acl, session) : null;
+  for (const { request, acl } of denied) {
+    const denial = describeDenial(request, acl, session);
     // One explanation is enough for all znodes with the same ACL.
     const key = JSON.stringify(acl);
     if (denial !== null && !denials.has(key)) denials.set(key, denial.text);
@@ -52,16 +51,29 @@ export async function predictDenials(check: DenialCheck, steps: readonly UndoSte
   return [...denials.values()].slice(0, MAX_EXPLAINED_DENIALS);
 }
 
+/** Returns the steps whose write the ACL of an existing znode forbids. */
+export async function findDeniedSteps(check: DenialCheck, steps: readonly UndoStep[]): Promise<Set<UndoStep>> {
+  const { denied } = await selectDenied(check, await listRequestsOnExistingZnodes(check, steps));
+  return new Set(denied.map(({ step }) => step));
+}
+
+async function selectDenied(check: DenialCheck, requests: readonly GuardedRequest[]) {
+  const anonymous: SessionIdentities = { own: [], reported: null };
+  const restricted = requests.filter(({ request, acl }) => !getPermission(request, acl, anonymous));
+  const session = restricted.length === 0 ? anonymous : await check.readIdentities();
+  return { session, denied: restricted.filter(({ request, acl }) => getPermission(request, acl, session) === false) };
+}
+
 /** The children of such a parent may be beyond the checked steps. */
 function listRecreatedParents({ plan, temporaryAcls }: DenialCheck, steps: readonly UndoStep[]): GuardedRequest[] {
   return steps
     .filter(({ entry, outcome }) => outcome.action === 'create' && plan.restrictedParents.has(entry.path))
     .filter(({ entry }) => temporaryAcls.find(entry) === null)
-    .map(({ entry }) => ({ request: { action: 'create', path: `${entry.path}/` }, acl: entry.acl ?? [] }));
+    .map((step) => ({ step, request: { action: 'create', path: `${step.entry.path}/` }, acl: step.entry.acl ?? [] }));
 }
 
 async function listRequestsOnExistingZnodes(
-  { bulk, signal }: DenialCheck,
+  { bulk, signal, plan }: DenialCheck,
   steps: readonly UndoStep[],
 ): Promise<GuardedRequest[]> {
   const attempts = steps.filter((step) => isUndoWrite(step) || step.outcome.reason === 'NoAuth');
@@ -72,7 +84,8 @@ async function listRequestsOnExistingZnodes(
       .map(({ entry }) => entry.path),
   );
   const writes = attempts
-    .map(({ entry }) => ({ entry, request: toInverseWrite(entry) }))
+    .filter(({ entry }) => entry.action !== 'setData' || !plan.dataAndAclPaths.has(entry.path))
+    .map((step) => ({ step, request: toInverseWrite(step.entry) }))
     .filter(({ request }) => request.action === 'setAcl' || !rewritten.has(getDecidingPath(request)));
 
   const znodes = new Map(steps.map(({ entry, current }) => [entry.path, current]));
@@ -81,13 +94,14 @@ async function listRequestsOnExistingZnodes(
     znodes.set(path, await readAclBeforeImage(bulk, path, signal));
   });
 
-  return writes.flatMap(({ entry, request }): GuardedRequest[] => {
+  return writes.flatMap(({ step, request }): GuardedRequest[] => {
+    const { entry } = step;
     const deciding = znodes.get(getDecidingPath(request));
     if (deciding == null) return [];
-    if (deciding.acl !== null) return [{ request, acl: deciding.acl }];
+    if (deciding.acl !== null) return [{ step, request, acl: deciding.acl }];
 
     // The server hides that ACL from this session. The recorded one shows which login could read the znode.
     const isNamed = entry.acl !== null && entry.acl.every(({ id }) => id.scheme !== 'auth');
-    return isNamed ? [{ request: { action: 'read', path: entry.path }, acl: entry.acl }] : [];
+    return isNamed ? [{ step, request: { action: 'read', path: entry.path }, acl: entry.acl }] : [];
   });
 }

@@ -3,81 +3,36 @@
  * skips the entries that are already undone.
  */
 
-import type { Clock } from '#core/base/clock.ts';
-import { isAtomicOperation, type HistoryOperation } from '../contract/history.ts';
-import { CancelledError, ZooError } from '#core/model/errors.ts';
 import type { ParentAcl } from '#core/model/inherited-acl.ts';
-import { findCommonAncestor, getParentPath, isInSubtree } from '#core/model/znode-path.ts';
-import type { JobHandle, JobResult, JobNodeResult, JobProgress } from '#core/transfer/api.ts';
-import type { TransferEnsembleConnection, JobSessionProvider } from '#core/transfer/endpoint.ts';
-import { toRelativePath } from '#core/model/relative-path.ts';
-import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
+import { getParentPath } from '#core/model/znode-path.ts';
+import type { JobHandle, JobResult } from '#core/transfer/api.ts';
 import { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
 import { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
+import { isAtomicOperation } from '../contract/history.ts';
+import { isUncounted, keepsCreatedZnodes, noteSubstituteAcl, withSubstituteAcl } from './command-job-rules.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import type { UndoJournal, InProgressJournalOperation } from './journal.ts';
-import { listGuardedAcls } from './later-values.ts';
-import { MissingParentFinder } from './missing-parents.ts';
-import { findMoveRoute, MoveCopies, type MoveLookup } from './move-route.ts';
-import { findOnlyCopy } from './only-copies.ts';
-import { holdsOriginal, keepCopy } from './predict-undo.ts';
-import { createRestoredByUndoPredicate } from './restored-znodes.ts';
-import { TemporaryUndoAcls } from './undo-acls.ts';
+import type { InProgressJournalOperation } from './journal.ts';
+import { findMoveRoute } from './move-route.ts';
+import { holdsOriginal, keepZnode } from './predict-undo.ts';
 import { UndoCounterRestorer } from './undo-counters.ts';
 import { createMissingParent, undoJournalEntry, type UndoContext } from './undo-node.ts';
-import { loadBeforeImagesForUndo, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
-import { didUndoRestoreZnode, createUndoSuccessOutcome, type UndoOutcome } from './undo-rules.ts';
+import { undoEntries } from './undo-pipeline.ts';
+import type { EntryFilter, PlannedUndoEntry } from './undo-plan.ts';
+import { createUndoSuccessOutcome, didUndoRestoreZnode, type UndoOutcome } from './undo-rules.ts';
+import { UndoRun, type UndoJobDeps, type UndoRunRequest } from './undo-run.ts';
+import type { PlannedUndo } from './undo-setup.ts';
 import { undoInTransaction } from './undo-transaction.ts';
-import { ControllableJob, TransferJobRun } from '#core/transfer/run.ts';
 
-export interface UndoJobRequest {
-  readonly journal: UndoJournal;
-  readonly operationId: string;
-  /** The root of the subtree that the operation changed. The undo reports each znode's path relative to this root. */
-  readonly path: string;
-  /** The indexes of the entries to undo, or null for all entries. */
-  readonly indexes: ReadonlySet<number> | null;
-  readonly conflicts: 'leave' | 'overwrite';
+export interface UndoJobRequest extends UndoRunRequest {
   /** Whether the user accepts that only a part of an atomic operation is undone. */
   readonly allowsPartial: boolean;
-  /** Whether the user accepts that a private value gets more readers. */
-  readonly acceptsAcl?: boolean | undefined;
-  /** See `CopyOptions.keepCounters`. */
-  readonly keepCounters?: boolean | undefined;
   /** Forbids creating missing parents and undoing a transaction in steps. */
   readonly isStrict?: boolean;
   /** The undo is itself recorded in the journal. This journal operation stores the values that the undo overwrites. */
   readonly own: InProgressJournalOperation;
-  readonly source: JobSessionProvider;
-  readonly moves?: MoveLookup;
 }
 
-export interface UndoJobDeps {
-  readonly clock: Clock;
-  readonly tools: TransferPlatformUtils;
-  readonly onItems: (items: readonly JobNodeResult[]) => void;
-  readonly onProgress: (progress: JobProgress) => void;
-  readonly observer?: UndoDetailsListener;
-}
-
-/**
- * Receives extra information during an undo: the plan, and the outcome for each created znode. The job's normal results
- * include neither.
- */
-export interface UndoDetailsListener {
-  onPlan(plan: UndoPlan): void;
-  /**
-   * Receives the undo outcome of each znode that the original operation created. The znode is also reported through
-   * `onItems`.
-   */
-  onCreatedZnode(outcome: UndoOutcome): void;
-}
-
-/** Two batched creates count as one request, and other entries also wait for the disk. */
-const ENTRIES_PER_WINDOW_SLOT = 3;
-/** The limit for the recorded data of the entries in progress, which is copied into their requests. */
-const MAX_RUNNING_BYTES = 16 * 1024 * 1024;
-const JOB_OPTIONS = { dryRun: false, ephemerals: false, acl: true, nodesPerSecondMax: null };
+type JobContext = UndoContext & { readonly undo: PlannedUndo };
 
 /**
  * An undo step can fail for one of these reasons because an ACL has not been restored yet. Such a step is retried after
@@ -85,30 +40,19 @@ const JOB_OPTIONS = { dryRun: false, ephemerals: false, acl: true, nodesPerSecon
  */
 const ACL_DEPENDENT_REASONS = ['NoAuth', 'parentMissing', 'hasChildren', 'sourceNotRestored', 'exists'];
 
-/** Returns the root of the subtree that contains every znode of an operation. */
-export function findCommonRootOfOperation({ path, renamedTo }: HistoryOperation): string {
-  return renamedTo === undefined ? path : findCommonAncestor([path, renamedTo]);
-}
-
-const canRunTogether = (entry: PlannedUndoEntry, other: PlannedUndoEntry | null): boolean =>
-  entry.stage === other?.stage && entry.depth === other.depth && entry.isCopy === other.isCopy;
-
 /** Creates an undo job. It does nothing until `run` is called. */
-export function createUndoJob(request: UndoJobRequest, deps: UndoJobDeps): JobHandle {
-  return new UndoJob(request, deps);
-}
+export const createUndoJob = (request: UndoJobRequest, deps: UndoJobDeps): JobHandle => new UndoJob(request, deps);
 
-class UndoJob extends ControllableJob {
-  readonly #request: UndoJobRequest;
-  readonly #endpoint: TransferEnsembleConnection;
-  readonly #observer: UndoDetailsListener | undefined;
-  readonly #undone = new Set<number>();
-  readonly #recorder: CreatedZnodeJournalWriter;
-  #plan: UndoPlan | null = null;
-  #undoneEarlier: ReadonlySet<number> = new Set();
+class UndoJob extends UndoRun<UndoJobRequest> {
+  readonly #recorder = new CreatedZnodeJournalWriter(this.request.own, Infinity);
+  #undo: PlannedUndo | null = null;
+  /** Has a 1 at the index of each entry that this run has restored. */
+  #undone = new Uint8Array(0);
+  #mayHaveWritten = false;
   /** For each parent that was missing, whether it may exist now. */
   readonly #parents = new Map<string | null, Promise<boolean>>();
   readonly #missingOriginals = new Set<number>();
+  #hasFailedWrites = false;
   /**
    * The undo first restores data and children, and then reverts these ACL changes. Finally, it retries the failed
    * entries in `#retries`.
@@ -120,167 +64,136 @@ class UndoJob extends ControllableJob {
   /** Null once the counters have been restored. */
   #counters: UndoCounterRestorer | null = new UndoCounterRestorer();
 
-  constructor(request: UndoJobRequest, { observer, ...deps }: UndoJobDeps) {
-    super(new TransferJobRun('', JOB_OPTIONS, { ...deps, log: null, before: null }, false));
-    this.#request = request;
-    this.#observer = observer;
-    this.#recorder = new CreatedZnodeJournalWriter(request.own, Infinity);
-    this.#endpoint = this.jobRun.endpoint({ kind: 'live', source: request.source, path: request.path });
-  }
-
   run(): Promise<JobResult> {
-    return this.#request.journal.withPinned(this.#request.operationId, () => this.#run());
-  }
-
-  async #run(): Promise<JobResult> {
-    const run = this.jobRun;
-    const failures: ZooError[] = [];
-    let state: JobResult['state'] = 'stopped';
-    const noteFailure = (error: unknown): void => {
-      if (!(error instanceof ZooError)) throw error;
-      failures.push(error);
-    };
-    run.start();
-    try {
-      await this.#undoAll()
-        .catch(noteFailure)
-        .finally(() => this.#finishJournal().catch(noteFailure));
-      state = failures.length === 0 ? 'done' : run.control.cancelled ? 'cancelled' : 'stopped';
-    } finally {
-      await run.close(state);
-    }
-    return {
-      state,
-      failure: failures[0] instanceof CancelledError ? null : (failures[0] ?? null),
-      // An undo job cannot be resumed. The user starts it again from the History view, and the znodes that are already
-      // restored are then reported as unchanged.
-      resumable: false,
-      progress: this.progress,
-      zxidBefore: null,
-      zxidAfter: null,
-      changed: 0,
-      counters: run.counters.summary,
-      ...(run.denials.length > 0 && { denials: run.denials }),
-    };
+    const { journal, operationId } = this.request;
+    const work = () =>
+      this.runSteps(
+        () => this.#undoAll(),
+        () => this.#finishJournal(),
+      );
+    return journal.withPinned(operationId, work, () => this.#mayHaveWritten);
   }
 
   async #undoAll(): Promise<void> {
-    const { journal, operationId, indexes, path, conflicts, source, own, keepCounters } = this.#request;
-    const { operation, undone } = await journal.get(operationId);
-    const copies = await MoveCopies.find(journal, operation, this.#request.moves);
-    const plan = await planUndo(journal, operationId, indexes, { copies });
-    this.#plan = plan;
-    this.#observer?.onPlan(plan);
-    this.#undoneEarlier = new Set(undone);
-    if (indexes === null && plan.damaged > 0) this.#reportDamage(plan.damaged);
+    const undo = await this.plan();
+    const { operation, plan } = undo;
+    this.#undone = new Uint8Array(plan.length);
+    const context = await this.#createContext(undo);
+    // A recreation is recorded only after its reply. If this run is killed before that, the next one must know of it.
+    if (plan.summary.recreatesZnodes) await this.request.own.open?.();
+    this.#undo = undo;
+    this.#mayHaveWritten = true;
 
-    this.jobRun.begin('running', plan.entries.length);
-    await this.#endpoint.prepare();
-    if (keepCounters === undefined && this.#endpoint.capabilities.cversionCountsChildren)
-      plan.counterSteps.assertWithinLimit();
+    const isAtomic = this.request.indexes === null && plan.damaged === 0 && isAtomicOperation(operation);
+    if (isAtomic && (await this.#undoAtomically(context))) await this.#restoreCounters(context);
+    else await this.#undoStepwise(context).finally(() => this.#setFinalAcls(context));
 
-    const context: UndoContext = {
-      endpoint: this.#endpoint,
-      creates: new CreateBatcher(this.#endpoint),
-      tools: this.jobRun.deps.tools,
-      identities: source.identities,
-      conflicts,
-      contentPending: false,
-      acceptsAcl: this.#request.acceptsAcl,
+    const { create, change, remove, leave, fail } = this.jobRun.report.counts;
+    this.#mayHaveWritten = create + change + remove + this.request.own.nodes > 0 || leave + fail === 0;
+  }
+
+  async #createContext(undo: PlannedUndo): Promise<JobContext> {
+    const { journal, own, keepCounters, moves, path } = this.request;
+    const { endpoint } = this;
+    let followsKilledUndo: Promise<boolean> | undefined;
+    return {
+      ...(await this.check(undo, await this.#findRestoredSourceId())),
+      undo,
+      endpoint,
+      creates: new CreateBatcher(endpoint),
       pendingAcls: this.#pendingAcls,
       laterValues: this.#laterValues,
       recorder: this.#recorder,
       own,
-      wasRestored: createRestoredByUndoPredicate(journal, operationId, path),
-      parents: new MissingParentFinder(journal, operationId, source.identities),
-      temporaryAcls: await TemporaryUndoAcls.prepare(plan, () => this.#endpoint.readIdentities()),
-      hasOnlyCopies: copies !== null && (await this.#hasOnlyCopies(copies, plan)),
-      isMove: (await findMoveRoute(journal, operation, this.#request.moves)) !== undefined,
+      isMove: (await findMoveRoute(journal, undo.operation, moves)) !== undefined,
       keepCounters,
-      guardedAcls: await listGuardedAcls(journal, operation, plan),
-      startZxid: await this.#endpoint.getSyncedZxid(path),
+      followsKilledUndo: () => (followsKilledUndo ??= this.#followsKilledUndo()),
+      startZxid: await endpoint.getSyncedZxid(path),
     };
-
-    const isAtomic = indexes === null && plan.damaged === 0 && isAtomicOperation(operation);
-    if (isAtomic && (await this.#undoAtomically(context, plan))) return this.#restoreCounters(context);
-
-    await this.#undoStepwise(context, plan).finally(() => this.#setFinalAcls(context, plan));
   }
 
-  async #undoStepwise(context: UndoContext, plan: UndoPlan): Promise<void> {
-    const contentPending = plan.entries.some(({ stage }) => stage !== 'restoreAcl');
-    const removals = plan.entries.filter(({ stage }) => stage === 'removeCreated');
-    await this.#undoEntries(
-      { ...context, contentPending },
-      plan.entries.slice(0, plan.entries.length - removals.length),
+  async #followsKilledUndo(): Promise<boolean> {
+    const { journal, operationId, own } = this.request;
+    await journal.refresh();
+    return (await journal.operations()).some(
+      (other) => other.undoes === operationId && other.state === 'kept' && other.operationId !== own.operationId,
     );
+  }
+
+  /** The earlier part proves its originals only if this undo has just restored or found every one of them. */
+  async #findRestoredSourceId(): Promise<string | undefined> {
+    const { journal, earlierPart } = this.request;
+    // Only the journal remembers the entries that an earlier undo has restored, and skips them.
+    if (earlierPart === undefined || (earlierPart.state === 'partly' && earlierPart.archive === undefined))
+      return undefined;
+    const { operation } = await journal.get(earlierPart.operationId);
+    return operation.state === 'undone' ? operation.operationId : undefined;
+  }
+
+  async #undoStepwise(context: JobContext): Promise<void> {
+    const contentPending = context.undo.plan.count((_index, { stage }) => stage !== 'restoreAcl') > 0;
+    await this.#undoEntries({ ...context, contentPending }, (_index, { stage }) => stage !== 'removeCreated');
     // The copies keep their counters until the originals have them again, unless some originals are still to come.
     if (this.#retries.size === 0) await this.#restoreCounters(context);
-    await this.#undoEntries({ ...context, contentPending }, removals);
-    for (const postponed of [this.#deferredAcls, this.#retries]) {
-      const entries = plan.entries.filter(({ index }) => postponed.has(index));
-      await this.#undoEntries(context, entries);
-    }
+    await this.#undoEntries({ ...context, contentPending }, (_index, { stage }) => stage === 'removeCreated');
+
+    for (const postponed of [this.#deferredAcls, this.#retries])
+      if (postponed.size > 0) await this.#undoEntries(context, (index) => postponed.has(index));
     await this.#restoreCounters(context);
   }
 
-  /** A znode that keeps its temporary ACL is not undone yet, so the next run repairs it. */
-  async #setFinalAcls({ temporaryAcls }: UndoContext, { restrictedParents }: UndoPlan): Promise<void> {
-    for (const path of await temporaryAcls.finish(this.#endpoint)) {
-      this.#undone.delete(restrictedParents.get(path) ?? -1);
-      const outcome = {
-        action: 'fail',
-        reason: 'aclNotSet',
-        message: 'it still has a temporary ACL. Undo again',
-      } as const;
-      this.#reportZnode(this.#toReportedPath(path), outcome);
-    }
+  #undoEntries(context: JobContext, filter: EntryFilter): Promise<void> {
+    const pipeline = {
+      run: this.jobRun,
+      endpoint: this.endpoint,
+      throwFailure: () => this.#recorder.throwFailure(),
+      undoEntry: (entry: PlannedUndoEntry) => this.#undoEntry(context, entry),
+    };
+    return undoEntries(pipeline, context.undo.plan.read(filter));
   }
 
-  #hasOnlyCopies(copies: MoveCopies, { entries }: UndoPlan): Promise<boolean> {
-    const { journal, conflicts, moves: lookup } = this.#request;
-    const { signal } = this.#endpoint;
-    const pending = entries.filter(({ index }) => !this.#undoneEarlier.has(index));
-    const { tools } = this.jobRun.deps;
-    const check = { journal, copies, lookup, tools, conflicts, pending, checked: pending, signal };
-    return this.#endpoint.read(async (client) => (await findOnlyCopy(check, client)) !== null);
+  /** A znode that keeps its temporary ACL is not undone yet, so the next run repairs it. */
+  async #setFinalAcls({ temporaryAcls, undo }: JobContext): Promise<void> {
+    for (const path of await temporaryAcls.finish(this.endpoint)) {
+      const index = undo.plan.restrictedParents.get(path);
+      if (index !== undefined) this.#undone[index] = 0;
+      const message = 'it still has a temporary ACL. Undo again';
+      this.reportZnode(path, { action: 'fail', reason: 'aclNotSet', message });
+    }
   }
 
   async #restoreCounters(context: UndoContext): Promise<void> {
     const counters = this.#counters;
     this.#counters = null;
-    const { source, path } = this.#request;
+    const { source, path } = this.request;
     await counters?.restore(this.jobRun, context, { kind: 'live', source, path });
   }
 
   /** Returns false if the entries must be undone separately. */
-  async #undoAtomically(context: UndoContext, { entries }: UndoPlan): Promise<boolean> {
-    if (entries.some(({ image }) => image === null)) return false;
+  async #undoAtomically(context: JobContext): Promise<boolean> {
+    const { plan, isPending } = context.undo;
     const steps = await undoInTransaction(context, {
-      entries: entries.filter(({ index }) => !this.#undoneEarlier.has(index)),
-      allowsPartial: this.#request.allowsPartial,
-      isStrict: this.#request.isStrict === true,
+      entries: await plan.load(isPending),
+      allowsPartial: this.request.allowsPartial,
+      isStrict: this.request.isStrict === true,
       createParents: (parents) => this.#createParents(context, parents),
     });
     if (steps === null) return false;
-    for (const entry of entries) if (this.#undoneEarlier.has(entry.index)) await this.#undoEntry(context, entry);
-    for (const { planned, entry, outcome } of steps) this.#reportEntry(planned, entry, outcome);
+
+    for (const entry of await plan.load((index) => !isPending(index))) await this.#undoEntry(context, entry);
+    for (const { planned, outcome } of steps) this.#finishEntry(context, planned, outcome);
     return true;
   }
 
   async #createParents(context: UndoContext, parents: readonly ParentAcl[]): Promise<void> {
-    const outcome = { action: 'create', reason: 'emptyParent', message: null } as const;
-    for (const parent of parents) {
-      if (!(await createMissingParent(context, parent))) continue;
-      this.#reportZnode(this.#toReportedPath(parent.path), outcome);
-    }
+    for (const parent of parents) if (await createMissingParent(context, parent)) this.reportCreatedParent(parent.path);
   }
 
   async #undoWithParents(context: UndoContext, entry: JournalEntry): Promise<UndoOutcome | 'defer'> {
     const outcome = await undoJournalEntry(context, entry);
-    if (outcome === 'defer' || outcome.reason !== 'parentMissing' || this.#request.isStrict === true) return outcome;
+    if (outcome === 'defer' || outcome.reason !== 'parentMissing' || this.request.isStrict === true) return outcome;
     const createAll = async (): Promise<boolean> => {
-      const missing = await this.#endpoint.read((client) => context.parents.find(client, entry, this.#endpoint.signal));
+      const missing = await this.endpoint.read((client) => context.parents.find(client, entry, this.endpoint.signal));
       await this.#createParents(context, missing ?? []);
       return missing !== null;
     };
@@ -289,132 +202,71 @@ class UndoJob extends ControllableJob {
     return (await this.#parents.get(parent)) === true ? undoJournalEntry(context, entry) : outcome;
   }
 
-  /**
-   * Undoes the journal entries in the planned order. Consecutive entries with the same `stage` and the same depth in
-   * the tree run concurrently.
-   */
-  async #undoEntries(context: UndoContext, entries: readonly PlannedUndoEntry[]): Promise<void> {
-    const { journal, operationId } = this.#request;
-    const failures: unknown[] = [];
-    let previous: PlannedUndoEntry | null = null;
-    let running = 0;
-    let runningBytes = 0;
-    let wake: (() => void) | undefined;
+  async #undoEntry(context: JobContext, entry: PlannedUndoEntry): Promise<void> {
+    const { index, image, stage } = entry;
+    const { plan, isPending } = context.undo;
+    if (!isPending(index)) return this.#finishEntry(context, entry, createUndoSuccessOutcome('same'));
 
-    const waitUntil = async (isReady: () => boolean): Promise<void> => {
-      while (!isReady()) await new Promise<void>((resolve) => (wake = resolve));
-    };
-    const endpoint = this.#endpoint;
-    const hasRoom = (): boolean =>
-      running < ENTRIES_PER_WINDOW_SLOT * endpoint.scheduler.window && runningBytes < MAX_RUNNING_BYTES;
+    const isOriginalMissing = this.#missingOriginals.size > 0 || plan.damaged > 0;
+    const kept = keepZnode(context, entry, { isOriginalMissing, hasFailedWrites: this.#hasFailedWrites });
+    const outcome = kept ?? (await this.#undoWithParents(context, withSubstituteAcl(context, image)));
+    this.#trackOutcome(entry, outcome);
+    if (outcome === 'defer') return void this.#deferredAcls.add(index);
 
-    const start = async (entry: PlannedUndoEntry): Promise<void> => {
-      running++;
-      runningBytes += entry.bytes;
-      try {
-        await this.#undoEntry(context, entry);
-      } catch (error) {
-        failures.push(error);
-      }
-      running--;
-      runningBytes -= entry.bytes;
-      wake?.();
-    };
-
-    try {
-      for await (const loaded of loadBeforeImagesForUndo(journal, operationId, entries)) {
-        // Each `await` ends the current batch of creates, so this loop waits only when it must.
-        for (const entry of loaded) {
-          if (!canRunTogether(entry, previous)) await waitUntil(() => running === 0);
-          previous = entry;
-          this.#recorder.throwFailure();
-          if (!hasRoom()) await waitUntil(hasRoom);
-          if (!endpoint.scheduler.hasRoom) await endpoint.scheduler.waitForRoom();
-          if (!this.jobRun.canStepImmediately()) await this.jobRun.step();
-          if (failures.length > 0) throw failures[0];
-          void start(entry);
-        }
-      }
-    } finally {
-      // Writes in flight must be counted even if the job is cancelled.
-      await waitUntil(() => running === 0);
-    }
-    if (failures.length > 0) throw failures[0];
-  }
-
-  async #undoEntry(context: UndoContext, entry: PlannedUndoEntry): Promise<void> {
-    const { image } = entry;
-    if (image === null) {
-      this.#missingOriginals.add(entry.index);
-      return this.#reportDamage(1);
-    }
-    if (this.#undoneEarlier.has(entry.index)) return this.#reportEntry(entry, image, createUndoSuccessOutcome('same'));
-
-    const isOriginalMissing = this.#missingOriginals.size > 0 || (this.#plan?.damaged ?? 0) > 0;
-    const kept = entry.isCopy ? keepCopy(context, isOriginalMissing) : null;
-    const outcome = kept ?? (await this.#undoWithParents(context, image));
-    this.#trackOutcome(entry, image, outcome);
-    if (outcome === 'defer') return void this.#deferredAcls.add(entry.index);
-
-    const mayRetry = context.contentPending && this.#deferredAcls.size > 0 && entry.stage !== 'restoreAcl';
-    if (mayRetry && ACL_DEPENDENT_REASONS.includes(outcome.reason ?? '')) this.#retries.add(entry.index);
-    else this.#reportEntry(entry, image, outcome);
+    const mayRetry = context.contentPending && this.#deferredAcls.size > 0 && stage !== 'restoreAcl';
+    if (mayRetry && ACL_DEPENDENT_REASONS.includes(outcome.reason ?? '')) this.#retries.add(index);
+    else this.#finishEntry(context, entry, noteSubstituteAcl(outcome, image));
   }
 
   /** Notes what the decisions about later entries depend on. */
-  #trackOutcome(entry: PlannedUndoEntry, image: JournalEntry, outcome: UndoOutcome | 'defer'): void {
+  #trackOutcome(entry: PlannedUndoEntry, outcome: UndoOutcome | 'defer'): void {
+    const { index, image } = entry;
     const isDeferred = outcome === 'defer';
     if (image.action === 'setAcl') this.#pendingAcls[isDeferred ? 'add' : 'delete'](image.path);
     if (image.action === 'setData' && !isDeferred && outcome.reason === 'changed') this.#laterValues.add(image.path);
 
-    if (!holdsOriginal(entry, image)) return;
-    if (!isDeferred && didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(entry.index);
-    else this.#missingOriginals.add(entry.index);
+    if (!holdsOriginal(entry)) return;
+    if (!isDeferred && didUndoRestoreZnode(outcome)) this.#missingOriginals.delete(index);
+    else this.#missingOriginals.add(index);
   }
 
-  #reportDamage(entries: number): void {
-    const message = `the undo history has ${entries} corrupt ${entries === 1 ? 'entry' : 'entries'} for this change`;
-    this.#reportZnode('', { action: 'fail', reason: 'HistoryDamaged', message });
+  #finishEntry(context: JobContext, { index, image }: PlannedUndoEntry, outcome: UndoOutcome): void {
+    // The history does not show which entries of an archive are undone, so nothing suggests that such a znode is back.
+    const isFinal = outcome.reason === 'ephemeral' && context.undo.operation.archive !== undefined;
+    const isIgnored = isUncounted(image, outcome);
+    if (context.undo.isPending(index) && (didUndoRestoreZnode(outcome) || isFinal || isIgnored))
+      this.#undone[index] = 1;
+    if (isIgnored) return;
+
+    this.#hasFailedWrites ||= keepsCreatedZnodes(context, image, outcome);
+    if (image.action === 'delete') this.#noteCounter(context.undo, index, image, outcome);
+    this.reportEntry(image, outcome);
   }
 
-  /** Reports an outcome that belongs to no entry. */
-  #reportZnode(path: string, outcome: Pick<UndoOutcome, 'action' | 'reason' | 'message'>): void {
-    this.jobRun.report.add({ path, differences: [], kind: 'persistent', dataLength: 0, ...outcome });
-  }
-
-  #reportEntry({ index }: PlannedUndoEntry, entry: JournalEntry, { denied, ...outcome }: UndoOutcome): void {
-    if (denied !== undefined) this.jobRun.noteDenial(this.#endpoint, denied);
-    const { path, action, kind, data } = entry;
-    const isEarlier = this.#undoneEarlier.has(index);
-    if (action === 'delete') this.#noteCounter(entry, outcome, isEarlier);
-    const relative = this.#toReportedPath(path);
-    const dataLength = data?.length ?? 0;
-    this.jobRun.report.add({ path: relative, differences: [], kind, dataLength, ...outcome });
-    if (action === 'create') this.#observer?.onCreatedZnode(outcome);
-    if (didUndoRestoreZnode(outcome) && !isEarlier) this.#undone.add(index);
-    this.jobRun.count(relative, dataLength);
-  }
-
-  #noteCounter(entry: JournalEntry, outcome: UndoOutcome, isEarlier: boolean): void {
-    if (isEarlier) this.#counters?.add(entry, 'earlier');
+  #noteCounter({ operation, isPending }: PlannedUndo, index: number, entry: JournalEntry, outcome: UndoOutcome): void {
+    const mayBeEarlier = outcome.action === 'same' && operation.archive !== undefined && operation.state === 'partly';
+    if (!isPending(index) || mayBeEarlier) this.#counters?.add(entry, 'earlier');
     else if (outcome.action === 'create') this.#counters?.add(entry, 'created');
     else if (outcome.reason === 'NoAuth') this.#counters?.addDenied(entry);
     else if (didUndoRestoreZnode(outcome) || outcome.reason === 'exists') this.#counters?.add(entry, 'existing');
   }
 
-  #toReportedPath(path: string): string {
-    const { path: top } = this.#request;
-    return isInSubtree(path, top) ? toRelativePath(top, path) : path;
+  async #finishJournal(): Promise<void> {
+    try {
+      if (this.#undo !== null) await this.#markUndone(this.#undo);
+    } finally {
+      await this.#recorder.flush().finally(() => this.request.own.end());
+    }
   }
 
-  async #finishJournal(): Promise<void> {
-    const { journal, operationId } = this.#request;
-    const undone = new Set([...this.#undoneEarlier, ...this.#undone]);
-    const isComplete = this.#plan?.damaged === 0 && this.#plan.required.every((index) => undone.has(index));
-    try {
-      if (this.#undone.size > 0 || isComplete) await journal.markUndone(operationId, [...this.#undone], isComplete);
-    } finally {
-      await this.#recorder.flush().finally(() => this.#request.own.end());
-    }
+  async #markUndone({ operation, plan, isPending }: PlannedUndo): Promise<void> {
+    const { journal, operationId } = this.request;
+    const isUndone = (index: number): boolean => this.#undone[index] === 1 || !isPending(index);
+    if (operation.archive?.isPartial !== true && plan.isComplete(isUndone))
+      return journal.markUndone(operationId, [], true);
+
+    const indexes: number[] = [];
+    this.#undone.forEach((flag, index) => flag === 1 && indexes.push(index));
+    if (indexes.length > 0) await journal.markUndone(operationId, indexes, false);
   }
 }

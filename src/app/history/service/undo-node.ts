@@ -30,6 +30,7 @@ import {
   createUndoSkippedOutcome,
   createUndoSuccessOutcome,
   type CurrentZnodeAtUndoPath,
+  type UndoDecision,
   type UndoOutcome,
 } from './undo-rules.ts';
 
@@ -39,6 +40,8 @@ export interface UndoContext extends UndoPredictionInput {
   /** The undo's own operation, and the writer that saves its entries together, with a single fsync. */
   readonly own: Pick<InProgressJournalOperation, 'discard'>;
   readonly recorder: CreatedZnodeJournalWriter;
+  /** Whether an earlier undo of the same operation was killed, and may have recreated znodes without a record. */
+  followsKilledUndo(): Promise<boolean>;
   /** The zxid of the last transaction before the undo began. */
   readonly startZxid: bigint;
   /** Whether the operation is a move, or derived from one by undos. */
@@ -95,13 +98,14 @@ class NodeUndo {
 
   async run(): Promise<UndoOutcome | 'defer'> {
     const entry = this.#entry;
-    if (entry.action === 'delete' && findUndoObstacle(entry) === null) {
+    if (entry.action === 'delete' && !entry.isAncestor && findUndoObstacle(entry) === null) {
       const outcome = await this.#recreateWithoutReading();
       if (outcome !== null) return outcome;
     }
     for (;;) {
       const step = await this.#prepareWrite();
       if (step === 'replace') return this.#replace();
+      if (step === 'recreate') return undoJournalEntry(this.#context, { ...entry, action: 'delete' });
       if (step === 'defer' || 'action' in step) return step;
       try {
         return await this.#write(step.stat);
@@ -122,7 +126,7 @@ class NodeUndo {
    * Reads the znode, decides, and records its state if it is to be written. Only the stat is returned, so that the
    * writes that wait for the scheduler do not hold the old values in memory.
    */
-  async #prepareWrite(): Promise<UndoOutcome | 'defer' | 'replace' | { readonly stat: Stat | undefined }> {
+  async #prepareWrite(): Promise<Exclude<UndoDecision, 'write'> | { readonly stat: Stat | undefined }> {
     const current = await this.#readCurrent();
     const stat = current?.image.stat;
     const decision = decideUndo(this.#context, this.#entry, current);
@@ -130,7 +134,7 @@ class NodeUndo {
     if (typeof decision !== 'string') return decision.action === 'same' ? this.#confirm(current) : decision;
     if (![null, getStateKey(this.#entry, stat)].includes(this.#stateBeforeLostWrite))
       return createUndoSkippedOutcome('changed');
-    if (decision === 'replace') return decision;
+    if (decision !== 'write') return decision;
     await this.#record(current?.image);
     return { stat };
   }
@@ -183,8 +187,13 @@ class NodeUndo {
    * Returns the outcome for a znode that is already in the state that the undo would restore. If the reply to an
    * earlier undo write was lost, that write counts as successful.
    */
-  #confirm(current: CurrentZnodeAtUndoPath | null): UndoOutcome {
-    if (this.#stateBeforeLostWrite === null) return createUndoSuccessOutcome('same');
+  async #confirm(current: CurrentZnodeAtUndoPath | null): Promise<UndoOutcome> {
+    if (this.#stateBeforeLostWrite === null) {
+      const isLookalike = this.#entry.action === 'delete' && !this.#entry.isAncestor && current?.identity === 'other';
+      if (isLookalike && (await this.#context.followsKilledUndo()))
+        recordRecreation(this.#context, this.#entry, current.image.stat);
+      return createUndoSuccessOutcome('same');
+    }
     if (this.#entry.action === 'delete' && current !== null) {
       // Undo sends its first create without checking whether the znode exists. If the znode's czxid is from before this
       // undo started, that create did not succeed.
@@ -218,7 +227,8 @@ class NodeUndo {
       await endpoint.sendOnce((client) => sendInverse(client, entry, current, { isWithdrawn }));
     }
     this.#written = true;
-    return createUndoSuccessOutcome(INVERSE_UNDO_ACTIONS[entry.action]);
+    const outcome = createUndoSuccessOutcome(INVERSE_UNDO_ACTIONS[entry.action]);
+    return entry.action === 'create' ? { ...outcome, dataLength: current?.dataLength ?? 0 } : outcome;
   }
 
   /**
@@ -227,8 +237,9 @@ class NodeUndo {
    */
   async #replace(): Promise<UndoOutcome> {
     const pendingAcls = new Set([this.#entry.path]);
+    const context = { ...this.#context, pendingAcls, isAclGuarded: () => false };
     const restore = (action: 'setAcl' | 'setData', contentPending: boolean): Promise<UndoOutcome | 'defer'> =>
-      undoJournalEntry({ ...this.#context, contentPending, pendingAcls }, { ...this.#entry, action });
+      undoJournalEntry({ ...context, contentPending }, { ...this.#entry, action });
     const early = await restore('setAcl', true);
     if (early !== 'defer' && !didUndoRestoreZnode(early)) return early;
     let data = await restore('setData', early === 'defer');
@@ -252,7 +263,8 @@ export function recordReplacedState(
   if (entry.action === 'setAcl') after = hashAcl(tools, entry.acl ?? []);
   // The server does not report whether a znode is a container or has a TTL. If the czxid shows that the znode has not
   // been recreated, take the kind and TTL from the journal entry.
-  const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
+  const isCreated = entry.createdIn !== undefined && current.kind !== 'ephemeral';
+  const { kind, ttlMs } = isCreated || current.stat.czxid === entry.stat.czxid ? entry : current;
   const data = entry.action === 'setAcl' ? null : current.data;
   recorder.add({ ...current, data, kind, ttlMs, after, ...(again && { again }) });
 }

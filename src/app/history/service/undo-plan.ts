@@ -1,226 +1,178 @@
 /**
- * Sorts the entries of a journal operation into the order in which they are undone. Then loads their before-images (the
- * recorded znode states) in that order, within a memory limit.
+ * Streams the entries of an operation in the order of their undo, within a memory limit. A group of entries that does
+ * not fit is undone while the record is read again.
  */
 
-import type { RequiredSteps } from '#core/transfer/counters/created-counters.ts';
-import { getGrantedPerms } from '#core/model/acl-comparison.ts';
-import { Perms, WORLD_ANYONE_ID } from '#core/model/acl.ts';
-import { getParentPath } from '#core/model/znode-path.ts';
+import { jobMessages } from '#core/messages/jobs.ts';
+import { UsageError } from '#core/model/errors.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
-import type { MoveCopies } from './move-route.ts';
-import { measureRequiredSteps, toDeletedZnode, type DeletedZnode } from './required-steps.ts';
+import type { OperationSummary } from './operation-summary.ts';
+import { NO_GROUP, OperationScan, type ScanOptions } from './scan-operation.ts';
+import { describeGroup, type UndoGroup } from './undo-order.ts';
+
+/** It applies once to the entries that the scan keeps, and once to those that a later pass reads ahead. */
+const MAX_LOADED_BYTES = 16 * 1024 * 1024;
+
+export interface PlannedUndoEntry extends UndoGroup {
+  /** The zero-based position in the operation. */
+  readonly index: number;
+  readonly image: JournalEntry;
+}
+
+export type EntryFilter = (index: number, group: UndoGroup) => boolean;
+
+interface WantedGroup {
+  readonly group: UndoGroup;
+  readonly indexes: number[];
+  bytes: number;
+}
+
+/** An entry is undefined until it has been read. */
+type ImagesByGroup = Map<number, Map<number, JournalEntry | undefined>>;
 
 /**
- * The maximum amount of an operation's journal file that is held in memory. A larger file is read in several passes.
- */
-const MAX_LOADED_BYTES = 64 * 1024 * 1024;
-
-/** The stages of an undo, in order. */
-const STAGES = ['removeReplacement', 'restoreAcl', 'restoreContent', 'removeCreated'] as const;
-export type UndoStage = (typeof STAGES)[number];
-
-/** Describes one journal entry that will be undone. */
-export interface PlannedUndoEntry {
-  /** The zero-based line number in the operation's file. */
-  readonly index: number;
-  readonly stage: UndoStage;
-  /** Entries of the same stage and depth are independent, and may run concurrently. */
-  readonly depth: number;
-  readonly bytes: number;
-  /** Whether the entry wrote in the target of a move. Such entries are undone after all originals are restored. */
-  readonly isCopy: boolean;
-  /** The recorded state. It is null if the operation is too large to hold in memory. */
-  readonly image: JournalEntry | null;
-}
-
-export interface UndoPlan {
-  readonly entries: readonly PlannedUndoEntry[];
-  /**
-   * The indexes of all entries that a complete undo must restore, including the entries that the user did not select.
-   */
-  readonly required: readonly number[];
-  /** The paths of all znodes that the operation created, including those that the user did not select for the undo. */
-  readonly createdPaths: readonly string[];
-  /** The paths of the znodes whose ACL the operation set, without writing their data. */
-  readonly aclOnlyPaths: readonly string[];
-  /** The indexes of the deleted parents whose children are to be recreated, and not everyone may do that, by path. */
-  readonly restrictedParents: ReadonlyMap<string, number>;
-  /** Whether the operation has set the ACL of a znode without reading its value. */
-  readonly hasUnreadValues: boolean;
-  /** The number of entries that are damaged or missing from the file. */
-  readonly damaged: number;
-  /** The steps that give the deleted znodes the counters and versions that applications depend on. */
-  readonly counterSteps: RequiredSteps;
-}
-
-interface ScannedEntry extends Pick<JournalEntry, 'path' | 'action'> {
-  readonly index: number;
-  readonly bytes: number;
-  readonly deleted: DeletedZnode | null;
-  /** Whether its ACL does not let everyone create children. */
-  readonly isRestricted: boolean;
-}
-
-/**
- * Determines the order in which the entries of an operation are undone.
- *
  * @param selected The indexes of the entries to undo, or null for all.
+ * @throws UsageError UnknownOperation, FileFailed or BadExport.
  */
 export async function planUndo(
   journal: UndoJournal,
   operationId: string,
   selected: ReadonlySet<number> | null,
-  { maxBytes = MAX_LOADED_BYTES, copies }: { readonly maxBytes?: number; readonly copies?: MoveCopies | null } = {},
+  { maxBytes = MAX_LOADED_BYTES, copies = null }: Partial<Omit<ScanOptions, 'selected'>> = {},
 ): Promise<UndoPlan> {
   const { operation } = await journal.get(operationId);
-  // A znode can have several journal entries if another client changed it just before this app's write. Only the last
-  // entry for the znode is used.
-  const latest = new Map<string, ScannedEntry>();
-  let lines = 0;
-  let valid = 0;
-  let hasUnreadValues = false;
-  let bytes = 0;
-  const images: JournalEntry[] = [];
-  for await (const line of journal.lines(operationId)) {
-    const index = lines++;
-    const image = journal.parse(line, operationId);
-    if (image === null) continue;
-    valid++;
-    bytes += line.length;
-    if (bytes <= maxBytes) images[index] = image;
-    else images.length = 0;
-    const { path, action } = image;
-    if (action === 'setAcl' && image.data === null && image.stat.dataLength > 0) hasUnreadValues = true;
-    const deleted = action === 'delete' ? toDeletedZnode(image) : null;
-    latest.set(toKey(action, path), {
-      path,
-      action,
-      index,
-      bytes: line.length,
-      deleted,
-      isRestricted: isRestricted(image),
+  const options = { copies, selected, maxBytes };
+  const read: UndoPlanSource = (isWanted) => journal.readEntries(operationId, isWanted);
+  return new UndoPlan(await OperationScan.run(read, options), read, options, operation.nodes);
+}
+
+type UndoPlanSource = (isWanted?: (index: number) => boolean) => ReturnType<UndoJournal['readEntries']>;
+
+export class UndoPlan {
+  readonly summary: OperationSummary;
+  /** The number of entries that are damaged or missing from the file. */
+  readonly damaged: number;
+  /** The number of entries in the file, which is above every index. */
+  readonly length: number;
+  /** The paths whose data and ACL the operation has both set. Each has two entries. */
+  readonly dataAndAclPaths: ReadonlySet<string>;
+  /** See `OperationSummary.listRestrictedParents`. */
+  readonly restrictedParents: ReadonlyMap<string, number>;
+  readonly #scan: OperationScan;
+  readonly #read: UndoPlanSource;
+  readonly #options: ScanOptions;
+
+  constructor(scan: OperationScan, read: UndoPlanSource, options: ScanOptions, recordedNodes: number) {
+    this.#scan = scan;
+    this.#read = read;
+    this.#options = options;
+    this.summary = scan.summary;
+    this.length = scan.groups.length;
+    this.damaged = Math.max(this.length, recordedNodes) - scan.valid;
+    this.dataAndAclPaths = scan.dataAndAclPaths;
+    this.restrictedParents = scan.summary.listRestrictedParents();
+  }
+
+  /** Whether `isUndone` accepts every entry that a complete undo must restore, selected or not. */
+  isComplete(isUndone: (index: number) => boolean): boolean {
+    return this.damaged === 0 && this.#scan.groups.every((group, index) => group === NO_GROUP || isUndone(index));
+  }
+
+  /** Counts the selected entries. */
+  count(filter: EntryFilter = () => true): number {
+    let count = 0;
+    this.#forEach(filter, () => count++);
+    return count;
+  }
+
+  /**
+   * Yields the selected entries in batches, in the order of their undo.
+   *
+   * @throws UsageError HistoryDamaged if the record has been damaged since the plan was made.
+   */
+  async *read(filter: EntryFilter = () => true): AsyncGenerator<readonly PlannedUndoEntry[]> {
+    const wanted = this.#listGroups(filter);
+    let ahead: ImagesByGroup = new Map();
+    for (const [at, each] of wanted.entries()) {
+      const { group, indexes } = each;
+      const images = this.#scan.findImages(group.group) ?? ahead.get(group.group);
+      if (images === undefined) {
+        ahead = this.#chooseGroupsToLoad(wanted.slice(at + 1));
+        yield* this.#stream(each, ahead);
+      } else yield indexes.map((index) => toPlannedEntry(group, index, images.get(index)));
+    }
+  }
+
+  /** Returns the first entries of `read`. */
+  async load(filter: EntryFilter, maxEntries = Infinity): Promise<PlannedUndoEntry[]> {
+    const loaded: PlannedUndoEntry[] = [];
+    for await (const batch of this.read(filter))
+      for (const entry of batch) if (loaded.push(entry) === maxEntries) return loaded;
+    return loaded;
+  }
+
+  #forEach(filter: EntryFilter, visit: (index: number, group: UndoGroup) => void): void {
+    const { selected } = this.#options;
+    let group: UndoGroup | undefined;
+    this.#scan.groups.forEach((each, index) => {
+      if (each === NO_GROUP || selected?.has(index) === false) return;
+      if (each !== group?.group) group = describeGroup(each);
+      if (filter(index, group)) visit(index, group);
     });
   }
 
-  const all = [...latest.values()];
-  const createdPaths = all.filter(({ action }) => action === 'create').map(({ path }) => path);
-  const replacedPaths = new Set(createdPaths.filter((path) => latest.has(toKey('delete', path))));
-  const toPlannedEntry = (entry: ScannedEntry): PlannedUndoEntry => {
-    const { index, path } = entry;
-    const stage = chooseStage(entry, replacedPaths);
-    return {
-      index,
-      stage,
-      depth: path === '/' ? 0 : path.split('/').length - 1,
-      bytes: entry.bytes,
-      isCopy: stage !== 'removeReplacement' && copies?.includes(entry) === true,
-      image: images[index] ?? null,
-    };
-  };
-
-  const entries = all
-    .filter(({ index }) => selected?.has(index) ?? true)
-    .map(toPlannedEntry)
-    .sort(compareEntries);
-  const aclOnlyPaths = all
-    .filter(({ action, path }) => action === 'setAcl' && !latest.has(toKey('setData', path)))
-    .map(({ path }) => path);
-  const damaged = Math.max(lines, operation.nodes) - valid;
-  const required = all.map(({ index }) => index);
-  const counterSteps = measureRequiredSteps(listDeletedZnodes(all, selected));
-  const restrictedParents = findRestrictedParents(latest, selected);
-  return { entries, required, createdPaths, aclOnlyPaths, restrictedParents, hasUnreadValues, damaged, counterSteps };
-}
-
-const isRestricted = ({ acl }: JournalEntry): boolean =>
-  acl !== null && (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.CREATE) === 0;
-
-function findRestrictedParents(
-  latest: ReadonlyMap<string, ScannedEntry>,
-  selected: ReadonlySet<number> | null,
-): Map<string, number> {
-  const parents = new Map<string, number>();
-  for (const { index, path, deleted } of latest.values()) {
-    if (deleted === null || deleted.kind === 'ephemeral' || selected?.has(index) === false) continue;
-    const parent = latest.get(toKey('delete', getParentPath(path) ?? ''));
-    if (parent?.isRestricted === true) parents.set(parent.path, parent.index);
+  #listGroups(filter: EntryFilter): WantedGroup[] {
+    const groups = new Map<number, WantedGroup>();
+    this.#forEach(filter, (index, group) => {
+      const wanted = groups.get(group.group) ?? { group, indexes: [], bytes: 0 };
+      if (wanted.indexes.push(index) === 1) groups.set(group.group, wanted);
+      wanted.bytes += this.#scan.sizes[index] ?? 0;
+    });
+    return [...groups.values()].sort((a, b) => a.group.group - b.group.group);
   }
-  return parents;
-}
 
-/** A parent's path is shorter than those of its children, so it comes first. */
-const listDeletedZnodes = (all: readonly ScannedEntry[], selected: ReadonlySet<number> | null): DeletedZnode[] =>
-  all
-    .flatMap(({ index, deleted }) => (deleted !== null && selected?.has(index) !== false ? deleted : []))
-    .sort((a, b) => a.path.length - b.path.length);
-
-/**
- * Yields the planned entries in batches, in the given order, with their recorded states. `image` is null if the entry's
- * line in the journal file was damaged after the plan was made.
- */
-export async function* loadBeforeImagesForUndo(
-  journal: UndoJournal,
-  operationId: string,
-  entries: readonly PlannedUndoEntry[],
-  maxBytes = MAX_LOADED_BYTES,
-): AsyncGenerator<readonly PlannedUndoEntry[]> {
-  if (entries.every(({ image }) => image !== null)) {
-    yield entries;
-    return;
-  }
-  for (const batch of splitByBytes(entries, maxBytes)) {
-    const wanted = new Set(batch.map(({ index }) => index));
-    const images = new Map<number, JournalEntry | null>();
-    let index = 0;
-    for await (const line of journal.lines(operationId)) {
-      if (wanted.has(index)) images.set(index, journal.parse(line, operationId));
-      if (images.size === wanted.size) break;
-      index++;
+  /** Returns a slot for each entry of the next groups that fit. */
+  #chooseGroupsToLoad(later: readonly WantedGroup[]): ImagesByGroup {
+    const slots: ImagesByGroup = new Map();
+    let room = this.#options.maxBytes;
+    for (const { group, indexes, bytes } of later) {
+      if (this.#scan.findImages(group.group) !== undefined) continue;
+      if ((room -= bytes) < 0) break;
+      slots.set(group.group, new Map(indexes.map((index) => [index, undefined])));
     }
-    yield batch.map((entry) => ({ ...entry, image: images.get(entry.index) ?? null }));
+    return slots;
   }
-}
 
-function* splitByBytes(entries: readonly PlannedUndoEntry[], maxBytes: number): Generator<readonly PlannedUndoEntry[]> {
-  let batch: PlannedUndoEntry[] = [];
-  let bytes = 0;
-  for (const entry of entries) {
-    if (batch.length > 0 && bytes + entry.bytes > maxBytes) {
-      yield batch;
-      batch = [];
-      bytes = 0;
+  /** Yields one group from the record, and fills the slots of `ahead` on the way. */
+  async *#stream({ group, indexes }: WantedGroup, ahead: ImagesByGroup): AsyncGenerator<readonly PlannedUndoEntry[]> {
+    const { groups } = this.#scan;
+    const findSlots = (index: number) => ahead.get(groups[index] ?? NO_GROUP);
+    const isWanted = (index: number): boolean => groups[index] === group.group || findSlots(index)?.has(index) === true;
+
+    let next = 0;
+    for await (const batch of this.#read(isWanted)) {
+      const due: PlannedUndoEntry[] = [];
+      for (const { index, image } of batch) {
+        if (index === indexes[next]) {
+          due.push(toPlannedEntry(group, index, image));
+          next++;
+        } else if (image !== null) findSlots(index)?.set(index, image);
+      }
+      if (due.length > 0) yield due;
+      if (next === indexes.length && ahead.size === 0) return;
     }
-    batch.push(entry);
-    bytes += entry.bytes;
+    if (next < indexes.length) throw createDamageError();
   }
-  if (batch.length > 0) yield batch;
 }
 
-const toKey = (action: JournalEntry['action'], path: string): string => `${action} ${path}`;
+const createDamageError = (): UsageError => new UsageError('HistoryDamaged', jobMessages.corruptHistory());
 
-function chooseStage({ path, action }: ScannedEntry, replaced: ReadonlySet<string>): UndoStage {
-  if (action === 'setAcl') return 'restoreAcl';
-  if (action !== 'create') return 'restoreContent';
-  return isAtOrBelowAny(path, replaced) ? 'removeReplacement' : 'removeCreated';
-}
-
-function isAtOrBelowAny(path: string, roots: ReadonlySet<string>): boolean {
-  if (roots.size === 0) return false;
-  for (let ancestor: string | null = path; ancestor !== null; ancestor = getParentPath(ancestor)) {
-    if (roots.has(ancestor)) return true;
-  }
-  return false;
-}
-
-/**
- * Sorts the copies of a move last, and otherwise by stage and depth. Parents are restored before their children, and
- * deleted after them.
- */
-function compareEntries(first: PlannedUndoEntry, second: PlannedUndoEntry): number {
-  if (first.isCopy !== second.isCopy) return first.isCopy ? 1 : -1;
-  if (first.stage !== second.stage) return STAGES.indexOf(first.stage) - STAGES.indexOf(second.stage);
-  const direction = first.stage === 'removeCreated' || first.stage === 'removeReplacement' ? -1 : 1;
-  return direction * (first.depth - second.depth) || first.index - second.index;
+function toPlannedEntry(
+  { group, stage, isCopy }: UndoGroup,
+  index: number,
+  image: JournalEntry | null | undefined,
+): PlannedUndoEntry {
+  if (image == null) throw createDamageError();
+  return { group, stage, isCopy, index, image };
 }

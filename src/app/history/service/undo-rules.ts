@@ -30,16 +30,19 @@ export interface UndoOutcome {
   readonly denied?: DeniedWrite;
   /** If `reason` is `exists`, lists how the existing znode differs from the deleted one. */
   readonly differences?: readonly NodeDifference[];
+  /** The size of a removed znode. */
+  readonly dataLength?: number;
 }
 
 /**
  * What undo does with a journal entry.
  * - `write`: reverts the change.
  * - `replace`: gives an existing znode the data and ACL of the deleted one.
+ * - `recreate`: creates an overwritten znode that has been deleted since.
  * - `defer`: postpones an ACL change, or the data that needs that ACL.
  * - An `UndoOutcome`: nothing is written.
  */
-export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'defer';
+export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'recreate' | 'defer';
 
 export interface UndoDecisionInput {
   readonly tools: TransferPlatformUtils;
@@ -50,6 +53,8 @@ export interface UndoDecisionInput {
   readonly contentPending: boolean;
   /** Whether the user accepts that a private value gets more readers. */
   readonly acceptsAcl?: boolean | undefined;
+  /** See `command-job-rules.ts`. */
+  readonly isCommandJob?: boolean;
   /** The paths whose old ACL this undo is still going to restore. */
   readonly pendingAcls?: ReadonlySet<string>;
   /** The paths whose old value this undo does not restore, because another client has replaced the operation's. */
@@ -119,10 +124,17 @@ export function decideUndo(
   if (entry.action === 'delete') return decideRecreation(rules, entry, current);
   const obstacle = findUndoObstacle(entry);
   if (obstacle !== null) return createUndoSkippedOutcome(obstacle);
-  if (current === null) return createUndoSkippedOutcome('vanished');
+  if (current === null) return mayRecreate(rules, entry) ? 'recreate' : createUndoSkippedOutcome('vanished');
   if (isPlaceholderBeforeImage(current.image)) return NO_AUTH;
   return entry.action === 'setData' ? decideData(rules, entry, current) : decideAcl(rules, entry, current);
 }
+
+/** A job saves the data and the ACL of each znode that it overwrites. */
+const mayRecreate = ({ isCommandJob, conflicts }: UndoDecisionInput, entry: JournalEntry): boolean =>
+  isCommandJob === true &&
+  conflicts === 'overwrite' &&
+  (entry.data?.length ?? 0) === entry.stat.dataLength &&
+  findUndoObstacle({ ...entry, action: 'delete' }) === null;
 
 /** Whether the session could lose the permission to restore data and children by setting this ACL. */
 export function wouldAclBlockRestore(acl: readonly Acl[], identities: readonly Id[]): boolean {
@@ -131,8 +143,8 @@ export function wouldAclBlockRestore(acl: readonly Acl[], identities: readonly I
 }
 
 function decideRemoval(rules: UndoDecisionInput, entry: JournalEntry, current: CurrentZnodeAtUndoPath): UndoDecision {
-  if (rules.conflicts === 'leave') {
-    if (entry.stat.czxid === 0n) return createUndoSkippedOutcome('unconfirmed');
+  if (rules.conflicts === 'leave' || entry.isAncestor) {
+    if (entry.stat.czxid === 0n && entry.createdIn === undefined) return createUndoSkippedOutcome('unconfirmed');
     if (current.identity === 'other') return createUndoSkippedOutcome('changed');
     if (!hasCreatedData(rules, entry, current) || !hasCreatedAcl(rules, entry, current)) {
       return isPlaceholderBeforeImage(current.image) ? NO_AUTH : createUndoSkippedOutcome('changed');
@@ -149,7 +161,9 @@ function hasCreatedData(
   // The server itself updates the data of a quota's `zookeeper_stats` znode. Such an update does not count as a change
   // by another client.
   const isQuotaUsage = isInSubtree(entry.path, QUOTA_ROOT) && getZnodeName(entry.path) === 'zookeeper_stats';
-  if (image.stat.version === 0 && (identity === 'same' || isQuotaUsage)) return true;
+  // Another client may have created a znode while the job of an archive ran.
+  const isProven = identity === 'same' && entry.createdIn === undefined;
+  if (image.stat.version === 0 && (isProven || isQuotaUsage)) return true;
   return !isPlaceholderBeforeImage(image) && entry.after === hashNodeData(tools, image.data);
 }
 
@@ -170,7 +184,7 @@ function decideRecreation(
   current: CurrentZnodeAtUndoPath | null,
 ): UndoDecision {
   // The original znode or a restored copy exists. So either the deletion never happened, or it has already been undone.
-  if (current !== null && current.identity !== 'other') return createUndoSuccessOutcome('same');
+  if (current !== null && (current.identity !== 'other' || entry.isAncestor)) return createUndoSuccessOutcome('same');
 
   const obstacle = findUndoObstacle(entry);
   if (obstacle !== null) return createUndoSkippedOutcome(obstacle);

@@ -15,7 +15,7 @@ import {
 } from '#core/transfer/counters/transaction-counters.ts';
 import { isRetryableError } from '#core/transfer/endpoint.ts';
 import { buildNewZnodeStat } from '#core/transfer/write/perform-write.ts';
-import { isUndoObstacle, isUndoWrite, predictUndo, type UndoStep } from './predict-undo.ts';
+import { isUndoObstacle, isUndoWrite, UndoPredictor, type UndoStep } from './predict-undo.ts';
 import {
   BACKOFF_MS,
   getStateKey,
@@ -32,7 +32,6 @@ const OPERATION_OVERHEAD_BYTES = 128;
 const ALL_OR_NOTHING = createUndoSkippedOutcome('allOrNothing');
 
 export interface UndoTransactionRequest {
-  /** The entries, with their images. */
   readonly entries: readonly PlannedUndoEntry[];
   readonly allowsPartial: boolean;
   readonly isStrict: boolean;
@@ -86,7 +85,7 @@ async function attemptTransaction(
 ): Promise<AttemptResult> {
   const { endpoint } = context;
   const { steps, parents } = await endpoint.read((client) =>
-    predictUndo(context, client, request.entries, endpoint.signal),
+    new UndoPredictor(context).predict(client, request.entries, endpoint.signal),
   );
 
   const applied = sender.resolveLostReply(steps);

@@ -23,9 +23,11 @@ export function formatOperationName(operation: HistoryOperation): string {
 }
 
 /** The `path` of a move is the common ancestor of both sides, so the moved znodes are named instead. */
-export function formatOperationPath({ path, renamedTo, moved }: HistoryOperation): string {
+export function formatOperationPath(operation: HistoryOperation): string {
+  const { path, renamedTo } = operation;
+  const moved = operation.moved ?? (operation.job === 'move' ? operation.route?.paths : undefined);
   if (renamedTo !== undefined) return `${escapeForDisplay(path)} → ${escapeForDisplay(getZnodeName(renamedTo))}`;
-  if (moved === undefined) return escapeForDisplay(path);
+  if (moved === undefined || moved.length === 0) return escapeForDisplay(path);
   const sources = moved.slice(0, MAX_NAMED_SOURCES).map(({ from }) => escapeForDisplay(from));
   if (moved.length > MAX_NAMED_SOURCES) sources.push('…');
   return `${sources.join(', ')} → ${escapeForDisplay(findCommonAncestor(moved.map(({ to }) => to)))}`;

@@ -48,7 +48,8 @@ export function describeActivityEntry(entry: ActivityEntry, context: ActivityTex
       kind: operation.job ?? kind,
       action: formatUndoAction(operation.undoes, context) ?? formatOperationName(operation),
       target: formatOperationPath(operation),
-      path: (operation.renamedTo ?? operation.moved) === undefined ? operation.path : undefined,
+      path:
+        (operation.renamedTo ?? operation.moved) === undefined && operation.job !== 'move' ? operation.path : undefined,
       ...describeWriteResult(entry.operations, kind, isEntryRunning(entry)),
       progress: null,
       connection: [...new Set(entry.operations.map(({ ensemble }) => translateDefaultLocalName(ensemble)))].join(', '),

@@ -8,7 +8,7 @@ import type { MessageText } from '#core/base/keyed-message.ts';
 import type { ClientOptions, ZooKeeper } from '#core/client/api.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
 import type { HistoryOperation } from '../../history/contract/history.ts';
-import type { Recreation, RecreationScope } from '#core/transfer/archive/recreated-znodes.ts';
+import type { ArchivedChanges } from '../../history/contract/stored-changes.ts';
 import type { RequestScheduler } from '#core/client/request-scheduler.ts';
 import type { FourLetterOptions } from '#core/client/four-letter.ts';
 import type { ServerAddress, Transport } from '#core/client/transport.ts';
@@ -137,24 +137,21 @@ export interface HistoryLocks {
   listHeld(): Promise<readonly string[]>;
 }
 
+export interface TextCompressor {
+  /** Returns one line, with a checksum. */
+  compress(text: string): Promise<string>;
+  /** Returns null if the line is damaged. */
+  decompress(line: string): Promise<string | null>;
+}
+
 /** One store of the undo journal. */
 export interface HistoryFolder extends LogFolder {
   /** Omitted if no other process can reach the folder. */
   readonly locks?: HistoryLocks;
+  /** Without it, the entries are stored as plain lines. */
+  readonly compressor?: TextCompressor;
   /** The origin of the operations in it that name none. */
   readonly origin?: HistoryOperation['origin'];
-}
-
-/** The entries of the history that the commands' jobs keep as archives. */
-export interface ArchivedChanges {
-  /** Returns them newest first. */
-  list(): Promise<readonly HistoryOperation[]>;
-  /** Yields the znodes that the undos among them have recreated. */
-  readonly listRecreations?: (scope: RecreationScope) => AsyncIterable<Recreation>;
-  /** Returns a text that differs whenever the list may. */
-  readRevision(): Promise<string>;
-  /** Deletes the records and their automatic archives, except those of unfinished jobs and of running undos. */
-  forget(operationIds: readonly string[] | null): Promise<void>;
 }
 
 /** Reads and writes the export files on this machine. All file names are absolute paths. */

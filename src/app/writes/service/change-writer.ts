@@ -27,12 +27,9 @@ import type {
 import type { JournalOperationWriter } from '../../history/service/operation-writer.ts';
 import { isPlaceholderBeforeImage } from '../../history/service/read-before-image.ts';
 import { findMoveRoute, reverseMoveRoute } from '../../history/service/move-route.ts';
-import {
-  createUndoJob,
-  findCommonRootOfOperation,
-  type UndoJobDeps,
-  type UndoJobRequest,
-} from '../../history/service/undo-job.ts';
+import type { createUndoJob, UndoJobRequest } from '../../history/service/undo-job.ts';
+import type { UndoJobDeps } from '../../history/service/undo-run.ts';
+import { findCommonRootOfOperation } from '../../history/core/changes.ts';
 import type { Task, TaskManager } from '../../shared/service/shell/tasks.ts';
 import type { CreateZnodeResult } from '../../shared/service/znodes/create-once.ts';
 import { createWithParents, type CreationWithParents } from '../../shared/service/znodes/create-with-parents.ts';
@@ -251,12 +248,10 @@ export class ChangeWriter {
 
   /** Creates a job that undoes an operation, and is itself recorded. */
   async prepareUndo(
+    createJob: typeof createUndoJob,
     origin: OperationOrigin & { readonly jobId?: string },
     operation: HistoryOperation,
-    request: Pick<
-      UndoJobRequest,
-      'indexes' | 'conflicts' | 'allowsPartial' | 'acceptsAcl' | 'keepCounters' | 'isStrict' | 'source' | 'moves'
-    >,
+    request: Omit<UndoJobRequest, 'journal' | 'operationId' | 'path' | 'own'>,
     listeners: Omit<UndoJobDeps, 'clock' | 'tools'>,
   ): Promise<JournaledJob> {
     const { journal, clock, tools } = this.#deps;
@@ -273,7 +268,7 @@ export class ChangeWriter {
       ...(atomic && { atomic }),
     });
     return toJournaledJob(
-      createUndoJob({ ...request, journal, operationId, path, own }, { ...listeners, clock, tools }),
+      createJob({ ...request, journal, operationId, path, own }, { ...listeners, clock, tools }),
       own,
     );
   }

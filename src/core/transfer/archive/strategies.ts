@@ -2,9 +2,6 @@
 
 import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
-import { toAbsolutePath } from '../../model/relative-path.ts';
-import type { ZnodeEntryPair, ZnodePairStream } from '../walk/pairs.ts';
-import type { RecreatedZnodes } from './recreated-znodes.ts';
 import { compareNodeRecords, type ArchivedWrite, type NodeRecord } from '../record.ts';
 import { asNodeRecord, isSkippedEntry } from '../source.ts';
 import type { WriteDecisionRules } from '../write/decide.ts';
@@ -14,17 +11,7 @@ import { createCopyStrategy, skipZnode, type NodeWriteStrategy, type WriteStrate
  * Creates the strategy that reverts the writes in a change archive. The policy `unchanged` reverts a znode only if it
  * is the one that the archived job wrote, and is unchanged. `removeExtra` deletes only the znodes that the archived job created.
  */
-export function createRestoreStrategy(
-  rules: WriteDecisionRules,
-  tools: TransferPlatformUtils,
-  target?: { readonly root: string; readonly recreated: RecreatedZnodes | undefined },
-): NodeWriteStrategy {
-  const isSameZnode = (archived: NodeRecord, current: NodeRecord): boolean => {
-    if (isWrittenZnode(archived, current)) return true;
-    if (target?.recreated === undefined || current.stat === null) return false;
-    const originals = target.recreated.listOriginals(toAbsolutePath(target.root, archived.path), current.stat.czxid);
-    return originals.some((czxid) => hasWrittenCzxid(archived, czxid));
-  };
+export function createRestoreStrategy(rules: WriteDecisionRules, tools: TransferPlatformUtils): NodeWriteStrategy {
   const copy = createCopyStrategy(rules);
   const overwrite = createCopyStrategy({ ...rules, policy: 'overwrite' });
   const keepsLaterChanges = rules.policy === 'unchanged';
@@ -39,7 +26,9 @@ export function createRestoreStrategy(
       if (write?.action === 'create') {
         const isChanged =
           current !== null &&
-          (!isSameZnode(a, current) || hashNodeData(tools, current.data) !== write.dataHash || hasLaterAcl(a, current));
+          (!isWrittenZnode(a, current) ||
+            hashNodeData(tools, current.data) !== write.dataHash ||
+            hasLaterAcl(a, current));
         return rules.removeExtra && keepsLaterChanges && isChanged
           ? skipChanged(false)
           : copy.choose(path, null, b, false);
@@ -55,7 +44,7 @@ export function createRestoreStrategy(
             ? hashNodeData(tools, current.data) === write.dataHash
             : current.acl !== null && hashAcl(tools, current.acl) === write.aclHash,
       );
-      const reverts = keepsLaterChanges && isAsWritten && isSameZnode(a, current);
+      const reverts = keepsLaterChanges && isAsWritten && isWrittenZnode(a, current);
       return (reverts ? overwrite : copy).choose(path, want, current, isOwnChange);
     },
   };
@@ -82,19 +71,6 @@ function hasWrittenCzxid({ write, stat: old }: NodeRecord, czxid: bigint): boole
   if (write?.action === 'update') return old?.czxid === czxid;
   if (write?.created === undefined || write.action !== 'create') return true;
   return czxid >= BigInt(write.created.firstZxid) && czxid <= BigInt(write.created.lastZxid);
-}
-
-/** Reads the later undos before the first znode that is not the written one, so an ordinary undo never reads them. */
-export async function* loadRecreatedZnodes(batches: ZnodePairStream, recreated: RecreatedZnodes): ZnodePairStream {
-  const isReplaced = ({ a, b }: ZnodeEntryPair): boolean => {
-    const archived = asNodeRecord(a);
-    const current = asNodeRecord(b);
-    return archived !== null && current !== null && !isWrittenZnode(archived, current);
-  };
-  for await (const batch of batches) {
-    if (batch.some(isReplaced)) await recreated.load();
-    yield batch;
-  }
 }
 
 /** Returns the state to restore. If the archived job wrote only the data or only the ACL, the other part stays. */

@@ -181,15 +181,11 @@ export class SequenceCounterCopier {
   }
 
   /** Passes the pairs of the copy through, and predicts the target's counters from them without any request. */
-  async *observe(
-    batches: AsyncIterable<readonly ZnodeEntryPair[]>,
-    isIgnored?: (pair: ZnodeEntryPair) => boolean,
-  ): AsyncGenerator<readonly ZnodeEntryPair[]> {
+  async *observe(batches: AsyncIterable<readonly ZnodeEntryPair[]>): AsyncGenerator<readonly ZnodeEntryPair[]> {
     const tracker = new CounterPairTracker(true, this.#created && (this.#run.deps.moveStart?.zxid ?? null));
     for await (const pairs of batches) {
-      const counted = isIgnored === undefined ? pairs : pairs.filter((pair) => !isIgnored(pair));
-      for (const pair of tracker.push(counted)) this.#predict(pair);
-      if (!this.needsSecondPass) this.#noteVersions(counted);
+      for (const pair of tracker.push(pairs)) this.#predict(pair);
+      if (!this.needsSecondPass) this.#noteVersions(pairs);
       if (!this.#run.options.dryRun) this.#assertAffordable(tracker.open);
       yield pairs;
     }

@@ -5,9 +5,7 @@ import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef, ReviewSelection, SelectedTransferZnode, SubtreeRef } from '../api.ts';
-import type { RecreatedZnodes } from '../archive/recreated-znodes.ts';
-import { createRestoreStrategy, loadRecreatedZnodes } from '../archive/strategies.ts';
-import { ignoreZnodes } from '../archive/undo-deletion.ts';
+import { createRestoreStrategy } from '../archive/strategies.ts';
 import { isConfigFormat } from '../../model/config-formats.ts';
 import { ignoreConfigFileLosses, markLeftoverItems, selectKeysAndLeftovers } from '../config-files/job-rules.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
@@ -58,16 +56,11 @@ export interface WriteSubtreeOptions extends WriteOptions {
   readonly counters: SequenceCounterCopier;
   readonly privateValues: PrivateValueIndex | null;
   readonly mode: WriteMode;
-  readonly isUndo?: boolean;
   /** Set if the pass must not widen access. See `WideningGuard`. */
   readonly hasPrivateSourceParent?: ((path: string) => Promise<boolean>) | undefined;
-  /** Selects the znodes that the job neither writes nor reports. */
-  readonly isIgnored?: ((pair: ZnodeEntryPair) => boolean) | undefined;
   readonly adaptStrategy?: (strategy: NodeWriteStrategy) => NodeWriteStrategy;
   /** Called before the pass that writes, which follows the plan and its questions. */
   readonly beforeWrites?: (() => Promise<void>) | undefined;
-  /** Set for the undo of an archive. */
-  readonly recreated?: RecreatedZnodes | undefined;
   /** Set for a plan that lists its differences. */
   readonly recorder?: DifferenceRecorder | undefined;
   /** Limits the pass to those differences. The plan has then also predicted the sequence counters. */
@@ -97,12 +90,9 @@ export async function writeSubtree(
   return missing;
 }
 
-function createIgnoredAclGuard(
-  run: TransferJobRun,
-  { to, mode, isUndo }: WriteSubtreeOptions,
-): IgnoredAclGuard | undefined {
+function createIgnoredAclGuard(run: TransferJobRun, { to, mode }: WriteSubtreeOptions): IgnoredAclGuard | undefined {
   const { acl, openAcl = false, refusesWidening, dryRun } = run.options;
-  if (acl || isUndo) return undefined;
+  if (acl) return undefined;
 
   const hasAcceptedPlan = run.deps.planCheck !== undefined && mode.kind === 'write' && mode.acceptsAcls;
   return new IgnoredAclGuard({ root: to.path, openAcl, refuses: refusesWidening === true && !hasAcceptedPlan, dryRun });
@@ -132,7 +122,7 @@ async function writePasses(
   const readFirstPass = (): ZnodePairStream => {
     const read =
       differences?.read((after, within) => readPairs(run, opened, options, after, within)) ??
-      readPairs(run, opened, options, from?.at ?? null, null, (pairs) => counters.observe(pairs, options.isIgnored));
+      readPairs(run, opened, options, from?.at ?? null, null, (pairs) => counters.observe(pairs));
     const pairs = countChanged(run, privateValues?.observe(read, readAgain) ?? read);
     return predict(options.recorder?.observe(pairs) ?? pairs);
   };
@@ -186,12 +176,11 @@ async function createStrategy(
   let strategy =
     file?.metadata.changes === undefined
       ? ignoreFormatLosses(createCopyStrategy(rules), only === null ? file?.metadata.format : undefined)
-      : createRestoreStrategy(rules, run.deps.tools, { root: to.path, recreated: options.recreated });
+      : createRestoreStrategy(rules, run.deps.tools);
   const format = file?.metadata.format;
   if (isConfigFormat(format)) strategy = ignoreConfigFileLosses(strategy, format, isReviewed);
   if (keys && mode.kind === 'review') strategy = markLeftoverItems(strategy, keys.leftovers);
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
-  if (options.isIgnored !== undefined) strategy = ignoreZnodes(strategy, options.isIgnored);
   strategy = guardTableVersions(options.adaptStrategy?.(strategy) ?? strategy, {
     root: to.path,
     refusesOverwrite: run.options.refusesUnequalVersions === true,
@@ -231,8 +220,7 @@ function readPairs(
     removeExtra && file?.metadata.changes === undefined
       ? pairWithWholeTarget(run, entries, options, { after, within, acl })
       : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
-  const identified = options.recreated === undefined ? pairs : loadRecreatedZnodes(pairs, options.recreated);
-  return markOmittedZnodes(observe(identified), 'a', incompleteParents);
+  return markOmittedZnodes(observe(pairs), 'a', incompleteParents);
 }
 
 /**

@@ -17,7 +17,6 @@ import type {
   SubtreeRef,
   JobSpec,
 } from '../api.ts';
-import { findKeptZnodes } from '../archive/undo-deletion.ts';
 import { getResumedKeyLayout, warnAboutKeys } from '../config-files/job-rules.ts';
 import { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { CounterTally } from '../counters/counter-tally.ts';
@@ -254,7 +253,6 @@ async function prepareCopy(
   const privateValues = checksPrivateValues(run, spec)
     ? new PrivateValueIndex(run, opened.source, spec.to, seesExtraZnodes)
     : null;
-  const isIgnored = spec.isUndo && opened.file?.metadata.deletion ? await findKeptZnodes(opened.file) : undefined;
 
   const options = {
     ...spec,
@@ -262,7 +260,6 @@ async function prepareCopy(
     trimLists,
     from: checkpoint,
     privateValues,
-    isIgnored,
     ...(adaptStrategy && { adaptStrategy }),
   };
   return { ...source, spec, checkpoint, options, counters, targetNodes };
@@ -290,14 +287,13 @@ function trimsLists(spec: CopySpec, { keys }: OpenedSubtree, checkpoint: JobChec
   return keys.leftovers.size > 0 || checkpoint?.phase === 'removing';
 }
 
-/** An undo and a change archive restore the ACLs that the target had, so they need no consent to widen access. */
+/** A change archive restores the ACLs that the target had, so it needs no consent to widen access. */
 function createSourceParentCheck(
   run: TransferJobRun,
   { spec, opened }: PreparedCopy,
 ): WriteSubtreeOptions['hasPrivateSourceParent'] {
   const copiesAcls = run.options.acl && opened.source.acls;
-  if (run.options.refusesWidening !== true || !copiesAcls || spec.isUndo || run.report.restoresArchive)
-    return undefined;
+  if (run.options.refusesWidening !== true || !copiesAcls || run.report.restoresArchive) return undefined;
   return (path) => hasPrivateParent(run, spec.from, opened, toSourcePath(spec.mappings, path));
 }
 
@@ -378,7 +374,7 @@ function recordTargetSize(run: TransferJobRun, { spec, targetNodes }: PreparedCo
 /** Deletes the parents that an archived job has created. A review does not list them, so it keeps them. */
 async function deleteParentsOfUndoneJob(run: TransferJobRun, { spec, only, opened }: PreparedCopy): Promise<void> {
   if (!spec.removeExtra || only !== null || spec.review !== undefined) return;
-  await deleteCreatedParents(run, spec.to, opened.file?.metadata.createdParents ?? [], spec.recreated);
+  await deleteCreatedParents(run, spec.to, opened.file?.metadata.createdParents ?? []);
 }
 
 async function finishCounters(run: TransferJobRun, copy: PreparedCopy): Promise<void> {
@@ -400,10 +396,9 @@ async function readNamesAgain(run: TransferJobRun, { spec, opened, scope }: Prep
 
 const keepsCreatedCounters = ({ spec }: PreparedCopy): boolean => spec.keepCounters === undefined;
 
-/** An import of a move's archive is its undo, also if the user runs it without `zooscope undo`. */
+/** An import of a move's archive moves its znodes back. */
 function classifyJob({ spec, opened }: PreparedCopy): CounterKeepingJob {
-  if (spec.kind === 'move' || spec.undoesMove === true || opened.file?.metadata.changes === 'move') return 'move';
-  return spec.isUndo === true ? 'undo' : 'copy';
+  return spec.kind === 'move' || opened.file?.metadata.changes === 'move' ? 'move' : 'copy';
 }
 
 function chooseMode({ options, deps }: TransferJobRun, { review }: CopySpec, acceptsAcls: boolean): WriteMode {
@@ -457,7 +452,7 @@ async function checkPlan(run: TransferJobRun, copy: PreparedCopy): Promise<Check
 
   const isEmpty = check !== undefined && (await isTargetEmpty(run, to));
   const isQuick = file === undefined ? nodesTotal === 1 : file.nodes <= SMALL_FILE_ZNODES;
-  if (check === undefined || (isEmpty && !check.asks && !check.isRequired && !isQuick)) {
+  if (check === undefined || (isEmpty && !check.asks && !isQuick)) {
     await exclusions?.finish(false);
     return unplanned;
   }

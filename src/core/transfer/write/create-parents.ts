@@ -8,7 +8,6 @@ import { inheritAcl } from '../../model/inherited-acl.ts';
 import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import { ChangeArchive } from '../archive/change-archive.ts';
-import type { RecreatedZnodes } from '../archive/recreated-znodes.ts';
 import type { TransferJobRun } from '../run.ts';
 import { NodeReader } from '../walk/node-reader.ts';
 import { isPrivateAcl } from './acl-rules.ts';
@@ -70,7 +69,6 @@ export async function deleteCreatedParents(
   run: TransferJobRun,
   to: LiveSubtreeRef,
   czxids: readonly string[],
-  recreated?: RecreatedZnodes,
 ): Promise<void> {
   const { counts } = run.report;
   if (czxids.length === 0 || counts.leave + counts.fail > 0) return;
@@ -83,13 +81,7 @@ export async function deleteCreatedParents(
     const head = await reader.readMetadata(path);
     if (head.absent !== null) return;
     const { czxid, version, aversion, numChildren } = head.stat;
-    if (version + aversion > 0 || numChildren > children) return;
-
-    const isCreated = (each: bigint): boolean => czxids.includes(`${each}`);
-    if (!isCreated(czxid)) {
-      await recreated?.load();
-      if (recreated?.listOriginals(path, czxid).some(isCreated) !== true) return;
-    }
+    if (version + aversion > 0 || numChildren > children || !czxids.includes(`${czxid}`)) return;
 
     if (run.options.dryRun) children = 1;
     else

@@ -1,9 +1,16 @@
 /** Opens the undo history for a command, which records in the commands' store and also reads the window's. */
 
-import { listHistoryHomes, openCommandHistory, openWindowHistory } from '#app/history/node/history-folders.ts';
+import {
+  COMMAND_HISTORY_FOLDER,
+  gzipCompressor,
+  openCommandHistories,
+  openCommandHistory,
+  openWindowHistory,
+} from '#app/history/node/history-folders.ts';
 import { UndoJournal, type UndoJournalDeps } from '#app/history/service/journal.ts';
 import type { HistoryFolder, SharedAppendLog } from '#app/shared/service/ports.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
+import { MAX_TRASH_BYTES } from '#platform/files/trash.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
@@ -11,13 +18,22 @@ import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.t
 export interface CommandLineJournalOptions extends Pick<UndoJournalDeps, 'logger' | 'onEvicted' | 'origin'> {
   /** Returns the data directory or its substitute. It is called on first use, so that a read leaves the disk alone. */
   readonly chooseHome?: () => Promise<string>;
+  /** The folder of the store in which the command records. The default is that of small edits. */
+  readonly store?: string;
 }
 
-function openFolderLazily(getHome: () => Promise<string>): HistoryFolder {
+/** The undo of a job is kept as long as an archive of its size would be. */
+const JOB_UNDO_LIMITS = {
+  bytesMax: MAX_TRASH_BYTES.recent + MAX_TRASH_BYTES.large,
+  oldBytesMax: MAX_TRASH_BYTES.large,
+};
+
+function openFolderLazily(getHome: () => Promise<string>, store: string): HistoryFolder {
   let opening: Promise<ReturnType<typeof openCommandHistory>> | undefined;
-  const open = () => (opening ??= getHome().then(openCommandHistory));
+  const open = () => (opening ??= getHome().then((home) => openCommandHistory(home, store)));
   return {
     origin: 'command',
+    compressor: gzipCompressor,
     locks: {
       acquire: async (undoId) => (await open()).locks.acquire(undoId),
       listHeld: async () => (await open()).locks.listHeld(),
@@ -43,21 +59,20 @@ function openFolderLazily(getHome: () => Promise<string>): HistoryFolder {
 
 export function openCommandLineJournal(
   dataDirectory: string,
-  { chooseHome, ...deps }: CommandLineJournalOptions,
+  { chooseHome, store = COMMAND_HISTORY_FOLDER, ...deps }: CommandLineJournalOptions,
 ): UndoJournal {
   let choosing: Promise<string> | undefined;
   const getHome = () => (choosing ??= chooseHome?.() ?? Promise.resolve(dataDirectory));
   return new UndoJournal({
-    folder: openFolderLazily(getHome),
+    folder: openFolderLazily(getHome, store),
     async listOtherFolders() {
       const ownHome = await getHome();
-      const otherHomes = (await listHistoryHomes(dataDirectory)).filter((home) => home !== ownHome);
-      return [...otherHomes.map(openCommandHistory), openWindowHistory(dataDirectory)];
+      const others = await openCommandHistories(dataDirectory, (home, each) => home === ownHome && each === store);
+      return [...others, openWindowHistory(dataDirectory)];
     },
-    async *listArchivedRecreations(scope) {
-      const { createArchivedChanges } = await import('#app/history/node/archive-records.ts');
-      yield* createArchivedChanges(dataDirectory).listRecreations?.(scope) ?? [];
-    },
+    openArchives: async () =>
+      (await import('#app/history/node/archived-changes.ts')).createArchivedChanges(dataDirectory),
+    ...(store !== COMMAND_HISTORY_FOLDER && JOB_UNDO_LIMITS),
     base64: tools.base64,
     hashData: (data) => hashNodeData(tools, data),
     clock: nodeJsClock,

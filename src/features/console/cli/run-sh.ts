@@ -110,6 +110,7 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
     clock: nodeJsClock,
     hash: nodeSha1Hasher,
     tools: nodeJsTransferPlatformUtils,
+    loadUndoEngine: () => import('#app/history/service/undo-engine.ts'),
     loadJobFactory: async () => (await import('#core/transfer/job.ts')).createTransferJob,
     async loadExports() {
       const { createNodeExportFiles } = await import('#platform/transfer/export-files.ts');

@@ -7,6 +7,8 @@ import type { ConsoleLine } from '../contract.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
 import type { createTransferJob } from '#core/transfer/job.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
+import type { HistoryOperation } from '#app/history/contract/history.ts';
+import type * as undoEngine from '#app/history/service/undo-engine.ts';
 import type { MoveLookup } from '#app/history/service/move-route.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
 import type { ExportFileSystem, Sha1Hasher, LogFolder } from '#app/shared/service/ports.ts';
@@ -48,8 +50,8 @@ export interface UndoPartDeps {
   /** Makes one change of the undos of all parts. */
   readonly jobId: string | undefined;
   readonly moves: MoveLookup;
-  /** In a dry run, the part that would have been undone before this one. */
-  readonly pendingSourceId: string | undefined;
+  /** The part that is undone before this one. */
+  readonly earlierPart: HistoryOperation | undefined;
 }
 
 export interface ConsolePlatformDeps {
@@ -62,7 +64,8 @@ export interface ConsolePlatformDeps {
   /** Set by `zooscope undo`, which undoes each part of a change in a console on that part's ensemble. */
   readonly undoPart?: UndoPartDeps | undefined;
   readonly machine: ConsoleEnvironment;
-  /** `zooscope sh` loads the transfer jobs and the export formats on first use, because most commands need neither. */
+  /** `zooscope sh` loads the jobs, the undo and the export formats on first use, because most commands need none. */
+  loadUndoEngine(): Promise<typeof undoEngine>;
   loadJobFactory(): Promise<typeof createTransferJob>;
   loadExports(): Promise<Pick<ExportFileSystem, 'input' | 'output' | 'exists'>>;
   loadCustomFormats(): Promise<{ readonly formats: readonly CustomFormat[]; readonly runFilter: FilterRunner }>;

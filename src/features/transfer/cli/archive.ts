@@ -12,9 +12,10 @@ import { selectExportCompression } from './arguments.ts';
 import type { EnsembleSubtreeArgument, TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 
 export interface ArchiveSummary {
-  readonly file: string;
+  /** An undo is recorded in the journal, so it has neither `file` nor `restore`. */
+  readonly file?: string;
   /** The commands that revert the job, in order. They never contain credentials. */
-  readonly restore: readonly string[];
+  readonly restore?: readonly string[];
   /** What the user must check between those commands, which lack the checks of `zooscope undo`. */
   readonly restoreWarning?: string;
   /** Whether the job used credentials that the commands need too. */

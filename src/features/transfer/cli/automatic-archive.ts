@@ -5,6 +5,7 @@
 
 import { lstat, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { loadJobFingerprint } from '#app/history/node/archive-records.ts';
 import { toSingleLine } from '#core/model/display-escape.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
@@ -19,7 +20,7 @@ import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { getPartialExportPath } from '#platform/transfer/export-output.ts';
 import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts';
 import { createArchiveOutput, getArchiveFile } from './archive.ts';
-import { isTargetReplaced, loadJobFingerprint } from './bind-ensembles.ts';
+import { isTargetReplaced } from './bind-ensembles.ts';
 import { markJobEnds, openEarlierJobFolder, type TransferJobFolder } from './job-folder.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';

@@ -1,9 +1,9 @@
 /** Keeps a transfer command on the ensembles on which it started, across new sessions and `--resume`. */
 
-import { readFile, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import * as v from 'valibot';
-import { EnsembleFingerprint } from '#app/connections/contract/target.ts';
+import type { EnsembleFingerprint } from '#app/connections/contract/target.ts';
+import { loadJobFingerprint } from '#app/history/node/archive-records.ts';
 import { compareWithFingerprint, readEnsembleFingerprint } from '#core/client/ensemble-fingerprint.ts';
 import { joinMessages, toEnglish, type MessageText } from '#core/base/keyed-message.ts';
 import { jobMessages } from '#core/messages/jobs.ts';
@@ -14,14 +14,6 @@ import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import type { EnsembleSubtreeArgument } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
-
-/** Returns undefined if the job folder has no fingerprint. */
-const loadFingerprint = (file: string): Promise<EnsembleFingerprint | undefined> =>
-  readFile(file, 'utf8')
-    .then((text) => v.parse(EnsembleFingerprint, JSON.parse(text)))
-    .catch(() => undefined);
-
-export const loadJobFingerprint = (folder: string) => loadFingerprint(join(folder, 'fingerprint-to.json'));
 
 /** Makes each side store its ensemble's fingerprint in the job folder, and check later sessions against it. */
 export function bindEnsembles(
@@ -37,15 +29,14 @@ export function bindEnsembles(
       const source = await sides.createSource(side, which);
       const file = join(folder, `fingerprint-${which.toLowerCase()}.json`);
       if (!isResuming) await rm(file, { force: true });
-      let fingerprint = await loadFingerprint(file);
+      let fingerprint = await loadJobFingerprint(folder, which.toLowerCase());
       return {
         ...source,
         warn,
         async verify(client) {
           const match = await compareWithFingerprint(client, fingerprint);
           if (match === 'other') {
-            const advice = sides.command.undoes === undefined ? ['To start over there, use --restart'] : [];
-            const parts = [jobMessages.targetReplaced({ now: source.name }), ...advice];
+            const parts = [jobMessages.targetReplaced({ now: source.name }), 'To start over there, use --restart'];
             throw new UsageError('OtherEnsemble', joinMessages('sentence', parts));
           }
           if (match === 'same') return;
@@ -75,21 +66,4 @@ export async function isTargetReplaced(
   } finally {
     await connection.close();
   }
-}
-
-/**
- * Checks what an archive does not. A saved connection or kubectl's current context may lead elsewhere by now.
- *
- * @throws UsageError OtherEnsemble
- */
-export async function assertUndoTarget(sides: TransferSourceAndTarget): Promise<void> {
-  const { task, undoes, networks } = sides.command;
-  if (undoes === undefined || task.verb !== 'import') return;
-  if (undoes.network !== networks?.[1])
-    throw new UsageError(
-      'OtherEnsemble',
-      `the ${undoes.name} reached ${task.to.connect} through another SSH host, proxy or Kubernetes context. Switch back to that one first`,
-    );
-  if (await isTargetReplaced(sides, task.to, undoes.fingerprint))
-    throw new UsageError('OtherEnsemble', jobMessages.targetReplaced({ now: task.to.connect }));
 }

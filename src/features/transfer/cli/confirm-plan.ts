@@ -18,13 +18,11 @@ interface PlanCheckOptions {
   readonly command: TransferCommand;
   readonly terminal: Terminal;
   readonly stderr: (text: string) => void;
-  /** Repeats the checks that may have become outdated while a question was open. It throws to end the job. */
-  readonly checkAgain: () => Promise<void>;
 }
 
 /** @param withoutProgress Hides the progress line while a question is open. */
 export function createPlanCheck(
-  { command: { task, settings, undoes }, terminal, stderr, checkAgain }: PlanCheckOptions,
+  { command: { task, settings }, terminal, stderr }: PlanCheckOptions,
   printer: JobWarningPrinter,
   withoutProgress: <T>(ask: () => Promise<T>) => Promise<T>,
   isResuming: boolean,
@@ -32,9 +30,9 @@ export function createPlanCheck(
 ): WritePlanCheck | undefined {
   if (task.verb !== 'import' && task.verb !== 'copy') return undefined;
   const asks = terminal.isTty && !task.yes;
-  const verb = undoes === undefined ? task.verb : 'undo';
+  const { verb } = task;
   const acceptsAcls = settings.acceptAcl === true;
-  const unchanged = isResuming || undoes?.isLaterStep === true ? 'Nothing more' : 'Nothing';
+  const unchanged = isResuming ? 'Nothing more' : 'Nothing';
   const deleted = new DeletedZnodeList();
   const unwritten = { count: 0, lines: '' };
   let hasWaited = false;
@@ -49,32 +47,24 @@ export function createPlanCheck(
     printer.printNew(warnings);
     const bypassesFormat = unencoded?.warn() === true;
     // A question needs its reasons, even with --quiet.
-    if (asks && settings.quiet)
-      for (const each of hazards) stderr(`zooscope: ${formatCliJobWarning(each, undoes !== undefined)}\n`);
+    if (asks && settings.quiet) for (const each of hazards) stderr(`zooscope: ${formatCliJobWarning(each)}\n`);
 
     const writes = counts.create + counts.change + counts.remove;
-    const hasReason = hazards.length + unwritten.count > 0 || bypassesFormat || undoes !== undefined;
+    const hasReason = hazards.length + unwritten.count > 0 || bypassesFormat;
     if (asks && (widensAccess || (writes > 0 && hasReason))) {
       if (unwritten.count > 0)
         stderr(`zooscope: warning: ${formatNodeCount(unwritten.count)} cannot be written:\n${unwritten.lines}`);
-      const question =
-        undoes === undefined
-          ? `${unchanged} has been written yet. Continue the ${verb}?`
-          : `Undo the ${undoes.name} in ${task.to.connect} ${task.to.path} (${formatNodeCount(writes - counts.remove)} to restore, ${counts.remove} to delete)?`;
+      const question = `${unchanged} has been written yet. Continue the ${verb}?`;
       hasWaited = true;
       if (!(await askYesOrNo(terminal, question)))
         throw new UsageError(
           'NotConfirmed',
           `the ${verb} was not confirmed, so ${unchanged.toLowerCase()} was changed`,
         );
-      await checkAgain();
     }
 
-    // An undo that can write nothing must leave its job resumable.
-    if (writes > 0 || counts.fail + counts.leave === 0) await undoes?.begin();
-
     const share = { deleted: counts.remove, total: targetNodes, paths: deleted.paths };
-    const hasConfirmed = await confirmMassDeletion(terminal, task.yes === true || undoes !== undefined, {
+    const hasConfirmed = await confirmMassDeletion(terminal, task.yes === true, {
       ...share,
       unit: 'znode',
       target: `${task.to.connect} ${task.to.path}`,
@@ -86,7 +76,6 @@ export function createPlanCheck(
 
   return {
     asks,
-    isRequired: undoes !== undefined,
     acceptsAcls,
     get hasWaitedForUser() {
       return hasWaited;

@@ -132,8 +132,6 @@ function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
 export interface IncompleteNodeCounts {
   skipped: number;
   withoutAcl: number;
-  /** Whether a znode was skipped because another client has changed it. */
-  hasLaterChanges?: boolean;
 }
 
 export function countIncompleteNodes(
@@ -143,7 +141,6 @@ export function countIncompleteNodes(
 ): void {
   if ('policy' in task && task.policy === 'skip')
     count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
-  count.hasLaterChanges ||= items.some(({ reason }) => reason === 'changed');
   count.withoutAcl += items.filter(isWithoutAcl).length;
 }
 
@@ -153,13 +150,13 @@ export function countIncompleteNodes(
  * @param interrupted The exit code for the signal that interrupted the job, or null if the job was not interrupted.
  */
 export function chooseExitCode(
-  { task, settings, undoes }: TransferCommand,
+  { task, settings }: TransferCommand,
   jobResult: JobResult,
   interrupted: number | null,
   count: IncompleteNodeCounts,
 ): number {
   if (jobResult.state === 'cancelled' && interrupted !== null) return interrupted;
-  const exitCode = getTransferExitCode({
+  return getTransferExitCode({
     end: jobResult,
     isDiff: task.verb === 'diff',
     isStrict: task.verb === 'diff' ? task.strict : undefined,
@@ -168,5 +165,4 @@ export function chooseExitCode(
     readsFile: task.verb === 'import' || task.verb === 'diff',
     ...count,
   });
-  return exitCode === EXIT_DONE && undoes?.isPartial ? EXIT_TRANSFER_INCOMPLETE : exitCode;
 }

@@ -1,8 +1,6 @@
 /** Adds causes and hints to the error message of a failed transfer. */
 
 import { omitRepeatedAddresses, withLikelyCause } from '#app/connections/cli/access/connection-failures.ts';
-import { toEnglish } from '#core/base/keyed-message.ts';
-import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { failsComparison } from '#core/model/strict-comparison.ts';
 import type { JobResult } from '#core/transfer/api.ts';
@@ -11,10 +9,6 @@ import { STANDARD_STREAM_ARGUMENT } from '#platform/transfer/standard-streams.ts
 import { hasStoppedOnConflict } from './exit-code.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 import type { TransferSourceAndTarget } from './transfer-sides.ts';
-
-const OTHER_ENSEMBLE_KEYS = [jobMessages.archiveElsewhere, jobMessages.archiveEnsembleReplaced].map(
-  (create) => create({ path: '', hosts: '' }).key,
-);
 
 /**
  * Appends the reason for the connection failure to an Unreachable error. The job itself reports only that it timed out.
@@ -73,22 +67,6 @@ function addOptionHint(jobResult: JobResult, verb: TransferOperationAndOperands[
   };
 }
 
-/** Replaces the advice of an import, whose options `zooscope undo` lacks. */
-function addUndoHint(jobResult: JobResult, name: string): JobResult {
-  const { failure } = jobResult;
-  if (!(failure instanceof UsageError)) return jobResult;
-  const { code, reason, text } = failure;
-  const replace = (message: string): JobResult => ({ ...jobResult, failure: new UsageError(code, message) });
-  if (reason?.key === 'reason.noParent')
-    return replace(
-      `the parent ${reason.params['path']} no longer exists (NoNode). Undo its deletion first, or create it. Run "zooscope undo" to list the changes`,
-    );
-  if (typeof text === 'string' || !OTHER_ENSEMBLE_KEYS.includes(text.key)) return jobResult;
-  return replace(
-    `the ${name} was made on another ensemble, which had the address ${toEnglish(text.params['hosts'] ?? '')}. Undo it when its connection leads to that ensemble again`,
-  );
-}
-
 /** Returns the sentence that follows the message of a conflict. Resuming would only stop there again. */
 export function formatConflictAdvice(
   { task, hasAutomaticArchive }: TransferCommand,
@@ -140,7 +118,7 @@ const isAboutArchive = ({ message }: Error, task: TransferOperationAndOperands):
 export async function addFailureHints(
   jobResult: JobResult,
   sides: TransferSourceAndTarget,
-  { task, undoes, hasAutomaticArchive }: TransferCommand,
+  { task, hasAutomaticArchive }: TransferCommand,
 ): Promise<JobResult> {
   const withCause = addConnectionFailure(jobResult, withLikelyCause(sides.describeFailure()));
   const result = await addMissingChrootHint(withCause, sides);
@@ -153,12 +131,8 @@ export async function addFailureHints(
     return { ...result, failure: new UsageError(result.failure.code, message) };
   }
   if (hasAutomaticArchive && result.failure?.code === 'FileFailed' && isAboutArchive(result.failure, task)) {
-    const options =
-      undoes === undefined
-        ? '. To save elsewhere or not at all, use --restart with --archive FILE or --no-archive'
-        : '';
-    const message = `${result.failure.message}. The job changes no znode that it cannot save${options}`;
+    const message = `${result.failure.message}. The job changes no znode that it cannot save. To save elsewhere or not at all, use --restart with --archive FILE or --no-archive`;
     return { ...result, failure: new UsageError(result.failure.code, message) };
   }
-  return undoes === undefined ? addOptionHint(result, task.verb) : addUndoHint(result, undoes.name);
+  return addOptionHint(result, task.verb);
 }

@@ -44,7 +44,7 @@ export function formatCounterSummary(
         : [`${verb} the version of ${formatNodeCount(versions)}, which an application depends on`]),
     ];
     // A move names them before it deletes its source, and a copy or an import does not mention them.
-    return isUndo && task.verb !== 'move' ? [...advances, ...listSkippedCounters(counters)] : advances;
+    return isUndo ? [...advances, ...listSkippedCounters(counters)] : advances;
   }
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
   const hint = task.counters === true ? '' : '. Use --counters to count this as a difference';
@@ -72,22 +72,19 @@ export function formatMoveCaveats(command: TransferCommand, counters: CounterSum
   return `warning: ${[...sentences, ...(notes === '' ? [] : [`Also, ${notes}.`])].join(' ')}`;
 }
 
-function adviseOnLowerCounters({ task, undoes }: TransferCommand): string {
+function adviseOnLowerCounters({ task }: TransferCommand): string {
   const keepCounters = 'policy' in task ? task.keepCounters : undefined;
   const limit = `only on the znodes that it creates, within ${formatCount(MAX_DEFAULT_COUNTER_STEPS)} steps, and where ACLs and quotas allow it`;
-  if (undoes !== undefined)
-    return `An undo keeps counters ${limit}. After a deletion, it skips znodes without sequential children.`;
   if (keepCounters === true) return 'The counters of empty containers and of failed znodes are not advanced.';
   return task.verb === 'move' && keepCounters === undefined
     ? `Without --keep-counters, a move keeps counters ${limit}.`
     : 'Use --keep-counters to copy the counters.';
 }
 
-function describeCollisions(command: TransferCommand, { count, examples }: CounterDifferenceGroup): string {
+function describeCollisions(repair: string | null, { count, examples }: CounterDifferenceGroup): string {
   const paths = formatWarningPaths({ count, paths: examples.map(({ path }) => path) });
   const problem = `the next numbers below ${paths} belong to existing children, so sequential creates will fail with NodeExists.`;
 
-  const repair = formatCounterRepairCommand(command);
   return repair === null
     ? problem
     : `${problem} To advance the counters, run this before those children are consumed: ${repair}`;
@@ -95,17 +92,29 @@ function describeCollisions(command: TransferCommand, { count, examples }: Count
 
 /** Returns the warnings about the counters that a copy, a move or an import leaves different. */
 export function listCounterWarnings(command: TransferCommand, counters: CounterSummary | undefined): string[] {
-  if (counters === undefined || !('policy' in command.task)) return [];
+  if (!('policy' in command.task)) return [];
+  return describeCounterProblems(counters, adviseOnLowerCounters(command), formatCounterRepairCommand(command));
+}
+
+/**
+ * @param advice It follows the warning about lower counters.
+ * @param repair The command that advances colliding counters, if there is one.
+ */
+export function describeCounterProblems(
+  counters: CounterSummary | undefined,
+  advice: string,
+  repair: string | null,
+): string[] {
+  if (counters === undefined) return [];
   const { ahead, unknown, colliding } = counters;
   const { lost } = splitLowerCounters(counters);
   const describe = (group: CounterDifferenceGroup, relation: string): string =>
     `the sequence counter of ${formatNodeCount(group.count)} is ${relation} in the target than in the source: ${formatExamples(group, ['source', 'target'])}.`;
   const risk = counters.usage === 'clickhouse' ? ', which can make ClickHouse lose data' : '';
-  const advice = adviseOnLowerCounters(command);
   return [
     lost.count > 0 &&
       `${describe(lost, 'lower')} This matters only if an application creates sequential znodes there. Their numbers would repeat${risk}. ${advice}`,
-    colliding !== undefined && describeCollisions(command, colliding),
+    colliding !== undefined && describeCollisions(repair, colliding),
     ahead.count > 0 &&
       `${describe(ahead, 'higher')} A counter cannot be lowered, so new sequential znodes will skip numbers.`,
     unknown > 0 &&

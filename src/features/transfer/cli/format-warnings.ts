@@ -8,7 +8,6 @@ import { suggestConfigFormat } from '#core/model/config-formats.ts';
 import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { getJobWarningMessageParams, ENGLISH_JOB_WARNING_MESSAGES } from '#core/model/warning-message.ts';
 import type { JobResult } from '#core/transfer/api.ts';
-import { MOVE_ARCHIVE_SUBTREES } from '#core/transfer/format/layout.ts';
 import { describeWriteHeap } from '#core/model/write-heap.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { getArchiveFile } from './archive.ts';
@@ -79,13 +78,12 @@ export function listPrintableJobWarnings({ warnings = [] }: JobResult): JobWarni
   return warnings.filter(({ kind }) => kind in WARNING_FORMATTERS);
 }
 
-/** @param isUndo Whether the command is `zooscope undo`, which restores the former ACLs and has neither `--inherit-acl` nor `--resume`. */
-export function formatCliJobWarning(warning: JobWarning, isUndo = false): string {
+export function formatCliJobWarning(warning: JobWarning): string {
   const { kind, count } = warning;
   const advice: Partial<Record<JobWarningKind, string>> = {
-    widerThanParent: isUndo ? '' : " Use --inherit-acl to give new znodes their parent's ACL.",
-    exposesValue: isUndo ? '' : ' To keep the ACL of a renamed znode, rename it with "zooscope move" first.',
-    temporaryAcl: ` Run the command again${isUndo ? '' : ' with --resume'} to set the final ACLs.`,
+    widerThanParent: " Use --inherit-acl to give new znodes their parent's ACL.",
+    exposesValue: ' To keep the ACL of a renamed znode, rename it with "zooscope move" first.',
+    temporaryAcl: ' Run the command again with --resume to set the final ACLs.',
   };
   return `warning: ${WARNING_FORMATTERS[kind]?.(formatNodeCount(count), formatWarningPaths(warning))}${advice[kind] ?? ''}`;
 }
@@ -113,7 +111,7 @@ export interface JobWarningPrinter {
 }
 
 export function createJobWarningPrinter(write: (text: string) => void, command: TransferCommand): JobWarningPrinter {
-  const { settings, undoes } = command;
+  const { settings } = command;
   let hasPrintedCaveats = settings.quiet;
   const printedCounts = new Map<JobWarningKind, number>();
   const print = (warning: JobWarning): void => {
@@ -121,7 +119,7 @@ export function createJobWarningPrinter(write: (text: string) => void, command: 
     const isUrgent = ['temporaryAcl', 'replacesPrivate'].includes(warning.kind);
     if (!(warning.kind in WARNING_FORMATTERS) || (settings.quiet && !isUrgent)) return;
     printedCounts.set(warning.kind, warning.count);
-    write(`zooscope: ${formatCliJobWarning(warning, undoes !== undefined)}\n`);
+    write(`zooscope: ${formatCliJobWarning(warning)}\n`);
   };
   return {
     printNew: (warnings) => warnings.filter(({ kind }) => !printedCounts.has(kind)).forEach(print),
@@ -141,10 +139,10 @@ export function listFilterWarnings({ task, settings }: TransferCommand, { filter
 }
 
 /** Returns the warning of a dry run that deletes most of its target. The real job asks, or needs `--yes`. */
-export function listMassDeletionWarnings({ task, settings, undoes }: TransferCommand, result: JobResult): string[] {
+export function listMassDeletionWarnings({ task, settings }: TransferCommand, result: JobResult): string[] {
   const share = { deleted: result.progress.counts.remove, total: result.targetNodes ?? Infinity };
   if (task.verb !== 'import' && task.verb !== 'copy') return [];
-  const isRevert = undoes !== undefined || result.restoresArchive === true || undoesSession(task);
+  const isRevert = result.restoresArchive === true || undoesSession(task);
   if (!settings.dryRun || task.yes || isRevert || !isMostOfTarget(share)) return [];
 
   const deleted = formatDeletionShare({ ...share, unit: 'znode', target: `${task.to.connect} ${task.to.path}` });
@@ -181,21 +179,12 @@ function listFormatHints(file: string): string[] {
 }
 
 /** Returns the notices that the user must see before a command starts to write. */
-export function listWarningsBeforeTransferWrites({ task, settings, undoes }: TransferCommand): string[] {
+export function listWarningsBeforeTransferWrites({ task, settings }: TransferCommand): string[] {
   if (task.verb === 'export') return task.format === undefined ? listFormatHints(task.file) : [];
   if (task.verb === 'diff') return [];
   const notices: string[] = [];
   if (task.verb === 'delete' && task.ignoresRecursive)
     notices.push('--recursive has no effect with --where. To delete each match with its descendants, use --subtrees');
-  if (undoes?.isPartial)
-    notices.push(
-      `the archive of the ${undoes.name} is partial, so the undo restores only some znodes, and deletes none`,
-    );
-  // Only the archive of a move has subtrees.
-  if (undoes?.isPartial && task.verb === 'import' && task.from.part === MOVE_ARCHIVE_SUBTREES.from)
-    notices.push(
-      `the copy stays, and so do the values that it overwrote. To recover those that the archive holds, first copy the missing znodes back. Then import ${task.from.file} at the move's target with --subpath /${MOVE_ARCHIVE_SUBTREES.to} --policy unchanged --allow-edited`,
-    );
   if (!settings.dryRun && getArchiveFile(task) === null)
     notices.push(`this ${task.verb} is not recorded in the app's Activity view and cannot be undone`);
   if (!settings.acl && !settings.inheritAcl && task.verb !== 'delete') {

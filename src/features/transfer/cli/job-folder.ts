@@ -7,6 +7,7 @@
 import { createHash } from 'node:crypto';
 import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { JOB_LOG_FILE } from '#app/history/node/archive-records.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { describeNewerJobLog } from '#core/transfer/job-log.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -133,7 +134,7 @@ async function toJobFolder(
   lock: { release(): Promise<void> },
   isRouteUnknown: boolean,
 ): Promise<TransferJobFolder> {
-  const log = createAppendOnlyLogFile(join(folder, 'job.log'));
+  const log = createAppendOnlyLogFile(join(folder, JOB_LOG_FILE));
   return {
     home: dirname(dirname(folder)),
     folder,
@@ -173,13 +174,13 @@ const hasLegacyLog = async (folder: string): Promise<boolean> =>
   (await stat(join(folder, ROUTED_MARK)).catch(() => null)) === null && hasLog(folder);
 
 const hasLog = (folder: string): Promise<boolean> =>
-  stat(join(folder, 'job.log')).then(
+  stat(join(folder, JOB_LOG_FILE)).then(
     ({ size }) => size > 0,
     () => false,
   );
 
 async function describeNewerLog(folder: string): Promise<KeyedMessage | null> {
-  const file = join(folder, 'job.log');
+  const file = join(folder, JOB_LOG_FILE);
   return describeNewerJobLog(file, await readFile(file, 'utf8').catch(() => ''));
 }
 

@@ -38,7 +38,7 @@ import type { TransferSourceAndTarget } from './transfer-sides.ts';
 
 /** Converts the command-line settings to the options that apply to every kind of job. */
 export function toTransferJobOptions(command: TransferCommand): JobOptions {
-  const { task, settings, undoes } = command;
+  const { task, settings } = command;
   const { dryRun, ephemerals, acl, inheritAcl, rate } = settings;
   return {
     dryRun,
@@ -48,7 +48,7 @@ export function toTransferJobOptions(command: TransferCommand): JobOptions {
     // A dry run has no automatic archive.
     ...(dryRun && !settings.noArchive && { isUndoable: true }),
     ...(isSavingUndecided(command) && { refusesLargeValues: true }),
-    refusesUnequalVersions: undoes === undefined && !('yes' in task && task.yes),
+    refusesUnequalVersions: !('yes' in task && task.yes),
     ...(!settings.acceptAcl && { refusesWidening: true }),
     ...(task.verb !== 'move' && task.verb !== 'delete' && pickExclusionOptions(task)),
     ...(acl || inheritAcl ? {} : { openAcl: true }),
@@ -94,9 +94,6 @@ export async function prepareTransferJobSpec(
         only: past?.only ?? null,
         ...pickWriteOptions(task),
         archive,
-        isUndo: sides.command.undoes !== undefined,
-        recreated: sides.command.undoes?.recreated,
-        undoesMove: sides.command.undoes?.moveHalf !== undefined,
       };
     }
     case 'move':

@@ -1,16 +1,13 @@
 /** The types of a parsed transfer command line. At this stage, no connection or file has been opened. */
 
-import type { RecreatedZnodes } from '#core/transfer/archive/recreated-znodes.ts';
 import type { ExportFormat } from '#core/transfer/api.ts';
 import type { ConfigFileChoice } from '#core/model/config-formats.ts';
 import type { CopyOptions, ExclusionOptions, RemovalOptions, TransferOptions } from '#core/transfer/options.ts';
 import type { ExportCompression } from '#core/transfer/ports.ts';
 import type { ConnectionAccessArguments } from '#app/connections/cli/access/access-options.ts';
 import type { PointInTimeArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
-import type { EnsembleFingerprint } from '#app/connections/contract/target.ts';
+import type { EnsembleTarget } from '#app/connections/contract/target.ts';
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
-import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
-import type { MoveHalf } from './recorded-step.ts';
 
 /**
  * Selects a past version of the tree. It applies when the user gives a server's data files instead of a connect string.
@@ -140,53 +137,10 @@ export interface TransferCommandSettings {
   readonly quiet: boolean;
 }
 
-export type ImportCommand = TransferCommand & {
-  readonly task: Extract<TransferOperationAndOperands, { verb: 'import' }>;
-};
-
-/** The other side of a move, which must have the originals of the copies that an undo removes. */
-export interface MoveOriginals {
-  /** An import into that side. Only its connection and its path are used. */
-  readonly command: ImportCommand;
-  readonly env: EnvironmentVariables;
-  readonly network: string | undefined;
-  /** The archives that the same undo has just restored there. */
-  readonly restored: readonly ExportFileArgument[];
-}
-
-/** The job that an import reverts for `zooscope undo`. */
-export interface UndoneJob {
-  /** Whether the job's archive lacks some of its changes. */
-  readonly isPartial?: boolean | undefined;
-  /** Such as `import 1a2b3c4d`. */
-  readonly name: string;
-  /** The start of the summary, such as `undo import 1a2b3c4d`. */
-  readonly title: string;
-  readonly network: string | undefined;
-  readonly fingerprint: EnsembleFingerprint | undefined;
-  /** The job's ID, and the index of this import among the steps of its undo. */
-  readonly id: string;
-  readonly step: number;
-  /** Whether there are other steps. Reverting only one of a move's two would leave neither its source nor its copy. */
-  readonly hasOtherSteps?: boolean;
-  /** Whether an earlier step may have written already. */
-  readonly isLaterStep?: boolean;
-  /** The place of this import in a move, for its own record. */
-  readonly moveHalf?: MoveHalf | undefined;
-  /** Set if the import deletes or reverts the copies of a move. */
-  readonly originals?: MoveOriginals | undefined;
-  readonly recreated?: RecreatedZnodes | undefined;
-  /** Receives the ID of the undo's own record. */
-  readonly onRecorded: (id: string | undefined) => void;
-  /** Called after the checks and questions, before the first write. */
-  readonly begin: () => Promise<void>;
-}
-
 export interface TransferCommand {
   readonly kind: 'transfer';
   readonly task: TransferOperationAndOperands;
   readonly settings: TransferCommandSettings;
-  readonly undoes?: UndoneJob;
   /** Set if Zooscope, and not the user, has chosen the task's archive. */
   readonly hasAutomaticArchive?: true;
   /** Set if that archive lacks changes of the interrupted run that the job continues. */
@@ -198,6 +152,8 @@ export interface TransferCommand {
    * (`JobSessionProvider.network`). This field is set after both have been opened.
    */
   readonly networks?: readonly (string | undefined)[];
+  /** The ensembles of the source and the target. It is set together with `networks`. */
+  readonly targets?: readonly (EnsembleTarget | undefined)[];
   /** The values that older releases used for `networks`. */
   readonly legacyNetworks?: readonly (readonly (string | undefined)[])[];
 }

@@ -14,12 +14,12 @@ import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobSpec, TransferJobDeps } from '#core/transfer/api.ts';
 import { throwIfSavingNeedsChoice } from '#core/transfer/cleanup/large-value-readers.ts';
 import { parseDeletionFilter } from '#core/transfer/cleanup/match-filter.ts';
+import { createHistoryLocks } from '#app/history/node/history-folders.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { createControlCharEscapingPrinter, type Terminal } from '#app/shared/cli/terminal.ts';
 import { getUtcOffsetMinutes } from '#platform/runtime/local-time.ts';
 import { assertArchiveIsNew, getArchiveFile, summarizeArchive, type ArchiveSummary } from './archive.ts';
 import { abandonEarlierJob, addAutomaticArchive, restartJob, settleAutomaticArchive } from './automatic-archive.ts';
-import { assertOriginalsExist } from './check-originals.ts';
 import { confirmIfDeleting } from './confirm-delete.ts';
 import { undoesSession } from './confirm-mass-deletion.ts';
 import { createPlanCheck } from './confirm-plan.ts';
@@ -28,13 +28,7 @@ import { addFailureHints, describeUnprovedResult, formatConflictAdvice } from '.
 import { confirmFilteredDeletion } from './filtered-delete.ts';
 import { listCounterWarnings } from './format-counters.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
-import {
-  chooseExitCode,
-  countIncompleteNodes,
-  EXIT_TRANSFER_INCOMPLETE,
-  hasStoppedOnConflict,
-  type IncompleteNodeCounts,
-} from './exit-code.ts';
+import { chooseExitCode, countIncompleteNodes, hasStoppedOnConflict, type IncompleteNodeCounts } from './exit-code.ts';
 import { listenForTerminationSignals } from './interruption.ts';
 import { openJobFolderOrWarn, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
@@ -59,7 +53,7 @@ import { inferConfigFormats } from './infer-formats.ts';
 import { createUnencodedValueCheck } from './unencoded-values.ts';
 import { verifyResumedJob } from './verify-resumed.ts';
 import { removeUndoRecord, saveUndoRecord } from './undo-records.ts';
-import { assertUndoTarget, bindEnsembles } from './bind-ensembles.ts';
+import { bindEnsembles } from './bind-ensembles.ts';
 import type { ErrorReporter } from '#app/shared/cli/report-error.ts';
 
 export interface TransferCliRunOptions {
@@ -121,18 +115,16 @@ export async function runTransfer(rawOptions: TransferCliRunOptions): Promise<nu
     if (!(error instanceof UsageError)) throw error;
     const failure = { code: error.code, message: error.message };
     options.reportError(error, { type: 'end', state: 'refused', resumable: false, failure });
-    return error.code === 'OnlyCopy' ? EXIT_TRANSFER_INCOMPLETE : EXIT_USAGE;
+    return EXIT_USAGE;
   }
 }
 
-/** Whether a question, or the check after it, has ended a job before its first write. */
+/** Whether a question has ended a job before its first write. */
 const isRefusal = (error: unknown): error is UsageError =>
-  error instanceof UsageError && ['NotConfirmed', 'OnlyCopy', 'LargeValues'].includes(error.code);
+  error instanceof UsageError && ['NotConfirmed', 'LargeValues'].includes(error.code);
 
 async function runWithSides(sides: TransferSourceAndTarget, options: RunOptions): Promise<number> {
   await confirmIfDeleting(sides, options.terminal);
-  await assertUndoTarget(sides);
-  await assertOriginalsExist(sides, options);
 
   warnAboutFormatLimits(options);
   try {
@@ -313,11 +305,10 @@ function createTextReport(
   { command, terminal: { isTty }, stdout, stderr }: RunOptions,
   folder: TransferJobFolder | null,
 ): TransferReport {
-  const { task, settings, undoes } = command;
+  const { task, settings } = command;
   const write = exportsToStdout(task) ? stderr : stdout;
   const hasEarlierRun = command.hasEarlierRun === true || isResumedRun(command, folder);
-  const undo = { undoTitle: undoes?.title, omitsUndo: undoes?.hasOtherSteps };
-  return createTextTransferReport({ task, dryRun: settings.dryRun, ...undo, hasEarlierRun, isTty, write });
+  return createTextTransferReport({ task, dryRun: settings.dryRun, hasEarlierRun, isTty, write });
 }
 
 /** Like any undo, `--undo-session` restores the ACLs that the target had, so it may widen access. */
@@ -345,12 +336,8 @@ async function executeJob(
   const idleTimer = createJobIdleTimer(nowMs);
   const unencoded = await createUnencodedValueCheck(options, sides.targetProfileId);
 
-  if (folder !== null) await saveUndoRecord(folder.home, folder.folder, command);
+  const undoId = folder === null ? undefined : await saveUndoRecord(folder.home, folder.folder, command);
   const moveStart = await openMoveStartFile(folder?.home ?? options.dataDirectory, command);
-  const planOptions = {
-    ...options,
-    checkAgain: () => assertOriginalsExist(sides, options),
-  };
   const isResuming = isResumedRun(command, folder);
 
   const job: JobHandle = createJob(jobSpec, chooseJobOptions(command), {
@@ -360,7 +347,7 @@ async function executeJob(
     before: null,
     moveStart,
     ...createFolderPrompts(command, options.terminal, progressDisplay.hideDuring),
-    planCheck: createPlanCheck(planOptions, warnings, progressDisplay.hideDuring, isResuming, unencoded),
+    planCheck: createPlanCheck(options, warnings, progressDisplay.hideDuring, isResuming, unencoded),
     onItems(items: readonly JobNodeResult[]) {
       countIncompleteNodes(count, task, items);
       deleted.addResults(task, items);
@@ -383,6 +370,8 @@ async function executeJob(
     job.cancel();
   });
 
+  // The lock shows the job as running in the history.
+  const lock = folder && undoId !== undefined ? await createHistoryLocks(folder.home).acquire(undoId) : null;
   try {
     const ended = await Promise.race([job.run(), interruption.drainTimedOut]);
     const interrupted = interruption.exitCode();
@@ -398,6 +387,7 @@ async function executeJob(
     return await reportJobEnd(sides, options, folder, { ended, interrupted, count, deleted, report, warnings });
   } finally {
     interruption.stop();
+    await lock?.release();
   }
 }
 
@@ -421,7 +411,6 @@ async function settleArchive(
   const archive = archived && (await summarizeArchive(archived, result));
   if (archived === null || archive === null) return removeUndoRecord(folder.home, folder.folder).then(() => null);
   const undoId = await saveUndoRecord(folder.home, folder.folder, archived, result);
-  command.undoes?.onRecorded(undoId);
   return { ...archive, ...(undoId !== undefined && { undoId }) };
 }
 
@@ -448,8 +437,6 @@ async function reportJobEnd(
   if (settings.json || exitCode !== EXIT_USAGE || hasStarted)
     report.end(jobResult, keep, archive, settings.dryRun && !settings.json ? undefined : deleted);
   printWarningsAndFailure(jobResult, warnings, options, archive !== null);
-  if (command.undoes && count.hasLaterChanges)
-    options.stderr('zooscope: to discard the later changes, add --overwrite\n');
 
   // A job that its plan has stopped at a conflict replaces no earlier one.
   const { create, change } = jobResult.progress.counts;

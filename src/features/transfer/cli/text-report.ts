@@ -32,10 +32,8 @@ export interface TransferReport {
 export interface TextTransferReportOptions {
   readonly task: TransferOperationAndOperands;
   readonly dryRun: boolean;
-  /** Set if this job reverts another one. */
+  /** Replaces the title if the job is an undo. */
   readonly undoTitle?: string | undefined;
-  /** Set if the caller prints the undo command, together with those of other jobs. */
-  readonly omitsUndo?: boolean | undefined;
   /** Whether the job continues an earlier run, whose writes its counts may miss. */
   readonly hasEarlierRun: boolean;
   /** The deletion of one znode prints its undo command only at a terminal, like `set`. */
@@ -91,7 +89,7 @@ const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
 /** Creates a report that writes plain text lines. */
 export function createTextTransferReport(options: TextTransferReportOptions): TransferReport {
   const { task, dryRun, write } = options;
-  const printsUndo = options.omitsUndo !== true && (!('isLeaf' in task) || options.isTty === true);
+  const printsUndo = !('isLeaf' in task) || options.isTty === true;
   let mayHaveWritten = options.hasEarlierRun;
   return {
     items(items) {
@@ -145,7 +143,7 @@ function describeUndoLogin({ needsAuth }: ArchiveSummary, { warnings = [] }: Job
 function formatArchive(archive: ArchiveSummary | null, end: JobResult): string[] {
   if (archive === null) return [];
 
-  const { undoId, restore, restoreWarning } = archive;
+  const { undoId, restore = [], restoreWarning } = archive;
   const title = `  to undo ${archive.isPartial ? 'a part of ' : ''}this, run${describeUndoLogin(archive, end)}:`;
   if (undoId !== undefined) return [title, `    zooscope undo ${undoId}`];
 
@@ -224,7 +222,7 @@ function formatOutcome(end: JobResult, options: TextTransferReportOptions): stri
     state,
     progress: { nodes, bytes, elapsedMs },
   } = end;
-  const title = undoTitle !== undefined && 'to' in task ? `${undoTitle} in ${formatSide(task.to)}` : formatTitle(task);
+  const title = undoTitle ?? formatTitle(task);
   const counts =
     formatCounts(task, end, state === 'done' && !dryRun) ||
     (state === 'done' ? 'nothing to do' : 'no znodes were processed');

@@ -8,6 +8,8 @@ import { join } from 'node:path';
 import type { Logger } from '#core/base/logger.ts';
 import { onCancel } from '#core/base/signal.ts';
 import { createPlainTcpAccessSettings, getNetworkKey, type AccessSettings } from '#app/connections/contract/access.ts';
+import { createTarget } from '#app/connections/service/target.ts';
+import { tryParseConnectString } from '#core/model/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
@@ -101,11 +103,12 @@ export async function openTransferSourceAndTarget(
   const promptAbort = new AbortController();
   const promptSettings = toCancellablePrompt(createTerminalRoutePrompter(terminal), promptAbort.signal);
   const resolvedTask = withSavedConnectStrings(task, access.FROM, access.TO);
+  const targets = getLiveSides(resolvedTask).map((side, at) => findTarget(side, at === 0 ? access.FROM : access.TO));
 
   const routes: ConnectionRoute[] = [];
   const sources: Partial<Record<TransferSourceOrTargetLabel, CliSessionProvider>> = {};
   return {
-    command: { ...options.command, ...identifyNetworks([access.FROM, access.TO]), task: resolvedTask },
+    command: { ...options.command, ...identifyNetworks([access.FROM, access.TO]), targets, task: resolvedTask },
     targetProfileId: access.TO?.profile?.id ?? null,
     productionName: getProductionName(getLiveSides(resolvedTask)[1], access.TO),
     async createSource({ connect }, which) {
@@ -143,6 +146,11 @@ export async function openTransferSourceAndTarget(
     cancelPrompts: () => promptAbort.abort(),
     close: () => routes.forEach((route) => route.close()),
   };
+}
+
+function findTarget(side: EnsembleSubtreeArgument | null, opened: ResolvedEnsembleAccess | null) {
+  const parsed = side && tryParseConnectString(side.connect);
+  return parsed?.ok ? createTarget(parsed.target, opened?.route.access ?? createPlainTcpAccessSettings()) : undefined;
 }
 
 function getProductionName(side: EnsembleSubtreeArgument | null, opened: ResolvedEnsembleAccess | null): string | null {

@@ -15,7 +15,10 @@ const MAX_LISTED = 20;
 function describeChange(parts: ChangeParts) {
   const [first] = parts;
   const { atMs, origin = 'window', archive } = first;
-  const { ensemble, path } = (archive === undefined ? parts.at(-1) : undefined) ?? first;
+  const last = parts.at(-1) ?? first;
+  const { ensemble } = last;
+  // A move with a partial archive has no part for its target.
+  const path = (archive?.isPartial === true ? first.route?.paths[0]?.to : undefined) ?? last.path;
   return {
     id: getUndoId(first),
     atMs,
@@ -26,7 +29,6 @@ function describeChange(parts: ChangeParts) {
     origin,
     archive: archive?.file,
     isPartial: archive?.isPartial,
-    together: archive?.together,
   };
 }
 
@@ -38,11 +40,7 @@ function getCommandName({ kind, job, origin, archive }: HistoryOperation): strin
 }
 
 export function printChangesAsJson(operations: readonly HistoryOperation[], { deps }: CliRunContext): void {
-  // Scripts find each archive of a move's undo under its own ID.
-  const changes = groupChanges(operations, ({ archive, jobId, operationId }) =>
-    archive === undefined ? (jobId ?? operationId) : operationId,
-  );
-  for (const parts of changes.values()) deps.stdout(toJsonOutputLine(describeChange(parts)));
+  for (const parts of groupChanges(operations).values()) deps.stdout(toJsonOutputLine(describeChange(parts)));
 }
 
 export function printChanges(operations: readonly HistoryOperation[], { deps }: CliRunContext): void {

@@ -15,7 +15,7 @@ export const toCounterFlags = ({ keepCounters }: ParsedUndoCommand): Record<stri
   '--no-keep-counters': keepCounters === false,
 });
 
-/** Parses a recorded command line, together with the options that both kinds of undo take. */
+/** Parses a recorded command line, together with the options of the undo. */
 export function parseRecorded<Parsed extends ParsedCommand>(
   syntax: CommandSyntax<Parsed>,
   recorded: readonly string[],

@@ -1,4 +1,4 @@
-/** Registers `zooscope undo`. It belongs to the host, because it joins the console's journal and the transfers' archives. */
+/** Registers `zooscope undo`. It belongs to the host, because it has the output of both the console and the transfers. */
 
 import { InvalidArgumentError } from 'commander';
 import type { RawConnectionCliOptions } from '#app/connections/cli/access/access-options.ts';
@@ -32,7 +32,7 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
       .addOption(createYesOption())
       .option('--overwrite', "also revert the znodes that have changed since, which discards other clients' changes")
       .option('--partial', 'undo a part of a transaction if the rest has changed since')
-      .option('--confirm-target', 'undo a create, a set or a console command even if the ensemble may be another one')
+      .option('--confirm-target', 'undo the change even if the ensemble may be another one')
       .option(
         '--accept-acl',
         'also restore a private value whose znode has more readers now, or a znode whose archived ACL is incomplete',

@@ -1,62 +1,45 @@
-/** Runs `zooscope undo`. It finds the change, and leaves the writes to the console's `undo` or to `import`. */
+/** Runs `zooscope undo`. It finds the change, and chooses the output that belongs to the command that made it. */
 
-import { findChange } from '#app/history/core/changes.ts';
-import { createArchivedChanges } from '#app/history/node/archive-records.ts';
-import { createHistoryLocks, listHistoryHomes } from '#app/history/node/history-folders.ts';
+import { getUndoId } from '#app/history/contract/history.ts';
+import { listHistoryHomes } from '#app/history/node/history-folders.ts';
 import { createRunningError } from '#app/history/service/journal.ts';
-import { listHistory } from '#app/history/service/list-history.ts';
-import type { HistoryLock } from '#app/shared/service/ports.ts';
 import type { CliRunContext } from '#app/shared/cli/run-context.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { openCommandLineJournal } from '#features/console/cli/journal.ts';
-import { findArchivedJob, type ArchivedJob } from '#features/transfer/cli/undo-records.ts';
 import { printChanges, printChangesAsJson } from './list-changes.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
-import { undoArchivedJob } from './undo-archived-job.ts';
-import { undoJournalChange } from './undo-journal-change.ts';
 
 export async function runUndo(command: ParsedUndoCommand, context: CliRunContext): Promise<number> {
   const { id } = command;
-  const { dataDirectory, logger, reportError, stderr } = context.deps;
-  const homes = await listHistoryHomes(dataDirectory);
-  if (id !== undefined) {
-    for (const home of homes) {
-      const job = await findArchivedJob(home, id);
-      if (job !== undefined) return withJobLocked(job, () => undoArchivedJob(job, homes, command, context));
-    }
-  }
+  if (id === undefined) return listChanges(command, context);
 
   // A change in the substitute must be found even if the data directory cannot be read.
-  const home = (id === undefined ? undefined : homes[0]) ?? dataDirectory;
+  const { dataDirectory, logger, reportError } = context.deps;
+  const [home = dataDirectory] = await listHistoryHomes(dataDirectory);
   const journal = openCommandLineJournal(dataDirectory, { logger, chooseHome: () => Promise.resolve(home) });
-  const operations = await listHistory(journal, id === undefined ? createArchivedChanges(dataDirectory) : undefined);
-  const change = id === undefined ? undefined : findChange(operations, id);
-  if (change !== undefined) return undoJournalChange(change, await journal.listRunning(), command, context);
-
-  if (id === undefined) {
-    for (const { message } of journal.problems) stderr(`zooscope: warning: the history is incomplete: ${message}\n`);
-    (command.json === true ? printChangesAsJson : printChanges)(operations, context);
-    return 0;
+  const change = await journal.findChange(id);
+  if (change === undefined) {
+    const [problem] = journal.problems;
+    if (problem !== undefined) throw problem;
+    const message = `no recorded change has the ID '${id}'. Run "zooscope undo" to list the changes`;
+    reportError({ code: 'UnknownOperation', message });
+    return EXIT_USAGE;
   }
 
-  const [problem] = journal.problems;
-  if (problem !== undefined) throw problem;
-  const message = `no recorded change has the ID '${id}'. Run "zooscope undo" to list the changes`;
-  reportError({ code: 'UnknownOperation', message });
-  return EXIT_USAGE;
+  // The lock of an archive is tested when its undo begins, so that no journal need be read for it.
+  const running = change[0].archive === undefined ? await journal.listRunning() : new Set();
+  if (change.some((part) => running.has(getUndoId(part)))) throw createRunningError(change[0]);
+
+  if (change[0].jobSide !== undefined)
+    return (await import('./undo-command-job.ts')).undoCommandJob(change, command, context);
+  return (await import('./undo-journal-change.ts')).undoJournalChange(change, command, context);
 }
 
-/** Keeps other processes from undoing or clearing the job. */
-async function withJobLocked({ id, home, record }: ArchivedJob, undo: () => Promise<number>): Promise<number> {
-  const locks: HistoryLock[] = [];
-  try {
-    for (const operationId of record.together ?? [id]) {
-      const lock = await createHistoryLocks(home).acquire(operationId);
-      if (lock === null) throw createRunningError({ operationId: id });
-      locks.push(lock);
-    }
-    return await undo();
-  } finally {
-    for (const lock of locks) await lock.release();
-  }
+async function listChanges({ json }: ParsedUndoCommand, context: CliRunContext): Promise<number> {
+  const { dataDirectory, logger, stderr } = context.deps;
+  const journal = openCommandLineJournal(dataDirectory, { logger });
+  const operations = await journal.listAll();
+  for (const { message } of journal.problems) stderr(`zooscope: warning: the history is incomplete: ${message}\n`);
+  (json === true ? printChangesAsJson : printChanges)(operations, context);
+  return 0;
 }

@@ -1,4 +1,4 @@
-/** Undoes a change of the journal with the console's `undo`, on the ensemble of each of its parts. */
+/** Undoes a change of the window, the console, `create` or `set` with the console's `undo`, on the ensemble of each of its parts. */
 
 import { join } from 'node:path';
 import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
@@ -8,7 +8,6 @@ import { readProfiles } from '#app/connections/service/profiles/profiles-service
 import { createTarget } from '#app/connections/service/target.ts';
 import { getUndoId, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
 import { listPendingParts, type ChangeParts } from '#app/history/core/changes.ts';
-import { createRunningError } from '#app/history/service/journal.ts';
 import { createClientCommandDeps, type CliRunContext } from '#app/shared/cli/run-context.ts';
 import { createRandomId } from '#app/shared/service/util/ids.ts';
 import { tryParseConnectString } from '#core/model/connect-string.ts';
@@ -20,15 +19,11 @@ import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 import { parseRecorded, toCounterFlags, toFlags } from './recorded-command.ts';
 
-/** @param running The undo IDs that any process is recording or undoing. */
 export async function undoJournalChange(
   parts: ChangeParts,
-  running: ReadonlySet<string>,
   command: ParsedUndoCommand,
   context: CliRunContext,
 ): Promise<number> {
-  if (parts.some((part) => running.has(getUndoId(part)))) throw createRunningError(parts[0]);
-
   // The console reports a change that is already undone.
   const pending = listPendingParts(parts).length > 0 ? listPendingParts(parts) : [parts[0]];
   const needsProfiles = pending.some(({ connectArguments, route }) => connectArguments === undefined || route?.ends);
@@ -49,7 +44,7 @@ export async function undoJournalChange(
       undoPart: {
         jobId,
         source: sourceConnect === null ? undefined : toConsoleCommand(part, sourceConnect, command, context),
-        pendingSourceId: command.dryRun === true ? steps[at - 1]?.part.operationId : undefined,
+        earlierPart: steps[at - 1]?.part,
       },
     });
     // The copies that a move has made stay unless its source is restored in full.

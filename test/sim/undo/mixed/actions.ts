@@ -53,7 +53,6 @@ export function listRoutes(edit: Edit, getAddress: ActionContext['getAddress']):
 
 export async function listUndoRoutes(window: BackendWindow, id: string): Promise<readonly Route[]> {
   const parts = (await window.listChanges()).get(id)!;
-  if (await window.needsUndoCommand(parts)) return ['command'];
   return parts.length > 1 ? ['window', 'command'] : ROUTES;
 }
 

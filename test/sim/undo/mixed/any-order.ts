@@ -98,7 +98,11 @@ async function recoverDestroyedValues(history: MixedHistory): Promise<void> {
     if (listMissing().length === 0) continue;
 
     await recreateOverwrittenZnodes(history, change);
-    const { output } = await history.perform((await history.chooseUndo(change, true))!);
+    let { output } = await history.perform((await history.chooseUndo(change, true))!);
+    if (/parentMissing|parent znode does not exist/.test(output) && listMissing().length > 0) {
+      await recreateParents(history, change);
+      ({ output } = await history.perform((await history.chooseUndo(change, true))!));
+    }
     // The undo of a move leaves a target alone that has the only copy of a value, and so what the move overwrote there.
     if (/only ?copy/i.test(output)) continue;
     if (listMissing().length > 0) throw new Error(`the undo cannot bring back ${listMissing().join(', ')}`);
@@ -109,7 +113,23 @@ async function recoverDestroyedValues(history: MixedHistory): Promise<void> {
 /** An undo does not recreate an overwritten znode that has been deleted since, so its user must. */
 async function recreateOverwrittenZnodes(history: MixedHistory, { writes }: Change): Promise<void> {
   const overwritten = [...writes].filter(([, { before, after }]) => before !== undefined && after !== undefined);
-  const needed = new Set(overwritten.flatMap(([path]) => listPathsFromRoot(path)));
+  await recreateZnodes(
+    history,
+    overwritten.flatMap(([path]) => listPathsFromRoot(path)),
+  );
+}
+
+/** An undo does not create a parent that a later change has moved away, because that would obstruct the later undo. */
+function recreateParents(history: MixedHistory, { writes }: Change): Promise<void> {
+  const ancestors = [...writes.keys()].flatMap((path) => listPathsFromRoot(path));
+  return recreateZnodes(
+    history,
+    ancestors.filter((path) => !writes.has(path)),
+  );
+}
+
+async function recreateZnodes(history: MixedHistory, paths: readonly string[]): Promise<void> {
+  const needed = new Set(paths);
   const missing = [...needed].filter((path) => path.startsWith(`${ROOT}/`) && !history.ledger.tree.has(path));
 
   for (const path of missing) await history.site.getEnsemble(path).other.create(path, null);

@@ -177,9 +177,6 @@ export class MixedHistory {
     for (const id of [...listed.keys()].filter((each) => !this.changes.has(each))) {
       // A move between ensembles takes the ID of its source, which it writes last.
       if (change.id !== undefined && listed.has(change.id)) {
-        // An archive has a record for each side of a move's undo, and joins them only as that undo ends.
-        if (change.undone && (await this.site.window.needsUndoCommand(listed.get(id)!)))
-          throw new EarlyEnd('undo in two archives');
         this.#violation ??= `${id} is a second entry of the change`;
       }
       change.id = id;

@@ -128,18 +128,6 @@ export class BackendWindow {
     return [...this.#connectionIds].find(([, id]) => id === connectionId)![0];
   }
 
-  /** Whether the window can only show the command that undoes a change, because it cannot read its archive. */
-  async needsUndoCommand([{ operationId, archive }]: ChangeParts): Promise<boolean> {
-    if (archive === undefined) return false;
-    try {
-      await this.call('history.entries', { operationId, from: 0, count: 1 });
-      return false;
-    } catch (error) {
-      if (error instanceof CallFailed && error.failure.code === 'UnknownOperation') return true;
-      throw error;
-    }
-  }
-
   /** Previews the undo of a change, and confirms it. */
   async undo(change: ChangeParts, conflicts: 'leave' | 'overwrite', signal?: AbortSignal): Promise<Outcome> {
     const pending = listPendingParts(change);

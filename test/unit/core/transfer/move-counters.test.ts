@@ -294,24 +294,24 @@ describe('a write to the source while counters advance', () => {
   });
 });
 
-test.each([true, false])('an undo has no counter note for the znodes that it skips (dry run: %s)', async (dryRun) => {
+test.each([true, false])('a copy has no counter note for the znodes that it skips (dry run: %s)', async (dryRun) => {
   const { ensemble, move } = setUp({ open: 7, queue: 40, 'queue/below': 5 });
   ensemble.put('/src/open/item-0000000007');
   // Without ADMIN permission, the server hides the hash.
   ensemble.setAcl('/src/queue', [...READ_ONLY, { perms: 31, id: { scheme: 'digest', id: 'app:x' } }]);
-  const undo = { ...move, kind: 'write', only: null, removeExtra: false, isUndo: true } as const;
+  const copy = { ...move, kind: 'write', only: null, removeExtra: false } as const;
 
   const planCheck = { acceptsAcls: false, asks: false, onItems: () => undefined, confirm: async () => false };
-  const { end } = await runTransferJob(undo, { dryRun }, { planCheck });
+  const { end } = await runTransferJob(copy, { dryRun }, { planCheck });
   expect(end.progress.leftOut).toEqual({ aclNotStated: 1, below: 1 });
   expect(end.counters).toMatchObject({ unknown: 0, advanced: 1, steps: 7 });
 });
 
-test('an undo that is not of a move advances only the counters that are evidently in use, and names the others', async () => {
+test('a copy advances only the counters that are evidently in use, and names the others', async () => {
   const { ensemble, move, read } = setUp({ lock: 900, queue: 40, runs: 800 });
   ensemble.put('/src/queue/item-0000000040');
   ensemble.put('/src/runs/run-1767225600');
 
-  const { end } = await runTransferJob({ ...move, kind: 'write', only: null, removeExtra: false, isUndo: true });
+  const { end } = await runTransferJob({ ...move, kind: 'write', only: null, removeExtra: false });
   expect([read(), end.counters?.behind.count, end.counters?.steps]).toEqual([[0, 41, 1], 2, 40]);
 });

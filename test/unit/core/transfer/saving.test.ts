@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ConflictPolicy, JobOptions, JobSpec } from '#core/transfer/api.ts';
+import { createHome, recordArchive, undoArchivedJob } from '#test/support/archived-undo.ts';
 import {
   createExportFileSubtreeRef,
   createLiveEnsembleSubtreeRef,
@@ -53,7 +54,7 @@ function undo(
   const input = { name: file.name, chunks: () => file.chunks(), edited };
   const from = createExportFileSubtreeRef(input, kind === 'move' ? 'source' : '');
   const to = createLiveEnsembleSubtreeRef(ensemble.source(), '/t');
-  return runTransferJob({ kind: 'write', from, to, only: null, policy, removeExtra: false, isUndo: true });
+  return runTransferJob({ kind: 'write', from, to, only: null, policy, removeExtra: false });
 }
 
 class FailingFile extends MemoryExportFile {
@@ -166,7 +167,7 @@ test('a mirror keeps an extra znode whose ACL is hidden, but an undo deletes one
   const mirror = await runTransferJob({ ...write, from: { ...to, path: '/empty' } });
   expect(mirror.end.progress.leftOut).toMatchObject({ aclHidden: 1 });
 
-  await runTransferJob({ ...write, from: toSource(archive), policy: 'unchanged', isUndo: true });
+  await runTransferJob({ ...write, from: toSource(archive), policy: 'unchanged' });
   expect([...ensemble.dump('/t').keys()]).toEqual(['']);
 });
 
@@ -295,6 +296,12 @@ describe('a filtered deletion of large values', () => {
 });
 
 describe.each(['marked', 'unmarked'])('the undo of a filtered deletion with %s ancestors', (ancestors) => {
+  function undoMatches(ensemble: FakeTransferEnsemble, file: MemoryExportFile, policy: ConflictPolicy) {
+    const home = createHome();
+    const conflicts = policy === 'overwrite' ? policy : 'leave';
+    return undoArchivedJob(home, recordArchive(home, 'delete', '/t', file.bytes), ensemble.source(), { conflicts });
+  }
+
   async function deleteMatches() {
     const ensemble = createTree(['emptied', 'emptied/n1', 'p', 'p/keep', 'p/n2', 'n3', 'n3/n4']);
     const before = ensemble.dump('/t');
@@ -314,21 +321,21 @@ describe.each(['marked', 'unmarked'])('the undo of a filtered deletion with %s a
     for (const path of ['/t/p/keep', '/t/p']) await client.delete(path, -1);
     for (const path of ['/t/p', '/t/n3']) ensemble.put(path, 'later', OPEN_ACL);
     const later = ensemble.dump('/t');
-    expect((await undo('deleteMatches', ensemble, file, policy, true)).end.progress.counts).toMatchObject(counts);
+    expect((await undoMatches(ensemble, file, policy)).end.progress.counts).toMatchObject(counts);
     const changed = [...later].filter(([path, text]) => ensemble.dump('/t').get(path) !== text).map(([path]) => path);
     expect(changed).toEqual(policy === 'overwrite' ? ['n3'] : []);
   });
 
   test("does not warn about an ancestor's sequence counter", async () => {
     const { ensemble, file } = await deleteMatches();
-    const { end } = await undo('deleteMatches', ensemble, file, 'unchanged', true);
+    const { end } = await undoMatches(ensemble, file, 'unchanged');
     expect([end.progress.counts.create, end.counters]).toEqual([4, undefined]);
   });
 
   test('recreates a missing ancestor with its data', async () => {
     const { ensemble, before, file, client } = await deleteMatches();
     await client.delete('/t/emptied', -1);
-    await undo('deleteMatches', ensemble, file, 'unchanged', true);
+    await undoMatches(ensemble, file, 'unchanged');
     expect(ensemble.dump('/t')).toEqual(before);
   });
 
@@ -337,7 +344,7 @@ describe.each(['marked', 'unmarked'])('the undo of a filtered deletion with %s a
       const { ensemble, file, client } = await deleteMatches();
       await client.delete('/t/emptied', -1);
       ensemble.put('/t/emptied', 'later');
-      const { end } = await undo('deleteMatches', ensemble, file, 'overwrite', true);
+      const { end } = await undoMatches(ensemble, file, 'overwrite');
       expect(end.progress.counts).toMatchObject({ create: 4, change: 0 });
     });
 });

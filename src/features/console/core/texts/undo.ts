@@ -44,6 +44,7 @@ export const CONSOLE_UNDO_TEXTS_EN = {
   'undoReason.parentMissing': 'the parent znode does not exist',
   'undoReason.sourceNotRestored': 'the original znode could not be restored, so the copy was kept',
   'undoReason.onlyCopy': 'it may be the only copy, because the source of the move is missing, unreadable or different',
+  'undoReason.writesFailed': 'created znodes stay until the old values are restored',
   'undoReason.notRecorded': 'the znode could not be read, so its previous state was not recorded',
   'undoReason.NoAuth': 'permission denied',
   'undoReason.HistoryDamaged': 'some undo records of this operation are corrupt',

@@ -9,7 +9,6 @@ import { findCommonAncestor } from '#core/model/znode-path.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
-import { previewUndo } from '#app/history/service/undo-preview.ts';
 import {
   getUndoId,
   hasExposedValues,
@@ -18,10 +17,11 @@ import {
   isStrictUndo,
 } from '#app/history/contract/history.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
-import { findCommonRootOfOperation } from '#app/history/service/undo-job.ts';
+import { findCommonRootOfOperation } from '#app/history/core/changes.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
 import { createCommandError, type ConsoleError } from '../console-error.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
+import type { UndoPartDeps } from '../ports.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
 import { isConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
@@ -33,7 +33,7 @@ import {
 } from '../writing/subtree-jobs.ts';
 import { addCounterFlagHint, COUNTER_FLAGS, parseKeepCounters } from '../writing/counter-flags.ts';
 import { toConsoleWriteSession } from '../writing/undo-stack.ts';
-import { createTargetError, findOperationToUndo, listChanges } from '../writing/undo-list.ts';
+import { createTargetError, describeOwnPart, findOperationsToUndo, listChanges } from '../writing/undo-list.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { isSameTarget } from '#app/connections/contract/target.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
@@ -66,22 +66,23 @@ interface UndoConsent {
   readonly keepCounters: boolean | undefined;
 }
 
-async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleUndoRecord> {
+/** A move has a write for each side. */
+async function selectWritesToUndo(call: CommandInvocation): Promise<ConsoleUndoRecord[]> {
   const { profileId } = call.session;
   if (!call.args.has('id|path')) {
     const last = call.state.writes.at(-1);
     if (last === undefined) throw createCommandError('nothingToUndo');
     if (last.profileId !== profileId) throw createCommandError('undoElsewhere', { command: last.command });
-    return last;
+    return [last];
   }
-  const { operationId, kind, path } = await findOperationToUndo(call, call.args.text('id|path'));
-  return (
-    call.state.writes.find((write) => write.operationId === operationId) ?? {
-      profileId,
-      operationId,
-      command: `${kind} ${escapeForDisplay(path)}`,
-      created: [],
-    }
+  return (await findOperationsToUndo(call, call.args.text('id|path'))).map(
+    ({ operationId, kind, path }) =>
+      call.state.writes.find((write) => write.operationId === operationId) ?? {
+        profileId,
+        operationId,
+        command: `${kind} ${escapeForDisplay(path)}`,
+        created: [],
+      },
   );
 }
 
@@ -89,7 +90,11 @@ const getConflictChoice = (call: CommandInvocation): 'leave' | 'overwrite' =>
   call.args.isEnabled('--overwrite') ? 'overwrite' : 'leave';
 
 /** Previews an undo that may create parents, split a transaction or need a question, and warns if it will. */
-async function announceUndo(call: CommandInvocation, operation: HistoryOperation | null): Promise<AnnouncedUndo> {
+async function announceUndo(
+  call: CommandInvocation,
+  operation: HistoryOperation | null,
+  undoPart: UndoPartDeps,
+): Promise<AnnouncedUndo> {
   const acceptsAcl = call.args.isEnabled('--accept-acl');
   if (operation === null) return { preview: null, acceptsAcl };
 
@@ -98,7 +103,8 @@ async function announceUndo(call: CommandInvocation, operation: HistoryOperation
   const mayWarn = isAtomicOperation(operation) || ['delete', 'transfer', 'undo'].includes(operation.kind);
   if (!mayWarn && !dryRun && !(asks && operation.kind === 'setData')) return { preview: null, acceptsAcl };
 
-  const { journal, tools, undoPart } = call.host;
+  const { previewUndo } = await call.host.loadUndoEngine();
+  const { journal, tools } = call.host;
   const { identities, juteMaxBuffer } = toLiveSubtreeRef(call, operation.path).source;
   const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };
   const deps = { journal, tools, identities, juteMaxBuffer, client: call.session.client, ...undoPart };
@@ -129,8 +135,9 @@ async function restoreOperation(
   operation: HistoryOperation,
   isOwnWrite: boolean,
   consent: UndoConsent,
+  { jobId, moves, earlierPart }: UndoPartDeps,
 ): Promise<void> {
-  const { writer, undoPart } = call.host;
+  const { writer } = call.host;
   const session = toConsoleWriteSession(call.session);
   const path = findCommonRootOfOperation(operation);
   const { source } = toLiveSubtreeRef(call, path);
@@ -148,14 +155,16 @@ async function restoreOperation(
 
   const results = new UndoJsonResultBuilder();
   const job = await writer.prepareUndo(
-    { ...session.origin, ...(undoPart?.jobId !== undefined && { jobId: undoPart.jobId }) },
+    (await call.host.loadUndoEngine()).createUndoJob,
+    { ...session.origin, ...(jobId !== undefined && { jobId }) },
     operation,
     {
       indexes: null,
       conflicts: getConflictChoice(call),
       ...consent,
       source,
-      ...(undoPart && { moves: undoPart.moves }),
+      moves,
+      earlierPart,
     },
     { onItems, onProgress: ({ nodes }) => call.reportProgress(nodes), ...(isOwnWrite && { observer: results }) },
   );
@@ -294,21 +303,37 @@ async function deleteCreatedZnodes(call: CommandInvocation, { created }: Console
 async function undo(call: CommandInvocation): Promise<void> {
   if (call.args.isEnabled('--list')) return listChanges(call);
 
-  const write = await selectWriteToUndo(call);
-  const { command, operationId } = write;
-  const operation = operationId === null ? null : (await call.host.journal.get(operationId)).operation;
-  const nodes = operation?.nodes ?? write.created.length;
+  const writes = await selectWritesToUndo(call);
+  const jobId = writes.length > 1 ? `${writes[0]?.operationId}-${call.host.clock.wallMs()}` : undefined;
+  let earlierPart: HistoryOperation | undefined;
+  for (const write of writes) {
+    const operation = write.operationId === null ? null : (await call.host.journal.get(write.operationId)).operation;
+    await undoWrite(call, write, operation, call.host.undoPart ?? describeOwnPart(call, jobId, earlierPart));
+    earlierPart = operation ?? undefined;
+  }
+}
+
+async function undoWrite(
+  call: CommandInvocation,
+  write: ConsoleUndoRecord,
+  operation: HistoryOperation | null,
+  part: UndoPartDeps,
+): Promise<void> {
+  const { command } = write;
   if (operation !== null) await checkTarget(call, operation);
 
-  const announced = await announceUndo(call, operation);
+  const announced = await announceUndo(call, operation, part);
+  const isArchived = operation?.archive !== undefined;
+  const nodes = (isArchived ? announced.preview?.total : operation?.nodes) ?? write.created.length;
   if (operation !== null && announced.preview !== null) failIncompleteDryRun(call, operation, announced.preview);
   const consent = await confirmUndo(call, { command, operation, nodes }, announced);
 
   const isOwnWrite = removeFromUndoStack(call, write);
-  if (nodes === 0) throw createCommandError('notUndoable', { command });
+  if (nodes === 0 && !isArchived) throw createCommandError('notUndoable', { command });
 
   call.note('undoing', { command });
-  return operation === null ? deleteCreatedZnodes(call, write) : restoreOperation(call, operation, isOwnWrite, consent);
+  if (operation === null) return deleteCreatedZnodes(call, write);
+  return restoreOperation(call, operation, isOwnWrite, consent, part);
 }
 
 export const undoConsoleCommands: ConsoleCommandGroup = {

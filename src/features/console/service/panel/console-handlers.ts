@@ -11,6 +11,7 @@ import { createCancelSource, type CancelSource } from '#core/tasks/cancel.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
 import type { CallingRenderer, CommandHandlersFor, ServiceEventEmitFn } from '#app/shared/service/context.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
+import * as undoEngine from '#app/history/service/undo-engine.ts';
 import { toAuthInfo, type AuthCredentials } from '#app/connections/service/profiles/credentials.ts';
 import { consoleErrorMessages } from '../../core/messages.ts';
 import { getFilterRunner } from '#app/values/service/format-codec.ts';
@@ -143,6 +144,7 @@ export class ConsoleService {
         journal,
         writer,
         machine,
+        loadUndoEngine: () => Promise.resolve(undoEngine),
         loadJobFactory: () => Promise.resolve(createTransferJob),
         loadExports: () => Promise.resolve(files),
         loadCustomFormats: async () => ({

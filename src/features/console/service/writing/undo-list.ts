@@ -1,15 +1,10 @@
 /** Lists the history for the console's `undo`, and finds a change by its ID. */
 
-import { getUndoId, operationAffectsPath, type HistoryOperation } from '#app/history/contract/history.ts';
-import {
-  findChange,
-  getChangeState,
-  groupChanges,
-  isOnConnection,
-  listPendingParts,
-} from '#app/history/core/changes.ts';
+import { isOtherTarget } from '#app/connections/contract/target.ts';
+import { getUndoId, operationAffectsPath, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
+import { getChangeState, groupChanges, isOnConnection, listPendingParts } from '#app/history/core/changes.ts';
 import { createRunningError } from '#app/history/service/journal.ts';
-import { listHistory } from '#app/history/service/list-history.ts';
+import type { MoveLookup } from '#app/history/service/move-route.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
@@ -25,37 +20,58 @@ export const createTargetError = (
   params: ConsoleTextParams,
 ): ConsoleError => new ConsoleError(call.state.isSingleCommand ? 'usage' : 'failed', key, params);
 
-/** Lists the changes on this ensemble that are in the journal, from which the console can undo them. */
+/** Lists the changes on this ensemble. */
 export async function listChanges(call: CommandInvocation): Promise<void> {
   const filterPath = call.args.has('id|path') ? call.path(call.args.text('id|path')) : null;
   const isListed = (part: HistoryOperation): boolean =>
     isOnConnection(part, call.session) && operationAffectsPath(part, filterPath, true);
-  const changes = groupChanges(await listHistory(call.host.journal, undefined));
+  const changes = groupChanges(await call.host.journal.listAll());
   const all = [...changes.values()].filter((parts) => parts.some(isListed));
 
   const shown = filterPath !== null || call.output.piped ? all : all.slice(0, MAX_LISTED_CHANGES);
   for (const parts of shown) {
-    const { atMs, kind, path, nodes, origin = 'window' } = parts.find(isListed) ?? parts[0];
+    const listed = parts.find(isListed) ?? parts[0];
+    const { atMs, kind, path, origin = 'window' } = listed;
+    // Only its archive knows the size of a command's job.
+    const nodes = listed.archive === undefined ? listed.nodes : null;
     const state = getChangeState(parts);
     const id = getUndoId(parts[0]);
-    const summary = `${id}  ${call.host.machine.timeText(atMs)}  ${origin.padEnd(7)}  ${kind.padEnd(8)} ${String(nodes).padStart(6)}  ${state.padEnd(6)}  `;
+    const summary = `${id}  ${call.host.machine.timeText(atMs)}  ${origin.padEnd(7)}  ${kind.padEnd(8)} ${String(nodes ?? '-').padStart(6)}  ${state.padEnd(6)}  `;
     call.printResult([summary, toZnodeLinkSegment(path)], { id, atMs, kind, path, nodes, state, origin });
   }
   if (shown.length < all.length) call.note('moreOperations', { count: all.length - shown.length });
 }
 
-/** @throws ConsoleError unless this console can undo all that is left of the change, or its host undoes the rest. */
-export async function findOperationToUndo(call: CommandInvocation, id: string): Promise<HistoryOperation> {
+/**
+ * Returns the parts of a change that are left to undo, in order.
+ *
+ * @throws ConsoleError unless this console can undo all of them, or its host undoes the rest.
+ */
+export async function findOperationsToUndo(call: CommandInvocation, id: string): Promise<HistoryOperation[]> {
   const { journal, undoPart } = call.host;
-  const change = findChange(await listHistory(journal, undefined), id) ?? [];
+  const change = (await journal.findChange(id)) ?? [];
   const parts = undoPart === undefined ? change : change.filter((part) => getUndoId(part) === id);
   if (!parts.some((part) => isOnConnection(part, call.session)))
     throw createTargetError(call, 'unknownOperation', { id });
 
-  const [operation, ...later] = listPendingParts(parts);
-  if (operation === undefined) throw createCommandError('alreadyUndone', { id });
-  const needsOtherConnection = later.length > 0 || (parts.length > 1 && operation.route?.ends !== undefined);
-  if (needsOtherConnection) throw createCommandError('undoSeveralEnsembles', { id });
-  if ((await journal.listRunning()).has(getUndoId(operation))) throw createRunningError(operation);
-  return operation;
+  const pending = listPendingParts(parts);
+  if (pending.length === 0) throw createCommandError('alreadyUndone', { id });
+  if (parts.length > 1 && !parts.every((part) => isOnConnection(part, call.session)))
+    throw createCommandError('undoSeveralEnsembles', { id });
+
+  const running = await journal.listRunning();
+  for (const part of pending) if (running.has(getUndoId(part))) throw createRunningError(part);
+  return pending;
+}
+
+/** Returns what the undo of a part needs to know about the others, if the console undoes them all in its own session. */
+export function describeOwnPart(call: CommandInvocation, jobId: string | undefined, earlierPart?: HistoryOperation) {
+  const { client } = call.session;
+  const isOwnEnd = (end: MoveEnd): boolean =>
+    isOnConnection(end, call.session) && end.target !== undefined && !isOtherTarget(end.target, call.session.target);
+  const moves: MoveLookup = {
+    findJobRoute: () => Promise.resolve(undefined),
+    findClient: (end) => Promise.resolve(isOwnEnd(end) ? client.bulk : null),
+  };
+  return { jobId, moves, earlierPart };
 }

@@ -4,9 +4,8 @@
  * (`deleted`), and how many remain (`left`).
  */
 
-import { findCommonAncestor } from '#core/model/znode-path.ts';
 import type { TransferZnodeAction, JobCounts } from '#core/transfer/api.ts';
-import type { UndoDetailsListener } from '#app/history/service/undo-job.ts';
+import type { UndoDetailsListener } from '#app/history/service/undo-run.ts';
 import type { UndoPlan } from '#app/history/service/undo-plan.ts';
 import type { UndoOutcome } from '#app/history/service/undo-rules.ts';
 import type { JsonResultFields } from '../ports.ts';
@@ -17,17 +16,17 @@ export interface UnrestoredNode {
 }
 
 export class UndoJsonResultBuilder implements UndoDetailsListener {
-  #createdPaths: readonly string[] = [];
+  #created = { count: 0, root: '' };
   #onlyCreated = false;
-  readonly #createdActions: TransferZnodeAction[] = [];
+  readonly #createdCounts = new Map<TransferZnodeAction, number>();
 
-  onPlan({ createdPaths, entries, damaged }: UndoPlan): void {
-    this.#createdPaths = createdPaths;
-    this.#onlyCreated = damaged === 0 && entries.length === createdPaths.length;
+  onPlan(plan: UndoPlan): void {
+    this.#created = plan.summary.created;
+    this.#onlyCreated = plan.damaged === 0 && plan.count() === this.#created.count;
   }
 
-  onCreatedZnode(outcome: UndoOutcome): void {
-    this.#createdActions.push(outcome.action);
+  onCreatedZnode({ action }: UndoOutcome): void {
+    this.#createdCounts.set(action, (this.#createdCounts.get(action) ?? 0) + 1);
   }
 
   /**
@@ -37,13 +36,13 @@ export class UndoJsonResultBuilder implements UndoDetailsListener {
    */
   toObjects(path: string, counts: JobCounts, notRestored: readonly UnrestoredNode[]): JsonResultFields[] {
     const details = notRestored.length > 0 ? { notRestored } : {};
-    const created = this.#createdPaths;
-    if (created.length === 0) return [{ path, ...counts, ...details }];
-    const deleted = this.#createdActions.filter((action) => action === 'remove').length;
-    const deletion = { path: findCommonAncestor(created), deleted, left: created.length - deleted };
+    const created = this.#created;
+    if (created.count === 0) return [{ path, ...counts, ...details }];
+    const deleted = this.#createdCounts.get('remove') ?? 0;
+    const deletion = { path: created.root, deleted, left: created.count - deleted };
     if (this.#onlyCreated) return [{ ...deletion, ...details }];
     const restoreCounts = { ...counts };
-    for (const action of this.#createdActions) restoreCounts[action]--;
+    for (const [action, count] of this.#createdCounts) restoreCounts[action] -= count;
     return [{ path, ...restoreCounts, ...details }, deletion];
   }
 }

@@ -4,10 +4,9 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { basename, dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { getUndoId } from '#app/history/contract/history.ts';
-import { createArchivedChanges } from '#app/history/node/archive-records.ts';
+import { createArchivedChanges } from '#app/history/node/archived-changes.ts';
 import { createHistoryLocks, openCommandHistory, openWindowHistory } from '#app/history/node/history-folders.ts';
 import { UndoJournal, type NewHistoryOperationFields } from '#app/history/service/journal.ts';
-import { listHistory } from '#app/history/service/list-history.ts';
 import { createPlaceholderBeforeImage, UNKNOWN_STAT } from '#app/history/service/read-before-image.ts';
 import { silentLogger } from '#core/base/logger.ts';
 import { decodeUtf8, encodeUtf8 } from '#core/base/utf8.ts';
@@ -19,7 +18,8 @@ import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../../
 import { createFakeClock } from '../../shared/service/fake-clock.ts';
 
 const MAX_BYTES = 10_000;
-const LARGE = 'x'.repeat(MAX_BYTES);
+/** It exceeds the limit even after compression. */
+const LARGE = Array.from({ length: MAX_BYTES / 16 }, (_, at) => hashNodeData(tools, encodeUtf8(`${at}`))).join('');
 
 let home: string;
 let clock: ReturnType<typeof createFakeClock>;
@@ -69,9 +69,33 @@ function startProcess(kind: 'window' | 'command') {
     return writer.operationId;
   }
   const list = async (): Promise<string[]> =>
-    (await listHistory(journal, undefined)).map(({ path, state, origin = 'window' }) => `${path} ${state} ${origin}`);
+    (await journal.listAll()).map(({ path, state, origin = 'window' }) => `${path} ${state} ${origin}`);
   return { journal, begin, record, list, listOtherFolders };
 }
+
+test('large records are compressed, and a damaged block costs only its own entries', async () => {
+  const window = startProcess('window');
+  const writer = await window.begin('/first');
+  const image = {
+    ...createPlaceholderBeforeImage('/', 'delete', UNKNOWN_STAT),
+    data: encodeUtf8('value'),
+    after: null,
+  };
+  for (const name of ['a', 'b'])
+    await writer.save(Array.from({ length: 500 }, (_, at) => ({ ...image, path: `/${name}${at}` })));
+  await writer.end();
+
+  const file = join(home, 'history', `${writer.operationId}.log`);
+  const text = readFileSync(file, 'utf8');
+  expect([await window.journal.bytesOnDisk(), text.length < 1_001 * 20]).toEqual([text.length, true]);
+  expect(readFileSync(join(home, 'history/index.log'), 'utf8')).toContain('{"version":2}');
+
+  writeFileSync(file, text.replace(/(?<=z500:.{100}).{4}/, '////'));
+  const found: string[] = [];
+  for await (const { index, path } of startProcess('command').journal.entries(writer.operationId))
+    found.push(`${index} ${path}`);
+  expect([found.length, found[0], found[1]]).toEqual([501, '0 /first', '501 /b0']);
+});
 
 const UNDO = () => Promise.resolve('undone');
 
@@ -178,7 +202,7 @@ test('the window’s compaction keeps what a command has appended to its index',
 
 test('an unreadable store of the commands is reported, and leaves the window’s history usable', async () => {
   await startProcess('command').record('/b');
-  appendFileSync(join(home, 'console/history/index.log'), '{"version":2}\n');
+  appendFileSync(join(home, 'console/history/index.log'), '{"version":3}\n');
   const window = startProcess('window');
   await window.record('/a');
   expect([await window.list(), window.journal.problems.map(({ code }) => code)]).toEqual([

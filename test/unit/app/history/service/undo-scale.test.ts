@@ -6,7 +6,7 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 import { UndoJournal } from '#app/history/service/journal.ts';
 import { createUndoJob } from '#app/history/service/undo-job.ts';
-import { loadBeforeImagesForUndo, planUndo } from '#app/history/service/undo-plan.ts';
+import { planUndo } from '#app/history/service/undo-plan.ts';
 import type { LogFolder } from '#app/shared/service/ports.ts';
 import {
   FakeTransferEnsemble,
@@ -87,7 +87,7 @@ async function deleteRecorded(paths: readonly string[], bytesMax = Infinity) {
     const { progress } = await job.run();
     return { ...progress, ...work, diskWrites: logs.appends, operationId: own.operationId };
   };
-  return { ensemble, journal, operationId: operation.operationId, undo };
+  return { ensemble, journal, operationId: operation.operationId, undo, work };
 }
 
 test.each([
@@ -124,6 +124,19 @@ test('a cancelled undo does not evict its original from a full journal', async (
   expect((await undo(operationId)).counts).toMatchObject({ same: create, create: 600 - create });
 });
 
+test.each([
+  ['a killed undo', true, 1],
+  ['another client', false, 0],
+])('an undo records the znode that %s has recreated as its own: %s', async (_name, isKilled, recorded) => {
+  const { ensemble, journal, operationId, undo } = await deleteRecorded(['/a']);
+  const killed = { ensemble: 'e', profileId: 'p', kind: 'undo', path: '/a', undoes: operationId } as const;
+  if (isKilled) await (await journal.beginOperation(killed)).open();
+  ensemble.put('/a', 'value');
+
+  const own = (await undo(operationId)).operationId;
+  expect((await journal.find(own))?.nodes ?? 0).toBe(recorded);
+});
+
 test('concurrent writes of an undo share the disk writes of their before-images', async () => {
   const { operationId, undo } = await deleteRecorded(widePaths(400));
   const { counts, diskWrites } = await undo((await undo(operationId)).operationId);
@@ -133,11 +146,21 @@ test('concurrent writes of an undo share the disk writes of their before-images'
 
 test('an operation that exceeds the memory limit is loaded in batches, parents first', async () => {
   const paths = deepPaths(50);
-  const { journal, operationId } = await deleteRecorded(paths);
-  const { entries } = await planUndo(journal, operationId, null, { maxBytes: 2_000 });
-  expect(entries.filter(({ image }) => image !== null)).toEqual([]);
-  const loaded: (string | undefined)[] = [];
-  for await (const batch of loadBeforeImagesForUndo(journal, operationId, entries, 2_000))
-    loaded.push(...batch.map(({ image }) => image?.path));
-  expect(loaded).toEqual(paths);
+  const { journal, operationId, work } = await deleteRecorded(paths);
+  const plan = await planUndo(journal, operationId, null, { maxBytes: 8_000 });
+  work.linesRead = 0;
+  expect((await plan.load(() => true)).map(({ image }) => image.path)).toEqual(paths);
+  // Each pass also loads the next levels that fit.
+  expect(work.linesRead / paths.length).toBeGreaterThan(1);
+  expect(work.linesRead / paths.length).toBeLessThan(7);
+});
+
+test('a wide level that exceeds the memory limit costs one more pass, and its parent none', async () => {
+  const paths = widePaths(300);
+  const { journal, operationId, work } = await deleteRecorded(paths);
+  const plan = await planUndo(journal, operationId, null, { maxBytes: 8_000 });
+  work.linesRead = 0;
+
+  const loaded = (await plan.load(() => true)).map(({ image }) => image.path);
+  expect([loaded[0], loaded.toSorted(), work.linesRead]).toEqual(['/a', paths.toSorted(), paths.length]);
 });

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { UndoJournal } from '#app/history/service/journal.ts';
 import { createPlaceholderBeforeImage, UNKNOWN_STAT } from '#app/history/service/read-before-image.ts';
 import { identifyCurrentZnode } from '#app/history/service/restored-znodes.ts';
-import { createUndoJob, type UndoDetailsListener } from '#app/history/service/undo-job.ts';
+import { createUndoJob } from '#app/history/service/undo-job.ts';
+import type { UndoDetailsListener } from '#app/history/service/undo-run.ts';
 import { silentLogger } from '#core/base/logger.ts';
 import type { JobNodeResult } from '#core/transfer/api.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
@@ -23,7 +24,7 @@ test.each([
   [7n, 'same'],
 ])('an unreadable znode is the recorded one only if its czxid is known: %s', async (czxid, identity) => {
   const image = createPlaceholderBeforeImage('/a', 'delete', { ...UNKNOWN_STAT, czxid });
-  expect(await identifyCurrentZnode(image, czxid, () => Promise.resolve(false))).toMatchObject({ identity });
+  expect(await identifyCurrentZnode(image, image, () => Promise.resolve([]))).toMatchObject({ identity });
 });
 
 test('the undo of a move keeps the copy if the original is damaged after planning, and ends its operation', async () => {
@@ -40,7 +41,9 @@ test('the undo of a move keeps the copy if the original is damaged after plannin
   });
   const origin = { ensemble: 'e', profileId: 'p', path: '/' };
   const source = keeper.source();
-  for (const path of ['/a', '/a/x']) keeper.put(path, path);
+  // These values exceed what a plan keeps in memory, so the job reads the file again.
+  keeper.put('/a', '/a');
+  for (const name of ['x', ...'abcdefghijklmnopqrst']) keeper.put(`/a/${name}`, 'v'.repeat(900_000));
   const move = await journal.beginOperation({ ...origin, kind: 'transfer', job: 'move' });
   const from = createLiveEnsembleSubtreeRef(source, '/a');
   const to = createLiveEnsembleSubtreeRef(source, '/b');
@@ -48,21 +51,18 @@ test('the undo of a move keeps the copy if the original is damaged after plannin
   await move.end();
   const { operationId } = move;
   const observer: UndoDetailsListener = {
-    onPlan({ entries }) {
-      const damaged = entries.find(({ image }) => image?.path === '/a/x')!;
-      (folder.files.get(`${operationId}.log`) as string[])[damaged.index] = 'damaged';
-      // The plan of an operation above 64 MiB has no images, so the job reads the file again.
-      for (const entry of entries) Object.assign(entry, { image: null });
+    onPlan() {
+      const lines = folder.files.get(`${operationId}.log`) as string[];
+      lines[lines.findIndex((line) => line.includes('"/a/x"'))] = 'damaged';
     },
-    onCreatedZnode: () => undefined,
   };
   const own = await journal.beginOperation({ ...origin, kind: 'undo' });
   const items: JobNodeResult[] = [];
-  await createUndoJob(
+  const { failure } = await createUndoJob(
     { journal, operationId, path: '/', indexes: null, conflicts: 'leave', allowsPartial: false, own, source },
     { clock: nodeJsClock, tools, observer, onItems: (batch) => items.push(...batch), onProgress: () => undefined },
   ).run();
-  expect(items.map(({ reason }) => reason)).toEqual([null, 'HistoryDamaged', 'sourceNotRestored', 'sourceNotRestored']);
+  expect([failure?.code, items.filter(({ action }) => action === 'remove')]).toEqual(['HistoryDamaged', []]);
   expect(keeper.nodes.has('/b/x')).toBe(true);
-  expect((await journal.get(own.operationId)).operation).toMatchObject({ state: 'done', nodes: 1 });
+  expect((await journal.operations()).filter(({ state }) => state === 'kept')).toEqual([]);
 });

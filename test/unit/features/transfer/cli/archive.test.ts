@@ -18,6 +18,6 @@ test.each([
   const command = parseCliArguments(`${line} --archive old.jsonl --auth digest:bob:secret`.split(' '), '1', {});
   if (command.kind !== 'transfer') throw new Error(JSON.stringify(command));
   const summary = await summarizeArchive(command, { state: 'done', failure: null } as JobResult);
-  expect(summary?.restore.map((text) => text.replace(/^zooscope import .*old\.jsonl['"]? /, ''))).toEqual(expected);
+  expect(summary?.restore!.map((text) => text.replace(/^zooscope import .*old\.jsonl['"]? /, ''))).toEqual(expected);
   expect(summary?.needsAuth).toBe(true);
 });

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { addFailureHints, formatConflictAdvice } from '#features/transfer/cli/failure-hints.ts';
@@ -13,25 +12,6 @@ test('a transfer whose server closes the connection says that it may have no quo
     { task: { verb: 'export' } } as TransferCommand,
   );
   expect(failure?.message).toContain('Last error: the server closed the connection (the server may not have joined');
-});
-
-test.each([
-  [new UsageError('NoNode', 'no parent', { key: 'reason.noParent', params: { path: '/a' } }), '--parents', '/a no'],
-  [new UsageError('BadOptions', jobMessages.archiveElsewhere({ path: '/a', hosts: 'a:1' })), '"skip"', 'address a:1'],
-  [new UsageError('BadOptions', jobMessages.archiveEnsembleReplaced({ hosts: 'a:1' })), '"skip"', 'address a:1'],
-])('an undo does not get the advice of an import (%#)', async (failure, importAdvice, undoAdvice) => {
-  const getMessage = async (undoes?: { name: string }) =>
-    (
-      await addFailureHints(
-        { failure } as Partial<JobResult> as JobResult,
-        { describeFailure: () => null, findMissingChroot: async () => null } as TransferSourceAndTarget,
-        { task: { verb: 'import' }, undoes } as TransferCommand,
-      )
-    ).failure?.message;
-  expect(await getMessage()).toContain(importAdvice);
-  const message = await getMessage({ name: 'delete 1a2b3c4d' });
-  expect(message).toContain(undoAdvice);
-  expect(message).not.toContain(importAdvice);
 });
 
 const STOP_WRITER = '. If an application writes to the source, stop it first. Then run the move again';

@@ -3,20 +3,22 @@
 import { cpSync, readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { findMoveHalf, listLinkedHalves } from '#features/transfer/cli/move-halves.ts';
+import { findChange } from '#app/history/core/changes.ts';
+import { createArchivedChanges } from '#app/history/node/archived-changes.ts';
 import { openMoveStartFile } from '#features/transfer/cli/move-start.ts';
 import type { TransferCommand } from '#features/transfer/cli/parsed-command.ts';
-import { findArchivedJob } from '#features/transfer/cli/undo-records.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 const SAMPLES = join(import.meta.dirname, '../../../../vectors/stored');
 
 test('the undo records of 8ba91d99 link both halves of a move, target first', async () => {
-  const source = (await findArchivedJob(join(SAMPLES, '8ba91d99'), 'be1d2b1f'))!;
+  const operations = await createArchivedChanges(join(SAMPLES, '8ba91d99')).findChange('be1d2b1f');
 
-  expect((await listLinkedHalves(source)).map(({ record }) => record.path)).toEqual(['/b', '/a']);
-  expect(await findMoveHalf(source, 0)).toMatchObject({ side: 'FROM', hasCopies: true, otherSide: { path: '/b' } });
-  expect(source.record.undoneBy).toBe('3d1a76ec');
+  const route = { paths: [{ from: '/b', to: '/a' }] };
+  expect(findChange(operations, 'be1d2b1f')).toMatchObject([
+    { path: '/b', route, jobSide: { name: 'TO' }, undoes: 'eb12c729-1' },
+    { path: '/a', route, jobSide: { name: 'FROM' }, undoes: 'eb12c729' },
+  ]);
 });
 
 test('a second run finds the start of the unfinished move that bbae73f4 has stored', async () => {

@@ -2,7 +2,8 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { openCommandLineJournal } from '#features/console/cli/journal.ts';
-import { findArchivedJob, listArchivedJobs, type ArchivedJob } from '#features/transfer/cli/undo-records.ts';
+import { findArchivedJob, listArchivedJobs } from '#app/history/node/archive-records.ts';
+import type { RecordedJob } from '#app/history/node/recorded-job.ts';
 import { createTemporaryDirectory, removeTemporaryDirectory } from '#test/support/process-guard.ts';
 
 const home = createTemporaryDirectory();
@@ -24,7 +25,7 @@ test("a newer release's record is refused, and neither it nor a damaged one hide
 });
 
 test('finding a job with an automatic archive reads only its own record', async () => {
-  const [{ record }] = (await listArchivedJobs(home)) as [ArchivedJob];
+  const [{ record }] = (await listArchivedJobs(home)) as [RecordedJob];
   const archive = join(home, '2030-01-01T000000Z-abcdef.jsonl.gz');
   writeFileSync(archive, 'x');
   // Read together, the later record would claim the file.

@@ -57,7 +57,6 @@ export const activityMessages = {
   unfinished: 'Running or unfinished',
   partialArchive: 'Completed, with a partial archive',
   onEnsembles: 'This writes to both ensembles, in this order: {names}.',
-  commandOfJob: 'This job ran as a command, so run this in a terminal:',
   commandOfClosed: 'No open connection leads to this ensemble. Connect to it, or run this in a terminal:',
   runCommand: 'Run “{command}” in a terminal.',
   copyCommand: 'Copy command',

@@ -53,7 +53,6 @@ export const activityMessages: TranslationOf<typeof en.activityMessages> = {
   unfinished: '运行中或未完成',
   partialArchive: '已完成，归档不完整',
   onEnsembles: '将按以下顺序写入两个集群：{names}。',
-  commandOfJob: '此任务由命令行执行，请在终端中运行：',
   commandOfClosed: '没有通往此集群的已打开连接。请先连接，或在终端中运行：',
   runCommand: '请在终端中运行“{command}”。',
   copyCommand: '复制命令',

@@ -45,6 +45,7 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'undoReason.parentMissing': '父节点不存在',
     'undoReason.sourceNotRestored': '原节点未能恢复，因此保留副本',
     'undoReason.onlyCopy': '移动的源已不存在、无法读取或内容不同，这可能是唯一的副本',
+    'undoReason.writesFailed': '旧值恢复之前，保留已创建的节点',
     'undoReason.notRecorded': '执行原操作时无法读取节点，未记录原有状态',
     'undoReason.NoAuth': '权限不足',
     'undoReason.HistoryDamaged': '此操作的部分记录已损坏',

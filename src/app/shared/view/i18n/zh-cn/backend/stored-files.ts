@@ -15,6 +15,7 @@ export const storedFile: BackendTranslations<typeof storedFileMessages> = {
     commands: '控制台命令',
     undoHistory: '撤销历史',
     changeRunning: '变更 {id} 仍在执行或正在撤销。请等待其结束',
+    archiveGone: '无法撤销变更 {id}，因为 {file} 已被删除或替换',
     progressFile: '任务的进度文件',
     inDataFolder: '数据文件夹中的 {name}',
     titleInFile: '{title}（{file}）',

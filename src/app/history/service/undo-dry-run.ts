@@ -1,0 +1,84 @@
+/** Predicts the undo of every entry of an operation, as a job that writes nothing. A preview checks only the first. */
+
+import type { JobHandle, JobResult } from '#core/transfer/api.ts';
+import { isUncounted } from './command-job-rules.ts';
+import { estimateEntryBytes } from './journal-entry.ts';
+import { UndoPredictor, type UndoPredictionInput, type UndoStep } from './predict-undo.ts';
+import { findDeniedSteps } from './undo-denials.ts';
+import type { PlannedUndoEntry } from './undo-plan.ts';
+import { toInverseWrite } from './undo-rules.ts';
+import { UndoRun, type UndoJobDeps, type UndoRunRequest } from './undo-run.ts';
+import type { PlannedUndo } from './undo-setup.ts';
+
+/** The current values of a batch are in memory together, so a batch grows only while they are small. */
+const BATCH_ENTRIES = { min: 100, max: 3_200 };
+const MAX_BATCH_BYTES = 8 * 1024 * 1024;
+
+export const createUndoDryRun = (request: UndoRunRequest, deps: UndoJobDeps): JobHandle =>
+  new UndoDryRun(request, deps);
+
+class UndoDryRun extends UndoRun<UndoRunRequest> {
+  #batchEntries = BATCH_ENTRIES.min;
+
+  run(): Promise<JobResult> {
+    return this.runSteps(() => this.#predictAll());
+  }
+
+  async #predictAll(): Promise<void> {
+    const undo = await this.plan();
+    const input = await this.check(undo, this.request.earlierPart?.operationId);
+    const predictor = new UndoPredictor(input);
+    const { endpoint } = this;
+    await this.#findLaterValues(undo, predictor);
+
+    for await (const batch of this.#toBatches(undo.plan.read(undo.isPending))) {
+      const { steps, parents } = await endpoint.read((bulk) => predictor.predict(bulk, batch, endpoint.signal));
+      for (const { path } of parents) this.reportCreatedParent(path);
+      await this.#report(undo, input, steps);
+
+      const bytes = steps.reduce((sum, { current }) => sum + (current?.data?.length ?? 0), 0);
+      const next = bytes > MAX_BATCH_BYTES / 2 ? BATCH_ENTRIES.min : this.#batchEntries * 2;
+      this.#batchEntries = Math.min(next, BATCH_ENTRIES.max);
+    }
+  }
+
+  /** The entry for a znode's ACL depends on that for its data, which may be in a later batch. */
+  async #findLaterValues({ plan, isPending }: PlannedUndo, predictor: UndoPredictor): Promise<void> {
+    if (plan.dataAndAclPaths.size === 0) return;
+    const { endpoint } = this;
+    for await (const batch of plan.read((index, { stage }) => stage === 'restoreContent' && isPending(index))) {
+      const entries = batch.map(({ image }) => image).filter(({ path }) => plan.dataAndAclPaths.has(path));
+      await endpoint.read((bulk) => predictor.findLaterValues(bulk, entries, endpoint.signal));
+    }
+  }
+
+  async #report({ plan }: PlannedUndo, { temporaryAcls }: UndoPredictionInput, steps: readonly UndoStep[]) {
+    const { endpoint } = this;
+    const check = { plan, temporaryAcls, readIdentities: () => endpoint.readIdentities(), signal: endpoint.signal };
+    const denied = await endpoint.read((bulk) => findDeniedSteps({ ...check, bulk }, steps));
+
+    for (const step of steps) {
+      const { entry, current } = step;
+      let { outcome } = step;
+      if (denied.has(step))
+        outcome = { action: 'fail', reason: 'NoAuth', message: null, denied: toInverseWrite(entry) };
+      if (outcome.action === 'remove') outcome = { ...outcome, dataLength: current?.stat.dataLength ?? 0 };
+      if (!isUncounted(entry, outcome)) this.reportEntry(entry, outcome);
+    }
+  }
+
+  async *#toBatches(entries: AsyncIterable<readonly PlannedUndoEntry[]>): AsyncGenerator<readonly PlannedUndoEntry[]> {
+    let batch: PlannedUndoEntry[] = [];
+    let bytes = 0;
+    for await (const loaded of entries)
+      for (const entry of loaded) {
+        bytes += estimateEntryBytes(entry.image);
+        if (batch.push(entry) < this.#batchEntries && bytes < MAX_BATCH_BYTES) continue;
+        await this.jobRun.step();
+        yield batch;
+        batch = [];
+        bytes = 0;
+      }
+    if (batch.length > 0) yield batch;
+  }
+}

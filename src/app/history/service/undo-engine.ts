@@ -1,0 +1,4 @@
+/** The entry points of the undo engine. The command line loads this file on first use. */
+
+export { createUndoJob } from './undo-job.ts';
+export { previewUndo } from './undo-preview.ts';

@@ -1,0 +1,73 @@
+/** Prepares an undo. The job, its dry run and the preview all start here, so that they decide alike. */
+
+import type { SessionIdentities } from '#core/model/acl-rights.ts';
+import type { HistoryOperation } from '../contract/history.ts';
+import { findCommonRootOfOperation } from '../core/changes.ts';
+import type { UndoJournal } from './journal.ts';
+import { findGuardedAcls } from './later-values.ts';
+import { MissingParentFinder } from './missing-parents.ts';
+import { MoveCopies, type MoveLookup } from './move-route.ts';
+import type { UndoPredictionInput } from './predict-undo.ts';
+import { createOriginalsFinder } from './restored-znodes.ts';
+import { TemporaryUndoAcls } from './undo-acls.ts';
+import { planUndo, type UndoPlan } from './undo-plan.ts';
+import type { UndoDecisionInput } from './undo-rules.ts';
+
+export interface UndoOptions extends Pick<UndoDecisionInput, 'conflicts' | 'acceptsAcl'> {
+  readonly journal: UndoJournal;
+  readonly operationId: string;
+  /** The indexes of the entries to undo, or null for all entries. */
+  readonly indexes: ReadonlySet<number> | null;
+  readonly moves?: MoveLookup | undefined;
+  /** The part of the same change that the same undo reverts before this one, as it was until then. */
+  readonly earlierPart?: HistoryOperation | undefined;
+}
+
+export interface PlannedUndo {
+  readonly options: UndoOptions;
+  readonly operation: HistoryOperation;
+  readonly copies: MoveCopies | null;
+  readonly plan: UndoPlan;
+  /** Whether no earlier undo has restored the entry. */
+  readonly isPending: (index: number) => boolean;
+}
+
+export interface UndoSession extends Pick<UndoDecisionInput, 'tools' | 'identities'> {
+  /** It is called only if an ACL makes it necessary. */
+  readIdentities(): Promise<SessionIdentities>;
+}
+
+/** @throws UsageError UnknownOperation, FileFailed or BadExport. */
+export async function loadUndo(options: UndoOptions): Promise<PlannedUndo> {
+  const { journal, operationId, indexes, moves } = options;
+  const { operation, undone } = await journal.get(operationId);
+  const copies = await MoveCopies.find(journal, operation, moves);
+  const plan = await planUndo(journal, operationId, indexes, { copies });
+  const earlier = new Set(undone);
+  const isPending = (index: number): boolean => operation.state !== 'undone' && !earlier.has(index);
+  return { options, operation, copies, plan, isPending };
+}
+
+export async function createPredictionInput(
+  { options: { journal, conflicts, acceptsAcl }, operation, plan }: PlannedUndo,
+  session: UndoSession,
+  hasOnlyCopies: boolean,
+): Promise<UndoPredictionInput> {
+  const { tools, identities } = session;
+  const isCommandJob = operation.jobSide !== undefined;
+  return {
+    tools,
+    identities,
+    conflicts,
+    acceptsAcl,
+    contentPending: false,
+    isCommandJob,
+    substituteLogin: isCommandJob && acceptsAcl === true ? await session.readIdentities() : null,
+    hasOnlyCopies,
+    isParent: (path) => plan.summary.isParent(path),
+    findOriginals: createOriginalsFinder(journal, operation, findCommonRootOfOperation(operation)),
+    parents: new MissingParentFinder(journal, operation.operationId, identities),
+    temporaryAcls: await TemporaryUndoAcls.prepare(plan, () => session.readIdentities()),
+    isAclGuarded: await findGuardedAcls(journal, operation, plan),
+  };
+}

@@ -1,0 +1,35 @@
+/** The notices and next steps that the undo of a command's job prints. */
+
+import type { HistoryOperation } from '#app/history/contract/history.ts';
+import { formatNodeCount } from '#app/shared/cli/text-format.ts';
+import { formatCount } from '#core/base/units.ts';
+import type { JobResult } from '#core/transfer/api.ts';
+import { MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/created-counters.ts';
+import { MOVE_ARCHIVE_SUBTREES } from '#core/transfer/format/layout.ts';
+import { describeCounterProblems } from '#features/transfer/cli/format-counters.ts';
+
+const COUNTER_ADVICE = `An undo keeps counters only on the znodes that it creates, within ${formatCount(MAX_DEFAULT_COUNTER_STEPS)} steps, and where ACLs and quotas allow it. After a deletion, it skips znodes without sequential children.`;
+
+export function listPartialArchiveNotices({ archive, job }: HistoryOperation, name: string): string[] {
+  if (archive?.isPartial !== true) return [];
+
+  const notice = `the archive of the ${name} is partial, so the undo restores only some znodes, and deletes none`;
+  const recovery = `the copy stays, and so do the values that it overwrote. To recover those that the archive holds, first copy the missing znodes back. Then import ${archive.file} at the move's target with --subpath /${MOVE_ARCHIVE_SUBTREES.to} --policy unchanged --allow-edited`;
+  return job === 'move' ? [notice, recovery] : [notice];
+}
+
+/** @param reasons The reasons of all results. */
+export function listAdvice({ counters, progress }: JobResult, reasons: ReadonlySet<string | null>): string[] {
+  const { exposesValue, aclMasked } = progress.leftOut;
+  return [
+    ...describeCounterProblems(counters, COUNTER_ADVICE, null).map((text) => `warning: ${text}`),
+    exposesValue !== undefined &&
+      `skipped ${formatNodeCount(exposesValue)} whose private value would get more readers. Check the ACL and the value first, or use --accept-acl`,
+    aclMasked !== undefined &&
+      `skipped ${formatNodeCount(aclMasked)} whose ACL was hidden. Use --accept-acl to accept a substitute ACL`,
+    reasons.has('parentMissing') &&
+      'a parent no longer exists. Undo its deletion first, or create it. Run "zooscope undo" to list the changes',
+    ['changed', 'exists', 'vanished'].some((reason) => reasons.has(reason)) &&
+      'to discard the later changes, add --overwrite',
+  ].filter((text) => text !== false);
+}

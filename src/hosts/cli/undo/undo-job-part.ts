@@ -1,0 +1,266 @@
+/** Undoes one part of a command's job: it asks at a terminal, runs the undo or its dry run, and reports the result. */
+
+import { getUndoId, type HistoryOperation } from '#app/history/contract/history.ts';
+import type { UndoJournal } from '#app/history/service/journal.ts';
+import type { MoveLookup } from '#app/history/service/move-route.ts';
+import { createUndoDryRun } from '#app/history/service/undo-dry-run.ts';
+import { createUndoJob } from '#app/history/service/undo-job.ts';
+import type { UndoJobDeps } from '#app/history/service/undo-run.ts';
+import { createPasswordMasker } from '#app/shared/cli/mask-arguments.ts';
+import { rawOutputWriters, type CliRunContext } from '#app/shared/cli/run-context.ts';
+import { askYesOrNo } from '#app/shared/cli/terminal.ts';
+import { formatNodeCount } from '#app/shared/cli/text-format.ts';
+import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
+import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
+import { toJournaledJob, type JournaledJob } from '#app/writes/service/journaled-job.ts';
+import { escapeForDisplay, toSingleLine } from '#core/model/display-escape.ts';
+import { UsageError } from '#core/model/errors.ts';
+import type { JobNodeResult, JobResult } from '#core/transfer/api.ts';
+import { DeletedZnodeList } from '#features/transfer/cli/deleted-znodes.ts';
+import { EXIT_TRANSFER_INCOMPLETE, getTransferExitCode } from '#features/transfer/cli/exit-code.ts';
+import { addFailureHints } from '#features/transfer/cli/failure-hints.ts';
+import { createJobIdleTimer } from '#features/transfer/cli/idle-timer.ts';
+import { listenForTerminationSignals } from '#features/transfer/cli/interruption.ts';
+import { createJsonTransferReport } from '#features/transfer/cli/json-report.ts';
+import type { TransferOperationAndOperands } from '#features/transfer/cli/parsed-command.ts';
+import type { ProcessHooks } from '#features/transfer/cli/process-hooks.ts';
+import { createTransferProgressLine } from '#features/transfer/cli/progress.ts';
+import { createTextTransferReport, formatTransferItem } from '#features/transfer/cli/text-report.ts';
+import { nodeJsClock } from '#platform/runtime/node-clock.ts';
+import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
+import { listAdvice, listPartialArchiveNotices } from './job-advice.ts';
+import { UndoJobResults } from './job-results.ts';
+import type { JobSide, JobSides } from './job-sides.ts';
+import type { ParsedUndoCommand } from './parsed-command.ts';
+
+const MAX_EXAMPLES = 10;
+/** These end an undo before its first write. */
+const REFUSAL_CODES = ['OnlyCopy', 'OtherEnsemble'];
+
+/** What the parts of one `zooscope undo` share. */
+export interface JobUndo {
+  readonly command: ParsedUndoCommand;
+  readonly deps: CliRunContext['deps'];
+  readonly hooks: ProcessHooks;
+  /** It is aborted by a termination signal. */
+  readonly stop: AbortController;
+  /** Such as `import 1a2b3c4d`. */
+  readonly name: string;
+  /** The start of the summary, such as `undo import 1a2b3c4d`. */
+  readonly title: string;
+  /** Makes one change of the undos of all parts. */
+  readonly jobId: string | undefined;
+  readonly journal: UndoJournal;
+  readonly writer: ChangeWriter;
+  readonly sides: JobSides;
+  /** The IDs that the parts have recorded. */
+  readonly undoIds: string[];
+}
+
+interface Pass {
+  readonly dryRun: boolean;
+  readonly acceptsAcl: boolean;
+  readonly onItems: (items: readonly JobNodeResult[]) => void;
+  readonly onProgress?: UndoJobDeps['onProgress'] | undefined;
+}
+
+interface EndedPass {
+  /** Null if the process exits without waiting for the job. */
+  readonly result: JobResult | null;
+  readonly reasons: ReadonlySet<string | null>;
+  readonly undoId: string | undefined;
+  /** The exit code for the signal that interrupted the job, if any. */
+  readonly interrupted: number | null;
+}
+
+const nowMs = (): number => nodeJsClock.monotonicMs();
+
+export class PartUndo {
+  readonly #undo: JobUndo;
+  readonly #operation: HistoryOperation;
+  readonly #earlierPart: HistoryOperation | undefined;
+  readonly #side: JobSide;
+  /** It gives the reports their root. */
+  readonly #task: TransferOperationAndOperands;
+
+  constructor(undo: JobUndo, operation: HistoryOperation, earlierPart: HistoryOperation | undefined, side: JobSide) {
+    this.#undo = undo;
+    this.#operation = operation;
+    this.#earlierPart = earlierPart;
+    this.#side = side;
+    this.#task = { verb: 'delete', at: { kind: 'live', connect: side.connect, path: operation.path }, yes: true };
+  }
+
+  /** @throws UsageError if the undo is refused or not confirmed. */
+  async run(): Promise<number> {
+    const { command, deps, hooks, name, title } = this.#undo;
+    const { dryRun = false, json, yes } = command;
+    for (const notice of listPartialArchiveNotices(this.#operation, name)) deps.stderr(`zooscope: ${notice}\n`);
+
+    const mask = createPasswordMasker(process.argv.slice(2));
+    const write = (text: string): void => deps.stdout(mask(text));
+    const undoTitle = `${title} in ${this.#side.connect} ${escapeForDisplay(this.#operation.path)}`;
+    const jsonReport = json === true ? createJsonTransferReport(write, nowMs) : null;
+    const report =
+      jsonReport ?? createTextTransferReport({ task: this.#task, dryRun, undoTitle, hasEarlierRun: false, write });
+    const deleted = new DeletedZnodeList();
+    const onItems = (items: readonly JobNodeResult[]): void => {
+      deleted.addResults(this.#task, items);
+      report.items(dryRun ? items : items.filter(({ action }) => action !== 'same'));
+    };
+
+    const consent = hooks.terminal.isTty && !yes && !dryRun ? await this.#confirm() : command.acceptAcl === true;
+    const ended =
+      typeof consent === 'boolean'
+        ? await this.#runPass({
+            dryRun,
+            acceptsAcl: consent,
+            onItems,
+            onProgress: (progress) => jsonReport?.progress(progress),
+          })
+        : consent;
+    if (ended.result === null) return ended.interrupted ?? EXIT_USAGE;
+
+    const { sides } = this.#side;
+    const result = await addFailureHints(ended.result, sides, sides.command);
+    const { undoId } = ended;
+    const archive = json === true && undoId !== undefined ? { undoId, needsAuth: command.auth.length > 0 } : null;
+    report.end(result, result.resumable && !dryRun, archive, dryRun && json !== true ? undefined : deleted);
+    for (const text of listAdvice(result, ended.reasons)) deps.stderr(`zooscope: ${text}\n`);
+    if (result.failure !== null && result.state === 'stopped')
+      deps.stderr(`zooscope: ${toSingleLine(result.failure.message)}\n`);
+    return this.#chooseExitCode(result, ended);
+  }
+
+  #chooseExitCode(end: JobResult, { interrupted, reasons }: EndedPass): number {
+    if (end.state === 'cancelled' && interrupted !== null) return interrupted;
+
+    const dryRun = this.#undo.command.dryRun === true;
+    const job = { isDiff: false, isFilteredDeletion: false, dryRun, readsFile: true, skipped: 0 };
+    const exitCode = getTransferExitCode({ ...job, end, withoutAcl: reasons.has('aclMasked') ? 1 : 0 });
+    return exitCode === 0 && this.#operation.archive?.isPartial === true ? EXIT_TRANSFER_INCOMPLETE : exitCode;
+  }
+
+  /**
+   * Plans the undo, and asks if it would write.
+   *
+   * @returns Whether the user accepts the named ACLs, or the plan if that has ended early.
+   */
+  async #confirm(): Promise<boolean | EndedPass> {
+    const { command, deps, hooks, name } = this.#undo;
+    const examples: string[] = [];
+    const onItems = (items: readonly JobNodeResult[]): void => {
+      for (const item of items)
+        if ((item.action === 'leave' || item.action === 'fail') && examples.length < MAX_EXAMPLES)
+          examples.push(formatTransferItem(item, this.#task, true) ?? '');
+    };
+    const plan = (acceptsAcl: boolean) => this.#runPass({ dryRun: true, acceptsAcl, onItems });
+
+    let planned = await plan(command.acceptAcl === true);
+    const { exposesValue = 0, aclMasked = 0 } = planned.result?.progress.leftOut ?? {};
+    const acceptsAcl = command.acceptAcl === true || exposesValue + aclMasked > 0;
+    if (exposesValue + aclMasked > 0 && planned.result?.state === 'done') {
+      for (const line of examples.splice(0)) deps.stderr(`  ${line}\n`);
+      if (exposesValue > 0)
+        deps.stderr(
+          `zooscope: warning: the undo gives the private value of ${formatNodeCount(exposesValue)} more readers\n`,
+        );
+      if (aclMasked > 0)
+        deps.stderr(
+          `zooscope: warning: the undo replaces the hidden ACL of ${formatNodeCount(aclMasked)}, which may lock out its users\n`,
+        );
+      planned = await plan(true);
+    }
+    if (planned.result?.state !== 'done') return planned;
+
+    const { counts } = planned.result.progress;
+    if (counts.create + counts.change + counts.remove === 0) return command.acceptAcl === true;
+    if (counts.leave + counts.fail > 0)
+      deps.stderr(`zooscope: warning: ${formatNodeCount(counts.leave + counts.fail)} cannot be restored:\n`);
+    for (const line of examples) if (line !== '') deps.stderr(`  ${line}\n`);
+    for (const path of planned.result.createdParents ?? [])
+      deps.stderr(`zooscope: warning: the undo creates the missing parent ${escapeForDisplay(path)} without data\n`);
+
+    const place = `${this.#side.connect} ${escapeForDisplay(this.#operation.path)}`;
+    const writes = `${formatNodeCount(counts.create + counts.change)} to restore, ${counts.remove} to delete`;
+    if (await askYesOrNo(hooks.terminal, `Undo the ${name} in ${place} (${writes})?`)) return acceptsAcl;
+    const unchanged = this.#earlierPart === undefined ? 'nothing' : 'nothing more';
+    throw new UsageError('NotConfirmed', `the undo was not confirmed, so ${unchanged} was changed`);
+  }
+
+  async #runPass(pass: Pass): Promise<EndedPass> {
+    const { deps, hooks, sides, stop, undoIds } = this.#undo;
+    const results = new UndoJobResults(this.#operation);
+    const idleTimer = createJobIdleTimer(nowMs);
+    const progressLine = createTransferProgressLine({ columns: hooks.columns, write: rawOutputWriters.stderr, nowMs });
+    const job = await this.#createJob(pass, {
+      observer: results,
+      onItems(items) {
+        progressLine.clear();
+        pass.onItems(results.add(items));
+      },
+      onProgress: (progress) => {
+        idleTimer.update(progress);
+        pass.onProgress?.(results.toProgress(progress));
+        progressLine.show(progress, this.#side.sides.describeFailure(), idleTimer.getIdleMs());
+      },
+    });
+
+    const interruption = listenForTerminationSignals(hooks, idleTimer, () => {
+      progressLine.clear();
+      deps.stderr(
+        'zooscope: stopping after the outstanding requests complete. Press Ctrl+C again to exit immediately\n',
+      );
+      sides.cancelPrompts();
+      job.handle.cancel();
+      stop.abort();
+    });
+    const ended = await Promise.race([job.run(), interruption.drainTimedOut]).finally(() => interruption.stop());
+    progressLine.clear();
+    if (ended === null)
+      deps.stderr('zooscope: the server is not responding. Exiting without waiting for the outstanding requests\n');
+
+    pass.onItems(results.flush());
+    const undoId = job.operationId === null ? undefined : getUndoId({ operationId: job.operationId });
+    if (undoId !== undefined) undoIds.push(undoId);
+    if (ended?.failure != null && undoId === undefined && REFUSAL_CODES.includes(ended.failure.code))
+      throw ended.failure;
+
+    const result = ended && results.toResult(ended);
+    return { result, reasons: results.reasons, undoId, interrupted: interruption.exitCode() };
+  }
+
+  async #createJob(
+    { dryRun, acceptsAcl }: Pass,
+    listeners: Omit<UndoJobDeps, 'clock' | 'tools'>,
+  ): Promise<JournaledJob> {
+    const { command, journal, writer, jobId } = this.#undo;
+    const { operationId, path, ensemble, profileId, target } = this.#operation;
+    const request = {
+      indexes: null,
+      conflicts: command.overwrite === true ? 'overwrite' : 'leave',
+      acceptsAcl,
+      keepCounters: command.keepCounters,
+      source: this.#side.source,
+      moves: this.#createMoveLookup(),
+      earlierPart: this.#earlierPart,
+    } as const;
+    if (dryRun) {
+      const deps = { ...listeners, clock: nodeJsClock, tools };
+      return toJournaledJob(createUndoDryRun({ ...request, journal, operationId, path }, deps), null);
+    }
+
+    const origin = { ensemble, profileId, ...(target && { target }), ...(jobId !== undefined && { jobId }) };
+    return writer.prepareUndo(createUndoJob, origin, this.#operation, { ...request, allowsPartial: true }, listeners);
+  }
+
+  #createMoveLookup(): MoveLookup {
+    const { path, route } = this.#operation;
+    let client: ReturnType<MoveLookup['findClient']> | undefined;
+    return {
+      findJobRoute: () => Promise.resolve(undefined),
+      findClient: (end) =>
+        (client ??= this.#undo.sides.readOriginals(end, route?.paths[0]?.from ?? path, this.#side, path)),
+    };
+  }
+}
