@@ -59,6 +59,8 @@ const createWriteParams = (connectionId: string): Partial<Record<CommandName, un
     resume: false,
   },
   'maintenance.reconfigure': { connectionId, change: { kind: 'remove', id: 3n }, configuration: '' },
+  'sessions.expire': { connectionId, session: 1n },
+  'sessions.disconnect': { connectionId, session: 1n },
   'comparisons.locks': { connectionId, raceId: 'r', holderFault: 'dies' },
   'playground.begin': { connectionId, who: PLAYGROUND_CLIENT_IDS[0], recipe: 'lock', path: '/a', name: 'n' },
   'playground.end': { connectionId, who: PLAYGROUND_CLIENT_IDS[0], recipe: 'lock' },

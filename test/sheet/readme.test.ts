@@ -160,6 +160,26 @@ test('local-ensemble', async () => {
   await page.getByRole('tab', { name: 'Local ensemble' }).click();
 });
 
+test('session-timeline', async () => {
+  await other.create('/shop/members', '', { makepath: true });
+  await other.create('/shop/config', 'one');
+  await using checkout = await startKazoo(connectString);
+  await checkout.create('/shop/members/checkout', '', { ephemeral: true });
+  await checkout.watch('/shop/config', 'data');
+  await checkout.watch('/shop/members', 'children');
+  await other.set('/shop/config', 'two');
+  await checkout.set('/shop/state', 'ready').catch(() => undefined);
+  await checkout.run(
+    "t = zk.transaction(); t.create('/shop/order-17'); t.set_data('/shop/config', b'', 0); t.commit()",
+  );
+  await clickButton('Sessions', page.getByRole('navigation', { name: 'Views' }));
+  await page.getByRole('row').filter({ hasText: 'checkout' }).last().click();
+  const inspector = page.getByRole('region', { name: 'checkout' });
+  await waitForText('BadVersion', inspector);
+  await page.mouse.move(0, 0);
+  await capture('session-timeline', (await inspector.boundingBox())!);
+});
+
 test('failover', async () => {
   const captureFrame = (frame: number): Promise<void> => captureView(`failover-${frame}`, 434);
   const cluster = await openClusterView(page);

@@ -37,6 +37,7 @@ import type { DataDirFileSystem } from '../../src/features/data-dir/core/ports.t
 import type { HealthMonitorAdapters } from '../../src/features/health/service/ports.ts';
 import type { LocalEnsemblePlatformDeps } from '../../src/features/local-ensemble/service/ports.ts';
 import type { MaintenancePorts } from '../../src/features/maintenance/service/ports.ts';
+import type { SessionSockets } from '../../src/core/model/session-socket.ts';
 import { createFakeMaintenancePorts } from './fake-maintenance.ts';
 
 /** The platform interfaces that the app and its features depend on. */
@@ -57,9 +58,14 @@ const MEMORY_SNAPSHOT_FOLDER: SnapshotFolder = {
   remove: () => Promise.resolve(),
 };
 
+const NO_LOCAL_ENSEMBLES: SessionSockets = {
+  listEnsembles: () => Promise.resolve([]),
+  send: () => Promise.resolve(null),
+};
+
 export function createTestServices(ports: TestBackendPorts): AppServices {
   return createServices(ports, [
-    createSessionsFeature(ports.sessionsFolder),
+    createSessionsFeature(ports.sessionsFolder, NO_LOCAL_ENSEMBLES),
     createQuotasFeature(),
     createConnectionFilesFeature(),
     createBulkEditFeature(),

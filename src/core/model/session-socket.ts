@@ -71,7 +71,7 @@ export interface RunningServer {
   readonly dataDir: string;
 }
 
-/** A local ensemble on the embedded engine that has been started. Its servers may have stopped since. */
+/** A local ensemble that has been started, on either engine. Its servers may have stopped since. */
 export interface RunningEnsemble {
   readonly directory: string;
   readonly servers: readonly RunningServer[];

@@ -13,6 +13,7 @@ import {
   NodePathSchema,
 } from '../../app/shared/contract/shapes.ts';
 import { IncompleteSchema } from '../../app/shared/contract/completeness.ts';
+import { recordingCommands } from './contract/recording.ts';
 
 export const MAX_APPLICATION_PATHS = 50;
 
@@ -172,6 +173,7 @@ const SessionPathsSchema = v.object({
 export type SessionPaths = v.InferOutput<typeof SessionPathsSchema>;
 
 export const sessionsCommands = {
+  ...recordingCommands,
   /**
    * Lists the sessions by querying every server once.
    *

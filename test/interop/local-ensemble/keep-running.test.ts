@@ -250,6 +250,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
       count: 200,
     });
     expect((await api.call('localEnsemble.files', { ensembleId, serverId: 1 })).log).toContain('QuorumPeer');
+    // History finds the servers' own logs, although Apache's servers record no sessions.
+    const logs = await api.call('history.readZnodeRecords', { connectionId, path: '/samples/wide', source: 'logs' });
+    expect(logs.records).toContainEqual(expect.objectContaining({ kind: 'txn', change: 'create' }));
+    expect(await api.call('sessions.recording', { connectionId })).toBeNull();
     await api.call('localEnsemble.setKeepRunning', { ensembleId, stays: true });
     await killApp();
     expect(await countAlive(listPids(java))).toBe(3);

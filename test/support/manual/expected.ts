@@ -50,6 +50,10 @@ const NEEDS_JOINER: SkippedManualCommand = {
   why: 'it needs an ensemble that another server can join',
   by: 'test/interop/maintenance/membership.test.ts',
 };
+const NEEDS_LOCAL_CLIENT: SkippedManualCommand = {
+  why: 'it needs a running client on a local ensemble',
+  by: 'test/interop/local-ensemble/session-timeline.test.ts',
+};
 const ON_APACHE: SkippedManualCommand = {
   why: "it needs Apache's server in the state that the guide describes",
   by: 'test/interop/cli/troubleshooting-guides.test.ts',
@@ -118,6 +122,8 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope export zk1.internal:2281': EXPORT_EXPECTATION,
   'zooscope export /app': { ...EXPORT_EXPECTATION, given: IMPORT_CONNECTIONS_COMMAND, check: 'cat orders.jsonl' },
   'zooscope du zk-cs:2181': { says: /\/kafka/ },
+  'zooscope sessions 127.0.0.1:2181 --expire': NEEDS_LOCAL_CLIENT,
+  'zooscope sessions 127.0.0.1:2181 --follow': NEEDS_LOCAL_CLIENT,
   'zooscope sessions zk-0:2181': { says: /worker .* zk-0:2181/ },
   'zooscope connections import --dry-run': {
     given: 'mkdir .zooinspector; echo hosts=zk1 > .zooinspector/defaultConnectionSettings.cfg',

@@ -14,6 +14,7 @@ import OpenNearestAncestorButton from '../../tree/view/OpenNearestAncestorButton
 import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
 import { useSaslOffer } from '../../acl/view/use-sasl-offer.ts';
 import { useWrongPasswordHint } from '../../acl/view/use-wrong-password-hint.ts';
+import { ownLogsFinders } from '../../znodes/view/extensions.ts';
 import type { ZnodeTab } from './znode-tab.ts';
 import { isViewer } from '../../shared/view/base/viewer.ts';
 
@@ -28,6 +29,14 @@ const failure = computed(() => tab.doc.failure);
 const saslOffer = useSaslOffer(() =>
   failure.value?.code === 'NoAuth' ? { connectionId: connectionId.value, path: path.value } : null,
 );
+
+/** Asks for the logs only if their place is unknown. */
+async function recoverFromLogs(): Promise<void> {
+  const found = await Promise.all(
+    ownLogsFinders.items.map((find) => find(connectionId.value, path.value).catch(() => null)),
+  );
+  dialogs.open({ kind: 'openFile', file: null, ...found.find(Boolean) });
+}
 </script>
 
 <template>
@@ -46,11 +55,9 @@ const saslOffer = useSaslOffer(() =>
     >
       {{ t('node.gone.create') }}
     </Button>
-    <Button
-      v-if="!connections.byId.get(connectionId)?.source && !isViewer()"
-      @click="dialogs.open({ kind: 'openFile', file: null })"
-      >{{ t('file.recoverFromLogs') }}</Button
-    >
+    <Button v-if="!connections.byId.get(connectionId)?.source && !isViewer()" @click="recoverFromLogs">{{
+      t('file.recoverFromLogs')
+    }}</Button>
     <Button @click="tab.refresh">{{ t('common.retry') }}</Button>
   </EmptyState>
   <EmptyState

@@ -128,7 +128,7 @@ const PageSchema = v.object({
   notes: v.array(NoteSchema),
   /** Set if the source has changes before this zxid, which the next page returns. */
   continuesBefore: v.optional(Int64Schema),
-  /** Whether a backup of the ensemble was searched. */
+  /** Whether a backup or a local ensemble's own logs were searched, which will also have the later changes. */
   hasBackup: v.optional(v.boolean()),
 });
 export type TimelinePage = v.InferOutput<typeof PageSchema>;

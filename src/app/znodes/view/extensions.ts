@@ -54,6 +54,10 @@ export const unlockBackupSlot = defineSlot<{ archive: string; onUnlocked: () => 
 /** Opens the view in which the user sets up a backup, which the History tab offers if it has gaps. */
 export const backupViewOpeners = defineExtensionPoint<(connectionId: string) => void>();
 
+/** Each returns a data directory of the connection's own servers and the znode's path in it, or null if it knows none. */
+export const ownLogsFinders =
+  defineExtensionPoint<(connectionId: string, path: string) => Promise<{ file: string; path: string } | null>>();
+
 /** The links that lead from an ephemeral znode to the session that owns it. */
 export const ephemeralOwnerLinkExtensions = defineExtensionPoint<{
   readonly label: MessageKey;

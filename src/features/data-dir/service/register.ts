@@ -1,10 +1,12 @@
 import { defineFeature, type BackendFeature } from '#app/backend/service/feature.ts';
 import { dataDirCommands, dataDirEvents, dataDirFailures } from '../contract.ts';
 import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
+import { CONNECTION_RECORDINGS_KEY } from '../../sessions/service/connection-recordings.ts';
 import { SESSION_HISTORY_KEY } from '../../sessions/service/session-history.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
 import { createDataDirHandlers } from './data-dir-handlers.ts';
 import { DataDirSourceProvider } from './data-dir-provider.ts';
+import { createOwnLogsFinder } from './own-logs.ts';
 import { LogTimelineSource } from './timeline-source.ts';
 
 /** Creates the data directory feature. If `dataDisk` is undefined, this host cannot open data directories. */
@@ -17,11 +19,13 @@ export function createDataDirFeature(dataDisk: DataDirFileSystem | undefined): B
       const ports = { ...app.ports, dataDisk, sessionHistory: app.registry.get(SESSION_HISTORY_KEY) };
       const provider = new DataDirSourceProvider(ports, app.sources.files);
       app.sources.files.registerProvider(provider);
+      const findOwnLogs = createOwnLogsFinder({ dataDisk, recordings: app.registry.get(CONNECTION_RECORDINGS_KEY) });
       if (dataDisk !== undefined) {
         const logs = new LogTimelineSource({
           dataDisk,
           listOpenDirs: () => provider.listOpenDirs(),
           findArchive: (profileId) => app.hooks.findBackupArchive(profileId),
+          findOwnLogs,
           sessions: ports.sessionHistory,
         });
         app.timelineSources.set('logs', (query) => logs.read(query));
@@ -30,6 +34,7 @@ export function createDataDirFeature(dataDisk: DataDirFileSystem | undefined): B
         ...app,
         ports,
         provider,
+        findOwnLogs,
         localEnsembles: app.registry.get(LOCAL_ENSEMBLE_SERVICE_KEY),
       });
     },

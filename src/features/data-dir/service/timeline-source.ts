@@ -1,4 +1,4 @@
-/** Contributes the connection's backup and the open data directories to the timeline of a live znode. */
+/** Contributes a local ensemble's own logs, the connection's backup and the open data directories to a znode's timeline. */
 
 import type { LogCoverageRecord, TimelineNote, TimelineOrigin } from '#app/history/contract/timeline.ts';
 import type { LoggedChangeRecord, TimelinePage, ZnodeStateRecord } from '#app/history/contract/timeline.ts';
@@ -17,6 +17,7 @@ import { searchNodeChanges } from '../core/node-history.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
 import { listLogCoverage, readLoggedChanges, readSnapshotZnodes } from '../core/timeline-records.ts';
 import type { SnapshotZnode } from '../core/timeline-records.ts';
+import type { OwnLogsFinder } from './own-logs.ts';
 
 /** A snapshot has no index, so the znodes that were looked up in one are cached. */
 const MAX_CACHED_LOOKUPS = 32;
@@ -27,12 +28,15 @@ export interface LogTimelineDeps {
   readonly dataDisk: DataDirFileSystem;
   readonly listOpenDirs: () => DataDir[];
   readonly findArchive: (profileId: string) => Promise<string | null>;
+  readonly findOwnLogs: OwnLogsFinder;
   readonly sessions: Pick<SessionHistory, 'findAnywhere'>;
 }
 
 interface DirQuery extends TimelineQuery {
   readonly dir: DataDir;
   readonly origin: TimelineOrigin;
+  /** Whether the files are known to be those of the connection's server, so that they need no other proof. */
+  readonly isOwn: boolean;
   /** The live states of the znode. */
   readonly states: readonly ZnodeStateRecord[];
 }
@@ -61,15 +65,16 @@ export class LogTimelineSource {
 
   async read(query: TimelineQuery): Promise<TimelinePage> {
     const { connection, path, signal } = query;
-    const { dataDisk, listOpenDirs, findArchive } = this.#deps;
+    const { dataDisk, listOpenDirs, findArchive, findOwnLogs } = this.#deps;
     const states = connection.subscriptions.observed.list(path).filter((record) => record.kind === 'state');
     const archive = await findArchive(connection.profile.id);
+    const ownLogs = await findOwnLogs(connection, signal);
     const pages: TimelinePage[] = [];
     const search = async (origin: TimelineOrigin, open: () => Promise<DataDir>, isOwned: boolean): Promise<void> => {
       let dir: DataDir | undefined;
       try {
         dir = await open();
-        pages.push(await this.#search({ ...query, dir, origin, states }));
+        pages.push(await this.#search({ ...query, dir, origin, states, isOwn: origin.name === ownLogs }));
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
         const kind = error.code === 'SecretsMissing' ? 'locked' : 'failed';
@@ -78,14 +83,14 @@ export class LogTimelineSource {
         if (isOwned) await dir?.files.close();
       }
     };
-    // The archive is opened again for each search, because a continuous backup keeps adding to it.
-    if (archive !== null) {
-      const open = async (): Promise<DataDir> => DataDir.open(await dataDisk.open(archive, signal), signal);
-      await search({ kind: 'backup', name: archive }, open, true);
-    }
-    const hasBackup = pages[0]?.notes.length === 0;
+    // These are opened again for each search, because a continuous backup and a server keep adding to them.
+    const reopen = (name: string) => async (): Promise<DataDir> =>
+      DataDir.open(await dataDisk.open(name, signal), signal);
+    if (archive !== null) await search({ kind: 'backup', name: archive }, reopen(archive), true);
+    if (ownLogs !== null) await search({ kind: 'dataDir', name: ownLogs }, reopen(ownLogs), true);
+    const hasBackup = pages.some(({ notes }) => notes.length === 0);
     for (const dir of listOpenDirs())
-      if (dir.files.path !== archive)
+      if (dir.files.path !== archive && dir.files.path !== ownLogs)
         await search({ kind: 'dataDir', name: dir.files.path }, () => Promise.resolve(dir), false);
     const ends = pages.flatMap(({ continuesBefore }) => continuesBefore ?? []);
     return {
@@ -145,6 +150,8 @@ export class LogTimelineSource {
     ];
     const isSame = await haveSameTransactions(dir, coverage, known, { signal });
     if (isSame !== null) return isSame ? null : 'otherEnsemble';
+
+    if (query.isOwn) return null;
 
     const snapshot = dir.snapshots.at(-1);
     if (snapshot === undefined) return 'unproven';

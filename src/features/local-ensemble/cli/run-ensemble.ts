@@ -136,7 +136,7 @@ async function launchInDirectory(
     const seeds = await planSeeds(command.seeds, directory, opened.fresh, stderr);
     await opened.write();
     const running = { directory, servers: opened.layouts };
-    const withdraw = engine.name === 'embedded' ? await publishRunningEnsemble(options.dataDirectory, running) : null;
+    const withdraw = await publishRunningEnsemble(options.dataDirectory, running);
     return await new EnsembleLaunch(directory, opened, engine, guard, options).run(seeds).finally(withdraw);
   } finally {
     await guard.release();

@@ -158,7 +158,7 @@ class NodeLocalServerManager implements LocalServerManager {
       const engine = await this.#createLaunchSpec(startOptions, id);
       const clientPort = await ensureFreeClientPort(dir, serverLayout, startOptions.movesPort);
       await checkPeerPortsFree(serverLayout);
-      if (engine.name === 'embedded') await this.#publish(dir);
+      await this.#publish(dir);
       const started = await this.#launch({ ...serverLayout, clientPort }, engine, startOptions, (exit) => {
         release();
         onExit(exit);

@@ -11,6 +11,9 @@ import IncompleteNote from '#app/shared/view/components/patterns/IncompleteNote.
 import SessionPathList from './SessionPathList.vue';
 import { useSessionsStore } from './store.ts';
 
+/** A server lists fewer watches within a few milliseconds. */
+const MIN_SLOW_WATCHES = 10_000;
+
 const { connectionId, client } = defineProps<{ connectionId: string; client: ClientSession }>();
 const { t, count } = useText();
 const { number, dateTime } = useFormat();
@@ -28,9 +31,12 @@ const subtrees = computed(() =>
 const cost = computed(() => {
   const counts = state.value.report?.servers.map(({ watches }) => watches) ?? [];
   const known = counts.filter((watches) => watches !== null);
-  if (known.length === 0) return t('sessions.detail.costUnknown');
+  const warn = (size: string): string => t('sessions.detail.warning', { cost: size });
+  if (known.length === 0) return warn(t('sessions.detail.costUnknown'));
   const total = known.reduce((sum, watches) => sum + watches);
-  return count(known.length < counts.length ? 'sessions.detail.costAtLeast' : 'sessions.detail.cost', total);
+  if (known.length < counts.length) return warn(count('sessions.detail.costAtLeast', total));
+  const size = count('sessions.detail.cost', total);
+  return total < MIN_SLOW_WATCHES ? size : warn(size);
 });
 </script>
 
@@ -42,7 +48,7 @@ const cost = computed(() => {
     <p v-if="listedAtMs !== null && state.paths" class="text-note">
       {{ t(watched ? 'sessions.detail.listedAt' : 'sessions.detail.notInList', { time: dateTime(listedAtMs) }) }}
     </p>
-    <p class="text-note">{{ t('sessions.detail.warning', { cost }) }}</p>
+    <p class="text-note">{{ cost }}</p>
     <Button size="small" class="list" :busy="state.busy === 'watches'" @click="sessions.listWatches(connectionId)">{{
       t('sessions.detail.list')
     }}</Button>

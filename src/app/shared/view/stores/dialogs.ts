@@ -55,7 +55,7 @@ export interface Dialogs {
     /** A digest user for whom the form starts with a SASL login instead. */
     readonly saslSwitch?: { readonly user: string; readonly password?: string | undefined } | undefined;
   };
-  openFile: { readonly file: string | null };
+  openFile: { readonly file: string | null; readonly path?: string };
   settings: object;
   manual: { readonly startPage?: string };
   shortcuts: object;

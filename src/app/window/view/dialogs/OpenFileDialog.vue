@@ -12,8 +12,11 @@ import FormDialog from '#app/shared/view/components/base/FormDialog.vue';
 import FilePickerField from '#app/jobs/view/FilePickerField.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 
-/** @property file A file that the user has already selected, which is opened immediately. */
-const { file } = defineProps<{ file: string | null }>();
+/**
+ * @property file A file that the user has already selected, which is opened immediately.
+ * @property path A znode to show in the file.
+ */
+const { file, path = undefined } = defineProps<{ file: string | null; path?: string | undefined }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
 const connections = useConnectionsStore();
@@ -39,6 +42,7 @@ function openFile(edited: boolean): false {
     if (signal.aborted) return;
     if (previousConnection) for (const listener of fileOpenedListeners.items) listener(opened, previousConnection);
     workbench.show(opened.connectionId);
+    if (path !== undefined) workbench.openNode(opened.connectionId, path);
     emit('close');
   });
   return false;

@@ -21,7 +21,14 @@ const getCreation = (index: number) => {
 const NONE: object[] = [];
 
 /** Searches for /app/20, which the transaction with that index created. The fingerprint has /app. */
-async function search({ files = whole, lastZxid = whole.lastZxid, ctimeOffset = 0n, states = NONE, others = NONE }) {
+async function search({
+  files = whole,
+  lastZxid = whole.lastZxid,
+  ctimeOffset = 0n,
+  states = NONE,
+  others = NONE,
+  isOwn = false,
+}) {
   const { czxid, ctime } = getCreation(0);
   const znodes = [{ path: '/app', czxid: String(czxid), ctime: String(ctime + ctimeOffset) }];
   const connection = {
@@ -34,7 +41,8 @@ async function search({ files = whole, lastZxid = whole.lastZxid, ctimeOffset = 
   const source = new LogTimelineSource({
     dataDisk: createDataDirFileSystemWithIndexCache(scratch),
     listOpenDirs: () => [],
-    findArchive: async () => files.dataDir,
+    findArchive: async () => (isOwn ? null : files.dataDir),
+    findOwnLogs: async () => (isOwn ? files.dataDir : null),
     sessions: { findAnywhere: async () => ({ address: '10.0.0.7', server: 'a', who: 'billing', atMs: 0 }) },
   });
   const query = { connection, path: '/app/20', signal: createCancelSource().signal, onProgress: () => undefined };
@@ -58,6 +66,8 @@ test.for<[string, Parameters<typeof search>[0], string[]]>([
   ['rejects logs in which that zxid has another time', { ctimeOffset: 1n }, ['otherEnsemble']],
   ['accepts later logs whose snapshot has a live znode', { files: late }, FOUND],
   ['does not use later logs without such a znode', { files: late, ctimeOffset: 1n }, ['unproven']],
+  ['needs no such proof for the own logs of a local ensemble', { files: late, ctimeOffset: 1n, isOwn: true }, FOUND],
+  ['rejects own logs that contradict the live znodes', { ctimeOffset: 1n, isOwn: true }, ['otherEnsemble']],
   ['rejects the logs from before a restore', { lastZxid: 1_001n << 32n }, ['otherEnsemble']],
   ['rejects logs with a change that the live znode lacks', { states: [unchangedZnode] }, ['otherEnsemble']],
   ['rejects a clone that has the live version at another zxid', readLater(1), ['otherEnsemble']],

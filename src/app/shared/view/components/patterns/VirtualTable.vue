@@ -55,7 +55,7 @@ const slots = defineSlots<
   Record<string, (props: { row: Row; at: number }) => unknown> & Record<'notice' | `head-${string}`, () => unknown>
 >();
 const { t } = useText();
-const list = useTemplateRef<{ scrollTo: (offset: number) => void; shift: (by: number) => void }>('list');
+const list = useTemplateRef<Record<'scrollTo' | 'shift' | 'reveal', (value: number) => void>>('list');
 
 const rowPx = computed(() => (dense ? 22 : 30));
 const frameColumns = computed(() =>
@@ -76,6 +76,7 @@ function listChecked(): Row[] {
 
 defineExpose({
   scrollToTop: () => list.value?.scrollTo(0),
+  reveal: (at: number) => list.value?.reveal(at),
   /** Keeps the visible rows in place after this many rows were added above them. */
   shift: (rowCount: number) => list.value?.shift(rowCount * rowPx.value),
 });
