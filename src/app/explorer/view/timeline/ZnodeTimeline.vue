@@ -147,13 +147,14 @@ function restore(row: TimelineRow | undefined): void {
     </NoticeBar>
     <div ref="panes" class="panes">
       <Splitter
-        :model-value="listShare"
-        @choose="chosenShare = $event"
+        of="second"
+        :model-value="100 - listShare"
         direction="vertical"
         :label="t('common.resize')"
-        :min="LIST_SHARE.min"
-        :max="LIST_SHARE.max"
+        :min="100 - LIST_SHARE.max"
+        :max="100 - LIST_SHARE.min"
         :single="rows.length === 0"
+        @choose="chosenShare = 100 - $event"
       >
         <template #first
           ><div class="pane-content">

@@ -57,9 +57,15 @@ onBeforeMount(() => (renderedSize = size.value));
 
 // The size also changes from outside, for example when another connection with its own layout is shown.
 watch(
-  size,
-  (next) => {
-    if (!single && frame.value?.isConnected === true && Math.abs(next - renderedSize) > ROUNDING_TOLERANCE[unit])
+  [size, () => single],
+  ([next], [, wasSingle]) => {
+    // A pane that has just been added starts with this size, and cannot be resized yet.
+    if (
+      !single &&
+      !wasSingle &&
+      frame.value?.isConnected === true &&
+      Math.abs(next - renderedSize) > ROUNDING_TOLERANCE[unit]
+    )
       (of === 'first' ? firstPane : secondPane).value?.resize(next);
   },
   { flush: 'post' },
