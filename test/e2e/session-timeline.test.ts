@@ -1,8 +1,9 @@
 /** A developer's questions about their own client on a local ensemble. kazoo is that client, and the oracle. */
 
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { BackendApiClient } from '#app/shared/view/api/api-client.ts';
+import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
@@ -13,7 +14,13 @@ import {
   openAppPage,
   type AppPage,
 } from './support/browser.ts';
-import { navigateToNode, retryUntilPasses, selectNodeTab, waitUntilConnected } from './support/workbench.ts';
+import {
+  createAndOpenConnection,
+  navigateToNode,
+  retryUntilPasses,
+  selectNodeTab,
+  waitUntilConnected,
+} from './support/workbench.ts';
 
 const MAX_CLICKS = 3;
 const RECORD_STATES = 'states = []\nzk.add_listener(lambda state: states.append(str(state).split(".")[-1]))';
@@ -194,5 +201,21 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'Sessions on a local ensemble',
     await api.call('localEnsemble.killServer', { ensembleId: ensemble!.ensembleId, serverId });
     await waitForEvent(new RegExp(`Gap\\s*Server ${serverId} does not respond`));
     await captureScreenshotVariants(app, page, 'session-gap');
+  });
+
+  test('any other server keeps the side pane, which does not warn about listing a few watches', async () => {
+    const servers = await startEmbeddedStandalone();
+    onTestFinished(() => servers.stopAll());
+    await using client = await startKazoo(servers.connectString);
+    await client.create('/members/remote', '', { ephemeral: true, makepath: true });
+    await getButton('Start page').click();
+    await createAndOpenConnection(page, { name: 'other', connectString: servers.connectString });
+    await getRailButton('Sessions').click();
+    await getSessionRow('remote').click();
+
+    await page.getByText(/^The servers have \d+ data watch(es)?\.$/).waitFor();
+    await getButton('List all watches').waitFor();
+    expect(await getButton(/^Expire session/).count()).toBe(0);
+    await captureScreenshotVariants(app, page, 'session-unrecorded');
   });
 });
