@@ -6,7 +6,7 @@ import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
 import { click, findControl, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
-vi.mock('#app/compare/view/DifferenceCard.vue', () => ({ __esModule: true, default: () => h('p') }));
+vi.mock('#app/compare/view/DifferencePane.vue', () => ({ __esModule: true, default: () => h('p') }));
 
 const NAMES = ['job-3', 'job-20', 'job-100'];
 

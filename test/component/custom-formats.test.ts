@@ -3,6 +3,8 @@
 import { flushPromises } from '@vue/test-utils';
 import { describe, expect, test, vi } from 'vitest';
 import { h, KeepAlive, shallowRef } from 'vue';
+import { createZnodeRow } from '#app/compare/view/compare-rows.ts';
+import { IgnoredFieldMatcher } from '#core/model/ignored-fields.ts';
 import DifferenceTable from '#app/compare/view/DifferenceTable.vue';
 import { useStoredDraftsStore } from '#app/explorer/view/stores/stored-drafts.ts';
 import NodeDiff from '#app/jobs/view/NodeDiff.vue';
@@ -544,10 +546,20 @@ describe('comparisons', () => {
     vi.spyOn(useJobsStore(), 'difference').mockResolvedValue({ a: toNode('one'), b: toNode('one\n') });
     const toSide = (key: 'a' | 'b') =>
       ({ key, name: key, badgeId: undefined, source: { kind: 'live', connectionId, path: `/${key}` } }) as const;
-    const row = { path: 'db', action: 'change', differences: ['data'], reason: null } as unknown as TransferZnodeResult;
+    const item = {
+      path: 'db',
+      action: 'change',
+      differences: ['data'],
+      reason: null,
+    } as unknown as TransferZnodeResult;
+    const row = createZnodeRow(item, {
+      expected: new IgnoredFieldMatcher([]),
+      hasCustomFormat: () => true,
+      isMasked: () => false,
+    });
     const props = { jobId: 'j', rows: [row], checked: new Set<string>(), readsValues: true, active: 0 };
     await show(() => h(DifferenceTable, { ...props, sides: [toSide('a'), toSide('b')] }));
-    const listCells = () => [...document.querySelectorAll('.side[title]')].map((cell) => cell.textContent);
+    const listCells = () => [...document.querySelectorAll('.side.value')].map((cell) => cell.textContent);
     await waitFor(() => expect(listCells()).toEqual(['raw bytesone', 'one↵']));
     expect(commands.started).toEqual([]);
   });

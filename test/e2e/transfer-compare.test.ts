@@ -127,12 +127,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await page.getByRole('dialog').getByRole('button', { name: 'Compare', exact: true }).click();
     const compare = getJobTab(page, 'Compare');
     await compare.getByText('6 differences').waitFor();
-    await getDifferenceRow(page, 'db').getByText('password=••••••').first().waitFor();
-    for (const path of ['checkout', 'ranking', 'retry']) await getDifferenceRow(page, path).click();
-    // The cards load independently, and each one moves those below it.
-    await compare.getByRole('button', { name: 'Open znode in staging' }).nth(2).waitFor();
-    const card = compare.locator('.card', { hasText: 'checkout' });
-    await card.getByRole('button', { name: 'Open znode in staging' }).click();
+    await getDifferenceRow(page, 'password').getByText('••••••').first().waitFor();
+    for (const path of ['ranking', 'retry', 'checkout']) await getDifferenceRow(page, path).click();
+    await compare.getByRole('heading', { name: '/config/checkout' }).waitFor();
+    await compare.getByRole('button', { name: 'Open znode in staging' }).click();
     const editor = page.getByRole('region', { name: 'Znode /config/checkout (staging)', exact: true });
     await editor.locator('.view-lines').getByText('true', { exact: true }).waitFor();
     await captureScreenshotVariants(app, page, 'compare-split');
@@ -159,7 +157,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
 
     await openActivity(page);
     const row = getActivityRows(page, 'Copy from staging /config');
-    await row.getByText('2 created, 1 updated').click();
+    expect(await row.textContent()).toContain('2 created, 1 updated');
+    await row.getByRole('button', { name: /Copy from staging/ }).click();
     await page.getByRole('complementary', { name: 'Copy from staging' }).getByText('checkout').waitFor();
     await captureScreenshotVariants(app, page, 'activity-split');
     expect(await findAxeViolations(page)).toEqual([]);
@@ -176,7 +175,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'compariso
     await waitForJobAndOpenDetail(page, 'Undo');
     expect(await readProduction()).toEqual(trees.prod);
     await openActivity(page);
-    await row.getByText(/^Undone at/).waitFor();
+    await row.getByText(/^Undone at/).waitFor({ state: 'attached' });
     await getActivityRows(page, 'Undo: Copy /config').getByRole('button', { name: 'Redo…' }).waitFor();
   });
 });

@@ -223,7 +223,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await compareDialog.getByRole('button', { name: 'Compare', exact: true }).click();
     const compare = getJobTab(page, 'Compare');
     await compare.getByText('5 differences').waitFor();
-    const diffs = compare.getByRole('region', { name: 'Selected differences' });
+    const diffs = compare.getByRole('region', { name: 'Difference', exact: true });
     await getDifferenceRow(page, 'limits').click();
     await diffs.getByText('world:anyone:crwa', { exact: true }).waitFor();
     await getDifferenceRow(page, 'who').click();

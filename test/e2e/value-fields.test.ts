@@ -3,7 +3,14 @@
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
-import { getJobTab } from './support/activity.ts';
+import {
+  getActivityRows,
+  getDifferenceRow,
+  getJobTab,
+  getReview,
+  openActivity,
+  waitForJobAndOpenDetail,
+} from './support/activity.ts';
 import { captureScreenshot, captureScreenshotVariants } from './support/browser.ts';
 import { setUpBrowserSuite } from './support/suite.ts';
 import {
@@ -16,7 +23,6 @@ import {
   navigateToNode,
   openBottomPanel,
   pasteIntoEditor,
-  saveNodeValue,
   selectNodeTab,
 } from './support/workbench.ts';
 
@@ -33,28 +39,70 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the setti
     return { page, app, pane };
   }
 
-  test('Compare takes one of two neighbouring changes into a draft of the current target', async () => {
-    await suite.other.create('/dev', 'host: a\npool: 5\npassword: s3cret\n');
-    const { page, app } = await open('/test', 'host: b\npassword: 0ther\n');
-    await clickTreeRowMenuItem(page, '/dev', 'Compare with…');
-    const dialog = page.getByRole('dialog');
-    await dialog.getByRole('combobox', { name: 'Path' }).fill('/test');
-    await dialog.getByRole('button', { name: 'Compare', exact: true }).press('Enter');
-    await getJobTab(page, 'Compare').getByRole('button', { name: 'Take single changes into /test…' }).click();
+  test('Compare promotes settings and a whole znode in one transaction, which can be undone', async () => {
+    const yaml = (env: string, retries: number) =>
+      `# ${env}\ndb:\n  url: jdbc:mysql://${env}-db:3306/billing\n  password: ${env}-s3cret\nretry:\n  max: ${retries}\n`;
+    const trees = {
+      staging: {
+        'billing.yml': `${yaml('staging', 5)}cache:\n  pool: 50\n`,
+        'features.json': '{"checkout": true, "env": "staging"}',
+        'orders.yml': yaml('staging', 3),
+        'timeout-ms': '2500',
+      },
+      prod: {
+        'billing.yml': yaml('prod', 3),
+        'features.json': '{"checkout": false, "env": "prod"}',
+        'orders.yml': yaml('prod', 3),
+        'timeout-ms': '300',
+      },
+    };
+    for (const [env, znodes] of Object.entries(trees)) {
+      await suite.other.create(`/${env}`, '');
+      for (const [name, text] of Object.entries(znodes)) await suite.other.create(`/${env}/${name}`, text);
+    }
+    const { page, app } = await suite.open(undefined, { environment: 'production' });
+    const compare = getJobTab(page, 'Compare');
+    const readProduction = () => Promise.all(Object.keys(trees.prod).map((name) => readValue(`/prod/${name}`)));
 
-    await dialog.getByRole('checkbox', { name: 'Line 2: pool: 5' }).click();
-    await suite.other.set('/test', '# new\nhost: b\npassword: 0ther\n');
-    await dialog.getByRole('checkbox', { name: 'Line 3: pool: 5', checked: false }).click();
-    expect(await dialog.innerHTML()).not.toMatch(/s3cret|0ther/);
-    await captureScreenshotVariants(app, page, 'fields-take');
+    await clickTreeRowMenuItem(page, '/staging', 'Compare with…');
+    await page.getByRole('dialog').getByRole('combobox', { name: 'Path' }).fill('/prod');
+    await page.getByRole('dialog').getByRole('button', { name: 'Compare', exact: true }).click();
+    await getDifferenceRow(page, 'retry.max').waitFor();
+    await captureScreenshotVariants(app, page, 'fields-compare');
+    expect(await compare.getByRole('listbox').innerHTML()).not.toContain('s3cret');
     expect(await findAxeViolations(page)).toEqual([]);
 
-    await dialog.getByRole('button', { name: 'Open draft with 1 change' }).click();
-    await getEditedBadge(page, '/test').waitFor();
-    await captureScreenshot(page, 'fields-draft');
-    expect(await readValue('/test')).not.toContain('pool');
-    await saveNodeValue(page, '/test');
-    expect(await readValue('/test')).toBe('# new\nhost: b\npool: 5\npassword: 0ther\n');
+    for (const key of ['db.url', 'db.password', 'env']) await getDifferenceRow(page, key).first().click();
+    await compare.getByRole('button', { name: 'Expected to differ' }).click();
+    await page.getByRole('menuitem', { name: 'Mark in all znodes' }).click();
+    await compare.getByText('4 unexpected differences').waitFor();
+
+    await compare.getByRole('checkbox', { name: 'Select all differences' }).click();
+    await captureScreenshotVariants(app, page, 'fields-expected');
+    await compare.getByRole('button', { name: 'Copy to /prod…' }).click();
+    await getReview(page)
+      .getByLabel(/^Type “prod” to confirm/)
+      .fill('prod');
+    await getReview(page).locator('.view-line', { hasText: 'pool' }).waitFor();
+    await captureScreenshotVariants(app, page, 'fields-review');
+    await getReview(page).getByRole('button', { name: 'Copy 3 znodes' }).click();
+    await compare.getByText('No unexpected differences').waitFor();
+    await captureScreenshotVariants(app, page, 'fields-clean');
+
+    const promoted = [`${yaml('prod', 5)}cache:\n  pool: 50\n`, '{"checkout": true, "env": "prod"}'];
+    expect(await readProduction()).toEqual([...promoted, yaml('prod', 3), '2500']);
+    const written = ['billing.yml', 'features.json', 'timeout-ms'].map((name) => suite.other.exists(`/prod/${name}`));
+    expect(new Set((await Promise.all(written)).map((stat) => stat?.mzxid)).size).toBe(1);
+
+    await openActivity(page);
+    await getActivityRows(page, 'Copy').getByRole('button', { name: 'Undo…' }).click();
+    await page
+      .getByRole('dialog')
+      .getByLabel(/^Type “prod” to confirm/)
+      .fill('prod');
+    await page.getByRole('dialog').getByRole('button', { name: 'Undo 3 changes' }).click();
+    await waitForJobAndOpenDetail(page, 'Undo');
+    expect(await readProduction()).toEqual(Object.values(trees.prod));
   });
 
   test('a pasted duplicate key is marked, and Save asks first', async () => {

@@ -113,6 +113,8 @@ import { MAX_AUTOMATIC_SCAN_NODES } from '../../src/features/sessions/service/qu
 import { MAX_FOLLOWED_PRODUCTS } from '../../src/features/overview/view/product-findings.ts';
 import { MAX_SUBSCRIBED_REQUESTS } from '../../src/features/lenses/view/report-follower.ts';
 import { MAX_MAPPED_SUBTREES } from '../../src/app/jobs/contract/mappings.ts';
+import { MAX_EXPECTED_KEYS } from '../../src/app/compare/contract/expected-differences.ts';
+import { MAX_LISTED_SETTINGS, MAX_LISTED_SETTINGS_OF_ZNODE } from '../../src/core/transfer/values/value-comparers.ts';
 import { MAX_LOADED_DIFFERENCES } from '../../src/app/compare/view/use-differences.ts';
 import { MAX_WATCHED_ZNODES } from '../../src/app/subscriptions/service/subscription-reads.ts';
 import { MAX_STORED_DRAFT_BYTES, MAX_STORED_DRAFTS } from '../../src/app/znodes/contract/draft-limits.ts';
@@ -155,6 +157,8 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Differences in a review': formatNumber(MAX_REVIEW_ROWS),
   'Subtrees with new names or different parents in a review': formatNumber(MAX_MAPPED_SUBTREES),
   'Differences listed in the Compare view': formatNumber(MAX_LOADED_DIFFERENCES),
+  'Settings listed in the Compare view': `${formatNumber(MAX_LISTED_SETTINGS)}, and ${formatNumber(MAX_LISTED_SETTINGS_OF_ZNODE)} of one znode`,
+  'Keys that are expected to differ between two subtrees': formatNumber(MAX_EXPECTED_KEYS),
   "Watches that keep the views of a connection's viewers current": `${formatNumber(VIEWER_WATCH_LIMITS.paths)} paths, ${VIEWER_WATCH_LIMITS.bytes / 1e3} kB`,
   'Path of a watch that a viewer creates': `${formatNumber(MAX_VIEWER_WATCH_PATH_BYTES)} bytes`,
   'Watches that keep one view current': formatNumber(MAX_WATCHED_ZNODES),

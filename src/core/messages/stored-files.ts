@@ -9,6 +9,9 @@ export const storedFileMessages = defineMessages('storedFile', {
   drafts: 'drafts',
   bookmarks: 'favourites and watches',
   customFormats: 'custom formats',
+  expectedDifferences: 'expected differences',
+  tooManyExpectedKeys:
+    'Two subtrees can have at most {n} keys that are expected to differ. Mark a key in all znodes instead of in each one.',
   localEnsembles: 'local ensembles',
   job: 'job',
   commands: 'console commands',

@@ -41,6 +41,8 @@ export interface CounterSummary {
   readonly usage?: 'sequential' | 'clickhouse' | undefined;
   /** The znodes whose counter is higher in the target. No client can lower a counter. */
   readonly ahead: CounterDifferenceGroup;
+  /** In a comparison, those of `behind` and `ahead` that an application may use. The others have ordinary children. */
+  readonly possiblyUsed?: CounterDifferenceGroup | undefined;
   /** The number of znodes whose counters could not be compared. */
   readonly unknown: number;
   /** The number of counters that the job advanced, or would advance in a dry run. */

@@ -26,6 +26,8 @@ import type {
 import type { NodeDifference, NodeKind } from './record.ts';
 import type { NodeKindResolver } from './source.ts';
 import type { KeyedMessage } from '../base/keyed-message.ts';
+import type { ValueDetails } from '../model/value-details.ts';
+import type { SettingsCopier, ValueComparer } from './values/ports.ts';
 
 export { CONFLICT_POLICIES, type ConflictPolicy } from './options.ts';
 export type { UndoBeforeImageStore, ZnodeBeforeImage } from './before-image-store.ts';
@@ -62,6 +64,10 @@ export interface SelectedTransferZnode {
    * missing, but never modifies it.
    */
   readonly ifMissing?: boolean | undefined;
+  /** Copies only the settings with these IDs, and none if the list is empty. The job needs `copySettings`. */
+  readonly settings?: string[] | undefined;
+  /** Whether the target keeps its ACL, although the job copies ACLs. The job needs `copySettings`. */
+  readonly keepsAcl?: boolean | undefined;
 }
 
 /** A subtree and its target, relative to the job's source and target. Neither path is empty. */
@@ -129,6 +135,8 @@ export type JobSpec =
       readonly to: LiveSubtreeRef;
       /** The znodes to write. Null means all. */
       readonly only: readonly SelectedTransferZnode[] | null;
+      /** Needed if `only` selects parts of znodes. Such a job must be reviewed, which ties it to the target's versions. */
+      readonly copySettings?: SettingsCopier | undefined;
       /** Copies only these subtrees, each to its own target. It replaces `only`. */
       readonly mappings?: readonly SubtreeMapping[] | undefined;
       /** `list` prepares a review in a dry run. A selection limits the job to the reviewed writes. */
@@ -175,6 +183,8 @@ export type JobSpec =
       readonly b: SubtreeRef;
       /** Whether differing sequence counters count as differences. They are always summarised in the result. */
       readonly counters?: boolean | undefined;
+      /** Describes different values. Without it, the job compares only their bytes. */
+      readonly compareValues?: ValueComparer | undefined;
     };
 
 export interface JobOptions extends ExclusionOptions {
@@ -229,11 +239,12 @@ export type TransferZnodeAction = (typeof JOB_NODE_ACTIONS)[number];
  * - tooBig: the znode exceeds the target's jute.maxbuffer.
  * - sourceDeleted: another client deleted the source of a move's copy.
  * - counterNotKept: the znode's sequence counter or version could not be advanced.
+ * - settingsUnreadable, settingsUnwritable: the selected settings cannot be copied on their own.
  * - newest, inUse, undecodable, unparsed, hashHidden, age: a filtered deletion skipped the znode (deletion-planner.ts).
  */
 export type TransferZnodeActionReason = string;
 
-export interface JobNodeResult {
+export interface JobNodeResult extends ValueDetails {
   /** The path relative to the job's root. */
   readonly path: string;
   readonly action: TransferZnodeAction;
@@ -247,6 +258,8 @@ export interface JobNodeResult {
   readonly dataLength: number;
   readonly warnings?: JobWarningKind[] | undefined;
   readonly review?: PreviewedWrite | undefined;
+  /** Set by a comparison of values if equal data would not prove the znodes identical, as with a hidden ACL. */
+  readonly hasUncomparedPart?: true | undefined;
 }
 
 export type JobCounts = Readonly<Record<TransferZnodeAction, number>>;
@@ -317,6 +330,8 @@ export interface JobResult {
   readonly zxidAfter: bigint | null;
   /** The number of znodes that changed while they were being read. */
   readonly changed: number;
+  /** The number of identical znodes that differ in ignored fields or formatting. It is absent if there are none. */
+  readonly ignored?: number;
   /** Present after an export that tried to be consistent. */
   readonly consistency?: ExportConsistency;
   /** Set if that was not proved and the subtree changed, so that the file may show a state that never existed. */

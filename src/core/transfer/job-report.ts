@@ -33,6 +33,8 @@ export class JobResultCollector {
   #warnings = new Map<JobWarningKind, JobWarning>();
   /** The number of znodes that changed while they were being read. */
   changed = 0;
+  /** See `JobResult.ignored`. */
+  ignored = 0;
   /** In a dry run, the estimated size of the record that the real job would add to the undo history. */
   undoBytes = 0;
   /** See `JobResult.refusal`. */

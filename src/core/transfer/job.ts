@@ -80,6 +80,7 @@ class EngineJob extends ControllableJob {
       zxidBefore: run.zxidBefore,
       zxidAfter: run.zxidAfter,
       changed: run.report.changed,
+      ...(run.report.ignored > 0 && { ignored: run.report.ignored }),
       ...(run.consistency !== null && { consistency: run.consistency }),
       ...(run.mayMixStates && { mayMixStates: true }),
       localFiles: this.#spec.kind === 'export' ? this.#spec.to.getLocalChanges?.() : undefined,

@@ -62,6 +62,9 @@ export interface SubtreeReadOptions extends Pick<LiveWalkOptions, 'data' | 'larg
   readonly mappings?: readonly SubtreeMapping[] | undefined;
 }
 
+/** Returns the absolute path of a subtree in its ensemble or file. */
+export const getSubtreeRoot = (side: SubtreeRef): string => (side.kind === 'live' ? side.path : `/${side.below}`);
+
 /**
  * Prepares a subtree for reading. For a live subtree it connects to the ensemble. For an export file it validates the
  * whole file.

@@ -66,7 +66,7 @@ export const toggleReviewRow = (page: Page, path: string): Promise<void> =>
   getDifferenceRow(page, path).locator('.check').click();
 
 export async function toggleReviewOption(page: Page, name: string): Promise<void> {
-  await getReview(page).getByRole('button', { name: 'Options' }).click();
+  await getReview(page).getByRole('button', { name: 'Options', exact: true }).click();
   await page.getByRole('menuitemcheckbox', { name }).click();
 }
 

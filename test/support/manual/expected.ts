@@ -150,6 +150,7 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope get 127.0.0.1:2181 /settings': {},
   'zooscope set 127.0.0.1:2181 /settings': { says: /^$/ },
   'zooscope set 127.0.0.1:2181 /settings/shop --field db 5': { exitCode: 1 },
+  'zooscope diff 127.0.0.1:2181 /settings': { exitCode: 1 },
   'zooscope connections list': { says: /orders-prod/ },
 
   'zooscope zk1:2181': { stays: true, says: /^Zooscope: http:/m },

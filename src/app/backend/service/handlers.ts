@@ -44,6 +44,7 @@ import { createBookmarkHandlers } from '../../workbench/service/bookmark-handler
 import type { SharedProfiles } from '../../connections/service/profiles/shared-profiles.ts';
 import type { WindowConnections } from '../../connections/service/window-connections.ts';
 import type { ChangeWriter } from '../../writes/service/change-writer.ts';
+import { createExpectedDifferenceHandlers } from '../../compare/service/expected-differences.ts';
 
 /** The dependencies that handlers share: the platform interfaces and the services that live as long as the app. */
 export interface BackendHandlerDeps {
@@ -98,6 +99,7 @@ export function createAllHandlers(deps: BackendHandlerDeps): CommandHandlersFor<
     ...createBookmarkHandlers(deps),
     ...createDraftHandlers(deps),
     ...createCustomFormatHandlers(deps),
+    ...createExpectedDifferenceHandlers(deps),
     // The handlers that read znodes.
     ...createSourceHandlers(sources, connections, deps.windows),
     ...createWatchHandlers(connections, ports),

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-/** The result of a comparison: filters, the table of differences, the copy buttons and the selected diffs. */
+/** The result of a comparison: filters, the table of differences, the copy buttons and the diff. */
 import { CircleCheck, CircleHelp, Copy } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { countUncompared } from '#core/model/job-warnings.ts';
-import { ONLY_ON_SIDE_ACTIONS, planDifferenceCopy } from './difference-selection.ts';
+import { ONLY_ON_SIDE_ACTIONS, type ZnodeSelectedForWrite } from './difference-selection.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
@@ -12,23 +12,27 @@ import { buildJobToResolveDifferences } from './stores/difference-job.ts';
 import type { TransferJob, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import Button from '../../shared/view/components/base/Button.vue';
+import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import SegmentedSwitch from '../../shared/view/components/base/SegmentedSwitch.vue';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
 import { resolveSidePath, type CompareJobSpec, type ComparisonSide } from './compare-sides.ts';
-import DifferenceCard from './DifferenceCard.vue';
+import DifferencePane from './DifferencePane.vue';
 import DifferenceTable from './DifferenceTable.vue';
+import ExpectedMenu from './ExpectedMenu.vue';
+import ListWithDiff from './ListWithDiff.vue';
+import { planRowCopy } from './row-selection.ts';
 import { DIFFERENCE_FILTERS, type DifferenceFilter, type useDifferences } from './use-differences.ts';
 
-const MAX_CARDS = 50;
-const EXPANDED_CARDS = 3;
+/** The table's heading and the bar with the buttons are about as high as this many rows. */
+const FRAME_ROWS = 2.5;
 const MIN_ROWS_FOR_PATH_FILTER = 8;
 /** Reading one znode from a file scans the whole file, so the table shows no values for larger files. */
 const MAX_FILE_NODES_FOR_VALUES = 2_000;
 
-const { job, spec, sides, differences } = defineProps<{
+const { job, spec, sides, differences, isEdited } = defineProps<{
   job: TransferJob;
   spec: CompareJobSpec;
   /** The sides in display order. */
@@ -42,7 +46,7 @@ const { number } = useFormat();
 const connections = useConnectionsStore();
 const reviews = useReviewsStore();
 const workbench = useWorkbenchStore();
-const { loaded, failure, filter, pathFilter, rows, checkedPaths, checkedRows, setChecked } = differences;
+const { loaded, failure, filter, pathFilter, showsExpected, counts, rows, checkedIds, checkedRows } = differences;
 const active = ref<number>(0);
 watch(rows, () => (active.value = Math.max(0, Math.min(active.value, rows.value.length - 1))));
 
@@ -54,6 +58,7 @@ const uncompared = computed(() => countUncompared(listedJob.value.warnings));
 /** The descendants of a skipped znode are counted, but have no rows. */
 const listed = computed(() => ({
   ...listedJob.value.counts,
+  change: listedJob.value.counts.change + counts.value.extra,
   same: uncompared.value,
   leave: listedJob.value.counts.leave - (listedJob.value.leftOut['below'] ?? 0),
 }));
@@ -68,15 +73,25 @@ const filters = computed(() => {
     ...(getCount('skipped') > 0 || filter.value === 'skipped' ? [option('skipped', t('compare.skipped'))] : []),
   ];
 });
-const cards = computed(() =>
-  checkedRows.value.length > 0
-    ? checkedRows.value.slice(0, MAX_CARDS)
-    : rows.value.slice(active.value, active.value + 1),
-);
+const activeRow = computed(() => rows.value[active.value]);
 const hasNoDifference = computed(
-  () => job.state === 'done' && listedJob.value === job && filter.value === 'all' && getCount('all') === 0,
+  () =>
+    job.state === 'done' &&
+    listedJob.value === job &&
+    filter.value === 'all' &&
+    getCount('all') === 0 &&
+    rows.value.length === 0,
 );
-const isCut = computed(() => loaded.value?.jobId === job.jobId && loaded.value.items.length < getCount(filter.value));
+const allClearTitle = computed(() => {
+  if (counts.value.expected > 0) return t('compare.expected.none');
+  return t(
+    job.counters?.possiblyUsed || job.counters?.unknown ? 'compare.identicalExceptCounters' : 'compare.identical',
+  );
+});
+const isCut = computed(() => {
+  const extraRows = filter.value === 'all' || filter.value === 'change' ? counts.value.extra : 0;
+  return loaded.value?.jobId === job.jobId && loaded.value.items.length < getCount(filter.value) - extraRows;
+});
 const readsValues = computed(
   () => job.nodes <= MAX_FILE_NODES_FOR_VALUES || sides.every(({ source }) => source.kind === 'live'),
 );
@@ -90,9 +105,15 @@ function getCopyObstacle({ source }: ComparisonSide): string | undefined {
   return sides.every(isOpen) ? undefined : t('compare.connectionClosed');
 }
 
-function previewCopy({ key }: ComparisonSide): void {
-  const only = planDifferenceCopy(loaded.value?.items ?? [], checkedRows.value, key);
-  const work = buildJobToResolveDifferences(spec, key, only);
+/** A znode with rows below it is otherwise copied by its parts. */
+const wholeCopyTargets = computed(() => {
+  const hasParts = activeRow.value?.kind !== 'znode' || activeRow.value.parts.length > 0;
+  return sides.filter((side) => hasParts && !isEdited && getCopyObstacle(side) === undefined);
+});
+
+function previewCopy({ key }: ComparisonSide, only?: ZnodeSelectedForWrite[]): void {
+  const selected = only ?? planRowCopy(loaded.value?.items ?? [], checkedRows.value, key);
+  const work = buildJobToResolveDifferences(spec, key, selected);
   if (work !== null) reviews.open({ work });
 }
 
@@ -110,26 +131,26 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
   <div class="filters hstack wrap">
     <SegmentedSwitch v-model="filter" class="chips" :label="t('compare.filter')" :options="filters" />
     <FilterField
-      v-if="pathFilter || (loaded?.items.length ?? 0) >= MIN_ROWS_FOR_PATH_FILTER"
+      v-if="pathFilter || rows.length >= MIN_ROWS_FOR_PATH_FILTER"
       v-model="pathFilter"
       class="path-filter"
       :label="t('compare.pathFilter')"
+    />
+    <Checkbox
+      v-if="counts.expected > 0"
+      v-model="showsExpected"
+      :label="count('compare.expected.show', counts.expected)"
     />
   </div>
   <ErrorNote v-if="failure" :failure="failure" :title="t('jobs.items.loadFailed')" />
   <LoadingIndicator v-else-if="!loaded" class="placeholder" />
   <EmptyState
-    v-else-if="hasNoDifference && uncompared > 0"
+    v-else-if="hasNoDifference && uncompared + counts.uncompared > 0"
     class="placeholder"
     :icon="CircleHelp"
-    :title="t('compare.inconclusive')"
+    :title="t(counts.expected > 0 ? 'compare.expected.inconclusive' : 'compare.inconclusive')"
   />
-  <EmptyState
-    v-else-if="hasNoDifference"
-    class="placeholder"
-    :icon="CircleCheck"
-    :title="t(job.counters ? 'compare.identicalExceptCounters' : 'compare.identical')"
-  />
+  <EmptyState v-else-if="hasNoDifference" class="placeholder" :icon="CircleCheck" :title="allClearTitle" />
   <EmptyState
     v-else-if="rows.length === 0 && job.state === 'done'"
     compact
@@ -137,57 +158,57 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
     :title="t('common.noMatch')"
     :text="isCut ? t('compare.truncated', { n: number(loaded.items.length) }) : undefined"
   />
-  <template v-else-if="rows.length > 0">
+  <template v-else-if="activeRow">
     <p v-if="isCut" class="muted note">
       {{ t('compare.truncated', { n: number(loaded.items.length) }) }}
     </p>
-    <DifferenceTable
-      v-model:active="active"
-      class="full-width"
-      :job-id="loaded.jobId"
-      :rows="rows"
-      :sides="sides"
-      :checked="checkedPaths"
-      :reads-values="readsValues"
-      @check="setChecked"
-      @open="openZnode"
-    />
-    <div class="selection hstack wrap full-width">
-      <template v-if="checkedRows.length > 0">
-        <strong role="status">{{ count('compare.selected', checkedRows.length) }}</strong>
-        <button type="button" class="link" @click="checkedPaths = new Set()">{{ t('compare.clearSelection') }}</button>
+    <ListWithDiff class="fills" :row-count="rows.length + FRAME_ROWS">
+      <template #list>
+        <div class="list-pane">
+          <DifferenceTable
+            v-model:active="active"
+            :job-id="loaded.jobId"
+            :rows="rows"
+            :sides="sides"
+            :checked="checkedIds"
+            :reads-values="readsValues"
+            @check="differences.setChecked"
+            @open="openZnode($event.item)"
+          />
+          <div class="selection hstack wrap">
+            <template v-if="checkedRows.length > 0">
+              <strong role="status">{{ count('compare.selected', checkedRows.length) }}</strong>
+              <button type="button" class="link" @click="checkedIds = new Set()">
+                {{ t('compare.clearSelection') }}
+              </button>
+            </template>
+            <span v-else class="muted hint">{{ t('compare.selectHint') }}</span>
+            <div class="hstack wrap push-end">
+              <ExpectedMenu :rows="checkedRows" :expected="differences.expected" @changed="checkedIds = new Set()" />
+              <Button
+                v-for="side in sides"
+                :key="side.key"
+                :icon="Copy"
+                :disabled="isEdited || checkedRows.length === 0 || getCopyObstacle(side) !== undefined"
+                :title="getCopyObstacle(side)"
+                @click="previewCopy(side)"
+                >{{ t('compare.copyTo', { name: side.name }) }}</Button
+              >
+            </div>
+          </div>
+        </div>
       </template>
-      <span v-else class="muted">{{ t('compare.selectHint') }}</span>
-      <div class="hstack wrap push-end">
-        <Button
-          v-for="side in sides"
-          :key="side.key"
-          :icon="Copy"
-          :disabled="isEdited || checkedRows.length === 0 || getCopyObstacle(side) !== undefined"
-          :title="getCopyObstacle(side)"
-          @click="previewCopy(side)"
-          >{{ t('compare.copyTo', { name: side.name }) }}</Button
-        >
-      </div>
-    </div>
-    <section class="cards" :aria-label="t('compare.selectedDifferences')">
-      <h3>
-        {{ t(checkedRows.length > 0 ? 'compare.selectedDifferences' : 'compare.difference') }}
-        <span v-if="checkedRows.length > 0" class="muted numeric">{{ number(checkedRows.length) }}</span>
-      </h3>
-      <DifferenceCard
-        v-for="(item, at) in cards"
-        :key="item.path"
-        :job-id="loaded.jobId"
-        :item="item"
-        :sides="sides"
-        :starts-expanded="at < EXPANDED_CARDS"
-        @open="openZnode(item, $event)"
-      />
-      <p v-if="checkedRows.length > MAX_CARDS" class="muted note">
-        {{ count('activity.more', checkedRows.length - MAX_CARDS) }}
-      </p>
-    </section>
+      <template #diff>
+        <DifferencePane
+          :job-id="loaded.jobId"
+          :item="activeRow.item"
+          :sides="sides"
+          :copy-targets="wholeCopyTargets"
+          @open="openZnode(activeRow.item, $event)"
+          @copy="previewCopy($event, [{ path: activeRow.path, below: false }])"
+        />
+      </template>
+    </ListWithDiff>
   </template>
 </template>
 
@@ -203,12 +224,13 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
 }
 
 .filters > .path-filter {
-  width: 160px;
+  width: 180px;
 }
 
-.filters ~ .full-width {
-  max-width: calc(var(--content-max) + 2 * var(--s-6));
-  margin-inline: calc(-1 * var(--s-6));
+.list-pane {
+  display: grid;
+  grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  height: 100%;
 }
 
 .filters ~ .placeholder {
@@ -216,24 +238,13 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
 }
 
 .selection {
-  padding: var(--s-2) var(--s-6);
-  border-bottom: 1px solid var(--line);
+  padding: 6px var(--s-6);
+  border-top: 1px solid var(--line);
   background: var(--bg-sunken);
 }
 
-strong,
-h3 {
-  font-size: var(--text-md);
+strong {
   font-weight: var(--weight-strong);
-}
-
-h3 {
-  display: flex;
-  gap: var(--s-2);
-}
-
-.cards {
-  margin-top: var(--s-3);
 }
 
 .muted {
@@ -243,5 +254,11 @@ h3 {
 
 .note {
   margin: var(--s-2) 0;
+}
+
+@container page (max-width: 680px) {
+  .hint {
+    display: none;
+  }
 }
 </style>

@@ -15,7 +15,7 @@ import CopyAsCommandButton from '../../shared/view/components/base/CopyAsCommand
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import IconButton from '../../shared/view/components/base/IconButton.vue';
-import { jobToConsoleCommand } from '../../shared/view/components/base/job-command.ts';
+import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import JobConsistencyNotes from '../../jobs/view/JobConsistencyNotes.vue';
 import JobCounterNotes from '../../jobs/view/JobCounterNotes.vue';
 import JobProgress from '../../jobs/view/JobProgress.vue';
@@ -23,6 +23,7 @@ import JobRateField from '../../jobs/view/JobRateField.vue';
 import JobWarnings from '../../jobs/view/JobWarnings.vue';
 import { saveLocalFileOrShowError } from '../../shared/view/base/local-files.ts';
 import ViewPage from '../../shared/view/components/patterns/ViewPage.vue';
+import { formatCompareCommand } from './compare-command.ts';
 import { resolveSidePath, type CompareJobSpec } from './compare-sides.ts';
 import CompareResult from './CompareResult.vue';
 import CompareSideField from './CompareSideField.vue';
@@ -40,6 +41,7 @@ const { connectionId = undefined, subject = undefined } = defineProps<{
 }>();
 const { t, count } = useText();
 const jobs = useJobsStore();
+const connections = useConnectionsStore();
 const toasts = useToastsStore();
 const { job, spec, sides, draft, resultKey, isRunning, isEdited, isOutdated, canRun, failure, run } = useComparison(
   connectionId,
@@ -48,6 +50,7 @@ const { job, spec, sides, draft, resultKey, isRunning, isEdited, isOutdated, can
 const differences = useDifferences(
   () => (isRunning.value ? null : (job.value?.jobId ?? null)),
   () => resultKey.value,
+  () => sides.value ?? [],
 );
 
 /** Swapping changes only the display order, so it needs no new scan. */
@@ -58,17 +61,29 @@ const orderedSides = computed(
   () => sides.value && (isSwapped.value ? ([sides.value[1], sides.value[0]] as const) : sides.value),
 );
 const showsResult = computed(() => !isRunning.value || differences.loaded.value !== null);
-const command = computed(() => spec.value && jobToConsoleCommand(spec.value));
+const command = computed(
+  () =>
+    spec.value &&
+    formatCompareCommand(spec.value, {
+      expected: differences.loaded.value === null ? [] : differences.expected.keys.value,
+      getName: (id) => connections.byId.get(id)?.name,
+      isWindows: navigator.platform.startsWith('Win'),
+    }),
+);
 const unproven = computed(() => countUncompared(job.value?.warnings));
 const uncompared = computed(() => {
   const { unreadable = 0, notExported = 0 } = job.value?.leftOut ?? {};
-  return unproven.value + unreadable + notExported;
+  return unproven.value + unreadable + notExported + differences.counts.value.uncompared;
 });
 const summary = computed(() => {
   if (job.value === undefined) return t('compare.notRun');
-  return job.value.state === 'done'
-    ? count('compare.differences', countWrittenNodes(job.value))
-    : t(`jobs.job.states.${job.value.state}`);
+  if (job.value.state !== 'done') return t(`jobs.job.states.${job.value.state}`);
+
+  const isListed = differences.loaded.value?.jobId === job.value.jobId;
+  if (!isListed && differences.failure.value === null) return t('jobs.job.states.running');
+
+  const { extra, expected } = isListed ? differences.counts.value : { extra: 0, expected: 0 };
+  return count(expected > 0 ? 'compare.expected.others' : 'compare.differences', countWrittenNodes(job.value) + extra);
 });
 
 function edit(changes: Partial<CompareJobSpec>): void {
@@ -81,19 +96,22 @@ function control(action: JobControlAction): void {
     .catch((thrown: unknown) => toasts.showError(t('jobs.job.controlFailed'), thrown));
 }
 
-/** Saves the listed differences as JSON. The file contains paths, but no znode data. */
+/** Saves the listed differences as JSON. The file contains paths and masked keys, but no values. */
 function exportDifferences(): void {
   const compared = orderedSides.value ?? [];
+  const znodes = differences.rows.value.filter(({ kind }) => kind === 'znode');
   const report = {
     sides: compared.map((side) => ({ name: side.name, path: maskZnodeNames(resolveSidePath(side, '')) })),
     complete:
       job.value?.state === 'done' &&
       differences.filter.value === 'all' &&
-      differences.rows.value.length === differences.loaded.value?.total,
+      differences.pathFilter.value.trim() === '' &&
+      znodes.length === differences.loaded.value?.total,
     uncompared: uncompared.value,
-    differences: differences.rows.value.map((row) => ({
-      path: maskZnodeNames(row.path),
-      difference: describeDifference(row, compared),
+    differences: znodes.map(({ item, parts }) => ({
+      path: maskZnodeNames(item.path),
+      difference: describeDifference(item, compared),
+      ...(parts.length > 0 && { settings: parts.flatMap(({ setting }) => setting?.key ?? []) }),
     })),
   };
   saveLocalFileOrShowError('zooscope-comparison.json', new TextEncoder().encode(JSON.stringify(report, null, 2)));
@@ -136,6 +154,9 @@ function exportDifferences(): void {
     </template>
     <template v-if="job && !isRunning" #about>
       <span>{{ count('compare.identicalCount', job.counts.same - unproven) }}</span>
+      <span v-if="differences.counts.value.expected > 0">{{
+        count('compare.expected.count', differences.counts.value.expected)
+      }}</span>
       <span v-if="uncompared > 0" class="text-warning">{{ count('compare.uncompared', uncompared) }}</span>
       <span v-if="isEdited" class="text-warning">{{ t('compare.edited') }}</span>
       <span v-else-if="isOutdated" class="text-warning">{{ t('compare.outdated') }}</span>
@@ -196,9 +217,19 @@ function exportDifferences(): void {
 </template>
 
 <style scoped>
-/* Checking a row can add a scrollbar. Its space is reserved, so that the header cannot wrap and move the rows. */
 .compare-view > :deep(.page) {
-  scrollbar-gutter: stable;
+  display: flex;
+  flex-direction: column;
+  padding-bottom: 0;
+}
+
+.compare-view > :deep(.page > *) {
+  flex: none;
+}
+
+.compare-view > :deep(.page > .fills) {
+  flex: 1;
+  max-width: none;
 }
 
 .summary {

@@ -1,26 +1,42 @@
-<script setup lang="ts">
+<script setup lang="ts" generic="Row extends { readonly path: string }">
 /**
  * A list of differences with a checkbox and a path in each row. The parent declares the other columns. Space checks a
  * row, and Shift with a click, Space or an arrow key extends the range.
  */
 import { computed } from 'vue';
+import { formatZnodePath } from '#core/values/readable-names.ts';
+import { listNeighbours } from '../../shared/view/base/distinct-name-part.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { getPressedShortcut } from '../../shared/view/stores/commands.ts';
-import type { TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
+import NodeName from '../../shared/view/components/base/NodeName.vue';
 import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
+import type { SelectionState } from '../../shared/view/components/patterns/use-row-selection.ts';
 import VirtualTable from '../../shared/view/components/patterns/VirtualTable.vue';
+
+type RowSlot = (props: { row: Row }) => unknown;
 
 interface CursorMove {
   readonly from: number;
   readonly to: number;
 }
 
-const { rows, columns, checked, canCheck, root, checksOnRowClick } = defineProps<{
-  rows: readonly TransferZnodeResult[];
-  columns: readonly VirtualTableColumn<TransferZnodeResult>[];
+const {
+  rows,
+  columns,
+  checkStateOf,
+  isInSelectAll = undefined,
+  partNameOf = undefined,
+  root,
+  checksOnRowClick,
+} = defineProps<{
   tableId: string;
-  checked: ReadonlySet<string>;
-  canCheck: (row: TransferZnodeResult) => boolean;
+  rows: readonly Row[];
+  columns: readonly VirtualTableColumn<Row>[];
+  /** Returns undefined for a row without a checkbox. */
+  checkStateOf: (row: Row) => SelectionState | undefined;
+  isInSelectAll?: ((row: Row) => boolean) | undefined;
+  /** Names a row that is a part of the znode above it. The slot `part` draws that name instead of the path. */
+  partNameOf?: ((row: Row) => string | undefined) | undefined;
   /** The path to show in the row of the subtree's root. */
   root: string;
   /** Whether a click anywhere in a row checks it, and not only a click on its checkbox. */
@@ -28,20 +44,24 @@ const { rows, columns, checked, canCheck, root, checksOnRowClick } = defineProps
 }>();
 const active = defineModel<number>('active', { required: true });
 const emit = defineEmits<{
-  check: [rows: readonly TransferZnodeResult[], isChecked: boolean];
-  open: [row: TransferZnodeResult];
+  check: [rows: readonly Row[], isChecked: boolean];
+  open: [row: Row];
   shown: [first: number, last: number];
 }>();
-const slots = defineSlots<Record<string, (props: { row: TransferZnodeResult }) => unknown>>();
+const slots = defineSlots<Record<string, RowSlot> & { part?: RowSlot }>();
 const { t } = useText();
 
 const checkState = computed(() => {
-  const checkable = rows.filter(canCheck);
-  const checkedCount = checkable.filter(({ path }) => checked.has(path)).length;
-  return checkedCount === 0 ? 'none' : checkedCount === checkable.length ? 'all' : 'some';
+  const states = rows.map(checkStateOf);
+  if (states.every((state) => state === undefined || state === 'none')) return 'none';
+  return rows.some((row, at) => (states[at] ?? 'all') !== 'all' && isInSelectAll?.(row) !== false) ? 'some' : 'all';
 });
-const allColumns = computed(() => [
-  { key: 'path', label: t('jobs.items.columns.path'), path: getShownPath },
+const allColumns = computed((): VirtualTableColumn<Row>[] => [
+  {
+    key: 'path',
+    label: t('jobs.items.columns.path'),
+    text: (row) => partNameOf?.(row) ?? formatZnodePath(getShownPath(row)),
+  },
   ...columns,
 ]);
 let anchor = 0;
@@ -50,18 +70,19 @@ let move: CursorMove | null = null;
 /** The row at which the current run of Shift and arrow keys began. */
 let rangeStart: number | null = null;
 
-const rowAt = (at: number): TransferZnodeResult => rows[at] as TransferZnodeResult;
+const rowAt = (at: number): Row => rows[at] as Row;
 const listRange = (from: number, to: number) => rows.slice(Math.min(from, to), Math.max(from, to) + 1);
-const getShownPath = ({ path }: TransferZnodeResult): string => path || root;
+const getShownPath = ({ path }: Row): string => path || root;
 
-function getCheckState(row?: TransferZnodeResult) {
-  if (row === undefined) return checkState.value;
-  return checked.has(row.path) ? 'all' : canCheck(row) ? 'none' : undefined;
+const getCheckState = (row?: Row) => (row === undefined ? checkState.value : checkStateOf(row));
+
+function checkAll(isChecked: boolean): void {
+  emit('check', isChecked && isInSelectAll ? rows.filter(isInSelectAll) : rows, isChecked);
 }
 
 function toggle(at: number, extendsRange: boolean): void {
   const from = extendsRange ? anchor : at;
-  emit('check', listRange(from, at), extendsRange || !checked.has(rowAt(at).path));
+  emit('check', listRange(from, at), extendsRange || checkStateOf(rowAt(at)) !== 'all');
   anchor = at;
 }
 
@@ -95,8 +116,8 @@ function onKey(event: KeyboardEvent): void {
   if (row === undefined || event.defaultPrevented) return;
   if (event.key === 'Enter') emit('open', row);
   else if (event.key === ' ') toggle(active.value, event.shiftKey);
-  else if (getPressedShortcut(event) === 'Mod+A') emit('check', rows, true);
-  else if (event.key === 'Escape' && checkState.value !== 'none') emit('check', rows, false);
+  else if (getPressedShortcut(event) === 'Mod+A') checkAll(true);
+  else if (event.key === 'Escape' && checkState.value !== 'none') checkAll(false);
   else return;
   event.preventDefault();
 }
@@ -104,21 +125,25 @@ function onKey(event: KeyboardEvent): void {
 
 <template>
   <VirtualTable
-    :table-id="tableId"
     :active="active"
     class="difference-table text-sm"
+    :table-id="tableId"
     :label="t('compare.table')"
     :columns="allColumns"
     :rows="rows"
     :check-state-of="getCheckState"
     :check-all-label="t('compare.selectAll')"
     @update:active="onMove"
-    @check-all="emit('check', rows, checkState !== 'all')"
+    @check-all="checkAll(checkState !== 'all')"
     @click="(_row, at, event) => onClick(at, event)"
     @dblclick="emit('open', $event)"
     @shown="(first, last) => emit('shown', first, last)"
     @keydown="onKey"
   >
+    <template #path="{ row, at }">
+      <slot v-if="partNameOf?.(row) !== undefined" name="part" :row="row" />
+      <NodeName v-else :path="getShownPath(row)" :neighbours="listNeighbours(rows, at, getShownPath)" />
+    </template>
     <template v-for="(_slot, name) in slots" #[name]="cell"><slot :name="name" v-bind="cell" /></template>
   </VirtualTable>
 </template>
@@ -127,16 +152,13 @@ function onKey(event: KeyboardEvent): void {
 .difference-table {
   --table-head-height: var(--row-list);
 
+  min-height: 0;
+  height: 100%;
   border-top: 1px solid var(--line);
 }
 
 .difference-table :deep(.table-top) {
   background: var(--bg-sunken);
-}
-
-.difference-table :deep(.list) {
-  flex: none;
-  max-height: max(210px, 34vh);
 }
 
 .difference-table :deep(.list:focus-visible .row.active) {

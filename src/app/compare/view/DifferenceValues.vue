@@ -1,12 +1,11 @@
 <script setup lang="ts">
 /** Shows both versions of a znode side by side. Long and binary values, and those in a custom format, use the diff editor. */
-import { Columns2, ListChecks } from '@lucide/vue';
-import { computed, defineAsyncComponent, shallowRef } from 'vue';
+import { Columns2, Copy } from '@lucide/vue';
+import { computed, defineAsyncComponent } from 'vue';
 import { formatAcl } from '#core/model/acl.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { isMaskedName } from '#core/values/masks.ts';
-import { getSourceCapabilities, useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeDetails, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
@@ -20,17 +19,23 @@ import CompareSideName from './CompareSideName.vue';
 import type { ZnodePair } from './difference-summary.ts';
 
 const NodeDiff = defineAsyncComponent(() => import('../../jobs/view/NodeDiff.vue'));
-const TakeChangesDialog = defineAsyncComponent(() => import('./TakeChangesDialog.vue'));
 
 const MAX_PLAIN_LINES = 16;
 const MAX_PLAIN_LENGTH = 600;
 
-const { pair, item, sides } = defineProps<{
+const {
+  pair,
+  item,
+  sides,
+  copyTargets = [],
+} = defineProps<{
   pair: ZnodePair;
   item: TransferZnodeResult;
   sides: readonly [ComparisonSide, ComparisonSide];
+  /** The sides to which the whole znode can be copied from here. */
+  copyTargets?: readonly ComparisonSide[];
 }>();
-const emit = defineEmits<{ open: [side: ComparisonSide] }>();
+const emit = defineEmits<{ open: [side: ComparisonSide]; copy: [side: ComparisonSide] }>();
 const { t } = useText();
 const { bytes, milliseconds } = useFormat();
 
@@ -56,19 +61,6 @@ const isPlain = computed(
       (text) => text.length <= MAX_PLAIN_LENGTH && text.split('\n').length <= MAX_PLAIN_LINES,
     ),
 );
-
-const connections = useConnectionsStore();
-const hasTextChanges = computed(
-  () => item.differences.includes('data') && !hasFormat.value && diff.difference.value.mode !== 'hex',
-);
-/** The side into whose draft the user is taking changes. */
-const takingSide = shallowRef<ComparisonSide | null>(null);
-const givingSide = computed(() => (takingSide.value?.key === sides[0].key ? sides[1] : sides[0]));
-
-function canTakeChanges({ source }: ComparisonSide): boolean {
-  const connection = source.kind === 'live' ? connections.byId.get(source.connectionId) : undefined;
-  return hasTextChanges.value && connection !== undefined && getSourceCapabilities(connection).write;
-}
 
 function describeNode({ kind, ttlMs, stat, data }: TransferZnodeDetails): string {
   const mode = `${t(`jobs.nodeKinds.${kind}`)}${ttlMs === null ? '' : ` ${milliseconds(ttlMs)}`}`;
@@ -99,11 +91,11 @@ const columns = computed(() => {
         <CompareSideName :side="side" />
         <span class="grow muted truncate">{{ node ? describeNode(node) : '' }}</span>
         <IconButton
-          v-if="pair.a && pair.b && canTakeChanges(side)"
+          v-if="copyTargets.includes(side)"
           size="small"
-          :icon="ListChecks"
-          :label="t('compare.take.open', { name: side.name })"
-          @click="takingSide = side"
+          :icon="Copy"
+          :label="t('compare.copyWhole', { name: side.name })"
+          @click="emit('copy', side)"
         />
         <IconButton
           v-if="node && side.source.kind === 'live'"
@@ -136,16 +128,6 @@ const columns = computed(() => {
       :label-b="sides[1].name"
     />
   </div>
-  <TakeChangesDialog
-    v-if="takingSide?.source.kind === 'live'"
-    :connection-id="takingSide.source.connectionId"
-    :path="resolveSidePath(takingSide, item.path)"
-    :target-name="takingSide.name"
-    :source-name="givingSide.name"
-    :source="pair[givingSide.key]?.data ?? null"
-    :is-secret="isSecretOnAnySide(sides, item.path)"
-    @close="takingSide = null"
-  />
 </template>
 
 <style scoped>
@@ -181,7 +163,8 @@ const columns = computed(() => {
 }
 
 .editor {
-  height: 340px;
+  flex: 1 0 0;
+  min-height: 150px;
   padding: var(--s-2);
 }
 </style>

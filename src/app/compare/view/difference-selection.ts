@@ -19,6 +19,10 @@ export interface ZnodeSelectedForWrite {
   readonly path: string;
   /** Whether the znode's descendants are included. */
   readonly below: boolean;
+  /** The IDs of the only settings to copy. */
+  readonly settings?: string[];
+  /** Whether the target keeps its ACL. */
+  readonly keepsAcl?: boolean;
 }
 
 /** The action with which a comparison reports a znode that exists only on the given side. */

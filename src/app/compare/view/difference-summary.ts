@@ -4,6 +4,7 @@ import { sliceText } from '#core/base/slice-text.ts';
 import { formatAcl, type Acl } from '#core/model/acl.ts';
 import { escapeValueForDisplay } from '#core/model/display-escape.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
+import type { SettingTexts } from '#core/model/value-details.ts';
 import { formatSequenceSuffix } from '#core/model/znode-path.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import { excerptChange, findCommonName } from '../../values/view/change-excerpt.ts';
@@ -19,7 +20,7 @@ export type ZnodePair = Readonly<Record<'a' | 'b', TransferZnodeDetails | null>>
 
 export type ZnodeSummary =
   | { readonly kind: 'text'; readonly text: string; readonly trailing?: string | undefined }
-  | { readonly kind: 'absent' | 'noData' | 'empty' | 'unknown' }
+  | { readonly kind: 'absent' | 'notSet' | 'noData' | 'empty' | 'unknown' }
   | { readonly kind: 'binary'; readonly bytes: number }
   | { readonly kind: 'mode'; readonly mode: TransferZnodeDetails['kind'] };
 
@@ -83,4 +84,16 @@ export function summarizeDifference(
     };
   }
   return { a: summarize(pair.a, a, b?.[lineAt]), b: summarize(pair.b, b, a?.[lineAt]) };
+}
+
+/** Summarizes one side of a differing setting. A map or a list is joined into one line. */
+export function summarizeSetting(setting: SettingTexts, side: 'a' | 'b'): ZnodeSummary {
+  const [text, other] = side === 'a' ? [setting.a, setting.b] : [setting.b, setting.a];
+  if (text === null) return { kind: 'notSet' };
+  if (text === '') return { kind: 'empty' };
+
+  const toLine = (value: string): string => value.trimEnd().replace(/\s*\n\s*/g, ' ');
+  const line = other === null ? toLine(text) : excerptChange(toLine(text), toLine(other));
+  const trailing = text.includes('\n') ? undefined : showTrailingWhitespace(text);
+  return { kind: 'text', text: escapeValueForDisplay(line), trailing };
 }

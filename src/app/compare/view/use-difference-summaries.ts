@@ -2,7 +2,8 @@
 
 import { onScopeDispose, shallowReactive, watch } from 'vue';
 import { useAppStore } from '../../shared/view/stores/app.ts';
-import { useJobsStore, type TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
+import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
+import type { CompareRow } from './compare-rows.ts';
 import { isSecretOnAnySide, type ComparisonSide } from './compare-sides.ts';
 import { summarizeDifference, type ZnodeSummary } from './difference-summary.ts';
 
@@ -11,11 +12,11 @@ const MAX_CONCURRENT_FILE_READS = 3;
 const MAX_CACHED_SUMMARIES = 500;
 const UNKNOWN = { a: { kind: 'unknown' }, b: { kind: 'unknown' } } as const;
 
-/** Returns the summaries by relative path. Rows that scroll out of view before their turn are not read. */
+/** Returns the summaries by row ID. Rows that scroll out of view before their turn are not read. */
 export function useDifferenceSummaries(
   jobId: () => string,
   sides: () => readonly ComparisonSide[],
-  visibleRows: () => readonly TransferZnodeResult[],
+  visibleRows: () => readonly CompareRow[],
 ): ReadonlyMap<string, Record<'a' | 'b', ZnodeSummary>> {
   const jobs = useJobsStore();
   const app = useAppStore();
@@ -24,15 +25,15 @@ export function useDifferenceSummaries(
   let generation = 0;
   let isDisposed = false;
 
-  async function read({ path, differences }: TransferZnodeResult): Promise<void> {
+  async function read({ id, path, differences }: CompareRow): Promise<void> {
     const current = generation;
-    inFlight.add(path);
+    inFlight.add(id);
     const pair = await jobs.difference(jobId(), path).catch(() => null);
-    inFlight.delete(path);
+    inFlight.delete(id);
     if (current === generation && !isDisposed) {
       const hidden = app.settings.hideSecrets ? { isWholeValue: isSecretOnAnySide(sides(), path) } : null;
       if (summaries.size >= MAX_CACHED_SUMMARIES) summaries.clear();
-      summaries.set(path, pair === null ? UNKNOWN : summarizeDifference(pair, differences, hidden));
+      summaries.set(id, pair === null ? UNKNOWN : summarizeDifference(pair, differences, hidden));
     }
     readNext();
   }
@@ -42,7 +43,7 @@ export function useDifferenceSummaries(
     const isLive = sides().every(({ source }) => source.kind === 'live');
     for (const row of rows) {
       if (inFlight.size >= (isLive ? rows.length : MAX_CONCURRENT_FILE_READS)) return;
-      if (!summaries.has(row.path) && !inFlight.has(row.path)) void read(row);
+      if (!summaries.has(row.id) && !inFlight.has(row.id)) void read(row);
     }
   }
 

@@ -14,6 +14,7 @@ export const CounterSummarySchema = v.object({
   colliding: v.optional(CounterGroupSchema),
   usage: v.optional(v.picklist(['sequential', 'clickhouse'])),
   ahead: CounterGroupSchema,
+  possiblyUsed: v.optional(CounterGroupSchema),
   unknown: CountSchema,
   advanced: CountSchema,
   steps: CountSchema,

@@ -13,6 +13,7 @@ import { transferOptionFields } from './options.ts';
 import { CounterSummarySchema } from './counters.ts';
 import { ConfigFileChoiceSchema } from './export-files.ts';
 import { LocalFileChangesSchema } from './local-files.ts';
+import { valueDetailFields } from './value-details.ts';
 import { PreviewedWriteSchema, ReviewSelection } from './review.ts';
 import {
   AclSchema,
@@ -61,6 +62,12 @@ const { policy, keepCounters, removeExtra, exclude } = transferOptionFields;
 export type TransferConflictPolicy = v.InferOutput<typeof policy>;
 
 const SelectedPathSchema = v.object({ path: v.string(), below: v.boolean(), ifMissing: v.optional(v.boolean()) });
+/** See `SelectedTransferZnode` in src/core/transfer/api.ts. */
+const WrittenPathSchema = v.object({
+  ...SelectedPathSchema.entries,
+  settings: v.optional(v.array(v.string())),
+  keepsAcl: v.optional(v.boolean()),
+});
 
 /** The subtree that a job writes to. For an export, it is the subtree that the job reads. */
 const targetFields = { connectionId: v.string(), path: NodePathSchema };
@@ -112,7 +119,7 @@ export const WriteJobSpecSchema = v.object({
   reviewed: v.optional(v.boolean()),
   /** Whether the review's selection has every write of the job. It does not affect what the job writes. */
   selectsAll: v.optional(v.boolean()),
-  only: v.nullable(v.pipe(v.array(SelectedPathSchema), v.maxLength(100_000))),
+  only: v.nullable(v.pipe(v.array(WrittenPathSchema), v.maxLength(100_000))),
   mappings: MappingsSchema,
 });
 export const MoveJobSpecSchema = v.object({
@@ -209,6 +216,7 @@ export const TransferZnodeResult = v.object({
   dataLength: CountSchema,
   warnings: v.optional(v.array(v.picklist(JOB_WARNING_KINDS))),
   review: v.optional(PreviewedWriteSchema),
+  ...valueDetailFields,
 });
 export type TransferZnodeResult = v.InferOutput<typeof TransferZnodeResult>;
 
@@ -361,7 +369,7 @@ export const transferCommands = {
   ),
   /**
    * Reads the current state of one znode on both sides of a comparison. For a preview, `a` is the source and `b` is the
-   * target.
+   * target. If only some settings are copied, the data of `a` is the target's with those settings.
    */
   'jobs.difference': defineCommand(
     'read',

@@ -54,7 +54,7 @@ export function createJobHandlers(
     'jobs.items': ({ jobId, actions, from, count, order }) => service.items(jobId, actions, from, count, order),
     'jobs.difference': async ({ jobId, path }, { signal }) =>
       readZnodeFromBothJobSides(
-        { connections, files, tools, opened: sources.files },
+        { connections, files, tools, opened: sources.files, clock: ports.clock },
         await service.get(jobId),
         path,
         signal,

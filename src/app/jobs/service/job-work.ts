@@ -10,6 +10,8 @@ import { isMostOfTarget } from '#core/model/mass-deletion.ts';
 import { addRelativePatterns, isValidExcludePattern } from '#core/transfer/exclusions.ts';
 import { pickWriteOptions } from '#core/transfer/options.ts';
 import type { LocalDeletionConfirmer } from '#core/transfer/ports.ts';
+import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
+import { createRowComparer } from '#core/transfer/values/value-comparers.ts';
 import { resolveEnteredPath } from '../../shared/service/entered-path.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import type { AppLifecycleHooks } from '../../shared/service/hooks.ts';
@@ -158,12 +160,15 @@ export async function toTransferEngineJobSpec(
       const from = (await replayedSide(work.from)) ?? (await live(work.connectionId, work.path));
       return toExportJobSpec(deps.files, work, from, isResume);
     }
-    case 'compare':
-      return { kind: 'compare', a: await side(work.a), b: await side(work.b), counters: work.counters };
+    case 'compare': {
+      const sides = { a: await side(work.a), b: await side(work.b) };
+      return { kind: 'compare', ...sides, counters: work.counters, compareValues: createRowComparer() };
+    }
     case 'write': {
       const { only, mappings } = work;
       const sides = { from: await side(work.from), to: await live(work.connectionId, work.path) };
-      return { kind: 'write', ...sides, ...pickWriteOptions(work), only, mappings, review };
+      const selected = { only, mappings, review, copySettings: copyStoredSettings } as const;
+      return { kind: 'write', ...sides, ...pickWriteOptions(work), ...selected };
     }
     case 'move': {
       const { policy, keepCounters, children, mappings } = work;

@@ -14,12 +14,16 @@ import { toSourcePath } from '#core/transfer/mapped-subtrees.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
+import type { Clock } from '#core/base/clock.ts';
+import { TimeSlicer } from '#core/tasks/time-slicer.ts';
+import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
 
 export interface ZnodeDiffDeps {
   readonly connections: ConnectionsService;
   readonly files: ExportFileSystem;
   readonly tools: TransferPlatformUtils;
   readonly opened: OpenFileRegistry;
+  readonly clock: Clock;
 }
 
 /**
@@ -52,7 +56,16 @@ export async function readZnodeFromBothJobSides(
   const { a, b } = getJobSides(job);
   const sourcePath = toSourcePath('mappings' in job.work ? job.work.mappings : undefined, path);
   const [nodeA, nodeB] = await Promise.all([readSide(deps, a, sourcePath, signal), readSide(deps, b, path, signal)]);
-  return { a: nodeA, b: nodeB };
+
+  const { work } = job;
+  const ids = work.kind === 'write' ? work.only?.find((each) => each.path === path)?.settings : undefined;
+  if (work.kind !== 'write' || ids === undefined || nodeA === null || nodeB === null) return { a: nodeA, b: nodeB };
+
+  const roots = [work.from.kind === 'live' ? work.from.path : `/${work.from.below}`, work.path];
+  const absolutePaths = roots.map((root) => toAbsolutePath(root, path));
+  const copying = copyStoredSettings({ source: nodeA.data, target: nodeB.data, ids, absolutePaths });
+  const copied = await new TimeSlicer(deps.clock, signal).run(copying);
+  return { a: 'data' in copied ? { ...nodeA, data: asArrayBufferBytesOrNull(copied.data) } : nodeA, b: nodeB };
 }
 
 function readSide(

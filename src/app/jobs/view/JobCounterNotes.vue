@@ -34,16 +34,18 @@ function getLowerCounterKey(work: TransferJob['work']): 'behind' | 'notAdvanced'
 const notes = computed(() => {
   const { counters, work, dryRun } = job;
   if (counters === undefined) return [];
-  const { behind, ahead, unknown, advanced, steps, usage, colliding, versions = 0 } = counters;
+  const { ahead, possiblyUsed, unknown, advanced, steps, usage, colliding, versions = 0 } = counters;
   const unknownText = unknown > 0 && count('jobs.counters.unknown', unknown);
-  const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
   const { lost, skipped } = splitLowerCounters(counters);
   const lower = getLowerCounterKey(work);
   const cost = { operations: number(2 * steps) };
   const candidates =
     work.kind === 'compare'
       ? [
-          { isWarning: false, text: work.counters !== true && describe('differ', all) },
+          {
+            isWarning: false,
+            text: work.counters !== true && possiblyUsed !== undefined && describe('differ', possiblyUsed),
+          },
           { isWarning: true, text: unknownText },
         ]
       : [

@@ -2,6 +2,7 @@
 
 import { quoteCommandArgument } from '#core/model/command-tokenizer.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
+import { isPlainShellArgument, quoteShellArgument, singleQuoteForShell } from '#core/model/shell-argument.ts';
 
 /**
  * Quotes a file name for the user's shell. Double quotes are preferred, because every shell accepts them. However,
@@ -16,20 +17,13 @@ export function quoteFileName(name: string, platform: string = process.platform)
 
 /** Quotes a file name only if it needs quotes. */
 export function quoteFileArgument(name: string, platform: string = process.platform): string {
-  if (isPlain(name)) return name;
-  return platform !== 'win32' && escapeForDisplay(name) === name ? singleQuote(name) : quoteFileName(name, platform);
+  if (isPlainShellArgument(name)) return name;
+  return platform !== 'win32' && escapeForDisplay(name) === name
+    ? singleQuoteForShell(name)
+    : quoteFileName(name, platform);
 }
 
-/**
- * Quotes a znode path for the user's shell. The path is untrusted, because any client can name a znode. On Windows, no
- * quoting of special characters is safe in both cmd and PowerShell. A path with such characters is replaced by the
- * placeholder `PATH`.
- */
+/** Quotes a znode path for the user's shell. A path that cannot be quoted is replaced by the placeholder `PATH`. */
 export function quoteZnodePath(path: string, platform: string = process.platform): string {
-  if (isPlain(path)) return path;
-  if (platform !== 'win32') return singleQuote(escapeForDisplay(path));
-  return /["$`%!^&|<>“”„]|\\$/.test(path) ? 'PATH' : `"${escapeForDisplay(path)}"`;
+  return quoteShellArgument(path, platform === 'win32') ?? 'PATH';
 }
-
-const isPlain = (text: string): boolean => /^[\w./-]+$/.test(text);
-const singleQuote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;

@@ -19,6 +19,7 @@ import { subscriptionCommands, subscriptionEvents } from '../../subscriptions/co
 import { transferCommands, transferEvents } from '../../jobs/contract/jobs.ts';
 import { watchCommandSchemas, watchEventSchemas } from '../../watches/contract/watches.ts';
 import { bookmarkCommands, bookmarkEvents } from '../../workbench/contract/bookmarks.ts';
+import { expectedDifferenceCommands } from '../../compare/contract/expected-differences.ts';
 import { customFormatCommands, customFormatEvents } from '../../values/contract/custom-formats.ts';
 import { windowCommands, windowEvents } from './window.ts';
 import { exportFileCommands } from '../../jobs/contract/export-files.ts';
@@ -48,6 +49,7 @@ export const APP_COMMANDS = {
   ...windowCommands,
   ...bookmarkCommands,
   ...customFormatCommands,
+  ...expectedDifferenceCommands,
 } as const;
 
 export const APP_EVENTS = {

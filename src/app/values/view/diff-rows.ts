@@ -3,7 +3,7 @@
 import { sliceText } from '#core/base/slice-text.ts';
 import { findChangedLines } from '#core/model/line-diff.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
-import { sliceMaskable, type MaskableText } from './hidden-secrets.ts';
+import { sliceMaskable, type MaskableText } from '#core/values/maskable-text.ts';
 import { mapPair, type Pair } from './value-difference.ts';
 
 const CONTEXT_LINES = 2;

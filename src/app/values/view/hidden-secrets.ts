@@ -1,6 +1,7 @@
 /** Finds the parts of a displayed text to hide, for editors, diffs and summaries alike. */
 
-import { findMaskedSpans, isBooleanText, isMaskedName } from '#core/values/masks.ts';
+import { findWholeValueSpans, sliceMasked, type MaskableText } from '#core/values/maskable-text.ts';
+import { findMaskedSpans, isMaskedName } from '#core/values/masks.ts';
 import { SECRET_MASK, mergeSpans, replaceSpans, type SecretSpan } from '#core/values/secrets.ts';
 import { defineExtensionPoint } from '../../shared/view/base/extension-point.ts';
 
@@ -14,11 +15,6 @@ export interface HiddenSecrets {
   readonly isWholeValue: boolean;
   /** The text before the user's edit. Its secrets stay hidden after the edit has changed their names. */
   readonly stored?: string | undefined;
-}
-
-export interface MaskableText {
-  readonly text: string;
-  readonly secrets: readonly SecretSpan[];
 }
 
 /** Functions that recognise a znode whose entire data is a secret, although its path does not say so. */
@@ -59,10 +55,9 @@ function findStoredSecrets(text: string, stored: string): SecretSpan[] {
 export function findHiddenSpans(text: string, hidden: HiddenSecrets | null): SecretSpan[] {
   if (hidden === null) return [];
   const { isWholeValue, stored = text } = hidden;
-  if (isWholeValue && isBooleanText(text)) return [];
 
   const spans = isWholeValue
-    ? [{ start: 0, end: text.trimEnd().length }]
+    ? findWholeValueSpans(text)
     : mergeSpans([...scan(text), ...(stored === text ? [] : findStoredSecrets(text, stored))]);
   return spans.filter(({ start, end }) => end > start && text.slice(start, end) !== SECRET_MASK);
 }
@@ -70,21 +65,6 @@ export function findHiddenSpans(text: string, hidden: HiddenSecrets | null): Sec
 /** Masks a text for a display that is not an editor. */
 export const maskHiddenSecrets = (text: string, hidden: HiddenSecrets | null): string =>
   replaceSpans(text, findHiddenSpans(text, hidden));
-
-/** Returns a part of a text with its secrets. The part alone may lack the name that identifies one. */
-export function sliceMaskable({ text, secrets }: MaskableText, from: number, to: number): MaskableText {
-  return {
-    text: text.slice(from, to),
-    secrets: secrets
-      .filter(({ start, end }) => end > from && start < to)
-      .map(({ start, end }) => ({ start: Math.max(start, from) - from, end: Math.min(end, to) - from })),
-  };
-}
-
-export function sliceMasked(source: MaskableText, start = 0, end = source.text.length): string {
-  const { text, secrets } = sliceMaskable(source, start, end);
-  return replaceSpans(text, secrets);
-}
 
 /** Masks the lines of a text that a message quotes. A message may end within a long line. */
 export function maskQuotedLines(message: string, source: MaskableText): string {

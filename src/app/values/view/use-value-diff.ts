@@ -4,7 +4,8 @@ import { computed } from 'vue';
 import { findMaskedSpans } from '#core/values/masks.ts';
 import { joinText } from '../../shared/view/i18n/join-text.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { findHiddenSpans, sliceMasked, type MaskableText } from './hidden-secrets.ts';
+import { listSecrets, sliceMasked, type MaskableText } from '#core/values/maskable-text.ts';
+import { findHiddenSpans } from './hidden-secrets.ts';
 import { useSecretMasking } from './use-secret-masking.ts';
 import { computeValueDifference, mapPair, type DiffInput, type DiffNote, type Pair } from './value-difference.ts';
 
@@ -12,21 +13,13 @@ export type ValueDiffModel = ReturnType<typeof useValueDiff>;
 
 /** A moved line does not count as a change, but two secrets that swap places do. */
 function hasChangedSecret(sides: Pair<MaskableText>): boolean {
-  const [a, b] = mapPair(sides, ({ text, secrets }) => secrets.map(({ start, end }) => text.slice(start, end)));
+  const [a, b] = mapPair(sides, listSecrets);
   if (sides.some(({ text }) => text === '') || a.join() === b.join()) return false;
   return a.sort().join() !== b.sort().join() || sliceMasked(sides[0]) === sliceMasked(sides[1]);
 }
 
-/**
- * @param isSecret Returns the result of `isSecretZnode`.
- * @param omittedNotes The notes that do not apply to the caller's view.
- */
-export function useValueDiff(
-  path: () => string,
-  input: () => DiffInput,
-  isSecret: () => boolean,
-  omittedNotes: readonly DiffNote['key'][] = [],
-) {
+/** @param isSecret Returns the result of `isSecretZnode`. */
+export function useValueDiff(path: () => string, input: () => DiffInput, isSecret: () => boolean) {
   const { t } = useText();
   // A comparison is slow for large values, so it is repeated only for other ones.
   const stableInput = computed<DiffInput>((previous) => {
@@ -51,8 +44,6 @@ export function useValueDiff(
     mapPair(difference.value.texts, (text) => ({ text, secrets: findHiddenSpans(text, secrets.forEditor.value) })),
   );
 
-  const notes = computed(() => difference.value.notes.filter(({ key }) => !omittedNotes.includes(key)));
-
   function describe(note: DiffNote): string {
     if (note.key !== 'lineEnding') return t(`value.diff.${note.key}`, note);
     const [from, to] = mapPair([note.from, note.to], (ending) => t(`node.data.lineEndings.${ending}`));
@@ -64,6 +55,6 @@ export function useValueDiff(
     maskable,
     secrets,
     hasChangedSecret: computed(() => hasChangedSecret(maskable.value)),
-    remark: computed(() => joinText(...notes.value.map(describe))),
+    remark: computed(() => joinText(...difference.value.notes.map(describe))),
   };
 }

@@ -6,7 +6,7 @@ import { findJsonSyntaxProblem, minifyJson } from '#core/values/json-text.ts';
 import { detectTextKind } from '#core/values/text-kind.ts';
 import { excerptChange, findCommonName, findFirstDifference } from '../../values/view/change-excerpt.ts';
 import { toSummaryLine } from '../../values/view/trailing-whitespace.ts';
-import { sliceMasked, type MaskableText } from '../../values/view/hidden-secrets.ts';
+import { sliceMasked, type MaskableText } from '#core/values/maskable-text.ts';
 import { toMaskableText, type MaskingMode } from './value-text.ts';
 
 const MAX_SUMMARY_LENGTH = 120;

@@ -5,7 +5,7 @@
 
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { EventFeedEntry } from '../contract/watches.ts';
-import { sliceMasked } from '../../values/view/hidden-secrets.ts';
+import { sliceMasked } from '#core/values/maskable-text.ts';
 import { decodeWatchedValue, toMaskableText, type MaskingMode } from './value-text.ts';
 
 /** Of a decompressed value, the filter sees only this many characters, or the stored size if that is larger. */

@@ -1,7 +1,8 @@
 /** Decodes the values of watch events for display, and masks their secrets. */
 
 import { decodeValueLayers } from '#core/values/decode-value.ts';
-import { findHiddenSpans, type MaskableText } from '../../values/view/hidden-secrets.ts';
+import type { MaskableText } from '#core/values/maskable-text.ts';
+import { findHiddenSpans } from '../../values/view/hidden-secrets.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
 
 /** A compressed value that expands beyond this size is treated as binary. */

@@ -68,6 +68,10 @@ export class CounterTally {
     this.#summary = { ...this.#summary, behind, ...(skipped.count > 0 && { skipped: skipped.count }) };
   }
 
+  addPossiblyUsed(difference: CounterDifference): void {
+    this.#summary = { ...this.#summary, possiblyUsed: addToGroup(this.#summary.possiblyUsed ?? NONE, difference) };
+  }
+
   addUnknown(): void {
     this.#summary = { ...this.#summary, unknown: this.#summary.unknown + 1 };
   }

@@ -6,22 +6,24 @@ import { getSequenceCounter } from '../../model/sequence-counters.ts';
 import { waitForBoth } from '../../tasks/pool.ts';
 import type { JobNodeResult, SubtreeRef, JobSpec } from '../api.ts';
 import { implyUnsupportedZnode } from '../config-files/job-rules.ts';
+import { ComparedCounters } from '../counters/compared-counters.ts';
 import { revealsCounters } from '../counters/counter-copier.ts';
 import { checkExclusions } from '../exclusion-check.ts';
 import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.ts';
 import { markOmittedZnodes } from '../omitted-znodes.ts';
-import { openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
+import { getSubtreeRoot, openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
 import { compareNodeRecords, type NodeComparisonRules, type NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
+import type { ValueComparer } from '../values/ports.ts';
 import { pairZnodeEntriesByPath, type ZnodeEntryPair } from '../walk/pairs.ts';
 import { toSkippedNodeResult } from './report-skipped.ts';
 import { adaptEntriesToTargetStorage } from './write-subtree.ts';
 
 export async function runCompareJob(
   run: TransferJobRun,
-  { a, b, counters = false }: Extract<JobSpec, { kind: 'compare' }>,
+  { a, b, counters = false, compareValues }: Extract<JobSpec, { kind: 'compare' }>,
 ): Promise<void> {
   const { acl, ephemerals } = run.options;
   const options = { data: true, acl, ephemerals, needsRoot: true };
@@ -52,7 +54,13 @@ export async function runCompareJob(
 
   const kinds = left.source.kinds && right.source.kinds;
   const comparer = new ZnodePairComparator({ kinds, acl: acl && left.source.acls && right.source.acls });
-  const counterRules = { areRevealed: revealsCounters(run, a) && revealsCounters(run, b), areDifferences: counters };
+  const roots = [getOriginalRoot(a, left), getOriginalRoot(b, right)] as const;
+  const counterRules = {
+    areRevealed: revealsCounters(run, a) && revealsCounters(run, b),
+    areDifferences: counters,
+    differing: new ComparedCounters(run.counters, roots),
+  };
+  const valueRules = compareValues && { compareValues, comparer, roots: [...roots, ...[a, b].map(getSubtreeRoot)] };
   const formats = { a: left.file?.metadata.format, b: right.file?.metadata.format };
   const storesNull = Object.values(formats).every((format) => format !== 'dir' && format !== 'properties');
 
@@ -62,14 +70,60 @@ export async function runCompareJob(
   for await (const pairs of markOmittedZnodes(paired, 'b', right.incompleteParents)) {
     for (const pair of pairs) {
       await run.step();
-      const compared = comparer.compare(implyUnsupportedZnode(pair, formats));
+      const implied = implyUnsupportedZnode(pair, formats);
+      let compared = comparer.compare(implied);
+      if (valueRules && compared && hasDifferentData(compared))
+        compared = await describeValues(run, implied, compared, valueRules);
+
+      counterRules.differing.visit(pair.path);
       const item = compared && compareCounters(run, pair, compared, counterRules);
       if (item === null) run.report.count('leave', 'below');
       else run.report.add(item, item.action === 'leave');
+      if (item?.ignored && item.action === 'same' && item.warnings === undefined) run.report.ignored++;
       for (const kind of item?.warnings ?? []) run.report.warn(kind, toAbsolutePath('/', pair.path));
       run.count(pair.path, item?.dataLength ?? 0);
     }
   }
+  counterRules.differing.visit(null);
+}
+
+/** Returns the absolute path of a subtree. For an export, that is where it was read. */
+function getOriginalRoot(side: SubtreeRef, { file }: OpenedSubtree): string {
+  return side.kind === 'live' ? side.path : toAbsolutePath(file?.metadata.root ?? '/', side.below);
+}
+
+const hasDifferentData = ({ action, differences }: JobNodeResult): boolean =>
+  action === 'create' || action === 'remove' || differences.includes('data');
+
+interface ValueRules {
+  readonly compareValues: ValueComparer;
+  readonly comparer: ZnodePairComparator;
+  readonly roots: readonly string[];
+}
+
+/** Adds the details of two different values to their result. Values that differ only as expected count as equal. */
+async function describeValues(
+  run: TransferJobRun,
+  pair: ZnodeEntryPair,
+  item: JobNodeResult,
+  { compareValues, comparer, roots }: ValueRules,
+): Promise<JobNodeResult> {
+  const { path } = pair;
+  const a = asNodeRecord(pair.a);
+  const b = asNodeRecord(pair.b);
+  const absolutePaths = [...new Set(roots)].map((root) => toAbsolutePath(root, path));
+  const details = await run.control.slicer.run(compareValues({ path, absolutePaths, a, b }));
+  if (a === null || b === null) return { ...item, ...details };
+
+  const withEqualData = comparer.compare({ path, a: { ...a, data: b.data }, b }) ?? item;
+  if (details.ignored) return { ...withEqualData, ...details };
+  return { ...item, ...details, ...(withEqualData.warnings && { hasUncomparedPart: true }) };
+}
+
+interface CounterRules {
+  readonly areRevealed: boolean;
+  readonly areDifferences: boolean;
+  readonly differing: ComparedCounters;
 }
 
 /** Records whether the sequence counters of two znodes differ, and returns their possibly extended result. */
@@ -77,7 +131,7 @@ function compareCounters(
   run: TransferJobRun,
   pair: ZnodeEntryPair,
   item: JobNodeResult,
-  { areRevealed, areDifferences }: { readonly areRevealed: boolean; readonly areDifferences: boolean },
+  { areRevealed, areDifferences, differing }: CounterRules,
 ): JobNodeResult {
   const a = asNodeRecord(pair.a);
   const b = asNodeRecord(pair.b);
@@ -90,7 +144,7 @@ function compareCounters(
   const source = getSequenceCounter(a.stat);
   const target = getSequenceCounter(b.stat);
   if (source === target) return item;
-  run.counters.compare({ path: toAbsolutePath('/', pair.path), source, target });
+  differing.add(pair.path, source, target);
   if (!areDifferences) return item;
   const message = `the next sequence number is ${source} in A and ${target} in B`;
   return { ...item, action: 'change', differences: [...item.differences, 'counter'], message, warnings: undefined };

@@ -24,6 +24,7 @@ import { DeniedWritePredictor } from '../write/denied-writes.ts';
 import { createNodeRereader, executeWritePlan } from '../write/execute-plan.ts';
 import { ExtraZnodeQueue, keepExtraZnodes } from '../write/extra-znodes.ts';
 import { IgnoredAclGuard } from '../write/ignored-acls.ts';
+import type { PartialCopies } from '../write/partial-copies.ts';
 import type { DifferenceRecorder, PlannedDifferences } from '../write/planned-differences.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import type { PrivateValueIndex } from '../write/private-values.ts';
@@ -55,6 +56,7 @@ export interface WriteSubtreeOptions extends WriteOptions {
   readonly from: JobCheckpoint | null;
   readonly counters: SequenceCounterCopier;
   readonly privateValues: PrivateValueIndex | null;
+  readonly partialCopies?: PartialCopies | undefined;
   readonly mode: WriteMode;
   /** Set if the pass must not widen access. See `WideningGuard`. */
   readonly hasPrivateSourceParent?: ((path: string) => Promise<boolean>) | undefined;
@@ -181,6 +183,7 @@ async function createStrategy(
   if (isConfigFormat(format)) strategy = ignoreConfigFileLosses(strategy, format, isReviewed);
   if (keys && mode.kind === 'review') strategy = markLeftoverItems(strategy, keys.leftovers);
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
+  strategy = options.partialCopies?.adapt(strategy) ?? strategy;
   strategy = guardTableVersions(options.adaptStrategy?.(strategy) ?? strategy, {
     root: to.path,
     refusesOverwrite: run.options.refusesUnequalVersions === true,
@@ -220,7 +223,8 @@ function readPairs(
     removeExtra && file?.metadata.changes === undefined
       ? pairWithWholeTarget(run, entries, options, { after, within, acl })
       : new DestinationZnodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
-  return markOmittedZnodes(observe(pairs), 'a', incompleteParents);
+  const marked = markOmittedZnodes(observe(pairs), 'a', incompleteParents);
+  return options.partialCopies?.replaceSources(marked) ?? marked;
 }
 
 /**

@@ -40,6 +40,7 @@ import { mayBeSameEnsemble } from '../same-ensemble.ts';
 import type { ZnodeEntryStream } from '../walk/pairs.ts';
 import { createMissingParents, deleteCreatedParents } from '../write/create-parents.ts';
 import { findOwnExportZxid, keepLaterChanges, rejectPossibleReverts } from '../write/later-changes.ts';
+import { createPartialCopies } from '../write/partial-copies.ts';
 import { DifferenceRecorder, type PlannedDifferences } from '../write/planned-differences.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { PrivateValueIndex } from '../write/private-values.ts';
@@ -260,6 +261,7 @@ async function prepareCopy(
     trimLists,
     from: checkpoint,
     privateValues,
+    partialCopies: createPartialCopies(run, spec, opened),
     ...(adaptStrategy && { adaptStrategy }),
   };
   return { ...source, spec, checkpoint, options, counters, targetNodes };

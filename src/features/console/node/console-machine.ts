@@ -65,6 +65,8 @@ export function createNodeJsConsoleEnvironment(options: ConsoleEnvironmentOption
     });
   };
   return {
+    loadPatchComparer: async (request) =>
+      (await import('./patch-comparer.ts')).loadPatchComparer(request, dataDirectory),
     platform: process.platform,
     locate,
     timeText: formatLocalDateTimeWithOffset,

@@ -18,6 +18,7 @@ import type { FilterRunner } from '#app/shared/service/filter-ports.ts';
 import type { CustomFormat } from '#app/values/contract/custom-formats.ts';
 import type { ChangeWriter } from '#app/writes/service/change-writer.ts';
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
+import type { PatchRequest, ValueComparer } from '#core/transfer/values/ports.ts';
 
 /** The console's dedicated session. As in zkCli, `close`, `addauth` and `removewatches` affect only this session. */
 export interface ConsoleSession {
@@ -111,6 +112,8 @@ export interface ConsoleOutput {
 
 /** Gives the console access to files and the time zone. File methods throw UsageError FileFailed. */
 export interface ConsoleEnvironment {
+  /** Loads the parsers and the lenses, which `diff` needs only for its options. */
+  loadPatchComparer(request: PatchRequest): Promise<ValueComparer>;
   /** The value of `process.platform`, which decides what a backslash in a file name means. */
   readonly platform: string;
   /** Resolves a file name that the user typed to an absolute path. */

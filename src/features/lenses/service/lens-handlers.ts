@@ -16,7 +16,7 @@ import { estimateListBytes, LARGE_REPLY_BYTES } from '#core/model/read-cost.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import type { CommandHandlersFor } from '#app/shared/service/context.ts';
 import type { ZnodeTreeSource } from '#app/shared/service/znodes/node-source.ts';
-import { loadLenses, type LensRegistry } from './lens-registry.ts';
+import { listSecretPatterns, loadLenses, type LensRegistry } from './lens-registry.ts';
 import { REPORT_SUBSCRIPTION, ReportReader } from './report-reader.ts';
 import { createSourceOpener, type LensHandlerDeps } from './source-opener.ts';
 
@@ -85,9 +85,6 @@ export function createLensHandlers(deps: LensHandlerDeps): CommandHandlersFor<ke
     },
   };
 }
-
-const listSecretPatterns = ({ nodes }: Lens): string[] =>
-  nodes.filter(([, , value]) => value === 'secret').map(([pattern]) => pattern);
 
 /** Whether a path justifies the reads that detect the lens's product around it. */
 const isTypicalPath = (lens: Lens, path: string): boolean =>

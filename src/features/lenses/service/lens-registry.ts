@@ -46,3 +46,6 @@ export async function loadLenses(folder: CustomLensFolder | undefined): Promise<
     own: { folder: folder?.path ?? '', names: lenses.slice(BUILT_IN_LENSES.length).map(({ name }) => name), problems },
   };
 }
+
+export const listSecretPatterns = ({ nodes }: Lens): string[] =>
+  nodes.filter(([, , value]) => value === 'secret').map(([pattern]) => pattern);

@@ -56,6 +56,7 @@ import {
   parseConflictPolicy,
   parseDiffOperands,
 } from './arguments.ts';
+import { createPatchOptions } from './patch-options.ts';
 
 type OnParsed = (command: TransferCommand) => void;
 
@@ -122,6 +123,7 @@ function addReadCommands(add: AddTransferCommand): void {
         createExcludeOption(),
         createSkipIgnoredOption(),
         new Option('--ephemerals', 'include ephemeral znodes'),
+        ...createPatchOptions(),
         new Option('--counters', 'count differing sequence counters as differences'),
         new Option(
           '--strict',
@@ -145,6 +147,8 @@ function addReadCommands(add: AddTransferCommand): void {
         a,
         b,
         ...(options.counters && { counters: true }),
+        ...(options.patch && { patch: true }),
+        ...(options.ignoreField && { ignoredFields: options.ignoreField }),
         strict: options.strict,
         ...parseExclusionOptions(options, a, b),
       };

@@ -47,11 +47,14 @@ export function formatCounterSummary(
     return isUndo ? [...advances, ...listSkippedCounters(counters)] : advances;
   }
   const all = { count: behind.count + ahead.count, examples: [...behind.examples, ...ahead.examples] };
+  const shown = task.counters === true ? all : counters.possiblyUsed;
   const hint = task.counters === true ? '' : '. Use --counters to count this as a difference';
   return [
-    ...(all.count === 0
+    ...(!shown?.count
       ? []
-      : [`the sequence counter of ${formatNodeCount(all.count)} differs: ${formatExamples(all, ['A', 'B'])}${hint}`]),
+      : [
+          `the sequence counter of ${formatNodeCount(shown.count)} differs: ${formatExamples(shown, ['A', 'B'])}${hint}`,
+        ]),
     ...(unknown === 0
       ? []
       : [`cannot compare the sequence counter of ${formatNodeCount(unknown)}, because one side does not report it`]),

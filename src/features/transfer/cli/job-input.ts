@@ -123,8 +123,14 @@ export async function prepareTransferJobSpec(
         a: await openSide(task.a, openSource),
         b: await openSide(task.b, openTarget),
         counters: task.counters,
+        compareValues: await loadValueComparer(task, deps.dataDirectory),
       };
   }
+}
+
+async function loadValueComparer(task: Extract<TransferOperationAndOperands, { verb: 'diff' }>, dataDirectory: string) {
+  if (task.patch === undefined && task.ignoredFields === undefined) return undefined;
+  return (await import('./patch-comparer.ts')).loadPatchComparer(task, dataDirectory);
 }
 
 function toConsistencyMode(consistent: boolean | undefined): ConsistencyMode {

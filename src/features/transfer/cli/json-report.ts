@@ -46,6 +46,7 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(warnings.length > 0 && { warnings }),
         ...(end.denials !== undefined && { denials: end.denials.map(({ text }) => text) }),
         ...(Object.keys(uncompared).length > 0 && { uncompared }),
+        ...(end.ignored !== undefined && { ignored: end.ignored }),
         ...(consistency !== undefined && { consistency }),
         ...(end.localFiles !== undefined && { localFiles: end.localFiles }),
         ...(counters !== undefined && { counters }),

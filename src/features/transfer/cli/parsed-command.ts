@@ -8,6 +8,7 @@ import type { ConnectionAccessArguments } from '#app/connections/cli/access/acce
 import type { PointInTimeArgument } from '#app/shared/cli/server-files/data-dir-arguments.ts';
 import type { EnsembleTarget } from '#app/connections/contract/target.ts';
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
+import type { IgnoredField } from '#core/model/ignored-fields.ts';
 
 /**
  * Selects a past version of the tree. It applies when the user gives a server's data files instead of a connect string.
@@ -89,6 +90,8 @@ export type TransferOperationAndOperands =
       readonly a: SubtreeOrExportFileArgument;
       readonly b: SubtreeOrExportFileArgument;
       readonly counters?: true;
+      readonly patch?: true;
+      readonly ignoredFields?: readonly IgnoredField[];
       /** Whether a znode that is not proven identical causes exit code 1. See `failsComparison`. */
       readonly strict?: boolean | undefined;
     });

@@ -3,6 +3,7 @@ import type { KeyLayout } from '#core/model/config-formats.ts';
 import type { ExportFormat } from '#core/transfer/api.ts';
 import type { TransferOptions } from '#core/transfer/options.ts';
 import type { PointInTimeOptions } from './data-dir-sides.ts';
+import type { IgnoredField } from '#core/model/ignored-fields.ts';
 
 /** The option values that commander collects. The property names are derived from the flags. */
 export interface RawTransferOptions extends RawConnectionCliOptions, PointInTimeOptions, Partial<TransferOptions> {
@@ -27,6 +28,8 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly acceptAcl?: true;
   readonly includeInUse?: true;
   readonly counters?: true;
+  readonly patch?: true;
+  readonly ignoreField?: readonly IgnoredField[];
   readonly strict?: boolean;
   readonly yes?: true;
   readonly dryRun?: true;

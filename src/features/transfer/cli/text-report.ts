@@ -5,6 +5,7 @@
 import { formatByteSize, formatCount, formatElapsedTime } from '#core/base/units.ts';
 import { countUncompared, formatWarningPaths, type JobWarningKind } from '#core/model/job-warnings.ts';
 import { toSingleLine, escapeForDisplay } from '#core/model/display-escape.ts';
+import { formatPatch, type PatchLabels } from '#core/model/format-patch.ts';
 import { failsComparison } from '#core/model/strict-comparison.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '#core/transfer/api.ts';
@@ -67,6 +68,13 @@ const UNCOMPARED_REASONS: Partial<Record<JobWarningKind, string>> = {
 
 const ACTION_LABELS = { create: 'create', change: 'update', remove: 'delete' } as const;
 const DIFFERENCE_LABELS = { data: 'data', acl: 'acl', kind: 'create mode', counter: 'sequence counter' } as const;
+
+const PATCH_LABELS: PatchLabels = {
+  secret: 'a masked secret differs',
+  formatting: 'the formatting, comments, key order or encoding differ',
+  binary: 'binary data',
+  document: (number) => `document ${number}`,
+};
 
 const ITEM_WARNINGS: Partial<Record<JobWarningKind, string>> = {
   lockout: 'locks this session out',
@@ -178,7 +186,8 @@ export function formatTransferItem(
   const suffix = detail === '' ? '' : `  ${detail}`;
   if (task.verb === 'diff') {
     const label = { create: 'only in B', remove: 'only in A', change: 'differs' }[action];
-    return `${label.padEnd(9)}  ${name}${suffix}`;
+    const line = `${label.padEnd(9)}  ${name}${suffix}`;
+    return task.patch ? [line, ...formatPatch(item, PATCH_LABELS)].join('\n') : line;
   }
   const label = ACTION_LABELS[action].padEnd(7);
   if (!dryRun) return reason === null ? null : `${label}  ${name}  ${formatReason(reason, message)}`;
@@ -320,14 +329,15 @@ function formatResumeHint(end: JobResult, { undoTitle }: TextTransferReportOptio
  */
 function formatCounts(
   task: TransferOperationAndOperands,
-  { progress: { counts }, warnings }: JobResult,
+  { progress: { counts }, warnings, ignored = 0 }: JobResult,
   isWritten: boolean,
 ): string {
   const exported = isWritten ? 'written' : 'read';
   const created = warnings?.some(({ kind }) => kind === 'permissionUnknown') ? 'to create if permitted' : 'created';
   const unknown = countUncompared(warnings);
   const equal = [
-    [counts.same - unknown, 'identical'],
+    [counts.same - unknown - ignored, 'identical'],
+    [ignored, 'different only as expected'],
     [unknown, 'could not be compared'],
   ] as const;
   const labelledCounts: readonly (readonly [number, string])[] =

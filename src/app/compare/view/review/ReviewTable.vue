@@ -31,17 +31,34 @@ const columns = computed((): VirtualTableColumn<ReviewRow>[] => [
   { key: 'effect', label: t(`jobReview.columns.${kind.value}`), text: describeEffect },
   {
     key: 'modified',
+    label: t('jobReview.columns.modified'),
     kind: 'whole',
     spare: true,
-    label: t('jobReview.columns.modified'),
     class: 'numeric',
     text: ({ review }) => (review?.modifiedMs ? shortTime(review.modifiedMs, preview.job.startedAtMs) : '–'),
     title: ({ review }) => (review?.modifiedMs ? dateTime(review.modifiedMs) : undefined),
   },
 ]);
 
-const describeEffect = (row: ReviewRow): string =>
-  describeRowEffect(row, selected.has(row.path), preview.changed.has(row.path));
+/** The numbers of settings of the znodes that are not copied whole. */
+const settingCounts = computed(
+  () =>
+    new Map(preview.work.kind === 'write' ? preview.work.only?.map((each) => [each.path, each.settings?.length]) : []),
+);
+
+function describeEffect(row: ReviewRow): string {
+  return describeRowEffect(
+    row,
+    selected.has(row.path),
+    preview.changed.has(row.path),
+    settingCounts.value.get(row.path),
+  );
+}
+
+function getCheckState(row: ReviewRow) {
+  if (selected.has(row.path)) return 'all';
+  return isSelectable(row) ? 'none' : undefined;
+}
 
 function getEffectClass(row: ReviewRow): string {
   if (row.action === 'fail') return 'text-danger';
@@ -60,13 +77,12 @@ function getEffectClass(row: ReviewRow): string {
     table-id="review"
     :columns="columns"
     :rows="preview.shownRows"
-    :checked="selected"
-    :can-check="isSelectable"
+    :check-state-of="getCheckState"
     :root="preview.work.path"
     @check="(rows, isChecked) => emit('check', rows, isChecked)"
   >
     <template #effect="{ row }">
-      <span class="truncate" :class="getEffectClass(row)" :title="describeEffect(row)">{{ describeEffect(row) }}</span>
+      <span :class="getEffectClass(row)">{{ describeEffect(row) }}</span>
     </template>
   </DifferenceList>
 </template>

@@ -24,6 +24,7 @@ import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import ListWithDiff from '../ListWithDiff.vue';
 import { reviewNoticeSlot, reviewSourceSlot } from './extensions.ts';
 import { listReviewOptions } from './review-options.ts';
 import { isSelectable, predictZnode } from './review-selection.ts';
@@ -191,26 +192,29 @@ function goBack(): void {
           @keydown.enter.prevent="unlock || applying.apply()"
         />
       </div>
-      <template v-if="shown && activeRow">
-        <ReviewTable
-          v-model:active="active"
-          class="full-width"
-          :preview="shown"
-          :selected="selected"
-          @check="(rows, isChecked) => busy || state.select(rows, isChecked)"
-        />
-        <JobItemDiff
-          class="full-width diff"
-          :predict="predict"
-          :job-id="shown.job.jobId"
-          :path="activeRow.path"
-          :label-a="t('jobReview.now')"
-          :label-b="formatSourceSideLabel(work, activeRow, selected.has(activeRow.path))"
-        />
-      </template>
+      <ListWithDiff v-if="shown && activeRow" class="fills" :row-count="shown.shownRows.length + 1">
+        <template #list>
+          <ReviewTable
+            v-model:active="active"
+            :preview="shown"
+            :selected="selected"
+            @check="(rows, isChecked) => busy || state.select(rows, isChecked)"
+          />
+        </template>
+        <template #diff>
+          <JobItemDiff
+            class="diff"
+            :predict="predict"
+            :job-id="shown.job.jobId"
+            :path="activeRow.path"
+            :label-a="t('jobReview.now')"
+            :label-b="formatSourceSideLabel(work, activeRow, selected.has(activeRow.path))"
+          />
+        </template>
+      </ListWithDiff>
       <EmptyState
         v-else-if="shown?.job.state === 'done'"
-        class="diff"
+        class="fills"
         :icon="isFullyCompared ? CircleCheck : CircleHelp"
         :title="t(isFullyCompared ? 'jobReview.none' : 'compare.inconclusive')"
       />
@@ -267,17 +271,12 @@ function goBack(): void {
   max-width: 320px;
 }
 
-.full-width {
-  margin-inline: calc(-1 * var(--s-6));
+.diff {
+  height: 100%;
+  overflow: auto;
 }
 
-/* The line closes a list that scrolls. It lies on the last row's own border if the list is short. */
-.full-width.diff {
-  margin-top: -1px;
-  border-top: 1px solid var(--line);
-}
-
-.review :deep(.page > .diff) {
+.review :deep(.page > .fills) {
   flex: 1 0 200px;
   height: auto;
 }

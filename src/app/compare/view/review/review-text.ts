@@ -31,8 +31,9 @@ export function describeRowDifference(row: ReviewRow, kind: ReviewKind): string 
   return useText().t(`jobReview.${kind === 'putBack' ? 'since' : 'differences'}.${difference}`);
 }
 
-export function describeRowEffect(row: ReviewRow, isSelected: boolean, hasChanged: boolean): string {
-  const { t } = useText();
+/** @param settings The number of settings to copy, if the value is not copied whole. */
+export function describeRowEffect(row: ReviewRow, isSelected: boolean, hasChanged: boolean, settings = 0): string {
+  const { t, count } = useText();
   const describe = useZnodeJobResultFormatter();
   if (!isSelectable(row)) return t('jobReview.effects.skip', { reason: describe(row) });
   const notes = describe({ ...row, differences: [] });
@@ -43,7 +44,10 @@ export function describeRowEffect(row: ReviewRow, isSelected: boolean, hasChange
     return t(`jobReview.effects.${row.action === 'change' ? 'keep' : 'omit'}`);
   }
   const effect = row.action === 'create' || row.action === 'remove' ? row.action : (getChangedPart(row) ?? 'data');
-  const text = t(`jobReview.effects.${effect}`);
+  const text =
+    settings > 0 && (effect === 'data' || effect === 'both')
+      ? count(`jobReview.settingEffects.${effect}`, settings)
+      : t(`jobReview.effects.${effect}`);
   return notes === '' ? text : t('jobReview.effects.withNotes', { text, notes });
 }
 

@@ -26,16 +26,19 @@ const MAX_NODES_TO_AWAIT = 2_000;
 
 type PreviewState = ReturnType<typeof useReviewPreview>;
 
+const copiesOnlySettings = (work: ReviewRequest['work']): boolean =>
+  work.kind === 'write' && work.only?.every(({ settings }) => settings !== undefined) === true;
+
 /**
- * A restore that only changes a few values is no riskier than Save all. All rows count, whether selected or not, so that
- * the field for the name does not appear under the pointer.
+ * A restore or a copy of settings that only changes a few values is no riskier than Save all. All rows count, whether
+ * selected or not, so that the field for the name does not appear under the pointer.
  */
-function restoresFewValues({ preview }: PreviewState): boolean {
+function changesFewValues({ preview }: PreviewState): boolean {
   if (preview.value === null) return false;
   const { work, job, isCut, rows } = preview.value;
   const writes = rows.filter(isSelectable);
   return (
-    isRestoreJobSpec(work) &&
+    (isRestoreJobSpec(work) || copiesOnlySettings(work)) &&
     !isCut &&
     !work.keepCounters &&
     (job.warnings ?? []).every(({ kind }) => isUncomparedKind(kind)) &&
@@ -61,7 +64,7 @@ function useWriteConsent(getRequest: () => ReviewRequest, state: PreviewState) {
     return work.kind === 'move' ? [work, work.from] : [work];
   });
   const confirmation = computed(() =>
-    (restoresFewValues(state) || copiesOneLeaf(state) ? [] : sides.value)
+    (changesFewValues(state) || copiesOneLeaf(state) ? [] : sides.value)
       .map(({ connectionId, path }) => getProductionConfirmation(connectionId, getZnodeName(path) || '/'))
       .find((each) => each !== undefined),
   );

@@ -25,7 +25,7 @@ export function buildJobToResolveDifferences(
     removeExtra: true,
     only,
     ...(comparison.exclude && { exclude: comparison.exclude }),
-    ...(comparison.counters === true && { keepCounters: true }),
+    ...(comparison.counters === true && only.some(({ keepsAcl }) => !keepsAcl) && { keepCounters: true }),
     acl: comparison.acl,
     ephemerals: false,
   };

@@ -11,7 +11,8 @@ import { detectTextKind } from '#core/values/text-kind.ts';
 import { useCopyToClipboard } from '#app/shared/view/components/base/use-copy-to-clipboard.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
-import { findHiddenSpans, maskQuotedLines, sliceMasked, type HiddenSecrets } from '../hidden-secrets.ts';
+import { sliceMasked } from '#core/values/maskable-text.ts';
+import { findHiddenSpans, maskQuotedLines, type HiddenSecrets } from '../hidden-secrets.ts';
 import { filterAnnouncements } from './announcements.ts';
 import './secret-masks.css';
 

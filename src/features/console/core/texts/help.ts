@@ -50,7 +50,7 @@ export const CONSOLE_HELP_TEXTS_EN = {
   'help.mv':
     "Shows a preview, then moves a subtree from src to dst.\n  -f  overwrite existing znodes\n  --accept-acl  write ACLs that give more clients access\n  --inherit-acl  keep the ACLs of dst, and give new znodes their parent's ACL\n  --keep-counters, --no-keep-counters  keep all sequence counters without a limit, or none",
   'help.diff':
-    'Compares two subtrees. In the output, -- means only in src, ++ means only in dst, and +- means different.\n  --no-strict  accept ACLs whose digest hashes are hidden',
+    'Compares two subtrees. In the output, -- means only in src, ++ means only in dst, and +- means different.\n  --no-strict  accept ACLs whose digest hashes are hidden\n  --patch  print the differing settings or lines, with secrets masked\n  --ignore-field [ZNODE:]KEY  accept a different value of this key, and any formatting (repeatable)',
   'help.find':
     'Finds znodes under a path, using options or the filter syntax of the Search view. If the filter is a single argument, it is matched against each path as a regular expression.\n  --unescape  also match the unescaped text of JSON and properties (default)\n  --no-unescape  match only the stored spelling\nExample: find /app name *.json value db-7\nExample: find / lock',
   'help.ifind': 'Works like "find", but the regular expression is case-insensitive.',

@@ -249,6 +249,12 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   badJsonType: '"{word}" is not a valid {type}. The supported types are str, int, float, bool and json.',
   different: 'The subtrees differ in {nodes} {nodes|znode|znodes}.',
   noDifference: 'The subtrees are identical.',
+  noUnexpectedDifference: 'The subtrees have no unexpected differences.',
+  patchSecret: 'a masked secret differs',
+  patchFormatting: 'the formatting, comments, key order or encoding differ',
+  patchBinary: 'binary data',
+  patchDocument: 'document {number}',
+  badIgnoredField: '“{word}” is not a key. Write one as db.host, or as /shop/app.yml:db.host for one znode.',
   oneValueInFile:
     'With file://, you can only copy the data of one znode between a file and the current ensemble. For a subtree, use json://.',
   wholeExport:

@@ -46,6 +46,7 @@ import {
   type CopyFlags,
 } from '../writing/subtree-jobs.ts';
 import { printUndoHint } from '../writing/undo-stack.ts';
+import { loadComparer, printPatch } from './diff-values.ts';
 import { createSingleNode, setValueOrCreateZnode } from './writing.ts';
 import { chooseSaving } from '../writing/saving-choice.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
@@ -286,19 +287,24 @@ async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
 
 async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {
   const signs: Partial<Record<TransferZnodeAction, string>> = { remove: '--', create: '++', change: '+-' };
-  const { counts, warnings, check } = await runConsoleJob(
+  const { counts, warnings, check, ignored } = await runConsoleJob(
     call,
     from.path,
     createReadingJobRunner(call, {
       kind: 'compare',
+      compareValues: await loadComparer(call, [from.path, to.path]),
       a: await toSubtreeRef(call, from),
       b: await toSubtreeRef(call, to),
     }),
-    ({ path, action, differences }) => {
+    ({ path, action, differences, settings, formattingDiffers, lines, secretDiffers, isBinary }) => {
+      if (signs[action] === undefined) return;
+
+      const details = { settings, formattingDiffers, lines, secretDiffers, isBinary };
       const what =
         differences.some((each) => each !== 'data') && action === 'change' ? ` (${differences.join(', ')})` : '';
-      if (signs[action] !== undefined)
-        call.printResult(`${signs[action]} ${escapeForDisplay(path || '.')}${what}`, { path, action, differences });
+      const fields = { path, action, differences, ...details };
+      call.printResult(`${signs[action]} ${escapeForDisplay(path || '.')}${what}`, fields);
+      printPatch(call, details);
     },
   );
   printWarnings(call, warnings);
@@ -308,7 +314,7 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
 
   const strict = call.args.isEnabled('--no-strict') ? false : undefined;
   if (warnings.some(({ kind }) => failsComparison(kind, strict))) throw createCommandError('hashesHidden');
-  if (call.output.canAsk && warnings.length === 0) call.note('noDifference');
+  if (call.output.canAsk && warnings.length === 0) call.note(ignored ? 'noUnexpectedDifference' : 'noDifference');
 }
 
 function move(call: CommandInvocation): Promise<void> {
@@ -352,5 +358,5 @@ export const subtreeCommands: ConsoleCommandGroup = {
     run: createTwoLocationCommand(copy),
   },
   mv: { usage: `[-f] ${ACL_FLAGS} ${COUNTER_FLAGS} src dst`, needs: 'write', run: move },
-  diff: { usage: '[--no-strict] src dst', run: createTwoLocationCommand(diff) },
+  diff: { usage: '[--no-strict] [--patch] [--ignore-field key] src dst', run: createTwoLocationCommand(diff) },
 };

@@ -63,7 +63,10 @@ export function printDenials(call: CommandInvocation, denials: readonly KeyedMes
 
 export type ConsoleJobDeps = Pick<TransferJobDeps, 'clock' | 'tools' | 'onItems' | 'onProgress' | 'onMoveCopied'>;
 
-interface ConsoleJobResult extends Pick<JobResult, 'refusal' | 'mayMixStates' | 'targetNodes' | 'restoresArchive'> {
+interface ConsoleJobResult extends Pick<
+  JobResult,
+  'refusal' | 'mayMixStates' | 'targetNodes' | 'restoresArchive' | 'ignored'
+> {
   readonly counts: JobCounts;
   readonly warnings: readonly JobWarning[];
   readonly undoBytes: number;

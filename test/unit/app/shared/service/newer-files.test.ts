@@ -52,6 +52,10 @@ const CHANGES: Record<StoreName, (harness: ServiceHarness) => Promise<unknown>> 
   bookmarks: (h) => h.call('bookmarks.change', { profileId: 'p', add: { favourites: ['/a'] } }),
   drafts: (h) => h.call('drafts.remove', { ids: [] }),
   'shared-connections': (h) => h.call('sharing.set', { profileId: 'a', isShared: true }),
+  'expected-differences': (h) => {
+    const subtree = { profileId: 'a', path: '/' };
+    return h.call('compare.changeExpected', { pair: [subtree, subtree], add: [{ znode: null, key: 'a' }], remove: [] });
+  },
   'custom-formats': (h) =>
     h.call('customFormats.save', { id: null, profileId: null, name: 'a', decoder: 'cat', encoder: null, paths: [] }),
   snapshots: async (h) => h.call('snapshots.take', { connectionId: await h.open(), path: '/' }),

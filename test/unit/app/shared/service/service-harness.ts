@@ -54,6 +54,7 @@ type StoreName =
   | 'bookmarks'
   | 'drafts'
   | 'custom-formats'
+  | 'expected-differences'
   | 'shared-connections';
 
 export interface MemoryDocumentStore extends DocumentStore {
@@ -345,6 +346,7 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
     bookmarks: createMemoryDocumentStore(),
     drafts: createMemoryDocumentStore(),
     'custom-formats': createMemoryDocumentStore(),
+    'expected-differences': createMemoryDocumentStore(),
     'shared-connections': createMemoryDocumentStore(),
     ...options.stores,
   };

@@ -89,6 +89,10 @@ export const jobReviewMessages = {
     omit: 'Leave it missing',
     skip: 'Skip it: {reason}',
   },
+  settingEffects: {
+    data: 'Change {n} {n|setting|settings}',
+    both: 'Change {n} {n|setting|settings} and the ACL',
+  },
   now: 'Now',
   inSnapshot: 'In the snapshot',
   ifSelected: 'If selected',

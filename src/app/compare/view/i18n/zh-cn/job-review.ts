@@ -85,6 +85,7 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
     omit: '不创建',
     skip: '跳过：{reason}',
   },
+  settingEffects: { data: '修改 {n} 个配置项', both: '修改 {n} 个配置项和 ACL' },
   now: '当前',
   inSnapshot: '快照中',
   ifSelected: '若选中',

@@ -250,6 +250,8 @@ export const jobsMessages = {
     excluded: 'excluded',
     aclHidden: 'not deleted, because its hidden ACL cannot be saved',
     writesFailed: 'not deleted, because another write failed',
+    settingsUnreadable: 'the values can no longer be compared by setting. Compare again',
+    settingsUnwritable: 'these settings cannot be changed on their own. Edit the znode, or copy it whole',
     notListed: 'not listed in the review, and it needs confirmation',
     vanished: 'deleted by another client',
     exists: 'already exists',

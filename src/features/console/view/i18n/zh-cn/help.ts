@@ -53,7 +53,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.mv':
       '预览后将子树从 src 移动到 dst。\n  -f  覆盖已有节点\n  --accept-acl  写入会放宽访问权限的 ACL\n  --inherit-acl  保留 dst 的 ACL，新节点使用其父节点的 ACL\n  --keep-counters, --no-keep-counters  不设上限地保留所有顺序计数器，或全部不保留',
     'help.diff':
-      '比较两棵子树。输出中，-- 表示仅 src 中存在，++ 表示仅 dst 中存在，+- 表示内容不同。\n  --no-strict  接受摘要哈希被隐藏的 ACL',
+      '比较两棵子树。输出中，-- 表示仅 src 中存在，++ 表示仅 dst 中存在，+- 表示内容不同。\n  --no-strict  接受摘要哈希被隐藏的 ACL\n  --patch  输出不同的配置项或行，敏感信息会被遮盖\n  --ignore-field [ZNODE:]KEY  允许此键的值不同，并忽略格式差异（可重复）',
     'help.find':
       '使用选项或“搜索”视图的筛选语法，在子树中查找节点。如果筛选条件只有一个参数，则将其视为正则表达式，用于匹配节点路径。\n  --unescape  同时匹配 JSON 和 properties 反转义后的文本（默认）\n  --no-unescape  仅匹配存储时的写法\n示例：find /app name *.json value db-7\n示例：find / lock',
     'help.ifind': '与“find”相同，但正则表达式不区分大小写。',

@@ -10,6 +10,8 @@ export const storedFile: BackendTranslations<typeof storedFileMessages> = {
     drafts: '草稿',
     bookmarks: '收藏和监听',
     customFormats: '自定义格式',
+    expectedDifferences: '预期差异',
+    tooManyExpectedKeys: '每对子树最多可标记 {n} 个预期不同的键。请改为在所有节点中标记，而不是逐个节点标记。',
     localEnsembles: '本地集群',
     job: '任务',
     commands: '控制台命令',

@@ -1,0 +1,66 @@
+<script setup lang="ts">
+/** Marks the selected rows as expected to differ, and removes such marks. */
+import { ChevronDown } from '@lucide/vue';
+import { computed } from 'vue';
+import { ANY_KEY, type IgnoredField } from '#core/model/ignored-fields.ts';
+import Button from '../../shared/view/components/base/Button.vue';
+import DropdownMenu from '../../shared/view/components/base/DropdownMenu.vue';
+import { joinMenuGroups, type MenuAction } from '../../shared/view/components/base/menu-item.ts';
+import { useText } from '../../shared/view/i18n/use-text.ts';
+import { findKeyToMark, listMarks, type CompareRow } from './compare-rows.ts';
+import type { useExpectedKeys } from './use-expected-keys.ts';
+
+const { rows, expected } = defineProps<{
+  rows: readonly CompareRow[];
+  expected: ReturnType<typeof useExpectedKeys>;
+}>();
+const emit = defineEmits<{ changed: [] }>();
+const { t, count } = useText();
+
+const markable = computed(() =>
+  rows.flatMap((row) => {
+    const key = findKeyToMark(row);
+    return key === null ? [] : [{ znode: row.path, key }];
+  }),
+);
+
+function createItem(id: string, label: string, add: readonly IgnoredField[], remove: readonly IgnoredField[]) {
+  const run = (): void => {
+    void expected.change(add, remove);
+    emit('changed');
+  };
+  return { id, label, disabled: add.length + remove.length === 0, run } satisfies MenuAction;
+}
+
+function listItems() {
+  const all = expected.keys.value;
+  const inZnode = t(
+    new Set(rows.map(({ path }) => path)).size > 1 ? 'compare.expected.inThese' : 'compare.expected.inThis',
+  );
+  // A whole value has no key by which it could be recognised in another znode.
+  const everywhere = markable.value.some(({ key }) => key === ANY_KEY)
+    ? []
+    : markable.value.map(({ key }) => ({ znode: null, key }));
+  const marks = rows.flatMap((row) => listMarks(row, expected.matcher.value));
+
+  return joinMenuGroups([
+    [createItem('znode', inZnode, markable.value, []), createItem('all', t('compare.expected.inAll'), everywhere, [])],
+    [
+      ...(marks.length > 0 ? [createItem('unmark', t('compare.expected.unmark'), [], marks)] : []),
+      ...(all.length > 0 ? [createItem('clear', count('compare.expected.clear', all.length), [], all)] : []),
+    ],
+  ]);
+}
+</script>
+
+<template>
+  <DropdownMenu :items="listItems">
+    <Button
+      variant="ghost"
+      :icon="ChevronDown"
+      :disabled="markable.length === 0 && expected.keys.value.length === 0"
+      :title="t('compare.expected.hint')"
+      >{{ t('compare.expected.mark') }}</Button
+    >
+  </DropdownMenu>
+</template>

@@ -1,0 +1,44 @@
+/** Formats the differing settings or lines of a znode for `diff --patch`, in the command and in the console. */
+
+import { escapeValueForDisplay } from './display-escape.ts';
+import type { ListedSetting, ValueDetails } from './value-details.ts';
+
+export interface PatchLabels {
+  readonly secret: string;
+  readonly formatting: string;
+  readonly binary: string;
+  readonly document: (number: number) => string;
+}
+
+const SIGNS = { a: '-', b: '+', note: '~' } as const;
+
+const toLine = (kind: keyof typeof SIGNS, text: string): string => `  ${SIGNS[kind]} ${text}`;
+
+function formatKey({ key, document }: ListedSetting, labels: PatchLabels): string {
+  if (document === undefined) return escapeValueForDisplay(key);
+
+  const name = document.name === '' ? '' : `, ${escapeValueForDisplay(document.name)}`;
+  return `${escapeValueForDisplay(key)} (${labels.document(document.number)}${name})`;
+}
+
+function formatSetting(setting: ListedSetting, labels: PatchLabels): string[] {
+  const key = formatKey(setting, labels);
+  const sides = (['a', 'b'] as const).flatMap((side) =>
+    (setting[side]?.trimEnd().split(/\r?\n/) ?? []).map((line, at) =>
+      toLine(side, `${at === 0 ? `${key}:` : ' '} ${escapeValueForDisplay(line)}`),
+    ),
+  );
+  return setting.secretDiffers ? [...sides, toLine('note', labels.secret)] : sides;
+}
+
+/** Side A is printed with a minus, and side B with a plus. */
+export function formatPatch(details: ValueDetails, labels: PatchLabels): string[] {
+  const { settings = [], lines = [] } = details;
+  return [
+    ...settings.flatMap((setting) => formatSetting(setting, labels)),
+    ...lines.map(({ side, line, text }) => toLine(side, `${line}: ${escapeValueForDisplay(text)}`)),
+    ...(details.secretDiffers ? [toLine('note', labels.secret)] : []),
+    ...(details.formattingDiffers ? [toLine('note', labels.formatting)] : []),
+    ...(details.isBinary ? [toLine('note', labels.binary)] : []),
+  ];
+}

@@ -1,0 +1,103 @@
+/** Lists the differing settings of two values, with the masks that the editor has on the whole values. */
+
+import { KEY_STEP } from '../../model/ignored-fields.ts';
+import { WHOLE_VALUE_REASONS, type ListedSetting, type ValueDetails } from '../../model/value-details.ts';
+import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+import { decodeValueForTextEditing } from '../../values/editable-text.ts';
+import { diffSettings, type SettingDifference, type SettingValue } from '../../values/fields/diff-settings.ts';
+import {
+  findSecretsOfValue,
+  listSecrets,
+  sliceMaskable,
+  sliceMasked,
+  type MaskableText,
+} from '../../values/maskable-text.ts';
+import { SECRET_MASK } from '../../values/secrets.ts';
+
+const WORD = /[\p{L}\p{N}]+/gu;
+const LIST_INDEX = /^\[\d+\]$/;
+
+export interface SettingsOfZnode {
+  /** The name that decides the syntax. See `diffSettings`. */
+  readonly name: string;
+  /** Whether the whole value is a secret. */
+  readonly isSecret: boolean;
+}
+
+/** Returns the words that occur only below a mask. */
+function listHiddenWords(side: MaskableText): string[] {
+  if (side.secrets.length === 0) return [];
+
+  const visible = new Set(sliceMasked(side).match(WORD));
+  return listSecrets(side).flatMap((secret) => secret.match(WORD)?.filter((word) => !visible.has(word)) ?? []);
+}
+
+/** A key can be a secret too, such as a token in a masked JSON object, or the value that identifies a list item. */
+function maskKey(key: string, hiddenWords: ReadonlySet<string>): string {
+  return key.replace(KEY_STEP, (step) => {
+    const isHidden = !LIST_INDEX.test(step) && step.match(WORD)?.some((word) => hiddenWords.has(word));
+    if (!isHidden) return step;
+    return step.startsWith('[') ? `[${SECRET_MASK}]` : SECRET_MASK;
+  });
+}
+
+function readValue(side: MaskableText, value: SettingValue | null) {
+  if (value === null) return null;
+
+  const parts = value.ranges.map(({ start, end }) => sliceMaskable(side, start, end));
+  return {
+    text: parts.map(({ text }) => text).join('\n'),
+    masked: parts.map((part) => sliceMasked(part)).join('\n'),
+    secrets: JSON.stringify(parts.flatMap(listSecrets)),
+  };
+}
+
+function toListedSetting(
+  { id, key, document, left, right }: SettingDifference,
+  [sideA, sideB]: readonly [MaskableText, MaskableText],
+  hiddenWords: ReadonlySet<string>,
+): ListedSetting {
+  const a = readValue(sideA, left);
+  const b = readValue(sideB, right);
+  const unmasked = { key, a: a?.text ?? null, b: b?.text ?? null };
+  const masked = { key: maskKey(key, hiddenWords), a: a?.masked ?? null, b: b?.masked ?? null };
+  const isMasked = masked.key !== key || masked.a !== unmasked.a || masked.b !== unmasked.b;
+
+  return {
+    ...masked,
+    ...(document && { document: { ...document, name: maskKey(document.name, hiddenWords) } }),
+    ...(a && b && a.secrets !== b.secrets && { secretDiffers: true }),
+    id,
+    ...(isMasked && { unmasked }),
+  };
+}
+
+/** The result has no `settings` if the values cannot be compared by setting. */
+export function* listSettings(
+  dataA: Uint8Array | null,
+  dataB: Uint8Array | null,
+  { name, isSecret }: SettingsOfZnode,
+): TimeSlicedTask<ValueDetails> {
+  const a = dataA && decodeValueForTextEditing(dataA);
+  const b = a && dataB && decodeValueForTextEditing(dataB);
+  if (a === null || b === null) return {};
+
+  const diff = yield* diffSettings(a.text, b.text, name);
+  if (!diff.isComparable) {
+    const wholeValueReason = WHOLE_VALUE_REASONS.find((reason) => reason === diff.reason);
+    return wholeValueReason === undefined ? {} : { wholeValueReason };
+  }
+  if (diff.differences.length === 0) return { settings: [], formattingDiffers: true };
+
+  const sideA = findSecretsOfValue(a.text, isSecret);
+  yield;
+  const sides = [sideA, findSecretsOfValue(b.text, isSecret)] as const;
+  const hiddenWords = new Set(sides.flatMap(listHiddenWords));
+
+  const settings: ListedSetting[] = [];
+  for (const difference of diff.differences) {
+    yield;
+    settings.push(toListedSetting(difference, sides, hiddenWords));
+  }
+  return diff.formattingDiffers || a.layers !== b.layers ? { settings, formattingDiffers: true } : { settings };
+}

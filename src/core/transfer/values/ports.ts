@@ -1,0 +1,39 @@
+/** What a job needs in order to look inside values. Its caller passes these, so that other jobs load no parser. */
+
+import type { IgnoredField } from '../../model/ignored-fields.ts';
+import type { ValueDetails } from '../../model/value-details.ts';
+import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+import type { NodeRecord } from '../record.ts';
+
+/** A znode whose data differs, or which only one side has. */
+export interface ComparedValues {
+  /** The path relative to the compared subtrees. */
+  readonly path: string;
+  /** The absolute paths that the znode has on either side. */
+  readonly absolutePaths: readonly string[];
+  readonly a: NodeRecord | null;
+  readonly b: NodeRecord | null;
+}
+
+export type ValueComparer = (values: ComparedValues) => TimeSlicedTask<ValueDetails>;
+
+/** The options `--patch` and `--ignore-field`. */
+export interface PatchRequest {
+  readonly patch: boolean;
+  readonly ignoredFields: readonly IgnoredField[];
+}
+
+export interface SettingsToCopy {
+  readonly source: Uint8Array | null;
+  readonly target: Uint8Array | null;
+  /** See `ListedSetting.id`. */
+  readonly ids: readonly string[];
+  readonly absolutePaths: readonly string[];
+}
+
+/** Returns the target's data with the source's settings, or why they cannot be copied on their own. */
+export type SettingsCopier = (
+  copy: SettingsToCopy,
+) => TimeSlicedTask<{ readonly data: Uint8Array | null } | { readonly reason: SettingsRefusal }>;
+
+export type SettingsRefusal = 'settingsUnreadable' | 'settingsUnwritable';

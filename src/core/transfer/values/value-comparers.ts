@@ -1,0 +1,81 @@
+/** Compares the values of a znode for the window's rows, and for the options `--patch` and `--ignore-field`. */
+
+import { sliceText } from '../../base/slice-text.ts';
+import { IgnoredFieldMatcher } from '../../model/ignored-fields.ts';
+import type { ListedSetting, SettingTexts } from '../../model/value-details.ts';
+import { isMaskedName } from '../../values/masks.ts';
+import { chooseSyntaxName } from './copy-settings.ts';
+import { listLines } from './list-lines.ts';
+import { listSettings } from './list-settings.ts';
+import type { PatchRequest, ValueComparer } from './ports.ts';
+
+/** A znode beyond one of these limits is listed as one row. */
+export const MAX_LISTED_SETTINGS = 50_000;
+export const MAX_LISTED_SETTINGS_OF_ZNODE = 1_000;
+/** A row has one line. It starts a little before the first difference, if that is too far from the start. */
+const MAX_ROW_TEXT_LENGTH = 300;
+const ROW_CONTEXT_LENGTH = 40;
+
+function shortenTexts<Texts extends SettingTexts>(texts: Texts): Texts {
+  const { a, b } = texts;
+  let common = 0;
+  while (a !== null && b !== null && common < a.length && a[common] === b[common]) common++;
+
+  const start = a === b || common < MAX_ROW_TEXT_LENGTH - ROW_CONTEXT_LENGTH ? 0 : common - ROW_CONTEXT_LENGTH;
+  const end = start + MAX_ROW_TEXT_LENGTH;
+  const shorten = (text: string | null): string | null =>
+    text && `${start > 0 ? '…' : ''}${sliceText(text, start, end)}${text.length > end ? '…' : ''}`;
+  return { ...texts, a: shorten(a), b: shorten(b) };
+}
+
+const toRow = ({ unmasked, ...setting }: ListedSetting): ListedSetting => ({
+  ...shortenTexts(setting),
+  ...(unmasked && { unmasked: shortenTexts(unmasked) }),
+});
+
+/** Creates the comparer of one job in the window. */
+export function createRowComparer(): ValueComparer {
+  let room = MAX_LISTED_SETTINGS;
+
+  return function* compareForRows({ a, b, absolutePaths }) {
+    if (a === null || b === null) return {};
+
+    const znode = { name: chooseSyntaxName(absolutePaths), isSecret: absolutePaths.some(isMaskedName) };
+    const details = yield* listSettings(a.data, b.data, znode);
+    if (details.settings === undefined) return details;
+    if (details.settings.length > Math.min(room, MAX_LISTED_SETTINGS_OF_ZNODE)) return { wholeValueReason: 'tooMany' };
+
+    room -= details.settings.length;
+    return { ...details, settings: details.settings.map(toRow) };
+  };
+}
+
+export interface PatchOptions extends PatchRequest {
+  /** Recognises a znode whose whole value is a secret, although its name does not say so. */
+  readonly isSecretPath: (path: string) => boolean;
+}
+
+const withoutSecrets = ({ id: _id, unmasked: _unmasked, ...masked }: ListedSetting): ListedSetting => masked;
+
+/** Creates the comparer of a `diff`. Its results contain no secret. */
+export function createPatchComparer({ patch, ignoredFields, isSecretPath }: PatchOptions): ValueComparer {
+  const ignored = new IgnoredFieldMatcher(ignoredFields);
+
+  return function* compareForPatch({ path, a, b, absolutePaths }) {
+    const isSecret = absolutePaths.some((each) => isMaskedName(each) || isSecretPath(each));
+    const toLines = () => (patch ? listLines(a?.data ?? null, b?.data ?? null, isSecret) : {});
+    if (a === null || b === null) return toLines();
+
+    const znode = { name: chooseSyntaxName(absolutePaths), isSecret };
+    const { settings, formattingDiffers } = yield* listSettings(a.data, b.data, znode);
+    const unmasked = settings?.map((setting) => setting.unmasked ?? setting);
+    if (ignored.coversValue(path, unmasked)) return { ignored: true };
+    if (settings === undefined || !patch) return toLines();
+
+    const unexpected = settings.filter((setting) => !ignored.coversSetting(path, setting.unmasked ?? setting));
+    return {
+      settings: unexpected.map(withoutSecrets),
+      ...(ignored.isEmpty && formattingDiffers && { formattingDiffers }),
+    };
+  };
+}

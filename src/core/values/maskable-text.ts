@@ -1,0 +1,52 @@
+/** Cuts parts out of a text whose secrets were found in the whole. A part alone may lack the name that identifies one. */
+
+import { findMaskedSpans, isBooleanText } from './masks.ts';
+import { replaceSpans, type SecretSpan } from './secrets.ts';
+
+export interface MaskableText {
+  readonly text: string;
+  /** They are sorted, and do not overlap. */
+  readonly secrets: readonly SecretSpan[];
+}
+
+/** Returns the mask of a znode whose whole value is a secret. */
+export function findWholeValueSpans(text: string): SecretSpan[] {
+  const end = text.trimEnd().length;
+  return end === 0 || isBooleanText(text) ? [] : [{ start: 0, end }];
+}
+
+export const findSecretsOfValue = (text: string, isWholeValue: boolean): MaskableText => ({
+  text,
+  secrets: isWholeValue ? findWholeValueSpans(text) : findMaskedSpans(text),
+});
+
+/** Returns the index of the first span that passes a test, which all later spans must pass too. */
+function findFirstSpan(spans: readonly SecretSpan[], test: (span: SecretSpan) => boolean): number {
+  let low = 0;
+  for (let high = spans.length; low < high;) {
+    const middle = (low + high) >>> 1;
+    if (test(spans[middle] as SecretSpan)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+export function sliceMaskable({ text, secrets }: MaskableText, from: number, to: number): MaskableText {
+  const first = findFirstSpan(secrets, ({ end }) => end > from);
+  const after = findFirstSpan(secrets, ({ start }) => start >= to);
+  return {
+    text: text.slice(from, to),
+    secrets: secrets
+      .slice(first, after)
+      .map(({ start, end }) => ({ start: Math.max(start, from) - from, end: Math.min(end, to) - from })),
+  };
+}
+
+export function sliceMasked(source: MaskableText, start = 0, end = source.text.length): string {
+  const { text, secrets } = sliceMaskable(source, start, end);
+  return replaceSpans(text, secrets);
+}
+
+/** Returns the texts that the masks hide. */
+export const listSecrets = ({ text, secrets }: MaskableText): string[] =>
+  secrets.map(({ start, end }) => text.slice(start, end));

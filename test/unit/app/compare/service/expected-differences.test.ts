@@ -1,0 +1,55 @@
+import { readFileSync } from 'node:fs';
+import { expect, test, vi } from 'vitest';
+import { MAX_EXPECTED_KEYS, type SubtreePair } from '#app/compare/contract/expected-differences.ts';
+import {
+  createMemoryDocumentStore,
+  createProfileDraft,
+  createServiceHarness,
+} from '../../shared/service/service-harness.ts';
+
+const toPair = (first: string, second: string, path = '/config'): SubtreePair => [
+  { profileId: first, path },
+  { profileId: second, path },
+];
+const ENV = { znode: null, key: 'env' };
+
+function openWith(value: unknown) {
+  const store = createMemoryDocumentStore({ kind: 'document', value });
+  return createServiceHarness({ stores: { 'expected-differences': store } });
+}
+
+test('the expected differences of PENDING open, for either order of a pair and for no other pair', async () => {
+  const file = new URL('../../../../vectors/stored/PENDING/expected-differences.json', import.meta.url);
+  const harness = openWith(JSON.parse(readFileSync(file, 'utf8')));
+  const list = (pair: SubtreePair) => harness.call('compare.listExpected', { pair });
+
+  expect(await list(toPair('prod', 'staging'))).toEqual([
+    { znode: null, key: 'db.url' },
+    { znode: 'gateway/主机', key: '*' },
+  ]);
+  const exported = { profileId: null, file: '/backup/config.jsonl', path: '/' };
+  expect(await list([exported, { profileId: 'prod', path: '/config' }])).toEqual([{ znode: '', key: 'env' }]);
+  expect(await list(toPair('prod', 'staging', '/other'))).toEqual([]);
+});
+
+test('a key is stored once, and is deleted with its connection', async () => {
+  const harness = createServiceHarness();
+  const { id } = await harness.call('profiles.save', createProfileDraft());
+  const pairs = [toPair(id, 'other'), toPair('third', 'other')];
+  for (const pair of pairs)
+    expect(await harness.call('compare.changeExpected', { pair, add: [ENV, ENV], remove: [] })).toEqual([ENV]);
+
+  await harness.call('profiles.remove', { id });
+  const listAll = () => Promise.all(pairs.map((pair) => harness.call('compare.listExpected', { pair })));
+  await vi.waitFor(async () => expect(await listAll()).toEqual([[], [ENV]]));
+});
+
+test('too many keys and the file of a newer release are refused', async () => {
+  const pair = toPair('a', 'b');
+  const add = Array.from({ length: MAX_EXPECTED_KEYS + 1 }, (_, at) => ({ znode: null, key: `key${at}` }));
+  const tooMany = await createServiceHarness().fail('compare.changeExpected', { pair, add, remove: [] });
+  expect(tooMany.message).toContain('at most');
+
+  const newer = await openWith({ schema: 99 }).fail('compare.changeExpected', { pair, add: [ENV], remove: [] });
+  expect(newer.code).toBe('StoreFailed');
+});
