@@ -18,8 +18,8 @@ function openWith(value: unknown) {
   return createServiceHarness({ stores: { 'expected-differences': store } });
 }
 
-test('the expected differences of PENDING open, for either order of a pair and for no other pair', async () => {
-  const file = new URL('../../../../vectors/stored/PENDING/expected-differences.json', import.meta.url);
+test('the expected differences of 4a2f4f67 open, for either order of a pair and for no other pair', async () => {
+  const file = new URL('../../../../vectors/stored/4a2f4f67/expected-differences.json', import.meta.url);
   const harness = openWith(JSON.parse(readFileSync(file, 'utf8')));
   const list = (pair: SubtreePair) => harness.call('compare.listExpected', { pair });
 
