@@ -25,7 +25,7 @@ import {
  * - stopped: too few voters are running.
  * - seen: the ensemble is serving, although less than a quorum is reachable from here.
  * - atLeast: the ensemble is serving, but some voters were not polled.
- * - adrift: the polled servers are in no quorum, and other voters were not polled.
+ * - adrift: the polled servers are in no quorum, and it is unknown whether the other voters have one.
  * - uneven: votes are weighted, and the missing servers cannot be identified.
  * - mute: some servers reply without reporting their state.
  * - member: the only polled server belongs to an otherwise unknown ensemble.
@@ -114,13 +114,24 @@ function assessQuorum(poll: EnsemblePollResult, groups: ServerGroups): Assessmen
   const configuredVoters = poll.members?.filter(({ votes }) => votes).length ?? 0;
   if (!groups.isEnsemble && (groups.alone.length > 0 || servers.length === 1) && configuredVoters <= 1)
     return assessStandalone(poll, groups);
-  // A session notices only after two thirds of its timeout that its server hangs.
-  const isBalancerResponding = unidentified.length === 0 || unidentified.some(({ state }) => state === 'unknown');
-  const isAnyResponding = servers.length === 0 ? isBalancerResponding : groups.gone.length < servers.length;
-  const isSessionProof = poll.takesWrites && groups.alone.length === 0 && isAnyResponding;
   const isBalancerProof = unidentified.some(({ state }) => state === 'up');
-  const serves = groups.quorum.length > 0 || groups.observers.length > 0 || isSessionProof || isBalancerProof;
+  const serves =
+    groups.quorum.length > 0 || groups.observers.length > 0 || isSessionProof(poll, groups) || isBalancerProof;
   return serves ? assessServing(poll, groups) : assessLeaderless(poll, groups);
+}
+
+/**
+ * Whether the session shows that the ensemble serves. A session notices only after two thirds of its timeout that its
+ * server hangs, so it counts only if it can be on a server that has not been seen to fail.
+ */
+function isSessionProof(
+  { takesWrites, servers, unidentified = [] }: EnsemblePollResult,
+  { alone, mute, gone, unasked }: ServerGroups,
+): boolean {
+  if (!takesWrites || alone.length > 0) return false;
+  if (servers.length === 0) return unidentified.length === 0 || unidentified.some(({ state }) => state === 'unknown');
+  if (mute.length > 0) return true;
+  return unasked > 0 && gone.length < servers.length && gone.every(({ state }) => state !== 'unresponsive');
 }
 
 function rateConfidence(
@@ -259,7 +270,11 @@ function assessLeaderless(
   const ids = up === all ? verifier.voters : findServerIds(poll, leaderless);
   if (ids === null) return withVerdict('uneven', 'error');
   if (verifier.hasQuorum(ids)) return withVerdict('electing', 'error');
-  return unasked > 0 && up + unasked > all / 2 ? withVerdict('adrift', 'warning') : withVerdict('stopped', 'error');
+
+  // While the session lasts, the voters that do not reply may still have a quorum.
+  const silent = unresponsive.filter(({ state, isObserver }) => state !== 'down' && !isObserver);
+  const unseen = unasked + (poll.takesWrites && !poll.isLocal ? silent.length : 0);
+  return unseen > 0 && up + unseen > all / 2 ? withVerdict('adrift', 'warning') : withVerdict('stopped', 'error');
 }
 
 /** Assesses the health of an ensemble in which at least one server is the leader or follows a leader. */

@@ -57,8 +57,8 @@ export interface EnsemblePollResult {
   /** The groups and weights of a hierarchical quorum. Null if all votes count equally. */
   readonly grouping: QuorumGroupConfig | null;
   /**
-   * Whether the app's session is connected to a server that accepts writes. If so, the ensemble certainly has a quorum,
-   * whatever the polled servers replied.
+   * Whether the app's session is connected to a server that accepts writes. That can be several seconds out of
+   * date, so it never outweighs the replies.
    */
   readonly takesWrites: boolean;
   /** Whether the servers run on this machine. If so, an unreachable server is certainly down. */

@@ -123,7 +123,7 @@ export const ClusterStatus = v.object({
   balancers: v.optional(v.array(v.string())),
   /** Recent replies through the balancers, if some members are reachable in no other way. */
   balancerReplies: v.optional(v.array(ServerStatus)),
-  /** Set while no quorum is seen: the time of the first such poll, and of the poll before it, if there was one. */
+  /** Set while no quorum is seen: the time of the first such poll, and of the last sign of a quorum, if any. */
   outage: v.optional(v.object({ sinceMs: v.number(), lastServingAtMs: v.nullable(v.number()) })),
   /** Whether the session was connected to a server that accepts writes. */
   takesWrites: v.boolean(),

@@ -6,6 +6,7 @@
 import type { EnsemblePollResult, MemberState } from '#core/model/ensemble-poll.ts';
 import { assessEnsembleHealth, type EnsembleHealth } from '#core/model/ensemble-health.ts';
 import type { ClusterStatus } from '../contract/cluster.ts';
+import { deriveMemberState } from './member-state.ts';
 import { toEnsemblePollResult } from './poll-result.ts';
 
 export interface EnsembleStatus {
@@ -57,5 +58,11 @@ export const isEnsembleUnreachable = ({ verdict }: EnsembleHealth): boolean =>
 /** Dates the period in which no quorum has been seen, given a poll and the one before it. */
 export function dateOutage(status: ClusterStatus, before: ClusterStatus | null): Pick<ClusterStatus, 'outage'> {
   if (deriveEnsembleStatus(toEnsemblePollResult(status, undefined)).quorum === 'present') return {};
-  return { outage: before?.outage ?? { sinceMs: status.atMs, lastServingAtMs: before?.atMs ?? null } };
+  return { outage: before?.outage ?? { sinceMs: status.atMs, lastServingAtMs: before && findLastServingMs(before) } };
+}
+
+/** A poll ends only after its slowest server has timed out, which can be long after the others have replied. */
+function findLastServingMs({ atMs, servers }: ClusterStatus): number {
+  const replyTimes = servers.filter((server) => deriveMemberState(server) === 'up').map((server) => server.atMs);
+  return replyTimes.length === 0 ? atMs : Math.max(...replyTimes);
 }

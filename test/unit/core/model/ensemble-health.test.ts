@@ -209,3 +209,15 @@ describe('ensemble health', () => {
     expect(assess('- - - - x x - x x', nine)).toBe('stopped 5/9 error; unreachable zk5,zk6,zk8,zk9');
   });
 });
+
+test.each([
+  ['h h -', 'adrift 1/3 warning'],
+  ['x x -', 'adrift 1/3 warning'],
+  ['h -', 'adrift 1/3 warning'],
+  ['r r -', 'stopped 1/3 error'],
+  ['h - -', 'electing 2/3 error'],
+  ['x x F', 'seen 1/3 warning'],
+  ['-', 'atLeast 2/3 warning'],
+])('a session that has not yet timed out proves service only on a server that may be up: %s', (text, expected) => {
+  expect(assess(text, { takesWrites: true, members: members(3) }).split(';')[0]).toBe(expected);
+});

@@ -279,9 +279,10 @@ test('a session that is lost during a poll is no proof of a quorum', async () =>
   expect((await polled).health.verdict).toBe('electing');
 });
 
-test('an outage keeps the times of the polls around its start, until a quorum is seen', async () => {
+test('an outage keeps the times of the last reply with a quorum and of the next poll, until a quorum is seen', async () => {
   const world = createWorld('zk1:2181', DIRECT);
-  const serving = { ...(await world.poll()).status, atMs: 1 };
+  const { status } = await world.poll();
+  const serving = { ...status, atMs: 1.9, servers: status.servers.map((server) => ({ ...server, atMs: 1 })) };
   world.leaderless = new Set([1, 2, 3]);
   const lost = { ...(await world.poll()).status, takesWrites: false, atMs: 2 };
   const dated = { ...lost, ...dateOutage(lost, serving) };
