@@ -75,6 +75,8 @@ export interface LocalEnsembleService {
   readonly isInLab: (ensembleId: string) => boolean;
   /** Returns whether none of the ensemble's servers is running and none has failed. */
   readonly isStopped: (ensembleId: string) => boolean;
+  /** Returns whether the user has stopped all servers, also before the app's last start. */
+  readonly isStoppedByUser: (ensembleId: string) => boolean;
   /** Returns whether the user has stopped, killed or paused a server, and none has failed. */
   readonly hasDeliberateOutage: (ensembleId: string) => boolean;
 }
@@ -102,7 +104,13 @@ interface EnsembleEntry {
   stored: StoredLocalEnsemble;
   readonly run: LocalEnsembleRunner;
   readonly clients: SampleClientsRunner;
+  /** Whether a server has started or exited since the app started. */
+  hasMoved: boolean;
 }
+
+/** Servers that exit by themselves are `failed`. So if an ensemble has run and is `stopped`, the user has stopped it. */
+const isStoppedByUser = ({ stored, run, hasMoved }: EnsembleEntry): boolean =>
+  run.state === 'stopped' && (hasMoved || stored.stoppedByUser === true);
 
 class EnsembleManager implements LocalEnsembleService {
   readonly #deps: LocalEnsembleDeps;
@@ -116,6 +124,8 @@ class EnsembleManager implements LocalEnsembleService {
   readonly isInLab = (ensembleId: string): boolean => this.#controller.has(ensembleId);
   readonly isStopped = (ensembleId: string): boolean =>
     [...this.#loaded].some(({ stored, run }) => stored.labId === ensembleId && run.state === 'stopped');
+  readonly isStoppedByUser = (ensembleId: string): boolean =>
+    [...this.#loaded].some((entry) => entry.stored.labId === ensembleId && isStoppedByUser(entry));
   readonly hasDeliberateOutage = (ensembleId: string): boolean =>
     [...this.#loaded].some(
       ({ stored, run }) => stored.labId === ensembleId && isOutageDeliberate(run.getStatus().servers),
@@ -198,12 +208,14 @@ class EnsembleManager implements LocalEnsembleService {
   async stop(ensembleId: string): Promise<LocalEnsembleStatus> {
     const entry = await this.#find(ensembleId);
     await this.#stop(entry);
+    await this.#saveStoppedByUser(entry);
     return this.#describe(entry);
   }
 
   async runServerAction(action: LocalServerAction, ensembleId: string, serverId: number): Promise<LocalEnsembleStatus> {
     const entry = await this.#find(ensembleId);
     await entry.run[action](serverId);
+    await this.#saveStoppedByUser(entry);
     await this.#syncProfile(entry);
     this.#startClients(entry);
     return this.#describe(entry);
@@ -257,6 +269,8 @@ class EnsembleManager implements LocalEnsembleService {
 
   async stopAll(): Promise<void> {
     this.#poll.stop();
+    // The Lab starts and stops servers without this service.
+    await Promise.allSettled([...this.#loaded].map((entry) => this.#saveStoppedByUser(entry)));
     // End all lab sessions. The Lab's proxy exits with the app, so restart servers that must keep running without it.
     await Promise.allSettled(
       [...this.#loaded].map(async ({ stored, run }) => {
@@ -313,7 +327,12 @@ class EnsembleManager implements LocalEnsembleService {
         ...this.#controller.getStartOptions(stored.labId),
       }),
     });
-    const entry: EnsembleEntry = { stored, run, clients: new SampleClientsRunner(ports.startSampleClients) };
+    const entry: EnsembleEntry = {
+      stored,
+      run,
+      clients: new SampleClientsRunner(ports.startSampleClients),
+      hasMoved: false,
+    };
     const loaded = run.load().then(() => {
       this.#loaded.add(entry);
       this.#startClients(entry);
@@ -328,6 +347,7 @@ class EnsembleManager implements LocalEnsembleService {
   #onChanged(entry: EnsembleEntry, moved: boolean): void {
     this.#deps.emit('localEnsemble.changed', this.#describe(entry));
     if (!moved) return;
+    entry.hasMoved = true;
     if (!entry.run.isActive) void entry.clients.stop();
     this.#poll.notifyChange();
     this.moved.emit(entry.stored.profileId);
@@ -336,6 +356,7 @@ class EnsembleManager implements LocalEnsembleService {
   async #start(entry: EnsembleEntry, writeInitialData: InitialDataWriter | null): Promise<LocalEnsembleStatus> {
     await entry.run.start(writeInitialData);
     this.#startClients(entry);
+    await this.#saveStoppedByUser(entry);
     await this.#syncProfile(entry);
     return this.#describe(entry);
   }
@@ -359,6 +380,11 @@ class EnsembleManager implements LocalEnsembleService {
     if (connectString === null) return;
     const profileId = await upsertLocalEnsembleProfile(this.#deps.profiles, stored, connectString);
     if (stored.profileId !== profileId) await this.#store(entry, { profileId });
+  }
+
+  async #saveStoppedByUser(entry: EnsembleEntry): Promise<void> {
+    const stoppedByUser = isStoppedByUser(entry);
+    if (stoppedByUser !== (entry.stored.stoppedByUser ?? false)) await this.#store(entry, { stoppedByUser });
   }
 
   async #store(entry: EnsembleEntry, change: Partial<StoredLocalEnsemble>): Promise<void> {

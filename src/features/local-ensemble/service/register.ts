@@ -54,18 +54,15 @@ export function createLocalEnsembleFeature(ports: LocalEnsemblePlatformDeps): Ba
 /**
  * Returns a hook that starts a profile's local ensemble before connecting. The hook does nothing if any server is
  * running, because the user may have stopped the other servers on purpose. It also leaves an ensemble stopped that the
- * user has stopped since the app started, because opening a window or reloading a page reconnects too.
+ * user has stopped, because starting the app, opening a window or reloading a page reconnects too.
  */
 function createAutoStartHook(ensembles: LocalEnsembleService, profiles: ProfilesService) {
-  // Servers that exit by themselves are `failed`. So if one of these ensembles is `stopped`, the user has stopped it.
-  const startedOrStoppedProfileIds = new Set<string>();
-  ensembles.moved.on((profileId) => startedOrStoppedProfileIds.add(profileId));
   return async (profile: ConnectionProfile): Promise<ConnectionProfile> => {
     const { labId: ensembleId, id } = profile;
     const state =
       ensembleId === null ? undefined : (await ensembles.list()).find((each) => each.ensembleId === ensembleId)?.state;
     if (ensembleId === null || state === undefined) return profile;
-    const isStoppedByUser = state === 'stopped' && startedOrStoppedProfileIds.has(id);
+    const isStoppedByUser = ensembles.isStoppedByUser(ensembleId);
     if (state !== 'running' && state !== 'noQuorum' && !isStoppedByUser) await ensembles.start(ensembleId);
     return profiles.get(id);
   };

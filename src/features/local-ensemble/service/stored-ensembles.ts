@@ -32,6 +32,8 @@ const StoredEnsembleSchema = v.object({
    * Whether the app runs demo clients on this ensemble. It does so if the ensemble was created with the sample tree.
    */
   clients: v.optional(v.boolean(), false),
+  /** Whether the user has stopped the ensemble. One that stopped with the app starts when it is opened. */
+  stoppedByUser: v.optional(v.boolean()),
 });
 const DocumentSchema = v.object({ servers: v.array(StoredEnsembleSchema) });
 export type StoredLocalEnsemble = v.InferOutput<typeof StoredEnsembleSchema>;

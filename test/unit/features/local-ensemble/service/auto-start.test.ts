@@ -38,3 +38,19 @@ test('an ensemble that stopped with the app starts when its connection is opened
   await h.call('connections.open', { profileId });
   expect(await h.call('localEnsemble.list', {})).toMatchObject([{ state: 'running' }]);
 });
+
+test('an ensemble that the user has stopped stays so across restarts of the app, until the user starts it', async () => {
+  let h = createServiceHarness();
+  const { ensembleId, profileId } = await h.call('localEnsemble.create', OPTIONS);
+  async function restartAndOpen(): Promise<string | undefined> {
+    await h.services.close();
+    h = createServiceHarness({ stores: h.stores });
+    await h.call('connections.open', { profileId });
+    return (await h.call('localEnsemble.list', {}))[0]?.state;
+  }
+
+  await h.call('localEnsemble.stop', { ensembleId });
+  expect([await restartAndOpen(), await restartAndOpen()]).toEqual(['stopped', 'stopped']);
+  await h.call('localEnsemble.start', { ensembleId });
+  expect(await restartAndOpen()).toBe('running');
+});
