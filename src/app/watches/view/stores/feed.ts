@@ -3,8 +3,8 @@
  * marks the places where events were missed.
  */
 
+import { useSessionStorage } from '@vueuse/core';
 import { defineStore } from 'pinia';
-import { shallowRef } from 'vue';
 import {
   getEntryValueBytes,
   omitEntryValues,
@@ -21,7 +21,6 @@ import {
   type SequencedLogGap,
 } from '#app/shared/view/stores/entry-log.ts';
 import { createConnectionLogTracker } from '#app/shared/view/stores/entry-tracker.ts';
-import { deleteFromMapRef, setInMapRef } from '#app/shared/view/stores/map-ref.ts';
 
 export { isSequencedLogGap } from '#app/shared/view/stores/entry-log.ts';
 export type { EventFeedEntry };
@@ -60,13 +59,19 @@ export const useEventFeedStore = defineStore('feed', () => {
   const log = (connectionId: string): SequencedLog<EventFeedEntry> =>
     tracker.logs.value.get(connectionId) ?? EMPTY_SEQUENCED_LOG;
 
-  /** The sequence number up to which the user has cleared the feed, by connection. */
-  const cleared = shallowRef<ReadonlyMap<string, number>>(new Map());
+  /**
+   * The sequence number up to which the user has cleared the feed, by connection. It must survive a reload, because the
+   * backend keeps the entries for other windows.
+   */
+  const cleared = useSessionStorage('zooscope.clearedEvents', new Map<string, number>(), {
+    writeDefaults: false,
+    flush: 'sync',
+  });
   const clearedSeq = (connectionId: string): number => cleared.value.get(connectionId) ?? 0;
-  onConnectionClosed((connectionId) => deleteFromMapRef(cleared, connectionId));
+  onConnectionClosed((connectionId) => void cleared.value.delete(connectionId));
 
   function clear(connectionId: string, upToSeq = log(connectionId).lastSeq): void {
-    setInMapRef(cleared, connectionId, upToSeq);
+    cleared.value.set(connectionId, upToSeq);
   }
 
   return { logs: tracker.logs, track, log, clearedSeq, clear };
