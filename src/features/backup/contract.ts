@@ -161,7 +161,8 @@ export const backupCommands = {
   'backup.setSetup': defineCommand(
     'admin',
     v.object({ ...ProfileRef.entries, setup: v.nullable(BackupSetup) }),
-    v.null(),
+    /** A warning that the source could not be compared with the ensemble. */
+    v.nullable(KeyedMessageSchema),
   ),
   /** Writes a private key to a new file, and returns its public key. */
   'backup.generateKey': defineCommand('admin', v.object(unlockedArchiveFields), v.object({ recipient: v.string() })),

@@ -9,8 +9,12 @@ import { toAuthInfo } from '#app/connections/service/profiles/credentials.ts';
 import { onCancel } from '#core/base/signal.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { nodeGzip } from '#platform/runtime/node-gzip.ts';
 import { backupSetupErrors } from '../contract/setup-errors.ts';
 import { DEFAULT_SNAPSHOT_INTERVAL_MS, type BackupEvent } from '../core/run-options.ts';
+import type { RecoveryPoint } from '../core/manifest.ts';
+import { sampleSource } from '../core/sample-source.ts';
+import type { BackupSource } from '../core/source.ts';
 import { createLocalSource } from '../node/local-source.ts';
 import { planArchiveRestore, restoreArchive } from '../node/restore-archive.ts';
 import { runBackup } from '../node/run-backup.ts';
@@ -21,7 +25,7 @@ import {
   type MessageToWorker,
   type WorkerCall,
 } from '../node/worker-process.ts';
-import type { BackupRunRequest, BackupTaskUpdate, BackupWorkerCalls } from '../service/ports.ts';
+import type { BackupRunRequest, BackupSourceRequest, BackupTaskUpdate, BackupWorkerCalls } from '../service/ports.ts';
 import { openRemoteSource } from './open-remote-source.ts';
 
 /** Sends a message to the app. It is dropped if the app has exited. */
@@ -52,10 +56,41 @@ function createPrompter(): RoutePrompter {
   };
 }
 
-async function backUp(request: BackupRunRequest, signal: AbortSignal): Promise<null> {
-  const { setup, source: address, follow } = request;
-  const { deps, files } = createCliRunContext(locateAppFiles(import.meta.dirname), {});
+function openSource(request: BackupSourceRequest): BackupSource {
+  const { setup, source: address } = request;
+  const { deps } = createCliRunContext(locateAppFiles(import.meta.dirname), {});
   const logDir = setup.logDir || null;
+  return address.kind === 'local'
+    ? createLocalSource(address.path, logDir)
+    : openRemoteSource(address, {
+        route: { ...request.route, ask: createPrompter() },
+        auth: request.credentials
+          .map(toAuthInfo)
+          .map(({ scheme, auth }) => ({ scheme, credentials: decodeUtf8(auth) })),
+        archive: setup.archive,
+        logDir,
+        sudoUser: setup.sudoUser || null,
+        container: setup.container || null,
+        intervalMs: setup.intervalMinutes * MS_PER_MINUTE,
+        juteMaxBuffer: request.juteMaxBuffer,
+        dataDirectory: request.dataDirectory,
+        logger: deps.logger,
+        onWarning: (warning) => report({ warning }),
+      });
+}
+
+async function sample(request: BackupWorkerCalls['sample']['request'], signal: AbortSignal): Promise<RecoveryPoint[]> {
+  const source = openSource(request);
+  try {
+    if (!('list' in source)) return [];
+    return await sampleSource({ source, signal, gzip: nodeGzip, buffers: [], scans: new Map() }, request.zxids);
+  } finally {
+    await source.close();
+  }
+}
+
+async function backUp(request: BackupRunRequest, signal: AbortSignal): Promise<null> {
+  const { setup, follow } = request;
   let hasCaughtUp = false;
   const onEvent = (event: BackupEvent): void => {
     if (event.event === 'warning') report({ warning: event.message });
@@ -64,24 +99,6 @@ async function backUp(request: BackupRunRequest, signal: AbortSignal): Promise<n
     hasCaughtUp = true;
     report({ copiedBytes: null });
   };
-  const source =
-    address.kind === 'local'
-      ? createLocalSource(address.path, logDir)
-      : openRemoteSource(address, {
-          route: { ...request.route, ask: createPrompter() },
-          auth: request.credentials
-            .map(toAuthInfo)
-            .map(({ scheme, auth }) => ({ scheme, credentials: decodeUtf8(auth) })),
-          archive: setup.archive,
-          logDir,
-          sudoUser: setup.sudoUser || null,
-          container: setup.container || null,
-          intervalMs: setup.intervalMinutes * MS_PER_MINUTE,
-          juteMaxBuffer: request.juteMaxBuffer,
-          dataDirectory: request.dataDirectory,
-          logger: deps.logger,
-          onWarning: (warning) => report({ warning }),
-        });
   await runBackup({
     archive: setup.archive,
     follow,
@@ -90,8 +107,8 @@ async function backUp(request: BackupRunRequest, signal: AbortSignal): Promise<n
     snapshotIntervalMs: DEFAULT_SNAPSHOT_INTERVAL_MS,
     encryptTo: setup.recipient === '' ? [] : [setup.recipient],
     hook: setup.hook || null,
-    source,
-    cliEntry: files.cliEntry,
+    source: openSource(request),
+    cliEntry: locateAppFiles(import.meta.dirname).cliEntry,
     signal,
     onEvent,
   });
@@ -103,6 +120,7 @@ async function runCall(
   signal: AbortSignal,
 ): Promise<BackupWorkerCalls[typeof name]['result']> {
   if (name === 'run') return backUp(request, signal);
+  if (name === 'sample') return sample(request, signal);
   let lastPercent = -1;
   const onProgress = (fraction: number): void => {
     const percent = Math.min(100, Math.floor(fraction * 100));

@@ -8,6 +8,12 @@ export const backupSetupErrors = defineMessages('backupSetup', {
   notSetUp: 'the connection has no backup source. Select one in the backup settings',
   notAbsolute: '{path} is not an absolute path. Enter the full path',
   archiveInUse: '{archive} is already the archive of the connection {name}. Select another folder',
+  otherEnsemble:
+    'the files of {path} belong to another ensemble, because their transactions contradict the znodes of {name}. Enter the zoo.cfg of one of this connection’s servers',
+  uncompared: 'Saved, but Zooscope could not confirm that the backup source belongs to {name}: {cause}',
+  noFiles: 'an AdminServer has no files to compare',
+  notConnected: 'the connection has no session',
+  nothingShared: 'the files and the live znodes have no transaction that can be compared',
   alreadyRunning: 'this task is already running for {archive}. Wait until it ends, or cancel it',
   keyInArchive: 'the private key must not be stored in the archive {archive}. Select a file in another folder',
   keyExists: '{file} already exists. Enter the name of a new file',

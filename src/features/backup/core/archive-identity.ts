@@ -1,5 +1,5 @@
 /**
- * Compares an archive with a live ensemble. ZooKeeper has no ensemble ID, but a zxid together with its time in
+ * Compares an archive or a server's files with a live ensemble. ZooKeeper has no ensemble ID, but a zxid together with its time in
  * milliseconds identifies a transaction, and the stat of a znode has both.
  */
 
@@ -106,6 +106,29 @@ export async function compareArchiveWithEnsemble(
     return deleted.length > 0 ? 'doubtful' : 'plausible';
   }
   return isComplete && client.chroot === '' && snapshots.at(-1)?.oldestZnode != null ? 'doubtful' : 'plausible';
+}
+
+/**
+ * Returns null if the files and the ensemble have nothing that can be compared.
+ *
+ * @param sample Reads transactions from the files, if possible one with the newest of these zxids.
+ * @throws ZooError if a request or `sample` fails.
+ */
+export async function compareSourceWithEnsemble(
+  sample: (zxids: readonly bigint[]) => Promise<RecoveryPoint[]>,
+  client: ZooKeeper,
+  signal: CancelSignal,
+): Promise<EnsembleMatch | null> {
+  const { znodes: live } = await readTopZnodes(client, signal);
+  const known = await sample(live.map(({ zxid }) => zxid));
+
+  // A restored ensemble has the znodes of its original.
+  const epochs = known.map(({ zxid }) => getZxidEpoch(zxid));
+  const epochJump = Math.abs(getZxidEpoch(client.lastZxid) - Math.max(...epochs));
+  if (epochs.length > 0 && client.lastZxid > 0n && epochJump >= MIN_RESTORE_EPOCH_JUMP) return 'other';
+
+  const isContradicted = live.some((znode) => known.some((point) => isOutOfOrder(znode, point)));
+  return compareSharedZxids(known, live) ?? (isContradicted ? 'other' : null);
 }
 
 /** Returns undefined if no znode that identifies the ensemble is readable. @throws ZooError if a request fails. */

@@ -1,6 +1,7 @@
 /** Stores the backup set-up of each saved connection, and starts its backups. */
 
 import * as v from 'valibot';
+import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
 import type { CommandResult } from '#app/shared/contract/contract.ts';
 import type { SharedBackendServices } from '#app/backend/service/service-graph.ts';
 import {
@@ -8,15 +9,21 @@ import {
   type StoredDocument,
   type StoredDocumentSpec,
 } from '#app/shared/service/shell/documents.ts';
-import { UsageError } from '#core/model/errors.ts';
+import { getUnambiguousProfileName } from '#app/connections/service/profiles/find-profile.ts';
+import { getErrorText, type KeyedMessage } from '#core/base/keyed-message.ts';
+import type { CancelSignal } from '#core/base/signal.ts';
+import { UsageError, ZooError } from '#core/model/errors.ts';
+import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
 import { BackupSetup, type BackupTask } from '../contract.ts';
 import { backupSetupErrors as errors } from '../contract/setup-errors.ts';
+import { compareSourceWithEnsemble } from '../core/archive-identity.ts';
 import { clearUnusedFields, suggestSetup, toRunArguments, toSourceAddress } from '../core/setup.ts';
+import type { BackupSourceAddress } from '../core/source-address.ts';
 import { formatCronLine, formatSystemdUnit } from '../core/unattended.ts';
 import type { BackupArchiveLocator } from './backup-service-key.ts';
 import { BackupTasks } from './backup-tasks.ts';
-import type { BackupPlatform, BackupWorkerOptions } from './ports.ts';
+import type { BackupPlatform, BackupSourceRequest, BackupWorkerOptions } from './ports.ts';
 
 type StoredSetups = { setups: (BackupSetup & { profileId: string; following?: boolean | undefined })[] };
 
@@ -32,6 +39,8 @@ export const BACKUP_SETUPS_DOCUMENT: StoredDocumentSpec<StoredSetups> = {
   }),
   empty: { setups: [] },
 };
+
+const SOURCE_FIELDS = ['kind', 'host', 'path', 'logDir', 'sudoUser', 'container'] as const;
 
 export class BackupService implements BackupArchiveLocator {
   readonly tasks: BackupTasks;
@@ -66,9 +75,53 @@ export class BackupService implements BackupArchiveLocator {
     };
   }
 
-  /** Saves or removes a set-up. A continuous backup restarts with the new settings. */
-  async setSetup(profileId: string, draft: BackupSetup | null): Promise<void> {
-    const setup = draft && (await this.#check(profileId, clearUnusedFields(draft)));
+  /**
+   * Checks and saves a set-up.
+   *
+   * @returns A warning if a new source could not be compared with the connection's ensemble.
+   * @throws UsageError BadOptions if the source belongs to another ensemble.
+   */
+  async saveSetup(profileId: string, draft: BackupSetup, signal: CancelSignal): Promise<KeyedMessage | null> {
+    const setup = await this.#check(profileId, clearUnusedFields(draft));
+    const previous = await this.#find(profileId);
+    const isNewSource = SOURCE_FIELDS.some((field) => setup[field] !== previous?.[field]);
+    const warning = isNewSource ? await this.#compareSource(profileId, setup, signal) : null;
+    await this.#store(profileId, setup);
+    return warning;
+  }
+
+  removeSetup(profileId: string): Promise<void> {
+    return this.#store(profileId, null);
+  }
+
+  async #compareSource(profileId: string, setup: BackupSetup, signal: CancelSignal): Promise<KeyedMessage | null> {
+    const { profiles, connections, questions } = this.#app;
+    const profile = await profiles.get(profileId);
+    const source = toSourceAddress(setup, profile);
+    // An export comes from the connection itself. Another process's archive is only read, perhaps to restore a lost ensemble.
+    if (source === null || source.kind === 'export') return null;
+
+    const { name } = profile;
+    const open = connections.list().find((each) => each.profileId === profileId && each.retargeted !== true);
+    if (source.kind === 'admin') return errors.uncompared({ name, cause: errors.noFiles() });
+    if (open?.state !== 'connected') return errors.uncompared({ name, cause: errors.notConnected() });
+
+    const options = { signal, onUpdate: () => undefined, ask: questions.createPrompter(name) };
+    const sample = async (zxids: readonly bigint[]) =>
+      this.platform.runWorker('sample', { ...(await this.#createRequest(profile, setup, source)), zxids }, options);
+    try {
+      const match = await compareSourceWithEnsemble(sample, connections.get(open.connectionId).client, signal);
+      if (match !== 'other') return match === null ? errors.uncompared({ name, cause: errors.nothingShared() }) : null;
+    } catch (error) {
+      throwIfCancelled(signal);
+      if (!(error instanceof ZooError)) throw error;
+      return errors.uncompared({ name, cause: getErrorText(error) });
+    }
+    throw new UsageError('BadOptions', errors.otherEnsemble({ path: setup.path, name }));
+  }
+
+  /** A continuous backup restarts with the new settings. */
+  async #store(profileId: string, setup: BackupSetup | null): Promise<void> {
     const previous = await this.#find(profileId);
     if (previous === null && setup === null) return;
     await this.#document.update(({ setups }) => ({
@@ -117,33 +170,33 @@ export class BackupService implements BackupArchiveLocator {
 
   async #prepareRun(profileId: string, follow: boolean, requireArchive: boolean) {
     const { profile, setup, source } = await this.#getSource(profileId);
-    const { name, access, juteMaxBuffer } = profile;
-    const { credentials = [], accessSecrets = {} } =
-      source.kind === 'local' ? {} : await this.#app.needs.secrets(profile);
-    const route = { name, access, secrets: accessSecrets };
-    const request = {
-      setup,
-      source,
-      follow,
-      requireArchive,
-      route,
-      credentials,
-      juteMaxBuffer,
-      dataDirectory: this.platform.dataDirectory,
-    };
-    const ask = this.#app.questions.createPrompter(name);
+    const request = { ...(await this.#createRequest(profile, setup, source)), follow, requireArchive };
+    const ask = this.#app.questions.createPrompter(profile.name);
     const work = (options: BackupWorkerOptions) => this.platform.runWorker('run', request, { ...options, ask });
     return { archive: setup.archive, work };
   }
 
+  async #createRequest(
+    profile: ConnectionProfile,
+    setup: BackupSetup,
+    source: BackupSourceAddress,
+  ): Promise<BackupSourceRequest> {
+    const { name, access, juteMaxBuffer } = profile;
+    const { credentials = [], accessSecrets = {} } =
+      source.kind === 'local' ? {} : await this.#app.needs.secrets(profile);
+    const route = { name, access, secrets: accessSecrets };
+    return { setup, source, route, credentials, juteMaxBuffer, dataDirectory: this.platform.dataDirectory };
+  }
+
   async formatUnattended(profileId: string): Promise<CommandResult<'backup.unattended'>> {
     const { profile, setup, source } = await this.#getSource(profileId);
+    const name = getUnambiguousProfileName(await this.#app.profiles.list(), profile);
     const launcher = this.platform.getLauncher();
     // kubectl and the programs of a hook are often in folders that cron and systemd do not search.
     const needsPath = setup.hook !== '' || source.kind === 'kubectl' || profile.access.kubernetes !== undefined;
     const backup = this.platform.adaptToHost({
       user: launcher.user,
-      command: [...launcher.command, ...toRunArguments(setup, source, profile)],
+      command: [...launcher.command, ...toRunArguments(setup, source, { ...profile, name })],
       env: { ...launcher.env, ...(needsPath && { PATH: launcher.searchPath }) },
     });
     // A cron line runs once per call, so its schedule replaces the interval.

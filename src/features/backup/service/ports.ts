@@ -12,23 +12,29 @@ import type {
   BackupTask,
   RestorePreviewRequest,
 } from '../contract.ts';
+import type { RecoveryPoint } from '../core/manifest.ts';
 import type { BackupSourceAddress } from '../core/source-address.ts';
 import type { UnattendedBackup } from '../core/unattended.ts';
 
-export interface BackupRunRequest {
+/** What a worker needs to open the source of a set-up. */
+export interface BackupSourceRequest {
   readonly setup: BackupSetup;
   readonly source: BackupSourceAddress;
-  readonly follow: boolean;
-  readonly requireArchive: boolean;
   readonly route: Pick<RouteSettings, 'name' | 'access' | 'secrets'>;
   readonly credentials: readonly AuthCredentials[];
   readonly juteMaxBuffer: number;
   readonly dataDirectory: string;
 }
 
+export interface BackupRunRequest extends BackupSourceRequest {
+  readonly follow: boolean;
+  readonly requireArchive: boolean;
+}
+
 /** The work that runs in a child process, so that it cannot stall the app's sessions. */
 export interface BackupWorkerCalls {
   run: { request: BackupRunRequest; result: null };
+  sample: { request: BackupSourceRequest & { readonly zxids: readonly bigint[] }; result: RecoveryPoint[] };
   verify: { request: { archive: string; identityFile: string }; result: null };
   plan: { request: RestorePreviewRequest; result: ArchiveRestorePlan };
   restore: { request: ArchiveRestoreRequest; result: CommandResult<'backup.restore'> };

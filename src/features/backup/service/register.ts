@@ -21,7 +21,7 @@ export function createBackupFeature(platform: BackupPlatform | undefined): Backe
       service.resume().catch(logFailure);
       app.profiles.changed.on(({ before, now }) => {
         if (now !== null) return;
-        service.setSetup(before.id, null).catch(logFailure);
+        service.removeSetup(before.id).catch(logFailure);
       });
       const toPath = (path: string): string => service.platform.normalizePath(path);
       const toPaths = ({ archive, identityFile }: { archive: string; identityFile: string }) => ({
@@ -40,7 +40,11 @@ export function createBackupFeature(platform: BackupPlatform | undefined): Backe
       };
       return {
         'backup.getSetup': ({ profileId }) => service.getSetup(profileId),
-        'backup.setSetup': ({ profileId, setup }) => service.setSetup(profileId, setup).then(() => null),
+        async 'backup.setSetup'({ profileId, setup }, { signal }) {
+          if (setup !== null) return service.saveSetup(profileId, setup, signal);
+          await service.removeSetup(profileId);
+          return null;
+        },
         'backup.generateKey': async ({ archive, identityFile }) => ({
           recipient: await service.platform.generateKey(toPath(identityFile), toPath(archive)),
         }),

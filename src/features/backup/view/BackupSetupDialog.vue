@@ -11,6 +11,7 @@ import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import type { BackupSetup } from '../contract.ts';
 import { MIN_SNAPSHOT_INTERVAL_MS } from '../core/admin-server.ts';
 import { suggestSourceHost } from '../core/setup.ts';
@@ -25,9 +26,10 @@ const { profileId, saved, suggested } = defineProps<{
   suggested: BackupSetup;
 }>();
 const emit = defineEmits<{ close: [] }>();
-const { t } = useText();
+const { t, translateBackend } = useText();
 const format = useFormat();
 const profiles = useProfilesStore();
+const toasts = useToastsStore();
 const store = useBackupStore();
 
 const initial = saved ?? suggested;
@@ -85,14 +87,15 @@ function remove(): Promise<unknown> {
   return store.call('backup.setSetup', { profileId, setup: null });
 }
 
-function save(): Promise<unknown> {
+async function save(closing: AbortSignal): Promise<void> {
   const setup = {
     ...form,
     keepDays: toNumber(form.keepDays, initial.keepDays),
     intervalMinutes: toNumber(form.intervalMinutes, initial.intervalMinutes),
     recipient: encrypts.value ? form.recipient : '',
   };
-  return store.call('backup.setSetup', { profileId, setup });
+  const warning = await store.call('backup.setSetup', { profileId, setup }, closing);
+  if (warning !== null) toasts.showSticky(translateBackend(warning), undefined, undefined, 'warning');
 }
 </script>
 

@@ -160,7 +160,7 @@ function onKey(event: KeyboardEvent): void {
         t('backup.window.gap', { length: format.span(longestGap.toMs - longestGap.fromMs) })
       }}</span>
       <template v-if="point && point.atMs >= range.sinceMs">
-        <span class="cursor" :style="placeAt(point.atMs)" />
+        <span class="cursor" :class="{ 'on-logs': overview.contents === 'logs' }" :style="placeAt(point.atMs)" />
         <span class="flag numeric" :style="placeLabel(point.atMs)">{{ pointLabel }}</span>
       </template>
     </div>
@@ -287,7 +287,7 @@ function onKey(event: KeyboardEvent): void {
 
 .cursor::after {
   position: absolute;
-  top: 62px;
+  top: 26px;
   left: -6px;
   width: 11px;
   height: 11px;
@@ -295,6 +295,11 @@ function onKey(event: KeyboardEvent): void {
   border-radius: 50%;
   background: var(--bg-sheet);
   content: '';
+}
+
+/* The knob sits on the lane from which the point is restored. */
+.cursor.on-logs::after {
+  top: 62px;
 }
 
 @container page (max-width: 700px) {

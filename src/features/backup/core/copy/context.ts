@@ -29,6 +29,9 @@ export interface CopyContext extends CopyDeps {
   readonly scans: Map<string, { readonly stamp: string; readonly scan: SnapshotScan }>;
 }
 
+/** The part of the context that only reads the source. */
+export type SourceContext = Pick<CopyContext, 'source' | 'buffers' | 'scans' | 'gzip' | 'signal'>;
+
 export type ListedFile = SourceFile & LogOrSnapshotFile;
 
 /** A listing of the source. Both lists are ordered from oldest to newest. */
@@ -45,9 +48,9 @@ const FILE_NAME_PATTERN = /^(?:log\.[0-9a-f]+|snapshot\.[0-9a-f]+(?:\.gz|\.snapp
 /** The smallest value that Apache's server accepts for autopurge.snapRetainCount. */
 const MIN_RETAINED_SNAPSHOTS = 3;
 
-export const takeBuffer = ({ buffers }: CopyContext): Uint8Array => buffers.pop() ?? new Uint8Array(BUFFER_BYTES);
+export const takeBuffer = ({ buffers }: SourceContext): Uint8Array => buffers.pop() ?? new Uint8Array(BUFFER_BYTES);
 
-export async function listSource({ source, signal, scans }: CopyContext): Promise<SourceState> {
+export async function listSource({ source, signal, scans }: SourceContext): Promise<SourceState> {
   throwIfCancelled(signal);
   const { files, acceptedEpoch, isStandalone } = await source.list(signal);
   const byName = new Map(files.filter(({ name }) => FILE_NAME_PATTERN.test(name)).map((file) => [file.name, file]));

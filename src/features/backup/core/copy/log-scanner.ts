@@ -8,7 +8,7 @@ import { adler32 } from '#core/base/checksum.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { LOG_ENTRY_OVERHEAD_BYTES, LOG_HEADER_BYTES } from '#server/log/log-format.ts';
 import type { LogPosition } from '../manifest.ts';
-import { takeBuffer, type CopyContext } from './context.ts';
+import { takeBuffer, type CopyContext, type SourceContext } from './context.ts';
 
 const LENGTH_OFFSET = 8;
 const TXN_OFFSET = 12;
@@ -93,7 +93,7 @@ function splitChunk(bytes: Uint8Array, file: string, base: number) {
  * @returns The offset of a damaged record, or null if there is none.
  */
 export async function scanLog(
-  context: CopyContext,
+  context: SourceContext,
   file: string,
   from: number,
   visit: (run: RecordRun) => boolean | Promise<boolean>,
@@ -151,7 +151,7 @@ export function dropRecordsUpTo(run: RecordRun, zxid: bigint): RecordRun | null 
  * Whether the source still has this record at the same place. A zxid and a time in milliseconds identify a transaction,
  * and with it all earlier ones.
  */
-export async function isRecordInSource({ source, signal }: CopyContext, position: LogPosition): Promise<boolean> {
+export async function isRecordInSource({ source, signal }: SourceContext, position: LogPosition): Promise<boolean> {
   const head = new Uint8Array(RECORD_HEAD_BYTES);
   if ((await source.read(position.file, position.start, head, signal)) !== head.length) return false;
   const { zxid, timeMs, end } = readPosition(toDataView(head), 0, position.file, position.start);
@@ -160,7 +160,7 @@ export async function isRecordInSource({ source, signal }: CopyContext, position
 
 /** Returns the last record of a log whose zxid is at most `zxid`. */
 export async function findLastRecordUpTo(
-  context: CopyContext,
+  context: SourceContext,
   file: string,
   zxid: bigint,
   offset = LOG_HEADER_BYTES,

@@ -5,7 +5,7 @@ import { SnapshotCodecs } from '#server/log/compression.ts';
 import { getCompressionExtension } from '#server/log/file-names.ts';
 import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from '#server/log/snapshot-format.ts';
 import { getContentName, type ArchivedSnapshot } from '../manifest.ts';
-import { takeBuffer, type CopyContext, type ListedFile } from './context.ts';
+import { takeBuffer, type SourceContext, type ListedFile } from './context.ts';
 import { scanSnapshot, type SnapshotScan } from './snapshot-scanner.ts';
 
 const getStamp = ({ bytes, modifiedMs }: ListedFile): string => `${bytes} ${modifiedMs}`;
@@ -14,13 +14,13 @@ export const isSameSnapshot = (archived: ArchivedSnapshot, file: ListedFile): bo
   getContentName(archived) === file.name && archived.contentBytes === file.bytes;
 
 /** Returns the result of an earlier scan of this version of the file. */
-export function getCachedScan({ scans }: CopyContext, file: ListedFile): SnapshotScan | undefined {
+export function getCachedScan({ scans }: SourceContext, file: ListedFile): SnapshotScan | undefined {
   const entry = scans.get(file.name);
   return entry?.stamp === getStamp(file) ? entry.scan : undefined;
 }
 
 /** A cheap test that avoids reading most snapshots that are still being written. */
-async function mayBeComplete({ source, signal }: CopyContext, { name, bytes }: ListedFile): Promise<boolean> {
+async function mayBeComplete({ source, signal }: SourceContext, { name, bytes }: ListedFile): Promise<boolean> {
   if (bytes < MIN_SNAPSHOT_BYTES) return false;
   if (getCompressionExtension(name) !== null) return true;
   const tail = new Uint8Array(MIN_SNAPSHOT_BYTES);
@@ -34,7 +34,7 @@ async function mayBeComplete({ source, signal }: CopyContext, { name, bytes }: L
  * @returns Null if the file was removed or changed after it was listed.
  */
 export async function readSourceSnapshot(
-  context: CopyContext,
+  context: SourceContext,
   file: ListedFile,
   onChunk: (bytes: Uint8Array) => Promise<void> = () => Promise.resolve(),
 ): Promise<SnapshotScan | null> {
@@ -82,5 +82,5 @@ export async function readSourceSnapshot(
   return scan;
 }
 
-export const inspectSourceSnapshot = async (context: CopyContext, file: ListedFile): Promise<SnapshotScan | null> =>
+export const inspectSourceSnapshot = async (context: SourceContext, file: ListedFile): Promise<SnapshotScan | null> =>
   getCachedScan(context, file) ?? readSourceSnapshot(context, file);

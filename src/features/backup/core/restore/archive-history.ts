@@ -160,7 +160,8 @@ export function createExportHistory(points: readonly ExportPoint[], formatTime: 
     hasGapBetween: () => true,
     findPoint(zxid) {
       const point = points.findLast((each) => each.zxid === (zxid ?? each.zxid));
-      if (point !== undefined) return { zxid: point.zxid, snapshots: [point.name], isExact: false, atMs: point.timeMs };
+      if (point !== undefined)
+        return { zxid: point.zxid, snapshots: [point.name], isExact: point.isConsistent === true, atMs: point.timeMs };
       const previous = points.findLast((each) => each.zxid < (zxid ?? 0n));
       const next = points.find((each) => each.zxid > (zxid ?? 0n));
       throw createRefusal(formatHexId(zxid ?? 0n), { previous, next }, formatTime);

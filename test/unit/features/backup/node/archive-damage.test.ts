@@ -10,6 +10,9 @@ import { planArchiveRestore, restoreArchive, type RestoreOptions } from '#featur
 import { readRestoreRecords } from '#features/backup/node/restore-records.ts';
 import { verifyArchive } from '#features/backup/node/verify-archive.ts';
 import type { CaptureTarget } from '#features/backup/core/source.ts';
+import { openArchiveFileSet } from '#features/backup/node/archive-file-set.ts';
+import { DataDir } from '#features/data-dir/core/data-dir.ts';
+import { rebuildLatestTree } from '#features/data-dir/core/point-in-time.ts';
 import { formatLocalIsoTime } from '#platform/runtime/local-time.ts';
 import { MANUAL_CODE_BLOCKS } from '#test/support/manual/pages.ts';
 import { ScriptedSource } from '#test/support/backup/scripted-source.ts';
@@ -209,6 +212,24 @@ test('the restore of an incomplete export names the time of the last complete on
   const { warnings } = await planArchiveRestore(source.archive, { signal });
   const time = formatLocalIsoTime((await readManifest(source.archive)).exports[0]!.timeMs);
   expect(warnings).toContainEqual(expect.objectContaining({ key: 'backupRestore.completeExport', params: { time } }));
+});
+
+test.each([
+  [{ consistentZxid: 0x1_0000_0abcn }, 'exact'],
+  [{}, 'about'],
+])('the tree of an export with %o is %s', async (summary, precision) => {
+  const example = MANUAL_CODE_BLOCKS.find(({ page }) => page === 'docs/reference/export-format.md')!.text;
+  const capture = (target: CaptureTarget) =>
+    target.addExport(
+      'jsonl',
+      async (write) => (await write(Buffer.from(example)), { znodes: 3, unreadable: 0, ...summary }),
+    );
+  const close = async () => undefined;
+  await source.backUp({ source: { kind: 'export', label: 'zk', intervalMs: 0, minIntervalMs: 0, capture, close } });
+
+  const dir = await DataDir.open(await openArchiveFileSet(source.archive, { signal }), signal);
+  onTestFinished(() => dir.files.close());
+  expect((await rebuildLatestTree(dir, { signal })).precision).toBe(precision);
 });
 
 test('a restore is recorded after the torn record of an earlier one', async () => {
