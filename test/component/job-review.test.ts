@@ -81,4 +81,5 @@ test.each([
 
   const job = useJobsStore().list.find(({ dryRun }) => !dryRun) ?? expect.unreachable();
   expect(jobToConsoleCommand(job.work)).toBe(command);
+  expect(document.body.textContent.includes('Skipped: 1 znode that was not selected')).toBe(selected === 1);
 });

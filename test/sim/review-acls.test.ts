@@ -115,7 +115,10 @@ test('an unreadable znode hides no znode that was created since, and is never of
     'new remove',
     'vault leave unreadable',
   ]);
-  expect(job.warnings).toEqual([{ kind: 'childrenNotCompared', count: 1, paths: ['/t'] }]);
+  expect(job.warnings).toEqual([
+    { kind: 'lacksUnreadable', count: 1, paths: ['/t'] },
+    { kind: 'childrenNotCompared', count: 1, paths: ['/t'] },
+  ]);
   await apply(new Set(['dir/new', 'new']));
   expect([...simulation.tree.keys()].filter((path) => path.startsWith('/t/'))).toEqual([
     '/t/dir',
@@ -188,4 +191,14 @@ test('the review of a move says that the create mode is unknown', async () => {
   const work = { kind: 'move', from: live('/pool'), ...target, path: '/t/pool', policy: 'overwrite' } as const;
   const { rows } = await previewForReview(simulation, work);
   expect(rows).toMatchObject([{ action: 'create', kind: 'persistent', review: { isModeUnknown: true } }]);
+});
+
+test('an open znode is preselected if the job creates its read-only parent', async () => {
+  const { review, live } = await setUp({ '/from': `${ALICE_DIGEST_ID}:cdrwa,${LOCKED}`, '/from/open': OPEN_ACL_TEXT });
+  const { rows } = await review({ from: live('/from'), path: '/new' });
+  expect(summarize(rows)).toEqual([' create', 'open create widerThanParent']);
+  expect([...preselectRows(rows)]).toEqual(['', 'open']);
+
+  const inheriting = rows.with(0, { ...rows[0]!, review: { ...rows[0]!.review!, hasDefaultAcl: true } });
+  expect([...preselectRows(inheriting)]).toEqual(['']);
 });

@@ -28,6 +28,7 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - aclNotCopied: the source's ACL cannot be written. A new znode gets a substitute, and an existing one keeps its ACL.
  * - aclNotSaved: an export lacks the digest hashes of the znode's ACL.
  * - readOnlyServer: the subtree was read from a server without a quorum, so its data may be outdated.
+ * - lacksUnreadable: the source is an export that could not read some znodes of the subtree.
  * - strayFile: a new znode comes from a file that git ignores, or that an editor or the system created.
  * - lineEndings: a file in a folder differs from its znode only in its line endings.
  * - exposesValue: a znode may get a private value, but inherits or keeps an ACL with more readers.
@@ -52,6 +53,7 @@ const WRITE_WARNING_KINDS = [
   'aclNotCopied',
   'aclNotSaved',
   'readOnlyServer',
+  'lacksUnreadable',
   'strayFile',
   'lineEndings',
   'exposesValue',

@@ -100,6 +100,8 @@ export interface PreviewedWrite {
   readonly acl?: Acl[] | undefined;
   /** Whether a new znode is persistent only because the source does not reveal container and TTL znodes. */
   readonly isModeUnknown?: boolean | undefined;
+  /** Set if a new znode gets an inherited or substitute ACL instead of that of the source. */
+  readonly hasDefaultAcl?: boolean | undefined;
 }
 
 /** The writes that the user selected in a review. */

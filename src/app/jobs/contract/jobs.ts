@@ -119,6 +119,8 @@ export const WriteJobSpecSchema = v.object({
   reviewed: v.optional(v.boolean()),
   /** Whether the review's selection has every write of the job. It does not affect what the job writes. */
   selectsAll: v.optional(v.boolean()),
+  /** The number of missing or different znodes that the selection leaves out. It is only reported. */
+  unselected: v.optional(CountSchema),
   only: v.nullable(v.pipe(v.array(WrittenPathSchema), v.maxLength(100_000))),
   mappings: MappingsSchema,
 });

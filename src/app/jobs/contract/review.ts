@@ -13,6 +13,7 @@ export const PreviewedWriteSchema = v.object({
   multiBytes: v.nullable(CountSchema),
   acl: v.optional(v.array(AclSchema)),
   isModeUnknown: v.optional(v.boolean()),
+  hasDefaultAcl: v.optional(v.boolean()),
 });
 
 /** See `ReviewSelection` in src/core/transfer/api.ts. It is not part of a job's record, which every event carries. */

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { getJobWarningMessageParams } from '#core/model/warning-message.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
+import { countUnselected } from './job-display.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { describeConsistency } from './consistency-text.ts';
@@ -65,6 +66,7 @@ const KNOWN_SKIP_REASONS = [
   'ephemeral',
   'system',
   'unreadable',
+  'unselected',
   'vanished',
   'hasChildren',
   'changed',
@@ -75,7 +77,7 @@ const KNOWN_SKIP_REASONS = [
 const isKnown = (reason: string): reason is (typeof KNOWN_SKIP_REASONS)[number] =>
   (KNOWN_SKIP_REASONS as readonly string[]).includes(reason);
 const skippedText = computed(() =>
-  Object.entries(job.leftOut)
+  Object.entries({ ...job.leftOut, unselected: countUnselected(job) })
     .filter(([, n]) => n > 0)
     .map(([reason, n]) =>
       isKnown(reason)

@@ -31,6 +31,9 @@ export function isJobIncomplete({ state, counts, work }: TransferJob): boolean {
   return state === 'done' && (counts.fail > 0 || (work.kind === 'undo' && counts.leave > 0));
 }
 
+/** Returns the number of missing or different znodes that were not selected in the job's review. */
+export const countUnselected = ({ work }: TransferJob): number => (work.kind === 'write' ? (work.unselected ?? 0) : 0);
+
 /** Returns the last name in the path of a file or a folder. */
 export const getBaseName = (file: string): string => file.split(/[\\/]/).findLast((name) => name !== '') ?? '';
 

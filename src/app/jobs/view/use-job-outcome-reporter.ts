@@ -12,7 +12,7 @@ import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import { countWrittenNodes, useJobsStore, type TransferJob, isJobActive } from './stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
 import { describeConsistency } from './consistency-text.ts';
-import { getJobKind, getJobRootZnode } from './job-display.ts';
+import { countUnselected, getJobKind, getJobRootZnode } from './job-display.ts';
 import { useExportDownload } from './use-export-download.ts';
 import { isInTextField } from '../../workbench/view/editor-focus.ts';
 
@@ -121,12 +121,14 @@ export function useJobOutcomeReporter(): (job: TransferJob, hasWaited?: boolean)
     const deletions = job.work.kind === 'write' ? job.counts.remove : 0;
     const writes = countWrittenNodes(job) - deletions;
     const skips = countExpectedSkips(job);
+    const unselected = countUnselected(job);
     const trash = job.localFiles?.trash ?? null;
 
     return [
       ...(writes > 0 || deletions === 0 ? [count(`jobs.job.ended.${getJobKind(job)}`, writes)] : []),
       ...(deletions > 0 ? [count('jobs.job.ended.delete', deletions)] : []),
       ...(skips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', skips) })] : []),
+      ...(unselected > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.unselected', unselected) })] : []),
       ...listCountersNotRestored(job),
       ...(job.consistency === undefined ? [] : [describeConsistency(job.consistency)]),
       ...(trash === null ? [] : [t('jobs.localFiles.trash', { folder: trash })]),

@@ -79,6 +79,9 @@ export async function writeSubtree(
   const { dryRun } = run.options;
   if (!dryRun) await options.beforeWrites?.();
 
+  if (options.only === null && (opened.incompleteParents?.paths.size ?? 0) > 0)
+    run.report.warnOnce('lacksUnreadable', to.path);
+
   const session = await run.endpoint(to).readIdentities();
   const widening =
     hasPrivateSourceParent && new WideningGuard({ root: to.path, session, dryRun, hasPrivateSourceParent });

@@ -97,7 +97,13 @@ export function describeWritesForReview(
     },
     reviewCreate(_path, report, want, acl) {
       const token = computeCreateToken(rules, report, want, acl);
-      const review = report.review && { ...report.review, token, acl: [...acl], isModeUnknown: !rules.knowsKinds };
+      const review = report.review && {
+        ...report.review,
+        token,
+        acl: [...acl],
+        isModeUnknown: !rules.knowsKinds,
+        ...(want.defaultAcl && { hasDefaultAcl: true }),
+      };
       return { ...report, review };
     },
   };

@@ -39,6 +39,8 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
   unmatchedExclusion: (_nodes, patterns) => `--exclude matches no znode: ${patterns}`,
   readOnlyServer: (_nodes, paths) =>
     `the data of ${paths} may be outdated, because it was read from a server without a quorum.`,
+  lacksUnreadable: (_nodes, paths) =>
+    `the file lacks znodes that the export could not read, so ${paths} may be incomplete afterwards.`,
   aclNotSaved: (nodes, paths) =>
     `the export cannot restore the ACLs of ${nodes}, because digest hashes are hidden without ADMIN permission: ${paths}.`,
   strayFile: (nodes, paths) =>

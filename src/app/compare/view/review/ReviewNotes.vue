@@ -18,7 +18,14 @@ import { isFromSnapshot } from './review-text.ts';
 import type { FinishedPreview } from './use-review-preview.ts';
 
 const MAX_WARNING_PATHS = 3;
-const WHOLE_JOB_WARNINGS = ['unmatchedExclusion', 'keptAsTyped', 'leftoverItem', 'flatKeys', 'tableVersionReset'];
+const WHOLE_JOB_WARNINGS = [
+  'unmatchedExclusion',
+  'keptAsTyped',
+  'leftoverItem',
+  'flatKeys',
+  'tableVersionReset',
+  'lacksUnreadable',
+];
 
 const { preview, selectedRows } = defineProps<{ preview: FinishedPreview; selectedRows: readonly ReviewRow[] }>();
 const emit = defineEmits<{ change: [work: ReviewableJobSpec]; refresh: [] }>();

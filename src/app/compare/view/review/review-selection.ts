@@ -45,10 +45,19 @@ export function listShownRows(rows: readonly ReviewRow[], kind: ReviewableJobSpe
   );
 }
 
-const isSafeDefault = (row: ReviewRow): boolean =>
-  isSelectable(row) &&
-  (row.action !== 'remove' || row.warnings?.includes('leftoverItem') === true) &&
-  !needsExplicitSelection(row.warnings);
+/**
+ * Returns a test for the rows that only the user may select. A new znode may be more open than its parent if the job
+ * creates that parent with the source's ACL, because both are then as they were in the source.
+ */
+function createRiskTest(rows: readonly ReviewRow[]): (row: ReviewRow) => boolean {
+  const recreated = new Set<string | null>(
+    rows.filter(({ action, review }) => action === 'create' && review?.hasDefaultAcl !== true).map(({ path }) => path),
+  );
+  return ({ path, warnings = [] }) =>
+    needsExplicitSelection(
+      recreated.has(getRelativeParent(path)) ? warnings.filter((kind) => kind !== 'widerThanParent') : warnings,
+    );
+}
 
 /** Removes each create whose parent stays missing, and each deletion whose child stays. */
 function dropIncomplete(rows: readonly ReviewRow[], selected: Set<string>): Set<string> {
@@ -77,6 +86,9 @@ export interface EarlierReview {
 /** Returns the rows that start selected. A row that the user has already seen keeps its state. */
 export function preselectRows(rows: readonly ReviewRow[], earlier: EarlierReview | null = null): Set<string> {
   const tokens = new Map(earlier?.rows.map(({ path, review }) => [path, review?.token]));
+  const isRisky = createRiskTest(rows);
+  const isSafeDefault = (row: ReviewRow): boolean =>
+    isSelectable(row) && (row.action !== 'remove' || row.warnings?.includes('leftoverItem') === true) && !isRisky(row);
   const starts = (row: ReviewRow): boolean =>
     earlier !== null && isSelectable(row) && tokens.get(row.path) === row.review?.token
       ? earlier.selected.has(row.path)
@@ -146,7 +158,8 @@ export function planReviewedJob(
 
   const writes = rows.filter((row) => isSelectable(row) && (removeExtra || row.action !== 'remove'));
   const selectsAll = rows.length < MAX_REVIEW_ROWS && writes.every(({ path }) => selected.has(path));
-  const work = { ...settings.work, selectsAll };
+  const unselected = writes.filter(({ path, action }) => action !== 'remove' && !selected.has(path)).length;
+  const work = { ...settings.work, selectsAll, ...(unselected > 0 && { unselected }) };
   return {
     work: work.kind === 'write' ? { ...work, removeExtra } : work,
     selection: {

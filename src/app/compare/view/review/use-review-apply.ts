@@ -41,7 +41,7 @@ function changesFewValues({ preview }: PreviewState): boolean {
     (isRestoreJobSpec(work) || copiesOnlySettings(work)) &&
     !isCut &&
     !work.keepCounters &&
-    (job.warnings ?? []).every(({ kind }) => isUncomparedKind(kind)) &&
+    (job.warnings ?? []).every(({ kind }) => isUncomparedKind(kind) || kind === 'lacksUnreadable') &&
     writes.length <= MAX_VALUES_WITHOUT_NAME &&
     writes.every(({ action, review }) => action === 'change' && review?.acl === undefined)
   );

@@ -83,6 +83,8 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   'warning.lineEndings': 'Only the line endings of {paths} ({nodes} in total) change.',
   'warning.aclNotCopied':
     'The source ACLs of {paths} ({nodes} in total) cannot be written, because digest hashes are hidden without ADMIN permission.',
+  'warning.lacksUnreadable':
+    'The file lacks znodes that the export could not read, so {paths} may be incomplete afterwards.',
   'warning.readOnlyServer': 'The data of {paths} may be outdated, because it was read from a server without a quorum.',
   'warning.aclNotSaved':
     'The file cannot restore the ACLs of {paths} ({nodes} in total), because digest hashes are hidden without ADMIN permission.',

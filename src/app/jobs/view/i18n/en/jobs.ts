@@ -165,6 +165,7 @@ export const jobsMessages = {
     flatKeys: 'New keys are flat, like the existing keys of {paths}.',
     keptAsTyped:
       '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',
+    lacksUnreadable: 'The file lacks znodes that the export could not read, so {paths} may be incomplete afterwards.',
     pathNotKept:
       'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
     tableVersionReset:
@@ -211,6 +212,7 @@ export const jobsMessages = {
     privateField: 'private field',
     flatKeys: 'flat keys',
     keptAsTyped: 'kept as typed',
+    lacksUnreadable: 'the file lacks unreadable znodes',
     pathNotKept: 'path not kept',
     tableVersionReset: 'altered ClickHouse table',
     lineEndings: 'only line endings',
@@ -288,6 +290,7 @@ export const jobsMessages = {
     noArchiveHint: 'Saves nothing, and also deletes the znodes that cannot be saved.',
   },
   leftOut: {
+    unselected: '{n} {n|znode that was|znodes that were} not selected',
     aclHidden: '{n} with a hidden ACL',
     ephemeral: '{n} ephemeral {n|znode|znodes}',
     system: '{n} system {n|znode|znodes}',

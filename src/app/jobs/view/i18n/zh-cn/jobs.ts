@@ -133,6 +133,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     privateField: '文件中缺少 {n} 个比所属列表项更私密的字段：{paths}。',
     flatKeys: '新键采用扁平结构，与 {paths} 的现有键一致。',
     keptAsTyped: '{n} 个节点保留了文件中的原始文本，而 Spring 直接读取该文件时会转换这些文本（如 010、no）：{paths}。',
+    lacksUnreadable: '文件缺少导出时无法读取的节点，因此完成后 {paths} 可能不完整。',
     pathNotKept:
       '文件无法区分 {n} 个节点路径中的点和斜杠：{paths}。如果导入时这些节点不存在，对应的键会创建在其他路径。',
     tableVersionReset: 'ClickHouse 表将无法执行 ALTER：其 metadata 节点的版本号将与 {paths} 中保存的值不一致。',
@@ -172,6 +173,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     privateField: '私有字段',
     flatKeys: '扁平键',
     keptAsTyped: '保留原始文本',
+    lacksUnreadable: '文件缺少无法读取的节点',
     pathNotKept: '未保留路径',
     tableVersionReset: '执行过 ALTER 的 ClickHouse 表',
     lineEndings: '仅换行符不同',
@@ -245,6 +247,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     noArchiveHint: '不保存任何数据，并同时删除无法保存的节点。',
   },
   leftOut: {
+    unselected: '{n} 个未选中的节点',
     aclHidden: '{n} 个 ACL 被隐藏的节点',
     ephemeral: '{n} 个临时节点',
     system: '{n} 个系统节点',

@@ -78,6 +78,7 @@ const WRITE_RULES: FieldRules<JobSpec<'write'>> = {
   mappings: MUST_BE_UNSET,
   reviewed: FORMATTED,
   selectsAll: FORMATTED,
+  unselected: MUST_BE_UNSET,
 };
 
 const MOVE_RULES: FieldRules<JobSpec<'move'>> = {

@@ -70,6 +70,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       'ClickHouse 表将无法执行 ALTER：其 metadata 节点的版本号将与 {paths} 中保存的值不一致。',
     'warning.lineEndings': '{paths} 仅换行符发生变化（共 {nodes} 个节点）。',
     'warning.aclNotCopied': '没有 ADMIN 权限时 digest 哈希会被隐藏，无法写入 {paths} 的源 ACL（共 {nodes} 个节点）。',
+    'warning.lacksUnreadable': '文件缺少导出时无法读取的节点，因此完成后 {paths} 可能不完整。',
     'warning.readOnlyServer': '{paths} 的数据读取自未加入 Quorum 的服务器，可能不是最新的。',
     'warning.aclNotSaved':
       '没有 ADMIN 权限时 digest 哈希会被隐藏，该文件无法恢复 {paths} 的 ACL（共 {nodes} 个节点）。',
