@@ -15,6 +15,13 @@ export interface SessionIdentities {
   readonly own: readonly Id[];
   /** The reply to whoAmI, which omits digest hashes. Null if the server cannot report it (before 3.7). */
   readonly reported: readonly Id[] | null;
+  /** Set if a digest user has logged in with several passwords. `own` may have only the last one. Oldest first. */
+  readonly rivals?: readonly RivalLogin[] | undefined;
+}
+
+export interface RivalLogin extends Id {
+  /** See `isAsciiLogin`. */
+  readonly isAscii: boolean;
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 
 import * as v from 'valibot';
+import { SessionIdentitiesSchema } from '../../shared/contract/session-identities.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { AclSchema, ConnectionRefSchema, CountSchema, NodePathSchema } from '../../shared/contract/shapes.ts';
 
@@ -35,8 +36,6 @@ export const AclScanResult = v.object({
 });
 export type AclScanResult = v.InferOutput<typeof AclScanResult>;
 
-const IdentitySchema = AclSchema.entries.id;
-
 export const aclEditorCommands = {
   /**
    * Reads the ACLs of a znode and its descendants in a separate session. Emits `node.progress` and can be cancelled.
@@ -52,9 +51,5 @@ export const aclEditorCommands = {
     AclScanResult,
   ),
   /** Returns the identities of the session. `SessionIdentities` describes the fields. */
-  'acl.identities': defineCommand(
-    'read',
-    ConnectionRefSchema,
-    v.object({ own: v.array(IdentitySchema), reported: v.nullable(v.array(IdentitySchema)) }),
-  ),
+  'acl.identities': defineCommand('read', ConnectionRefSchema, SessionIdentitiesSchema),
 };

@@ -11,7 +11,11 @@ import type { CommandHandlersFor, ServiceEventEmitFn } from '../../shared/servic
 import type { Task, TaskGroup, TaskManager } from '../../shared/service/shell/tasks.ts';
 import { openLiveScanSource } from '../../shared/service/znodes/scan-source.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../connections/service/job-sessions.ts';
-import { getSessionIdentities, type SessionIdentityLookupDeps } from '../../connections/service/identities.ts';
+import {
+  getSessionIdentities,
+  toIdentitiesReply,
+  type SessionIdentityLookupDeps,
+} from '../../connections/service/identities.ts';
 import { reportNodeProgress } from '../../znodes/service/deletion-service.ts';
 import { groupZnodesByAcl } from './scan-acls.ts';
 
@@ -62,8 +66,7 @@ export function createAclEditorHandlers(deps: AclEditorDeps): CommandHandlersFor
         scanSubtree(deps, params, scan),
       ),
     async 'acl.identities'({ connectionId }) {
-      const { own, reported } = await getSessionIdentities(deps.identityDeps, deps.connections.get(connectionId));
-      return { own: [...own], reported: reported === null ? null : [...reported] };
+      return toIdentitiesReply(await getSessionIdentities(deps.identityDeps, deps.connections.get(connectionId)));
     },
   };
 }

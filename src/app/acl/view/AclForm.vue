@@ -2,11 +2,13 @@
 /** The editable table of a znode's ACL, with the options that apply it to the znode's descendants. */
 import { computed } from 'vue';
 import { ACL_CHANGE_MODES, type AclChangeMode } from '#core/model/acl-change.ts';
+import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import type { Acl } from '#core/model/acl.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
 import SegmentedSwitch from '../../shared/view/components/base/SegmentedSwitch.vue';
 import AclEntryButtons from './AclEntryButtons.vue';
+import AclLoginQuestions from './AclLoginQuestions.vue';
 import AclTable from './AclTable.vue';
 import { isIncrementalAclMode } from './stores/acl.ts';
 
@@ -14,6 +16,9 @@ defineProps<{
   connectionId: string;
   path: string;
   identities: readonly string[] | null;
+  session: SessionIdentities | null;
+  /** Whether the entries are about to be saved. */
+  isEdited: boolean;
   readOnly: boolean;
   /** Whether the source is a live ensemble. The ACLs in a file cannot be changed. */
   live: boolean;
@@ -63,6 +68,12 @@ const modes = computed(() => ACL_CHANGE_MODES.map((value) => ({ value, label: t(
       </div>
     </div>
     <p v-if="subtreeMode !== null" class="hint">{{ t(`aclEditor.modeHints.${subtreeMode}`) }}</p>
+    <AclLoginQuestions
+      v-if="isEdited && !readOnly"
+      v-model="entries"
+      :session="session"
+      :is-incremental="isIncrementalAclMode(subtreeMode)"
+    />
   </div>
 </template>
 

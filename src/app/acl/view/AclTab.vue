@@ -42,6 +42,7 @@ import { mayCredentialsHelp } from '../../shared/view/components/base/failure-te
 import AclDescendantsChoice from './AclDescendantsChoice.vue';
 import NewPasswordNotes from './NewPasswordNotes.vue';
 import { useNewPasswordsStore } from './stores/new-passwords.ts';
+import { useLoginQuestionsStore } from './stores/login-questions.ts';
 import { findLoginOffer, type LoginOffer } from './login-offer.ts';
 import { useApplySubtreeAcl } from './use-apply-subtree-acl.ts';
 import { getProductionConfirmation } from '../../connections/view/stores/connections.ts';
@@ -60,6 +61,7 @@ const toasts = useToastsStore();
 const undoAction = useUndoToastAction();
 const saves = useSavesStore();
 const newPasswords = useNewPasswordsStore();
+const loginQuestions = useLoginQuestionsStore();
 const subtreeJob = useApplySubtreeAcl();
 let isShown = false;
 runWhileOnScreen(
@@ -87,8 +89,19 @@ const dirty = computed(() => doc.value?.draft != null);
 const readOnly = computed(() => !access.canEdit || base.value?.masked === true);
 const identities = computed(() => base.value?.identities ?? null);
 const session = useSessionIdentities(connectionId, () => (access.capabilities.write ? current.value : null));
-const blocked = computed(() => hasBlockingAclProblem(entries.value, identities.value, base.value?.acl));
-const form = computed(() => ({ connectionId, path, identities: identities.value, live: access.capabilities.write }));
+const blocked = computed(
+  () =>
+    hasBlockingAclProblem(entries.value, identities.value, base.value?.acl) ||
+    !loginQuestions.areAnswered(entries.value, session.value, isIncremental.value),
+);
+const form = computed(() => ({
+  connectionId,
+  path,
+  identities: identities.value,
+  session: session.value,
+  isEdited: dirty.value || subtreeMode.value !== null,
+  live: access.capabilities.write,
+}));
 
 const subtreeChange = computed(() => {
   if (subtreeMode.value === null || session.value === null || blocked.value) return null;
@@ -157,11 +170,13 @@ const permissions = computed(() => {
 
 /**
  * A warning for an ACL that has an `auth` entry. The server replaces that entry with one entry for each identity that
- * the session has added, including any with a mistyped password.
+ * the session has added. The form asks about several logins of one user.
  */
 const multipleLoginsWarning = computed(() => {
   const logins = (identities.value ?? []).filter((identity) => !/^(?:ip|world):/.test(identity));
-  return logins.length > 1 && entries.value.some(({ id }) => id.scheme === 'auth')
+  return logins.length > 1 &&
+    session.value?.rivals === undefined &&
+    entries.value.some(({ id }) => id.scheme === 'auth')
     ? t('node.acl.manyLogins', { logins: logins.join(t('common.list')) })
     : '';
 });

@@ -9,13 +9,14 @@ import Button from '../../shared/view/components/base/Button.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import Select from '../../shared/view/components/base/Select.vue';
 import AclEntryButtons from './AclEntryButtons.vue';
+import AclLoginQuestions from './AclLoginQuestions.vue';
 import AclTable from './AclTable.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
 const props = defineProps<{ form: NewNodeAclForm }>();
 // It is safe to destructure this prop. A dialog never replaces its form, and the form's fields are refs, so they stay
 // reactive.
-const { connectionId, plan, failure, choices, choice, ownAcl, identities, preview } = props.form;
+const { connectionId, plan, failure, choices, choice, ownAcl, chosenAcl, identities, preview } = props.form;
 const { choose, edit, refresh } = props.form;
 const { t, count } = useText();
 
@@ -62,6 +63,7 @@ const formatEntries = (acl: readonly Acl[]): string[] => acl.map((entry) => esca
       />
       <AclEntryButtons :model-value="ownAcl" :connection-id="connectionId" @update:model-value="edit" />
     </template>
+    <AclLoginQuestions :model-value="chosenAcl" :session="plan?.identities ?? null" @update:model-value="edit" />
     <dl v-if="rows.length > 0" class="rows" :title="hint">
       <template v-for="row in rows" :key="row.label">
         <dt class="muted break-anywhere">{{ row.label }}</dt>

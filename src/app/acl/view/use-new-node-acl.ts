@@ -14,6 +14,7 @@ import {
   type NodeCreatePlan,
   type ZnodeCreateAclParams,
 } from '../../znodes/view/stores/create-plan.ts';
+import { useLoginQuestionsStore } from './stores/login-questions.ts';
 import { ACL_TEMPLATES } from './acl-templates.ts';
 import {
   EMPTY_NEW_NODE_ACL_PREVIEW,
@@ -51,6 +52,7 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   const { plan, failure, refresh } = useCreatePlan(options);
   const picked = ref<(typeof CHOICES)[number]>(deleted === undefined ? 'inherit' : 'previous');
   const { previous, choices, choice } = useChoices(plan, picked, deleted);
+  const loginQuestions = useLoginQuestionsStore();
   const ownAcl = shallowRef<readonly Acl[]>([]);
   const edited = ref<boolean>(false);
   const accepted = ref<boolean>(false);
@@ -77,7 +79,10 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
     const acl = selected.value === 'previous' ? (preview.value.acl ?? []) : selected.value;
     return { acl: [...acl], ...parents };
   });
+  /** The entries that the user has chosen, as opposed to those of an existing znode. */
+  const chosenAcl = computed(() => (typeof selected.value === 'string' ? [] : selected.value));
   const ready = computed(() => {
+    if (!loginQuestions.areAnswered(chosenAcl.value, plan.value?.identities ?? null)) return false;
     const { problem, needsConsent } = preview.value;
     if (problem !== null || (needsConsent && !accepted.value)) return false;
     const { acl } = request.value;
@@ -95,13 +100,14 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
 
   function edit(acl: readonly Acl[]): void {
     ownAcl.value = acl;
+    picked.value = 'own';
     edited.value = true;
   }
 
   // The user accepted specific ACLs for the missing parents, so ask again when those ACLs change.
   watch([options.parent, () => JSON.stringify(preview.value.parents)], () => (accepted.value = false));
 
-  const state = { connectionId, plan, failure, choices, choice, ownAcl, edited, accepted, identities };
+  const state = { connectionId, plan, failure, choices, choice, ownAcl, chosenAcl, edited, accepted, identities };
   return { ...state, preview, hasWarnings, request, ready, choose, edit, refresh };
 }
 

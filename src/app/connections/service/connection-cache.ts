@@ -1,11 +1,12 @@
 /** Caches information about an open connection to avoid repeated requests. Any entry can be dropped at any time. */
 
+import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import type { SessionCloseImpact } from '../contract/connections.ts';
 import type { Acl, Id } from '#core/model/acl.ts';
 import { LruMap } from '../../shared/service/util/lru-map.ts';
 
 /** The known identities of a session. */
-export interface CachedSessionIdentities {
+export interface CachedSessionIdentities extends Pick<SessionIdentities, 'rivals'> {
   /** The full ids computed from the session's credentials, such as `digest user:hash`. */
   readonly own: readonly Id[];
   /**

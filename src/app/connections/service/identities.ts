@@ -3,6 +3,8 @@
  * identities are requested with whoAmI, if the server supports that operation.
  */
 
+import type { RivalLogin } from '#core/model/acl-rights.ts';
+import { findRivalLogins, isAsciiLogin } from '#core/model/digest-logins.ts';
 import type { Id } from '#core/model/acl.ts';
 import type { CachedSessionIdentities } from './connection-cache.ts';
 import type { ActiveEnsembleConnection } from './open-connection.ts';
@@ -45,15 +47,39 @@ async function lookUpIdentities(
   for (const { scheme, user, secret } of connection.credentials) {
     if (scheme === 'digest') own.push({ scheme, id: await computeDigestId(deps.hash, user, secret) });
   }
+  const rivals = await listRivalLogins(deps, connection);
+  const known = { own, ...(rivals.length > 0 && { rivals }) };
   try {
     const support = (await connection.client.identifyServer()).features.whoAmI;
     const reported = support === 'yes' ? await whoAmI(connection) : null;
-    return { identities: { own, reported }, settled: support !== 'unknown' };
+    return { identities: { ...known, reported }, settled: support !== 'unknown' };
   } catch (error) {
     deps.logger.log('debug', 'the server did not report the identities of this session', { reason: String(error) });
-    return { identities: { own, reported: null }, settled: false };
+    return { identities: { ...known, reported: null }, settled: false };
   }
 }
+
+async function listRivalLogins(
+  { hash }: SessionIdentityLookupDeps,
+  { binding, addedToSession }: ActiveEnsembleConnection,
+): Promise<RivalLogin[]> {
+  const digests = [...binding.settings.credentials, ...addedToSession].filter(({ scheme }) => scheme === 'digest');
+  if (digests.length < 2) return [];
+
+  const logins = digests.map(async ({ scheme, user, secret }) => ({
+    scheme,
+    id: await computeDigestId(hash, user, secret),
+    isAscii: isAsciiLogin(user + secret),
+  }));
+  return findRivalLogins(await Promise.all(logins));
+}
+
+/** Copies a session's identities for a reply to the window. */
+export const toIdentitiesReply = ({ own, reported, rivals }: CachedSessionIdentities) => ({
+  own: [...own],
+  reported: reported && [...reported],
+  ...(rivals && { rivals: [...rivals] }),
+});
 
 async function whoAmI(connection: ActiveEnsembleConnection): Promise<Id[]> {
   const infos = await connection.client.whoAmI();

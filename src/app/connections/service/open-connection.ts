@@ -75,6 +75,8 @@ export class ActiveEnsembleConnection {
   ensembleModel: EnsembleModel;
   /** Credentials that were added at runtime and are not in the profile. They carry over to a new session. */
   added: readonly AuthCredentials[] = [];
+  /** Everything that was added to the running session. A later password of the same user does not end a login. */
+  addedToSession: readonly AuthCredentials[] = [];
   readonly refusedCommands: RefusedCommands = new Map();
   /** Whether a write permit is needed although the profile is writable, as for production after a restart. */
   isHeldReadOnly = false;
@@ -270,6 +272,7 @@ export class ActiveEnsembleConnection {
   /** Records credentials that were added to the running session, so that the next session gets them too. */
   addCredentials(credentials: AuthCredentials): void {
     this.added = [...this.added.filter((entry) => !isSameAuthUser(entry, credentials)), credentials];
+    this.addedToSession = [...this.addedToSession, credentials];
     this.notes.invalidatePermissions();
     this.subscriptions.onCredentialsAdded();
   }
@@ -294,6 +297,7 @@ export class ActiveEnsembleConnection {
     this.#route = this.#deps.openRoute(route, this.#onRouteFailure);
 
     this.added = this.added.filter((entry) => !credentials.some((other) => isSameAuthUser(other, entry)));
+    this.addedToSession = this.added;
     this.#outdated = false;
     this.#needsUserAction = false;
     this.#chrootMissing = false;

@@ -1,6 +1,7 @@
 /** Defines the calls that list, read and write znodes and their ACLs. */
 
 import * as v from 'valibot';
+import { SessionIdentitiesSchema } from '../../shared/contract/session-identities.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { deletionCommands } from './deletion.ts';
 import {
@@ -173,7 +174,7 @@ export const NodeCreatePlan = v.object({
   /** The ancestors that do not exist yet, topmost first. */
   missing: v.array(NodePathSchema),
   /** The identities of the session. `SessionIdentities` describes the fields. */
-  identities: v.object({ own: v.array(AclSchema.entries.id), reported: v.nullable(v.array(AclSchema.entries.id)) }),
+  identities: SessionIdentitiesSchema,
   /** The last known ACL of the deleted znode that is being recreated, or null if none is known. */
   lastKnown: v.nullable(v.object({ acl: v.array(AclSchema), czxid: Int64Schema, aversion: NodeVersionSchema })),
   /**

@@ -13,7 +13,11 @@ import { KeeperError, UsageError } from '#core/model/errors.ts';
 import { listConfirmedSessionIdentities } from '#core/model/acl-rights.ts';
 import { inheritAcl } from '#core/model/inherited-acl.ts';
 import { describeInvalidCreatePath, getParentPath } from '#core/model/znode-path.ts';
-import { getSessionIdentities, type SessionIdentityLookupDeps } from '../../connections/service/identities.ts';
+import {
+  getSessionIdentities,
+  toIdentitiesReply,
+  type SessionIdentityLookupDeps,
+} from '../../connections/service/identities.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import { getServerZxidAndTimeOfReply } from '../../connections/service/read-info.ts';
 import type { CommandHandlersFor } from '../../shared/service/context.ts';
@@ -49,7 +53,7 @@ async function planCreate(
 ): Promise<NodeCreatePlan> {
   const connection = deps.connections.get(connectionId);
   const { path, acl, missing } = await readNearestAncestor(connection.client, parent, signal);
-  const { own, reported } = await getSessionIdentities(deps.identityDeps, connection);
+  const identities = await getSessionIdentities(deps.identityDeps, connection);
   const lastKnown = deleted === undefined ? undefined : connection.notes.acls.get(deleted);
   const previousParents = missing.flatMap((each) => {
     const known = connection.notes.acls.get(each);
@@ -59,7 +63,7 @@ async function planCreate(
     ancestor: path,
     ancestorAcl: acl && [...acl],
     missing: [...missing],
-    identities: { own: [...own], reported: reported && [...reported] },
+    identities: toIdentitiesReply(identities),
     lastKnown: lastKnown === undefined ? null : { ...lastKnown, acl: [...lastKnown.acl] },
     ...(deleted === undefined ? {} : { previousParents }),
   };

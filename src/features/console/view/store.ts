@@ -10,7 +10,7 @@ import {
 } from '../contract.ts';
 import type { EventPayload } from '#app/shared/contract/contract.ts';
 import type { Failure } from '#app/shared/contract/shapes.ts';
-import { maskEmbeddedPasswords } from '#core/model/connect-string.ts';
+import { maskCommandPasswords } from '../core/mask-command.ts';
 import { escapeControlCharacters, escapeForDisplay } from '#core/model/display-escape.ts';
 import { randomId } from '#app/shared/view/base/random-id.ts';
 import { getTranslation } from '#app/shared/view/i18n/backend-messages.ts';
@@ -62,12 +62,6 @@ function applyOutputEvent(
   Object.assign(state, { progress, question });
 }
 
-/** Masks the passwords in a command before it is echoed. */
-function maskPasswords(text: string): string {
-  const withoutAuth = text.replace(/(add_?auth\s+\S+\s+[^\s:]*:).*/gi, '$1••••••');
-  return maskZnodeNames(withoutAuth).replace(/(?<=\bconnect\s+)\S+|\bzk:\/\/\S+/gi, maskEmbeddedPasswords);
-}
-
 /** Creates an empty console and loads its command history in the background. */
 function createConsoleState(connectionId: string): ConsoleState {
   const state = shallowReactive<ConsoleState>({
@@ -100,7 +94,7 @@ async function runCommand(connectionId: string, state: ConsoleState, text: strin
       kind: 'typed',
       parts: [
         { text: `${escapeForDisplay(maskZnodeNames(state.directory))}> ` },
-        { text: escapeControlCharacters(maskPasswords(text)) },
+        { text: escapeControlCharacters(maskCommandPasswords(text)) },
       ],
     },
   ]);

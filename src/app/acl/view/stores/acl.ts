@@ -19,6 +19,8 @@ import {
   setAclSubtreeMode,
   type AclEditorState,
 } from './acl-doc.ts';
+import { useLoginQuestionsStore } from './login-questions.ts';
+import { isAsciiLogin } from '#core/model/digest-logins.ts';
 import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { callWrite } from '#app/shared/view/stores/write-guards.ts';
 import { toEditRef, type EditRef, type SaveResult } from '#app/znodes/core/save-state.ts';
@@ -87,7 +89,10 @@ export async function readAclForCopy(connectionId: string, path: string): Promis
  * @throws ApiError if the call fails.
  */
 async function computeDigestId(user: string, password: string): Promise<string> {
-  return (await getBackend().call('acl.digest', { user, password })).id;
+  const questions = useLoginQuestionsStore();
+  const { id } = await getBackend().call('acl.digest', { user, password });
+  if (!isAsciiLogin(user + password)) questions.markNonAscii(id);
+  return id;
 }
 
 export const useAclStore = defineStore('acl', () => {

@@ -69,6 +69,10 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
     'No certificate will match this x509 entry. To see the form that the server compares, connect with the certificate and run "whoami".',
   digestIsNoHash:
     'The ID of a digest entry must be USER:HASH, with the hash in Base64. No client would match this one, so nothing was written. To let the console compute the hash from a password, use username_password:USER:PASSWORD:cdrwa.',
+  rivalLogins:
+    'This session has logged in as {users} with several passwords, and "auth" grants access to all of them. To choose one, write username_password:USER:PASSWORD:PERMS.',
+  nonAsciiLogin:
+    'Access will depend on {users}, whose name or password has characters outside ASCII. A server whose JVM does not default to UTF-8 computes another hash, which locks you out. Use only ASCII, or add another entry with ADMIN.',
   locksOut: "This ACL removes your session's ADMIN permission, so you will not be able to change the ACL again.",
   notBase64: 'The data is not valid Base64, which the -b option requires.',
   valueTooLarge: 'The data would exceed the jute.maxbuffer limit of {most} {most|byte|bytes}.',

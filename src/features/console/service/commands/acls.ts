@@ -4,6 +4,13 @@ import { encodeUtf8 } from '#core/base/utf8.ts';
 import { dropAuthId, formatAcl, formatPerms, hasMaskedDigest, parseAcl, type Acl, type Id } from '#core/model/acl.ts';
 import { looksLikeTwoAclEntries, splitAclEntries } from '#core/model/acl-argument.ts';
 import { isHashedDigestId } from '#core/model/digest-id.ts';
+import {
+  findNonAsciiOnlyAdmins,
+  findRivalLogins,
+  getDigestUser,
+  hasAuthEntry,
+  isAsciiLogin,
+} from '#core/model/digest-logins.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { computeDigestId } from '#app/shared/service/znodes/digest.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
@@ -24,17 +31,38 @@ async function digestOf(call: CommandInvocation, login: string): Promise<Id> {
   return { scheme: 'digest', id: await computeDigestId(call.host.hash, user, password.join(':')) };
 }
 
+/** Asks an interactive user about logins that are probably not what the ACL should have. A script is only told. */
+async function confirmLogins(
+  call: CommandInvocation,
+  acl: readonly Acl[],
+  nonAsciiIds: ReadonlySet<string>,
+): Promise<void> {
+  const rivals = hasAuthEntry(acl) ? findRivalLogins(toLiveSubtreeRef(call, '/').source.identities) : [];
+  const doubtful = rivals.length > 0 ? rivals : findNonAsciiOnlyAdmins(acl, nonAsciiIds);
+  if (doubtful.length === 0) return;
+
+  const key = rivals.length > 0 ? 'rivalLogins' : 'nonAsciiLogin';
+  const params = { users: escapeForDisplay([...new Set(doubtful.map(getDigestUser))].join(', ')) };
+  const { flags, output } = call.scope;
+  if (flags.yes || flags.dryRun || !output.canAsk) call.note(key, params);
+  else await confirmWrite(call, { riskLevel: 'risky', what: call.text(key, params) });
+}
+
 /**
  * Parses ACL entries separated by commas (zkCli) or spaces (zk_shell). An id may itself contain both, as the
  * distinguished name of a certificate does.
  */
 export async function parseAclArgument(call: CommandInvocation, text: string): Promise<Acl[]> {
   const acl: Acl[] = [];
+  const nonAsciiIds = new Set<string>();
   const { entries, explicit } = splitAclEntries(text);
   for (const word of entries) {
     const entry = parseAcl(word);
     if (entry === null || (!explicit && looksLikeTwoAclEntries(entry))) throw createUsageError('badAcl', { word });
-    acl.push(entry.id.scheme === 'username_password' ? { ...entry, id: await digestOf(call, entry.id.id) } : entry);
+    const isLogin = entry.id.scheme === 'username_password';
+    const id = isLogin ? await digestOf(call, entry.id.id) : entry.id;
+    if (isLogin && !isAsciiLogin(entry.id.id)) nonAsciiIds.add(id.id);
+    acl.push({ ...entry, id });
   }
   if (hasMaskedDigest(acl)) throw createUsageError('maskedAcl');
   if (acl.some(({ id }) => id.scheme === 'digest' && !isHashedDigestId(id.id)))
@@ -45,6 +73,7 @@ export async function parseAclArgument(call: CommandInvocation, text: string): P
     const ids = advice.candidates.map((each) => `"${escapeForDisplay(each)}"`).join(' / ');
     call.note(ids === '' ? 'x509NeedsFile' : 'x509NeverMatches', { ids });
   }
+  await confirmLogins(call, acl, nonAsciiIds);
   return acl.map(dropAuthId);
 }
 

@@ -3,6 +3,7 @@
 import { parseDuration } from '#core/base/units.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { cancellableSleep, throwIfCancelled } from '#core/tasks/cancel.ts';
+import { maskCommandPasswords } from '../../core/mask-command.ts';
 import { createUsageError } from '../console-error.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleOutput } from '../ports.ts';
@@ -89,7 +90,7 @@ async function echo(call: CommandInvocation): Promise<void> {
 function history(call: CommandInvocation): void {
   const { lines, first } = call.state.history;
   const found = lines
-    .map((line, at) => ({ number: first + at, line }))
+    .map((line, at) => ({ number: first + at, line: maskCommandPasswords(line) }))
     .filter(({ line }) => line.includes(call.args.text('match')));
   for (const each of found.slice(-MAX_HISTORY_LINES_SHOWN)) call.printResult(`${each.number} - ${each.line}`, each);
 }
@@ -98,7 +99,7 @@ function redo(call: CommandInvocation): Promise<void> {
   const { lines, first } = call.state.history;
   const line = lines[(call.args.integer(0, 'number') ?? 0) - first];
   if (line === undefined) throw createUsageError('noSuchLine');
-  call.print('note', line);
+  call.print('note', maskCommandPasswords(line));
   return call.shell.execute(line, call.scope);
 }
 

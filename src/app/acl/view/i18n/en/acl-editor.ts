@@ -136,6 +136,16 @@ export const aclEditorMessages = {
     note: 'This session needs the login of {user} to keep its access. If the servers’ digestAlg is not SHA-1, the default, the login does not match and you lose access. The login lasts until the connection closes, and is not stored.',
     shared: 'Other owners who use this connection in “zooscope serve” get it too.',
   },
+  rivals: {
+    text: 'This session has logged in as {users} with several passwords, and an auth entry would grant access to all of them. Which login do you mean?',
+    useLatest: 'Use latest login as {user}',
+    useEarlier: 'Use login {n} as {user}',
+    note: 'This stores the login’s SHA-1 hash. If your servers set another digestAlg, reconnect and log in only once instead.',
+  },
+  nonAscii: {
+    text: 'Access would depend on {users}, whose name or password has characters outside ASCII. A server whose JVM does not default to UTF-8 computes another hash, which locks you out. Use only ASCII, or keep another entry with ADMIN.',
+    accept: 'The servers use UTF-8, so use this login',
+  },
   x509: {
     neverMatches: 'No certificate will match this ID, because the server writes a subject in another form.',
     twoOrders:

@@ -135,6 +135,16 @@ export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
     note: '当前会话需要以 {user} 登录才能保留访问权限。如果服务器的 digestAlg 不是默认的 SHA-1，该登录将无法匹配，您将失去访问权限。该登录在连接关闭前有效，不会被保存。',
     shared: '在“zooscope serve”中使用此连接的其他所有者也会获得该登录。',
   },
+  rivals: {
+    text: '当前会话曾用多个密码以 {users} 的身份登录，auth 条目会向所有这些密码授权。要使用哪一次登录？',
+    useLatest: '使用 {user} 最近一次登录',
+    useEarlier: '使用 {user} 第 {n} 次登录',
+    note: '此操作保存该登录的 SHA-1 哈希。如果服务器设置了其他 digestAlg，请改为重新连接，并且只登录一次。',
+  },
+  nonAscii: {
+    text: '访问将完全依赖 {users}，而其用户名或密码含有非 ASCII 字符。JVM 默认编码不是 UTF-8 的服务器会算出不同的哈希，导致你无法访问。请只使用 ASCII 字符，或保留另一个具有 ADMIN 权限的条目。',
+    accept: '服务器使用 UTF-8，仍使用此凭据',
+  },
   x509: {
     neverMatches: '服务器以另一种格式表示证书主题，因此没有证书能匹配此授权对象。',
     twoOrders:

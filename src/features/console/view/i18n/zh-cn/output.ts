@@ -59,6 +59,10 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     x509NeedsFile: '没有证书能匹配此 x509 条目。请使用该证书连接并执行“whoami”，查看服务器所比较的格式。',
     digestIsNoHash:
       'digest 条目的授权对象必须是“用户名:哈希值”，哈希值采用 Base64。任何客户端都无法匹配此条目，因此未写入任何内容。使用 username_password:用户名:密码:cdrwa 可根据密码自动生成哈希。',
+    rivalLogins:
+      '当前会话曾用多个密码以 {users} 的身份登录，“auth”会向所有这些密码授权。如需指定其中一个，请写成 username_password:用户名:密码:权限。',
+    nonAsciiLogin:
+      '访问将完全依赖 {users}，而其用户名或密码含有非 ASCII 字符。JVM 默认编码不是 UTF-8 的服务器会算出不同的哈希，导致你无法访问。请只使用 ASCII 字符，或添加另一个具有 ADMIN 权限的条目。',
     locksOut: '设置此 ACL 后，当前会话将失去 ADMIN 权限，无法再修改 ACL。',
     notBase64: '使用 -b 时，数据必须是有效的 Base64 字符串。',
     valueTooLarge: '数据将超过 jute.maxbuffer 上限（{most} 字节）。',

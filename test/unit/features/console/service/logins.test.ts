@@ -1,0 +1,68 @@
+/** Tests how the console shows passwords again, and what it says about the logins of an ACL. */
+
+import { expect, test, vi } from 'vitest';
+import { maskCommandPasswords } from '#features/console/core/mask-command.ts';
+import { createServiceHarness } from '../../../app/shared/service/service-harness.ts';
+
+async function openConsole() {
+  const harness = createServiceHarness();
+  harness.ensemble.put('/app');
+  const ids = { consoleId: 'c', connectionId: await harness.open() };
+  const listOutput = () => harness.emitted('console.output');
+  const listLines = (): string[] =>
+    listOutput().flatMap(({ lines }) => lines.map(({ parts }) => parts.map(({ text }) => text).join('')));
+
+  /** Runs a line, declines its question if `isAsked`, and returns its output. */
+  async function run(text: string, isAsked = false): Promise<string> {
+    const before = listLines().length;
+    const running = harness.call('console.run', { ...ids, text, language: 'en' });
+    if (isAsked) {
+      await vi.waitFor(() => expect(listOutput().at(-1)?.question).toEqual(expect.any(String)));
+      await harness.call('console.answer', { ...ids, answer: 'no' });
+    }
+    await running;
+    return listLines().slice(before).join('\n');
+  }
+  return { run, isOpen: () => harness.ensemble.node('/app').acl[0]?.id.scheme === 'world' };
+}
+
+test.each([
+  ['addauth digest bob:s3cret', 'addauth digest bob:••••••'],
+  ['ls /; add_auth digest "bob:s3 cret"', 'ls /; add_auth digest "bob:••••••'],
+  ['addauth token s3cret', 'addauth token ••••••'],
+  [
+    'setAcl /a username_password:bob:s3:cret:rw,world:anyone:r',
+    'setAcl /a username_password:bob:••••••:rw,world:anyone:r',
+  ],
+  ['setAcl /a auth:bob:s3cret:cdrwa', 'setAcl /a auth:bob:••••••:cdrwa'],
+  ['setAcl /a auth:bob:cdrwa,world:anyone:r', 'setAcl /a auth:bob:cdrwa,world:anyone:r'],
+  ['setAcl /a auth::cdrwa', 'setAcl /a auth::cdrwa'],
+])('%s is shown as %s', (line, shown) => expect(maskCommandPasswords(line)).toBe(shown));
+
+test('history and redo mask a password, and history cannot be searched for it', async () => {
+  const { run } = await openConsole();
+  await run('addauth digest bob:s3cret');
+  expect(await run('history')).toBe('0 - addauth digest bob:••••••\n1 - history');
+  expect(await run('redo 0')).toBe('addauth digest bob:••••••');
+  expect(await run('history s3c')).not.toContain('addauth');
+});
+
+test('an auth entry needs a confirmation after a user has logged in with two passwords', async () => {
+  const { run, isOpen } = await openConsole();
+  await run('addauth digest bob:typo; addauth digest bob:right');
+  expect(await run('setAcl /app auth::cdrwa', true)).toContain('as bob with several passwords');
+  expect(isOpen()).toBe(true);
+
+  await run('setAcl /app username_password:bob:right:cdrwa');
+  expect(isOpen()).toBe(false);
+});
+
+test('a password outside ASCII needs a confirmation only if it is the only access', async () => {
+  const { run, isOpen } = await openConsole();
+  await run('addauth digest bob:pässwort');
+  expect(await run('setAcl /app username_password:bob:pässwort:cdrwa', true)).toContain('outside ASCII');
+  expect(isOpen()).toBe(true);
+
+  expect(await run('setAcl /app username_password:bob:pässwort:cdrwa,world:anyone:a')).toBe('');
+  expect(isOpen()).toBe(false);
+});
