@@ -17,6 +17,8 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useSessionIdentities } from '#app/acl/view/stores/acl-identities.ts';
 import type { AssessedAclChange } from '#app/acl/view/stores/acl-preview.ts';
 import { hasBlockingAclProblem } from '#app/acl/view/stores/acl-rules.ts';
+import { useLoginQuestionsStore } from '#app/acl/view/stores/login-questions.ts';
+import AclLoginQuestions from '#app/acl/view/AclLoginQuestions.vue';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { useBulkEdit } from './store.ts';
 import Checkbox from '#app/shared/view/components/base/Checkbox.vue';
@@ -69,9 +71,11 @@ watch(
   { once: true },
 );
 
-/** The ACL that the server will store, or null while the table is empty or invalid. */
+const loginQuestions = useLoginQuestionsStore();
+/** The ACL that the server will store, or null while the table is empty or invalid, or a question is open. */
 const resolvedAcl = computed(() => {
   if (session.value === null || hasBlockingAclProblem(acl.value, state.identities)) return null;
+  if (!loginQuestions.areAnswered(acl.value, session.value)) return null;
   return expandAuthSchemeAclEntries(acl.value, session.value);
 });
 const rows = computed(() =>
@@ -109,7 +113,7 @@ const write = (checked: readonly NodeChangePreview[]): ReturnType<typeof writeAc
     v-model:left-out="excludedRows"
     of="acls"
     :connection-id="connectionId"
-    :filter-preview="found?.filterPreview"
+    :found="found"
     :selected-count="paths.length"
     :state="state"
     :nodes="rows"
@@ -125,6 +129,7 @@ const write = (checked: readonly NodeChangePreview[]): ReturnType<typeof writeAc
     />
     <AclTable v-model="acl" :label="t('bulkEdit.acls.label')" :identities="state.identities" />
     <AclEntryButtons v-model="acl" :connection-id="connectionId" />
+    <AclLoginQuestions v-model="acl" :session="session" />
     <AclWarnings excludable :changes="changes" @exclude="exclude" />
     <Checkbox v-if="hasLockoutRisk" v-model="lockoutAccepted" :label="t('aclEditor.acceptLockout')" />
   </BulkEditDialog>

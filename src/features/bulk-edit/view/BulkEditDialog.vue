@@ -18,7 +18,8 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import { useUndoToastAction } from '#app/jobs/view/use-undo-toast-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
-import type { FilterPreview } from '#core/filter/preview.ts';
+import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
+import type { ZnodesSelectedFromSearch } from '#app/shared/view/stores/dialogs.ts';
 import FilterPreviewNotes from '#app/shared/view/components/patterns/FilterPreviewNotes.vue';
 import { isPreviewOfChangedZnode, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 import BulkEditPreview from './BulkEditPreview.vue';
@@ -32,7 +33,7 @@ const {
   nodes,
   write,
   blocked = false,
-  filterPreview = undefined,
+  found = undefined,
 } = defineProps<{
   connectionId: string;
   of: 'values' | 'acls';
@@ -42,7 +43,7 @@ const {
   nodes: readonly (Node | SkippedNodePreview)[];
   write: (nodes: readonly Node[]) => Promise<BulkWriteResult | null>;
   blocked?: boolean | undefined;
-  filterPreview?: FilterPreview | undefined;
+  found?: ZnodesSelectedFromSearch | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -134,7 +135,8 @@ async function apply(closing: AbortSignal): Promise<boolean> {
         :failure="state.refused[0]"
         :title="count('bulkEdit.refused', state.refused.length)"
       />
-      <FilterPreviewNotes v-if="filterPreview" :preview="filterPreview" source="search" />
+      <NoticeBar v-if="found?.warning" severity="warning" :text="found.warning" />
+      <FilterPreviewNotes v-if="found?.filterPreview" :preview="found.filterPreview" source="search" />
       <HistorySpaceWarning
         :bytes="includedNodes.reduce((sum, { stat }) => sum + estimateUndoBytes(1, stat.dataLength), 0)"
       />

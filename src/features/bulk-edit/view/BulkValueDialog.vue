@@ -128,7 +128,7 @@ async function write(previews: readonly ValueChangePreview[]): ReturnType<typeof
   <BulkEditDialog
     of="values"
     :connection-id="connectionId"
-    :filter-preview="found?.filterPreview"
+    :found="found"
     :selected-count="paths.length"
     :state="isPreviewing ? { ...state, busy: state.busy ?? 'reading' } : state"
     :nodes="nodes"

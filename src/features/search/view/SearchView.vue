@@ -17,6 +17,8 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
+import { describeMissingMatches, useActionAfterSearch } from './all-matches.ts';
 import { runSearch } from './run-search.ts';
 import { useSearchScope } from './search-scope.ts';
 import { useSearchStore } from './store.ts';
@@ -71,6 +73,7 @@ const getBulkCommands = useBulkNodeCommands();
 const { search } = store.of(connectionId);
 const { walk } = search;
 const { state } = walk;
+const { waiting, request: runAfterSearch, cancel: cancelWaiting } = useActionAfterSearch(search);
 const field = useTemplateRef<{ focus: () => void }>('field');
 const layout = ref<'parents' | 'list'>('parents');
 const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
@@ -132,6 +135,8 @@ const selectionActions = computed(() =>
   getBulkCommands(connectionId, [...selection.value.names].sort(), () => ({
     ...toBulkEditSelection(executedFilter.value, search.hits),
     filterPreview: search.filterPreview,
+    warning:
+      walk.isActive || selection.value.names.size === search.hits.length ? describeMissingMatches(search) : undefined,
   })).map((action) =>
     search.nearMiss !== null && WRITE_ACTIONS.includes(action.id) ? { ...action, disabled: true } : action,
   ),
@@ -149,12 +154,19 @@ const formatExcerpt = ({ path, excerpt }: SearchHit): string =>
           maskSecretsInText,
         ),
       ).join('');
-const save = (name: string, text: string): void => saveLocalFileOrShowError(name, new TextEncoder().encode(text));
+
+function save(name: string, format: () => string): void {
+  runAfterSearch(t('search.save'), () => {
+    saveLocalFileOrShowError(name, new TextEncoder().encode(format()));
+    const warning = describeMissingMatches(search);
+    if (warning !== undefined) useToastsStore().showSticky(warning, undefined, connectionId, 'warning');
+  });
+}
 const exportMenuItems = computed(() => [
   {
     id: 'csv',
     label: t('search.asCsv'),
-    run: () => save('search.csv', formatSearchHitsAsCsv(search.hits, formatExcerpt)),
+    run: () => save('search.csv', () => formatSearchHitsAsCsv(search.hits, formatExcerpt)),
   },
   {
     id: 'paths',
@@ -162,11 +174,12 @@ const exportMenuItems = computed(() => [
     label: t(
       search.hits.some(({ path }) => maskZnodeNames(path) !== path) ? 'search.asPathsWithSecrets' : 'search.asPaths',
     ),
-    run: () => save('search.txt', search.hits.map(({ path }) => `${escapeForDisplay(path)}\n`).join('')),
+    run: () => save('search.txt', () => search.hits.map(({ path }) => `${escapeForDisplay(path)}\n`).join('')),
   },
 ]);
 
 function start(filterText = scopedInput.value): void {
+  cancelWaiting();
   search.typed = filterText;
   selection.value = EMPTY_ROW_SELECTION;
   lastWriteBeforeSearch.value = history.newest;
@@ -182,9 +195,14 @@ onSearchResultsEdited(connectionId, () => {
 
 /** Starts find-and-replace in the selected results, or in all results if none is selected. */
 function replace(): void {
-  if (selection.value.names.size === 0)
-    selection.value = { anchor: null, names: new Set(search.hits.map(({ path }) => path)) };
-  selectionActions.value.find(({ id }) => id === 'changeValues')?.run();
+  const open = (): void => selectionActions.value.find(({ id }) => id === 'changeValues')?.run();
+  if (selection.value.names.size > 0) return open();
+
+  runAfterSearch(t('search.replace'), () => {
+    if (selection.value.names.size === 0)
+      selection.value = { anchor: null, names: new Set(search.hits.map(({ path }) => path)) };
+    open();
+  });
 }
 
 /** Opens the job that deletes all matches of the filter, including those beyond the listed results. */
@@ -283,6 +301,16 @@ watch(
         <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('search.failed')"
           ><Button size="small" @click="start()">{{ t('common.retry') }}</Button></ErrorNote
         >
+        <div v-if="waiting" role="status">
+          <ul>
+            <FindingRow
+              severity="info"
+              :title="t('search.waitsForEnd', { action: waiting.label })"
+              :repair="t('common.cancel')"
+              @repair="cancelWaiting"
+            />
+          </ul>
+        </div>
         <ul v-if="search.nearMiss && access.capabilities.write">
           <FindingRow severity="warning" :title="search.nearMiss.text" :text="t('search.nearMiss')">
             <FilterMessage :message="search.nearMiss" />

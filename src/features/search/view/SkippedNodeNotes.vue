@@ -6,18 +6,14 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import { formatZnodePath } from '#core/values/readable-names.ts';
+import { listSkippedZnodes } from './scan-progress-text.ts';
 
 const MAX_LISTED_PATHS = 4;
 
 const { counts } = defineProps<{ connectionId: string; counts: SubtreeScanCounters }>();
 const { t, count } = useText();
 const tree = useTreeStore();
-const skipped = computed(() =>
-  (['ownerUnknown', 'hashHidden', 'unparsed', 'unopened'] as const).flatMap((cause) => {
-    const znodes = counts[cause];
-    return znodes === undefined ? [] : { cause, ...znodes };
-  }),
-);
+const skipped = computed(() => listSkippedZnodes(counts));
 </script>
 
 <template>

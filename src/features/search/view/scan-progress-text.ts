@@ -1,8 +1,16 @@
-/** Formats the progress of a search or a size analysis as one line. */
+/** Describes the progress of a search or a size analysis. */
 
+import type { SubtreeScanCounters } from '#app/sources/contract/scan.ts';
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import type { ScanProgressState } from './scan-controller.ts';
+
+/** Lists the readable znodes that a scan could not examine, by cause. */
+export const listSkippedZnodes = (counts: SubtreeScanCounters) =>
+  (['ownerUnknown', 'hashHidden', 'unparsed', 'unopened'] as const).flatMap((cause) => {
+    const znodes = counts[cause];
+    return znodes === undefined ? [] : { cause, ...znodes };
+  });
 
 export function formatScanProgress({
   phase,

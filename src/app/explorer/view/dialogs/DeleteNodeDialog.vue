@@ -244,6 +244,7 @@ watch([withDescendants, noArchive], countNodes, { immediate: true });
         <Button v-if="!only" size="small" @click="deleteAsJob">{{ t('node.delete.asJob') }}</Button>
       </NoticeBar>
       <DeletePlanSummary v-else :preview="preview" />
+      <NoticeBar v-if="found?.warning" severity="warning" :text="found.warning" />
       <FilterPreviewNotes v-if="found?.filterPreview" class="filter" :preview="found.filterPreview" source="search" />
     </template>
     <SavingChoiceField

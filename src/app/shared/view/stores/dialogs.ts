@@ -22,6 +22,8 @@ export interface ZnodesSelectedFromSearch {
   /** The state of each znode at the time of the search. */
   readonly nodes: readonly ExpectedNodeVersion[];
   readonly filterPreview?: FilterPreview | undefined;
+  /** Says why the selection may lack matches, although it can be taken for all of them. */
+  readonly warning?: string | undefined;
 }
 
 /** A lock that would be forcibly released if a znode were deleted, and the client that currently holds the lock. */

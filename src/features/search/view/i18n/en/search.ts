@@ -81,6 +81,8 @@ export const searchMessages = {
   foundByName: '{n} found by name',
   nearMiss: 'To change or delete these results, edit the filter and search again.',
   matchActions: 'Actions for all matches',
+  waitsForEnd: '“{action}” continues when the search has finished',
+  incomplete: 'These may not be all matches. {reasons}.',
   deleteMatches: 'Delete matches…',
   replace: 'Replace…',
   results: 'Search results',

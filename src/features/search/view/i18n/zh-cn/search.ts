@@ -79,6 +79,8 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   foundByName: '按名称找到 {n} 个',
   nearMiss: '如需修改或删除这些结果，请编辑筛选条件后重新搜索。',
   matchActions: '对全部匹配项的操作',
+  waitsForEnd: '搜索完成后将继续执行“{action}”',
+  incomplete: '这些可能不是全部匹配项。{reasons}。',
   deleteMatches: '删除匹配项…',
   replace: '替换…',
   results: '搜索结果',
