@@ -26,7 +26,7 @@ export async function resolveStartupTarget(options: TargetOptions): Promise<Star
   const environmentField = environment === undefined ? {} : { environment };
   if (access === undefined) return { connect, ...environmentField };
   if (access.connection !== null) return { connect, connection: access.connection, secrets: readPasswordsFromEnv(env) };
-  const merged = await mergeConfigFiles(access, { env, terminal: createProcessTerminal() });
+  const merged = await mergeConfigFiles(access, { env, terminal: createProcessTerminal(), isForApp: true });
   if (merged.digest !== null)
     stderr(
       'zooscope: warning: the digest credentials in the file are not used. Drop the file on the connection dialog to add them\n',

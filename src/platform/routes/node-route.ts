@@ -51,7 +51,9 @@ export function createNodeJsRouteFactory(
     const { tls, addresses } = settings.access;
     const route = withStreamTracking(createBaseRoute(settings, options));
     const dial = withAddressOverrides(route.dial, addresses);
-    const transport = tls === null ? createPlaintextTransport(dial) : createTlsTransport(dial, tls, settings.secrets);
+    const { secrets, skipsHostCheck } = settings;
+    const transport =
+      tls === null ? createPlaintextTransport(dial) : createTlsTransport(dial, { ...tls, skipsHostCheck }, secrets);
     return { transport, close: () => route.close() };
   };
 }

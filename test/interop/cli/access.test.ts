@@ -157,6 +157,24 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
     });
   });
 
+  test('--client-config can turn off the host name check, and says so', async () => {
+    const unlistedAddress = secureAddress.replace('127.0.0.1', '[::ffff:127.0.0.1]');
+    const list = (value: string) => {
+      const file = ca.file(
+        'host-check.properties',
+        `zookeeper.ssl.hostnameVerification=${value}\nzookeeper.client.secure=true`,
+      );
+      const access = ['--ca', ca.own.certificateFile, '--cert', alice.pemFile, '--sasl', 'ann'];
+      return run(['sh', unlistedAddress, ...access, '--client-config', file, 'ls', '/'], passwords);
+    };
+
+    expect((await list('true')).err).toContain('only the app can accept a certificate');
+    expect(await list('false')).toMatchObject({
+      code: 0,
+      err: expect.stringContaining('turns off the check of host names'),
+    });
+  });
+
   test('top reads the traffic counters without the login that the server requires', async () => {
     const { code, out, err } = await run(['top', group.connectString, '--duration', '1s', '--json']);
     expect(code, err).toBe(0);

@@ -66,6 +66,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
     readonly port?: number;
     readonly access?: Partial<AccessSettings>;
     readonly openTunnel?: SshTunnelOpener;
+    readonly skipsHostCheck?: boolean;
   }
 
   function openRoute({
@@ -73,6 +74,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
     secrets = { certificateFile: 'open sesame' },
     access = {},
     openTunnel,
+    skipsHostCheck,
   }: Attempt): ConnectionRoute {
     const settings =
       tls === null
@@ -91,6 +93,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
       name: 'test',
       access: { ...createPlainTcpAccessSettings(), tls: settings, ...access },
       secrets,
+      skipsHostCheck,
     });
     routes.push(route);
     return route;
@@ -155,6 +158,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
       LIMITS,
     );
     expect(imok).toBe('imok');
+  });
+
+  test('without the host name check, accepts any host, but only from the CA file', async () => {
+    const access = { addresses: [{ name: 'zk9.example', address: '127.0.0.1' }] };
+    const unchecked = { host: 'zk9.example', access, skipsHostCheck: true };
+    expect((await attempt(unchecked)).session).toBe(true);
+    for (const trustFile of [otherCa.own.certificateFile, null])
+      expect((await attempt({ ...unchecked, tls: { trustFile } })).failure?.code).toBe('CertificateUntrusted');
   });
 
   test.each<[string, () => Attempt, string]>([

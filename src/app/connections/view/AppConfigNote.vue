@@ -47,7 +47,8 @@ const question = computed(() => {
 });
 
 function describeApplied(settings: AppConnectionSettings): string {
-  const { tls, digest, sasl, unresolved, defaulted, verbatim, unusedSecurity } = settings;
+  const { tls, digest, sasl, unresolved, defaulted, verbatim, hostCheckSwitch } = settings;
+  const unusedSecurity = [...settings.unusedSecurity, ...(hostCheckSwitch === null ? [] : [hostCheckSwitch])];
   const passwords = Object.keys(settings.secrets).length + (digest?.password ? 1 : 0);
   const servers = validateConnectString(settings.connectString ?? '');
   const parts = [

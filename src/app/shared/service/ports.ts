@@ -241,6 +241,8 @@ export interface RouteSettings {
   readonly name: string;
   readonly access: AccessSettings;
   readonly secrets: ConnectionAccessSecrets;
+  /** Accepts a certificate from the CA file for any host. It is no access setting, so that it is never saved or shared. */
+  readonly skipsHostCheck?: boolean | undefined;
   /** Shows a prompt to the user. It is omitted if the program runs without user interaction. */
   readonly ask?: RoutePrompter | undefined;
   /** Prints what a login waits for, if the notice needs no user or there is none. */

@@ -70,6 +70,7 @@ export interface CertificateVerificationInput {
   /** The trusted CA certificates, in PEM. */
   readonly trusted: readonly string[];
   readonly accepted: TlsAccessSettings['accepted'];
+  readonly skipsHostCheck: boolean;
 }
 
 /**
@@ -79,9 +80,9 @@ export interface CertificateVerificationInput {
  */
 export function buildCertificateReport(
   chain: readonly X509Certificate[],
-  { protocol, verdict, server, trusted, accepted }: CertificateVerificationInput,
+  { protocol, verdict, server, trusted, accepted, skipsHostCheck }: CertificateVerificationInput,
 ): TlsHandshakeReport {
-  const problem = findCertificateProblem(chain, server.host, verdict, trusted);
+  const problem = findCertificateProblem(chain, skipsHostCheck ? null : server.host, verdict, trusted);
   const fingerprint = chain[0]?.fingerprint256;
   return {
     host: server.host,
@@ -113,10 +114,12 @@ const UNTRUSTED_ERROR_CODES: readonly string[] = [
  * Returns the most serious problem of a certificate chain. Trust is checked first, because the host names and dates in
  * an untrusted certificate are meaningless. `verdict` alone is not enough, because OpenSSL reports only the last error
  * that it found.
+ *
+ * @param host Null if the certificate may name any host.
  */
 function findCertificateProblem(
   chain: readonly X509Certificate[],
-  host: string,
+  host: string | null,
   verdict: string | null,
   trusted: readonly string[],
 ): CertificateProblem | null {
@@ -128,7 +131,7 @@ function findCertificateProblem(
   ) {
     return leaf.checkIssued(leaf) ? 'selfSigned' : 'untrusted';
   }
-  if (!matchesHost(leaf, host)) return 'name';
+  if (host !== null && !matchesHost(leaf, host)) return 'name';
   if (verdict === null) return null;
   return verdict === 'CERT_HAS_EXPIRED' ? 'expired' : verdict === 'CERT_NOT_YET_VALID' ? 'notYetValid' : 'other';
 }

@@ -189,6 +189,7 @@ class Handshake {
       server: this.#server,
       trusted: this.#keys.trusted,
       accepted: settings.accepted,
+      skipsHostCheck: settings.skipsHostCheck === true && settings.trustFile !== null,
     });
   }
 

@@ -18,7 +18,7 @@ import { readRegularFile } from '../../transfer/regular-file.ts';
 import { DialError } from '../dial.ts';
 import { loadSystemCaCertificates } from './ca-certificates.ts';
 
-export type TlsAccessSettings = NonNullable<RouteSettings['access']['tls']>;
+export type TlsAccessSettings = NonNullable<RouteSettings['access']['tls']> & Pick<RouteSettings, 'skipsHostCheck'>;
 export type TlsFileSetting = 'trustFile' | 'certificateFile' | 'keyFile';
 
 /** Thrown if a file in the TLS settings cannot be used. `file` names the setting. */

@@ -27,6 +27,8 @@ export interface ConfigFileDeps {
   readonly terminal: Terminal;
   /** Says in a prompt what the ensemble is for, if a command has two. */
   readonly role?: 'source' | 'target';
+  /** Set if the settings become a saved connection, which always checks host names. */
+  readonly isForApp?: boolean;
 }
 
 export interface MergedArguments extends Pick<
@@ -34,6 +36,13 @@ export interface MergedArguments extends Pick<
   'connectString' | 'digest' | 'secrets' | 'juteMaxBuffer'
 > {
   readonly args: DirectArguments;
+  /** Whether a server's certificate needs only to be signed by the CA file, whatever host it names. */
+  readonly skipsHostCheck: boolean;
+}
+
+interface ConfigFile {
+  readonly file: string;
+  readonly settings: AppConnectionSettings;
 }
 
 /**
@@ -43,16 +52,52 @@ export interface MergedArguments extends Pick<
  */
 export async function mergeConfigFiles(args: DirectArguments, deps: ConfigFileDeps): Promise<MergedArguments> {
   const { appConfig, appConfigKey, clientConfig } = args;
-  let merged: MergedArguments = { args, connectString: null, digest: null, secrets: {}, juteMaxBuffer: null };
-  if (clientConfig !== undefined)
-    merged = addSettings(
-      merged,
-      await readConfigFile(clientConfig, appConfig === undefined ? appConfigKey : undefined, deps, true),
-    );
-  if (appConfig === undefined) return merged;
-  const settings = await readConfigFile(appConfig, appConfigKey, deps);
-  if (settings.connectString !== null)
-    return { ...addSettings(merged, settings), connectString: settings.connectString };
+  const files: ConfigFile[] = [];
+  let connectString: string | null = null;
+
+  if (clientConfig !== undefined) {
+    const key = appConfig === undefined ? appConfigKey : undefined;
+    files.push({ file: clientConfig, settings: await readConfigFile(clientConfig, key, deps, true) });
+  }
+  if (appConfig !== undefined) {
+    const settings = await readConfigFile(appConfig, appConfigKey, deps);
+    connectString = settings.connectString ?? throwMissingAddress(appConfig, settings);
+    files.push({ file: appConfig, settings });
+  }
+
+  let merged: MergedArguments = {
+    args,
+    connectString,
+    digest: null,
+    secrets: {},
+    juteMaxBuffer: null,
+    skipsHostCheck: false,
+  };
+  for (const { settings } of files) merged = addSettings(merged, settings);
+  return { ...merged, skipsHostCheck: applyHostCheckSwitch(files, merged.args, deps) };
+}
+
+/**
+ * Returns whether a file turns off the check of host names, and tells the user. That needs a CA file, because anyone
+ * can get a certificate for some host from one of the system's CAs.
+ */
+function applyHostCheckSwitch(
+  files: readonly ConfigFile[],
+  { tls, ca }: DirectArguments,
+  { terminal, isForApp = false }: ConfigFileDeps,
+): boolean {
+  const found = files.find(({ settings }) => settings.hostCheckSwitch !== null);
+  if (found === undefined || !tls) return false;
+
+  const warn = (text: string): void =>
+    terminal.print(`zooscope: warning: ${found.file}: ${found.settings.hostCheckSwitch} ${text}\n`);
+  if (isForApp) warn('is not applied, because the app always checks host names. You can accept a certificate there');
+  else if (ca === null) warn('is not applied without a CA file, so host names are checked. Add --ca FILE to apply it');
+  else warn(`turns off the check of host names, so any server with a certificate from ${ca} is trusted`);
+  return !isForApp && ca !== null;
+}
+
+function throwMissingAddress(appConfig: string, settings: AppConnectionSettings): never {
   const advice = settings.unresolved.some((name) => /^\$[^:]*$/.test(name))
     ? 'Set that environment variable, or pass a connection string'
     : 'That value is a template, is encrypted or is stored elsewhere. Pass a connection string';

@@ -96,7 +96,7 @@ export async function resolveEnsembleAccess(
     connectString,
     juteMaxBuffer: files?.juteMaxBuffer ?? undefined,
     auth: await toDigestAuth(files?.digest ?? null, deps),
-    route: { name: connectString ?? connect, access, secrets },
+    route: { name: connectString ?? connect, access, secrets, ...(files?.skipsHostCheck && { skipsHostCheck: true }) },
   };
 }
 

@@ -36,7 +36,7 @@ const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string | null
   SpeaksHttp: 'use the client port, which is usually 2181',
   CertificateUntrusted: 'use --ca FILE to trust the CA',
   CertificateSelfSigned: 'use --ca FILE to trust the certificate',
-  CertificateName: null,
+  CertificateName: 'only the app can accept a certificate; use --connection NAME afterwards',
   CertificateExpired: null,
   CertificateNotYetValid: null,
   CertificateRefused: 'use --ca FILE to specify the trusted CAs',

@@ -36,6 +36,8 @@ export interface AppConnectionSettings {
   readonly verbatim: readonly string[];
   /** The names of the login and TLS settings that seem to concern this ensemble, but were not applied. */
   readonly unusedSecurity: readonly string[];
+  /** The name of the setting that turns off the check of the servers' host names. The caller applies or reports it. */
+  readonly hostCheckSwitch: string | null;
   /** True if the text has JAAS sections, but no ZooKeeper login could be read from them. */
   readonly hasUnusedJaas: boolean;
   /** The number of settings and lines that say nothing about this connection. */
@@ -62,6 +64,7 @@ export const EMPTY_SETTINGS: AppConnectionSettings = {
   defaulted: [],
   verbatim: [],
   unusedSecurity: [],
+  hostCheckSwitch: null,
   hasUnusedJaas: false,
   ignored: 0,
 };
@@ -124,6 +127,22 @@ export function readClientSettings(
   }
   if (draft.trustFile !== null || draft.certificateFile !== null) draft.tls ??= true;
   return draft;
+}
+
+/**
+ * The names and values that turn off the host name check: ZooKeeper's, and that of Kafka's ZooKeeper client. Kafka's key
+ * without `zookeeper.`, or for a listener of that name, concerns its brokers.
+ */
+const HOST_CHECK_SWITCHES = [
+  [/(?:^|\.)zookeeper\.ssl\.hostnameverification$/, /^false$/i],
+  [/(?:^|(?<!listener\.name)\.)zookeeper\.ssl\.endpoint\.identification\.algorithm$/, /^$/],
+] as const;
+
+export function findHostCheckSwitch(index: ReadonlyMap<string, Setting>): string | null {
+  const found = [...index].find(([name, { value }]) =>
+    HOST_CHECK_SWITCHES.some(([names, values]) => names.test(name) && values.test(value.trim())),
+  );
+  return found?.[1].name ?? null;
 }
 
 const SECURITY_NAME = /ssl|tls|sasl|auth|digest|passw|pwd|user|keytab|principal|kerberos|jaas|cert|secure|\.key$/;

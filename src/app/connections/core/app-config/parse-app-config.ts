@@ -8,6 +8,7 @@ import { decodePropertiesFileLeniently, decodeTextFileLeniently } from '#core/va
 import { parseEnsembleAddress, recognizeEnsembleAddress } from './address.ts';
 import {
   EMPTY_SETTINGS,
+  findHostCheckSwitch,
   listClientSettingNames,
   listUnusedSecuritySettings,
   readClientSettings,
@@ -136,8 +137,8 @@ function parseSettings(text: string, { env = {}, skipsCandidates = false }: AppC
     candidates.filter(({ line }) => line !== problem?.line),
   );
   if (uncertain !== null || problem !== null || unnamed === null) return uncertain ?? problem ?? NOTHING_FOUND;
-  const { tls, sasl, kerberos, unresolved } = unnamed.client;
-  const hasSettings = (tls ?? sasl ?? kerberos ?? unresolved[0]) !== undefined || hasUnusedJaas;
+  const { tls, sasl, kerberos, hostCheckSwitch, unresolved } = unnamed.client;
+  const hasSettings = (tls ?? sasl ?? kerberos ?? hostCheckSwitch ?? unresolved[0]) !== undefined || hasUnusedJaas;
   return toResult('found', hasSettings ? [unnamed.client] : []) ?? NOTHING_FOUND;
 }
 
@@ -187,7 +188,11 @@ function findConnections(
     // A key such as `zookeeper.address` may hold only the host for another key's placeholder.
     const complete = inSection.filter(({ key }) => !usage.referenced.has(normalizeSettingName(key)));
     for (const { prefix, ...connection } of complete.length > 0 ? complete : inSection)
-      found.push({ ...connection, unusedSecurity: listUnusedSecuritySettings(index, prefix, usage.used, login) });
+      found.push({
+        ...connection,
+        unusedSecurity: listUnusedSecuritySettings(index, prefix, usage.used, login),
+        hostCheckSwitch: findHostCheckSwitch(index),
+      });
   }
   const distinct = mergeDuplicates(found);
   return distinct.map(({ section: { label, isProfile }, ...connection }) => {
@@ -237,7 +242,11 @@ function readUnnamedConnections({ others, login, env, ...context }: TextContext)
   });
   const addressKeys = clusterKeys + (lines.length > 0 ? 1 : 0);
   const client = reader.complete(
-    { ...settings, unusedSecurity: listUnusedSecuritySettings(index, '', usage.used, login) },
+    {
+      ...settings,
+      unusedSecurity: listUnusedSecuritySettings(index, '', usage.used, login),
+      hostCheckSwitch: findHostCheckSwitch(index),
+    },
     all.length + others.length - addressKeys,
   );
 

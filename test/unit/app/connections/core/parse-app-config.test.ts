@@ -251,6 +251,7 @@ test('a whole server.properties yields the servers, the TLS files and passwords,
     unresolved: [],
     unusedSecurity: [],
     hasUnusedJaas: false,
+    hostCheckSwitch: null,
     ignored: 2,
   });
 });

@@ -100,3 +100,25 @@ test('a damaged value is refused only in the selected ensemble, which the error 
   expect((await merge({ appConfig, appConfigKey: 'prod' })).connectString).toBe('b:1');
   await expect(merge({ appConfig, appConfigKey: 'dev' })).rejects.toThrow('dev/zk.host: the text is not valid UTF-8');
 });
+
+test.each([
+  ['zookeeper.ssl.hostnameVerification=false', true],
+  ['zookeeper.ssl.endpoint.identification.algorithm=', true],
+  ['KAFKA_ZOOKEEPER_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM=""', true],
+  ['zookeeper.ssl.hostnameVerification=true', false],
+  ['zookeeper.ssl.endpoint.identification.algorithm=HTTPS', false],
+  ['zookeeper.ssl.quorum.hostnameVerification=false', false],
+  ['ssl.endpoint.identification.algorithm=', false],
+  ['listener.name.zookeeper.ssl.endpoint.identification.algorithm=', false],
+])('%s turns off the host name check (%s), but only together with a CA file', async (line, isSwitch) => {
+  const text = `zookeeper.connect=a:1\n${line}\nzookeeper.client.secure=true\n`;
+  const name = line.split('=')[0];
+
+  const withCa = await merge({ clientConfig: write('c.properties', `${text}zookeeper.ssl.trustStore.location=t.jks`) });
+  expect(withCa.skipsHostCheck).toBe(isSwitch);
+  expect(withCa.printed.includes(`${name} turns off the check of host names`)).toBe(isSwitch);
+
+  const withoutCa = await merge({ clientConfig: write('c.properties', text) });
+  expect(withoutCa.skipsHostCheck).toBe(false);
+  expect(withoutCa.printed.includes(`${name} is not applied`)).toBe(isSwitch);
+});
