@@ -5,6 +5,7 @@
 
 import type { AccessSettings, ConnectionPasswordName } from '../contract/access.ts';
 import type { ProfileDraft, RequiredSecret } from '../contract/connections.ts';
+import { findFreeProfileName, getQualifiedProfileName, MAX_PROFILE_NAME_LENGTH } from '../contract/profile-name.ts';
 import {
   toAccessForm,
   accessFormToSettings,
@@ -157,8 +158,20 @@ export function getAccessPasswordPlaceholder(
   return digestId !== undefined || form.savedPasswordNames.includes(name) ? 'connection.secretKept' : undefined;
 }
 
+const NO_NAMES: ReadonlySet<string> = new Set();
+
+const getGroup = ({ group }: ProfileForm): string | null => (group.trim() === '' ? null : group.trim());
+
+/**
+ * Returns the name that a connection gets if its name field is empty.
+ *
+ * @param takenNames The qualified names that the connection must not have.
+ */
+export const getDefaultProfileName = (form: ProfileForm, takenNames: ReadonlySet<string>): string =>
+  findFreeProfileName({ group: getGroup(form), name: suggestConnectionName(form.connectString) }, takenNames);
+
 /** Converts the form to the draft that is saved. The form must be valid. */
-export function formToProfileDraft(form: ProfileForm): ProfileDraft {
+export function formToProfileDraft(form: ProfileForm, takenNames = NO_NAMES): ProfileDraft {
   const accessSecrets = getPasswordUpdatesFromForm(form.access, form.savedAccess, form.savedPasswordNames);
   const saslPasswordFrom = findDigestPasswordForSasl(form);
   return {
@@ -166,8 +179,8 @@ export function formToProfileDraft(form: ProfileForm): ProfileDraft {
     access: accessFormToSettings(form.access),
     ...(Object.keys(accessSecrets).length === 0 ? {} : { accessSecrets }),
     ...(saslPasswordFrom === undefined ? {} : { saslPasswordFrom }),
-    name: form.name.trim() === '' ? suggestConnectionName(form.connectString) : form.name.trim(),
-    group: form.group.trim() === '' ? null : form.group.trim(),
+    name: form.name.trim() === '' ? getDefaultProfileName(form, takenNames) : form.name.trim(),
+    group: getGroup(form),
     colour: form.colour,
     environment: form.environment,
     connectString: form.connectString.trim(),
@@ -190,17 +203,20 @@ function getSecretUpdate({ secret, forget }: CredentialsForm): { secret?: string
   return forget ? { secret: null } : {};
 }
 
-const MAX_NAME_LENGTH = 200;
 const RANGES = {
   sessionTimeoutMs: [1_000, 3_600_000],
   connectTimeoutMs: [100, 600_000],
   juteMaxBuffer: [1_024, 2_147_483_647],
 } as const;
 
-export function validateProfileForm(form: ProfileForm): ProfileFormErrors {
+export function validateProfileForm(form: ProfileForm, takenNames = NO_NAMES): ProfileFormErrors {
   const problems = new Map<string, FormFieldError>();
-  if (form.name.trim().length > MAX_NAME_LENGTH)
-    problems.set('name', { key: 'connection.problem.tooLong', params: { max: MAX_NAME_LENGTH } });
+  const name = form.name.trim();
+  const qualifiedName = getQualifiedProfileName({ group: getGroup(form), name });
+  if (name.length > MAX_PROFILE_NAME_LENGTH)
+    problems.set('name', { key: 'connection.problem.tooLong', params: { max: MAX_PROFILE_NAME_LENGTH } });
+  else if (takenNames.has(qualifiedName))
+    problems.set('name', { key: 'connection.problem.nameTaken', params: { name: qualifiedName } });
   const parsed = validateConnectString(form.connectString);
   if (!parsed.ok) {
     const { what, entry } = parsed.problem;

@@ -3,11 +3,21 @@
 import { computed, reactive, ref } from 'vue';
 import { usePathValidator } from '../../shared/view/i18n/use-path-validator.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
+import { getQualifiedProfileName } from '../contract/profile-name.ts';
 import { validateProfileForm, type ProfileForm } from './profile-form.ts';
+import { useProfilesStore } from './stores/profiles.ts';
 
 export function useProfileFieldValidation(form: ProfileForm) {
   const { t } = useText();
-  const problems = computed(() => validateProfileForm(form));
+  const profiles = useProfilesStore();
+  /** A connection that already shares its name may keep it, so that its other settings can be edited. */
+  const takenNames = computed(() => {
+    const names = new Set(profiles.profiles.map(getQualifiedProfileName));
+    const saved = profiles.byId(form.id ?? '');
+    if (saved !== undefined) names.delete(getQualifiedProfileName(saved));
+    return names;
+  });
+  const problems = computed(() => validateProfileForm(form, takenNames.value));
   /**
    * The fields that the user has visited and left. Until the user tries to save, errors are shown only for these
    * fields.
@@ -25,5 +35,5 @@ export function useProfileFieldValidation(form: ProfileForm) {
       : t(key, params);
   }
 
-  return { problems, touched, attempted, problem };
+  return { takenNames, problems, touched, attempted, problem };
 }

@@ -5,7 +5,6 @@
 
 import * as v from 'valibot';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
-import { sliceText } from '#core/base/slice-text.ts';
 import { connectionFileMessages } from '../core/messages.ts';
 import { decodePropertiesFileLeniently, decodeTextFile, findDamagedLine } from '#core/values/text-file.ts';
 import { summarizeConnectionAccess } from '#app/connections/contract/access-summary.ts';
@@ -25,6 +24,11 @@ import {
   type ConnectionProfile,
 } from '#app/connections/contract/connections.ts';
 import {
+  findFreeProfileName,
+  getQualifiedProfileName,
+  MAX_PROFILE_NAME_LENGTH,
+} from '#app/connections/contract/profile-name.ts';
+import {
   getConnectStringProblemText,
   maskEmbeddedPasswords,
   tryParseConnectString,
@@ -38,7 +42,6 @@ import { extractEnvFromJson, extractEnvFromText } from './container-env.ts';
 import { isZooInspectorFile, readZooInspectorConnections } from './zooinspector.ts';
 import { readZooNavigatorConnections, convertSnapPackageOptionsToEnv } from './zoonavigator.ts';
 
-const MAX_NAME_LENGTH = 200;
 const PROPERTIES_COMMENT = /^[ \t]*[#!].*/gm;
 
 /**
@@ -78,17 +81,53 @@ function compareWithSaved(
   saved: readonly ConnectionProfile[],
   home: HomeFolderFiles | undefined,
 ): ConnectionImportEntry[] {
-  const known = new Map(
-    saved.filter(({ labId }) => labId === null).map((profile) => [toIdentityKey(profile, home), profile]),
-  );
-  const names = new Set(saved.map(({ group, name }) => nameKey(group, name)));
+  const drafts = entries.flatMap(({ draft }) => draft ?? []);
+  const matches = matchSavedConnections(drafts, saved, home);
+  const takenNames = new Set(saved.map(getQualifiedProfileName));
+
   return entries.map((entry): ConnectionImportEntry => {
     if (entry.draft === null) return entry;
-    const same = known.get(toIdentityKey(entry.draft, home));
+    const same = matches.get(entry.draft);
     if (same !== undefined) return { ...entry, state: 'saved', notes: describeAlreadySaved(same, entry.draft, tool) };
-    const name = reserveUniqueName(entry.draft, names);
-    return { ...entry, name, draft: { ...entry.draft, name } };
+
+    const draft = { ...entry.draft, name: findFreeProfileName(entry.draft, takenNames) };
+    takenNames.add(getQualifiedProfileName(draft));
+    return { ...entry, name: draft.name, draft };
   });
+}
+
+/** What a saved connection must share with an entry besides its servers, route and users, in order of preference. */
+const NAME_MATCHES: readonly ((draft: ProfileDraft) => string)[] = [
+  getQualifiedProfileName,
+  ({ name }) => name,
+  () => '',
+];
+
+/** Gives each saved connection to at most one of the drafts. */
+function matchSavedConnections(
+  drafts: readonly ProfileDraft[],
+  saved: readonly ConnectionProfile[],
+  home: HomeFolderFiles | undefined,
+): Map<ProfileDraft, ConnectionProfile> {
+  const matches = new Map<ProfileDraft, ConnectionProfile>();
+  const unmatched = new Set(saved.filter(({ labId }) => labId === null));
+
+  for (const getName of NAME_MATCHES) {
+    const toKey = (draft: ProfileDraft): string => toIdentityKey(draft, home) + getName(draft);
+    const candidates = new Map<string, ConnectionProfile[]>();
+    for (const profile of unmatched) {
+      const key = toKey(profile);
+      candidates.set(key, [...(candidates.get(key) ?? []), profile]);
+    }
+
+    for (const draft of drafts.filter((each) => !matches.has(each))) {
+      const profile = candidates.get(toKey(draft))?.shift();
+      if (profile === undefined) continue;
+      matches.set(draft, profile);
+      unmatched.delete(profile);
+    }
+  }
+  return matches;
 }
 
 /**
@@ -208,7 +247,7 @@ export function toImportEntry({ name, settings, notes }: ImportedConnection, ind
   const hasTwoRoutes = [access.ssh, access.kubernetes, access.proxy].filter(Boolean).length > 1;
   if (hasTwoLogins || hasTwoRoutes) return unusable(connectionFileMessages.conflictingSettings());
 
-  const title = (name.trim() === '' ? read.text : name).slice(0, MAX_NAME_LENGTH);
+  const title = (name.trim() === '' ? read.text : name).slice(0, MAX_PROFILE_NAME_LENGTH);
   const parsed = v.safeParse(ProfileDraft, {
     ...PROFILE_DEFAULTS,
     ...(isRemoteEnsemble(read.text, usesTunnelOrProxy(access)) && getEnvironmentDefaults('production')),
@@ -237,18 +276,4 @@ export function toIdentityKey(draft: ProfileDraft, home: HomeFolderFiles | undef
     access: toShareableAccessSettings(draft.access, (path) => home?.expand(path) ?? path),
   });
   return JSON.stringify([draft.connectString, accessParts]);
-}
-
-const nameKey = (group: string | null, name: string): string => JSON.stringify([group, name]);
-
-/**
- * Returns a unique name for the connection, and adds it to `taken`. If the draft's name is already in use, a number is
- * appended.
- */
-function reserveUniqueName({ group, name }: ProfileDraft, taken: Set<string>): string {
-  let free = name;
-  for (let n = 2; taken.has(nameKey(group, free)); n++)
-    free = `${sliceText(name, 0, MAX_NAME_LENGTH - ` (${n})`.length)} (${n})`;
-  taken.add(nameKey(group, free));
-  return free;
 }

@@ -103,7 +103,10 @@ describe('connections import --replace', () => {
     });
     await importVariables(withToken('prod', 'old'));
     await importVariables({ ...withToken('prod', 'reader'), ...withToken('admin', 'admin') }, { replace: true });
-    expect([output, await listLogins()]).toEqual([expect.stringMatching(/skipped +admin/), ['prod :reader']]);
+    expect([output, await listLogins()]).toEqual([
+      expect.stringMatching(/added +admin/),
+      ['prod :reader', 'admin :admin'],
+    ]);
   });
 
   test('fails if passwords cannot be saved', async () => {

@@ -1,6 +1,6 @@
 /**
- * Filters and groups the saved connections for the start page, with recently opened ones first. Each connection appears
- * only once.
+ * Filters and groups the saved connections for the start page, with recently opened ones first. A named group always
+ * lists all its members, also the recent ones.
  */
 
 import type { ConnectionProfile } from '../../contract/connections.ts';
@@ -83,7 +83,7 @@ export function groupProfiles(
 ): ProfileGroup[] {
   const recent = search.trim() === '' ? findRecentProfiles(profiles) : [];
   const matches = sortProfiles(profiles, collator, order).filter(
-    (profile) => profileMatchesSearch(profile, search) && !recent.includes(profile),
+    (profile) => profileMatchesSearch(profile, search) && (profile.group !== null || !recent.includes(profile)),
   );
 
   const groups: ProfileGroup[] = [];

@@ -6,7 +6,6 @@ import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRe
 import type { ConnectionPasswordName } from '#app/connections/contract/access.ts';
 import type { RequiredSecret, ProfileDraft } from '#app/connections/contract/connections.ts';
 import { validateConnectString } from '#app/connections/view/connect-string.ts';
-import { suggestConnectionName } from '#app/connections/view/default-connection-name.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useProfilesStore } from '#app/connections/view/stores/profiles.ts';
@@ -24,7 +23,12 @@ import AppConfigNote from '#app/connections/view/AppConfigNote.vue';
 import LoginFields from '#app/connections/view/LoginFields.vue';
 import { findMainDigestEntry, switchToSasl, type SaslSwitch } from '#app/connections/view/login-choice.ts';
 import ColourPicker from '#app/connections/view/ColourPicker.vue';
-import { formToProfileDraft, getAccessPasswordPlaceholder, toProfileForm } from '#app/connections/view/profile-form.ts';
+import {
+  formToProfileDraft,
+  getAccessPasswordPlaceholder,
+  getDefaultProfileName,
+  toProfileForm,
+} from '#app/connections/view/profile-form.ts';
 import EnvironmentPicker from '#app/connections/view/EnvironmentPicker.vue';
 import ConnectionTestSteps from '#app/connections/view/ConnectionTestSteps.vue';
 import { useConnectStringHint } from '#app/connections/view/use-connect-string-hint.ts';
@@ -63,7 +67,7 @@ const form = reactive(toProfileForm(draft, savedAuth, savedSecrets));
 const isSetByUser = useEnvironmentDefaults(form, draft);
 if (saslSwitch !== undefined) switchToSasl(form, saslSwitch);
 const initialFormJson = JSON.stringify(form);
-const { problems, touched, attempted, problem: getFieldError } = useProfileFieldValidation(form);
+const { takenNames, problems, touched, attempted, problem: getFieldError } = useProfileFieldValidation(form);
 const advanced = ref<boolean>(atAddresses);
 const test = useConnectionTest();
 const { idle, planned } = useAutoConnectionTest(form, test);
@@ -85,7 +89,7 @@ async function validate(): Promise<ProfileDraft | null> {
   appConfig.commitField();
   await appConfig.waitUntilLoaded();
   attempted.value = true;
-  if (problems.value.size === 0) return formToProfileDraft(form);
+  if (problems.value.size === 0) return formToProfileDraft(form, takenNames.value);
   if (
     ['sessionTimeoutMs', 'connectTimeoutMs', 'juteMaxBuffer', 'access.addresses'].some((field) =>
       problems.value.has(field),
@@ -207,7 +211,7 @@ const hasUnsavedInput = (): boolean => JSON.stringify(form) !== initialFormJson;
           <TextField
             v-model="form.name"
             :label="t('connection.name')"
-            :placeholder="suggestConnectionName(form.connectString)"
+            :placeholder="getDefaultProfileName(form, takenNames)"
             :problem="getFieldError('name')"
             @focusout="touched.add('name')"
           />

@@ -31,3 +31,27 @@ test('the address changes neither a chosen environment, nor that of a saved conn
     expect(await read()).toBe('development writable');
   }
 });
+
+test.each([
+  [false, 'staging writable'],
+  [true, 'staging read-only'],
+])(
+  'a saved connection with readOnly %s is read-only as production, and otherwise as saved',
+  async (readOnly, other) => {
+    const { form, read } = openDialog({ id: 'saved', name: 'dev', readOnly });
+    form.environment = 'production';
+    expect(await read()).toBe('production read-only');
+    form.environment = 'staging';
+    expect(await read()).toBe(other);
+  },
+);
+
+test('a production connection that the user has made writable stays so', async () => {
+  const saved = openDialog({ id: 'saved', name: 'live', environment: 'production', readOnly: false });
+  expect(await saved.read()).toBe('production writable');
+
+  const { form, isSet, read } = openDialog({ id: 'saved', name: 'dev' });
+  isSet.readOnly = true;
+  form.environment = 'production';
+  expect(await read()).toBe('production writable');
+});

@@ -258,8 +258,8 @@ describe('saved connections on the start page', () => {
       ({ title, profiles: list }) => `${title}: ${list.map(({ name }) => name).join(' ')}`,
     );
 
-  test('are grouped, and recent ones appear only in the first group', () => {
-    expect(formatGroups(savedProfiles, '')).toEqual(['Recent: a b9', 'B: b10', 'Rest: x y z']);
+  test('are grouped, and a group keeps its recent members', () => {
+    expect(formatGroups(savedProfiles, '')).toEqual(['Recent: a b9', 'A: a', 'B: b9 b10', 'Rest: x y z']);
   });
 
   test('have no group of recent ones if there are only a few', () =>

@@ -189,6 +189,29 @@ test('an import skips connections that are already saved, and numbers duplicate 
   ]);
 });
 
+test.each([
+  [['a'], ['new', 'saved']],
+  [['b'], ['saved', 'new']],
+  [
+    ['renamed', 'b'],
+    ['saved', 'saved'],
+  ],
+  [
+    ['renamed', 'a'],
+    ['saved', 'saved'],
+  ],
+  [['renamed'], ['saved', 'new']],
+])(
+  'each of the saved connections %j stands for one of two entries with its servers, by name first',
+  (names, states) => {
+    const createProfiles = (list: readonly string[]) =>
+      list.map((name) => createProfile({ name, connectString: 'zk:2181' }));
+    const text = formatTeamConnectionFile(createProfiles(['b', 'a']), undefined);
+    const entries = new Map(plan(text, createProfiles(names)).entries.map(({ name, state }) => [name, state]));
+    expect([entries.get('b'), entries.get('a')]).toEqual(states);
+  },
+);
+
 test('a team file contains the shared settings, but no secrets, ids or home paths', () => {
   const kerberos = {
     principal: null,

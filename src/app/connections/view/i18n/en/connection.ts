@@ -38,6 +38,7 @@ export const connectionMessages = {
   problem: {
     required: 'Enter at least one server.',
     tooLong: 'Enter at most {max} characters.',
+    nameTaken: '“{name}” already exists. Enter another name, because scripts and links select a connection by it.',
     number: 'Enter an integer from {min} to {max}.',
     noServer: 'Enter at least one server in the format host:port.',
     host: '“{entry}” is not a valid host name or IP address.',

@@ -39,6 +39,7 @@ export const connectionMessages: TranslationOf<typeof en> = {
   problem: {
     required: '请至少填写一台服务器。',
     tooLong: '最多 {max} 个字符。',
+    nameTaken: '“{name}”已存在。脚本和链接通过名称选择连接，请换一个名称。',
     number: '请输入 {min} 到 {max} 之间的整数。',
     noServer: '请至少填写一台服务器，格式为 host:port。',
     host: '“{entry}”不是有效的主机名或 IP 地址。',
