@@ -70,7 +70,7 @@ import { MAX_LAB_CLIENTS_AND_PROGRAMS } from '../../src/features/lab/service/ste
 import { MAX_LAB_MEMBERS } from '../../src/features/lab/service/steps/faults.ts';
 import { MAX_LOCAL_ENSEMBLES } from '../../src/features/local-ensemble/service/local-ensemble-service.ts';
 import { MS_PER_DAY } from '../../src/core/base/units.ts';
-import { MAX_TRASH_AGE_MS, MAX_TRASH_BYTES } from '../../src/platform/files/trash.ts';
+import { LARGE_ARCHIVE_BYTES, MAX_TRASH_AGE_MS, MAX_TRASH_BYTES } from '../../src/platform/files/trash.ts';
 import { MAX_RENAME_NODES } from '../../src/app/znodes/service/rename.ts';
 import { MAX_REPORTED_SESSIONS } from '../../src/features/sessions/service/report.ts';
 import { MAX_OPEN_FILES } from '../../src/app/sources/service/opened-files.ts';
@@ -205,6 +205,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Listed sessions': formatNumber(MAX_REPORTED_SESSIONS),
   'Undo history': `${formatNumber(MAX_HISTORY_OPERATIONS)} operations and ${MAX_HISTORY_BYTES / 2 ** 30} GiB, of which ${formatMebibytes(MAX_OLD_HISTORY_BYTES)} for those older than 24 hours`,
   'Trash, without its newest entry': `${MAX_TRASH_AGE_MS / MS_PER_DAY} days. ${MAX_TRASH_BYTES.recent / 2 ** 30} GiB for the entries of the last hour and unfinished archives, and ${MAX_TRASH_BYTES.older / 2 ** 30} GiB for the rest`,
+  [`Archives of moves and deletions above ${formatMebibytes(LARGE_ARCHIVE_BYTES)} in the trash`]: `${MAX_TRASH_AGE_MS / MS_PER_DAY} days. A separate ${MAX_TRASH_BYTES.large / 2 ** 30} GiB, without the newest, the unfinished and those of the last hour`,
   'Initial data cached per watch': `${formatNumber(MAX_BASELINE_ZNODES)} znodes, ${formatMebibytes(MAX_BASELINE_BYTES)}`,
   'Watched znodes compared after a disconnection': `${formatNumber(MAX_KNOWN_ZNODES)} znodes, of which ${formatNumber(MAX_BASELINE_ZNODES)} new, and ${formatMebibytes(MAX_COMPARISON_BYTES)}`,
   'Data reads triggered by watches, per connection': `${MAX_WATCH_READS_PER_SECOND} and ${formatMebibytes(MAX_WATCH_BYTES_PER_SECOND)} per second`,

@@ -32,7 +32,7 @@ export const MAX_TRASH_AGE_MS = 30 * MS_PER_DAY;
 /** Recent entries have their own limit, so that a script's next command does not delete what the last one has named. */
 export const MAX_TRASH_BYTES = { recent: 4 * 1024 ** 3, older: 1024 ** 3, large: 4 * 1024 ** 3 };
 /** The archive of a move or a deletion above this size counts only towards the limit `large`, and so displaces no other. */
-const LARGE_ARCHIVE_BYTES = 16 * 1024 ** 2;
+export const LARGE_ARCHIVE_BYTES = 16 * 1024 ** 2;
 const RECENT_MS = MS_PER_HOUR;
 /** Each file counts as whole blocks of this size, which also limits the number of files. */
 const BLOCK_BYTES = 4096;

@@ -535,7 +535,9 @@ describe('delete', () => {
       );
       expect([...ensemble.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
       expect(listJobOutcomesForPath(items, 'closed')).toEqual([existsNeedsRead ? 'remove unreadable' : 'remove']);
-      expect(listJobOutcomesForPath(items, 'full')).toEqual(['leave hasChildren']);
+      expect(listJobOutcomesForPath(items, 'full')).toEqual([
+        existsNeedsRead ? 'leave hasChildren' : 'leave unreadable',
+      ]);
     },
   );
 
