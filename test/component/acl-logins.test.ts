@@ -6,6 +6,7 @@ import { defineComponent, h } from 'vue';
 import AclTab from '#app/acl/view/AclTab.vue';
 import { ACL_TEMPLATES } from '#app/acl/view/acl-templates.ts';
 import { useAclStore } from '#app/acl/view/stores/acl.ts';
+import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { provideNodeSaveAction } from '#app/znodes/view/node-save-action.ts';
 import { useZnodeEditRestrictions } from '#app/znodes/view/use-znode-edit-restrictions.ts';
 import { click, fill, findControl, isDisabled, selectOption, waitFor, waitForText } from './support/controls.ts';
@@ -60,7 +61,8 @@ test('after a mistyped password, Creator only asks which login is meant, and sto
 
   await click('Use latest login as bob');
   await click('Save');
-  await waitFor(() => expect(readAcl(PATH)).toEqual([toEntry('right')]));
+  await waitFor(() => expect(useToastsStore().toasts).toMatchObject([{ severity: 'success' }]));
+  expect(readAcl(PATH)).toEqual([toEntry('right')]);
 });
 
 test('a password that was entered twice is one login', async () => {
@@ -78,7 +80,8 @@ test('a new znode can get an earlier login', async () => {
 
   await click('Use login 1 as bob');
   await click('Create');
-  await waitFor(() => expect(readAcl('/new')).toEqual([toEntry('right')]));
+  await waitFor(() => expect(document.querySelector('[role=dialog]')).toBeNull());
+  expect(readAcl('/new')).toEqual([toEntry('right')]);
 });
 
 test('a bulk change asks too, and then about a chosen password outside ASCII', async () => {
