@@ -82,8 +82,7 @@ function toCreatedParents(root: string, decimalCzxids: readonly string[]): Journ
   if (firstZxid === undefined) return [];
 
   const createdIn = { ...ANY_CREATION, firstZxid, lastZxid: czxids.at(-1) ?? firstZxid };
-  // No znode has an empty ACL, so a parent stays once any client has set its ACL.
-  const content = { data: null, acl: [], aclMasked: false, kind: 'persistent', ttlMs: null } as const;
+  const content = { data: null, acl: null, aclMasked: false, kind: 'persistent', ttlMs: null } as const;
   const entry = { ...content, action: 'create', stat: UNKNOWN_STAT, after: hashNodeData(tools, null) } as const;
   return listPathsFromRoot(root)
     .slice(1, -1)

@@ -172,6 +172,8 @@ function hasCreatedAcl(
   entry: JournalEntry,
   { image, identity }: CurrentZnodeAtUndoPath,
 ): boolean {
+  // The ACL of a created ancestor is unknown, so it stays once any client has set one.
+  if (entry.isAncestor) return image.stat.aversion === 0;
   // If the entry does not record the ACL, assume that the ACL is unchanged.
   if (entry.acl === null || (identity === 'same' && image.stat.aversion === 0)) return true;
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);

@@ -17,6 +17,17 @@ test('the records of 4edffeb7 open with their connection options', async () => {
   expect(await journal.operations()).toMatchObject([{ kind: 'create', connectArguments: ['zk1:2181'] }]);
 });
 
+test('the compressed record of 312b5aa5 opens with all its entries', async () => {
+  const copy = join(home, 'compressed');
+  cpSync(join(import.meta.dirname, '../../../../vectors/stored/312b5aa5'), copy, { recursive: true });
+  const journal = openCommandLineJournal(copy, { logger: { log: () => undefined } });
+
+  const values = new Map<string, string>();
+  for (const { operationId } of await journal.operations())
+    for await (const { path, data } of journal.entries(operationId)) values.set(path, Buffer.from(data!).toString());
+  expect([values.size, values.get('/a'), values.get('/a/n19')]).toEqual([21, 'root', 'value 19']);
+});
+
 test("a newer release's record is refused, and neither it nor a damaged one hides the others", async () => {
   writeFileSync(join(home, 'undo/2030-01-01T000000Z-aaaaaaaa.json'), '{"version":2}');
   writeFileSync(join(home, 'undo/2030-01-01T000000Z-bbbbbbbb.json'), '{"ver');
