@@ -187,7 +187,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     // "Leader (last known)" widens the table. The epoch shows the election, so other columns are omitted before it.
     const members = area.getByRole('region', { name: 'Members' });
     await members.getByRole('columnheader', { name: 'Epoch' }).waitFor();
-    expect(await members.getByRole('columnheader', { name: 'Version' }).count()).toBe(0);
+    expect(await members.getByRole('columnheader', { name: 'Watches' }).count()).toBe(0);
     await waitUntilConnected(page);
     await writeReadme(page, 'written after the second election');
     const [toastBox, treeBox] = await Promise.all([

@@ -9,8 +9,9 @@ import { SETTINGS_PATH, TABLE_SCREENS, TableWindow } from './support/table-scree
 import { getTreeRow, retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
 
 const readWidth = async (locator: Locator): Promise<number> => Math.round((await locator.boundingBox())?.width ?? 0);
+/** A divider's own pixel may be rounded into a pane. */
 const expectWidth = (locator: Locator, px: number): Promise<void> =>
-  retryUntilPasses(async () => expect(await readWidth(locator)).toBe(px));
+  retryUntilPasses(async () => expect(Math.abs((await readWidth(locator)) - px)).toBeLessThanOrEqual(1));
 
 describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
   const window = new TableWindow();

@@ -13,9 +13,9 @@ import { BROKEN_PRODUCT_TREES, buildDubboUrlPath } from '../../support/products/
 import { startWebApp, type WebAppProcess } from './app.ts';
 import { captureScreenshot, captureScreenshotOnFailure, closeAppPages, openAppPage, type AppPage } from './browser.ts';
 import { findTableProblems } from './table-check.ts';
-import { retryUntilPasses, waitUntilConnected } from './workbench.ts';
+import { getZnodeDetailPane, retryUntilPasses, waitUntilConnected } from './workbench.ts';
 
-const { runCommand, waitForVisibleText, openNode, openTab, clickButton, clickRole } = step;
+const { runCommand, waitForVisibleText, openNode, clickButton, clickRole } = step;
 
 export const SETTINGS_PATH = '/platform/payment-gateway-eu-central';
 const SERVICES = ['billing.BillingStatementService', 'gateway.GatewayRoutingService', 'inventory.InventoryService'];
@@ -37,6 +37,10 @@ const LONG_NAMES: fixture.TreeFixture = {
 };
 
 const waitForRow: step.Step = ({ page }) => page.locator('[data-row]:visible').first().waitFor();
+const openNodeTab = (path: string, name: string): step.Step[] => [
+  openNode(path),
+  ({ page }) => getZnodeDetailPane(page, path).getByRole('tab', { name }).click(),
+];
 const openProduct = (name: string): step.Step[] => [
   runCommand(text.lenses.view.products.show),
   ({ page }) => page.getByRole('table').getByRole('button', { name }).first().click(),
@@ -81,13 +85,13 @@ export const TABLE_SCREENS = {
   applications: { steps: [runCommand(text.lenses.view.products.show), waitForRow] },
   dubbo: withDetails(...openProduct('Dubbo')),
   kafka: withDetails(...openProduct('Kafka')),
-  children: { steps: [openNode(SETTINGS_PATH), openTab('Children'), waitForVisibleText('https://ledger')] },
+  children: { steps: [...openNodeTab(SETTINGS_PATH, 'Children'), waitForVisibleText('https://ledger')] },
   keyValues: {
     ...withDetails(openNode(SETTINGS_PATH), runCommand(text.configuration.command.asConfiguration)),
     after: [step.selectRadio(text.node.children.list)],
   },
   history: {
-    steps: [openNode('/config/app/rate-limit'), openTab('History'), waitForVisibleText(text.timeline.current)],
+    steps: [...openNodeTab('/config/app/rate-limit', 'History'), waitForVisibleText(text.timeline.current)],
   },
   requests: inPanel(text.view.requests.show),
   feed: inPanel(text.view.feed.show),
@@ -185,7 +189,6 @@ export class TableWindow {
     for (const each of steps) await each({ page: this.page });
   }
 
-  /** Splits the window, and leaves the focus in the narrower group. */
   split(): Promise<void> {
     return this.run([openNode('/readme'), runCommand(text.command.splitEditor)]);
   }

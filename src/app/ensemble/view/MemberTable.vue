@@ -35,7 +35,7 @@ const createColumn = (key: (typeof LEADING_COLUMNS | typeof VALUE_FIELDS)[number
     key,
     label: t(`cluster.field.${key}`),
     help: t(`cluster.help.${key}`),
-    kind: key === 'server' ? 'name' : 'whole',
+    kind: 'whole',
     numeric: !['myid', 'server', 'role', 'zxid', 'version'].includes(key),
     mono: key === 'zxid',
     spare: SPARE_FIELDS.includes(key),
@@ -178,6 +178,7 @@ function moveFocus(event: KeyboardEvent, step: number): void {
 }
 
 .name {
+  max-width: 220px;
   font-weight: var(--weight-strong);
   line-height: var(--control-small);
 }

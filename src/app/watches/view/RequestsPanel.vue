@@ -93,7 +93,8 @@ requests
     </template>
     <div
       v-if="traffic.length > 0"
-      class="traffic hstack wrap numeric"
+      class="traffic hstack numeric"
+      tabindex="0"
       role="group"
       :aria-label="t('panels.requestsPanel.traffic')"
     >
@@ -165,8 +166,11 @@ requests
   gap: 0 var(--s-4);
   padding: 0 var(--s-3);
   border-bottom: 1px solid var(--line);
+  overflow-x: auto;
+  outline-offset: -2px;
   font-size: var(--text-xs);
   line-height: 22px;
+  white-space: nowrap;
 }
 
 .requests {

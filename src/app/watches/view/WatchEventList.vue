@@ -19,7 +19,8 @@ import WatchEventRow from './WatchEventRow.vue';
 const COLUMNS = [
   { key: 'time', kind: 'whole' },
   { key: 'event', kind: 'whole' },
-  { key: 'path', kind: 'name' },
+  // The change says as much about an event as its path, so they share the room.
+  { key: 'path' },
   { key: 'change' },
   // The expanded row still shows the versions.
   { key: 'version', numeric: true, spare: true },

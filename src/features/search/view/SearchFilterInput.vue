@@ -180,9 +180,10 @@ defineExpose({ focus: () => input.value?.focus() });
 
 .box {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
-  gap: var(--s-2);
-  height: 32px;
+  gap: 0 var(--s-2);
+  min-height: 32px;
   padding: 0 3px 0 10px;
   border: 1px solid var(--line-field);
   border-radius: var(--radius-m);
@@ -201,7 +202,7 @@ defineExpose({ focus: () => input.value?.focus() });
 
 .text {
   position: relative;
-  flex: 1;
+  flex: 1 1 140px;
   height: 30px;
   overflow: hidden;
 }

@@ -31,9 +31,9 @@ import { useTimeline } from './use-timeline.ts';
 const ROW_PX = 28;
 /** The room of the headings and of a line below the rows. */
 const LIST_FRAME_PX = 64;
-const LIST_SHARE = { min: 15, atFirst: 55, max: 85 };
+const DIFF_SHARE = { min: 15, atFirst: 45, max: 85 };
 const COLUMN_TRAITS = {
-  time: { kind: 'text' },
+  time: { kind: 'whole' },
   version: { kind: 'whole' },
   change: { kind: 'name' },
   // The detail still names the author and the source.
@@ -69,9 +69,9 @@ const columns = computed((): Column<never>[] => [
 const { height: heightPx } = useElementSize(useTemplateRef<HTMLElement>('panes'));
 const chosenShare = ref<number>();
 /** Until the user moves the divider, a short list leaves its room to the diff. */
-const listShare = computed(() => {
+const diffShare = computed(() => {
   const needed = (100 * (rows.value.length * ROW_PX + LIST_FRAME_PX)) / Math.max(1, heightPx.value);
-  return chosenShare.value ?? Math.max(LIST_SHARE.min, Math.min(LIST_SHARE.atFirst, needed));
+  return chosenShare.value ?? Math.min(DIFF_SHARE.max, Math.max(DIFF_SHARE.atFirst, 100 - needed));
 });
 const rowAt = (at: number): TimelineRow => rows.value[at] as TimelineRow;
 const mode = computed(() => getMaskingMode(connectionId, path));
@@ -147,14 +147,13 @@ function restore(row: TimelineRow | undefined): void {
     </NoticeBar>
     <div ref="panes" class="panes">
       <Splitter
-        of="second"
-        :model-value="100 - listShare"
-        direction="vertical"
+        :model-value="diffShare"
+        direction="vertical" of="second"
         :label="t('common.resize')"
-        :min="100 - LIST_SHARE.max"
-        :max="100 - LIST_SHARE.min"
+        :min="DIFF_SHARE.min"
+        :max="DIFF_SHARE.max"
         :single="rows.length === 0"
-        @choose="chosenShare = 100 - $event"
+        @choose="chosenShare = $event"
       >
         <template #first
           ><div class="pane-content">

@@ -21,8 +21,9 @@ defineProps<{ icon: Component; severity: Severity }>();
 .banner {
   display: flex;
   flex: none;
+  flex-wrap: wrap;
   align-items: center;
-  gap: var(--s-2);
+  gap: 0 var(--s-2);
   min-height: 36px;
   padding: var(--s-1) var(--s-3);
   border-bottom: 1px solid var(--line);
@@ -52,8 +53,9 @@ defineProps<{ icon: Component; severity: Severity }>();
   color: var(--warning);
 }
 
+/* In a narrow group, the buttons move below the text. */
 p {
-  flex: 1;
+  flex: 1 1 180px;
   min-width: 0;
   overflow-wrap: anywhere;
 }

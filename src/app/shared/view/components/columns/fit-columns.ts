@@ -36,8 +36,11 @@ const MIN_NAME_PX = 140;
 const MIN_TEXT_PX = 96;
 /** A spare column is hidden before a text gets less than this. */
 const PREFERRED_TEXT_PX = 200;
-/** A spare column is hidden before a name gets less than this share of the table. A pinned column gets no more. */
+/** A spare column is hidden before a name gets less than this, or than `NAME_SHARE` of a narrow table. */
+const PREFERRED_NAME_PX = 340;
 const NAME_SHARE = 0.6;
+/** A pinned column that filled the table would cover the columns that scroll behind it. */
+const MAX_PINNED_SHARE = 0.8;
 /** A longer heading is data, such as a key of a JSON value, and may be cut. */
 const MAX_HEADING_PX = 280;
 /** A table with room to spare adds up to this much to each column that is never cut. */
@@ -57,7 +60,7 @@ interface Track {
 const sum = (tracks: readonly Track[], getPx: (track: Track) => number): number =>
   tracks.reduce((total, track) => total + getPx(track), 0);
 
-export const canCutColumn = (kind: ColumnKind): boolean => kind === 'name' || kind === 'text';
+const canCutColumn = (kind: ColumnKind): boolean => kind === 'name' || kind === 'text';
 
 function toTrack(demand: ColumnDemand, roomPx: number, showsDecoration: boolean): Track {
   const { kind, chosenPx, isPinned } = demand;
@@ -67,11 +70,10 @@ function toTrack(demand: ColumnDemand, roomPx: number, showsDecoration: boolean)
   const fix = (px: number): Track => ({ demand, grows: false, minPx: px, preferredPx: px, fullPx: px, widthPx: px });
 
   if (!canCutColumn(kind)) return fix(Math.max(fullPx, chosenPx ?? 0));
-  // A pinned column that filled the table would cover the columns that scroll behind it.
-  if (chosenPx !== undefined) return fix(Math.max(headingPx, Math.min(chosenPx, isPinned ? roomPx * 0.8 : Infinity)));
+  if (chosenPx !== undefined) return fix(Math.max(headingPx, Math.min(chosenPx, isPinned ? roomPx * MAX_PINNED_SHARE : Infinity)));
 
   const minPx = limit(kind === 'name' ? MIN_NAME_PX : MIN_TEXT_PX);
-  const preferredPx = Math.max(minPx, limit(kind === 'name' ? roomPx * NAME_SHARE : PREFERRED_TEXT_PX));
+  const preferredPx = Math.max(minPx, limit(kind === 'name' ? Math.min(PREFERRED_NAME_PX, roomPx * NAME_SHARE) : PREFERRED_TEXT_PX));
   return { demand, grows: true, minPx, preferredPx, fullPx, widthPx: minPx };
 }
 
