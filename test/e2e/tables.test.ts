@@ -21,7 +21,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
   const readClipboard = (): Promise<string> => window.page.evaluate(() => navigator.clipboard.readText());
 
   async function chooseOption(name: string): Promise<void> {
-    await window.page.getByRole('button', { name: 'Table options' }).first().press('Enter');
+    await window.page.getByRole('button', { name: 'Table columns' }).first().press('Enter');
     await window.page.getByRole('menu').getByText(name, { exact: true }).click();
     await window.page.getByRole('menu').waitFor({ state: 'detached' });
   }

@@ -53,19 +53,19 @@ const firstPane = useTemplateRef<{ resize: (size: number) => void }>('first');
 const secondPane = useTemplateRef<{ resize: (size: number) => void }>('second');
 let renderedSize = 0;
 let isDragging = false;
+/** Reka UI cannot resize a pane that it has not laid out yet. A new pane gets the current size anyway. */
+let isLaidOut = false;
+watch(
+  () => single,
+  () => (isLaidOut = false),
+);
 onBeforeMount(() => (renderedSize = size.value));
 
 // The size also changes from outside, for example when another connection with its own layout is shown.
 watch(
-  [size, () => single],
-  ([next], [, wasSingle]) => {
-    // A pane that has just been added starts with this size, and cannot be resized yet.
-    if (
-      !single &&
-      !wasSingle &&
-      frame.value?.isConnected === true &&
-      Math.abs(next - renderedSize) > ROUNDING_TOLERANCE[unit]
-    )
+  size,
+  (next) => {
+    if (isLaidOut && frame.value?.isConnected === true && Math.abs(next - renderedSize) > ROUNDING_TOLERANCE[unit])
       (of === 'first' ? firstPane : secondPane).value?.resize(next);
   },
   { flush: 'post' },
@@ -74,6 +74,7 @@ watch(
 function onLayout(sizes: number[]): void {
   const newSize = sizes[of === 'first' ? 0 : 1];
   if (sizes.length !== 2 || newSize === undefined) return;
+  isLaidOut = true;
   renderedSize = newSize;
   if (Math.abs(newSize - size.value) <= ROUNDING_TOLERANCE[unit]) return;
   size.value = newSize;

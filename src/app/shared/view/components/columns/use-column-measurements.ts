@@ -3,7 +3,7 @@
  * scrolls or filters, or when a live figure changes.
  */
 
-import { useEventListener, useMutationObserver, useResizeObserver } from '@vueuse/core';
+import { useEventListener, useResizeObserver } from '@vueuse/core';
 import { onActivated, onMounted, onScopeDispose, shallowRef, watch, type Ref } from 'vue';
 import type { ColumnMeasurement } from './fit-columns.ts';
 import { measureColumns } from './measure-columns.ts';
@@ -50,6 +50,13 @@ export function useColumnMeasurements(
   let timer: ReturnType<typeof setTimeout> | undefined;
   let frameRequest = 0;
 
+  // Until the next measurement, further changes need not be recorded.
+  const changes = new MutationObserver(() => {
+    changes.disconnect();
+    isOutdated = true;
+    updateAfterPause();
+  });
+
   function update(): void {
     const room = readRoom(top.value);
     if (frame.value === null || room <= 0) return;
@@ -64,6 +71,7 @@ export function useColumnMeasurements(
     if (JSON.stringify(next) !== JSON.stringify([...byKey.value])) byKey.value = new Map(next);
 
     isOutdated = false;
+    changes.observe(frame.value, { childList: true, characterData: true, subtree: true });
     startsOver = measured.every(({ contentPx }) => contentPx === 0);
     pausedUntilMs = Math.max(pausedUntilMs, startMs - WAIVED_PAUSE_MS) + PAUSE_FACTOR * (performance.now() - startMs);
   }
@@ -80,23 +88,18 @@ export function useColumnMeasurements(
     update();
   }
 
-  function onContentChanged(): void {
-    isOutdated = true;
-    updateAfterPause();
-  }
-
   // A change of the layout inside the observer's callback would raise a ResizeObserver loop error.
   useResizeObserver(top, () => {
     cancelAnimationFrame(frameRequest);
     frameRequest = requestAnimationFrame(update);
   });
-  useMutationObserver(frame, onContentChanged, { childList: true, characterData: true, subtree: true });
   useEventListener(frame, 'scroll', () => (scrolledAtMs = performance.now()), { capture: true, passive: true });
   useEventListener(document.fonts, 'loadingdone', remeasure);
   watch(() => JSON.stringify(getColumns().map(({ key, label }) => [key, label])), remeasure, { flush: 'post' });
   onMounted(update);
   onActivated(update);
   onScopeDispose(() => {
+    changes.disconnect();
     clearTimeout(timer);
     cancelAnimationFrame(frameRequest);
   });

@@ -38,7 +38,7 @@ export const commonMessages = {
   moreRows: 'Show more ({n} {n|row|rows} hidden)',
   noRows: 'No rows',
   table: {
-    menu: 'Table options',
+    menu: 'Table columns',
     columns: 'Columns',
     resize: 'Resize with arrow keys',
     reset: 'Reset columns',

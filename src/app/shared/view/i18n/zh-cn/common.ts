@@ -40,7 +40,7 @@ export const commonMessages: TranslationOf<typeof en> = {
   moreRows: '显示更多（还有 {n} 行未显示）',
   noRows: '暂无数据',
   table: {
-    menu: '表格选项',
+    menu: '表格列',
     columns: '列',
     resize: '用方向键调整列宽',
     reset: '重置列',
