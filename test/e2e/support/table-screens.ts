@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { LOG_SCREENS } from '../../sheet/log-screens.ts';
+import { logAnalysisMessages } from '#features/log-analysis/view/i18n/en/log-analysis.ts';
 import * as step from '../../sheet/steps.ts';
 import { startKazoo, type KazooClient } from '../../support/kazoo.ts';
 import { englishMessages as text } from '../../support/messages.ts';
@@ -28,6 +29,9 @@ const LONG_NAMES: fixture.TreeFixture = {
         fixture.createEphemeralZnodeFixture(),
       ]),
     ),
+  ),
+  '/platform/routes.json': fixture.createPersistentZnodeFixture(
+    SERVICES.map((service, at) => ({ service, host: `gateway-${at}.eu-central-1.example.com`, port: 20_880, weight: 100 })),
   ),
   ...fixture.prefixPaths(SETTINGS_PATH, {
     '/circuit-breaker-thresholds.json': fixture.createPersistentZnodeFixture({ failureRate: 0.5, upstream: 'ledger' }),
@@ -93,6 +97,7 @@ export const TABLE_SCREENS = {
   history: {
     steps: [...openNodeTab('/config/app/rate-limit', 'History'), waitForVisibleText(text.timeline.current)],
   },
+  jsonTable: { steps: [...openNodeTab('/platform/routes.json', 'Data'), step.selectRadio('Table'), waitForRow] },
   requests: inPanel(text.view.requests.show),
   feed: inPanel(text.view.feed.show),
   console: inPanel(text.console.view.console.show),
@@ -124,7 +129,7 @@ export const TABLE_SCREENS = {
 
 /** These screens can be reached only once in a window. */
 export const listOneTimeScreens = (getDataDir: () => string): Record<string, Screen> => ({
-  logs: { steps: [...LOG_SCREENS['empty']!, ...LOG_SCREENS['incident']!] },
+  logs: { steps: [...LOG_SCREENS['empty']!, ...LOG_SCREENS['incident']!, ({ page }) => page.getByRole('table', { name: logAnalysisMessages.lines.title }).scrollIntoViewIfNeeded()] },
   transactions: withDetails(
     ...step.openDialog(text.command.openFile),
     (context) => step.fill(text.jobs.form.file, getDataDir())(context),
