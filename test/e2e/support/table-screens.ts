@@ -31,7 +31,12 @@ const LONG_NAMES: fixture.TreeFixture = {
     ),
   ),
   '/platform/routes.json': fixture.createPersistentZnodeFixture(
-    SERVICES.map((service, at) => ({ service, host: `gateway-${at}.eu-central-1.example.com`, port: 20_880, weight: 100 })),
+    SERVICES.map((service, at) => ({
+      service,
+      host: `gateway-${at}.eu-central-1.example.com`,
+      port: 20_880,
+      weight: 100,
+    })),
   ),
   ...fixture.prefixPaths(SETTINGS_PATH, {
     '/circuit-breaker-thresholds.json': fixture.createPersistentZnodeFixture({ failureRate: 0.5, upstream: 'ledger' }),
@@ -129,7 +134,13 @@ export const TABLE_SCREENS = {
 
 /** These screens can be reached only once in a window. */
 export const listOneTimeScreens = (getDataDir: () => string): Record<string, Screen> => ({
-  logs: { steps: [...LOG_SCREENS['empty']!, ...LOG_SCREENS['incident']!, ({ page }) => page.getByRole('table', { name: logAnalysisMessages.lines.title }).scrollIntoViewIfNeeded()] },
+  logs: {
+    steps: [
+      ...LOG_SCREENS['empty']!,
+      ...LOG_SCREENS['incident']!,
+      ({ page }) => page.getByRole('table', { name: logAnalysisMessages.lines.title }).scrollIntoViewIfNeeded(),
+    ],
+  },
   transactions: withDetails(
     ...step.openDialog(text.command.openFile),
     (context) => step.fill(text.jobs.form.file, getDataDir())(context),

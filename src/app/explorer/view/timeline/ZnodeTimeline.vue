@@ -148,7 +148,8 @@ function restore(row: TimelineRow | undefined): void {
     <div ref="panes" class="panes">
       <Splitter
         :model-value="diffShare"
-        direction="vertical" of="second"
+        direction="vertical"
+        of="second"
         :label="t('common.resize')"
         :min="DIFF_SHARE.min"
         :max="DIFF_SHARE.max"

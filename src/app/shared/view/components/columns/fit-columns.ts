@@ -70,10 +70,14 @@ function toTrack(demand: ColumnDemand, roomPx: number, showsDecoration: boolean)
   const fix = (px: number): Track => ({ demand, grows: false, minPx: px, preferredPx: px, fullPx: px, widthPx: px });
 
   if (!canCutColumn(kind)) return fix(Math.max(fullPx, chosenPx ?? 0));
-  if (chosenPx !== undefined) return fix(Math.max(headingPx, Math.min(chosenPx, isPinned ? roomPx * MAX_PINNED_SHARE : Infinity)));
+  if (chosenPx !== undefined)
+    return fix(Math.max(headingPx, Math.min(chosenPx, isPinned ? roomPx * MAX_PINNED_SHARE : Infinity)));
 
   const minPx = limit(kind === 'name' ? MIN_NAME_PX : MIN_TEXT_PX);
-  const preferredPx = Math.max(minPx, limit(kind === 'name' ? Math.min(PREFERRED_NAME_PX, roomPx * NAME_SHARE) : PREFERRED_TEXT_PX));
+  const preferredPx = Math.max(
+    minPx,
+    limit(kind === 'name' ? Math.min(PREFERRED_NAME_PX, roomPx * NAME_SHARE) : PREFERRED_TEXT_PX),
+  );
   return { demand, grows: true, minPx, preferredPx, fullPx, widthPx: minPx };
 }
 
