@@ -10,6 +10,7 @@ import type { Acl, Id } from '#core/model/acl.ts';
 import { ZooError } from '#core/model/errors.ts';
 import { inheritAcl, type ParentAcl } from '#core/model/inherited-acl.ts';
 import { getParentPath, listPathsFromRoot } from '#core/model/znode-path.ts';
+import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { operationAffectsPath, type HistoryOperation } from '../contract/history.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { isOnConnection } from '../core/changes.ts';
@@ -22,6 +23,8 @@ export class MissingParentFinder {
   readonly #operationId: string;
   readonly #identities: readonly Id[];
   #operations: Promise<readonly HistoryOperation[]> | undefined;
+  /** The existing ancestors that `find` has read, so that a preview need not read them again. */
+  readonly ancestors = new Map<string, ZnodeBeforeImage>();
   /** The paths that each operation has deleted, by its ID. */
   readonly #deletions = new Map<string, Promise<Set<string>>>();
 
@@ -41,6 +44,7 @@ export class MissingParentFinder {
     for (let path = getParentPath(child.path); path !== null; path = getParentPath(path)) {
       const ancestor = await readAclBeforeImage(client, path, signal);
       if (ancestor !== null) {
+        this.ancestors.set(path, ancestor);
         if (missing.length === 0) return [];
         const acl = chooseParentAcl(ancestor.acl, child.acl, this.#identities);
         return acl && missing.map((each) => ({ path: each, acl }));

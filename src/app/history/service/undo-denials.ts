@@ -15,6 +15,7 @@ import {
 } from '#core/client/explain-denial.ts';
 import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import type { Acl } from '#core/model/acl.ts';
+import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { isUndoWrite, type UndoStep } from './predict-undo.ts';
 import { readAclBeforeImage } from './read-before-image.ts';
 import type { TemporaryUndoAcls } from './undo-acls.ts';
@@ -25,6 +26,8 @@ export interface DenialCheck {
   readonly bulk: ZooKeeper;
   readonly plan: UndoPlan;
   readonly temporaryAcls: TemporaryUndoAcls;
+  /** The znodes whose ACL has been read already, besides those of the steps. */
+  readonly known?: ReadonlyMap<string, ZnodeBeforeImage>;
   /** It is called only if an ACL does not grant a needed permission to everyone. */
   readIdentities(): Promise<SessionIdentities>;
   readonly signal: CancelSignal;
@@ -73,7 +76,7 @@ function listRecreatedParents({ plan, temporaryAcls }: DenialCheck, steps: reado
 }
 
 async function listRequestsOnExistingZnodes(
-  { bulk, signal, plan }: DenialCheck,
+  { bulk, signal, plan, known = new Map() }: DenialCheck,
   steps: readonly UndoStep[],
 ): Promise<GuardedRequest[]> {
   const attempts = steps.filter((step) => isUndoWrite(step) || step.outcome.reason === 'NoAuth');
@@ -89,6 +92,7 @@ async function listRequestsOnExistingZnodes(
     .filter(({ request }) => request.action === 'setAcl' || !rewritten.has(getDecidingPath(request)));
 
   const znodes = new Map(steps.map(({ entry, current }) => [entry.path, current]));
+  for (const [path, image] of known) if (!znodes.has(path)) znodes.set(path, image);
   const unread = new Set(writes.map(({ request }) => getDecidingPath(request)).filter((path) => !znodes.has(path)));
   await bulk.scheduler.map([...unread], signal, async (path) => {
     znodes.set(path, await readAclBeforeImage(bulk, path, signal));

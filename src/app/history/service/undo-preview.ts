@@ -49,7 +49,8 @@ export async function previewUndo(
   const { steps: allSteps, parents } = await new UndoPredictor(input).predict(client.bulk, checked, signal);
   const steps = allSteps.filter(({ entry, outcome }) => !isUncounted(entry, outcome));
   const total = plan.count(isPending) - (allSteps.length - steps.length);
-  const denials = await predictDenials({ bulk: client.bulk, plan, temporaryAcls, readIdentities, signal }, steps);
+  const denialCheck = { plan, temporaryAcls, readIdentities, signal, known: input.parents.ancestors };
+  const denials = await predictDenials({ ...denialCheck, bulk: client.bulk }, steps);
 
   const replacedBytes = steps
     .filter((step) => isUndoWrite(step) && step.entry.action !== 'setAcl')
