@@ -1,6 +1,6 @@
 import { config } from '@vue/test-utils';
 import { expect, onTestFinished, test } from 'vitest';
-import { h } from 'vue';
+import { defineComponent, h } from 'vue';
 import UndoPreviewList from '#app/activity/view/UndoPreviewList.vue';
 import type { UndoPreview } from '#app/history/view/stores/history.ts';
 import BulkValueDialog from '#features/bulk-edit/view/BulkValueDialog.vue';
@@ -26,14 +26,14 @@ test("a bulk edit's preview sorts like the tree", async () => {
   const { show, create, connectionId } = await openWindow();
   for (const path of SHUFFLED) create(path, 'world:anyone:cdrwa');
   // The virtual list has no height here, so it would render no row.
-  config.global.stubs['BulkEditPreview'] = {
-    props: ['nodes'],
-    setup: (props: { nodes: { path: string }[] }) => () =>
+  config.global.stubs['BulkEditPreview'] = defineComponent(
+    (props: { nodes: { path: string }[] }) => () =>
       h(
         'div',
         props.nodes.map(({ path }) => h('p', { class: 'table-row' }, path)),
       ),
-  };
+    { props: ['nodes'] },
+  );
   onTestFinished(() => void delete config.global.stubs['BulkEditPreview']);
   await show(() => h(BulkValueDialog, { connectionId, paths: SHUFFLED }));
 
