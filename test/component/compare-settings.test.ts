@@ -178,12 +178,19 @@ test('a znode whose whole value is masked shows no keys', async () => {
 
 test('Select all leaves out a value that may hold an expected key, but not a plain one', async () => {
   const withAlias = (host: string) => `db: &db\n  host: ${host}\ncopy: *db\n`;
-  await openComparison({ ...APP, shared: [withAlias('a'), withAlias('b')], timeout: ['1', '2'] });
+  const broken = ['db:\n\thost: [a\n', 'db:\n  host: b\n'] as const;
+  await openComparison({ ...APP, broken, shared: [withAlias('a'), withAlias('b')], timeout: ['1', '2'] });
   await waitForText('Data (has YAML aliases)');
   await mark('Mark in all znodes', 'db.host', 'db.password');
-  await waitForText('3 unexpected differences');
+  await waitForText('4 unexpected differences');
 
   await click('Select all differences');
   const selected = listRows().filter((row) => row.getAttribute('aria-selected') === 'true');
   expect(selected.map(getName)).toEqual(['app', 'cache.pool', 'timeout']);
+});
+
+test('the rows and the diff mask the whole password of a znode named *.properties', async () => {
+  await openComparison({ 'app.properties': ['password: a #hunter1\nhost: a\n', 'password: a #hunter2\nhost: a\n'] });
+  await waitForText('password: ••••••');
+  expect(document.body.textContent).not.toContain('hunter');
 });

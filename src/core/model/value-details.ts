@@ -27,10 +27,11 @@ export interface ListedLine {
   readonly text: string;
 }
 
-/** Why two values that have settings are compared as a whole. */
+/** Why two values, of which at least one has settings, are compared as a whole. */
 export const WHOLE_VALUE_REASONS = [
   'tooLarge',
   'tooMany',
+  'oneUnreadable',
   'otherSyntax',
   'duplicateKey',
   'alias',

@@ -15,9 +15,16 @@ export function findWholeValueSpans(text: string): SecretSpan[] {
   return end === 0 || isBooleanText(text) ? [] : [{ start: 0, end }];
 }
 
-export const findSecretsOfValue = (text: string, isWholeValue: boolean): MaskableText => ({
+export interface MaskedZnode {
+  /** The name or the path, which can decide the syntax. */
+  readonly name: string;
+  /** Whether the whole value is a secret. */
+  readonly isSecret: boolean;
+}
+
+export const findSecretsOfValue = (text: string, { name, isSecret }: MaskedZnode): MaskableText => ({
   text,
-  secrets: isWholeValue ? findWholeValueSpans(text) : findMaskedSpans(text),
+  secrets: isSecret ? findWholeValueSpans(text) : findMaskedSpans(text, name),
 });
 
 /** Returns the index of the first span that passes a test, which all later spans must pass too. */

@@ -3,6 +3,7 @@
  * next setting. Text that leaves the window gets the more generous redaction of secrets.ts. The time must stay linear.
  */
 
+import { CONTINUED_LINE } from './properties-secrets.ts';
 import {
   findSecretSpans,
   findValueEnd,
@@ -35,7 +36,6 @@ const NOT_ONE_SCALAR = /^[[{]|\n/;
 /** Matches the text in double, single or escaped quotes, or in a CDATA section, if the value ends with it. */
 const ENCLOSED =
   /(?:"((?:[^"\\\n]|\\.){0,65536})"|'((?:[^'\n]|''){0,65536})'|\\"((?:[^"\\\n]|\\\\\\.|\\[^"]){0,65536})\\"|<!\[CDATA\[([^<]*?)\]\]>)(?![^\s,;})\]/<>"\\&])/dy;
-const CONTINUED_LINE = /(?:[^\\\r\n]|\\\r\n|\\[^]){0,65536}.*/y;
 /** Matches a quote that ends the surrounding string, as after `user=root&password=`. */
 const CLOSING_QUOTE = /\\?["'](?=[,}\]]|\s?\/?>| \w+="|$)/my;
 /** Matches a text that is only a query or a connection string, and captures its separator. */
@@ -131,8 +131,12 @@ function locateValue(text: string, kind: TextValueKind, nameStart: number, start
   return upTo(kind === 'yaml' && text.slice(nameStart, start).includes(':') ? /.*?(?= #|$)/my : /.*/y);
 }
 
-/** Returns the ranges to mask, sorted and without overlaps. */
-export function findMaskedSpans(text: string): SecretSpan[] {
+/**
+ * Returns the ranges to mask, sorted and without overlaps.
+ *
+ * @param path The name or the path of the znode, if the text is its value.
+ */
+export function findMaskedSpans(text: string, path = ''): SecretSpan[] {
   let kind: TextValueKind | undefined;
   let isTableMetadata: boolean | undefined;
   /** The values of names such as `secrets.url`. They are searched further, because a secret in them may be longer. */
@@ -149,7 +153,7 @@ export function findMaskedSpans(text: string): SecretSpan[] {
   }
   const isReadable = ({ start, end, name }: FoundSecret): boolean => isReadableValue(text.slice(start, end), name);
 
-  const spans = findSecretSpans(text, { locate, isExempt: isDescriptive, isReadable });
+  const spans = findSecretSpans(text, path, { locate, isExempt: isDescriptive, isReadable });
   return mergeSpans([...spans, ...doubtful]);
 }
 
@@ -179,4 +183,4 @@ export function findValueInMask(text: string, mask: SecretSpan, offset: number):
   return undefined;
 }
 
-export const maskText = (text: string): string => replaceSpans(text, findMaskedSpans(text));
+export const maskText = (text: string, path = ''): string => replaceSpans(text, findMaskedSpans(text, path));

@@ -5,6 +5,9 @@
 
 const WHITESPACE = /[ \t\f]/;
 
+/** Whether the name or the path of a znode says that its value is in this format. */
+export const isPropertiesName = (name: string): boolean => /\.properties$/i.test(name);
+
 export interface PropertyLine {
   /** An entry has no leading whitespace, and its continued lines are joined. A comment is unchanged. */
   readonly text: string;

@@ -5,6 +5,8 @@
 
 import { ADDAUTH_PASSWORD, createLoginTest, LOGIN_HINT } from './logins.ts';
 import { findNestedSecrets } from './nested-secrets.ts';
+import { findInPropertiesFile } from './properties-secrets.ts';
+import { isPropertiesName } from './properties-text.ts';
 import type { FoundSecret, SecretSpan } from './secret-spans.ts';
 
 export type { SecretSpan };
@@ -77,8 +79,12 @@ export interface MaskRules {
   readonly isReadable: (found: FoundSecret) => boolean;
 }
 
-/** Returns the ranges of the secrets in a text, sorted and without overlaps. Without `rules`, they are for redaction. */
-export function findSecretSpans(text: string, rules?: MaskRules): SecretSpan[] {
+/**
+ * Returns the ranges of the secrets in a text, sorted and without overlaps. Without `rules`, they are for redaction.
+ *
+ * @param path The name or the path of the znode, if the text is its value.
+ */
+export function findSecretSpans(text: string, path = '', rules?: MaskRules): SecretSpan[] {
   const logins = LOGIN_HINT.test(text)
     ? [...findNamedValues(text, createLoginTest(text), rules), ...findMatches(text, ADDAUTH_PASSWORD)]
     : [];
@@ -89,8 +95,9 @@ export function findSecretSpans(text: string, rules?: MaskRules): SecretSpan[] {
       ? SECRET_HINT.test(name) && isSecretName(name) && !rules?.isExempt(name)
       : !rules?.isExempt(`${parent}.${name}`);
   const named = findNamedValues(text, (name) => isSecret(name), rules);
-  const nested = findNestedSecrets(text, isSecret)
-    .filter((found) => !rules?.isReadable(found))
+  const properties = isPropertiesName(path) ? findInPropertiesFile(text, isSecret) : [];
+  const nested = [...findNestedSecrets(text, isSecret), ...properties]
+    .filter((found) => found.end > found.start && !rules?.isReadable(found))
     .map(({ start, end }) => ({ start, end }));
 
   const inline = [
@@ -148,7 +155,7 @@ const SECRET_HINT = /pass|pw|secret|token|credential|key|密|@/i;
 
 /** Whether a znode appears to hold a secret, judging by its name or its data. */
 export const nodeContainsSecret = (name: string, text: string): boolean =>
-  (text !== '' && SECRET_HINT.test(name) && isSecretName(name)) || findSecretSpans(text).length > 0;
+  (text !== '' && SECRET_HINT.test(name) && isSecretName(name)) || findSecretSpans(text, name).length > 0;
 
 const ENCODED_PARAMETER = /(?<=%3F|%26)([\w.-]{1,200})%3D[^/]*?(?=%26|\/|$)/gi;
 const ENCODED_PASSWORD = /(%3A%2F%2F[\w.-]{0,200}%3A)(?:(?!%2F|%3F)[^/]){1,600}(?=%40)/gi;
@@ -161,13 +168,15 @@ export function maskSecretsInPath(path: string): string {
 }
 
 /** Masks the secrets in a text, such as the `x` in `db.password=x` or `"apiToken": "x"`. */
-export const maskSecretsInText = (text: string): string => replaceSpans(text, findSecretSpans(text));
+export const maskSecretsInText = (text: string, path = ''): string => replaceSpans(text, findSecretSpans(text, path));
 
 /** Masks the secrets in the value of the znode at `path`. The lines keep their positions, also within a secret. */
 export function maskSecretsInLines(path: string, lines: readonly string[]): string[] {
   if (isSecretName(path)) return lines.map(() => SECRET_MASK);
   const text = lines.join('\n');
-  return replaceSpans(text, findSecretSpans(text), (secret) => secret.replace(/[^\n]+/g, SECRET_MASK)).split('\n');
+  return replaceSpans(text, findSecretSpans(text, path), (secret) => secret.replace(/[^\n]+/g, SECRET_MASK)).split(
+    '\n',
+  );
 }
 
 export function replaceSpans(

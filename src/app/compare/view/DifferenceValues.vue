@@ -5,7 +5,6 @@ import { computed, defineAsyncComponent } from 'vue';
 import { formatAcl } from '#core/model/acl.ts';
 import { escapeControlCharacters } from '#core/model/display-escape.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
-import { isMaskedName } from '#core/values/masks.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeDetails, TransferZnodeResult } from '../../jobs/view/stores/jobs.ts';
@@ -14,7 +13,7 @@ import { useCustomFormatsStore } from '../../values/view/stores/custom-formats.t
 import DiffLines from '../../values/view/DiffLines.vue';
 import DiffNotes from '../../values/view/DiffNotes.vue';
 import { useValueDiff } from '../../values/view/use-value-diff.ts';
-import { isSecretOnAnySide, listValueOrigins, resolveSidePath, type ComparisonSide } from './compare-sides.ts';
+import { choosePathForMasks, isSecretOnAnySide, listValueOrigins, type ComparisonSide } from './compare-sides.ts';
 import CompareSideName from './CompareSideName.vue';
 import type { ZnodePair } from './difference-summary.ts';
 
@@ -40,11 +39,7 @@ const { t } = useText();
 const { bytes, milliseconds } = useFormat();
 
 const nodes = computed(() => ({ a: pair[sides[0].key], b: pair[sides[1].key] }));
-/** If the znode has a secret name on either side, both values are masked. */
-const path = computed(() => {
-  const paths = sides.map((side) => resolveSidePath(side, item.path));
-  return paths.find(isMaskedName) ?? item.path;
-});
+const path = computed(() => choosePathForMasks(sides, item.path));
 const diff = useValueDiff(
   () => path.value,
   () => ({ values: [nodes.value.a?.data ?? null, nodes.value.b?.data ?? null] }),

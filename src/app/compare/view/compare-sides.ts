@@ -1,6 +1,8 @@
 /** Names the two sides of a comparison. */
 
 import { isSecretZnode } from '../../values/view/hidden-secrets.ts';
+import { isMaskedName } from '#core/values/masks.ts';
+import { isPropertiesName } from '#core/values/properties-text.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
 import type { ComparisonSideKey } from './difference-selection.ts';
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
@@ -43,6 +45,12 @@ export function describeComparisonSides(
 export function resolveSidePath({ source }: ComparisonSide, relative: string): string {
   const root = source.kind === 'live' ? source.path : `/${source.below}`;
   return relative === '' ? root : `${root === '/' ? '' : root}/${relative}`;
+}
+
+/** Returns the znode's path on the side where its name causes the most masks. Two compared roots can differ in that. */
+export function choosePathForMasks(sides: readonly ComparisonSide[], relative: string): string {
+  const paths = sides.map((side) => resolveSidePath(side, relative));
+  return paths.find(isMaskedName) ?? paths.find(isPropertiesName) ?? relative;
 }
 
 export const isSecretOnAnySide = (sides: readonly ComparisonSide[], path: string): boolean =>

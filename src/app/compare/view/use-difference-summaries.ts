@@ -4,7 +4,7 @@ import { onScopeDispose, shallowReactive, watch } from 'vue';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import type { CompareRow } from './compare-rows.ts';
-import { isSecretOnAnySide, type ComparisonSide } from './compare-sides.ts';
+import { choosePathForMasks, isSecretOnAnySide, type ComparisonSide } from './compare-sides.ts';
 import { summarizeDifference, type ZnodeSummary } from './difference-summary.ts';
 
 /** Each row of a file is found by reading that file again. */
@@ -31,7 +31,8 @@ export function useDifferenceSummaries(
     const pair = await jobs.difference(jobId(), path).catch(() => null);
     inFlight.delete(id);
     if (current === generation && !isDisposed) {
-      const hidden = app.settings.hideSecrets ? { isWholeValue: isSecretOnAnySide(sides(), path) } : null;
+      const masks = { isWholeValue: isSecretOnAnySide(sides(), path), path: choosePathForMasks(sides(), path) };
+      const hidden = app.settings.hideSecrets ? masks : null;
       if (summaries.size >= MAX_CACHED_SUMMARIES) summaries.clear();
       summaries.set(id, pair === null ? UNKNOWN : summarizeDifference(pair, differences, hidden));
     }

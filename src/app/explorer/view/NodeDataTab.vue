@@ -227,6 +227,7 @@ useNodeSaveAction({
       :title="t('review.title', { name: escapeForDisplay(doc.path) })"
       :warnings="listDraftWarnings(doc)"
       :unlock="getWriteUnlock(doc.connectionId)"
+      :path="doc.path"
       :before="doc.base?.data ?? null"
       :after="model.data"
       :layers="layerNames"

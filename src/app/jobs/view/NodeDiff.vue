@@ -5,6 +5,7 @@
 import { computed } from 'vue';
 import { matchAcls, widensAccess } from '#core/model/acl-comparison.ts';
 import { formatAcl } from '#core/model/acl.ts';
+import { isPropertiesName } from '#core/values/properties-text.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { TransferZnodeDetails } from './stores/jobs.ts';
@@ -39,7 +40,8 @@ const { bytes, milliseconds } = useFormat();
 
 const custom = useDecodedValues(() => [a, b].map((node, at) => ({ origin: origins?.[at], data: node?.data ?? null })));
 const diff = useValueDiff(
-  () => path,
+  // The root of a job has an empty path, so only its origin has a name.
+  () => origins?.find((each) => each && isPropertiesName(each.path))?.path ?? path,
   () => ({ values: custom.values.value }),
   () =>
     [{ connectionId: undefined, path }, ...(origins ?? [])].some(

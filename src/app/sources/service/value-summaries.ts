@@ -36,12 +36,12 @@ export async function readZnodeDataSummaries(
   return Promise.all(paths.map(summarize));
 }
 
-function summarizeText(fullText: string): NodeRowSummary['value'] {
+function summarizeText(fullText: string, path: string): NodeRowSummary['value'] {
   const collapseToLine = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, MAX_SUMMARY_LENGTH);
   // Mask secrets before joining the lines, because the masking treats the rest of a line as the secret's value.
   const head = decodeEscapesIfProperties(fullText).slice(0, MAX_VALUE_BYTES);
   const text = collapseToLine(head);
-  const masked = collapseToLine(maskText(head));
+  const masked = collapseToLine(maskText(head, path));
   return masked === text ? { kind: 'text', text } : { kind: 'text', text, masked };
 }
 
@@ -60,7 +60,7 @@ async function readValueSummary(
       opened: { stopped },
     } = decodeValueAsText(data, { bytesMax: MAX_DECOMPRESSED_BYTES });
     const value: NodeRowSummary['value'] =
-      text === null ? { kind: stopped?.fault === 'tooLarge' ? 'long' : 'binary' } : summarizeText(text);
+      text === null ? { kind: stopped?.fault === 'tooLarge' ? 'long' : 'binary' } : summarizeText(text, path);
     const layers = formatLayerChain(stopped === null ? labels : [...labels, stopped.form]);
     return layers === '' ? { value } : { value, layers };
   } catch (error) {

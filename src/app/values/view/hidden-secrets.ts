@@ -13,6 +13,8 @@ const MAX_COMPARED_LENGTH = 10_000;
 /** Says what to hide in a text. */
 export interface HiddenSecrets {
   readonly isWholeValue: boolean;
+  /** The name or the path of the znode, which can decide the syntax. */
+  readonly path?: string | undefined;
   /** The text before the user's edit. Its secrets stay hidden after the edit has changed their names. */
   readonly stored?: string | undefined;
 }
@@ -26,16 +28,17 @@ export const isSecretZnode = (connectionId: string | undefined, path: string): b
   (connectionId !== undefined && sensitiveZnodeDetectors.items.some((detect) => detect(connectionId, path)));
 
 /** The notice and the editor scan the stored, the edited and the formatted text, which can be megabytes long. */
-let recentScans: readonly MaskableText[] = [];
+let recentScans: readonly (MaskableText & { readonly path: string })[] = [];
 
-function scan(text: string): readonly SecretSpan[] {
-  const result = recentScans.find((each) => each.text === text) ?? { text, secrets: findMaskedSpans(text) };
+function scan(text: string, path: string): readonly SecretSpan[] {
+  const known = recentScans.find((each) => each.text === text && each.path === path);
+  const result = known ?? { text, path, secrets: findMaskedSpans(text, path) };
   recentScans = [result, ...recentScans.filter((each) => each !== result)].slice(0, 3);
   return result.secrets;
 }
 
-function findStoredSecrets(text: string, stored: string): SecretSpan[] {
-  const secrets = scan(stored);
+function findStoredSecrets(text: string, stored: string, path: string): SecretSpan[] {
+  const secrets = scan(stored, path);
   const visible = replaceSpans(stored, secrets);
   const spans: SecretSpan[] = [];
   for (const secret of new Set(
@@ -54,11 +57,11 @@ function findStoredSecrets(text: string, stored: string): SecretSpan[] {
 /** A mask that was pasted or stored as text is not hidden, because it must not look like a secret. */
 export function findHiddenSpans(text: string, hidden: HiddenSecrets | null): SecretSpan[] {
   if (hidden === null) return [];
-  const { isWholeValue, stored = text } = hidden;
+  const { isWholeValue, stored = text, path = '' } = hidden;
 
   const spans = isWholeValue
     ? findWholeValueSpans(text)
-    : mergeSpans([...scan(text), ...(stored === text ? [] : findStoredSecrets(text, stored))]);
+    : mergeSpans([...scan(text, path), ...(stored === text ? [] : findStoredSecrets(text, stored, path))]);
   return spans.filter(({ start, end }) => end > start && text.slice(start, end) !== SECRET_MASK);
 }
 

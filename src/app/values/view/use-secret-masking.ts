@@ -37,13 +37,15 @@ export function useSecretMasking(
     () =>
       app.settings.hideSecrets &&
       texts().some((text) =>
-        text === null ? isWholeValueSecret() : findHiddenSpans(text, { isWholeValue: isWholeValueSecret() }).length > 0,
+        text === null
+          ? isWholeValueSecret()
+          : findHiddenSpans(text, { isWholeValue: isWholeValueSecret(), path: path() }).length > 0,
       ),
   );
   const hidden = computed(() => !revealed.value && present.value);
   const forEditor = computed(() => {
     if (revealed.value || !app.settings.hideSecrets) return null;
-    return { isWholeValue: isWholeValueSecret(), stored: texts()[0] ?? undefined };
+    return { isWholeValue: isWholeValueSecret(), path: path(), stored: texts()[0] ?? undefined };
   });
   function hide(): void {
     revealed.value = false;

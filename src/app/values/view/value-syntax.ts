@@ -2,6 +2,7 @@
 
 import { guessFieldSyntax } from '#core/values/fields/guess-syntax.ts';
 import { findJsonSyntaxProblem, offsetToLineColumn, type JsonSyntaxErrorKind } from '#core/values/json-text.ts';
+import { isPropertiesName } from '#core/values/properties-text.ts';
 import { detectTextKind, type TextValueKind } from '#core/values/text-kind.ts';
 import type { YamlErrorKind } from '../core/yaml-syntax.ts';
 import type { XmlErrorKind } from './xml-text.ts';
@@ -50,7 +51,7 @@ const PROPERTIES_TOKEN = /^[ \t\f]*[#!].*|\\(?:u[\da-fA-F]{4}|\r?\n[ \t\f]*[#!]?
 
 /** In a znode with this extension, `key: value` is a property and not YAML. */
 const isPropertiesFile = (text: string, path: string): boolean =>
-  path.endsWith('.properties') && guessFieldSyntax(text, path) === 'properties';
+  isPropertiesName(path) && guessFieldSyntax(text, path) === 'properties';
 
 /** A broken edit may no longer look like its format, so the stored text and the znode's name come first. */
 function chooseFormat({ text, previous, path, selected, shown }: ValueSyntaxInput): TextValueKind {

@@ -1,6 +1,7 @@
 /** Provides the rows and the actions of a connection's Watch events list. */
 
 import { computed, type ComputedRef, watchEffect } from 'vue';
+import { isPropertiesName } from '#core/values/properties-text.ts';
 import { isFromSelectedSource } from './event-filter.ts';
 import { containsText } from './event-search.ts';
 import { formatWatchEventsAsCsv } from './export-events.ts';
@@ -19,7 +20,8 @@ import { useUnseenEventsStore } from './stores/unseen-events.ts';
 
 export function getMaskingMode(connectionId: string, path: string): MaskingMode {
   if (!useAppStore().settings.hideSecrets) return 'none';
-  return isSecretZnode(connectionId, path) ? 'all' : 'detected';
+  if (isSecretZnode(connectionId, path)) return 'all';
+  return isPropertiesName(path) ? 'properties' : 'detected';
 }
 
 export const getRowSeq = (row: EventFeedRow): number => (isSequencedLogGap(row) ? row.toSeq : row.seq);

@@ -2,14 +2,14 @@
 
 import { decodeValueLayers } from '#core/values/decode-value.ts';
 import type { MaskableText } from '#core/values/maskable-text.ts';
-import { findHiddenSpans } from '../../values/view/hidden-secrets.ts';
+import { findHiddenSpans, type HiddenSecrets } from '../../values/view/hidden-secrets.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
 
 /** A compressed value that expands beyond this size is treated as binary. */
 const MAX_DECODED_BYTES = 256 * 1024;
 
-/** Which parts of a value are masked: none, the secrets that are detected in it, or all of it. */
-export type MaskingMode = 'none' | 'detected' | 'all';
+/** Which parts of a value are masked: none, the secrets that are detected in any text or in properties, or all of it. */
+export type MaskingMode = 'none' | 'detected' | 'properties' | 'all';
 
 /** Decodes layers such as gzip and base64. Returns null for a binary value. */
 export const decodeWatchedValue = (data: Uint8Array): string | null =>
@@ -21,7 +21,14 @@ export function findDamagedFormat(data: Uint8Array): string | null {
   return stopped?.fault === 'malformed' ? stopped.form : null;
 }
 
+const HIDDEN_SECRETS: Readonly<Record<MaskingMode, HiddenSecrets | null>> = {
+  none: null,
+  detected: { isWholeValue: false },
+  properties: { isWholeValue: false, path: '.properties' },
+  all: { isWholeValue: true },
+};
+
 export const toMaskableText = (text: string, mode: MaskingMode): MaskableText => ({
   text,
-  secrets: findHiddenSpans(text, mode === 'none' ? null : { isWholeValue: mode === 'all' }),
+  secrets: findHiddenSpans(text, HIDDEN_SECRETS[mode]),
 });

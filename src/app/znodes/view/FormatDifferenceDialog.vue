@@ -25,6 +25,7 @@ function acceptAndClose(): void {
   <SaveReviewDialog
     :title="t('value.custom.difference.title', { name: formatName })"
     :warnings="[t('value.custom.difference.text', { path })]"
+    :path="path"
     :before="edited"
     :after="decoded"
     :is-secret="isSecretZnode(connectionId, path)"

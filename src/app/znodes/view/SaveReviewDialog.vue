@@ -18,6 +18,7 @@ import ReviewDialog from './ReviewDialog.vue';
 import { toSyntaxProblem, type ReviewProblem } from './review-problem.ts';
 
 const {
+  path,
   before,
   after,
   layers = undefined,
@@ -28,6 +29,7 @@ const {
   unlock = undefined,
 } = defineProps<{
   title: string;
+  path: string;
   before: Uint8Array | null;
   after: Uint8Array | null;
   /** The encodings and compressions, such as base64 and gzip, that were decoded to edit the value. */
@@ -61,7 +63,7 @@ const EXTRA_HEIGHT_PX = 56;
 /** The values are captured when the dialog opens, so that the diff does not change while the user reviews it. */
 const input = { values: [before, after], layers } as const;
 const diff = useValueDiff(
-  () => '',
+  () => path,
   () => input,
   () => isSecret,
 );

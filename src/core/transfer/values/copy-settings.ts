@@ -4,12 +4,13 @@ import { decodeValueLayers, findNonReproducibleLayers } from '../../values/decod
 import { decodeValueForTextEditing } from '../../values/editable-text.ts';
 import { copySettings, diffSettings } from '../../values/fields/diff-settings.ts';
 import { VALUE_LAYER_CODECS } from '../../values/layers.ts';
+import { isPropertiesName } from '../../values/properties-text.ts';
 import { catchValueError, ValueError } from '../../values/value-error.ts';
 import type { SettingsCopier } from './ports.ts';
 
 /** Two compared roots can have different names. The result must not depend on the direction of a copy. */
 export const chooseSyntaxName = (absolutePaths: readonly string[]): string =>
-  absolutePaths.find((path) => /\.properties$/i.test(path)) ?? '';
+  absolutePaths.find(isPropertiesName) ?? '';
 
 /** Whether encoding the text again would change the bytes of characters that were not edited. */
 function hasInexactEncoding(data: Uint8Array): boolean {

@@ -8,24 +8,25 @@ import {
   sliceMaskable,
   sliceMasked,
   type MaskableText,
+  type MaskedZnode,
 } from '../../values/maskable-text.ts';
 import { decodeValueAsText } from '../../values/value-text.ts';
 
 /** Returns null for binary data. Each line keeps its line break, so that a missing final one is a difference. */
-function splitLines(data: Uint8Array | null, isSecret: boolean): MaskableText[] | null {
+function splitLines(data: Uint8Array | null, znode: MaskedZnode): MaskableText[] | null {
   const text = data === null ? '' : decodeValueAsText(data).text;
   if (text === null) return null;
 
-  const value = findSecretsOfValue(text, isSecret);
+  const value = findSecretsOfValue(text, znode);
   return Array.from(text.matchAll(/[^\n]*\n|[^\n]+/g), ({ 0: line, index }) =>
     sliceMaskable(value, index, index + line.length),
   );
 }
 
 /** @param dataA It is null if the side has no such znode, or no data. */
-export function listLines(dataA: Uint8Array | null, dataB: Uint8Array | null, isSecret: boolean): ValueDetails {
-  const a = splitLines(dataA, isSecret);
-  const b = splitLines(dataB, isSecret);
+export function listLines(dataA: Uint8Array | null, dataB: Uint8Array | null, znode: MaskedZnode): ValueDetails {
+  const a = splitLines(dataA, znode);
+  const b = splitLines(dataB, znode);
   if (a === null || b === null) return { isBinary: true };
 
   const { before, after } = findChangedLines(

@@ -11,18 +11,12 @@ import {
   sliceMaskable,
   sliceMasked,
   type MaskableText,
+  type MaskedZnode,
 } from '../../values/maskable-text.ts';
 import { SECRET_MASK } from '../../values/secrets.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;
 const LIST_INDEX = /^\[\d+\]$/;
-
-export interface SettingsOfZnode {
-  /** The name that decides the syntax. See `diffSettings`. */
-  readonly name: string;
-  /** Whether the whole value is a secret. */
-  readonly isSecret: boolean;
-}
 
 /** Returns the words that occur only below a mask. */
 function listHiddenWords(side: MaskableText): string[] {
@@ -76,22 +70,22 @@ function toListedSetting(
 export function* listSettings(
   dataA: Uint8Array | null,
   dataB: Uint8Array | null,
-  { name, isSecret }: SettingsOfZnode,
+  znode: MaskedZnode,
 ): TimeSlicedTask<ValueDetails> {
   const a = dataA && decodeValueForTextEditing(dataA);
   const b = a && dataB && decodeValueForTextEditing(dataB);
   if (a === null || b === null) return {};
 
-  const diff = yield* diffSettings(a.text, b.text, name);
+  const diff = yield* diffSettings(a.text, b.text, znode.name);
   if (!diff.isComparable) {
     const wholeValueReason = WHOLE_VALUE_REASONS.find((reason) => reason === diff.reason);
     return wholeValueReason === undefined ? {} : { wholeValueReason };
   }
   if (diff.differences.length === 0) return { settings: [], formattingDiffers: true };
 
-  const sideA = findSecretsOfValue(a.text, isSecret);
+  const sideA = findSecretsOfValue(a.text, znode);
   yield;
-  const sides = [sideA, findSecretsOfValue(b.text, isSecret)] as const;
+  const sides = [sideA, findSecretsOfValue(b.text, znode)] as const;
   const hiddenWords = new Set(sides.flatMap(listHiddenWords));
 
   const settings: ListedSetting[] = [];

@@ -63,10 +63,10 @@ export function createPatchComparer({ patch, ignoredFields, isSecretPath }: Patc
 
   return function* compareForPatch({ path, a, b, absolutePaths }) {
     const isSecret = absolutePaths.some((each) => isMaskedName(each) || isSecretPath(each));
-    const toLines = () => (patch ? listLines(a?.data ?? null, b?.data ?? null, isSecret) : {});
+    const znode = { name: chooseSyntaxName(absolutePaths), isSecret };
+    const toLines = () => (patch ? listLines(a?.data ?? null, b?.data ?? null, znode) : {});
     if (a === null || b === null) return toLines();
 
-    const znode = { name: chooseSyntaxName(absolutePaths), isSecret };
     const { settings, formattingDiffers } = yield* listSettings(a.data, b.data, znode);
     const unmasked = settings?.map((setting) => setting.unmasked ?? setting);
     if (ignored.coversValue(path, unmasked)) return { ignored: true };

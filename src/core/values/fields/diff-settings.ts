@@ -15,7 +15,7 @@ import { readSettings, type Settings, type SettingsProblem, type SettingsSyntax 
 
 export interface SettingValue {
   readonly type: ScalarType | 'list' | 'map';
-  /** Where the value is in the whole text. A list in properties has a range for each line, which includes the key. */
+  /** Where the value is in the whole text. A list of indexed keys has a range for each line, with its key. */
   readonly ranges: readonly SourceRange[];
   /** A scalar without its quotes and escapes, or else the source text. It is not masked. */
   readonly text: string;
@@ -33,7 +33,9 @@ export interface SettingDifference {
   readonly right: SettingValue | null;
 }
 
-export type IncomparableReason = SettingsProblem | 'otherSyntax' | 'duplicateKey' | 'alias' | 'documents';
+/** With `oneUnreadable`, one text has settings, and the other is empty, broken or something else. */
+export type IncomparableReason =
+  SettingsProblem | 'oneUnreadable' | 'otherSyntax' | 'duplicateKey' | 'alias' | 'documents';
 
 export type SettingsDiff =
   | {
@@ -104,9 +106,10 @@ function* compareTexts(
   name: string,
 ): TimeSlicedTask<Comparison | IncomparableReason> {
   const source = yield* readSettings(sourceText, name);
-  if (typeof source === 'string') return source;
   const target = yield* readSettings(targetText, name);
-  if (typeof target === 'string') return target;
+  if (source === 'tooLarge' || target === 'tooLarge') return 'tooLarge';
+  if (typeof source === 'string') return typeof target === 'string' ? source : 'oneUnreadable';
+  if (typeof target === 'string') return 'oneUnreadable';
 
   yield;
   const pairs = pairSettings(source, target);

@@ -1,6 +1,6 @@
 /** Decides in which syntax the fields of a value are read. */
 
-import { readPropertyLines } from '../properties-text.ts';
+import { isPropertiesName, readPropertyLines } from '../properties-text.ts';
 import { detectTextKind } from '../text-kind.ts';
 import type { FieldSyntax } from './model.ts';
 
@@ -11,6 +11,8 @@ const STRUCTURE_START = /^(?:[[{]|\/[/*]|-(?:--)?(?:\s|$))/;
 /** Matches a further pair in a value, such as ` port=` or `;User Id=`. In `cn=a,dc=b`, the comma separates none. */
 const FURTHER_PAIR = /[\s;&][\p{L}_][\p{L}\w.-]{0,200} ?=|^[^=,]*,[\p{L}_][\p{L}\w.-]{0,200}=/u;
 const URL_VALUE = /^(?:jdbc\\?:|[a-z][\w+.:\\-]{0,100}:\/\/)\S*$/i;
+/** Matches padded Base64. With one `=`, it needs a digit, `+` or `/`, which a key such as `allowedHostnameList` lacks. */
+const BASE64_TOKEN = /^(?:[\w+/-]{14,}==|(?=.*[\d+/])[\w+/-]{19,}=)$/;
 
 /**
  * Returns the only syntax in which the text may have fields. Parsing it shows whether it does.
@@ -20,7 +22,7 @@ const URL_VALUE = /^(?:jdbc\\?:|[a-z][\w+.:\\-]{0,100}:\/\/)\S*$/i;
 export function guessFieldSyntax(text: string, name = ''): FieldSyntax {
   const kind = detectTextKind(text);
   if (kind === 'json' || kind === 'xml') return kind;
-  if (name.endsWith('.properties') && isFlat(text)) return 'properties';
+  if (isPropertiesName(name) && isFlat(text)) return 'properties';
   return kind === 'text' ? guessUnusualSyntax(text) : kind;
 }
 
@@ -53,6 +55,12 @@ function guessUnusualSyntax(text: string): FieldSyntax {
 
   const isStrayEqualsSign = equalsCount === 1 && yamlCount > 1;
   return equalsCount === 0 || isStrayEqualsSign ? 'yaml' : 'properties';
+}
+
+/** Whether the whole text is a token or a hash in Base64, which Java would read as the key of a property. */
+export function isBase64Token(text: string): boolean {
+  const token = text.trim();
+  return token.length % 4 === 0 && BASE64_TOKEN.test(token);
 }
 
 /** Whether the whole text is a line such as `host=a port=1`, which Java would read as one property. */

@@ -1,7 +1,7 @@
 /** Reads a value as JSON, YAML or properties, in steps. */
 
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
-import { guessFieldSyntax, isLineOfSeveralPairs } from './guess-syntax.ts';
+import { guessFieldSyntax, isBase64Token, isLineOfSeveralPairs } from './guess-syntax.ts';
 import { parseJsonFieldsInSteps } from './json-fields.ts';
 import type { Field } from './model.ts';
 import { parsePropertiesFields } from './properties-fields.ts';
@@ -29,7 +29,7 @@ export function* readSettings(text: string, name = ''): TimeSlicedTask<Settings 
   if (text.length > MAX_SETTINGS_LENGTHS.json) return 'tooLarge';
 
   const syntax = guessFieldSyntax(text, name);
-  if (syntax === 'xml') return 'unparsable';
+  if (syntax === 'xml' || isBase64Token(text)) return 'unparsable';
   if (syntax === 'properties' && isLineOfSeveralPairs(text)) return 'severalPairs';
 
   const settings = yield* parseSettings(syntax, text);

@@ -97,7 +97,7 @@ function toggle(at: number): void {
         :variant="getVariant(item.node, sideOf(item))"
         :text="
           formatSnippetForDisplay(
-            isSecretZnode(connectionId, item.node.path),
+            { path: item.node.path, isSecret: isSecretZnode(connectionId, item.node.path) },
             item.node.getDiff((item.line - 1) >> 1)[sideOf(item)],
             revealed,
           )

@@ -33,12 +33,18 @@ export function createSetFieldEdit(pathText: string, input: string, addIfMissing
     const settings = yield* readValue(text, name);
     if (typeof settings === 'string') return PROBLEMS[settings];
 
-    const changes = yield* listChanges(settings, path, input, addIfMissing);
+    const changes = yield* listChanges(settings, toLiteralPath(settings, pathText) ?? path, input, addIfMissing);
     if (typeof changes === 'string') return changes;
 
     const changed = yield* changeFields(settings, changes);
     return 'reason' in changed ? PROBLEMS[changed.reason] : changed.splices;
   };
+}
+
+/** Returns the path of a property whose key is exactly this text. As paths, `.level` and `*.period` mean other keys. */
+function toLiteralPath({ syntax, documents }: Settings, key: string): JsonPath | null {
+  const hasKey = (root: Field): boolean => root.kind === 'map' && root.entries.some((entry) => entry.key === key);
+  return syntax === 'properties' && documents.some(hasKey) ? [{ key, deep: false }] : null;
 }
 
 /** The user reviews each change, so an empty value counts as properties, and so do those with a line such as `flag`. */

@@ -125,7 +125,7 @@ const getLocalSummary = (row: ConfigTableRow): ConfigValueSummary =>
   summarizeConfigEntry(row.here, edits.value, isMaskedSecret(row));
 const getComparedSummary = ({ there, ...row }: ConfigTableRow): ConfigValueSummary =>
   there?.value.kind === 'read'
-    ? summarizeConfigValue(there.value.data, isMaskedSecret({ there, ...row }))
+    ? summarizeConfigValue(there.value.data, isMaskedSecret({ there, ...row }), there.path)
     : { kind: there?.value.kind ?? 'unread' };
 const differingRows = computed(() => allRows.value.filter(({ differs }) => differs === true));
 const access = useZnodeEditRestrictions(

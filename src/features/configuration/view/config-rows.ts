@@ -123,6 +123,7 @@ function differs(one: ConfigEntry | null, other: ConfigEntry | null): boolean | 
 export function summarizeConfigValue(
   data: ConfigZnodeBytes,
   isHidden: boolean,
+  path = '',
   before: ConfigZnodeBytes = null,
 ): ConfigValueSummary {
   if (data === null) return { kind: 'null' };
@@ -136,7 +137,7 @@ export function summarizeConfigValue(
   const start = before ? inspect(text) : inspect(text).slice(0, 4 * MAX_SUMMARY_LENGTH);
   // Mask secrets before joining the lines, because a secret ends at the end of its line.
   const line = sliceText(
-    maskHiddenSecrets(start, { isWholeValue: false, stored }).replace(/\s+/g, ' ').trim(),
+    maskHiddenSecrets(start, { isWholeValue: false, path, stored }).replace(/\s+/g, ' ').trim(),
     0,
     MAX_SUMMARY_LENGTH,
   );
@@ -150,9 +151,9 @@ export function summarizeConfigEntry(
 ): ConfigValueSummary {
   if (setting === null) return { kind: 'unread' };
   const edit = edits.get(setting.path);
-  if (edit !== undefined) return summarizeConfigValue(edit.data, isHidden, edit.before.data);
+  if (edit !== undefined) return summarizeConfigValue(edit.data, isHidden, setting.path, edit.before.data);
   return setting.value.kind === 'read'
-    ? summarizeConfigValue(setting.value.data, isHidden)
+    ? summarizeConfigValue(setting.value.data, isHidden, setting.path)
     : { kind: setting.value.kind };
 }
 

@@ -29,14 +29,14 @@ export interface CellEdit {
 }
 
 /** Returns null for a value that needs the side editor, because of a mask, a line break, an encoding or its size. */
-function toCellText(data: ConfigZnodeBytes): string | null {
+function toCellText(data: ConfigZnodeBytes, path: string): string | null {
   if (data === null || data.length === 0) return '';
   const form = data.length > MAX_CELL_BYTES ? null : decodeUtf8Text(data);
   if (form === null || form.bom || INVISIBLE_CHARACTER.test(form.text)) return null;
 
   const { text } = form;
   const isEncoded = decodeValueAsText(data).labels.length > 0 || decodeEscapesIfProperties(text) !== text;
-  const isMasked = maskHiddenSecrets(text, { isWholeValue: false }) !== text;
+  const isMasked = maskHiddenSecrets(text, { isWholeValue: false, path }) !== text;
   return isEncoded || isMasked ? null : text;
 }
 
@@ -45,10 +45,10 @@ function toCellEdit({ name, here }: ConfigTableRow, edits: PendingConfigEdits): 
   const edit = edits.get(here.path);
   const base = edit?.before ?? toConfigZnodeDataAndStat(here);
   // The side editor explains a conflict. It also keeps masking a stored secret whose key has been edited.
-  if (base === null || edit?.theirs !== undefined || toCellText(base.data) === null) return null;
+  if (base === null || edit?.theirs !== undefined || toCellText(base.data, here.path) === null) return null;
 
   const { data } = edit ?? base;
-  const text = toCellText(data);
+  const text = toCellText(data, here.path);
   return text === null ? null : { name, path: here.path, base, data, text };
 }
 

@@ -17,7 +17,10 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import type { MenuAction } from '#app/shared/view/components/base/menu-item.ts';
 import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
-import { formatSnippetForDisplay } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
+import {
+  formatSnippetForDisplay,
+  type HighlightedSnippet,
+} from '#app/shared/view/components/patterns/highlighted-snippet.ts';
 import HighlightedText from '#app/shared/view/components/patterns/HighlightedText.vue';
 import type { TableSortOrder, VirtualTableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import VirtualTable from '#app/shared/view/components/patterns/VirtualTable.vue';
@@ -45,9 +48,12 @@ const rows = computed(() =>
     : sortSearchHits(hits, order.value),
 );
 
+const maskExcerpt = (path: string, excerpt: HighlightedSnippet): HighlightedSnippet =>
+  formatSnippetForDisplay({ path, isSecret: isSecretZnode(connectionId, path) }, excerpt, false);
+
 function formatExcerpt(row: SearchHitRow): string {
   if (!('excerpt' in row) || !row.excerpt) return '';
-  const { before, match, after } = formatSnippetForDisplay(isSecretZnode(connectionId, row.path), row.excerpt, false);
+  const { before, match, after } = maskExcerpt(row.path, row.excerpt);
   return before + match + after;
 }
 
@@ -154,7 +160,7 @@ const groupNeighbours = computed(() => {
       <HighlightedText
         v-if="'excerpt' in row && row.excerpt"
         variant="found"
-        :text="formatSnippetForDisplay(isSecretZnode(connectionId, row.path), row.excerpt, false)"
+        :text="maskExcerpt(row.path, row.excerpt)"
       />
     </template>
   </VirtualTable>

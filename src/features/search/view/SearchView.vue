@@ -148,7 +148,7 @@ const formatExcerpt = ({ path, excerpt }: SearchHit): string =>
     ? ''
     : Object.values(
         formatSnippetForDisplay(
-          isSecretName(path) || isSecretZnode(connectionId, path),
+          { path, isSecret: isSecretName(path) || isSecretZnode(connectionId, path) },
           excerpt,
           false,
           maskSecretsInText,

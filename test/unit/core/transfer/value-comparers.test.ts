@@ -25,6 +25,8 @@ test.each([
   ['a key in a masked object', 'app', '{"tokens": {"SECRET": "alice"}}'],
   ['a password in a URL', 'app', 'url=mysql://shop:SECRET@db/shop\npool=1\n'],
   ['a list in properties', 'app', 'passwords[0]=SECRET\npasswords[1]=x\n'],
+  ['the end of a property that looks like a comment', 'app.properties', 'password: first #SECRET\nhost: a\n'],
+  ['a property without an equals sign', 'APP.PROPERTIES', 'db.password SECRET\nhost a\n'],
   ['a value that is compared by line', 'app', '<db>\n<password>\nSECRET\n</password>\n</db>'],
   ['a znode with a secret name', 'secrets/db', '{"user": "SECRET"}'],
   ['the secret of a product', 'scram', '{"salt": "SECRET"}'],
@@ -60,6 +62,8 @@ test('a row has the part of a long value that differs, and says why a value has 
   const createMany = (value: number) =>
     Array.from({ length: MAX_LISTED_SETTINGS_OF_ZNODE + 1 }, (_, at) => `key${at}=${value}\n`).join('');
   expect(compare(rows, createMany(1), createMany(2))).toEqual({ wholeValueReason: 'tooMany' });
+  expect(compare(rows, '{"a": 1,}', '{"a": 3}')).toEqual({ wholeValueReason: 'oneUnreadable' });
+  expect(compare(rows, 'on', 'off')).toEqual({});
   expect(compare(rows, '{"a": 1, "a": 2}', '{"a": 3}')).toEqual({ wholeValueReason: 'duplicateKey' });
 });
 

@@ -83,6 +83,23 @@ test.each([
   expect(replaceSpans(text, findMaskedSpans(text), (secret) => `«${secret}»`)).toBe(marked);
 });
 
+test.each([
+  'password: «first #1»\nhost: a #2\n',
+  'db.password «two words»\r\nhost a\r\napi.key[0] «x»',
+  'flag\npassword=«one\\\n  two»\nnote=a \\\npassword of b',
+  'password: «"a" b»\nsecret="«c»"\ntoken ""\npw\n',
+  '# password of the shop\ntoken.enabled true\ntoken-uri http://sso\ntoken.size 32',
+  '{"password":"«x»","host":"a"}',
+])('in a znode named *.properties, a mask covers what Java reads in %j', (marked) => {
+  const text = marked.replace(/[«»]/g, '');
+  expect(replaceSpans(text, findMaskedSpans(text, '/app.properties'), (secret) => `«${secret}»`)).toBe(marked);
+});
+
+test('in other znodes, a comment of YAML and prose stay readable', () => {
+  expect(maskText('password: first #1\nhost: a', '/app.yml')).toBe('password: •••••• #1\nhost: a');
+  expect(maskText('token expired', '/status')).toBe('token expired');
+});
+
 test('a name that only describes a secret is not masked, unless it is below a secret one', () => {
   const names = ['/config/token-service/app.yml', 'TOKEN_URL', '/secrets/db-url', 'service.token'];
   expect(names.filter(isMaskedName)).toEqual(['/secrets/db-url', 'service.token']);

@@ -5,6 +5,7 @@ import { getFingerprint } from '../meaning.ts';
 import type { Field, ListField, MapField } from '../model.ts';
 import type { Settings } from '../read-settings.ts';
 import { flattenMap, joinKeys, listDots, type FlatMap, type NamedEntry, type SettingName } from './flat-map.ts';
+import { joinIndexedKeys } from './indexed-keys.ts';
 import { findPredecessors, nameListItem, type SettingPair } from './setting-pair.ts';
 
 const ROOT_KEY = '$';
@@ -12,7 +13,9 @@ const ROOT_KEY = '$';
 export function pairNestedSettings(settings: Settings, source: Field, target: Field): SettingPair[] {
   const pairing = new NestedPairing(settings);
   pairing.compare(source, target, { id: '', key: '' });
-  return pairing.pairs;
+
+  const mayHaveIndexedKeys = settings.syntax === 'yaml' && source.kind === 'map' && target.kind === 'map';
+  return mayHaveIndexedKeys ? joinIndexedKeys(pairing.pairs, source, target) : pairing.pairs;
 }
 
 /** Returns null unless every item is a map with a name of its own. */

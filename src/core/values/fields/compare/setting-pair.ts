@@ -9,10 +9,10 @@ import type { Field } from '../model.ts';
 export interface SettingPair {
   readonly id: string;
   readonly key: string;
-  /** A side has no field if it lacks the setting, and several for a list in properties. */
+  /** A side has no field if it lacks the setting, and several for a list with keys such as `hosts[0]`. */
   readonly source: readonly Field[];
   readonly target: readonly Field[];
-  /** Whether the fields are the lines of a list in properties, on either side. */
+  /** Whether the fields are the lines of such a list, on either side. */
   readonly isIndexedList?: boolean;
   /** Returns the changes that give the target the source's setting. */
   readonly listChanges: () => FieldChange[];

@@ -48,3 +48,11 @@ test('a znode with a secret name is readable if its whole value is true or false
   const texts = ['true\n', 'false', 'true story', '123456'];
   expect(texts.map((text) => findHiddenSpans(text, { isWholeValue: true }).length)).toEqual([0, 0, 1, 1]);
 });
+
+test('the same text has other masks in a znode named *.properties', () => {
+  const mask = (path: string) => maskHiddenSecrets('password: first #1\nhost: a', { ...PARTS, path });
+  expect([mask('/a.yml'), mask('/a.properties')]).toEqual([
+    'password: •••••• #1\nhost: a',
+    'password: ••••••\nhost: a',
+  ]);
+});

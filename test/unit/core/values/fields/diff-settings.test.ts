@@ -74,6 +74,21 @@ describe('comparing settings', () => {
     ]);
   });
 
+  it('joins the indexed keys of YAML if a side lacks one, so that no copy leaves a gap', () => {
+    const list = (left: string, right: string) => {
+      const diff = run(diffSettings(left, right));
+      return diff.isComparable ? diff.differences : [];
+    };
+    const long = 'h[0]: a\nh[1]: b\nh[2]: c\nz: 1\n';
+    const short = 'h[0]: x\nz: 2\n';
+    const [hosts, other] = list(long, short);
+
+    expect([hosts?.key, hosts?.right?.text, other?.key]).toEqual(['h', 'h[0]: x', 'z']);
+    expect(run(copySettings(long, short, [hosts!.id]))).toEqual({ text: 'h[0]: a\nh[1]: b\nh[2]: c\nz: 2\n' });
+    expect(run(copySettings(short, long, [hosts!.id]))).toEqual({ text: 'h[0]: x\nz: 1\n' });
+    expect(list('h[0]: a\nh[1]: b', 'h[0]: a\nh[1]: c').map(({ key }) => key)).toEqual(['h[1]']);
+  });
+
   it.each([
     ['duplicateKey', 'a: 1\na: 2', 'a: 1'],
     ['duplicateKey', 'a.b: 1\na: {b: 2}', 'a: 1'],
@@ -83,7 +98,12 @@ describe('comparing settings', () => {
     ['documents', 'a: 1\n---\nspring.profiles: test', 'a: 1\n---\nspring.profiles: prod'],
     ['documents', 'a: 1\n---\nb: 1', 'b: 1\n---\na: 1'],
     ['otherSyntax', 'a: 1', 'a=1'],
-    ['severalPairs', 'a=1 b=2', 'a=1'],
+    ['severalPairs', 'a=1 b=2', 'a=2 b=2'],
+    ['oneUnreadable', 'a=1 b=2', 'a=1'],
+    ['oneUnreadable', 'a: 1', 'a:\n\tb: [1'],
+    ['oneUnreadable', '', '{"a":1}'],
+    ['unparsable', '1B2M2Y8AsgTpgAmY7PhCfg==', 'xMpCOKC5I4INzFCab3WEmw==\n'],
+    ['unparsable', '2jmj7l5rSw0yVb/vlWAYkK/YBwk=', 'NWoZK3kTsExUV00Ywo1G5jlUKKs='],
     ['unparsable', '<a/>', '<b/>'],
     ['tooLarge', `{"${'k'.repeat(3_000)}":1}`, '{}'],
   ])('is not possible because of %s', (reason, left, right) => {

@@ -43,6 +43,10 @@ describe('a bulk edit', () => {
       'x=1,\\\n  host=2\nhost=C:\\\\d\ny=1',
     ],
     ['host: a  # main', createSetFieldEdit('host', 'b', false), 'host: b  # main'],
+    ['.level=INFO\na=1', createSetFieldEdit('.level', 'FINE', true), '.level=FINE\na=1'],
+    ['*.period=10\nnn.period=5', createSetFieldEdit('*.period', '20', false), '*.period=20\nnn.period=5'],
+    ['dn.period=10\nnn.period=5', createSetFieldEdit('*.period', '20', false), 'dn.period=20\nnn.period=20'],
+    ['allowedHostnameList=', createSetFieldEdit('allowedHostnameList', 'a', false), 'allowedHostnameList=a'],
     ['a=1\nhost', createSetFieldEdit('host', 'b', false), 'a=1\nhost=b'],
     ['', createSetFieldEdit('db.host', 'Café', true), 'db.host=Caf\\u00e9\n'],
     ['h=a\nh=b\n#---\nh=c', createSetFieldEdit('h', 'x', true), 'h=x\nh=x\n#---\nh=x'],
@@ -75,6 +79,7 @@ describe('a bulk edit', () => {
     ['misread', 'a: 1', createSetFieldEdit('a', '012', false)],
     ['shared', 'a: &x {b: 1}\nc: *x', createSetFieldEdit('a.n', '1', true)],
     ['severalPairs', 'a=1 b=2', createSetFieldEdit('a', '2', false)],
+    ['unparsable', '2jmj7l5rSw0yVb/vlWAYkK/YBwk=', createSetFieldEdit('b', '2', true)],
     ['unparsable', 'some words', createSetFieldEdit('b', '2', true)],
     ['unparsable', '{"a":', createSetFieldEdit('a', '1', true)],
     ['tooLarge', 'a', createTextReplaceEdit('a', '汉'.repeat(400))],
@@ -83,9 +88,12 @@ describe('a bulk edit', () => {
 
 test('secrets are masked in excerpts, even if the match is inside the secret', () => {
   const formatExcerpt = (isSecret: boolean, before: string, match: string, rest: string): string =>
-    Object.values(formatSnippetForDisplay(isSecret, { before, match, after: rest }, false)).join('|');
+    Object.values(
+      formatSnippetForDisplay({ path: '/a.properties', isSecret }, { before, match, after: rest }, false),
+    ).join('|');
   expect(formatExcerpt(false, 'host=', 'db-7', ' password=hunter2')).toBe('host=|db-7| password=••••••');
   expect(formatExcerpt(false, 'password=hu', 'nt', 'er2')).toBe('||password=••••••');
+  expect(formatExcerpt(false, 'password ', 'hunter2', '')).toBe('||password ••••••');
   expect(formatExcerpt(true, 'hu', 'nt', 'er2')).toBe('|••••••|');
 });
 

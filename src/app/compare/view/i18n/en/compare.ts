@@ -55,6 +55,7 @@ export const compareMessages = {
   wholeValueReasons: {
     tooLarge: 'too large to list its settings',
     tooMany: 'too many settings to list',
+    oneUnreadable: 'one side has no readable settings',
     otherSyntax: 'different syntaxes',
     duplicateKey: 'has a duplicate key',
     alias: 'has YAML aliases',

@@ -57,6 +57,7 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   wholeValueReasons: {
     tooLarge: '过大，无法列出配置项',
     tooMany: '配置项过多，无法列出',
+    oneUnreadable: '其中一侧没有可读取的配置项',
     otherSyntax: '语法不同',
     duplicateKey: '含重复的键',
     alias: '含 YAML 别名',

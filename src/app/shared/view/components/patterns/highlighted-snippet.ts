@@ -17,31 +17,34 @@ export interface HighlightedSnippet {
 /** The maximum number of characters shown before the match. */
 const MAX_LEADING_CHARS = 28;
 
+/** The znode from whose value a snippet is. */
+interface SnippetSource {
+  readonly path: string;
+  /** Whether the whole value is a secret. */
+  readonly isSecret: boolean;
+}
+
 function maskSecrets(
-  isSecret: boolean,
+  { path, isSecret }: SnippetSource,
   { before, match, after }: HighlightedSnippet,
   mask: typeof maskText,
 ): HighlightedSnippet {
   if (isSecret) return { before: '', match: SECRET_MASK, after: '' };
-  const lead = mask(before);
-  const whole = mask(before + match + after);
+  const lead = mask(before, path);
+  const whole = mask(before + match + after, path);
   return whole.startsWith(lead + match)
     ? { before: lead, match, after: whole.slice(lead.length + match.length) }
     : { before: '', match: '', after: whole };
 }
 
-/**
- * Shortens a snippet to one line, and masks its secrets unless `revealed` is true.
- *
- * @param isSecret Whether the whole value is a secret.
- */
+/** Shortens a snippet to one line, and masks its secrets unless `revealed` is true. */
 export function formatSnippetForDisplay(
-  isSecret: boolean,
+  source: SnippetSource,
   text: HighlightedSnippet,
   revealed: boolean,
   mask = maskText,
 ): HighlightedSnippet {
-  const { before, match, after } = revealed ? text : maskSecrets(isSecret, text, mask);
+  const { before, match, after } = revealed ? text : maskSecrets(source, text, mask);
   const toSingleLine = (part: string): string => escapeControlCharacters(part.replace(/\r\n?|\n/g, '↵'));
   const lead = before.trimStart();
   return {
