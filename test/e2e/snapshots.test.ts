@@ -289,11 +289,54 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await getReview(page).getByRole('button', { name: 'Cancel' }).click();
 
     await runAction(page, 'first', 'Open in a local ensemble');
+    await page.getByRole('button', { name: 'Start ensemble' }).click();
     await retryUntilPasses(async () => {
       const local = (await api.call('connections.list', {})).find(({ name }) => name === 'Local ensemble');
       const { data } = await api.call('node.read', { connectionId: local?.connectionId ?? '', path: '/eu/conf/size' });
       expect(Buffer.from(data ?? []).toString()).toBe('1');
     }, 120_000);
     await getTreeRow(page, '/eu/conf').waitFor();
+  }, 240_000);
+
+  test('production is exported, and opened in a local ensemble, without its secrets', async () => {
+    await create({ '/shop/db.yaml': 'user: app\npassword: hunter2\n' });
+    const production = { environment: 'production', readOnly: true } as const;
+    const { page, app } = await suite.open(suite.server.connectString, production, { width: 900, height: 700 });
+    const dialog = page.getByRole('dialog');
+    const choice = dialog.getByRole('checkbox', { name: 'Without secrets' });
+
+    await navigateToNode(page, '/shop');
+    await clickTreeRowMenuItem(page, '/shop', 'Take snapshot');
+    await nameNewSnapshot(page, 'shared');
+
+    const file = join(app.home, 'shop.jsonl');
+    await clickTreeRowMenuItem(page, '/shop', 'Export…');
+    await dialog.getByText('holds all values and ACL hashes in plain text').waitFor();
+    await captureScreenshotVariants(app, page, 'export-exact');
+    await dialog.getByRole('textbox').first().fill(file);
+    await choice.click();
+    await captureScreenshotVariants(app, page, 'export-redacted');
+    await dialog.getByRole('button', { name: 'Export', exact: true }).click();
+    await page.getByText('Placeholders replace the secrets of 1 znode: /shop/db.yaml').waitFor();
+    await captureScreenshotVariants(app, page, 'export-redacted-result');
+    expect(readFileSync(file, 'utf8')).toContain('password: REDACTED');
+
+    await page.locator('[data-connection-tab]').first().click();
+    await openBackups(page);
+    await runAction(page, 'shared', 'Open in a local ensemble');
+    expect(await choice.isChecked()).toBe(true);
+    await captureScreenshotVariants(app, page, 'snapshot-local');
+    await dialog.getByRole('button', { name: 'Start ensemble' }).click();
+    await page.getByText('each placeholder is an ordinary value').waitFor({ timeout: 120_000 });
+    await captureScreenshotVariants(app, page, 'snapshot-local-result');
+
+    const api = await app.api();
+    const local = (await api.call('connections.list', {})).find(({ name }) => name === 'Local ensemble');
+    const { data } = await api.call('node.read', { connectionId: local?.connectionId ?? '', path: '/shop/db.yaml' });
+    expect(Buffer.from(data ?? []).toString()).toBe('user: app\npassword: REDACTED\n');
+
+    const [snapshot] = await api.call('snapshots.list', {});
+    await api.call('snapshots.delete', { id: snapshot?.id ?? '' });
+    expect(readdirSync(join(app.home, 'snapshots'))).toEqual([]);
   }, 240_000);
 });

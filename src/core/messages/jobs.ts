@@ -65,6 +65,11 @@ export const jobMessages = defineMessages('job', {
     'these new znodes would come from files that git ignores, or that an editor or the system created: {paths}. Use --skip-ignored to skip them, or --no-skip-ignored to upload them',
   importMayRecreate:
     'another client may have deleted {path}: its parent may have lost children, and this source has no znode versions to show which. To create it anyway, use the policy "skip"',
+  redactedFormat: 'an export without secrets needs the default format, because no other format marks its placeholders',
+  redactedCompare:
+    'cannot compare an export without secrets, because its placeholders are not the real values. Use an exact export',
+  redactedTargetExists:
+    '{path} exists, and the export has placeholders instead of secrets, which must not replace real values. Import it at a path that does not exist',
   importPartial:
     'cannot delete extra znodes, because the export omitted znodes that were not selected or not readable. Import the file without deleting extra znodes',
   archiveElsewhere:

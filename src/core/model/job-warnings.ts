@@ -40,6 +40,7 @@ export type UncomparedKind = (typeof UNCOMPARED_KINDS)[number];
  * - privateField: such a znode is more private than its list item, which stays. Trimming the lists keeps it.
  * - flatKeys: new keys get flat names, because the target at this path looks flat.
  * - pathNotKept: a configuration file has the znode's key, but does not say which of its dots are slashes.
+ * - placeholders: the subtree comes from a redacted export, and nothing marks its placeholders after the import.
  * - tableVersionReset: a ClickHouse replica's `metadata_version` will differ from the version of its table's `metadata`.
  */
 const WRITE_WARNING_KINDS = [
@@ -66,6 +67,7 @@ const WRITE_WARNING_KINDS = [
   'flatKeys',
   'pathNotKept',
   'tableVersionReset',
+  'placeholders',
   ...UNCOMPARED_KINDS,
 ] as const;
 
@@ -95,7 +97,20 @@ const DELETION_WARNING_KINDS = [
  */
 const PREVIEW_WARNING_KINDS = ['needsAuth', 'permissionUnknown'] as const;
 
-export const JOB_WARNING_KINDS = [...WRITE_WARNING_KINDS, ...DELETION_WARNING_KINDS, ...PREVIEW_WARNING_KINDS] as const;
+/**
+ * The kinds of warning that only a redacted export reports.
+ * - secretReplaced: the znode's name or value has a placeholder.
+ * - valueEmptied: the value could not be searched, or no placeholder left it valid.
+ * - secretsMayRemain: a secret with an ordinary name is not recognised. The path is the export's root.
+ */
+const REDACTION_WARNING_KINDS = ['secretReplaced', 'valueEmptied', 'secretsMayRemain'] as const;
+
+export const JOB_WARNING_KINDS = [
+  ...WRITE_WARNING_KINDS,
+  ...REDACTION_WARNING_KINDS,
+  ...DELETION_WARNING_KINDS,
+  ...PREVIEW_WARNING_KINDS,
+] as const;
 export type JobWarningKind = (typeof JOB_WARNING_KINDS)[number];
 
 export const isWriteWarningKind = (kind: JobWarningKind): kind is (typeof WRITE_WARNING_KINDS)[number] =>

@@ -24,6 +24,7 @@ import type {
   TransferPlatformUtils,
 } from './ports.ts';
 import type { NodeDifference, NodeKind } from './record.ts';
+import type { RedactionRules } from './redaction/rules.ts';
 import type { NodeKindResolver } from './source.ts';
 import type { KeyedMessage } from '../base/keyed-message.ts';
 import type { ValueDetails } from '../model/value-details.ts';
@@ -120,6 +121,8 @@ export type JobSpec =
       readonly from: LiveSubtreeRef;
       readonly to: ExportOutput;
       readonly format?: ExportFormat | undefined;
+      /** If set, the export has placeholders instead of secrets, and no ACLs. It excludes `format`. */
+      readonly redaction?: RedactionRules | undefined;
       /** The default is `off`. */
       readonly consistency?: ConsistencyMode | undefined;
       /**

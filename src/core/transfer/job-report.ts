@@ -10,7 +10,8 @@ import { WriteHeapEstimate } from '../model/write-heap.ts';
 
 const BATCH_SIZE = 200;
 const MAX_WARNING_PATHS = 3;
-/** The user must check each stray file, leftover list item and value that is kept as typed, so those warnings name more paths. */
+/** The user must check each stray file, and each znode with one of these warnings, so they name more paths. */
+const KINDS_TO_CHECK: readonly JobWarningKind[] = ['keptAsTyped', 'leftoverItem', 'secretReplaced', 'valueEmptied'];
 const MAX_PATHS_TO_CHECK = 100;
 /** The maximum number of per-znode results in a job's log. Further results are only counted. */
 export const MAX_ZNODE_RESULTS_IN_JOB_LOG = 10_000;
@@ -93,7 +94,7 @@ export class JobResultCollector {
     const isListed =
       kind === 'strayFile'
         ? paths.length < MAX_PATHS_TO_CHECK && !paths.some((each) => path.startsWith(`${each}/`))
-        : count < (kind === 'keptAsTyped' || kind === 'leftoverItem' ? MAX_PATHS_TO_CHECK : MAX_WARNING_PATHS);
+        : count < (KINDS_TO_CHECK.includes(kind) ? MAX_PATHS_TO_CHECK : MAX_WARNING_PATHS);
     this.#warnings.set(kind, { kind, count: count + 1, paths: isListed ? [...paths, path] : paths });
   }
 

@@ -14,6 +14,7 @@ import { runExportJob } from './jobs/export.ts';
 import { runTextExportJob } from './jobs/export-text.ts';
 import { runMoveJob } from './jobs/move.ts';
 import { runWriteJob } from './jobs/write.ts';
+import { runRedactedExportJob } from './redaction/export-job.ts';
 import type { JobCheckpoint } from './job-log.ts';
 
 /** Creates a job. It does not connect to anything until `run` is called. */
@@ -23,13 +24,16 @@ export const createTransferJob: JobFactory = (spec, requested, deps) => {
     ...requested,
     ...(isSaved && { isUndoable: true }),
     ...(spec.kind === 'export' && spec.format === 'dir' && { acl: false }),
+    ...(isRedacting(spec) && { acl: false }),
   };
-  const usesLog = !options.dryRun && spec.kind !== 'compare';
+  const usesLog = !options.dryRun && spec.kind !== 'compare' && !isRedacting(spec);
   const fingerprint = computeFingerprint(spec, options);
   const archive = ChangeArchive.create(spec);
   const run = new TransferJobRun(fingerprint, options, archive === null ? deps : { ...deps, before: archive }, usesLog);
   return new EngineJob(spec, run, usesLog);
 };
+
+const isRedacting = (spec: JobSpec): boolean => spec.kind === 'export' && spec.redaction !== undefined;
 
 class EngineJob extends ControllableJob {
   readonly #spec: JobSpec;
@@ -84,7 +88,7 @@ class EngineJob extends ControllableJob {
       ...(run.consistency !== null && { consistency: run.consistency }),
       ...(run.mayMixStates && { mayMixStates: true }),
       localFiles: this.#spec.kind === 'export' ? this.#spec.to.getLocalChanges?.() : undefined,
-      cautions: run.cautions.finish(),
+      cautions: isRedacting(this.#spec) ? [] : run.cautions.finish(),
       warnings: state === 'done' ? run.warnings : run.report.warnings,
       ...(run.options.dryRun && { undoBytes: run.report.undoBytes, serverHeapBytes: run.report.serverHeap.peakBytes }),
       ...(run.options.dryRun && run.largeValueBytes > 0 && { largeValueBytes: run.largeValueBytes }),
@@ -124,6 +128,7 @@ async function runJobSpec(run: TransferJobRun, spec: JobSpec, from: JobCheckpoin
   switch (spec.kind) {
     case 'export':
       if (from === null && spec.only == null) await checkExclusions(run, [{ side: spec.from }]);
+      if (spec.redaction !== undefined) return runRedactedExportJob(run, spec, spec.redaction);
       return (spec.format ?? 'dir') === 'dir' ? runExportJob(run, spec, from) : runTextExportJob(run, spec);
     case 'write':
       return runWriteJob(run, hasKeptLeftovers(run) ? { ...spec, trimLists: false } : spec, from);

@@ -5,6 +5,7 @@
 import type { CancelSignal } from '../base/signal.ts';
 import type { LocalFileChanges } from '../model/local-file-changes.ts';
 import type { ConfigFileChoice } from '../model/config-formats.ts';
+import type { ExportRedactionDeps } from './redaction/rules.ts';
 import type { ConfigKey } from './config-files/keys.ts';
 
 /** An incremental SHA-256 hash. */
@@ -29,6 +30,23 @@ export interface TransferPlatformUtils {
   readonly yieldToEventLoop: () => Promise<void>;
   /** Most jobs do not need the YAML parser, which is slow to load. */
   readonly loadYamlReader: () => Promise<(text: string) => ConfigKey[][]>;
+  /** Redaction needs the parsers of all syntaxes. */
+  readonly loadRedaction: () => Promise<{
+    readonly redactExport: (
+      input: ExportInput,
+      output: ExportOutput,
+      tools: TransferPlatformUtils,
+      deps: ExportRedactionDeps,
+    ) => Promise<void>;
+    readonly createScratchExport: () => ScratchExport;
+  }>;
+}
+
+/** A temporary export that only this process can read. It stays readable after its output is closed. */
+export interface ScratchExport {
+  readonly output: ExportOutput;
+  readonly input: ExportInput;
+  discard(): Promise<void>;
 }
 
 export type ExportCompression = 'none' | 'gzip' | 'zstd';

@@ -106,6 +106,8 @@ export interface ExportFileMetadata<Format = DetectedExportFormat | ConfigFormat
   /** Whether the file distinguishes container and TTL znodes from persistent ones. */
   readonly kinds: boolean;
   readonly acls: boolean;
+  /** Set if placeholders replace the secrets. See redaction/guard.ts. */
+  readonly isRedacted?: true;
   /** Set if the export omitted znodes that were not selected or not readable. */
   readonly isPartial?: true;
   /** Set if the export covers its whole subtree, except for znodes that it could not read. */

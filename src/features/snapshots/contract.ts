@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { INCONSISTENCY_REASONS } from '../../core/model/export-consistency.ts';
+import { JOB_WARNING_KINDS } from '../../core/model/job-warnings.ts';
 import { EnsembleTarget } from '../../app/connections/contract/target.ts';
 import { defineCommand } from '../../app/shared/contract/define.ts';
 import { CountSchema, NodePathSchema } from '../../app/shared/contract/shapes.ts';
@@ -18,6 +19,8 @@ const sharedFields = {
   atMs: v.number(),
   connectionName: v.string(),
   target: EnsembleTarget,
+  /** Whether the connection was marked as production. It is absent if that was not recorded. */
+  isProduction: v.optional(v.boolean()),
   /** The root of the subtree, without the chroot. */
   path: NodePathSchema,
   /** Null until the export is complete. */
@@ -60,6 +63,17 @@ export const snapshotCommands = {
   'snapshots.rename': defineCommand('admin', v.object({ id: v.string(), name: NameSchema }), v.null()),
   /** Deletes a snapshot, and cancels its job if that is still running. */
   'snapshots.delete': defineCommand('admin', v.object({ id: v.string() }), v.null()),
+  /** Writes a copy without secrets beside a snapshot, and says what was replaced. The copy is deleted with it. */
+  'snapshots.redact': defineCommand(
+    'admin',
+    v.object({ id: v.string() }),
+    v.object({
+      file: v.string(),
+      warnings: v.array(
+        v.object({ kind: v.picklist(JOB_WARNING_KINDS), count: CountSchema, paths: v.array(v.string()) }),
+      ),
+    }),
+  ),
   /** Copies a snapshot to `file`, or to an unused name in the exports folder if that is null. */
   'snapshots.save': defineCommand(
     'admin',

@@ -1,10 +1,11 @@
-/** Makes an export output rewritable although it accepts its lines only once, such as a pipe. */
+/** Keeps the lines of an export in an encrypted draft, for a pipe that cannot be rewritten or for a redaction. */
 
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 import { open, rm, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
+import { invariant } from '../../core/base/invariant.ts';
 import { throwIfCancelled } from '../../core/tasks/cancel.ts';
-import type { ExportOutput } from '../../core/transfer/ports.ts';
+import type { ExportOutput, ScratchExport } from '../../core/transfer/ports.ts';
 import { readFileHandleChunks, writeFullyAt } from '../files/file-bytes.ts';
 import { toFileError } from '../files/file-error.ts';
 
@@ -51,6 +52,35 @@ export function wrapOutputWithDraft(output: ExportOutput, folder: string): Expor
       await output.close();
     },
   };
+}
+
+/** The export exists only as a draft in `folder`, so a crash leaves nothing behind. */
+export function createScratchExport(folder: string): ScratchExport {
+  let draft: DraftFile | null = null;
+  const getDraft = (): DraftFile => {
+    invariant(draft !== null, 'a scratch export must be begun before it is used');
+    return draft;
+  };
+  const discard = async (): Promise<void> => draft?.close();
+
+  const output: ExportOutput = {
+    name: folder,
+    async *readPartial() {},
+    async begin() {
+      await discard();
+      draft = await DraftFile.create(folder);
+    },
+    write: (lines) => getDraft().write(lines),
+    checkpoint: () => Promise.resolve(),
+    async rewrite(copy) {
+      const written = getDraft();
+      draft = await DraftFile.create(folder);
+      await copy(written.read()).finally(() => written.close());
+    },
+    finish: () => Promise.resolve(),
+    close: () => Promise.resolve(),
+  };
+  return { output, input: { name: folder, chunks: () => getDraft().read() }, discard };
 }
 
 class DraftFile {

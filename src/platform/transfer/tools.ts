@@ -2,6 +2,7 @@
 
 import { Buffer } from 'node:buffer';
 import { createHash } from 'node:crypto';
+import { tmpdir } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import type { Base64Codec, TransferPlatformUtils } from '../../core/transfer/ports.ts';
 
@@ -29,4 +30,9 @@ export const nodeJsTransferPlatformUtils: TransferPlatformUtils = {
   base64,
   yieldToEventLoop: () => setImmediate(),
   loadYamlReader: async () => (await import('../../core/transfer/config-files/read-yaml.ts')).readYamlDocuments,
+  async loadRedaction() {
+    const { redactExport } = await import('../../core/transfer/redaction/redact-export.ts');
+    const { createScratchExport } = await import('./draft-output.ts');
+    return { redactExport, createScratchExport: () => createScratchExport(tmpdir()) };
+  },
 };

@@ -252,6 +252,11 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope copy zk9 /stage zk9 /test --exclude ./locks': { exitCode: 2 },
   'zooscope copy zk9 /stage/db/host': { exitCode: 3 },
   'zooscope export zk1 /app -o app-backup.jsonl.gz': { says: /\d written/ },
+  'zooscope export zk1 /billing': {
+    given: "zooscope create zk1 /billing/db.yml $'user: app\\npassword: hunter2\\n' -p",
+    says: /replaced the secrets of 1 znode/,
+  },
+  'grep -o \'"text":"user': {},
   'zooscope export zk1 /app -o app-consistent.jsonl': { says: /consistent at zxid 0x/ },
   'git init zk-config': { says: /Initialized empty Git repository/ },
   "echo '* -text'": { check: 'git -C zk-config check-attr text app/config', says: /text: unset/ },

@@ -91,6 +91,8 @@ export const ExportJobSpecSchema = v.object({
   from: v.optional(FileSideSchema),
   /** The file format. The default is Zooscope's own format, which is lossless. For `dir`, `file` is a folder. */
   format: v.optional(v.picklist(['zkui', 'dir', ...CONFIG_FORMATS])),
+  /** Whether placeholders replace the secrets. Such an export has no ACLs, and needs the default format. */
+  redact: v.optional(v.boolean()),
   /** The default is `try`. */
   consistency: v.optional(v.picklist(CONSISTENCY_MODES)),
   /** Exports only the root znode and these descendants. By default the whole subtree is exported. */

@@ -158,7 +158,8 @@ export async function toTransferEngineJobSpec(
   switch (work.kind) {
     case 'export': {
       const from = (await replayedSide(work.from)) ?? (await live(work.connectionId, work.path));
-      return toExportJobSpec(deps.files, work, from, isResume);
+      const redaction = work.redact === true ? await deps.hooks.loadRedactionRules() : undefined;
+      return { ...toExportJobSpec(deps.files, work, from, isResume), redaction };
     }
     case 'compare': {
       const sides = { a: await side(work.a), b: await side(work.b) };
@@ -194,7 +195,7 @@ function toExportJobSpec(
   work: Extract<TransferJobSpec, { kind: 'export' }>,
   from: LiveSubtreeRef,
   isResume: boolean,
-): JobSpec {
+): Extract<JobSpec, { kind: 'export' }> {
   const { compression, format, removeExtra = false, only, consistency = 'try' } = work;
   const file = resolveEnteredPath(files, work.file);
   const output = files.output({ file, compression, format, removeExtra, overwrite: work.overwriteFile });

@@ -23,6 +23,8 @@ const WARNINGS_NEEDING_ATTENTION: readonly JobWarningKind[] = [
   'unmatchedExclusion',
   'readOnlyServer',
   'pathNotKept',
+  'secretsMayRemain',
+  'placeholders',
 ];
 
 /** Waits briefly for a job to end. The user expects a rate-limited job to be slow, so it is returned immediately. */

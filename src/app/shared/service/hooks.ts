@@ -1,6 +1,7 @@
 /** The points in the app's life cycle at which features can run their own code. */
 
 import type { ZnodeUsageInspectorFactory } from '#core/transfer/cleanup/deletion-spec.ts';
+import type { RedactionRules } from '#core/transfer/redaction/rules.ts';
 import type { ConnectionProfile } from '../../connections/contract/connections.ts';
 
 /** When a shutdown task runs, relative to the closing of the connections. The tasks of one phase run concurrently. */
@@ -12,6 +13,8 @@ type FirstRunHook = () => Promise<string>;
 export class AppLifecycleHooks {
   /** Returns the path of a saved connection's backup archive, or null if it has none. The backup feature sets it. */
   findBackupArchive: (profileId: string) => Promise<string | null> = () => Promise.resolve(null);
+  /** Returns which znodes a redacted export treats as secrets besides the masked ones. The lenses feature sets it. */
+  loadRedactionRules: () => Promise<RedactionRules> = () => Promise.resolve({ isSecretZnode: () => false });
   readonly #beforeConnect: BeforeConnectHook[] = [];
   readonly #shutdownTasks: { readonly phase: ShutdownPhase; readonly run: () => Promise<void> }[] = [];
   #firstRun: FirstRunHook | null = null;

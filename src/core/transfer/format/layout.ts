@@ -13,6 +13,8 @@ export const EXPORT_FORMAT_NAME = 'zooscope-export';
 export const EXPORT_FORMAT_VERSION = 1;
 /** A change archive has its own version, because a reader of version 1 would mistake it for a whole subtree. */
 export const CHANGE_ARCHIVE_VERSION = 2;
+/** A redacted export has its own version, because an older reader would restore its placeholders over real values. */
+export const REDACTED_EXPORT_VERSION = 3;
 export const ARCHIVED_JOB_KINDS = ['write', 'move', 'delete'] as const;
 /** The subtrees in the archive of a move. Their names sort in the order in which the move writes them. */
 export const MOVE_ARCHIVE_SUBTREES = { to: 'destination', from: 'source' } as const;
@@ -45,6 +47,8 @@ export interface ExportHeaderOptions {
   readonly selection?: true;
   /** The patterns that the export excluded. `selection` is set too, for readers that do not know this field. */
   readonly excluded?: readonly string[];
+  /** Set if placeholders replace the secrets. */
+  readonly redacted?: true;
   /** In a change archive, the kind of job that wrote it. */
   readonly changes?: (typeof ARCHIVED_JOB_KINDS)[number];
   readonly targets?: readonly ArchiveTarget[];

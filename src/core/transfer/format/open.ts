@@ -137,6 +137,7 @@ export function toExportFileInfo(
       (!selection || excluded !== undefined) && { lacksUnreadable: true, endZxid: trailer?.zxid ?? undefined }),
     ...(server !== null && { server }),
     ...(deletion && { deletion }),
+    ...(options.redacted && { isRedacted: true }),
     ...(options.changes !== undefined && { changes: options.changes }),
     ...(options.targets !== undefined && { targets: options.targets }),
   };

@@ -16,6 +16,7 @@ import {
   CHANGE_ARCHIVE_VERSION,
   EXPORT_FORMAT_NAME,
   EXPORT_FORMAT_VERSION,
+  REDACTED_EXPORT_VERSION,
   type ArchiveTarget,
   type ExportHeader,
   type ExportTrailer,
@@ -60,7 +61,8 @@ export function parseExportHeader(fields: Fields): ExportHeader {
   const version = parseNonNegativeInteger(fields['version'], 'version');
   const changes = ARCHIVED_JOB_KINDS.find((kind) => kind === (fields['options'] as Fields | undefined)?.['changes']);
   const supported = changes === undefined ? EXPORT_FORMAT_VERSION : CHANGE_ARCHIVE_VERSION;
-  if (version > supported) rejectLine(exportFileMessages.newerVersion({ version, supported }));
+  const isRedacted = version === REDACTED_EXPORT_VERSION;
+  if (version > supported && !isRedacted) rejectLine(exportFileMessages.newerVersion({ version, supported }));
   if (version < 1) rejectLine(exportFileMessages.invalidVersion({ version }));
 
   const root = text(fields['root'], 'root');
@@ -85,6 +87,7 @@ export function parseExportHeader(fields: Fields): ExportHeader {
       ...(deletion === true && { deletion }),
       ...(selection === true && { selection }),
       ...(isExcludePatternList(excluded) && { excluded }),
+      ...(isRedacted && { redacted: true }),
       ...(changes !== undefined && { changes }),
       ...(targets !== undefined && { targets: parseList(targets, 'targets', parseArchiveTarget) }),
     },

@@ -13,6 +13,7 @@ import { isInRelativeSubtree, toAbsolutePath } from '../../model/relative-path.t
 import { markOmittedZnodes } from '../omitted-znodes.ts';
 import { getSubtreeRoot, openSubtreeForReading, type OpenedSubtree } from '../read-subtree.ts';
 import { compareNodeRecords, type NodeComparisonRules, type NodeRecord } from '../record.ts';
+import { assertComparable } from '../redaction/guard.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, isSkippedEntry, replaceNullData, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { excludeStrayFiles } from '../stray-files.ts';
@@ -39,6 +40,7 @@ export async function runCompareJob(
   // Validating a file reports its own progress, so only two ensembles are opened concurrently.
   const [left, right] =
     a.kind === 'live' && b.kind === 'live' ? await waitForBoth(open(a), open(b)) : [await open(a), await open(b)];
+  [left, right].forEach(assertComparable);
   await checkExclusions(run, [
     { side: a, opened: left },
     { side: b, opened: right },

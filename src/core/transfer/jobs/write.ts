@@ -35,6 +35,7 @@ import {
   type SubtreeReadOptions,
 } from '../read-subtree.ts';
 import { describeSubtreeOverlap, throwIfSystemPath } from '../path-guards.ts';
+import { restrictRedactedImport } from '../redaction/guard.ts';
 import type { TransferJobRun } from '../run.ts';
 import { mayBeSameEnsemble } from '../same-ensemble.ts';
 import type { ZnodeEntryStream } from '../walk/pairs.ts';
@@ -195,7 +196,8 @@ export async function copySubtree(
   checkpoint: JobCheckpoint | null,
 ): Promise<CopyResult> {
   const source = await openSource(run, spec, checkpoint);
-  const copy = await prepareCopy(run, spec, source, checkpoint);
+  const permitted = await restrictRedactedImport(run, spec, source);
+  const copy = await prepareCopy(run, permitted, source, checkpoint);
   if (mayRevertLaterChanges(run, copy)) await assertNoPossibleRevert(run, copy);
 
   const plan = isCopyFinished(copy) ? null : await checkPlan(run, copy);

@@ -16,12 +16,17 @@ import {
   type StoredDocumentSpec,
 } from '#app/shared/service/shell/documents.ts';
 import { createRandomId } from '#app/shared/service/util/ids.ts';
+import type { CancelSignal } from '#core/base/signal.ts';
 import { UsageError } from '#core/model/errors.ts';
+import type { JobWarning } from '#core/model/job-warnings.ts';
 import { formatHexId } from '#core/model/zxid.ts';
+import { JobResultCollector } from '#core/transfer/job-report.ts';
 import { StoredSnapshot, type SubtreeSnapshot } from '../contract.ts';
 import { snapshotErrors } from '../core/messages.ts';
 
 const FILE_SUFFIX_LENGTH = 6;
+
+const toRedactedName = (fileName: string): string => `redacted-${fileName}`;
 
 export interface SnapshotFolder {
   /** Returns the absolute path of a file in the folder. */
@@ -93,7 +98,12 @@ export class SnapshotService {
     const { jobId: id } = await transfers.start({ kind: 'export', connectionId, path, file, ...options }, false, null);
 
     await refreshed;
-    const snapshot = { id, name: '', atMs, connectionName, target: connection.target, path, content: null, fileName };
+    const source = {
+      connectionName,
+      target: connection.target,
+      isProduction: connection.state().environment === 'production',
+    };
+    const snapshot = { id, name: '', atMs, ...source, path, content: null, fileName };
     await this.#update((snapshots) => [snapshot, ...snapshots]);
     await this.settle();
     return this.#toPublic(snapshot);
@@ -154,6 +164,28 @@ export class SnapshotService {
     return { file, trash: output.getLocalChanges?.()?.trash ?? null };
   }
 
+  async redact(id: string, signal: CancelSignal): Promise<{ file: string; warnings: JobWarning[] }> {
+    const { files, tools } = this.#app.ports.transfer;
+    const { fileName, content } = await this.#get(id);
+    if (content === null) throw new UsageError('FileFailed', snapshotErrors.incomplete());
+
+    const { redactExport } = await tools.loadRedaction();
+    const rules = await this.#app.hooks.loadRedactionRules();
+    const report = new JobResultCollector(() => undefined);
+
+    await this.#folder.remove(toRedactedName(fileName));
+    const file = this.#folder.resolve(toRedactedName(fileName));
+    const output = files.output({ file, compression: 'gzip', overwrite: false });
+    try {
+      await output.begin(0);
+      await redactExport(files.input(this.#folder.resolve(fileName)), output, tools, { ...rules, signal, report });
+      await output.finish();
+    } finally {
+      await output.close();
+    }
+    return { file, warnings: report.warnings };
+  }
+
   /** Brings the unfinished snapshots in line with their jobs. It also recovers from a crash between the two. */
   settle(): Promise<void> {
     const settled = this.#settling.then(async () => {
@@ -194,6 +226,7 @@ export class SnapshotService {
     const file = this.#folder.resolve(fileName);
     for (const { connectionId, source } of files.list()) if (source?.file === file) files.close(connectionId);
     await this.#folder.remove(fileName);
+    await this.#folder.remove(toRedactedName(fileName));
     await this.#update((snapshots) => snapshots.filter((each) => each.id !== id));
     this.#abandoned.delete(id);
   }

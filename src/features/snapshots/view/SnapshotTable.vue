@@ -95,7 +95,7 @@ function buildMenu(snapshot: SubtreeSnapshot): MenuItem[] {
   const reading = [
     item('browse', () => actions.browse(snapshot)),
     { ...item('compare', () => actions.compare(snapshot, connectionId, path)), disabled: !isLive.value },
-    item('rehearse', () => actions.openInLocalEnsemble(snapshot)),
+    item('rehearse', () => actions.offerLocalEnsemble(snapshot)),
     item('save', () => actions.save(snapshot)),
   ];
   return joinMenuGroups([

@@ -10,6 +10,7 @@ import { znodeHistorySlot } from '#app/znodes/view/extensions.ts';
 import { backupSectionSlot } from '../../backup/view/extensions.ts';
 import { useActivityStore } from '#app/jobs/view/stores/activity.ts';
 import { writeGuards, type WriteScope } from '#app/shared/view/stores/write-guards.ts';
+import type { SubtreeSnapshot } from '../contract.ts';
 import { describeProgress, findRunningSnapshots } from './running-snapshots.ts';
 import { registerMessages } from '#app/shared/view/i18n/messages.ts';
 import { snapshotsMessages } from './i18n/en/snapshots.ts';
@@ -33,6 +34,7 @@ declare module '#app/shared/view/base/commands.ts' {
 declare module '#app/shared/view/stores/dialogs.ts' {
   interface Dialogs {
     nameSnapshot: { readonly id: string; readonly name: string };
+    openSnapshotLocally: { readonly snapshot: SubtreeSnapshot };
     waitForSnapshot: {
       readonly connectionId: string;
       readonly scope: WriteScope;
@@ -48,6 +50,10 @@ const loadActions = async () => (await import('./use-snapshot-actions.ts')).useS
 const when = ({ work: { from } }: ReviewSlotProps): boolean => from.kind === 'file' && from.snapshot !== undefined;
 
 registerDialog('nameSnapshot', NameSnapshotDialog);
+registerDialog(
+  'openSnapshotLocally',
+  defineAsyncComponent(() => import('./OpenInLocalEnsembleDialog.vue')),
+);
 registerDialog('waitForSnapshot', WaitForSnapshotDialog);
 // A snapshot that holds the new value could not undo the change for which the user has taken it.
 writeGuards.add((connectionId, scope, signal) => {

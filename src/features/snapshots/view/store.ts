@@ -33,6 +33,7 @@ export const useSnapshotsStore = defineStore('snapshots', () => {
     take: (connectionId: string, path: string) => getBackend().call('snapshots.take', { connectionId, path }),
     rename: (id: string, name: string) => getBackend().call('snapshots.rename', { id, name }),
     remove: (id: string) => getBackend().call('snapshots.delete', { id }),
+    redact: (id: string) => getBackend().call('snapshots.redact', { id }),
     save: (id: string, file: string | null, overwrite: boolean) =>
       getBackend().call('snapshots.save', { id, file, overwrite }),
   };

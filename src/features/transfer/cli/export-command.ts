@@ -39,6 +39,10 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
           ['dir', 'zkui'],
         ),
         new Option(
+          '--redact',
+          'replace recognised secrets with a placeholder, empty binary values and leave out ACLs. The file can only be imported at a path that does not exist',
+        ),
+        new Option(
           '--overwrite-file',
           'overwrite the output file if it exists, or the files in the output folder. The previous content goes to the trash in the data folder',
         ),
@@ -65,6 +69,7 @@ export function addExportCommand(add: AddTransferCommand, dataDirOptions: readon
         overwriteFile: overwriteFile === true,
         ...(format === undefined ? {} : { format }),
         ...(consistent !== undefined && { consistent }),
+        ...(options.redact && { redact: true }),
         ...(removeExtra && { removeExtra }),
         ...(options.yes && { yes: true }),
         ...parseExclusionOptions(options, from),
@@ -77,6 +82,10 @@ function findOptionConflict(options: RawTransferOptions, connect: string): strin
   const { output, json, format, gzip, zstd, consistent, removeExtra, overwriteFile } = options;
   if (output === '-' && json)
     return '--json cannot be used with -o -, because the export is written to standard output';
+  if (options.redact && format !== undefined)
+    return '--redact cannot be used with --format, because only the default format marks its placeholders';
+  if (options.redact && options.resume)
+    return '--redact cannot be used with --resume, because such an export always starts over';
   if (format === 'dir' && (output === '-' || output === '' || gzip || zstd))
     return '--format dir requires a folder for -o, and cannot be compressed';
   if (removeExtra && !(format === 'dir' && overwriteFile))

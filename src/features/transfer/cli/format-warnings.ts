@@ -53,6 +53,11 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `keeping ${nodes} that the file's lists no longer have: ${paths}. By default, --policy overwrite deletes them.`,
   privateField: (nodes, paths) =>
     `keeping ${nodes} that the file lacks, because trimming a list never deletes a field that is more private than its list item: ${paths}. If such a field is obsolete, use "zooscope delete".`,
+  secretReplaced: (nodes, paths) => `replaced the secrets of ${nodes} with placeholders: ${paths}.`,
+  valueEmptied: (nodes, paths) => `emptied ${nodes} whose data could not be searched for secrets: ${paths}.`,
+  secretsMayRemain: () => 'any secret with an ordinary name remains. Check the file before you share it.',
+  placeholders: (_nodes, paths) =>
+    `the file has the placeholder REDACTED instead of its secrets. In ${paths}, each placeholder is an ordinary value.`,
   flatKeys: (_nodes, paths) =>
     `new keys are flat, like the existing keys of ${paths}. Use --keys to choose the layout.`,
   pathNotKept: (nodes, paths) =>

@@ -30,6 +30,7 @@ import type {
   TransferOperationAndOperands,
 } from './parsed-command.ts';
 import type { ExportInput, ExportOutput } from '#core/transfer/ports.ts';
+import type { RedactionRules } from '#core/transfer/redaction/rules.ts';
 import { createWriteArchiveOutput } from './automatic-archive.ts';
 import { isSavingUndecided } from './saving-choice.ts';
 import { createMatchDeletionSpec } from './filtered-delete.ts';
@@ -81,6 +82,7 @@ export async function prepareTransferJobSpec(
         from: await openSource(task.from),
         to: isResuming ? output : wrapOutputToIgnorePartialExport(output),
         format: task.format,
+        redaction: task.redact && (await loadRedactionRules(deps.dataDirectory)),
         consistency: toConsistencyMode(task.consistent),
       };
     }
@@ -133,6 +135,11 @@ async function loadValueComparer(task: Extract<TransferOperationAndOperands, { v
   return (await import('./patch-comparer.ts')).loadPatchComparer(task, dataDirectory);
 }
 
+async function loadRedactionRules(dataDirectory: string): Promise<RedactionRules> {
+  const { loadSecretPathTest } = await import('../../lenses/node/secret-paths.ts');
+  return { isSecretZnode: await loadSecretPathTest(dataDirectory) };
+}
+
 function toConsistencyMode(consistent: boolean | undefined): ConsistencyMode {
   if (consistent === undefined) return 'try';
   return consistent ? 'require' : 'off';
@@ -147,7 +154,7 @@ async function createExportOutput(
   if (file === STANDARD_STREAM_ARGUMENT) {
     const prefersAscii = detectWindowsPipeShell(process.stdout) !== null;
     const output = { ...createStreamExportOutput(process.stdout, compression), prefersAscii };
-    return task.consistent ? wrapOutputWithDraft(output, tmpdir()) : output;
+    return task.consistent && !task.redact ? wrapOutputWithDraft(output, tmpdir()) : output;
   }
   if (task.format === 'dir') {
     if (dryRun && !overwriteFile) await rejectNonEmptyFolder(file);

@@ -66,6 +66,7 @@ export type TransferOperationAndOperands =
         readonly compression: ExportCompression;
         readonly overwriteFile: boolean;
         readonly format?: ExportFormat;
+        readonly redact?: true;
         /** True requires consistency, and false does not try for it. */
         readonly consistent?: boolean;
         readonly yes?: true;

@@ -13,6 +13,7 @@ export interface RawTransferOptions extends RawConnectionCliOptions, PointInTime
   readonly zstd?: true;
   readonly overwriteFile?: true;
   readonly format?: ExportFormat;
+  readonly redact?: true;
   readonly document?: number;
   readonly keys?: KeyLayout;
   readonly consistent?: boolean;

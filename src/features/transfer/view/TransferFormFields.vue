@@ -176,11 +176,15 @@ watch([fileToRead, () => form.value.config?.format], ([file, format], [previousF
     <template v-if="kind === 'export'">
       <Select
         v-model="form.format"
+        :disabled="form.redact"
         :label="t('transferForm.format')"
         :options="EXPORT_FORMATS.map((value) => ({ value, label: t(`transferForm.exportFormats.${value}`) }))"
       />
       <p v-if="form.format !== 'zooscope'" class="info">
         {{ t(`transferForm.${isConfigFormat(form.format) ? 'config' : form.format}Limits`) }}
+      </p>
+      <p v-if="!form.redact" class="info">
+        {{ t(form.format === 'zooscope' && form.acl ? 'transferForm.plainTextWithAcls' : 'transferForm.plainText') }}
       </p>
     </template>
     <ConfigFileFields
@@ -222,7 +226,13 @@ watch([fileToRead, () => form.value.config?.format], ([file, format], [previousF
     </div>
     <DeleteMatchesFields v-if="kind === 'deleteMatches'" v-model="form" :path="path" />
     <div v-else-if="!isWriteJob" class="stack">
-      <Checkbox v-if="form.format === 'zooscope'" v-model="form.acl" :label="t('transferForm.acl')" />
+      <Checkbox
+        v-if="kind === 'export' && form.format === 'zooscope'"
+        v-model="form.redact"
+        :label="t('jobs.form.redact')"
+        :hint="form.redact ? t('jobs.form.redactHint') : undefined"
+      />
+      <Checkbox v-if="form.format === 'zooscope' && !form.redact" v-model="form.acl" :label="t('transferForm.acl')" />
       <Checkbox
         v-model="form.ephemerals"
         :label="t('transferForm.ephemerals')"

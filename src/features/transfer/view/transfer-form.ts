@@ -25,6 +25,8 @@ export interface TransferForm {
   compression: (typeof EXPORT_COMPRESSIONS)[number];
   overwriteFile: boolean;
   removeExtra: boolean;
+  /** Whether an export in the default format replaces its secrets. */
+  redact: boolean;
   acl: boolean;
   ephemerals: boolean;
   keepNewest: string;
@@ -141,6 +143,7 @@ export function createTransferForm(other: Pick<TransferForm, 'otherId' | 'otherP
     compression: 'gzip',
     overwriteFile: false,
     removeExtra: false,
+    redact: false,
     acl: true,
     ephemerals: false,
     keepNewest: '',
@@ -236,6 +239,7 @@ export function buildTransferJobSpec(
             ...(form.format === 'dir' && { removeExtra: form.overwriteFile && form.removeExtra }),
             ...(choices === null ? {} : { only: choices }),
             ...scope,
+            ...(form.redact && { redact: true, acl: false }),
           };
     }
     case 'import':

@@ -25,6 +25,7 @@ const WHOLE_JOB_WARNINGS = [
   'flatKeys',
   'tableVersionReset',
   'lacksUnreadable',
+  'placeholders',
 ];
 
 const { preview, selectedRows } = defineProps<{ preview: FinishedPreview; selectedRows: readonly ReviewRow[] }>();

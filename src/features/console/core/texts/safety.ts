@@ -76,6 +76,8 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
   'warning.keptAsTyped': 'Spring would convert the text of {paths} ({nodes} in total) if it read the file.',
   'warning.leftoverItem': 'The lists in the file no longer have {paths} ({nodes} in total).',
   'warning.privateField': 'The file lacks the private list fields {paths} ({nodes} in total), which are kept.',
+  'warning.placeholders':
+    'The source has the placeholder REDACTED instead of its secrets. In {paths}, each placeholder is an ordinary value.',
   'warning.flatKeys': 'New keys are flat, like the existing keys of {paths}.',
   'warning.pathNotKept': 'The file does not tell dots from slashes for {paths} ({nodes} in total).',
   'warning.tableVersionReset':

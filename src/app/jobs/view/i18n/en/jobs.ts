@@ -1,5 +1,7 @@
 /** Messages for subtree jobs: export, import, copy, move, set ACL and compare. */
 
+import { itemWarnings } from './item-warnings.ts';
+
 export const jobsMessages = {
   running: '{n} {n|job|jobs} running',
   kinds: {
@@ -42,6 +44,9 @@ export const jobsMessages = {
       backupArchive: 'Backup archive',
     },
     rate: 'Rate limit (znodes/s)',
+    redact: 'Without secrets',
+    redactHint:
+      'Replaces masked passwords and tokens with a placeholder, empties binary values, and leaves out ACLs. A secret with an ordinary name remains.',
     rateHint: 'Leave empty to adapt the rate to the server’s latency.',
     start: { export: 'Export', compare: 'Compare', preview: 'Preview' },
     failed: 'Could not start the job',
@@ -162,6 +167,12 @@ export const jobsMessages = {
       '{n} {n|znode is|znodes are} no longer in the file’s lists. Applications can still read any that you keep: {paths}.',
     privateField:
       'The file lacks {n} {n|field that is more private than its list item|fields that are more private than their list items}: {paths}.',
+    secretReplaced: 'Placeholders replace the secrets of {n} {n|znode|znodes}: {paths}.',
+    valueEmptied:
+      '{n} {n|value was|values were} left empty, because {n|it|they} could not be searched for secrets: {paths}.',
+    secretsMayRemain: 'Any secret with an ordinary name remains. Check the copy of {paths} before you share it.',
+    placeholders:
+      'The source has the placeholder REDACTED instead of its secrets. In {paths}, each placeholder is an ordinary value.',
     flatKeys: 'New keys are flat, like the existing keys of {paths}.',
     keptAsTyped:
       '{n} {n|znode keeps|znodes keep} the text as typed, which Spring would convert if it read the file, as it does with 010 or no: {paths}.',
@@ -190,43 +201,7 @@ export const jobsMessages = {
     notRestorable:
       'Undo cannot restore {n} {n|znode, because it is|znodes, because they are} ephemeral or {n|its ACL|their ACLs} cannot be read in full: {paths}.',
   },
-  itemWarnings: {
-    lockout: 'locks you out',
-    possibleLockout: 'may lock you out',
-    widensAccess: 'more permissive ACL',
-    widerThanParent: 'more permissive than its parent',
-    aclNotCopied: 'without its source ACL',
-    readOnlyServer: 'possibly outdated',
-    aclNotSaved: 'ACL cannot be restored',
-    aclNotCompared: 'the ACL’s digest hashes are hidden',
-    childrenNotCompared: 'the export may lack some children',
-    dataNotCompared: 'the file or folder does not store the data',
-    strayFile: 'uploads a git-ignored or temporary file',
-    exposesValue: 'may expose a private value',
-    replacesPrivate: 'may replace a private znode',
-    needsAuth: 'needs credentials',
-    permissionUnknown: 'permission not checked',
-    erasesData: 'erases the data',
-    unmatchedExclusion: 'matches no znode',
-    leftoverItem: 'no longer in the list',
-    privateField: 'private field',
-    flatKeys: 'flat keys',
-    keptAsTyped: 'kept as typed',
-    lacksUnreadable: 'the file lacks unreadable znodes',
-    pathNotKept: 'path not kept',
-    tableVersionReset: 'altered ClickHouse table',
-    lineEndings: 'only line endings',
-    temporaryAcl: 'temporary ACL',
-    notUndoable: 'cannot be undone',
-    undoLimit: 'cannot be undone',
-    counterReset: 'resets a sequence counter',
-    inUse: 'in use',
-    inUseSkipped: 'in use',
-    heldLock: 'lock or election',
-    applicationData: 'application data',
-    keptByNumber: 'high sequence number',
-    notRestorable: 'cannot be undone',
-  },
+  itemWarnings,
   reasons: {
     aclRepaired: 'replaces the temporary ACL from an interrupted job',
     needsLogin: 'The znode’s ACL would not allow this session to create children. Add credentials first.',

@@ -47,6 +47,7 @@ const EXPORT_RULES: FieldRules<JobSpec<'export'>> = {
   ...CONTENT_RULES,
   file: FORMATTED,
   format: MUST_BE_UNSET,
+  redact: MUST_BE_OFF,
   only: MUST_BE_UNSET,
   exclude: MUST_BE_UNSET,
   compression: IRRELEVANT,

@@ -64,6 +64,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     'warning.keptAsTyped': 'Spring 直接读取该文件时会转换 {paths} 的文本（共 {nodes} 个节点）。',
     'warning.leftoverItem': '文件中的列表已不含 {paths}（共 {nodes} 个节点）。',
     'warning.privateField': '文件中缺少私有的列表字段 {paths}（共 {nodes} 个节点），这些字段将保留。',
+    'warning.placeholders': '来源中的敏感信息已替换为占位符 REDACTED。在 {paths} 中，占位符就是普通的值。',
     'warning.flatKeys': '新键采用扁平结构，与 {paths} 的现有键一致。',
     'warning.pathNotKept': '文件无法区分 {paths} 中的点和斜杠（共 {nodes} 个节点）。',
     'warning.tableVersionReset':

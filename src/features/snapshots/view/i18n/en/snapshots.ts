@@ -51,6 +51,12 @@ export const snapshotsMessages = {
     delete: 'Delete…',
   },
   saved: 'Saved {file}',
+  local: {
+    text: 'Starts a new ensemble on this machine with the snapshot of {path} from {name}.',
+    exactHint: 'If this is off, the ensemble gets the real passwords, and the snapshot’s ACLs may lock you out.',
+    submit: 'Start ensemble',
+    redacting: 'Replacing the secrets…',
+  },
   startingEnsemble: 'Starting a local ensemble…',
   nameTitle: 'Name the snapshot',
   nameTooLong: 'Enter a name of at most {max} characters.',

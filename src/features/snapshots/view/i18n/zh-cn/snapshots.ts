@@ -54,6 +54,12 @@ export const snapshotsMessages: TranslationOf<typeof en.snapshotsMessages> = {
     delete: '删除…',
   },
   saved: '已保存 {file}',
+  local: {
+    text: '在本机启动一个新集群，并载入来自 {name} 的 {path} 快照。',
+    exactHint: '若不勾选，集群将包含真实的密码，快照中的 ACL 也可能使你无法访问。',
+    submit: '启动集群',
+    redacting: '正在替换敏感信息…',
+  },
   startingEnsemble: '正在启动本地集群…',
   nameTitle: '为快照命名',
   nameTooLong: '请输入不超过 {max} 个字符的名称。',

@@ -37,6 +37,8 @@ export const transferFormMessages = {
   compression: 'Compression',
   compressions: { gzip: 'gzip', zstd: 'zstd (smaller and faster)', none: 'None' },
   overwriteFile: 'Overwrite existing file',
+  plainText: 'The export holds all values in plain text, including passwords.',
+  plainTextWithAcls: 'The export holds all values and ACL hashes in plain text, including passwords.',
   acl: 'Include ACLs',
   ephemerals: 'Include ephemeral znodes',
   ephemeralsHint: 'Even if you export ephemeral znodes, an import always skips them.',

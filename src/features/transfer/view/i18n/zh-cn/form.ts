@@ -38,6 +38,8 @@ export const transferFormMessages: TranslationOf<typeof en.transferFormMessages>
   compression: '压缩',
   compressions: { gzip: 'gzip', zstd: 'zstd（体积更小，速度更快）', none: '不压缩' },
   overwriteFile: '覆盖已有文件',
+  plainText: '导出内容以明文保存所有值，包括密码。',
+  plainTextWithAcls: '导出内容以明文保存所有值和 ACL 哈希，包括密码。',
   acl: '包含 ACL',
   ephemerals: '包含临时节点',
   ephemeralsHint: '即使导出了临时节点，导入时也一律跳过。',

@@ -59,6 +59,9 @@ export const job: BackendTranslations<typeof jobMessages> = {
       '以下新节点来自 git 忽略的文件，或编辑器、系统生成的文件：{paths}。请使用 --skip-ignored 跳过它们，或使用 --no-skip-ignored 上传它们',
     importMayRecreate:
       '{path} 可能已被其他客户端删除：其父节点可能删除过子节点，而该来源不含节点版本，无法判断是哪些。如仍要创建，请使用“skip”策略',
+    redactedFormat: '不含敏感信息的导出必须使用默认格式，因为其他格式无法标明其中含有占位符',
+    redactedCompare: '无法比较不含敏感信息的导出，因为其中的占位符不是真实的值。请使用完整的导出',
+    redactedTargetExists: '{path} 已存在，而该导出用占位符代替了敏感信息，不能覆盖真实的值。请导入到不存在的路径',
     importPartial: '导出时略过了未选中或不可读的节点，无法删除多余节点。请在导入时保留多余节点',
     archiveElsewhere:
       '该归档用于还原 {hosts} 上 {path} 的更改。请导入到该位置，或使用“跳过”冲突策略在其他位置查看归档的节点',

@@ -1,0 +1,157 @@
+/**
+ * Writes a copy of an export without its secrets and ACLs. A redacted name sorts differently, so a first pass collects
+ * the renamed subtrees in memory, and the second merges them into the other znodes, which it streams.
+ */
+
+import { encodeUtf8 } from '../../base/utf8.ts';
+import type { JobWarningKind } from '../../model/job-warnings.ts';
+import { compareInTraversalOrder, toAbsolutePath } from '../../model/relative-path.ts';
+import { escapeNonAscii } from '../../model/report-json.ts';
+import { throwIfCancelled } from '../../tasks/cancel.ts';
+import { hasSecretInName, redactName } from '../../values/redaction/redact-name.ts';
+import { redactValue } from '../../values/redaction/redact-value.ts';
+import { REDACTED_EXPORT_VERSION, type ExportHeader, type ExportTrailer } from '../format/layout.ts';
+import { readExport } from '../format/read.ts';
+import { formatExportHeaderLine, formatExportNodeLine, formatExportTrailerLine } from '../format/write.ts';
+import type { ExportInput, ExportOutput, Sha256Hasher, TransferPlatformUtils } from '../ports.ts';
+import type { NodeRecord } from '../record.ts';
+import type { ExportRedactionDeps } from './rules.ts';
+
+/** A znode under its redacted path. */
+interface PlacedRecord {
+  readonly record: NodeRecord;
+  readonly originalPath: string;
+}
+
+/**
+ * The caller begins, finishes and closes the output.
+ *
+ * @throws UsageError BadExport or FileFailed, or CancelledError.
+ */
+export async function redactExport(
+  input: ExportInput,
+  output: ExportOutput,
+  tools: TransferPlatformUtils,
+  deps: ExportRedactionDeps,
+): Promise<void> {
+  const names = new PathRedactor();
+  const renamed = await collectRenamedZnodes(input, names, tools, deps);
+  const writer = new RedactedExportWriter(output, tools, deps);
+
+  const addRenamedBefore = (path: string | null): void => {
+    for (let next = renamed.at(-1); next !== undefined; next = renamed.at(-1)) {
+      if (path !== null && compareInTraversalOrder(next.record.path, path) > 0) return;
+      writer.addNode(next);
+      renamed.pop();
+    }
+  };
+
+  for await (const part of readExport(input, tools)) {
+    if (part.kind === 'header') writer.addHeader(part.header, names.redact(part.header.root));
+    else if (part.kind === 'trailer') addRenamedBefore(null);
+    else
+      for (const record of part.nodes.filter(({ path }) => names.redact(path) === path)) {
+        addRenamedBefore(record.path);
+        writer.addNode({ record, originalPath: record.path });
+      }
+
+    await writer.flush();
+    if (part.kind === 'trailer') await writer.writeTrailer(part.trailer);
+  }
+}
+
+/** Returns the znodes whose paths have a secret, in reverse traversal order. */
+async function collectRenamedZnodes(
+  input: ExportInput,
+  names: PathRedactor,
+  tools: TransferPlatformUtils,
+  { signal }: ExportRedactionDeps,
+): Promise<PlacedRecord[]> {
+  const renamed: PlacedRecord[] = [];
+  for await (const part of readExport(input, tools)) {
+    throwIfCancelled(signal);
+    for (const record of part.kind === 'nodes' ? part.nodes : []) {
+      const path = names.redact(record.path);
+      if (path !== record.path) renamed.push({ record: { ...record, path }, originalPath: record.path });
+    }
+  }
+  return renamed.sort((a, b) => compareInTraversalOrder(b.record.path, a.record.path));
+}
+
+/** Numbers the names with a secret in the order in which they occur, so that a number says nothing about the secret. */
+class PathRedactor {
+  readonly #redactedNames = new Map<string, string>();
+
+  redact(path: string): string {
+    return path.includes('%') ? path.replace(/[^/]+/g, (name) => this.#redactName(name)) : path;
+  }
+
+  #redactName(name: string): string {
+    if (!this.#redactedNames.has(name) && hasSecretInName(name))
+      this.#redactedNames.set(name, redactName(name, this.#redactedNames.size + 1));
+    return this.#redactedNames.get(name) ?? name;
+  }
+}
+
+class RedactedExportWriter {
+  readonly #output: ExportOutput;
+  readonly #tools: TransferPlatformUtils;
+  readonly #deps: ExportRedactionDeps;
+  readonly #hash: Sha256Hasher;
+  #roots = { original: '/', redacted: '/' };
+  #pendingText = '';
+  #bytes = 0;
+
+  constructor(output: ExportOutput, tools: TransferPlatformUtils, deps: ExportRedactionDeps) {
+    this.#output = output;
+    this.#tools = tools;
+    this.#deps = deps;
+    this.#hash = tools.sha256();
+  }
+
+  addHeader(header: ExportHeader, root: string): void {
+    // An exclusion may spell out a secret name, and only comparisons need the patterns.
+    const { excluded: _excluded, ...kept } = header.options;
+    const options = { ...kept, acl: false, redacted: true } as const;
+
+    this.#roots = { original: header.root, redacted: root };
+    this.#pendingText += formatExportHeaderLine({ ...header, version: REDACTED_EXPORT_VERSION, root, options });
+    this.#deps.report.warn('secretsMayRemain', root);
+  }
+
+  addNode({ record, originalPath }: PlacedRecord): void {
+    const { report, isSecretZnode, onNode } = this.#deps;
+    const absolute = toAbsolutePath(this.#roots.original, originalPath);
+    const value = record.data && redactValue(absolute, record.data, isSecretZnode(absolute));
+    const data = value?.data ?? null;
+    const dataLength = data?.length ?? 0;
+
+    const { path, kind } = record;
+    const isRenamed = hasSecretInName(absolute.slice(absolute.lastIndexOf('/') + 1));
+    const warnings: JobWarningKind[] = [];
+    if (isRenamed || value?.outcome === 'replaced') warnings.push('secretReplaced');
+    if (value?.outcome === 'emptied') warnings.push('valueEmptied');
+
+    for (const warning of warnings) report.warn(warning, toAbsolutePath(this.#roots.redacted, path));
+
+    this.#pendingText += formatExportNodeLine({ ...record, data, acl: null, aclMasked: false }, this.#tools.base64);
+    this.#bytes += dataLength;
+    onNode?.({ path, kind, dataLength, warnings });
+  }
+
+  async flush(): Promise<void> {
+    const bytes = encodeUtf8(
+      this.#output.prefersAscii === true ? escapeNonAscii(this.#pendingText) : this.#pendingText,
+    );
+    this.#pendingText = '';
+
+    this.#hash.update(bytes);
+    if (bytes.length > 0) await this.#output.write(bytes);
+    await this.#tools.yieldToEventLoop();
+    throwIfCancelled(this.#deps.signal);
+  }
+
+  writeTrailer(trailer: ExportTrailer): Promise<void> {
+    return this.#output.write(encodeUtf8(formatExportTrailerLine({ ...trailer, bytes: this.#bytes }, this.#hash)));
+  }
+}

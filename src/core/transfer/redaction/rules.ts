@@ -1,0 +1,25 @@
+/** The inputs of a redaction, for callers that must not load its parsers yet. */
+
+import type { CancelSignal } from '../../base/signal.ts';
+import type { JobWarningKind } from '../../model/job-warnings.ts';
+import type { NodeKind } from '../record.ts';
+
+/** What a redacted export needs to know besides the masks. */
+export interface RedactionRules {
+  /** Whether the whole value at an absolute path is a secret of some product, although its name does not say so. */
+  readonly isSecretZnode: (path: string) => boolean;
+}
+
+/** A written znode, with its redacted relative path. It has no warnings if it is unchanged. */
+export interface RedactedZnode {
+  readonly path: string;
+  readonly kind: NodeKind;
+  readonly dataLength: number;
+  readonly warnings: JobWarningKind[];
+}
+
+export interface ExportRedactionDeps extends RedactionRules {
+  readonly signal: CancelSignal;
+  readonly report: { warn(kind: JobWarningKind, path: string): void };
+  readonly onNode?: (znode: RedactedZnode) => void;
+}

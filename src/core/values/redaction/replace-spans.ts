@@ -1,0 +1,105 @@
+/** Writes a placeholder over each masked range of a text, in the form that the field at that position needs. */
+
+import type { Field, FieldSyntax } from '../fields/model.ts';
+import { findMaskedSpans } from '../masks.ts';
+import { trimSpan } from '../secret-spans.ts';
+import { mergeSpans, type SecretSpan } from '../secrets.ts';
+import { applyTextSplices } from '../text-splices.ts';
+import { PLACEHOLDER } from './placeholder.ts';
+
+export interface ParsedText {
+  readonly text: string;
+  /** Null if the text does not parse. It then has no fields. */
+  readonly syntax: FieldSyntax | null;
+  /** All fields, in the order of the text. */
+  readonly fields: readonly Field[];
+}
+
+const QUOTED_PLACEHOLDER = `"${PLACEHOLDER}"`;
+/** Matches a YAML anchor, such as `&password `. */
+const ANCHOR = /^&(\S+)\s*/;
+
+/** @param extent `scalars` replaces each scalar that a mask touches, for a mask that ends within an escape or a tag. */
+export function replaceMaskedSpans(parsed: ParsedText, extent: 'spans' | 'scalars'): string {
+  const { text, syntax, fields } = parsed;
+  const enclosed = new Map(fields.filter((field) => isEnclosed(field, syntax)).map((each) => [each.range.start, each]));
+
+  const masked = keepNullsAndAnchors(parsed, findMaskedSpans(text));
+  const spans = mergeSpans([...masked, ...findAliasedValues(parsed, masked)]);
+  const widened = (extent === 'spans' ? spans : widenToScalars(parsed, spans)).map(({ start, end }) => ({
+    start,
+    end: Math.max(end, enclosed.get(start)?.range.end ?? end),
+  }));
+
+  const splices = mergeSpans(widened).map((span) => {
+    const isComment = syntax === 'yaml' && /^\s#/.test(text.slice(span.start - 1, span.start + 1));
+    return { ...span, text: isComment ? `# ${PLACEHOLDER}` : formatPlaceholder(enclosed.get(span.start)) };
+  });
+  return applyTextSplices(text, splices);
+}
+
+/** Whether a placeholder for the whole field needs quotes or brackets. */
+function isEnclosed(field: Field, syntax: FieldSyntax | null): boolean {
+  if (syntax === 'json') return true;
+  if (field.kind === 'scalar') return field.style === 'single' || field.style === 'double';
+  return field.kind !== 'alias' && field.isFlow === true;
+}
+
+/** A masked map loses its keys too, because they may be the secrets. */
+function formatPlaceholder(field: Field | undefined): string {
+  if (field === undefined) return PLACEHOLDER;
+  if (field.kind === 'map') return `{${QUOTED_PLACEHOLDER}: ${QUOTED_PLACEHOLDER}}`;
+  return field.kind === 'list' ? `[${QUOTED_PLACEHOLDER}]` : QUOTED_PLACEHOLDER;
+}
+
+/** An anchor that the document needs is no secret. Any other `&word` may be a password that was not quoted. */
+function keepNullsAndAnchors({ text, syntax, fields }: ParsedText, spans: readonly SecretSpan[]): SecretSpan[] {
+  const anchors = new Set(
+    fields.flatMap((field) => {
+      if (field.kind === 'alias') return field.name;
+      return field.kind === 'scalar' ? [] : (field.anchor ?? []);
+    }),
+  );
+
+  return spans.flatMap(({ start, end }) => {
+    const secret = text.slice(start, end);
+    if (syntax === 'json' && secret === 'null' && text[start - 1] !== '"') return [];
+
+    const [anchor = '', name = ''] = ANCHOR.exec(secret) ?? [];
+    const valueStart = anchors.has(name) ? start + anchor.length : start;
+    return valueStart < end ? { start: valueStart, end } : [];
+  });
+}
+
+/** In `password: *shared`, the secret is the scalar that has the anchor. */
+function findAliasedValues({ text, fields }: ParsedText, spans: readonly SecretSpan[]): SecretSpan[] {
+  const aliases = fields.filter(({ kind }) => kind === 'alias');
+  const masked = spans.flatMap(createOverlapFinder(aliases));
+  const names = new Set(masked.flatMap((field) => (field.kind === 'alias' ? field.name : [])));
+
+  return fields
+    .filter(({ kind, anchor }) => kind === 'scalar' && anchor !== undefined && names.has(anchor))
+    .map(({ range }) => trimSpan(text, range.start, range.end));
+}
+
+function widenToScalars({ text, syntax, fields }: ParsedText, spans: readonly SecretSpan[]): SecretSpan[] {
+  const findScalars = createOverlapFinder(fields.filter(({ kind }) => kind === 'scalar'));
+
+  return spans.flatMap((span) => {
+    const scalars = findScalars(span).map(({ range }) => trimSpan(text, range.start, range.end));
+    // In XML, the rest of such a mask is markup.
+    return syntax === 'xml' && scalars.length > 0 ? scalars : [span, ...scalars];
+  });
+}
+
+/** Returns a function that lists the fields which overlap a span. Both must come in order, and without nesting. */
+function createOverlapFinder(fields: readonly Field[]): (span: SecretSpan) => Field[] {
+  let first = 0;
+
+  return ({ start, end }) => {
+    while ((fields[first]?.range.end ?? Infinity) <= start) first++;
+    let last = first;
+    while ((fields[last]?.range.start ?? Infinity) < end) last++;
+    return fields.slice(first, last);
+  };
+}

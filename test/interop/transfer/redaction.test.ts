@@ -1,0 +1,85 @@
+/** Tests `export --redact` on Apache's server, with the parsers that applications use. */
+
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { ORDINARY_VALUE, PLANTED_SECRET, plantSecrets } from '../../support/planted-secrets.ts';
+import { describeWithPrerequisites, requirePrerequisites } from '../../support/requirements.ts';
+import { readAsApplications } from '../../support/settings-readers.ts';
+import { CLI_PATH, runLauncherUntilExit } from '../local-ensemble/launcher-support.ts';
+import { at, create, PRIVATE, readValues, run, useScriptServer, world } from './script-support.ts';
+
+const PARSE_XML = 'import json, sys, xml.dom.minidom as m; [m.parseString(each) for each in json.load(sys.stdin)]';
+
+describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --redact', () => {
+  useScriptServer();
+
+  test('no planted secret survives, and each value still parses', async () => {
+    const { values, count } = plantSecrets();
+    expect(count).toBeGreaterThanOrEqual(200);
+    for (const { name, data } of values) await world.superuser.create(`${world.root}/${name}`, data);
+
+    const { code, out, err } = await run(['export', ...at(), '--redact', '--consistent', '-o', '-']);
+    expect(code, err).toBe(0);
+    const lines = out.match(/.+/g)!.map((line) => JSON.parse(line) as Record<string, string | undefined>);
+    const texts = values.map(({ name, syntax, encoding }) => {
+      const { text, base64 = '' } = lines.find(({ path }) => path === name)!;
+      return { syntax, text: encoding.decode(text === undefined ? Buffer.from(base64, 'base64') : Buffer.from(text)) };
+    });
+    for (const { text } of texts) expect(text).not.toMatch(PLANTED_SECRET);
+
+    const settings = texts.flatMap(({ syntax, text }) => (syntax === 'xml' ? [] : { syntax, text }));
+    for (const { plain } of await readAsApplications(settings)) expect(JSON.stringify(plain)).toContain(ORDINARY_VALUE);
+
+    const documents = texts.filter(({ syntax }) => syntax === 'xml').map(({ text }) => text);
+    for (const text of documents) expect(text).toContain(ORDINARY_VALUE);
+    execFileSync(requirePrerequisites('kazoo').kazoo.python, ['-c', PARSE_XML], { input: JSON.stringify(documents) });
+  }, 120_000);
+
+  test('the file is imported only at a new path, by the commands and by the console', async () => {
+    const file = join(world.home, 'shared.jsonl');
+    await create({ db: 'password=hunter2' }, PRIVATE);
+
+    const refusedFormat = await run(['export', ...at(), '--redact', '--format', 'yaml', '-o', file]);
+    expect([refusedFormat.code, existsSync(file)]).toEqual([2, false]);
+    const exported = await run(['export', ...at(), '--redact', '-o', file]);
+    expect(exported.err).toMatch(/replaced the secrets of 1 znode.*\/db.*\n.*ordinary name remains/);
+    expect(readFileSync(file, 'utf8')).not.toMatch(/hunter2|deploy/);
+
+    const location = `json://${file.replaceAll('/', '!')}/`;
+    for (const args of [
+      ['import', file, ...at(), '--policy', 'overwrite', '--yes'],
+      ['diff', file, ...at()],
+      ['sh', world.address, 'cp', '-r', '-f', location, world.root],
+      ['sh', world.address, 'cp', '-f', `${location}db`, `${world.root}/db`],
+      ['sh', world.address, 'diff', location, world.root],
+    ]) {
+      const { code, out, err } = await run(args);
+      expect([code === 0, out + err], args.join(' ')).toEqual([false, expect.stringContaining('placeholders')]);
+    }
+
+    const imported = await run(['import', file, ...at('/copy')]);
+    expect(imported).toMatchObject({ code: 0, err: expect.stringContaining('each placeholder is an ordinary value') });
+    expect(await readValues()).toMatchObject({ db: 'password=hunter2', 'copy/db': 'password=REDACTED' });
+  }, 120_000);
+
+  test.each(['subtree', 'ensemble'])(
+    'a redacted %s seeds a local ensemble that anyone can read',
+    async (scope) => {
+      const file = join(world.home, `${scope}.jsonl.gz`);
+      await create({ db: 'password=hunter2' }, PRIVATE);
+      await run(['export', world.address, scope === 'subtree' ? world.root : '/', '--redact', '-o', file]);
+
+      const get = `"${process.execPath}" "${CLI_PATH}" get "$ZOOKEEPER_CONNECT" ${world.root}/db`;
+      const seeded = await runLauncherUntilExit(
+        ['--servers', '1', '--client-port', '0', '--seed', file, '--exec', get],
+        {
+          env: { ZOOSCOPE_HOME: world.home },
+        },
+      );
+      expect(seeded, seeded.err).toMatchObject({ code: 0, out: expect.stringContaining('password=REDACTED') });
+    },
+    120_000,
+  );
+});

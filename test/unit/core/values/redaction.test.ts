@@ -1,0 +1,65 @@
+/** Tests the placeholders in single values. test/interop/transfer/redaction.test.ts uses the applications' parsers. */
+
+import { gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { redactValue } from '#core/values/redaction/redact-value.ts';
+import { ORDINARY_VALUE, PLANTED_SECRET, plantSecrets } from '#test/support/planted-secrets.ts';
+
+function redact(data: string | Uint8Array, path = '/app/config') {
+  const { data: redacted, outcome } = redactValue(path, Buffer.from(data), false);
+  return { text: Buffer.from(redacted).toString(), outcome };
+}
+
+test.each(plantSecrets().values)('$name loses its secrets, and keeps its other settings', ({ data, encoding }) => {
+  const text = encoding.decode(Buffer.from(redactValue('/app/config', data, false).data));
+  expect(text).not.toMatch(PLANTED_SECRET);
+  expect(text).toContain(ORDINARY_VALUE);
+});
+
+test.each([
+  ['{"password":"a","port":1}', '{"password":"REDACTED","port":1}'],
+  ['{"password":123,"token":null,"secret":true}', '{"password":"REDACTED","token":null,"secret":true}'],
+  ['{"tokens":["a"],"secrets":{"a":1}}', '{"tokens":["REDACTED"],"secrets":{"REDACTED": "REDACTED"}}'],
+  ['{"a":"{\\"password\\":1}"}', '{"a":"{\\"password\\":\\"REDACTED\\"}"}'],
+  ['{"password": "a", broken', '{"password": "REDACTED", broken'],
+  ['a: 1\npassword: b # note\n', 'a: 1\npassword: REDACTED # note\n'],
+  ['a: 1\npassword: &abc\n', 'a: 1\npassword: REDACTED\n'],
+  ['a: 1\npassword: #abc\n', 'a: 1\npassword: # REDACTED\n'],
+  ['password: &p b\nc: *p\n', 'password: &p REDACTED\nc: *p\n'],
+  ['a=1\npassword=b c\n', 'a=1\npassword=REDACTED\n'],
+  ['<a password="b"/>', '<a password="REDACTED"/>'],
+  ['redis://app:b@cache:6379/0', 'redis://app:REDACTED@cache:6379/0'],
+  ['Server=db;Password=b;User Id=app', 'Server=db;Password=REDACTED;User Id=app'],
+])('%j becomes %j', (text, expected) => {
+  expect(redact(text)).toEqual({ text: expected, outcome: 'replaced' });
+});
+
+test.each([
+  '',
+  'plain text',
+  '{"token-uri": "https://sso/token", "tokenTtl": 30, "note": "a\\nb"}',
+  'jwt:\n  tokenHead: Bearer\n  password-required: true\n',
+  'metadata format version: 1\ndate column: \nprimary key: id\n',
+  '\0\0\0\x07',
+])('%j has no secret, and keeps its bytes', (text) => {
+  expect(redact(text)).toEqual({ text, outcome: 'unchanged' });
+});
+
+test.each([
+  ['hunter2', 'REDACTED'],
+  ['{"a": "b"}', '"REDACTED"'],
+  ['<a>b</a>', '<REDACTED/>'],
+  ['\0\0\0\x07', 'REDACTED'],
+  ['true', 'true'],
+])('below a secret name, %j becomes %j', (text, expected) => {
+  expect(redact(text, '/app/secrets/db').text).toBe(expected);
+});
+
+test.each([
+  ['binary data', Buffer.from('\x0a\x08password\x12\x07hunter2\0\x01')],
+  ['damaged gzip', gzipSync('password=hunter2').subarray(0, -4)],
+  ['base64 around damaged gzip', gzipSync('password=hunter2').subarray(0, -4).toString('base64')],
+  ['XML that no placeholder leaves valid', '<a><!--password=hunter2--></a>'],
+])('%s is emptied', (_name, data) => {
+  expect(redact(data)).toEqual({ text: '', outcome: 'emptied' });
+});
