@@ -104,9 +104,13 @@ import { MAX_SETTING_VALUE_BYTES } from '../../src/features/configuration/servic
 import { MAX_AUTOMATIC_REPORT_BYTES, MAX_REFRESH_BYTES } from '#features/lenses/service/report-pacer.ts';
 import { MAX_AUTOMATIC_CHILDREN } from '../../src/features/lenses/service/report-reader.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../src/core/wire/framing.ts';
-import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../src/app/acl/contract/acl-editor.ts';
+import {
+  MAX_ACL_SCAN_GROUPS,
+  MAX_ACL_SCAN_NODES,
+  MAX_PATHS_PER_ACL_GROUP,
+} from '../../src/app/acl/contract/acl-editor.ts';
 import { MAX_CONCURRENT_ACL_SCANS } from '../../src/app/acl/service/acl-editor-handlers.ts';
-import { MAX_PATHS_PER_ACL_GROUP } from '../../src/app/acl/service/scan-acls.ts';
+import { MAX_PATHS_PER_FINDING } from '../../src/app/acl/core/access-report-builder.ts';
 import { MAX_UNDOABLE_CREATES_PER_SCRIPT } from '../../src/features/console/service/commands/writing.ts';
 import { MAX_UNDOABLE_CREATES_PER_JOB } from '../../src/core/transfer/write/created-journal.ts';
 import { MAX_AUTOMATIC_SCAN_NODES } from '../../src/features/sessions/service/query-clients.ts';
@@ -134,6 +138,7 @@ const LIMITS: Readonly<Record<string, string>> = {
     `${formatNumber(MAX_ACL_SCAN_GROUPS)} different ACLs`,
     `${MAX_CONCURRENT_ACL_SCANS} scans at a time`,
   ].join(', '),
+  'Access report': `${formatNumber(MAX_ACL_SCAN_GROUPS)} different ACLs, ${formatNumber(MAX_PATHS_PER_ACL_GROUP)} topmost paths for each, ${formatNumber(MAX_PATHS_PER_FINDING)} paths per finding`,
   'Listed paths per ACL preview group': formatNumber(MAX_PATHS_PER_ACL_GROUP),
   'Undoable znode creations': `${formatNumber(MAX_UNDOABLE_CREATES_PER_JOB)} per job, ${MAX_UNDOABLE_CREATES_PER_SCRIPT} per console script`,
   'Open files': formatNumber(MAX_OPEN_FILES),

@@ -21,6 +21,9 @@ export const incompleteMessages = defineMessages('incomplete', {
   refused: 'the command {command} is not allowed on {servers}',
   unreachable: '{servers} could not be reached from here',
   logGaps: 'transactions are missing or unreadable in {count} {count|place|places} of the logs',
+  noAcls: 'the file lacks ACLs, so access is unknown',
+  partialFile: 'the export left out some znodes',
+  unknownParent: 'the ACL of the parent is unreadable, or outside the chroot or the file',
   cancelled: 'the operation was cancelled',
   failed: 'a read failed: {cause}',
 });

@@ -13,6 +13,10 @@ import { CancelledError, isKeeperError, UsageError } from './errors.ts';
 export const LIMIT_UNITS = ['requests', 'znodes', 'children', 'levels', 'folders', 'results', 'bytes'] as const;
 export type LimitUnit = (typeof LIMIT_UNITS)[number];
 
+/** What a source can lack: the ACLs, the znodes that an export omitted, or the ACL of the subtree's parent. */
+export const MISSING_PARTS = ['acls', 'znodes', 'parent'] as const;
+export type MissingPart = (typeof MISSING_PARTS)[number];
+
 export type IncompleteReason =
   /** One of Zooscope's own limits was reached. `path` is the first znode that it affected. */
   | { readonly kind: 'limit'; readonly unit: LimitUnit; readonly max: number; readonly path?: string | undefined }
@@ -26,6 +30,7 @@ export type IncompleteReason =
   | { readonly kind: 'unreachable'; readonly servers: readonly string[] }
   /** The transaction logs that were searched have gaps, or a corrupt entry at their end. */
   | { readonly kind: 'logGaps'; readonly count: number }
+  | { readonly kind: 'missing'; readonly part: MissingPart }
   | { readonly kind: 'cancelled' }
   /** The read policy did not send an automatic read. */
   | { readonly kind: 'withheld'; readonly cause: MessageText; readonly path?: string | undefined }
@@ -80,6 +85,8 @@ function describeReason(reason: IncompleteReason): KeyedMessage {
       return messages.unreachable({ servers: listNames(reason.servers) });
     case 'logGaps':
       return messages.logGaps({ count: formatCount(reason.count) });
+    case 'missing':
+      return { acls: messages.noAcls, znodes: messages.partialFile, parent: messages.unknownParent }[reason.part]();
     case 'cancelled':
       return messages.cancelled();
     case 'withheld':

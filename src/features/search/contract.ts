@@ -17,6 +17,8 @@ export const SearchHit = v.object({
   stat: v.nullable(StatSchema),
   /** The matching text in the value, with the text before and after it on the same line. */
   excerpt: v.nullable(v.object({ before: v.string(), match: v.string(), after: v.string() })),
+  /** The entries as `scheme:id:perms`, with `x` for digest hashes. Set if the filter asks about the ACL and it is known. */
+  acl: v.optional(v.array(v.string())),
 });
 export type SearchHit = v.InferOutput<typeof SearchHit>;
 

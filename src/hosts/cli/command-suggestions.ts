@@ -4,6 +4,7 @@ import { findSpellingSuggestions } from '#core/base/spelling.ts';
 
 /** For each command, the names that other tools use for the same task. */
 const COMMAND_SYNONYMS: Readonly<Record<string, readonly string[]>> = {
+  acl: ['acls', 'access', 'permissions'],
   check: ['status', 'health', 'doctor', 'audit', 'ping', 'verify'],
   completion: ['completions', 'autocomplete'],
   connections: ['profiles', 'contexts'],

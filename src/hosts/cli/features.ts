@@ -42,7 +42,7 @@ const COMMANDS = [
   { names: ['sessions', 'who'], load: async () => (await import('#features/sessions/cli/register.ts')).sessionsCli },
   { names: ['top'], load: async () => (await import('#features/traffic/cli/register.ts')).trafficCli },
   { names: ['locks'], load: async () => (await import('#features/coordination/cli/register.ts')).coordinationCli },
-  { names: ['find', 'du'], load: async () => (await import('#features/search/cli/register.ts')).searchCli },
+  { names: ['find', 'du', 'acl'], load: async () => (await import('#features/search/cli/register.ts')).searchCli },
   { names: ['lens'], load: async () => (await import('#features/lenses/cli/register.ts')).lensesCli },
   {
     names: ['check', 'monitor', 'rules'],

@@ -59,6 +59,7 @@ const ROWS: Readonly<Record<string, Row>> = {
   locks: unreachable('CLOSED', 1),
   find: unreachable('CLOSED /a', 1),
   du: unreachable('CLOSED /a', 1),
+  acl: unreachable('CLOSED /a', 1),
   lens: unreachable('CLOSED', 1),
   check: { args: 'CLOSED', exits: 4, error: /"code":"unreachable"/ },
   monitor: { args: 'CLOSED --rules MISSING', exits: 2, error: 'FileFailed' },

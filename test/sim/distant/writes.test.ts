@@ -97,6 +97,13 @@ describe('the round trips for 4,045 znodes', () => {
     expect(reversal.roundTrips).toBeLessThanOrEqual(28);
   });
 
+  test('of an access report, which adds the parent to the scan of a preview', async () => {
+    const app = await DistantApp.start(PATHS);
+    const report = await app.measure(() => app.call('acl.report', toTarget(app)));
+    expect(report.scanned).toBe(PATHS.length);
+    expect(report.roundTrips).toBeLessThanOrEqual(29);
+  });
+
   test('of a bulk edit of ACLs and of values', async () => {
     const app = await DistantApp.start(PATHS);
     const { connectionId } = app;

@@ -31,6 +31,7 @@ export const COMMAND_EXAMPLES: Readonly<Record<string, CommandExample>> = {
   sh: { line: 'zooscope sh zk1:2181 getAcl /app' },
   find: { line: 'zooscope find zk1:2181 /config --value db-7' },
   du: { line: 'zooscope du zk1:2181 /services' },
+  acl: { line: 'zooscope acl zk1:2181 /services' },
 
   export: { line: EXPORT },
   import: { given: EXPORT, line: 'zooscope import config.jsonl zk1:2181 /config-restored --dry-run' },

@@ -156,6 +156,12 @@ export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandE
   'zooscope zk1:2181': { stays: true, says: /^Zooscope: http:/m },
   'zooscope sh zk1:2181': { plus: '<<< "ls /app"', says: /\[config\]/ },
   'zooscope create zk1:2181 /flags/beta': { check: 'zooscope get zk1 /flags/beta', says: /^on$/m },
+  'zooscope create zk1:2181 /billing': {},
+  'zooscope sh zk1:2181 --auth digest:ops:OPS_PASSWORD setAcl /billing': { says: /^$/ },
+  'zooscope acl zk1:2181 /billing': {
+    exitCode: 1,
+    check: 'zooscope sh zk1 --auth digest:ops:OPS_PASSWORD --yes deleteall /billing > /dev/null',
+  },
   'zooscope create zk1:2181 /reports': { says: /Created \/reports/ },
   'zooscope sh zk1:2181 --auth digest:ops:OPS_PASSWORD setAcl': {
     check: '! zooscope ls zk1 /reports; zooscope ls zk1 /reports --auth digest:ann:ANN_PASSWORD',

@@ -10,9 +10,12 @@ import { AclSchema, ConnectionRefSchema, CountSchema, NodePathSchema } from '../
 
 export const MAX_ACL_SCAN_NODES = 1_000_000;
 export const MAX_ACL_SCAN_GROUPS = 5_000;
+export const MAX_PATHS_PER_ACL_GROUP = 200;
+/** The limit on the paths that all ACL groups list together. Beyond it, each further group lists only its first path. */
+export const MAX_ACL_SCAN_PATHS = 20_000;
 
 /** A count of znodes, with the first few of their paths in tree order. */
-const PathSample = v.object({ count: CountSchema, paths: v.array(NodePathSchema) });
+export const PathSample = v.object({ count: CountSchema, paths: v.array(NodePathSchema) });
 export type PathSample = v.InferOutput<typeof PathSample>;
 
 export const AclScanResult = v.object({

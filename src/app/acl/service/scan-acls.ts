@@ -3,6 +3,8 @@
 import {
   MAX_ACL_SCAN_GROUPS,
   MAX_ACL_SCAN_NODES,
+  MAX_ACL_SCAN_PATHS,
+  MAX_PATHS_PER_ACL_GROUP,
   type AclScanResult,
   type PathSample,
 } from '../contract/acl-editor.ts';
@@ -12,13 +14,6 @@ import { KeeperError } from '#core/model/errors.ts';
 import { findExcludedAncestors } from '#core/model/path-exclusions.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '#core/transfer/source.ts';
-
-export const MAX_PATHS_PER_ACL_GROUP = 200;
-/**
- * The limit on the paths that all ACL groups list together. After the limit is reached, each further group lists only
- * its first path.
- */
-const MAX_TOTAL_PATHS = 20_000;
 
 export interface AclScanLimits {
   readonly nodes: number;
@@ -91,7 +86,7 @@ export async function groupZnodesByAcl(
       if (group === null) return toResult('groups');
       scanned++;
       group.count++;
-      if (group.count === 1 || (group.count <= MAX_PATHS_PER_ACL_GROUP && pathCount < MAX_TOTAL_PATHS)) {
+      if (group.count === 1 || (group.count <= MAX_PATHS_PER_ACL_GROUP && pathCount < MAX_ACL_SCAN_PATHS)) {
         group.paths.push(path);
         pathCount++;
       }

@@ -1,7 +1,7 @@
 /** Defines the schema of a result's `incomplete` field. */
 
 import * as v from 'valibot';
-import { LIMIT_UNITS, type IncompleteReasons } from '#core/model/completeness.ts';
+import { LIMIT_UNITS, MISSING_PARTS, type IncompleteReasons } from '#core/model/completeness.ts';
 import { CountSchema, KeyedMessageSchema } from './shapes.ts';
 
 const Names = v.array(v.string());
@@ -21,6 +21,7 @@ export const IncompleteSchema: v.GenericSchema<IncompleteReasons> = v.array(
     v.object({ kind: v.literal('refused'), command: v.string(), servers: Names }),
     v.object({ kind: v.literal('unreachable'), servers: Names }),
     v.object({ kind: v.literal('logGaps'), count: CountSchema }),
+    v.object({ kind: v.literal('missing'), part: v.picklist(MISSING_PARTS) }),
     v.object({ kind: v.literal('cancelled') }),
     v.object({
       kind: v.literal('withheld'),

@@ -2,6 +2,7 @@
 
 import type { InferOutput } from 'valibot';
 import { kerberosAndKubeLookupCommands } from '../../connections/contract/access-lookups.ts';
+import { accessReportCommands } from '../../acl/contract/access-report.ts';
 import { aclEditorCommands } from '../../acl/contract/acl-editor.ts';
 import { appCommands, appEvents } from './app.ts';
 import { clusterCommands, clusterEvents } from '../../ensemble/contract/cluster.ts';
@@ -39,6 +40,7 @@ export const APP_COMMANDS = {
   ...draftCommands,
   ...subscriptionCommands,
   ...aclEditorCommands,
+  ...accessReportCommands,
   ...watchCommandSchemas,
   ...clusterCommands,
   ...transferCommands,

@@ -1,4 +1,4 @@
-/** Defines the command-line syntax of `zooscope find` and `zooscope du` and the result of parsing it. */
+/** Defines the command-line syntax of `zooscope find`, `du` and `acl`, and the result of parsing it. */
 
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 import type { Command } from 'commander';
@@ -34,10 +34,15 @@ export interface DiskUsageCommandArguments {
   readonly by: 'bytes' | 'nodes';
   readonly sample: boolean;
 }
+export interface AccessCommandArguments {
+  readonly verb: 'acl';
+  readonly check: boolean;
+  readonly user: string | undefined;
+}
 
 export interface SearchCommand {
   readonly kind: 'search';
-  readonly task: FindCommandArguments | DiskUsageCommandArguments;
+  readonly task: FindCommandArguments | DiskUsageCommandArguments | AccessCommandArguments;
   readonly at: EnsembleConnectionArguments;
   /** An export file to search instead of a live ensemble. */
   readonly file: { readonly name: string; readonly edited: boolean } | null;
@@ -49,10 +54,12 @@ export interface SearchCommand {
 
 const HELP_FOOTER =
   '\nThis command is read-only.\nExit codes: 0 scan completed, 1 connection failed or some znodes could not be read, 2 usage error, 130 interrupted.\nDocumentation: docs/search.md\n';
+const ACL_HELP_FOOTER =
+  '\nThis command is read-only, and reads no data.\nExit codes: 0 report printed, 1 connection or --check failed, 2 usage error, 130 interrupted.\nDocumentation: docs/acls.md\n';
 const MAX_TOP = 1_000;
 
 /**
- * Registers the `find` and `du` commands with the commander program.
+ * Registers the `find`, `du` and `acl` commands with the commander program.
  *
  * @param argv The command-line arguments. If they name a saved connection or a file, no connect string is expected.
  */
@@ -63,10 +70,10 @@ export function addSearchCommands(
   env: EnvironmentVariables,
 ): void {
   const hasNamedSource = hasConnectionOption(argv) || argv.some((argument) => /^--file(?:=|$)/.test(argument));
-  const finish: FinishCommand = (command, createTask) => {
+  const finish: FinishCommand = (command, createTask, footer = HELP_FOOTER) => {
     command
       .allowExcessArguments(false)
-      .addHelpText('after', HELP_FOOTER)
+      .addHelpText('after', footer)
       .option('--file <export>', 'scan this export file instead of an ensemble (omit <connect>)')
       .option('--allow-edited', 'accept an export file that was edited by hand')
       .option('--rate <count>', 'maximum number of znodes to read per second', parseRateArgument)
@@ -98,10 +105,15 @@ export function addSearchCommands(
   const positionals = hasNamedSource ? '[path]' : '<connect> [path]';
   addFindCommand(program, positionals, finish);
   addDuCommand(program, positionals, finish);
+  addAclCommand(program, positionals, finish);
 }
 
-/** Adds the options and the action that `find` and `du` share. */
-type FinishCommand = (command: Command, createTask: (filterArgs: readonly string[]) => SearchCommand['task']) => void;
+/** Adds the options and the action that these commands share. */
+type FinishCommand = (
+  command: Command,
+  createTask: (filterArgs: readonly string[]) => SearchCommand['task'],
+  footer?: string,
+) => void;
 
 function addFindCommand(program: Command, positionals: string, finish: FinishCommand): void {
   const filters: string[] = [];
@@ -149,4 +161,18 @@ function addDuCommand(program: Command, positionals: string, finish: FinishComma
     const { depth, top, by, sample = false } = du.opts<Omit<DiskUsageCommandArguments, 'sample'> & { sample?: true }>();
     return { verb: 'du', depth, top, by, sample };
   });
+}
+
+function addAclCommand(program: Command, positionals: string, finish: FinishCommand): void {
+  const acl = program
+    .command(`acl ${positionals}`)
+    .description('report who has access to a subtree, and find gaps in its ACLs')
+    .option('--check', 'exit with 1 if there is a finding or the scan is incomplete')
+    .option('--for <user>', 'show only what this user can do, such as ann, sasl:kafka or 10.0.0.5');
+  addHelpExamples(acl, [['Fail a pipeline if /app has a gap in its ACLs', 'zooscope acl zk-1:2181 /app --check']]);
+  const createTask = (): AccessCommandArguments => {
+    const { check = false, for: user } = acl.opts<{ check?: true; for?: string }>();
+    return { verb: 'acl', check, user };
+  };
+  finish(acl, createTask, ACL_HELP_FOOTER);
 }

@@ -37,12 +37,13 @@ export function parseSearchFilters(
   return { on: 'all', of: filters };
 }
 
-export const formatSearchHit = ({ path, stat, excerpt }: SearchHit, json: boolean): string =>
+export const formatSearchHit = ({ path, stat, excerpt, acl }: SearchHit, json: boolean): string =>
   json
     ? toJsonOutputLine({
         path,
         stat: stat && { ...stat, ctime: Number(stat.ctime), mtime: Number(stat.mtime) },
         excerpt,
+        ...(acl && { acl }),
       })
     : `${escapeForDisplay(path)}\n`;
 

@@ -1,4 +1,4 @@
-/** Registers `zooscope find` and `du`. */
+/** Registers `zooscope find`, `du` and `acl`. */
 
 import { HELP_GROUPS, type CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { createClientCommandDeps, createTerminationSignal } from '#app/shared/cli/run-context.ts';

@@ -1,5 +1,5 @@
 /**
- * Runs `zooscope find` or `zooscope du`. Only results are written to standard output. The scan stops if the program
+ * Runs `zooscope find`, `du` or `acl`. Only results are written to standard output. The scan stops if the program
  * that reads the output, such as `head`, closes the pipe.
  */
 
@@ -16,7 +16,7 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
-import { openFileScanSource } from '../service/file-scan-source.ts';
+import { openFileScanSource } from '#app/sources/service/file-scan-source.ts';
 import { findMatchingNodes } from '../service/find-nodes.ts';
 import { openLiveScanSource, type ScanSource, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import { findSessionIdsForFilteredHosts } from '../service/host-sessions.ts';
@@ -65,7 +65,7 @@ export interface RunSearchOptions extends OpenEnsembleDeps {
   readonly signal: AbortSignal;
 }
 
-/** Runs `zooscope find` or `zooscope du` and returns the exit code. */
+/** Runs `zooscope find`, `du` or `acl` and returns the exit code. */
 export async function runSearchCommand(options: RunSearchOptions): Promise<number> {
   const {
     command: { task, at, file, path, rate },
@@ -178,6 +178,14 @@ async function scanAndPrint(
       if (lines.length > 0) await flush();
     },
   };
+  if (task.verb === 'acl') {
+    const { output, exitCode } = await (
+      await import('./run-access-report.ts')
+    ).runAccessReport(context, path, task, json);
+    lines.push(output);
+    await flush();
+    return exitCode;
+  }
   if (task.verb === 'find') {
     const filterContext = {
       nowMs: nodeJsClock.wallMs(),

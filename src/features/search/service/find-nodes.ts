@@ -22,6 +22,8 @@ import {
   type FilterCandidateNode,
   type FilterEvaluationContext,
 } from '#core/filter/matcher.ts';
+import { maskDigestHashes } from '#core/model/acl-comparison.ts';
+import { formatAcl } from '#core/model/acl.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { PathPacker } from '#core/model/packed-paths.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
@@ -51,6 +53,7 @@ interface RunningSearch extends FindOptions {
   readonly filterContext: FilterEvaluationContext;
   readonly counts: SubtreeScanCounters;
   readonly needsData: boolean;
+  readonly needsAcl: boolean;
   readonly onHit: (hit: SearchHit) => void;
 }
 
@@ -85,6 +88,7 @@ export async function findMatchingNodes(
     filterContext: { ...filterContext, fieldMatcher },
     counts,
     needsData: values,
+    needsAcl: acl,
     onHit,
     preview,
     paths,
@@ -149,7 +153,8 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
 
   const excerpt = yield* findExcerpt(search, node);
   counts.found++;
-  search.onHit({ path, stat: node.stat, excerpt });
+  const acl = search.needsAcl && node.acl !== null && maskDigestHashes(node.acl).map(formatAcl);
+  search.onHit({ path, stat: node.stat, excerpt, ...(acl && { acl }) });
 }
 
 /** Returns null if a part of the znode could not be read. */

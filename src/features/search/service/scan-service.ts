@@ -9,7 +9,6 @@ import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type { CommandParams } from '#app/shared/contract/contract.ts';
 import { MAX_SEARCH_HITS, type SearchHit } from '../contract.ts';
 import { createEmptyScanCounts } from '#app/sources/contract/scan.ts';
-import type { TransferSourceOrTarget } from '#app/jobs/contract/jobs.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { PathPacker } from '#core/model/packed-paths.ts';
@@ -22,9 +21,9 @@ import type { TaskGroup, TaskManager } from '#app/shared/service/shell/tasks.ts'
 import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import type { NodeSourceRegistry } from '#app/sources/service/source-registry.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '#app/connections/service/job-sessions.ts';
-import { openFileScanSource } from './file-scan-source.ts';
+import { openOfflineScanSource } from '#app/sources/service/file-scan-source.ts';
 import { findMatchingNodes } from './find-nodes.ts';
-import { openLiveScanSource, type ScanSource, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
+import { openLiveScanSource, type ScanContext } from '#app/shared/service/znodes/scan-source.ts';
 import { getFilterRootPath } from '#core/filter/matcher.ts';
 import { FilterPreviewCollector } from '#core/filter/preview.ts';
 import { findSessionIdsForFilteredHosts } from './host-sessions.ts';
@@ -120,21 +119,6 @@ export class TreeScanService {
         ),
     };
 
-  async #openFileSource(
-    { file, edited = false, at }: Extract<TransferSourceOrTarget, { kind: 'file' }>,
-    control: JobController,
-  ): Promise<ScanSource> {
-    const {
-      ports: {
-        transfer: { files, tools },
-      },
-      sources,
-    } = this.#deps;
-    return at === undefined
-      ? openFileScanSource({ ...files.input(file), edited }, tools, control)
-      : (await sources.files.pastTree(file, at, control.signal)).toScanSource();
-  }
-
   async #runScan<T>(
     request: ScanRequest,
     title: MessageText,
@@ -178,7 +162,7 @@ export class TreeScanService {
     try {
       const source =
         side.kind === 'file'
-          ? await this.#openFileSource(side, control)
+          ? await openOfflineScanSource(this.#deps, side, control)
           : await openLiveScanSource(
               (endpoint = new TransferEnsembleConnection(
                 await createJobSessionProvider(this.#deps, connections.get(request.connectionId)),

@@ -5,6 +5,7 @@
  */
 import { ChevronDown, ChevronRight, Zap } from '@lucide/vue';
 import { computed, ref, shallowRef } from 'vue';
+import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { isEphemeralStat } from '#core/model/stat.ts';
 import { listNeighbours } from '#app/shared/view/base/distinct-name-part.ts';
 import NodeName from '#app/shared/view/components/base/NodeName.vue';
@@ -57,6 +58,9 @@ function formatExcerpt(row: SearchHitRow): string {
   return before + match + after;
 }
 
+const hasAcls = computed(() => hits.some(({ acl }) => acl !== undefined));
+const formatHitAcl = (row: SearchHitRow): string => ('acl' in row ? escapeForDisplay(row.acl?.join(', ') ?? '') : '');
+
 const statColumn = (
   key: 'dataLength' | 'numChildren' | 'mtime' | 'version',
   format: (value: number) => string,
@@ -80,6 +84,7 @@ const columns = computed((): VirtualTableColumn<SearchHitRow>[] => [
     isLast: (row) => 'rows' in row,
   },
   ...(excerpts ? [{ key: 'found', label: t('search.columns.found'), text: formatExcerpt }] : []),
+  ...(hasAcls.value ? [{ key: 'acl', label: t('search.columns.acl'), mono: true, text: formatHitAcl }] : []),
   statColumn('dataLength', bytes),
   statColumn('numChildren', number),
   statColumn('mtime', (atMs) => shortTime(atMs, app.nowMs)),

@@ -71,11 +71,13 @@ export function toBulkEditSelection(filter: NodeFilter | null, hits: readonly Se
 
 /** @param formatExcerpt Returns the text to show for a hit's value. */
 export function formatSearchHitsAsCsv(hits: readonly SearchHit[], formatExcerpt: (hit: SearchHit) => string): string {
+  const hasAcls = hits.some(({ acl }) => acl !== undefined);
   const lines = hits.map((hit) => {
     const { path, stat } = hit;
     const mtime = stat && new Date(Number(stat.mtime)).toJSON();
     const owner = stat && isEphemeralStat(stat) ? formatHexId(stat.ephemeralOwner) : null;
-    return [maskZnodeNames(path), stat?.dataLength, stat?.numChildren, mtime, stat?.version, owner, formatExcerpt(hit)];
+    const cells = [maskZnodeNames(path), stat?.dataLength, stat?.numChildren, mtime, stat?.version, owner];
+    return [...cells, formatExcerpt(hit), ...(hasAcls ? [hit.acl?.join(',')] : [])];
   });
-  return formatCsvForExcel([...SEARCH_HIT_COLUMNS, 'ephemeralOwner', 'found'], lines);
+  return formatCsvForExcel([...SEARCH_HIT_COLUMNS, 'ephemeralOwner', 'found', ...(hasAcls ? ['acl'] : [])], lines);
 }

@@ -1,5 +1,5 @@
 /**
- * Provides the znodes for a search or for a space usage report. They come from a live ensemble or from a file. The user
+ * Provides the znodes for a search, a space usage report or an access report. They come from a live ensemble or from a file. The user
  * can limit the scan rate.
  */
 
@@ -28,6 +28,10 @@ export interface ScanSource {
   /** Whether the source can distinguish container and TTL znodes from persistent ones. */
   readonly kinds: boolean;
   readonly acls: boolean;
+  /** The path in the ensemble that an export's `/` stands for, unless that is the ensemble's root. */
+  readonly exportedRoot?: string | undefined;
+  /** Whether an export omits znodes that were excluded, not selected or unreadable. */
+  readonly isPartial?: boolean;
   entries(root: string, fields: ScanFields): AsyncIterable<readonly LiveWalkEntry[]>;
 }
 

@@ -96,6 +96,7 @@ export const searchMessages = {
   columns: {
     path: 'Path',
     found: 'Matching data',
+    acl: 'ACL',
     dataLength: 'Size',
     numChildren: 'Children',
     mtime: 'Modified',

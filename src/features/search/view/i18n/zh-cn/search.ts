@@ -94,6 +94,7 @@ export const searchMessages: TranslationOf<typeof en.searchMessages> = {
   columns: {
     path: '路径',
     found: '匹配的数据',
+    acl: 'ACL',
     dataLength: '大小',
     numChildren: '子节点数',
     mtime: '修改时间',

@@ -1,4 +1,4 @@
-/** Provides the znodes of an export file for a search or for a space usage report. */
+/** Provides the znodes of an export file or a data directory for a scan. */
 
 import { serviceMessages } from '#core/messages/service.ts';
 import { UsageError } from '#core/model/errors.ts';
@@ -8,7 +8,10 @@ import type { JobController } from '#core/transfer/control.ts';
 import { validateExportFile } from '#core/transfer/format/open.ts';
 import type { ExportInput, TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { extractSubtreeEntries } from '#core/transfer/read-subtree.ts';
-import type { ScanSource } from '#app/shared/service/znodes/scan-source.ts';
+import type { TransferSourceOrTarget } from '../../jobs/contract/jobs.ts';
+import type { PlatformAdapters } from '../../shared/service/ports.ts';
+import type { ScanSource } from '../../shared/service/znodes/scan-source.ts';
+import type { NodeSourceRegistry } from './source-registry.ts';
 
 /**
  * Validates an export file and returns a scan source for it.
@@ -21,10 +24,13 @@ export async function openFileScanSource(
   { signal }: JobController,
 ): Promise<ScanSource> {
   const checked = await validateExportFile(input, tools, () => throwIfCancelled(signal));
+  const { root: exportedRoot, isPartial = false, excluded = [] } = checked.metadata;
   return {
     endpoint: null,
     kinds: checked.metadata.kinds,
     acls: checked.metadata.acls,
+    exportedRoot: exportedRoot === null || exportedRoot === '/' ? undefined : exportedRoot,
+    isPartial: isPartial || excluded.length > 0,
     async *entries(root) {
       try {
         for await (const batch of extractSubtreeEntries(checked.records(), toRelativePath('/', root), null)) {
@@ -41,4 +47,16 @@ export async function openFileScanSource(
       }
     },
   };
+}
+
+/** Returns the scan source of an open export, or of a data directory at the point in time that it is shown at. */
+export async function openOfflineScanSource(
+  { ports, sources }: { readonly ports: Pick<PlatformAdapters, 'transfer'>; readonly sources: NodeSourceRegistry },
+  { file, edited = false, at }: Extract<TransferSourceOrTarget, { kind: 'file' }>,
+  control: JobController,
+): Promise<ScanSource> {
+  const { files, tools } = ports.transfer;
+  return at === undefined
+    ? openFileScanSource({ ...files.input(file), edited }, tools, control)
+    : (await sources.files.pastTree(file, at, control.signal)).toScanSource();
 }
