@@ -18,7 +18,7 @@ const FULL_LEVEL_FILES = [
   'test/e2e/{backups-ssh,comparisons,connection-tabs,digest-for-sasl,ensemble-status,focus,lab-walkthroughs}.test.ts',
   'test/e2e/{lock-comparison,moving-ensemble,shortcuts,start-empty,trouble-secrets}.test.ts',
   'test/e2e/{explorer,hosts-cli,keeper,languages,local-ensemble,lost-majority,reverse-proxy}.test.ts',
-  'test/e2e/{go-to-path,rig-completeness,ui-shell}.test.ts',
+  'test/e2e/{access-report,go-to-path,rig-completeness,ui-shell}.test.ts',
   'test/interop/diagnosis/{forecasts,top}.test.ts',
   'test/interop/cli/{manual-examples,shell-completion,troubleshooting-guides,zooinspector-adapter}.test.ts',
   'test/interop/local-ensemble/{lab-run,launcher-apache,launcher-dynamic,playground}.test.ts',

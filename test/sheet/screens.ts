@@ -169,6 +169,7 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
   dialogs: {
     create: [openNode('/config/app'), ...openDialog(command.createChild)],
     delete: [...openDialog(command.deleteNode), waitForVisibleText(/^Deletes/)],
+    access: openDialog(command.reportAccess),
     quota: openDialog(englishMessages.quotas.command.editQuota),
     export: openDialog(englishMessages.transfer.command.exportNode),
     import: openDialog(englishMessages.transfer.command.importNode),

@@ -9,6 +9,7 @@ import { messageCatalogs, type Messages } from '../../src/app/shared/view/i18n/m
 import type { TranslationOf } from '../../src/app/shared/view/i18n/message-types.ts';
 import '../../src/hosts/renderer/features.ts';
 import '../../src/features/log-analysis/view/messages.ts';
+import '../../src/app/acl/view/report/messages.ts';
 import '../../src/app/history/view/timeline-messages.ts';
 import '../../src/features/transfer/view/form-messages.ts';
 

@@ -15,6 +15,7 @@ import { equalIds, Perms, WORLD_ANYONE_ID, type Acl } from '#core/model/acl.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useSessionIdentities } from './stores/acl-identities.ts';
 import { getCurrentAclEntries, hasBlockingAclProblem, isIncrementalAclMode, useAclStore } from './stores/acl.ts';
+import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import { useToastsStore } from '../../shared/view/stores/toasts.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import EmptyState from '../../shared/view/components/base/EmptyState.vue';
@@ -57,6 +58,7 @@ const { connectionId, path, access, gone } = defineProps<{
 }>();
 const { t } = useText();
 const acls = useAclStore();
+const dialogs = useDialogsStore();
 const toasts = useToastsStore();
 const undoAction = useUndoToastAction();
 const saves = useSavesStore();
@@ -241,6 +243,13 @@ useNodeSaveAction({
     <template v-if="doc && base">
       <NodeTabToolbar>
         <Button v-if="dirty" size="small" @click="acls.revert(connectionId, path)">{{ t('node.acl.revert') }}</Button>
+        <Button
+          v-else-if="!isViewer()"
+          size="small"
+          @click="dialogs.open({ kind: 'accessReport', connectionId, path })"
+        >
+          {{ t('command.reportAccess') }}
+        </Button>
       </NodeTabToolbar>
       <NoticeBar v-if="doc.gone && !gone" severity="error" :text="t('node.acl.gone')" />
       <NoticeBar v-if="base.masked && !isViewer()" severity="warning" :text="t('node.acl.masked')">

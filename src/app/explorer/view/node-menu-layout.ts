@@ -32,7 +32,7 @@ const SUBMENUS: readonly { readonly name: NodeSubmenuName; readonly ids: readonl
   { name: 'copy', ids: ['copyPath', 'copyName'] },
   { name: 'transfer', ids: ['importNode', 'duplicateNodes', 'copyNode', 'moveNode', 'compareNode'] },
   { name: 'history', ids: ['snapshotNode', 'restoreSnapshot', 'showSnapshots', 'subtreeHistory'] },
-  { name: 'access', ids: ['setAclBelow', 'editQuota'] },
+  { name: 'access', ids: ['reportAccess', 'setAclBelow', 'editQuota'] },
   { name: 'view', ids: ['refreshBranch', 'readNewest', 'asConfiguration', 'spaceBelow'] },
 ];
 

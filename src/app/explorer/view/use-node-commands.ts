@@ -72,6 +72,7 @@ function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: 
     pasteNodes: (node) => void paste.paste(node),
     duplicateNodes: ({ connectionId, path }) => void paste.duplicate(connectionId, [path]),
     undoLastWrite: ({ connectionId }) => void undoLastWrite(connectionId),
+    reportAccess: (node) => dialogs.open({ kind: 'accessReport', ...node }),
     setAclBelow: ({ connectionId, path }) => {
       workbench.openNode(connectionId, path, true);
       acls.showSubtreeEditor(connectionId, path);

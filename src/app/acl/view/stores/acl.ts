@@ -143,6 +143,10 @@ export const useAclStore = defineStore('acl', () => {
   /** Shows the ACL tab of an open znode with "Apply to descendants" checked. */
   function showSubtreeEditor(connectionId: string, path: string): void {
     setSubtreeMode(connectionId, path, aclDocs.ensure(connectionId, path).state.value.subtreeMode ?? 'replace');
+    showTab(connectionId, path);
+  }
+
+  function showTab(connectionId: string, path: string): void {
     tabRequest.value = { connectionId, path };
   }
 
@@ -150,6 +154,7 @@ export const useAclStore = defineStore('acl', () => {
     doc,
     isAclDirty,
     tabRequest,
+    showTab,
     use,
     refresh,
     moveDraft,

@@ -20,6 +20,7 @@ import {
   Star,
   Trash2,
   Undo2,
+  Users,
 } from '@lucide/vue';
 import type { Component } from 'vue';
 import { znodeClipboard } from './znode-clipboard.ts';
@@ -224,6 +225,13 @@ export const BUILT_IN_COMMANDS = defineCommandTable({
     menu: 'node:edit',
   },
   undoLastWrite: { live: true, icon: Undo2, treeKeys: ['Mod+Z'], destroys: true, menu: 'node:edit' },
+  reportAccess: {
+    icon: Users,
+    when: hasCommandTargetZnode,
+    menu: 'node:subtree',
+    order: 58,
+    keywords: ['ACL report', 'security', '权限报告', '安全'],
+  },
   setAclBelow: {
     live: true,
     icon: KeyRound,

@@ -63,6 +63,7 @@ export interface Dialogs {
   shortcuts: object;
   about: object;
   palette: object;
+  accessReport: { readonly connectionId: string; readonly path: string };
   saveAll: { readonly connectionId: string };
   closeTab: { readonly connectionId: string; readonly path: string };
   /** Confirms closing a session. With `renew`, the connection is then reopened with its new settings. */

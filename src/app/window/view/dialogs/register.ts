@@ -14,6 +14,7 @@ import DialogConnectionBadge from './DialogConnectionBadge.vue';
 import OpenFileDialog from './OpenFileDialog.vue';
 
 const AboutDialog = defineAsyncComponent(() => import('#app/help/view/AboutDialog.vue'));
+const AccessReportDialog = defineAsyncComponent(() => import('#app/acl/view/report/AccessReportDialog.vue'));
 const DeleteNodeDialog = defineAsyncComponent(() => import('#app/explorer/view/dialogs/DeleteNodeDialog.vue'));
 const EndSessionDialog = defineAsyncComponent(() => import('./EndSessionDialog.vue'));
 const ManualDialog = defineAsyncComponent(() => import('#app/help/view/ManualDialog.vue'));
@@ -27,6 +28,7 @@ const UndoDialog = defineAsyncComponent(() => import('#app/activity/view/UndoDia
 dialogTitleSlot.add(DialogConnectionBadge);
 
 registerDialog('about', AboutDialog);
+registerDialog('accessReport', AccessReportDialog);
 registerDialog('closeTab', CloseTabDialog);
 registerDialog('confirmTransfer', ConfirmTransferDialog);
 registerDialog('connection', ConnectionDialog);

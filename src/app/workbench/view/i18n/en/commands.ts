@@ -55,6 +55,7 @@ export const commandMessages = {
   save: 'Save',
   saveAll: 'Save all…',
   togglePanel: 'Toggle panel',
+  reportAccess: 'Who has access…',
   setAclBelow: 'Set ACL recursively…',
   toggleFavourite: 'Toggle favourite',
   subtreeHistory: 'Show my changes in subtree',

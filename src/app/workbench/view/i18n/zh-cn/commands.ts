@@ -56,6 +56,7 @@ export const commandMessages: TranslationOf<typeof en> = {
   save: '保存',
   saveAll: '全部保存…',
   togglePanel: '显示或隐藏面板',
+  reportAccess: '谁可以访问…',
   setAclBelow: '递归设置 ACL…',
   toggleFavourite: '收藏或取消收藏',
   subtreeHistory: '查看我在子树中的变更',
