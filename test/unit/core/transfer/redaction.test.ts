@@ -1,5 +1,6 @@
 /** Tests redacted exports, and the rule that a placeholder never replaces a real value. */
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import { CONFLICT_POLICIES, type JobSpec } from '#core/transfer/api.ts';
@@ -111,5 +112,13 @@ describe('a placeholder never replaces a real value', () => {
       n2199: 'password=real',
       other: 'password=real',
     });
+  });
+
+  test('the stored sample is imported at a new path, with a warning', async () => {
+    const app = createShop();
+    const sample = readFileSync(new URL('../../../vectors/stored/00b7a7b4/redacted.jsonl', import.meta.url));
+    const { end } = await app.import(createExportFileSubtreeRef(new MemoryExportFile(sample)), { to: app.at('/copy') });
+    expect(end.warnings).toEqual([{ kind: 'placeholders', count: 1, paths: ['/copy'] }]);
+    expect(app.read('/copy')).toEqual({ db: 'user=app\npassword=REDACTED\n' });
   });
 });
