@@ -3,6 +3,7 @@
 import type { ActiveEnsembleConnection } from '#app/connections/service/open-connection.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { isLoopback } from '#core/model/server-address.ts';
 import type { ConnectionRecordings } from '../../sessions/service/connection-recordings.ts';
 import { DataDir } from '../core/data-dir.ts';
 import { findFirstTransaction } from '../core/log-search.ts';
@@ -43,12 +44,15 @@ async function hasLoggedSession(
 export function createOwnLogsFinder({ dataDisk, recordings }: OwnLogsDeps): OwnLogsFinder {
   return async (connection, signal) => {
     const { server, servers, sessionId } = connection.client;
-    const port = (server ?? servers[0])?.port;
-    if (dataDisk === undefined || port === undefined || sessionId === 0n) return null;
+    const address = server ?? servers[0];
+    if (dataDisk === undefined || address === undefined || sessionId === 0n) return null;
+    const { host, port } = address;
 
     const recorded = (await recordings.find(connection))?.servers.find(({ clientPort }) => clientPort === port);
     if (recorded !== undefined) return recorded.dataDir;
 
+    // Most remote servers have the port 2181 too. Their history must not wait until unrelated logs are indexed.
+    if (!isLoopback(host)) return null;
     for (const { dataDir } of await recordings.listServersAtPort(port))
       if (await hasLoggedSession(dataDisk, dataDir, sessionId, signal)) return dataDir;
     return null;

@@ -23,10 +23,11 @@ const findOwnLogs = createOwnLogsFinder({
 });
 
 test.for([
-  ['a server that has logged the session is its own', loggedSession, files.dataDir],
-  ['a server that only had the same port is not', loggedSession + 1n, null],
-] as const)('for a connection, %s', async ([, sessionId, expected]) => {
-  const connection = { client: { server: { port: 2181 }, servers: [], sessionId } };
+  ['a server that has logged the session is its own', '127.0.0.1', loggedSession, files.dataDir],
+  ['a server that only had the same port is not', '127.0.0.1', loggedSession + 1n, null],
+  ['no local logs are searched if its host is remote', 'zk-1.example.com', loggedSession, null],
+] as const)('for a connection, %s', async ([, host, sessionId, expected]) => {
+  const connection = { client: { server: { host, port: 2181 }, servers: [], sessionId } };
   expect(await findOwnLogs(connection as unknown as ActiveEnsembleConnection, createCancelSource().signal)).toBe(
     expected,
   );
