@@ -9,6 +9,13 @@ import { CLI_PATH, runLauncherUntilExit } from './launcher-support.ts';
 const ZOOSCOPE = `"${process.execPath}" "${CLI_PATH}"`;
 const formatCommand = (verb: string, rest: string): string => `${ZOOSCOPE} ${verb} "$ZOOKEEPER_CONNECT" ${rest}`;
 
+const JAAS_FILE = 'Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="sasl-secret"; };\n';
+const SASL_PROPERTIES = [
+  '-Djava.security.auth.login.config=jaas.conf',
+  '-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
+  '-Dzookeeper.sessionRequireClientSASLAuth=true',
+];
+
 function createProject(files: Readonly<Record<string, string>> = {}) {
   const folder = createTemporaryDirectory();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -57,7 +64,7 @@ test('an invalid seed starts nothing, and a seed that failed is imported by the 
 
 test('-D enables SASL with a relative file, and only the command of --exec gets the logins', async () => {
   const { folder, run } = createProject({
-    'jaas.conf': 'Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="sasl-secret"; };\n',
+    'jaas.conf': JAAS_FILE,
   });
   const saveServerEnvironments = `for pid in $(pgrep -P $PPID); do [ $pid = $$ ] || cat /proc/$pid/environ; done > environ`;
   const commands = [
@@ -65,12 +72,7 @@ test('-D enables SASL with a relative file, and only the command of --exec gets 
     'echo "ssh=$ZOOSCOPE_SSH_PASSWORD."',
     ...(process.platform === 'linux' ? [saveServerEnvironments] : []),
   ];
-  const properties = [
-    '-Djava.security.auth.login.config=jaas.conf',
-    '-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
-    '-Dzookeeper.sessionRequireClientSASLAuth=true',
-  ];
-  const result = await run([...properties, '--exec', commands.join('; ')], {
+  const result = await run([...SASL_PROPERTIES, '--exec', commands.join('; ')], {
     ZOOSCOPE_AUTH: 'digest:bob:digest-secret',
     ZOOSCOPE_SASL_PASSWORD: 'sasl-secret',
     ZOOSCOPE_SSH_PASSWORD: 'ssh-secret',
@@ -83,6 +85,30 @@ test('-D enables SASL with a relative file, and only the command of --exec gets 
   const environments = readFileSync(join(folder, 'environ'), 'utf8');
   expect(environments).toContain('ZOOSCOPE_LOG=');
   expect(environments).not.toContain('-secret');
+});
+
+test('--seed logs in as a user of the JAAS file if -D requires SASL, and keeps that password from --exec', async () => {
+  const { run } = createProject({ 'jaas.conf': JAAS_FILE, 'shop.yml': 'shop: open\n' });
+  const commands = [
+    'echo "password=$ZOOSCOPE_SASL_PASSWORD."',
+    'export ZOOSCOPE_SASL_PASSWORD=sasl-secret',
+    formatCommand('get', '--sasl ann /shop'),
+    formatCommand('sh', '--sasl ann getAcl /shop'),
+  ];
+  const result = await run([...SASL_PROPERTIES, '--seed', 'shop.yml', '--exec', commands.join('; ')]);
+  expect(result, result.err).toMatchObject({ code: 0, out: expect.stringMatching(/^password=\.\s*open.*anyone/s) });
+});
+
+test('--seed logs in with ZOOSCOPE_AUTH, also after --detach', async () => {
+  const { folder, run } = createProject({ 'shop.yml': 'shop: open\n' });
+  const properties = ['-Dzookeeper.enforce.auth.enabled=true', '-Dzookeeper.enforce.auth.schemes=digest'];
+  const env = { ZOOSCOPE_AUTH: 'digest:bob:digest-secret' };
+  const started = await run([...properties, '--dir', 'zk', '--seed', 'shop.yml', '--detach'], env);
+  const stopped = await runLauncherUntilExit(['--stop', '--dir', join(folder, 'zk')]);
+  expect([started.code, stopped.code], started.err).toEqual([0, 0]);
+
+  const read = `${formatCommand('get', '/shop')} && ${formatCommand('sh', 'getAcl /shop')}`;
+  expect((await run(['--dir', 'zk', '--exec', read])).out).toMatch(/^open.*anyone/s);
 });
 
 test.each([

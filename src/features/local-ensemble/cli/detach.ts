@@ -57,11 +57,13 @@ export function createDetachedLauncherOutput(directory: string): EnsembleLaunche
 /**
  * Runs the current command line again in a background process.
  *
+ * @param logins The environment variables with the logins that the background process needs.
  * @returns 0 once the ensemble is ready. If the background process fails, it prints the reason, and its exit code is
  *   returned.
  */
 export function spawnDetachedLauncher(
   { stdout, stderr, reportError }: EnsembleLauncherOutput,
+  logins: Readonly<Record<string, string>>,
   signal: AbortSignal,
 ): Promise<number> {
   return new Promise((resolve) => {
@@ -69,7 +71,7 @@ export function spawnDetachedLauncher(
       detached: true,
       windowsHide: true,
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-      env: { ...process.env, ...getRunAsNodeEnv(), [DETACHED_ENV_VARIABLE]: '1' },
+      env: { ...process.env, ...logins, ...getRunAsNodeEnv(), [DETACHED_ENV_VARIABLE]: '1' },
     });
     const stop = (): void => void child.kill('SIGTERM');
     signal.addEventListener('abort', stop, { once: true });

@@ -6,14 +6,10 @@
 import { startUserCommand } from '#platform/processes/user-command.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { getExitCodeForSignal } from '#app/shared/node/exit-codes.ts';
+import { pickLoginVariables } from './logins.ts';
 
 /** The environment variable that passes the connect string to the command. */
 const CONNECT_VARIABLE = 'ZOOKEEPER_CONNECT';
-/**
- * Matches the logins that the command needs for the servers. They were removed from this process's environment, so that
- * no other child process gets them.
- */
-const LOGIN_VARIABLE = /^ZOOSCOPE_(?:AUTH|SASL_PASSWORD)(?:_FROM|_TO)?$/;
 /** The exit code that shells use for "command not found". */
 const EXIT_NOT_FOUND = 127;
 
@@ -28,12 +24,9 @@ export async function runShellCommandWithConnectString(
   connectString: string,
   env: EnvironmentVariables,
 ): Promise<number> {
-  const logins = Object.entries(env).flatMap(([name, value = '']) =>
-    LOGIN_VARIABLE.test(name) ? [[name, value] as const] : [],
-  );
   const { tree, ended } = startUserCommand(commandLine, {
     output: 'terminal',
-    env: { ...Object.fromEntries(logins), [CONNECT_VARIABLE]: connectString },
+    env: { ...pickLoginVariables(env), [CONNECT_VARIABLE]: connectString },
   });
   // SIGINT needs no forwarding, because the terminal sends it to the command too.
   const forward = (signal: NodeJS.Signals): void => tree.kill(signal);

@@ -11,6 +11,7 @@ import { createApacheLaunchSpec, createEmbeddedLaunchSpec } from '../node/engine
 import { createGuardProcessCommand } from '../node/guard-command.ts';
 import { formatPropertyArguments } from '../node/server-properties.ts';
 import { spawnDetachedLauncher, createDetachedLauncherOutput } from './detach.ts';
+import { pickLoginVariables } from './logins.ts';
 import { resolveEnsembleDirectory, runEnsembleLauncher, type EnsembleLauncherOptions } from './run-ensemble.ts';
 import { stopLocalEnsemble } from './stop.ts';
 
@@ -30,7 +31,10 @@ export async function runEnsembleCommand(options: RunEnsembleCommandOptions): Pr
   if (command.mode?.kind === 'stop') return stopLocalEnsemble(directory, options);
   if (command.mode?.kind === 'exec' && command.dir === null) return runInTemporaryDirectory(options);
   const output = createDetachedLauncherOutput(directory);
-  if (command.mode?.kind === 'detach' && output === null) return spawnDetachedLauncher(options, signal);
+  if (command.mode?.kind === 'detach' && output === null) {
+    const logins = command.seeds.length > 0 ? pickLoginVariables(options.env) : {};
+    return spawnDetachedLauncher(options, logins, signal);
+  }
   return launch({ ...options, ...output }, defaultRoot);
 }
 

@@ -231,7 +231,8 @@ class EnsembleLaunch {
       Promise.all([this.#servers.waitUntilListening(), waitUntilEnsembleAcceptsWrites(layouts, startWithinMs, signal)]),
     );
     if (command.sample) await raceWithAbort(signal, this.#seedSampleTree());
-    await importSeeds(seeds, formatLocalConnectString(layouts), { ...this.#options, signal });
+    const { properties } = command;
+    await importSeeds(seeds, formatLocalConnectString(layouts), { ...this.#options, properties, signal });
     signal.throwIfAborted();
     await markEnsembleAsUsed(this.#directory);
     signal.throwIfAborted();

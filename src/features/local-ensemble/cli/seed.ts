@@ -6,6 +6,7 @@
 import { existsSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import type { ConfigFormat } from '#core/model/config-formats.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { inferConfigFormat, validateExportFile } from '#core/transfer/format/open.ts';
@@ -13,6 +14,8 @@ import { getRunAsNodeEnv } from '#platform/processes/run-as-node.ts';
 import { runUserCommand } from '#platform/processes/user-command.ts';
 import { createFileExportInput } from '#platform/transfer/export-input.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
+import type { ServerProperties } from '../node/server-properties.ts';
+import { findRequiredSaslLogin, pickLoginVariables } from './logins.ts';
 
 /** This file exists until an ensemble has been ready once, so that a failed first start does not lose its seed. */
 const PENDING_MARKER = '.seed-pending';
@@ -40,6 +43,9 @@ export interface Seed {
 export interface SeedImportOptions {
   /** The path of the built `zooscope` script. */
   readonly cliEntry: string;
+  readonly properties: ServerProperties;
+  /** The original environment, with its passwords. */
+  readonly env: EnvironmentVariables;
   readonly stderr: (line: string) => void;
   readonly signal: AbortSignal;
 }
@@ -88,6 +94,14 @@ export async function planSeeds(
 export const markEnsembleAsUsed = (directory: string): Promise<void> =>
   rm(join(directory, PENDING_MARKER), { force: true });
 
+/** Returns the options and the environment variables with which an import logs in. */
+async function prepareLogin({ properties, env }: SeedImportOptions) {
+  const variables = pickLoginVariables(env);
+  const sasl = await findRequiredSaslLogin(properties);
+  if (sasl === null) return { flags: [], variables };
+  return { flags: ['--sasl', sasl.user], variables: { ...variables, ZOOSCOPE_SASL_PASSWORD: sasl.password } };
+}
+
 /**
  * Imports the seeds in order. It returns early if the signal is aborted.
  *
@@ -96,13 +110,18 @@ export const markEnsembleAsUsed = (directory: string): Promise<void> =>
 export async function importSeeds(
   seeds: readonly Seed[],
   connectString: string,
-  { cliEntry, stderr, signal }: SeedImportOptions,
+  options: SeedImportOptions,
 ): Promise<void> {
+  if (seeds.length === 0) return;
+  const { cliEntry, stderr, signal } = options;
+  const login = await prepareLogin(options);
+  const env = { ...login.variables, ...getRunAsNodeEnv() };
+
   for (const { file, path, format } of seeds) {
     const flags = format === null ? IMPORT_FLAGS : [...IMPORT_FLAGS, '--format', format];
     const outcome = await runUserCommand(
-      [process.execPath, cliEntry, 'import', ...flags, '--', file, connectString, path],
-      { output: (line) => stderr(`${line}\n`), env: getRunAsNodeEnv(), signal },
+      [process.execPath, cliEntry, 'import', ...flags, ...login.flags, '--', file, connectString, path],
+      { output: (line) => stderr(`${line}\n`), env, signal },
     );
     if (outcome.kind === 'stopped') return;
     if (outcome.kind !== 'exited' || outcome.code !== 0)
