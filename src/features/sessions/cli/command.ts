@@ -72,7 +72,18 @@ export function addSessionsCommands(
   );
   addReadOnlySubcommand<RawOptions, SessionsCommand['task']>(program, chooseTask, argv, env, {
     name: 'sessions',
-    examples: [['List the sessions of an ensemble', 'zooscope sessions zk-1:2181,zk-2:2181,zk-3:2181']],
+    examples: [
+      ['List the sessions of an ensemble', 'zooscope sessions zk-1:2181,zk-2:2181,zk-3:2181'],
+      [
+        "Print the requests and watch events of a local ensemble's clients",
+        'zooscope sessions 127.0.0.1:2181 --follow',
+      ],
+      [
+        'Expire the session that owns an ephemeral znode',
+        'zooscope sessions 127.0.0.1:2181 --expire /shop/members/cart',
+      ],
+      ['Close the connection of a session', 'zooscope sessions 127.0.0.1:2181 --disconnect 0x1000a1f3c5e0003'],
+    ],
     description: 'list the client sessions on all servers, or follow, expire or disconnect those of a local ensemble',
     effects: 'Without --expire and --disconnect, this command is read-only.',
     page: 'sessions.md',
