@@ -86,6 +86,17 @@ test('each setting has a row with its masks, and copying one on production chang
   await waitFor(() => expect(read('/b/app')).toBe(APP['app']![1]!.replace('pool: 5', 'pool: 50')));
 });
 
+test.each([
+  [['ssl.store', 'ssl.type'], '/b', 'Remove 2 settings'],
+  [['port', 'ssl.type'], '/b', 'Remove 1 setting and change 1'],
+  [['port', 'ssl.type'], '/a', 'Change 2 settings'],
+])('the review of %j to %s says: %s', async (keys, target, effect) => {
+  await openComparison({ app: ['port=80\n', 'port=443\nssl.store=a.p12\nssl.type=PKCS12\n'] });
+  await checkRows(...keys);
+  await click(`Copy to ${target}…`);
+  await waitForText(effect);
+});
+
 test('formatting is copied only with every setting, as the whole value', async () => {
   await openComparison(APP);
   await checkRows('Layout');

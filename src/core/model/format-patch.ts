@@ -11,6 +11,7 @@ export interface PatchLabels {
 }
 
 const SIGNS = { a: '-', b: '+', note: '~' } as const;
+const FINAL_LINE_BREAK = /\r?\n$/;
 
 const toLine = (kind: keyof typeof SIGNS, text: string): string => `  ${SIGNS[kind]} ${text}`;
 
@@ -21,13 +22,22 @@ function formatKey({ key, document }: ListedSetting, labels: PatchLabels): strin
   return `${escapeValueForDisplay(key)} (${labels.document(document.number)}${name})`;
 }
 
+/** Escapes a final space too, because it may be the only difference. */
+const escapeLine = (line: string): string => escapeValueForDisplay(line).replace(/ $/, String.raw`\u0020`);
+
+/** A value of several lines, and a YAML list without brackets, start below their key. */
+function formatValue(key: string, value: string): string[] {
+  const lines = value.replace(FINAL_LINE_BREAK, '').split(/\r?\n/).map(escapeLine);
+  if (lines.length === 1 && !value.startsWith('- ')) return [`${key}: ${lines.join('')}`];
+  return [`${key}:`, ...lines.map((line) => `  ${line}`)];
+}
+
 function formatSetting(setting: ListedSetting, labels: PatchLabels): string[] {
   const key = formatKey(setting, labels);
-  const sides = (['a', 'b'] as const).flatMap((side) =>
-    (setting[side]?.trimEnd().split(/\r?\n/) ?? []).map((line, at) =>
-      toLine(side, `${at === 0 ? `${key}:` : ' '} ${escapeValueForDisplay(line)}`),
-    ),
-  );
+  const sides = (['a', 'b'] as const).flatMap((side) => {
+    const value = setting[side];
+    return value === null ? [] : formatValue(key, value).map((line) => toLine(side, line));
+  });
   return setting.secretDiffers ? [...sides, toLine('note', labels.secret)] : sides;
 }
 
@@ -36,7 +46,7 @@ export function formatPatch(details: ValueDetails, labels: PatchLabels): string[
   const { settings = [], lines = [] } = details;
   return [
     ...settings.flatMap((setting) => formatSetting(setting, labels)),
-    ...lines.map(({ side, line, text }) => toLine(side, `${line}: ${escapeValueForDisplay(text)}`)),
+    ...lines.map(({ side, line, text }) => toLine(side, `${line}: ${escapeLine(text)}`)),
     ...(details.secretDiffers ? [toLine('note', labels.secret)] : []),
     ...(details.formattingDiffers ? [toLine('note', labels.formatting)] : []),
     ...(details.isBinary ? [toLine('note', labels.binary)] : []),

@@ -24,6 +24,7 @@ export interface ListedLine {
   readonly side: 'a' | 'b';
   /** It starts at 1. */
   readonly line: number;
+  /** It has no line break, except for a final one that the other side lacks. */
   readonly text: string;
 }
 

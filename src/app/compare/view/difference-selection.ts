@@ -21,6 +21,8 @@ export interface ZnodeSelectedForWrite {
   readonly below: boolean;
   /** The IDs of the only settings to copy. */
   readonly settings?: string[];
+  /** How many of these settings the source lacks, so that copying removes them. */
+  readonly removedSettings?: number;
   /** Whether the target keeps its ACL. */
   readonly keepsAcl?: boolean;
 }

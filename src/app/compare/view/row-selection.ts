@@ -4,6 +4,7 @@ import type { SelectionState } from '../../shared/view/components/patterns/use-r
 import { listLeaves, type CompareRow } from './compare-rows.ts';
 import {
   canCheckDifference,
+  getOtherSide,
   planDifferenceCopy,
   setDifferencesChecked,
   type ComparisonSideKey,
@@ -79,15 +80,17 @@ export function setRowsChecked(
   return next;
 }
 
-function selectParts(path: string, parts: readonly CompareRow[]): ZnodeSelectedForWrite {
+function selectParts(path: string, parts: readonly CompareRow[], to: ComparisonSideKey): ZnodeSelectedForWrite {
   const has = (...kinds: CompareRow['kind'][]): boolean => parts.some(({ kind }) => kinds.includes(kind));
   const isWholeValue = has('formatting', 'value');
   const differsInMore = parts.some(({ item }) => item.differences.length > 1);
+  const removedSettings = parts.filter(({ setting }) => setting?.[getOtherSide(to)] === null).length;
 
   return {
     path,
     below: false,
     ...(!isWholeValue && { settings: parts.flatMap(({ setting }) => setting?.id ?? []) }),
+    ...(!isWholeValue && removedSettings > 0 && { removedSettings }),
     ...(!has('other') && (!isWholeValue || differsInMore) && { keepsAcl: true }),
   };
 }
@@ -112,6 +115,6 @@ export function planRowCopy(
   const checkedItems = leaves.map(({ item }) => item);
   return planDifferenceCopy(items, checkedItems, to).map((znode) => {
     const parts = partsByPath.get(znode.path);
-    return parts === undefined ? znode : selectParts(znode.path, parts);
+    return parts === undefined ? znode : selectParts(znode.path, parts, to);
   });
 }

@@ -66,6 +66,8 @@ const SelectedPathSchema = v.object({ path: v.string(), below: v.boolean(), ifMi
 const WrittenPathSchema = v.object({
   ...SelectedPathSchema.entries,
   settings: v.optional(v.array(v.string())),
+  /** How many of the settings the source lacked in the comparison. Only the review uses it. */
+  removedSettings: v.optional(v.number()),
   keepsAcl: v.optional(v.boolean()),
 });
 

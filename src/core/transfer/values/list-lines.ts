@@ -23,6 +23,8 @@ function splitLines(data: Uint8Array | null, znode: MaskedZnode): MaskableText[]
   );
 }
 
+const endsWithBreak = (lines: readonly MaskableText[]): boolean => lines.at(-1)?.text.endsWith('\n') === true;
+
 /** @param dataA It is null if the side has no such znode, or no data. */
 export function listLines(dataA: Uint8Array | null, dataB: Uint8Array | null, znode: MaskedZnode): ValueDetails {
   const a = splitLines(dataA, znode);
@@ -33,10 +35,15 @@ export function listLines(dataA: Uint8Array | null, dataB: Uint8Array | null, zn
     a.map(({ text }) => text),
     b.map(({ text }) => text),
   );
+  const finalBreakDiffers = a.length > 0 && b.length > 0 && endsWithBreak(a) !== endsWithBreak(b);
   const describe = (side: ListedLine['side'], all: readonly MaskableText[], changed: ReadonlySet<number>) => {
     const parts = [...changed].map((at) => ({ at, part: all[at] as MaskableText }));
     return {
-      lines: parts.map(({ at, part }) => ({ side, line: at + 1, text: sliceMasked(part).replace(/\n$/, '') })),
+      lines: parts.map(({ at, part }) => {
+        const text = sliceMasked(part);
+        const keepsBreak = finalBreakDiffers && at === all.length - 1;
+        return { side, line: at + 1, text: keepsBreak ? text : text.replace(/\n$/, '') };
+      }),
       secrets: JSON.stringify(parts.flatMap(({ part }) => listSecrets(part))),
     };
   };

@@ -16,6 +16,8 @@ import {
 import { SECRET_MASK } from '../../values/secrets.ts';
 
 const WORD = /[\p{L}\p{N}]+/gu;
+/** The dashes of YAML's list items count, as in `  - id: shop`. */
+const INDENTATION = /^[ -]*/;
 const LIST_INDEX = /^\[\d+\]$/;
 
 /** Returns the words that occur only below a mask. */
@@ -35,13 +37,24 @@ function maskKey(key: string, hiddenWords: ReadonlySet<string>): string {
   });
 }
 
+/** Removes from the further lines the indentation of the line on which `part` starts, at `start` in `whole`. */
+function removeIndentation(part: string, whole: string, start: number): string {
+  if (!part.includes('\n')) return part;
+
+  const before = whole.slice(whole.lastIndexOf('\n', start) + 1, start);
+  const width = INDENTATION.exec(before)?.[0].length ?? 0;
+  return part.replaceAll(`\n${' '.repeat(width)}`, '\n');
+}
+
 function readValue(side: MaskableText, value: SettingValue | null) {
   if (value === null) return null;
 
   const parts = value.ranges.map(({ start, end }) => sliceMaskable(side, start, end));
+  const join = (texts: readonly string[]): string =>
+    value.ranges.map(({ start }, at) => removeIndentation(texts[at] ?? '', side.text, start)).join('\n');
   return {
-    text: parts.map(({ text }) => text).join('\n'),
-    masked: parts.map((part) => sliceMasked(part)).join('\n'),
+    text: join(parts.map(({ text }) => text)),
+    masked: join(parts.map((part) => sliceMasked(part))),
     secrets: JSON.stringify(parts.flatMap(listSecrets)),
   };
 }

@@ -1,5 +1,6 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { formatPatch } from '#core/model/format-patch.ts';
 import { runSlicedTaskWithoutPausing as run } from '#core/tasks/time-slicer.ts';
 import type { NodeRecord } from '#core/transfer/record.ts';
 import { copyStoredSettings } from '#core/transfer/values/copy-settings.ts';
@@ -52,6 +53,28 @@ test('a patch has the lines of other text, and only names binary data', () => {
     { side: 'b', line: 2, text: '2' },
   ]);
   expect(compare(patch, new Uint8Array([0, 255, 1]), 'text')).toEqual({ isBinary: true });
+});
+
+test.each([
+  ['a final line break', '30\n', '30', ['- 1: 30\\u000a', '+ 1: 30']],
+  ['a final space of a line', '30 ', '30', ['- 1: 30\\u0020', '+ 1: 30']],
+  ['a final space of a property', 'a=1 \nb=1\n', 'a=1\nb=1\n', ['- a: 1\\u0020', '+ a: 1']],
+  ['a new znode without an escape', '30\n', null, ['- 1: 30']],
+  [
+    'a list below its key',
+    'db:\n  hosts:\n    - a\n    - b\n',
+    'db:\n  hosts:\n    - a\n',
+    ['- db.hosts:', '-   - a', '-   - b', '+ db.hosts:', '+   - a'],
+  ],
+  [
+    'a list item with its own indentation',
+    'routes:\n  - id: a\n  - id: b\n    to:\n      port: 1\n',
+    'routes:\n  - id: a\n',
+    ['- routes[id=b]:', '-   id: b', '-   to:', '-     port: 1'],
+  ],
+])('a patch shows %s', (_, a, b, expected) => {
+  const labels = { secret: 'secret', formatting: 'formatting', binary: 'binary', document: String };
+  expect(formatPatch(compare(patch, a, b), labels)).toEqual(expected.map((line) => `  ${line}`));
 });
 
 test('a row has the part of a long value that differs, and says why a value has no rows', () => {

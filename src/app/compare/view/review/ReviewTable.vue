@@ -7,7 +7,13 @@ import type { VirtualTableColumn } from '#app/shared/view/components/patterns/ta
 import { useFormat } from '#app/shared/view/i18n/use-format.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { isSelectable, type ReviewRow } from './review-selection.ts';
-import { describeRowDifference, describeRowEffect, getReviewKind, isFromSnapshot } from './review-text.ts';
+import {
+  describeRowDifference,
+  describeRowEffect,
+  getReviewKind,
+  isFromSnapshot,
+  type SettingCounts,
+} from './review-text.ts';
 import type { FinishedPreview } from './use-review-preview.ts';
 
 const { preview, selected } = defineProps<{ preview: FinishedPreview; selected: ReadonlySet<string> }>();
@@ -40,19 +46,17 @@ const columns = computed((): VirtualTableColumn<ReviewRow>[] => [
   },
 ]);
 
-/** The numbers of settings of the znodes that are not copied whole. */
-const settingCounts = computed(
-  () =>
-    new Map(preview.work.kind === 'write' ? preview.work.only?.map((each) => [each.path, each.settings?.length]) : []),
+const selections = computed(
+  () => new Map(preview.work.kind === 'write' ? preview.work.only?.map((each) => [each.path, each]) : []),
 );
 
+function countSettings({ path }: ReviewRow): SettingCounts {
+  const selection = selections.value.get(path);
+  return { copied: selection?.settings?.length ?? 0, removed: selection?.removedSettings ?? 0 };
+}
+
 function describeEffect(row: ReviewRow): string {
-  return describeRowEffect(
-    row,
-    selected.has(row.path),
-    preview.changed.has(row.path),
-    settingCounts.value.get(row.path),
-  );
+  return describeRowEffect(row, selected.has(row.path), preview.changed.has(row.path), countSettings(row));
 }
 
 function getCheckState(row: ReviewRow) {
@@ -66,7 +70,8 @@ function getEffectClass(row: ReviewRow): string {
     return isSelectable(row) && (preview.changed.has(row.path) || needsExplicitSelection(row.warnings))
       ? 'text-warning'
       : 'muted';
-  return row.action === 'remove' ? 'text-danger' : row.warnings?.length ? 'text-warning' : '';
+  if (row.action === 'remove') return 'text-danger';
+  return row.warnings?.length || countSettings(row).removed > 0 ? 'text-warning' : '';
 }
 </script>
 

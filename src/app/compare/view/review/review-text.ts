@@ -31,9 +31,27 @@ export function describeRowDifference(row: ReviewRow, kind: ReviewKind): string 
   return useText().t(`jobReview.${kind === 'putBack' ? 'since' : 'differences'}.${difference}`);
 }
 
-/** @param settings The number of settings to copy, if the value is not copied whole. */
-export function describeRowEffect(row: ReviewRow, isSelected: boolean, hasChanged: boolean, settings = 0): string {
-  const { t, count } = useText();
+export interface SettingCounts {
+  readonly copied: number;
+  /** How many of the copied settings the target loses. */
+  readonly removed: number;
+}
+
+function describeSettingsEffect(effect: 'data' | 'both', { copied, removed }: SettingCounts): string {
+  const { count } = useText();
+  if (removed === 0) return count(`jobReview.settingEffects.${effect}`, copied);
+  if (removed === copied) return count(`jobReview.settingRemovals.${effect}`, removed);
+  return count(`jobReview.settingRemovalsAndChanges.${effect}`, removed, { changed: copied - removed });
+}
+
+/** @param settings Its counts are zero if the value is copied whole. */
+export function describeRowEffect(
+  row: ReviewRow,
+  isSelected: boolean,
+  hasChanged: boolean,
+  settings: SettingCounts,
+): string {
+  const { t } = useText();
   const describe = useZnodeJobResultFormatter();
   if (!isSelectable(row)) return t('jobReview.effects.skip', { reason: describe(row) });
   const notes = describe({ ...row, differences: [] });
@@ -45,8 +63,8 @@ export function describeRowEffect(row: ReviewRow, isSelected: boolean, hasChange
   }
   const effect = row.action === 'create' || row.action === 'remove' ? row.action : (getChangedPart(row) ?? 'data');
   const text =
-    settings > 0 && (effect === 'data' || effect === 'both')
-      ? count(`jobReview.settingEffects.${effect}`, settings)
+    settings.copied > 0 && (effect === 'data' || effect === 'both')
+      ? describeSettingsEffect(effect, settings)
       : t(`jobReview.effects.${effect}`);
   return notes === '' ? text : t('jobReview.effects.withNotes', { text, notes });
 }

@@ -93,6 +93,14 @@ export const jobReviewMessages = {
     data: 'Change {n} {n|setting|settings}',
     both: 'Change {n} {n|setting|settings} and the ACL',
   },
+  settingRemovals: {
+    data: 'Remove {n} {n|setting|settings}',
+    both: 'Remove {n} {n|setting|settings} and change the ACL',
+  },
+  settingRemovalsAndChanges: {
+    data: 'Remove {n} {n|setting|settings} and change {changed}',
+    both: 'Remove {n} {n|setting|settings}, and change {changed} and the ACL',
+  },
   now: 'Now',
   inSnapshot: 'In the snapshot',
   ifSelected: 'If selected',

@@ -86,6 +86,11 @@ export const jobReviewMessages: TranslationOf<typeof en.jobReviewMessages> = {
     skip: '跳过：{reason}',
   },
   settingEffects: { data: '修改 {n} 个配置项', both: '修改 {n} 个配置项和 ACL' },
+  settingRemovals: { data: '删除 {n} 个配置项', both: '删除 {n} 个配置项并修改 ACL' },
+  settingRemovalsAndChanges: {
+    data: '删除 {n} 个配置项，修改 {changed} 个',
+    both: '删除 {n} 个配置项，修改 {changed} 个配置项和 ACL',
+  },
   now: '当前',
   inSnapshot: '快照中',
   ifSelected: '若选中',
