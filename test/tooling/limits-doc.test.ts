@@ -208,7 +208,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'Message from a window to the backend': formatMebibytes(MAX_RENDERER_FRAME_BYTES),
   'Znodes scanned for the owners of ephemeral znodes': formatNumber(MAX_AUTOMATIC_SCAN_NODES),
   'Listed sessions': formatNumber(MAX_REPORTED_SESSIONS),
-  'Undo history': `${formatNumber(MAX_HISTORY_OPERATIONS)} operations and ${MAX_HISTORY_BYTES / 2 ** 30} GiB, of which ${formatMebibytes(MAX_OLD_HISTORY_BYTES)} for those older than 24 hours`,
+  'Undo history': `${formatNumber(MAX_HISTORY_OPERATIONS)} operations and ${MAX_HISTORY_BYTES / 2 ** 30} GiB, of which ${formatMebibytes(MAX_OLD_HISTORY_BYTES)} for those older than 24 hours. For the undos of commands' jobs, ${(MAX_TRASH_BYTES.recent + MAX_TRASH_BYTES.large) / 2 ** 30} GiB and ${MAX_TRASH_BYTES.large / 2 ** 30} GiB.`,
   'Trash, without its newest entry': `${MAX_TRASH_AGE_MS / MS_PER_DAY} days. ${MAX_TRASH_BYTES.recent / 2 ** 30} GiB for the entries of the last hour and unfinished archives, and ${MAX_TRASH_BYTES.older / 2 ** 30} GiB for the rest`,
   [`Archives of moves and deletions above ${formatMebibytes(LARGE_ARCHIVE_BYTES)} in the trash`]: `${MAX_TRASH_AGE_MS / MS_PER_DAY} days. A separate ${MAX_TRASH_BYTES.large / 2 ** 30} GiB, without the newest, the unfinished and those of the last hour`,
   'Initial data cached per watch': `${formatNumber(MAX_BASELINE_ZNODES)} znodes, ${formatMebibytes(MAX_BASELINE_BYTES)}`,

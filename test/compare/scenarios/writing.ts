@@ -114,6 +114,7 @@ export const WRITING_SCENARIOS: readonly Scenario[] = [
     name: 'delete/full-heap',
     tree: () => below('app', largeValues(110)),
     server: { name: 'full heap', heapMegabytes: 124 },
-    steps: [DELETE],
+    // The first step must leave the server alive for the second.
+    steps: [DELETE, `${DELETE} --no-archive`],
   },
 ];
