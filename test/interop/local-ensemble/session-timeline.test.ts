@@ -182,6 +182,7 @@ describe('the commands', () => {
       runSessions(['--follow', '--session', '0x1']),
     ]);
     expect(foreign).toMatchObject({ code: 1, out: expect.stringContaining('"code":"NotLocal"') as string });
+    expect(foreign.err).toContain('runs Apache ZooKeeper, or is not an ensemble that you started');
     expect(persistent).toMatchObject({
       code: 1,
       err: expect.stringContaining('/zookeeper is not ephemeral') as string,

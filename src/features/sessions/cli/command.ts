@@ -145,8 +145,11 @@ function createLocalOptions(): Option[] {
   ];
 }
 
+/** Clients return their session ID as a number, such as 189967326807785476. No hexadecimal ID has so many digits. */
+const DECIMAL_SESSION_ID = /^-?\d{17,19}$/;
+
 function parseSessionId(text: string, expectation: string): bigint {
-  const session = parseHexId(text);
+  const session = DECIMAL_SESSION_ID.test(text) ? BigInt.asIntN(64, BigInt(text)) : parseHexId(text);
   if (session === null) throw new InvalidArgumentError(expectation);
   return session;
 }
@@ -163,16 +166,12 @@ const createWatchesOption = (): Option =>
 /**
  * Parses the argument of `zooscope who`.
  *
- * @throws InvalidArgumentError if it is not a znode path, a hexadecimal session ID or a client address.
+ * @throws InvalidArgumentError if it is not a znode path, a session ID or a client address.
  */
 function parseWhoTarget(argument: string): WhoTarget {
   if (argument.startsWith('/')) return { path: parsePathArgument(argument) };
   const [, host, port] = /^(\d{1,3}(?:\.\d{1,3}){3}|\[[^\]]+\]):(\d{1,5})$/.exec(argument) ?? [];
   if (host !== undefined) return { address: formatClientAddress(host, Number(port)) };
-  const session = parseHexId(argument);
-  if (session === null)
-    throw new InvalidArgumentError(
-      `'${argument}' is not a znode path (such as /app/lock), a client address (such as 10.0.5.17:40112) or a session ID (such as 0x1000a1f3c5e0003)`,
-    );
-  return { session };
+  const expectation = `'${argument}' is not a znode path (such as /app/lock), a client address (such as 10.0.5.17:40112) or a session ID (such as 0x1000a1f3c5e0003)`;
+  return { session: parseSessionId(argument, expectation) };
 }

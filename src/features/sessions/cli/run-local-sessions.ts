@@ -68,7 +68,7 @@ async function openRecordedEnsemble(
   if (ensemble !== null) return ensemble;
   throw new UsageError(
     'NotLocal',
-    `--${verb} needs a local ensemble on the embedded engine, and ${connect} is not one that you started with the data folder ${dataDirectory}. Start one with "zooscope ensemble" or in the app`,
+    `--${verb} needs a local ensemble on the embedded engine. ${connect} runs Apache ZooKeeper, or is not an ensemble that you started with the data folder ${dataDirectory}. Start one with "zooscope ensemble --engine embedded" or in the app`,
   );
 }
 

@@ -39,6 +39,8 @@ const tab = ref<(typeof TABS)[number]>('timeline');
 const recorded = computed(() => recording.sessions.find((each) => each.session === session));
 const end = computed(() => recorded.value?.end ?? null);
 const isConnected = computed(() => recorded.value?.connection?.isOpen === true);
+/** The client may be connected to a server that does not respond. */
+const isConnectionUnknown = computed(() => !isConnected.value && recording.downServers.length > 0);
 const name = computed(() =>
   client?.own ? t('sessions.thisWindow') : formatZnodeLabel(client?.who ?? recorded.value?.who ?? formatHexId(session)),
 );
@@ -55,6 +57,7 @@ const tabs = computed(() => TABS.map((value) => ({ value, label: t(`sessions.rec
       <Badge v-if="end" :variant="end.reason === 'closed' ? 'neutral' : 'danger'">{{
         t(`sessions.recording.endReasons.${end.reason}`)
       }}</Badge>
+      <Badge v-else-if="recorded && isConnectionUnknown">{{ t('sessions.recording.connectionUnknown') }}</Badge>
       <Badge v-else-if="recorded && !isConnected" variant="warning">{{ t('sessions.gone') }}</Badge>
       <div class="hstack push-end">
         <SessionControls

@@ -107,6 +107,7 @@ export const sessionsMessages = {
     endedSessions: 'Ended sessions',
     noneEnded: 'No session has ended since the servers started.',
     downServers: '{n|Server|Servers} {ids} {n|does|do} not respond, so this list may be incomplete.',
+    connectionUnknown: 'connection unknown',
     timeline: 'Timeline',
     watches: 'Watches',
     details: 'Details',

@@ -108,6 +108,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     endedSessions: '已结束的会话',
     noneEnded: '服务器启动以来还没有会话结束。',
     downServers: '服务器 {ids} 无响应，此列表可能不完整。',
+    connectionUnknown: '连接状态未知',
     timeline: '时间线',
     watches: '监听',
     details: '详情',
