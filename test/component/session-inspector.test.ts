@@ -1,9 +1,11 @@
-/** Tests what the pane of a recorded session says when the session has no connection. */
+/** Tests what the pane of a recorded session says when the session has no connection or has ended. */
 
+import { DOMWrapper } from '@vue/test-utils';
 import { expect, test } from 'vitest';
 import { h } from 'vue';
 import type { RecordedSession } from '#core/model/session-timeline.ts';
 import SessionInspector from '#features/sessions/view/recording/SessionInspector.vue';
+import { waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
 async function showSession(end: RecordedSession['end'], downServers: number[]): Promise<void> {
@@ -25,4 +27,11 @@ test('the connection of a session is unknown while a server does not respond', a
   await showSession(null, [1]);
   expect(readHeader()).toContain('connection unknown');
   expect(readHeader()).not.toContain('not connected');
+});
+
+test('the Watches tab of an ended session says that its watches have ended too', async () => {
+  await showSession({ reason: 'expired', atMs: 0, zxid: 1n, ephemerals: [], omitted: 0 }, []);
+  const tab = [...document.querySelectorAll('[role=tab]')].find(({ textContent }) => textContent.includes('Watches'));
+  await new DOMWrapper(tab).trigger('keydown', { key: 'Enter' });
+  await waitForText('The watches ended with the session');
 });

@@ -9,6 +9,7 @@ import { formatHexId } from '#core/model/zxid.ts';
 import { formatZnodeLabel } from '#core/values/readable-names.ts';
 import { useRegionLabel } from '#app/shared/view/base/editor-group-context.ts';
 import Badge from '#app/shared/view/components/base/Badge.vue';
+import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import Tabs from '#app/shared/view/components/base/Tabs.vue';
 import ConfidenceBadge from '#app/shared/view/components/patterns/ConfidenceBadge.vue';
@@ -74,7 +75,10 @@ const tabs = computed(() => TABS.map((value) => ({ value, label: t(`sessions.rec
       <KeepAlive>
         <SessionTimeline v-if="tab === 'timeline'" :connection-id="connectionId" :session="session" @open="open" />
       </KeepAlive>
-      <CurrentSessionWatches v-if="tab === 'watches'" :connection-id="connectionId" :session="session" @open="open" />
+      <template v-if="tab === 'watches'">
+        <EmptyState v-if="end" compact :text="t('sessions.recording.watchesEnded')" />
+        <CurrentSessionWatches v-else :connection-id="connectionId" :session="session" @open="open" />
+      </template>
       <div v-if="tab === 'details'" class="details stack gap-4">
         <SessionFacts :connection-id="connectionId" :session="session" :client="end ? null : client" :end="end" />
       </div>

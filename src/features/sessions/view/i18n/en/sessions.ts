@@ -207,6 +207,7 @@ export const sessionsMessages = {
     },
     filterWatches: 'Filter by path',
     noWatches: 'This session has no watches. A watch that has fired must be set again, unless it is persistent.',
+    watchesEnded: 'The watches ended with the session. Its timeline shows which ones it had set.',
     noWatchers: 'No session watches this znode.',
     disconnect: {
       label: 'Disconnect',

@@ -203,6 +203,7 @@ export const sessionsMessages: TranslationOf<typeof en> = {
     },
     filterWatches: '按路径筛选',
     noWatches: '此会话没有监听。除持久监听外，监听触发后必须重新设置。',
+    watchesEnded: '监听已随会话结束。可在时间线中查看它曾设置的监听。',
     noWatchers: '没有会话监听此节点。',
     disconnect: {
       label: '断开连接',
