@@ -62,7 +62,7 @@ test('saving the ACL of one znode warns of wider access and of a lockout, and a 
   expect(document.querySelector('[role=dialog] .callout.error')?.textContent).toContain(
     'No client keeps ADMIN on 1 znode.',
   );
-  const rows = [...document.querySelectorAll('[role=dialog] tbody tr')];
+  const rows = [...document.querySelectorAll('[role=dialog] .table-row.item')];
   expect(rows.map((row) => [...row.children].slice(1).map((cell) => cell.textContent))).toEqual([
     ['cdrwa', 'cdrw-'],
     ['c-rw-', 'c-rw-'],

@@ -5,6 +5,7 @@ import { PROFILE_DEFAULTS } from '#app/connections/contract/connections.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp } from './support/app.ts';
 import { captureScreenshotVariants, openAppPage } from './support/browser.ts';
+import { findTableProblems } from './support/table-check.ts';
 import { retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium'], 'the list of saved connections', () => {
@@ -34,6 +35,8 @@ describeWithPrerequisites(['chromium'], 'the list of saved connections', () => {
     await getButton('Actions for group prod').click();
     await page.getByRole('menuitem', { name: 'Move up' }).click();
     await expectList('prod solr-prod kafka-prod orders-prod dev orders-dev solr-dev kafka-dev');
+
+    expect(await findTableProblems(page)).toEqual([]);
 
     await getButton('dev').press('F2');
     await page.getByRole('dialog').getByLabel('Name', { exact: true }).fill('ci');

@@ -171,7 +171,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'Sessions on a local ensemble',
     await navigateToNode(page, '/shop/prices');
     await selectNodeTab(page, 'Data');
     await getButton('Recover from transaction logs…').click();
-    await page.getByRole('list', { name: 'Znode history' }).getByText('Deleted').waitFor();
+    await page.getByRole('table', { name: 'Znode history' }).getByText('Deleted').waitFor();
     await captureScreenshotVariants(app, page, 'recover-own-logs');
     await page.getByRole('tab', { name: /Local ensemble/ }).click();
   });

@@ -103,6 +103,16 @@ export const TABLE_SCREENS = {
     steps: [...openNodeTab('/config/app/rate-limit', 'History'), waitForVisibleText(text.timeline.current)],
   },
   jsonTable: { steps: [...openNodeTab('/platform/routes.json', 'Data'), step.selectRadio('Table'), waitForRow] },
+  aclPreview: {
+    steps: [
+      ...openNodeTab(SETTINGS_PATH, 'ACL'),
+      clickRole('checkbox', 'Apply to descendants'),
+      clickRole('checkbox', 'Delete permission for entry 1'),
+      clickButton('Show paths'),
+      ({ page }) => page.getByRole('list', { name: 'Paths' }).scrollIntoViewIfNeeded(),
+    ],
+    after: [clickButton('Cancel')],
+  },
   requests: inPanel(text.view.requests.show),
   feed: inPanel(text.view.feed.show),
   console: inPanel(text.console.view.console.show),
@@ -148,6 +158,7 @@ export const listOneTimeScreens = (getDataDir: () => string): Record<string, Scr
     waitForVisibleText(text.dataDir.health.starts),
     runCommand(text.dataDir.view.changes.show),
   ),
+  nodeHistory: { steps: [...openNodeTab('/config/app/rate-limit', text.dataDir.nodeHistory.tab), waitForRow] },
 });
 
 export interface WindowVariants {

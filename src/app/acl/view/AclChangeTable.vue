@@ -4,6 +4,8 @@ import { computed, shallowRef, useTemplateRef } from 'vue';
 import { widensAccess } from '#core/model/acl-comparison.ts';
 import { equalIds, Perms, type Acl, type Id } from '#core/model/acl.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
+import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
+import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useChangeSource } from '#app/values/view/change-navigation.ts';
 import { formatAclIdentity } from './acl-text.ts';
@@ -35,66 +37,74 @@ const rows = computed(() => {
       name: formatAclIdentity(id, entries),
       fullName: escapeForDisplay(`${id.scheme}:${id.id}`),
       isChanged: old !== next,
-      sides: [listLetters(old, next, 'del'), listLetters(next, old, 'ins')],
+      before: listLetters(old, next, 'del'),
+      after: listLetters(next, old, 'ins'),
     };
   });
 });
+type Row = (typeof rows.value)[number];
+
+const columns = computed((): TableColumn<Row>[] => [
+  {
+    key: 'identity',
+    label: t('review.aclIdentity'),
+    mono: true,
+    wraps: true,
+    text: ({ name }) => name,
+    title: ({ fullName }) => fullName,
+  },
+  { key: 'before', kind: 'whole', label: t('review.aclNow') },
+  { key: 'after', kind: 'whole', label: t('review.aclAfter') },
+]);
+
 const changedRows = computed(() => rows.value.flatMap(({ isChanged }, at) => (isChanged ? [at] : [])));
-const body = useTemplateRef<HTMLElement>('body');
+const table = useTemplateRef<{ $el: HTMLElement }>('table');
 const selectedRow = shallowRef<number>();
 useChangeSource({
-  getElement: () => body.value,
+  getElement: () => table.value?.$el ?? null,
   count: () => changedRows.value.length,
   select(index) {
     selectedRow.value = changedRows.value[index ?? -1];
-    body.value?.children[selectedRow.value ?? -1]?.scrollIntoView({ block: 'nearest' });
+    const elements = table.value?.$el.querySelectorAll('.table-row:not(.table-head)');
+    elements?.[selectedRow.value ?? -1]?.scrollIntoView({ block: 'nearest' });
   },
 });
+
+function getVariant(row: Row): 'current' | 'faint' | null {
+  if (row === rows.value[selectedRow.value ?? -1]) return 'current';
+  return row.isChanged ? null : 'faint';
+}
 </script>
 
 <template>
-  <table class="plain-table">
-    <thead>
-      <tr>
-        <th scope="col">{{ t('review.aclIdentity') }}</th>
-        <th scope="col">{{ t('review.aclNow') }}</th>
-        <th scope="col">{{ t('review.aclAfter') }}</th>
-      </tr>
-    </thead>
-    <tbody ref="body">
-      <tr
-        v-for="({ name, fullName, isChanged, sides }, at) in rows"
-        :key="fullName"
-        :class="{ muted: !isChanged }"
-        :aria-current="at === selectedRow || undefined"
-      >
-        <td class="mono selectable break-anywhere" :title="fullName">{{ name }}</td>
-        <td v-for="(letters, side) in sides" :key="side" class="permissions">
-          <span v-if="letters" class="letters mono">
-            <component :is="tag" v-for="({ text, tag, widens }, index) in letters" :key="index" :class="{ widens }">{{
-              text
-            }}</component>
-          </span>
-          <span v-else class="muted">{{ t('review.aclNoEntry') }}</span>
-        </td>
-      </tr>
-    </tbody>
-  </table>
+  <DataTable
+    ref="table"
+    table-id="aclChange"
+    class="text-sm"
+    boxed
+    inert-rows
+    :label="t('jobs.compare.acl')"
+    :columns="columns"
+    :rows="rows"
+    :rows-at-first="Infinity"
+    :key-of="({ fullName }) => fullName"
+    :variant-of="getVariant"
+  >
+    <template v-for="side in ['before', 'after'] as const" :key="side" #[side]="{ row }">
+      <span v-if="row[side]" class="letters mono">
+        <component :is="tag" v-for="({ text, tag, widens }, index) in row[side]" :key="index" :class="{ widens }">{{
+          text
+        }}</component>
+      </span>
+      <span v-else class="muted">{{ t('review.aclNoEntry') }}</span>
+    </template>
+  </DataTable>
 </template>
 
 <style scoped>
-tr[aria-current] {
-  outline: 1px solid var(--accent);
-  outline-offset: -1px;
-}
-
-.permissions {
-  width: 25%;
-}
-
-.letters {
-  display: inline-grid;
-  grid-template-columns: repeat(5, 2ch);
+.letters > * {
+  display: inline-block;
+  width: 2ch;
   text-align: center;
 }
 

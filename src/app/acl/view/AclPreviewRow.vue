@@ -7,9 +7,10 @@ import { ref } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import type { PathSample } from './stores/acl-preview.ts';
+import { CHECK_COLUMN_KEY, type CellClasses } from '../../shared/view/components/columns/column.ts';
 import NodeName from '../../shared/view/components/base/NodeName.vue';
 
-defineProps<{ root: string; sample: PathSample; disabled: boolean }>();
+defineProps<{ cells: CellClasses; root: string; sample: PathSample; disabled: boolean }>();
 const emit = defineEmits<{ exclude: [path: string] }>();
 const { t, count } = useText();
 const { number } = useFormat();
@@ -17,21 +18,20 @@ const expanded = ref<boolean>(false);
 </script>
 
 <template>
-  <tr class="group">
-    <td><slot name="include" /></td>
-    <td class="count numeric">{{ number(sample.count) }}</td>
-    <td><slot name="before" /></td>
-    <td><slot name="after" /></td>
-    <td><slot name="effect" /></td>
-    <td class="toggle">
+  <div class="table-row group" role="row">
+    <div role="cell" :class="cells[CHECK_COLUMN_KEY]"><slot name="include" /></div>
+    <div role="cell" class="text-strong" :class="cells['count']">{{ number(sample.count) }}</div>
+    <div role="cell" :class="cells['before']"><slot name="before" /></div>
+    <div role="cell" :class="cells['after']"><slot name="after" /></div>
+    <div role="cell" :class="cells['effect']"><slot name="effect" /></div>
+    <div role="cell" :class="cells['paths']">
       <button type="button" class="link" :aria-expanded="expanded" @click="expanded = !expanded">
         {{ t(expanded ? 'aclEditor.hidePaths' : 'aclEditor.showPaths') }}
       </button>
-    </td>
-  </tr>
-  <tr v-if="expanded">
-    <td colspan="2" />
-    <td colspan="4">
+    </div>
+  </div>
+  <div v-if="expanded" class="table-note" role="row">
+    <div role="cell">
       <ul class="paths selectable" tabindex="0" :aria-label="t('aclEditor.columns.paths')">
         <li v-for="path in sample.paths" :key="path">
           <NodeName :path="path" full />
@@ -50,29 +50,18 @@ const expanded = ref<boolean>(false);
           {{ count('aclEditor.morePaths', sample.count - sample.paths.length) }}
         </li>
       </ul>
-    </td>
-  </tr>
+    </div>
+  </div>
 </template>
 
 <style scoped>
-td {
-  padding: var(--s-2);
-  font-size: var(--text-sm);
-  vertical-align: middle;
-}
-
-.group td {
+.group {
   border-top: 1px solid var(--line);
+  border-bottom: 0;
 }
 
-.count {
-  font-weight: var(--weight-strong);
-  text-align: end;
-}
-
-.toggle {
-  text-align: end;
-  white-space: nowrap;
+.group > .table-cell {
+  padding-block: var(--s-2);
 }
 
 .exclude {

@@ -7,6 +7,8 @@ import type { AclChangeGroup, AclPreview } from './stores/acl-preview.ts';
 import Badge from '../../shared/view/components/base/Badge.vue';
 import Button from '../../shared/view/components/base/Button.vue';
 import Checkbox from '../../shared/view/components/base/Checkbox.vue';
+import { CHECK_COLUMN_KEY, type Column } from '../../shared/view/components/columns/column.ts';
+import TableFrame from '../../shared/view/components/columns/TableFrame.vue';
 import { describeAclChange } from './acl-text.ts';
 import AclEntryList from './AclEntryList.vue';
 import AclPreviewRow from './AclPreviewRow.vue';
@@ -22,6 +24,16 @@ const { t, count } = useText();
 
 const PAGE_SIZE = 50;
 const limit = ref<number>(PAGE_SIZE);
+
+/** The new ACL and its effect count as names, so that they cannot be hidden. */
+const columns = computed((): Column<never>[] => [
+  { key: CHECK_COLUMN_KEY, kind: 'buttons', label: t('aclEditor.columns.include'), hidesLabel: true },
+  { key: 'count', numeric: true, label: t('aclEditor.columns.count') },
+  { key: 'before', wraps: true, label: t('aclEditor.columns.before') },
+  { key: 'after', kind: 'name', wraps: true, label: t('aclEditor.columns.after') },
+  { key: 'effect', kind: 'name', wraps: true, label: t('aclEditor.columns.effect') },
+  { key: 'paths', kind: 'buttons', label: t('aclEditor.columns.paths'), hidesLabel: true },
+]);
 
 const rowProps = computed(() => ({ root, disabled, onExclude: (path: string) => emit('excludePath', path) }));
 
@@ -53,104 +65,78 @@ function listBadges({ assessment, denied }: AclChangeGroup) {
 </script>
 
 <template>
-  <div class="frame">
-    <table :aria-label="t('aclEditor.preview')">
-      <thead class="table-head">
-        <tr>
-          <th scope="col" class="narrow">
-            <span class="sr-only">{{ t('aclEditor.columns.include') }}</span>
-          </th>
-          <th scope="col" class="narrow">{{ t('aclEditor.columns.count') }}</th>
-          <th scope="col" class="acl">{{ t('aclEditor.columns.before') }}</th>
-          <th scope="col" class="acl">{{ t('aclEditor.columns.after') }}</th>
-          <th scope="col">{{ t('aclEditor.columns.effect') }}</th>
-          <th scope="col" class="narrow">
-            <span class="sr-only">{{ t('aclEditor.columns.paths') }}</span>
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        <AclPreviewRow
-          v-for="group in preview.groups.slice(0, limit)"
-          :key="group.key"
-          v-bind="rowProps"
-          :sample="group"
-        >
-          <template #include>
-            <Checkbox
-              hide-label
-              :label="count('aclEditor.includeGroup', group.count, { path: group.paths[0] ?? '' })"
-              :disabled="disabled"
-              :model-value="isIncluded(group)"
-              @update:model-value="emit('include', group, $event)"
-            />
-          </template>
-          <template #before><AclEntryList side="before" :before="group.before" :after="group.after" /></template>
-          <template #after><AclEntryList side="after" :before="group.before" :after="group.after" /></template>
-          <template #effect>
-            <div class="badges">
-              <Badge v-for="{ variant, icon, text } in listBadges(group)" :key="text" :variant="variant" :icon="icon">
-                {{ text }}
-              </Badge>
-            </div>
-            <p class="muted break-anywhere selectable">{{ describeAclChange(group.assessment) }}</p>
-            <p v-if="group.denied" class="muted break-anywhere">{{ t('aclEditor.deniedText') }}</p>
-          </template>
-        </AclPreviewRow>
-        <tr v-if="preview.groups.length > limit">
-          <td colspan="6" class="more">
-            <Button size="small" @click="limit += PAGE_SIZE">
-              {{ count('common.moreRows', preview.groups.length - limit) }}
-            </Button>
-          </td>
-        </tr>
-        <AclPreviewRow v-for="row in skippedRows" :key="row.text" v-bind="rowProps" :sample="row.sample">
-          <template #before
-            ><span class="muted break-anywhere">{{ row.label }}</span></template
-          >
-          <template #effect>
-            <Badge variant="warning">{{ t('aclEditor.badges.skipped') }}</Badge>
-            <p class="muted break-anywhere">{{ row.text }}</p>
-          </template>
-        </AclPreviewRow>
-        <AclPreviewRow v-if="preview.unchanged.count > 0" v-bind="rowProps" :sample="preview.unchanged">
-          <template #before
-            ><span class="muted break-anywhere">{{ t('aclEditor.sameAcl') }}</span></template
-          >
-          <template #effect
-            ><Badge>{{ t('aclEditor.badges.unchanged') }}</Badge></template
-          >
-        </AclPreviewRow>
-      </tbody>
-    </table>
-  </div>
+  <TableFrame
+    v-slot="{ cells }"
+    table-id="aclPreview"
+    class="frame text-sm"
+    boxed
+    :label="t('aclEditor.preview')"
+    :columns="columns"
+  >
+    <AclPreviewRow
+      v-for="group in preview.groups.slice(0, limit)"
+      :key="group.key"
+      v-bind="rowProps"
+      :cells="cells"
+      :sample="group"
+    >
+      <template #include>
+        <Checkbox
+          hide-label
+          :label="count('aclEditor.includeGroup', group.count, { path: group.paths[0] ?? '' })"
+          :disabled="disabled"
+          :model-value="isIncluded(group)"
+          @update:model-value="emit('include', group, $event)"
+        />
+      </template>
+      <template #before><AclEntryList side="before" :before="group.before" :after="group.after" /></template>
+      <template #after><AclEntryList side="after" :before="group.before" :after="group.after" /></template>
+      <template #effect>
+        <div class="badges">
+          <Badge v-for="{ variant, icon, text } in listBadges(group)" :key="text" :variant="variant" :icon="icon">
+            {{ text }}
+          </Badge>
+        </div>
+        <p class="muted break-anywhere selectable">{{ describeAclChange(group.assessment) }}</p>
+        <p v-if="group.denied" class="muted break-anywhere">{{ t('aclEditor.deniedText') }}</p>
+      </template>
+    </AclPreviewRow>
+    <div v-if="preview.groups.length > limit" class="table-note more" role="row">
+      <div role="cell">
+        <Button size="small" @click="limit += PAGE_SIZE">
+          {{ count('common.moreRows', preview.groups.length - limit) }}
+        </Button>
+      </div>
+    </div>
+    <AclPreviewRow v-for="row in skippedRows" :key="row.text" v-bind="rowProps" :cells="cells" :sample="row.sample">
+      <template #before
+        ><span class="muted break-anywhere">{{ row.label }}</span></template
+      >
+      <template #effect>
+        <Badge variant="warning">{{ t('aclEditor.badges.skipped') }}</Badge>
+        <p class="muted break-anywhere">{{ row.text }}</p>
+      </template>
+    </AclPreviewRow>
+    <AclPreviewRow v-if="preview.unchanged.count > 0" v-bind="rowProps" :cells="cells" :sample="preview.unchanged">
+      <template #before
+        ><span class="muted break-anywhere">{{ t('aclEditor.sameAcl') }}</span></template
+      >
+      <template #effect
+        ><Badge>{{ t('aclEditor.badges.unchanged') }}</Badge></template
+      >
+    </AclPreviewRow>
+  </TableFrame>
 </template>
 
 <style scoped>
 .frame {
-  position: relative;
-  overflow-x: auto;
+  overflow: hidden;
   border: 1px solid var(--line);
   border-radius: var(--radius-m);
 }
 
-table {
-  width: 100%;
-  min-width: 680px;
-}
-
-th {
-  padding: var(--s-1) var(--s-2);
-  background: var(--bg-sunken);
-  white-space: nowrap;
-}
-
-.narrow {
-  width: 1%;
-}
-
-.acl {
-  width: 24%;
+.frame :deep(.table-head) {
+  border-bottom: 0;
 }
 
 .badges {
@@ -161,7 +147,6 @@ th {
 }
 
 .more {
-  padding: var(--s-2);
   border-top: 1px solid var(--line);
   text-align: center;
 }

@@ -21,7 +21,9 @@ import { readZnodeDetails } from './stores/node-snapshot.ts';
 import type { TransferZnodeDetails } from '../../jobs/view/stores/jobs.ts';
 import Button from '../../shared/view/components/base/Button.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
-import NodeName from '../../shared/view/components/base/NodeName.vue';
+import ListWithDiff from '../../shared/view/components/patterns/ListWithDiff.vue';
+import { getVirtualTablePx, type VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
+import VirtualTable from '../../shared/view/components/patterns/VirtualTable.vue';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
 import { formatTarget, isOtherTarget } from '../../connections/contract/target.ts';
@@ -56,9 +58,9 @@ const isElsewhere = computed(() =>
 /** The session for reading the znode's current state. A new session triggers another read. */
 const session = computed(() => connections.liveSessions.get(connectionId.value ?? ''));
 const onScreen = useIsOnScreen();
-const entry = computed<HistoryEntry | undefined>(() =>
-  page.value?.entries.find(({ index }) => index === selectedIndex.value),
-);
+const entries = computed(() => page.value?.entries ?? []);
+const selectedAt = computed(() => entries.value.findIndex(({ index }) => index === selectedIndex.value));
+const entry = computed<HistoryEntry | undefined>(() => entries.value[selectedAt.value]);
 
 const origin = computed(() =>
   connectionId.value === undefined || entry.value === undefined
@@ -113,6 +115,20 @@ function describeEntry({ action, undone, obstacle }: HistoryEntry): string {
   return obstacle === undefined ? done : t(`history.obstacles.${obstacle}`, { action: done });
 }
 
+const columns = computed((): VirtualTableColumn<HistoryEntry>[] => [
+  { key: 'path', label: t('jobs.items.columns.path'), path: ({ path }) => path },
+  { key: 'action', label: t('jobs.items.columns.action'), class: 'text-sm' },
+  {
+    key: 'size',
+    label: t('jobs.items.columns.size'),
+    class: 'text-note',
+    numeric: true,
+    spare: true,
+    text: ({ action, obstacle, dataLength }) =>
+      action === 'create' || obstacle === 'notRecorded' ? '' : bytes(dataLength),
+  },
+]);
+
 function undo(indexes: readonly number[] | null): void {
   if (indexes === null) previewUndo(operation);
   else if (connectionId.value !== undefined)
@@ -156,39 +172,42 @@ function undo(indexes: readonly number[] | null): void {
     <p v-if="operation.state !== 'done'" class="line">{{ t(`history.states.${operation.state}`) }}</p>
     <p v-if="page?.damaged" class="line problem">{{ count('history.damaged', page.damaged) }}</p>
     <ErrorNote v-if="failure" class="note" :failure="failure" :title="t('history.failed')" />
-    <div class="entries" role="listbox" :aria-label="t('history.entries')">
-      <button
-        v-for="each in page?.entries ?? []"
-        :key="each.index"
-        type="button"
-        class="entry"
-        role="option"
-        :class="{ selected: each.index === selectedIndex, undone: each.undone }"
-        :aria-selected="each.index === selectedIndex"
-        @click="selectedIndex = each.index"
-      >
-        <NodeName :path="each.path" />
-        <span class="text-sm" :class="each.obstacle && !each.undone ? 'problem' : 'muted'">{{
-          describeEntry(each)
-        }}</span>
-        <span class="text-note numeric">{{
-          each.action === 'create' || each.obstacle === 'notRecorded' ? '' : bytes(each.dataLength)
-        }}</span>
-      </button>
-      <Button v-if="page && page.entries.length < page.total" size="small" variant="ghost" @click="loadMore">
-        {{ number(page.entries.length) }} / {{ count('history.nodes', page.total) }}
-      </Button>
-    </div>
-    <NodeDiff
-      v-if="versions && entry?.obstacle !== 'notRecorded'"
-      class="sides"
-      :path="entry?.path ?? ''"
-      :a="entry?.action === 'create' ? null : versions.previous"
-      :b="versions.current"
-      :origins="[origin, origin]"
-      :label-a="t('history.was')"
-      :label-b="t('history.now')"
-    />
+    <ListWithDiff class="panes" :list-px="getVirtualTablePx(nodes, 'dense')" :diff-share="60">
+      <template #list>
+        <div class="entries">
+          <VirtualTable
+            table-id="operationEntries"
+            class="grow"
+            dense
+            :label="t('history.entries')"
+            :columns="columns"
+            :rows="entries"
+            :active="selectedAt"
+            :attributes="(row) => ({ 'aria-selected': row === entry, class: { muted: row.undone } })"
+            @update:active="selectedIndex = entries[$event]?.index ?? 0"
+          >
+            <template #action="{ row }">
+              <span :class="row.obstacle && !row.undone ? 'problem' : 'muted'">{{ describeEntry(row) }}</span>
+            </template>
+          </VirtualTable>
+          <Button v-if="page && entries.length < page.total" size="small" variant="ghost" @click="loadMore">
+            {{ number(entries.length) }} / {{ count('history.nodes', page.total) }}
+          </Button>
+        </div>
+      </template>
+      <template #diff>
+        <NodeDiff
+          v-if="versions && entry?.obstacle !== 'notRecorded'"
+          class="sides"
+          :path="entry?.path ?? ''"
+          :a="entry?.action === 'create' ? null : versions.previous"
+          :b="versions.current"
+          :origins="[origin, origin]"
+          :label-a="t('history.was')"
+          :label-b="t('history.now')"
+        />
+      </template>
+    </ListWithDiff>
   </section>
 </template>
 
@@ -227,47 +246,24 @@ h2 {
   color: var(--danger);
 }
 
+.panes {
+  flex: 1;
+}
+
 .entries {
-  flex: 0 1 auto;
-  min-height: 26px;
-  max-height: 38%;
-  overflow: auto;
-  border-bottom: 1px solid var(--line);
+  display: flex;
+  flex-direction: column;
+  height: 100%;
 }
 
-.entry {
-  display: grid;
-  grid-template-columns: 1fr minmax(110px, auto) 76px;
-  gap: var(--s-3);
-  width: 100%;
-  height: 22px;
-  align-items: center;
-  padding: 0 var(--s-4);
-  text-align: start;
-}
+.entries > .virtual-table {
+  --table-inset: var(--s-4);
 
-.entry .numeric {
-  text-align: end;
-}
-
-.entry:hover {
-  background: var(--bg-hover);
-}
-
-.entry.selected {
-  background: var(--bg-selected);
-}
-
-.entry:focus-visible {
-  outline-offset: -2px;
-}
-
-.entry.undone .mono {
-  color: var(--text-muted);
+  min-height: 0;
 }
 
 .sides {
-  flex: 1;
+  height: 100%;
   padding: var(--s-2) var(--s-4) var(--s-3);
 }
 </style>

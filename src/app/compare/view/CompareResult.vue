@@ -22,12 +22,12 @@ import { resolveSidePath, type CompareJobSpec, type ComparisonSide } from './com
 import DifferencePane from './DifferencePane.vue';
 import DifferenceTable from './DifferenceTable.vue';
 import ExpectedMenu from './ExpectedMenu.vue';
-import ListWithDiff from './ListWithDiff.vue';
+import ListWithDiff from '#app/shared/view/components/patterns/ListWithDiff.vue';
+import { getVirtualTablePx } from '#app/shared/view/components/patterns/table-rows.ts';
 import { planRowCopy } from './row-selection.ts';
 import { DIFFERENCE_FILTERS, type DifferenceFilter, type useDifferences } from './use-differences.ts';
 
-/** The table's heading and the bar with the buttons are about as high as this many rows. */
-const FRAME_ROWS = 2.5;
+const SELECTION_BAR_PX = 45;
 const MIN_ROWS_FOR_PATH_FILTER = 8;
 /** Reading one znode from a file scans the whole file, so the table shows no values for larger files. */
 const MAX_FILE_NODES_FOR_VALUES = 2_000;
@@ -162,7 +162,7 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
     <p v-if="isCut" class="muted note">
       {{ t('compare.truncated', { n: number(loaded.items.length) }) }}
     </p>
-    <ListWithDiff class="fills" :row-count="rows.length + FRAME_ROWS">
+    <ListWithDiff class="fills differences" :list-px="getVirtualTablePx(rows.length) + SELECTION_BAR_PX">
       <template #list>
         <div class="list-pane">
           <DifferenceTable
@@ -260,5 +260,10 @@ strong {
   .hint {
     display: none;
   }
+}
+
+.differences {
+  min-height: 320px;
+  margin-inline: calc(-1 * var(--s-6));
 }
 </style>

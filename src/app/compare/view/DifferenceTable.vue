@@ -48,7 +48,11 @@ const columns = computed((): VirtualTableColumn<CompareRow>[] => [
     text: (row) => describeRow(row, sides, app.settings.hideSecrets),
     isLast: (row) => !hasValues(row),
   },
-  ...sides.map((side) => ({ key: side.key, label: side.name, text: (row: CompareRow) => formatValue(row, side) })),
+  ...sides.map((side) => ({
+    key: side.key,
+    label: side.name,
+    text: (row: CompareRow) => formatCopiedValue(row, side),
+  })),
 ]);
 const visibleRange = shallowRef<readonly [number, number]>([0, 12]);
 const summaries = useDifferenceSummaries(
@@ -74,6 +78,11 @@ function formatValue(row: CompareRow, side: ComparisonSide): string {
   if (summary.kind === 'binary') return t('compare.binary', { size: bytes(summary.bytes) });
   if (summary.kind === 'notSet') return t('compare.notSet');
   return summary.kind === 'mode' ? t(`jobs.nodeKinds.${summary.mode}`) : t(`jobs.compare.${summary.kind}`);
+}
+
+/** Values are read only for the rows on the screen. An empty cell would claim that the value is empty. */
+function formatCopiedValue(row: CompareRow, side: ComparisonSide): string {
+  return hasValues(row) && getSummary(row, side) === undefined ? t('common.unknown') : formatValue(row, side);
 }
 
 function getTrailing(row: CompareRow, side: ComparisonSide): string | undefined {

@@ -14,6 +14,8 @@ import CurrentZnodeWatchers from '../../sessions/view/recording/CurrentZnodeWatc
 import Button from '#app/shared/view/components/base/Button.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
+import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
+import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
@@ -23,6 +25,21 @@ const sessions = useSessionsStore();
 const { result: nodeSessions, busy, failure, load } = useRequest<ZnodeOwnerAndWatchers>({ keepsResult: true });
 const watchers = computed(() => nodeSessions.value?.watchers ?? null);
 const loadWatchers = (): Promise<boolean> => load(() => store.fetchWatchers(connectionId, path));
+
+const columns = computed((): TableColumn<NonNullable<typeof watchers.value>[number]>[] => [
+  {
+    key: 'who',
+    label: t('sessions.column.who'),
+    text: ({ own, who, session }) => (own ? t('sessions.thisWindow') : formatZnodeLabel(who ?? formatHexId(session))),
+  },
+  {
+    key: 'address',
+    kind: 'whole',
+    label: t('sessions.column.machine'),
+    mono: true,
+    text: ({ address }) => address ?? '',
+  },
+]);
 </script>
 
 <template>
@@ -38,19 +55,17 @@ const loadWatchers = (): Promise<boolean> => load(() => store.fetchWatchers(conn
       <p v-else-if="watchers.length === 0 && nodeSessions.listsAllWatchers" class="muted">
         {{ t('configuration.detail.nobody') }}
       </p>
-      <ul v-else-if="watchers.length > 0">
-        <li v-for="{ session, who, address, own } in watchers" :key="String(session)">
-          <button
-            type="button"
-            class="link truncate"
-            :title="t('sessions.owner')"
-            @click="sessions.show(connectionId, session)"
-          >
-            {{ own ? t('sessions.thisWindow') : formatZnodeLabel(who ?? formatHexId(session)) }}
-          </button>
-          <span class="mono muted address">{{ address }}</span>
-        </li>
-      </ul>
+      <DataTable
+        v-else-if="watchers.length > 0"
+        table-id="entryWatchers"
+        class="watchers"
+        :selected="null"
+        :label="t('configuration.detail.watchers')"
+        :columns="columns"
+        :rows="watchers"
+        :key-of="({ session }) => String(session)"
+        @update:selected="$event === null || sessions.show(connectionId, BigInt($event))"
+      />
       <p v-if="watchers !== null && !nodeSessions?.listsAllWatchers" class="muted">{{ t('sessions.someWatchers') }}</p>
       <p v-if="nodeSessions?.setting" class="muted selectable">
         {{ t('configuration.detail.setting', { line: nodeSessions.setting }) }}
@@ -63,19 +78,9 @@ const loadWatchers = (): Promise<boolean> => load(() => store.fetchWatchers(conn
 </template>
 
 <style scoped>
-p {
+p,
+.watchers {
   margin-bottom: var(--s-2);
   overflow-wrap: anywhere;
-}
-
-li {
-  display: flex;
-  gap: var(--s-3);
-  justify-content: space-between;
-  line-height: 26px;
-}
-
-.address {
-  flex: none;
 }
 </style>

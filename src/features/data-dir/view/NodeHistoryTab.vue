@@ -12,10 +12,17 @@ import { useDataDirQuery, useDataDirStore } from './store.ts';
 import { useNodeStore } from '#app/znodes/view/stores/node.ts';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
+import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
+import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
+import ListWithDiff from '#app/shared/view/components/patterns/ListWithDiff.vue';
 import NodeDiff from '#app/jobs/view/NodeDiff.vue';
 import DataDirRestorePanel from './DataDirRestorePanel.vue';
 import TxnLogSessionInfo from './TxnLogSessionInfo.vue';
 import { createRequestToRestoreDeletedZnodes } from './restore-requests.ts';
+
+const ROW_PX = 28;
+/** The room of the headings and of a line below the rows. */
+const LIST_FRAME_PX = 72;
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t, count } = useText();
@@ -55,6 +62,24 @@ function formatEventTitle({ kind, fields, deletion }: NodeHistoryEvent): string 
     : t(`dataDir.kinds.${kind}`);
 }
 
+const columns = computed((): TableColumn<NodeHistoryEvent>[] => [
+  {
+    key: 'when',
+    kind: 'whole',
+    label: t('dataDir.columns.when'),
+    class: 'numeric',
+    text: ({ atMs }) => dateTime(atMs),
+  },
+  { key: 'change', kind: 'name', label: t('dataDir.columns.action') },
+  { key: 'who', label: t('dataDir.who.title') },
+  { key: 'zxid', kind: 'whole', label: 'zxid', mono: true, spare: true, text: ({ zxid }) => formatHexId(zxid) },
+]);
+
+/** A change is always selected, so a second click on its row does nothing. */
+function select(key: string | null): void {
+  if (key !== null) selectedZxid.value = BigInt(key);
+}
+
 const restoreOptions = computed(() => {
   const deletion = selectedEvent.value?.deletion ?? events.value[0]?.deletion;
   const doc = nodes.doc(connectionId, path);
@@ -77,83 +102,95 @@ const restoreOptions = computed(() => {
 
 <template>
   <div class="node-history">
-    <div class="story">
-      <ErrorNote v-if="history.failure" :failure="history.failure" :title="t('dataDir.failed')" />
-      <p v-else-if="history.busy" class="text-note">{{ t('dataDir.searching') }}</p>
-      <p v-else-if="events.length === 0" class="text-note">{{ t('dataDir.nodeHistory.none') }}</p>
-      <ul v-else :aria-label="t('dataDir.nodeHistory.tab')">
-        <li v-if="lastZxid !== undefined">
-          <button type="button" class="link" @click="lastZxid = undefined">{{ t('dataDir.newest') }}</button>
-        </li>
-        <li v-for="event in events" :key="String(event.zxid)">
-          <button
-            type="button"
-            class="event"
-            :aria-pressed="event === selectedEvent"
-            :title="formatHexId(event.zxid)"
-            @click="selectedZxid = event.zxid"
-          >
-            <span class="dot" :class="{ end: isDeletion(event), begin: event.kind === 'create' }" />
-            <span class="numeric text-note">{{ dateTime(event.atMs) }}</span>
-            <span class="truncate">{{ formatEventTitle(event) }}</span>
-            <span class="who text-note truncate"
-              ><TxnLogSessionInfo :connection-id="connectionId" :session="event.session"
-            /></span>
-          </button>
-        </li>
-        <li v-if="history.value?.more">
-          <button type="button" class="link" @click="lastZxid = (events.at(-1)?.zxid ?? 1n) - 1n">
-            {{ t('dataDir.older') }}
-          </button>
-        </li>
-        <li v-else-if="events.at(-1)?.kind !== 'create'" class="text-note">{{ t('dataDir.nodeHistory.older') }}</li>
-      </ul>
+    <ListWithDiff :list-px="events.length * ROW_PX + LIST_FRAME_PX" :diff-share="60" :hides-diff="!selectedEvent">
+      <template #list>
+        <div class="story">
+          <ErrorNote v-if="history.failure" :failure="history.failure" :title="t('dataDir.failed')" />
+          <p v-else-if="history.busy" class="text-note">{{ t('dataDir.searching') }}</p>
+          <p v-else-if="events.length === 0" class="text-note">{{ t('dataDir.nodeHistory.none') }}</p>
+          <template v-else>
+            <button v-if="lastZxid !== undefined" type="button" class="link" @click="lastZxid = undefined">
+              {{ t('dataDir.newest') }}
+            </button>
+            <DataTable
+              table-id="nodeHistory"
+              :label="t('dataDir.nodeHistory.tab')"
+              :columns="columns"
+              :rows="events"
+              :key-of="({ zxid }) => String(zxid)"
+              :selected="String(selectedEvent?.zxid)"
+              @update:selected="select"
+            >
+              <template #change="{ row }">
+                <span class="dot" :class="{ end: isDeletion(row), begin: row.kind === 'create' }" />{{
+                  formatEventTitle(row)
+                }}
+              </template>
+              <template #who="{ row }"
+                ><TxnLogSessionInfo :connection-id="connectionId" :session="row.session"
+              /></template>
+            </DataTable>
+            <button
+              v-if="history.value?.more"
+              type="button"
+              class="link"
+              @click="lastZxid = (events.at(-1)?.zxid ?? 1n) - 1n"
+            >
+              {{ t('dataDir.older') }}
+            </button>
+            <p v-else-if="events.at(-1)?.kind !== 'create'" class="text-note">{{ t('dataDir.nodeHistory.older') }}</p>
+          </template>
+        </div>
+      </template>
+      <template #diff>
+        <div v-if="selectedEvent" class="change">
+          <header>
+            <h3>{{ dateTime(selectedEvent.atMs) }}</h3>
+            <button
+              type="button"
+              class="link"
+              @click="
+                dataDirs.seek(connectionId, {
+                  to: 'zxid',
+                  zxid: selectedEvent.deletion ? selectedEvent.deletion.firstZxid - 1n : restoreZxid,
+                })
+              "
+            >
+              {{ t(isDeletion(selectedEvent) ? 'dataDir.treeBefore' : 'dataDir.treeAfter') }}
+            </button>
+            <button
+              type="button"
+              class="link"
+              @click="dataDirs.showChanges(connectionId, { session: selectedEvent.session })"
+            >
+              {{ t('dataDir.who.all') }}
+            </button>
+          </header>
+          <ErrorNote v-if="diff.failure" :failure="diff.failure" :title="t('dataDir.failed')" />
+          <LoadingIndicator v-else-if="diff.busy || !diff.value" />
+          <template v-else>
+            <p v-if="diff.value.before === null && selectedEvent.kind !== 'create'" class="text-note">
+              {{ t('dataDir.nodeHistory.unknownBefore') }}
+            </p>
+            <NodeDiff
+              class="both"
+              :path="path"
+              :a="diff.value.before"
+              :b="diff.value.after"
+              :origins="[origin, origin]"
+              :label-a="t('dataDir.nodeHistory.before')"
+              :label-b="t('dataDir.nodeHistory.after')"
+            />
+          </template>
+        </div>
+      </template>
+    </ListWithDiff>
+    <div v-if="restoreOptions.length > 0" class="restore">
       <DataDirRestorePanel
-        v-if="restoreOptions.length > 0"
         :connection-id="connectionId"
         :text="t('dataDir.restore.nodeText')"
         :offers="restoreOptions"
       />
-    </div>
-    <div v-if="selectedEvent" class="change">
-      <header>
-        <h3>{{ dateTime(selectedEvent.atMs) }}</h3>
-        <button
-          type="button"
-          class="link"
-          @click="
-            dataDirs.seek(connectionId, {
-              to: 'zxid',
-              zxid: selectedEvent.deletion ? selectedEvent.deletion.firstZxid - 1n : restoreZxid,
-            })
-          "
-        >
-          {{ t(isDeletion(selectedEvent) ? 'dataDir.treeBefore' : 'dataDir.treeAfter') }}
-        </button>
-        <button
-          type="button"
-          class="link"
-          @click="dataDirs.showChanges(connectionId, { session: selectedEvent.session })"
-        >
-          {{ t('dataDir.who.all') }}
-        </button>
-      </header>
-      <ErrorNote v-if="diff.failure" :failure="diff.failure" :title="t('dataDir.failed')" />
-      <LoadingIndicator v-else-if="diff.busy || !diff.value" />
-      <template v-else>
-        <p v-if="diff.value.before === null && selectedEvent.kind !== 'create'" class="text-note">
-          {{ t('dataDir.nodeHistory.unknownBefore') }}
-        </p>
-        <NodeDiff
-          class="both"
-          :path="path"
-          :a="diff.value.before"
-          :b="diff.value.after"
-          :origins="[origin, origin]"
-          :label-a="t('dataDir.nodeHistory.before')"
-          :label-b="t('dataDir.nodeHistory.after')"
-        />
-      </template>
     </div>
   </div>
 </template>
@@ -161,57 +198,42 @@ const restoreOptions = computed(() => {
 <style scoped>
 .node-history {
   display: grid;
-  grid-template: minmax(0, 1fr) / minmax(340px, 2fr) 3fr;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr) auto;
   height: 100%;
 }
 
 .story,
+.change,
+.restore {
+  padding: var(--s-2) var(--s-4);
+  overflow: auto;
+}
+
+.story {
+  height: 100%;
+}
+
+.story > :is(p, .link) {
+  margin-block: var(--s-1);
+}
+
 .change {
   display: flex;
   flex-direction: column;
-  min-width: 0;
-  padding: var(--s-3) var(--s-4);
-  overflow: auto;
+  gap: var(--s-2);
+  height: 100%;
 }
 
-.change {
-  gap: var(--s-2);
+.restore {
+  width: 260px;
   border-left: 1px solid var(--line);
 }
 
-ul {
-  min-height: 48px;
-  margin: 0 0 var(--s-6);
-  overflow: auto;
-}
-
-li.text-note,
-li > .link {
-  padding: var(--s-2);
-}
-
-.event {
-  display: grid;
-  grid-template-columns: 8px auto minmax(0, 1fr);
-  align-items: center;
-  gap: 0 var(--s-3);
-  width: 100%;
-  padding: 6px var(--s-2);
-  border-bottom: 1px solid var(--line);
-  outline-offset: -2px;
-  text-align: left;
-}
-
-.event:hover {
-  background: var(--bg-hover);
-}
-
-.event[aria-pressed='true'] {
-  background: var(--bg-selected);
-}
-
 .dot {
+  display: inline-block;
+  width: 8px;
   height: 8px;
+  margin-inline-end: var(--s-2);
   border: 1.5px solid var(--text-faint);
   border-radius: 50%;
 }
@@ -222,10 +244,6 @@ li > .link {
 
 .begin {
   border: 4px solid var(--success);
-}
-
-.who {
-  grid-column: 3;
 }
 
 header {
@@ -247,18 +265,12 @@ h3 {
 
 @container znode (max-width: 720px) {
   .node-history {
-    display: block;
+    grid-template: minmax(380px, 1fr) max-content / minmax(0, 1fr);
     overflow: auto;
   }
 
-  ul {
-    max-height: 220px;
-    margin-bottom: var(--s-3);
-  }
-
-  .change {
-    height: 100%;
-    min-height: 280px;
+  .restore {
+    width: auto;
     border-top: 1px solid var(--line);
     border-left: 0;
   }

@@ -18,13 +18,13 @@ import Button from '#app/shared/view/components/base/Button.vue';
 import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import Select from '#app/shared/view/components/base/Select.vue';
-import Splitter from '#app/shared/view/components/base/Splitter.vue';
 import TextField from '#app/shared/view/components/base/TextField.vue';
 import { chosenTabs } from '#app/explorer/view/node-tabs.ts';
 import NodeDiff from '#app/jobs/view/NodeDiff.vue';
 import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
 import DetailSection from '#app/shared/view/components/patterns/DetailSection.vue';
 import DetailPane from '#app/shared/view/components/patterns/DetailPane.vue';
+import ListWithDiff from '#app/shared/view/components/patterns/ListWithDiff.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import DataDirRestorePanel from './DataDirRestorePanel.vue';
@@ -44,7 +44,6 @@ const form = reactive({ path: '', session: '', since: '', until: '', kind: 'all'
 const query = shallowRef<TxnSearchFilter>({});
 const problems = shallowRef<Partial<Record<keyof typeof form, string>>>({});
 const olderThan = ref<bigint | null>(null);
-const diffShare = ref<number>(38);
 const selected = ref<string | null>(null);
 const searchResult = useDataDirQuery('dataDir.changes', () => ({
   connectionId,
@@ -164,16 +163,8 @@ function openNodeHistory(path: string): void {
 </script>
 
 <template>
-  <Splitter
-    v-model="diffShare"
-    direction="vertical"
-    of="second"
-    :label="t('common.resize')"
-    :min="15"
-    :max="75"
-    :single="changedPath === null"
-  >
-    <template #first>
+  <ListWithDiff class="transactions" :hides-diff="changedPath === null">
+    <template #list>
       <ViewPage :label="t('dataDir.view.changes.name')" :title="title" :waiting="searchResult.busy">
         <template #about>
           <span>{{ t('dataDir.changes.about') }}</span>
@@ -262,7 +253,7 @@ function openNodeHistory(path: string): void {
         </template>
       </ViewPage>
     </template>
-    <template #second>
+    <template #diff>
       <div v-if="changedPath && diff.value && !diff.busy" class="difference">
         <NodeDiff
           :path="changedPath"
@@ -274,10 +265,14 @@ function openNodeHistory(path: string): void {
         />
       </div>
     </template>
-  </Splitter>
+  </ListWithDiff>
 </template>
 
 <style scoped>
+.transactions {
+  height: 100%;
+}
+
 form {
   display: flex;
   flex-wrap: wrap;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The Metrics section of the Health view: the charts for a time range, and the events in that range. */
 import { Download } from '@lucide/vue';
-import { computed, ref, useTemplateRef } from 'vue';
+import { computed, useTemplateRef } from 'vue';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { formatTimeSeriesCsv, formatTimeSeriesJson } from '../core/exports/time-series-export.ts';
 import { createHealthFinding } from '../core/rules/create-finding.ts';
@@ -19,6 +19,8 @@ import EmptyState from '#app/shared/view/components/base/EmptyState.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import SegmentedSwitch from '#app/shared/view/components/base/SegmentedSwitch.vue';
 import MissingServerSettingNote from '../../sessions/view/MissingServerSettingNote.vue';
+import DataTable from '#app/shared/view/components/patterns/DataTable.vue';
+import type { TableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import FindingRow from '#app/shared/view/components/patterns/FindingRow.vue';
 import { formatHealthEvent } from './event-text.ts';
 import HealthChart from './HealthChart.vue';
@@ -35,7 +37,7 @@ const MAX_EVENTS_SHOWN = 12;
 const MAX_EXPORT_POINTS = 100_000;
 
 const { connectionId } = defineProps<{ connectionId: string; rules: AlertRulesConfig }>();
-const { t, count } = useText();
+const { t } = useText();
 const format = useFormat();
 const cluster = useClusterStore();
 const connections = useConnectionsStore();
@@ -43,7 +45,6 @@ const healthStore = useHealthStore();
 const toasts = useToastsStore();
 const { selectedRange, zoom, compare, chartData, failure } = useHealthTimeSeries(connectionId);
 const chart = useTemplateRef<{ svg: SVGSVGElement | null }>('chart');
-const showAllEvents = ref<boolean>(false);
 
 const connection = computed(() => connections.byId.get(connectionId));
 const servers = computed(() => connection.value?.servers ?? []);
@@ -54,7 +55,23 @@ const rangeOptions = computed(() =>
     label: t(`health.spans.${value}`),
   })),
 );
-const events = computed(() => chartData.value?.span.events.toReversed() ?? []);
+const events = computed(() => chartData.value?.span.events.map((event, at) => ({ event, at })).toReversed() ?? []);
+const eventColumns = computed((): TableColumn<(typeof events.value)[number]>[] => [
+  {
+    key: 'time',
+    kind: 'whole',
+    label: t('health.eventColumns.time'),
+    class: 'numeric muted',
+    text: ({ event }) => format.dateTime(event.atMs),
+  },
+  {
+    key: 'event',
+    kind: 'name',
+    label: t('health.eventColumns.event'),
+    wraps: true,
+    text: ({ event }) => formatHealthEvent(event, servers.value),
+  },
+]);
 const isKeeper = computed(() => cluster.of(connectionId).status?.isKeeper === true);
 const missingMetricsText = computed(() => {
   if (!state.value?.serversWithoutMetrics.length) return null;
@@ -123,16 +140,15 @@ const exportMenuItems = computed(() =>
   <EmptyState v-else-if="chartData && state?.atMs" compact :title="t('health.empty')" :text="t('health.emptyText')" />
   <template v-if="events.length > 0">
     <h3 class="part part-title">{{ t('health.chart.events') }}</h3>
-    <ul class="events selectable">
-      <li v-for="(event, index) in showAllEvents ? events : events.slice(0, MAX_EVENTS_SHOWN)" :key="index">
-        <time class="numeric">{{ format.dateTime(event.atMs) }}</time>{{ formatHealthEvent(event, servers) }}
-      </li>
-      <li v-if="!showAllEvents && events.length > MAX_EVENTS_SHOWN">
-        <button type="button" class="link" @click="showAllEvents = true">
-          {{ count('health.events.all', events.length) }}
-        </button>
-      </li>
-    </ul>
+    <DataTable
+      table-id="healthEvents"
+      inert-rows
+      :label="t('health.chart.events')"
+      :columns="eventColumns"
+      :rows="events"
+      :rows-at-first="MAX_EVENTS_SHOWN"
+      :key-of="({ at }) => String(at)"
+    />
   </template>
 </template>
 
@@ -147,18 +163,5 @@ const exportMenuItems = computed(() =>
 
 .part {
   margin: var(--s-5) 0 var(--s-1);
-}
-
-.events li {
-  display: flex;
-  gap: var(--s-4);
-  padding: var(--s-1) 0;
-  border-bottom: 1px solid var(--line);
-  overflow-wrap: anywhere;
-}
-
-time {
-  flex: none;
-  color: var(--text-muted);
 }
 </style>

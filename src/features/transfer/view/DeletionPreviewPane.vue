@@ -13,6 +13,8 @@ import JobCounts from '#app/jobs/view/JobCounts.vue';
 import JobItemDiff from '#app/jobs/view/JobItemDiff.vue';
 import JobWarnings from '#app/jobs/view/JobWarnings.vue';
 import FilterPreviewNotes from '#app/shared/view/components/patterns/FilterPreviewNotes.vue';
+import ListWithDiff from '#app/shared/view/components/patterns/ListWithDiff.vue';
+import { getVirtualTablePx } from '#app/shared/view/components/patterns/table-rows.ts';
 import HistorySpaceWarning from '#app/history/view/HistorySpaceWarning.vue';
 
 const { job, noArchive } = defineProps<{ job: TransferJob; noArchive: boolean }>();
@@ -35,6 +37,7 @@ const undoNote = computed(() => {
   if (noArchive) return t('transfer.preview.notUndoable');
   return t(hasUndoWarning.value ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable');
 });
+const listPx = computed(() => getVirtualTablePx(changeCount.value + skippedCount.value, 'dense'));
 </script>
 
 <template>
@@ -57,26 +60,37 @@ const undoNote = computed(() => {
         <p v-if="!job.failure" :class="noArchive ? 'text-warning' : 'text-note'">
           {{ joinText(t('transfer.preview.takesNow'), undoNote) }}
         </p>
-        <div class="panes" :class="{ split: selectedPath !== null }" :style="{ '--rows': changeCount + skippedCount }">
-          <JobItemList
-            v-model:selected-path="selectedPath"
-            choose-first
-            class="list"
-            :job-id="job.jobId"
-            :actions="actions"
-            words="actions"
-            @select="isSelectedKept = $event.action !== 'remove'"
-          />
-          <JobItemDiff
-            v-if="selectedPath !== null"
-            class="difference"
-            :job-id="job.jobId"
-            :path="selectedPath"
-            :predict="isSelectedKept ? (_source, target) => target : undefined"
-            :label-a="t('transfer.preview.now')"
-            :label-b="t('transfer.preview.after')"
-          />
-        </div>
+        <ListWithDiff
+          class="panes"
+          :class="{ split: selectedPath !== null }"
+          :style="{ '--list': `${listPx}px` }"
+          :list-px="listPx"
+          :diff-share="60"
+          :hides-diff="selectedPath === null"
+        >
+          <template #list>
+            <JobItemList
+              v-model:selected-path="selectedPath"
+              choose-first
+              class="list"
+              :job-id="job.jobId"
+              :actions="actions"
+              words="actions"
+              @select="isSelectedKept = $event.action !== 'remove'"
+            />
+          </template>
+          <template #diff>
+            <JobItemDiff
+              v-if="selectedPath !== null"
+              class="difference"
+              :job-id="job.jobId"
+              :path="selectedPath"
+              :predict="isSelectedKept ? (_source, target) => target : undefined"
+              :label-a="t('transfer.preview.now')"
+              :label-b="t('transfer.preview.after')"
+            />
+          </template>
+        </ListWithDiff>
         <JobConsistencyNotes :job="job" />
       </template>
     </template>
@@ -93,25 +107,18 @@ const undoNote = computed(() => {
 }
 
 .panes {
-  display: grid;
   height: min(52vh, 460px);
   border: 1px solid var(--line);
 }
 
 /* A short list is only as tall as its rows and its header. */
 .panes.split {
-  --list: calc((var(--rows) + 1) * var(--row) + 2px);
-
-  grid-template-rows: min(var(--list), 40%) minmax(0, 1fr);
   height: min(clamp(370px, 52vh, 460px), var(--list) + 250px);
 }
 
-.list {
-  min-height: 0;
-}
-
+.list,
 .difference {
-  border-top: 1px solid var(--line);
+  height: 100%;
 }
 
 .nothing {

@@ -24,7 +24,8 @@ import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
 import ViewPage from '#app/shared/view/components/patterns/ViewPage.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
-import ListWithDiff from '../ListWithDiff.vue';
+import ListWithDiff from '#app/shared/view/components/patterns/ListWithDiff.vue';
+import { getVirtualTablePx } from '#app/shared/view/components/patterns/table-rows.ts';
 import { reviewNoticeSlot, reviewSourceSlot } from './extensions.ts';
 import { listReviewOptions } from './review-options.ts';
 import { isSelectable, predictZnode } from './review-selection.ts';
@@ -192,7 +193,11 @@ function goBack(): void {
           @keydown.enter.prevent="unlock || applying.apply()"
         />
       </div>
-      <ListWithDiff v-if="shown && activeRow" class="fills" :row-count="shown.shownRows.length + 1">
+      <ListWithDiff
+        v-if="shown && activeRow"
+        class="fills differences"
+        :list-px="getVirtualTablePx(shown.shownRows.length)"
+      >
         <template #list>
           <ReviewTable
             v-model:active="active"
@@ -279,5 +284,10 @@ function goBack(): void {
 .review :deep(.page > .fills) {
   flex: 1 0 200px;
   height: auto;
+}
+
+.differences {
+  min-height: 320px;
+  margin-inline: calc(-1 * var(--s-6));
 }
 </style>

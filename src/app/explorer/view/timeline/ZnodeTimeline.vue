@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The History tab of a znode: every known version, newest first, with the gaps between them. */
 import { History as HistoryIcon } from '@lucide/vue';
-import { refDebounced, useElementSize } from '@vueuse/core';
+import { refDebounced } from '@vueuse/core';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { ChangeRow, TimelineRow } from '#app/history/core/merge-timeline.ts';
 import Button from '#app/shared/view/components/base/Button.vue';
@@ -10,10 +10,10 @@ import ErrorNote from '#app/shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '#app/shared/view/components/base/LoadingIndicator.vue';
 import NoticeBar from '#app/shared/view/components/base/NoticeBar.vue';
 import SlotOutlet from '#app/shared/view/components/base/SlotOutlet.vue';
-import Splitter from '#app/shared/view/components/base/Splitter.vue';
 import VirtualList from '#app/shared/view/components/base/VirtualList.vue';
 import type { Column } from '#app/shared/view/components/columns/column.ts';
 import TableFrame from '#app/shared/view/components/columns/TableFrame.vue';
+import ListWithDiff from '#app/shared/view/components/patterns/ListWithDiff.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useCustomFormatsStore } from '#app/values/view/stores/custom-formats.ts';
@@ -31,7 +31,6 @@ import { useTimeline } from './use-timeline.ts';
 const ROW_PX = 28;
 /** The room of the headings and of a line below the rows. */
 const LIST_FRAME_PX = 64;
-const DIFF_SHARE = { min: 15, atFirst: 45, max: 85 };
 const COLUMN_TRAITS = {
   time: { kind: 'whole' },
   version: { kind: 'whole' },
@@ -66,13 +65,6 @@ const columns = computed((): Column<never>[] => [
   ...listColumns(rows.value).map((key) => ({ key, label: t(`timeline.columns.${key}`), ...COLUMN_TRAITS[key] })),
   { key: 'restore', label: '', kind: 'buttons' },
 ]);
-const { height: heightPx } = useElementSize(useTemplateRef<HTMLElement>('panes'));
-const chosenShare = ref<number>();
-/** Until the user moves the divider, a short list leaves its room to the diff. */
-const diffShare = computed(() => {
-  const needed = (100 * (rows.value.length * ROW_PX + LIST_FRAME_PX)) / Math.max(1, heightPx.value);
-  return chosenShare.value ?? Math.min(DIFF_SHARE.max, Math.max(DIFF_SHARE.atFirst, 100 - needed));
-});
 const rowAt = (at: number): TimelineRow => rows.value[at] as TimelineRow;
 const mode = computed(() => getMaskingMode(connectionId, path));
 const restoring = shallowRef<RestorableValue | null>(null);
@@ -145,98 +137,90 @@ function restore(row: TimelineRow | undefined): void {
       />
       <Button v-else-if="note.kind === 'failed'" size="small" @click="state.reload()">{{ t('common.retry') }}</Button>
     </NoticeBar>
-    <div ref="panes" class="panes">
-      <Splitter
-        :model-value="diffShare"
-        direction="vertical"
-        of="second"
-        :label="t('common.resize')"
-        :min="DIFF_SHARE.min"
-        :max="DIFF_SHARE.max"
-        :single="rows.length === 0"
-        @choose="chosenShare = $event"
-      >
-        <template #first
-          ><div class="pane-content">
-            <TableFrame
-              v-if="rows.length > 0"
-              v-slot="{ cells }"
-              table-id="timeline"
-              class="versions grow"
-              virtual
-              :columns="columns"
+    <ListWithDiff
+      class="panes"
+      :list-px="rows.length * ROW_PX + LIST_FRAME_PX"
+      :diff-share="45"
+      :hides-diff="rows.length === 0"
+    >
+      <template #list>
+        <div class="pane-content">
+          <TableFrame
+            v-if="rows.length > 0"
+            v-slot="{ cells }"
+            table-id="timeline"
+            class="versions grow"
+            virtual
+            :columns="columns"
+          >
+            <VirtualList
+              v-slot="{ item }"
+              ref="list"
+              class="list"
+              role="list"
+              :label="t('timeline.label')"
+              :count="rows.length"
+              :row-px="ROW_PX"
+              :item-of="rowAt"
+              :key-of="({ key }) => key"
+              :active="selectedAt"
+              @activate="selectedKey = rowAt($event).key"
             >
-              <VirtualList
-                v-slot="{ item }"
-                ref="list"
-                class="list"
-                role="list"
-                :label="t('timeline.label')"
-                :count="rows.length"
-                :row-px="ROW_PX"
-                :item-of="rowAt"
-                :key-of="({ key }) => key"
-                :active="selectedAt"
-                @activate="selectedKey = rowAt($event).key"
-              >
-                <TimelineRowItem
-                  :row="item"
-                  :cells="cells"
-                  :mode="mode"
-                  :is-current="isCurrent(item)"
-                  :is-base="item.key === baseKey"
-                  :is-raw="isRaw(item)"
-                  @restore="restore(item)"
-                />
-              </VirtualList>
-            </TableFrame>
-            <LoadingIndicator v-else-if="!state.isLoaded.value && !state.isSearchCancelled.value" />
-            <EmptyState
-              v-else-if="state.isLoaded.value && !failure && notes.length === 0"
-              :icon="HistoryIcon"
-              :title="t('timeline.none')"
-              :text="t('timeline.noneText')"
-            />
-            <NoticeBar v-if="state.isSearchCancelled.value" severity="warning" :text="t('timeline.searchCancelled')">
-              <Button size="small" @click="state.reload(['logs'])">{{ t('common.retry') }}</Button>
-            </NoticeBar>
-            <NoticeBar v-else-if="showsSearch" :text="searchText">
-              <Button size="small" @click="state.cancelSearch">{{ t('common.cancel') }}</Button>
-            </NoticeBar>
-            <div v-else-if="state.hasOlder.value" class="older">
-              <Button size="small" variant="ghost" :busy="state.isLoadingOlder.value" @click="state.loadOlder">{{
-                t('timeline.older')
-              }}</Button>
-            </div>
-          </div></template
-        >
-        <template #second
-          ><div class="pane-content">
-            <NoticeBar v-if="showsAdvice" :text="t(isWatched ? 'timeline.watchedAdvice' : 'timeline.advice')">
-              <Button v-if="!isWatched" size="small" @click="startWatch">{{ t('timeline.watch') }}</Button>
-              <Button
-                v-for="(open, at) in backupViewOpeners.items"
-                :key="at"
-                size="small"
-                @click="open(connectionId)"
-                >{{ t('timeline.backUp') }}</Button
-              >
-            </NoticeBar>
-            <TimelineDetail
-              v-if="selected && selected.kind !== 'gap'"
-              :key="selected.key"
-              v-model:base-key="baseKey"
-              class="detail"
-              :connection-id="connectionId"
-              :path="path"
-              :row="selected"
-              :rows="rows"
-              :is-current="isCurrent(selected)"
-              @restore="restore(selected)"
-              @focusin="selectedKey = selected.key"
-            /></div></template
-      ></Splitter>
-    </div>
+              <TimelineRowItem
+                :row="item"
+                :cells="cells"
+                :mode="mode"
+                :is-current="isCurrent(item)"
+                :is-base="item.key === baseKey"
+                :is-raw="isRaw(item)"
+                @restore="restore(item)"
+              />
+            </VirtualList>
+          </TableFrame>
+          <LoadingIndicator v-else-if="!state.isLoaded.value && !state.isSearchCancelled.value" />
+          <EmptyState
+            v-else-if="state.isLoaded.value && !failure && notes.length === 0"
+            :icon="HistoryIcon"
+            :title="t('timeline.none')"
+            :text="t('timeline.noneText')"
+          />
+          <NoticeBar v-if="state.isSearchCancelled.value" severity="warning" :text="t('timeline.searchCancelled')">
+            <Button size="small" @click="state.reload(['logs'])">{{ t('common.retry') }}</Button>
+          </NoticeBar>
+          <NoticeBar v-else-if="showsSearch" :text="searchText">
+            <Button size="small" @click="state.cancelSearch">{{ t('common.cancel') }}</Button>
+          </NoticeBar>
+          <div v-else-if="state.hasOlder.value" class="older">
+            <Button size="small" variant="ghost" :busy="state.isLoadingOlder.value" @click="state.loadOlder">{{
+              t('timeline.older')
+            }}</Button>
+          </div>
+        </div>
+      </template>
+      <template #diff>
+        <div class="pane-content">
+          <NoticeBar v-if="showsAdvice" :text="t(isWatched ? 'timeline.watchedAdvice' : 'timeline.advice')">
+            <Button v-if="!isWatched" size="small" @click="startWatch">{{ t('timeline.watch') }}</Button>
+            <Button v-for="(open, at) in backupViewOpeners.items" :key="at" size="small" @click="open(connectionId)">{{
+              t('timeline.backUp')
+            }}</Button>
+          </NoticeBar>
+          <TimelineDetail
+            v-if="selected && selected.kind !== 'gap'"
+            :key="selected.key"
+            v-model:base-key="baseKey"
+            class="detail"
+            :connection-id="connectionId"
+            :path="path"
+            :row="selected"
+            :rows="rows"
+            :is-current="isCurrent(selected)"
+            @restore="restore(selected)"
+            @focusin="selectedKey = selected.key"
+          />
+        </div>
+      </template>
+    </ListWithDiff>
     <RestoreValueDialog v-if="restoring" :value="restoring" @close="restoring = null" />
   </div>
 </template>

@@ -23,8 +23,13 @@ const menu = computed(() => {
 </script>
 
 <template>
-  <tr v-bind="moves.attributes" @keydown.f2.exact="canRename && emit('rename')">
-    <th colspan="4" scope="rowgroup">
+  <div
+    class="group table-note hstack"
+    role="row"
+    v-bind="moves.attributes"
+    @keydown.f2.exact="canRename && emit('rename')"
+  >
+    <div class="grow" role="rowheader">
       <button
         type="button"
         class="toggle hstack gap-1"
@@ -39,20 +44,19 @@ const menu = computed(() => {
         <span class="truncate">{{ group.title }}</span>
         <span v-if="isCollapsed" class="size numeric">{{ group.profiles.length }}</span>
       </button>
-    </th>
-    <td>
+    </div>
+    <div role="cell">
       <!-- After the user has typed a filter, Tab and Enter must open the first match. -->
       <DropdownMenu v-if="menu.length > 0 && !isFiltered" :items="menu" align="end">
         <IconButton size="small" :icon="Ellipsis" :label="t('start.group.actions', { name: group.title })" />
       </DropdownMenu>
-    </td>
-  </tr>
+    </div>
+  </div>
 </template>
 
 <style scoped>
-th,
-td {
-  padding: var(--s-3) var(--s-1) 0;
+.group.table-note {
+  padding: var(--s-3) calc(var(--table-end) + 6px) 0 var(--s-1);
   border-bottom: 1px solid var(--line);
 }
 

@@ -17,11 +17,13 @@ import IconButton from '#app/shared/view/components/base/IconButton.vue';
 import DropdownMenu from '#app/shared/view/components/base/DropdownMenu.vue';
 import Spinner from '#app/shared/view/components/base/Spinner.vue';
 import type { MenuItem } from '#app/shared/view/components/base/menu-item.ts';
+import type { CellClasses } from '#app/shared/view/components/columns/column.ts';
 import HealthSummaryLine from '#app/ensemble/view/status/HealthSummaryLine.vue';
 import { isViewer } from '#app/shared/view/base/viewer.ts';
 import type { RowMoves } from './use-row-moves.ts';
 
 const { profile, moves } = defineProps<{
+  cells: CellClasses;
   moves: RowMoves;
   profile: ConnectionProfile;
   /** The group name to show in the row. It is null if the row is already listed under its group. */
@@ -81,29 +83,38 @@ const ownerMenu = computed<MenuItem[]>(() => [
 
 <template>
   <ContextMenu :items="menu">
-    <tr class="profile" v-bind="moves.attributes" @dblclick.prevent @click="emit('open')">
-      <td class="name">
-        <button type="button" class="open" @click.stop="emit('open')">
-          <Spinner v-if="busy" :size="10" />
-          <ColourDot v-else :colour="profile.colour" :size="9" />
-          <span class="truncate" :title="profile.name">{{ profile.name }}</span>
-          <span v-if="group" class="of truncate">{{ group }}</span>
-        </button>
-        <span v-if="isShared" class="is-open">{{ t('start.sharing.shared') }}</span>
-        <span v-if="isOpen" class="is-open">{{ t('start.opened') }}</span>
-      </td>
-      <td class="servers">
+    <div
+      class="table-row profile"
+      role="row"
+      v-bind="moves.attributes"
+      @contextmenu.stop
+      @dblclick.prevent
+      @click="emit('open')"
+    >
+      <div role="cell" :class="cells['name']">
+        <div class="hstack gap-1">
+          <button type="button" class="open" @click.stop="emit('open')">
+            <Spinner v-if="busy" :size="10" />
+            <ColourDot v-else :colour="profile.colour" :size="9" />
+            <span class="truncate" :title="profile.name">{{ profile.name }}</span>
+            <span v-if="group" class="of truncate">{{ group }}</span>
+          </button>
+          <span v-if="isShared" class="is-open">{{ t('start.sharing.shared') }}</span>
+          <span v-if="isOpen" class="is-open">{{ t('start.opened') }}</span>
+        </div>
+      </div>
+      <div role="cell" class="servers" :class="cells['servers']">
         <span class="mono truncate" :title="profile.connectString">{{
           abbreviateConnectString(profile.connectString)
         }}</span>
         <HealthSummaryLine v-if="ensemble" class="ensemble" :view="ensemble" />
-      </td>
-      <td class="environment">
+      </div>
+      <div role="cell" class="environment" :class="cells['environment']">
         <EnvironmentBadge :environment="profile.environment" />
         <Lock v-if="profile.readOnly" :size="12" :aria-label="t('common.readOnly')" />
-      </td>
-      <td class="when truncate" :title="openedAt">{{ lastOpenedText }}</td>
-      <td class="more" @click.stop>
+      </div>
+      <div role="cell" class="text-note" :class="cells['lastOpened']" :title="openedAt">{{ lastOpenedText }}</div>
+      <div role="cell" :class="cells['more']" @click.stop>
         <DropdownMenu :items="menu" align="end">
           <IconButton size="small" :icon="Ellipsis" :label="t('common.more')" />
         </DropdownMenu>
@@ -115,39 +126,26 @@ const ownerMenu = computed<MenuItem[]>(() => [
           :confirm="t('start.sharing.confirm')"
           @confirm="setShared(true)"
         />
-      </td>
-    </tr>
+      </div>
+    </div>
   </ContextMenu>
 </template>
 
 <style scoped>
-.profile {
-  height: 32px;
-}
-
 .profile:hover {
   background: var(--bg-hover);
-}
-
-td {
-  padding: 0 var(--s-2);
-  border-bottom: 1px solid var(--line);
-}
-
-.name {
-  max-width: 0;
 }
 
 .open {
   display: inline-flex;
   align-items: center;
   gap: var(--s-2);
-  max-width: 100%;
+  min-width: 0;
   height: 24px;
   padding: 0 var(--s-1);
   border-radius: var(--radius-s);
   font-weight: var(--weight-medium);
-  vertical-align: middle;
+  outline-offset: -2px;
 }
 
 .of {
@@ -156,19 +154,14 @@ td {
   font-weight: normal;
 }
 
-.name:has(.is-open) .open {
-  max-width: calc(100% - 72px);
-}
-
 .is-open {
-  margin-inline-start: var(--s-1);
+  flex: none;
   color: var(--success);
   font-size: var(--text-xs);
   white-space: nowrap;
 }
 
 .servers {
-  max-width: 0;
   color: var(--text-muted);
 }
 
@@ -181,29 +174,10 @@ td {
   font-size: var(--text-sm);
 }
 
-/* A cell with two lines needs vertical padding. */
-.servers:has(.ensemble) {
-  padding-block: 5px;
-}
-
-.environment {
-  white-space: nowrap;
-}
-
 .environment svg {
   display: inline-block;
   margin-inline-start: 6px;
   color: var(--text-muted);
   vertical-align: -2px;
-}
-
-.when {
-  max-width: 0;
-  color: var(--text-muted);
-  font-size: var(--text-sm);
-}
-
-.more {
-  padding: 0 var(--s-1);
 }
 </style>

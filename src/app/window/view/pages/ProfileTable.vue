@@ -1,7 +1,9 @@
 <script setup lang="ts">
 /** Lists the saved connections by group. The user can collapse and rename groups, and reorder both. */
-import { nextTick, ref, useTemplateRef } from 'vue';
+import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
+import type { Column } from '#app/shared/view/components/columns/column.ts';
+import TableFrame from '#app/shared/view/components/columns/TableFrame.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import ProfileRow from './ProfileRow.vue';
 import { toGroupKey, type ProfileGroup } from '#app/connections/view/start/profile-groups.ts';
@@ -26,10 +28,18 @@ const emit = defineEmits<{
 }>();
 const { t } = useText();
 const list = useConnectionListStore();
-const table = useTemplateRef<HTMLElement>('table');
+const table = useTemplateRef<{ $el: HTMLElement }>('table');
 const renamedGroup = ref<string | null>(null);
 const describeProfileMoves = useRowMoves(list.moveProfile);
 const describeGroupMoves = useRowMoves(list.moveGroup);
+
+const columns = computed((): Column<never>[] => [
+  { key: 'name', label: t('start.columns.name') },
+  { key: 'servers', wraps: true, label: t('start.columns.servers') },
+  { key: 'environment', kind: 'whole', label: t('start.columns.environment') },
+  { key: 'lastOpened', kind: 'whole', spare: true, label: t('start.columns.lastOpened') },
+  { key: 'more', kind: 'buttons', label: t('common.more'), hidesLabel: true },
+]);
 
 const isCollapsed = ({ key }: ProfileGroup): boolean => !isFiltered && list.layout.collapsedKeys.includes(key);
 const getGroupMoves = ({ name }: ProfileGroup) =>
@@ -39,30 +49,14 @@ const getGroupMoves = ({ name }: ProfileGroup) =>
 async function focusGroup(name: string): Promise<void> {
   renamedGroup.value = null;
   await nextTick();
-  const headings = [...(table.value?.querySelectorAll<HTMLElement>('[data-group]') ?? [])];
+  const headings = [...(table.value?.$el.querySelectorAll<HTMLElement>('[data-group]') ?? [])];
   headings.find(({ dataset }) => dataset['group'] === toGroupKey(name))?.focus();
 }
 </script>
 
 <template>
-  <table ref="table" class="profiles">
-    <colgroup>
-      <col class="c-name" />
-      <col />
-      <col class="c-environment" />
-      <col class="c-when" />
-      <col class="c-more" />
-    </colgroup>
-    <thead class="sr-only">
-      <tr>
-        <th scope="col">{{ t('start.columns.name') }}</th>
-        <th scope="col">{{ t('start.columns.servers') }}</th>
-        <th scope="col">{{ t('start.columns.environment') }}</th>
-        <th scope="col">{{ t('start.columns.lastOpened') }}</th>
-        <th scope="col">{{ t('common.more') }}</th>
-      </tr>
-    </thead>
-    <tbody v-for="group in groups" :key="group.key">
+  <TableFrame v-slot="{ cells }" ref="table" table-id="connections" class="profiles" :columns="columns">
+    <div v-for="group in groups" :key="group.key" role="rowgroup">
       <ProfileGroupRow
         :group="group"
         :moves="getGroupMoves(group)"
@@ -74,6 +68,7 @@ async function focusGroup(name: string): Promise<void> {
       <ProfileRow
         v-for="profile in isCollapsed(group) ? [] : group.profiles"
         :key="profile.id"
+        :cells="cells"
         :profile="profile"
         :group="group.key === 'recent' ? profile.group : null"
         :moves="describeProfileMoves(profile, group.key === 'recent' ? [] : group.profiles)"
@@ -85,8 +80,8 @@ async function focusGroup(name: string): Promise<void> {
         @remove="emit('remove', profile)"
         @copy="emit('copy', profile)"
       />
-    </tbody>
-  </table>
+    </div>
+  </TableFrame>
   <RenameGroupDialog
     v-if="renamedGroup !== null"
     :group="renamedGroup"
@@ -97,31 +92,14 @@ async function focusGroup(name: string): Promise<void> {
 
 <style scoped>
 .profiles {
-  width: 100%;
-  table-layout: fixed;
+  --table-row-height: 32px;
 }
 
-.c-name {
-  width: 34%;
-}
-
-.c-environment {
-  width: 128px;
-}
-
-.c-when {
-  width: 116px;
-}
-
-.c-more {
-  width: 32px;
-}
-
-:deep([data-drop='before'] > *) {
+:deep([data-drop='before']) {
   box-shadow: inset 0 2px var(--accent);
 }
 
-:deep([data-drop='after'] > *) {
+:deep([data-drop='after']) {
   box-shadow: inset 0 -2px var(--accent);
 }
 </style>

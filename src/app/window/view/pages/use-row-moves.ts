@@ -39,7 +39,10 @@ export function useRowMoves<Row>(move: (moved: Row, target: Row) => void) {
     dragged.value = hovered.value = null;
     if (dragStart === null || !isSlippedClick(event)) return;
 
-    document.elementFromPoint(dragStart.clientX, dragStart.clientY)?.closest<HTMLElement>('button, tr')?.click();
+    document
+      .elementFromPoint(dragStart.clientX, dragStart.clientY)
+      ?.closest<HTMLElement>('button, [role=row]')
+      ?.click();
   }
 
   function describeDragging(row: Row, siblings: readonly Row[]): RowMoves['attributes'] {

@@ -42,7 +42,6 @@ export const compareMessages = {
   fileIsReadOnly: 'Files are read-only.',
   connectionClosed: 'One of the connections was closed. Select an open connection and compare again.',
   copyWhole: 'Copy whole znode to {name}…',
-  resize: 'Resize list and diff',
   settings: '{n} {n|setting|settings}',
   missingIn: 'Missing in {name}',
   notSet: 'not set',

@@ -44,7 +44,6 @@ export const compareMessages: TranslationOf<typeof en.compareMessages> = {
   fileIsReadOnly: '文件为只读，无法修改。',
   connectionClosed: '其中一个连接已关闭。请选择已打开的连接并重新比较。',
   copyWhole: '将整个节点复制到 {name}…',
-  resize: '调整列表与差异的高度',
   settings: '{n} 个配置项',
   missingIn: '{name} 中缺少',
   notSet: '未设置',

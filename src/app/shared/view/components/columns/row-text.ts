@@ -17,7 +17,8 @@ function readText(node: Node): string {
 
   const parts = [...node.childNodes].map(readText).filter((part) => part !== '');
   if (node.matches('.badge')) return ` ${parts.join('').trim()} `;
-  return parts.join(/flex|grid/.test(getComputedStyle(node).display) ? ' ' : '');
+  const hasLines = [...node.children].some((child) => child.matches('li, p'));
+  return parts.join(hasLines || /flex|grid/.test(getComputedStyle(node).display) ? ' ' : '');
 }
 
 /** Several rows get a line of headings. */

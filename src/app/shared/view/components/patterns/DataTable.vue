@@ -161,6 +161,7 @@ function onKey(event: KeyboardEvent): void {
               { selected: keyOf(row) === selected, within: groupOf, selectable: inertRows, noted: hasNote?.(row) },
             ]"
             role="row"
+            :aria-current="variantOf?.(row) === 'current' || undefined"
             @click="inertRows || toggleSelected(row)"
             @keydown.f2.exact="emit('edit', row)"
           >

@@ -11,7 +11,7 @@ import VirtualList from '../base/VirtualList.vue';
 import { CHECK_COLUMN_KEY } from '../columns/column.ts';
 import TableFrame from '../columns/TableFrame.vue';
 import RowCheckbox from './RowCheckbox.vue';
-import type { TableSortOrder, VirtualTableColumn } from './table-rows.ts';
+import { VIRTUAL_ROW_PX, type TableSortOrder, type VirtualTableColumn } from './table-rows.ts';
 import type { SelectionState } from './use-row-selection.ts';
 
 const {
@@ -57,7 +57,7 @@ const slots = defineSlots<
 const { t } = useText();
 const list = useTemplateRef<Record<'scrollTo' | 'shift' | 'reveal', (value: number) => void>>('list');
 
-const rowPx = computed(() => (dense ? 22 : 30));
+const rowPx = computed(() => VIRTUAL_ROW_PX[dense ? 'dense' : 'normal']);
 const frameColumns = computed(() =>
   checkStateOf ? [{ key: CHECK_COLUMN_KEY, label: '', kind: 'buttons' as const }, ...columns] : columns,
 );

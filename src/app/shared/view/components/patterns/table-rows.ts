@@ -2,6 +2,13 @@
 
 import type { Column } from '../columns/column.ts';
 
+/** The height of a row of a `VirtualTable`, and of its headings. */
+export const VIRTUAL_ROW_PX = { normal: 30, dense: 22 } as const;
+
+/** Returns the height at which a `VirtualTable` shows its headings and this many rows. */
+export const getVirtualTablePx = (rowCount: number, density: keyof typeof VIRTUAL_ROW_PX = 'normal'): number =>
+  (rowCount + 1) * VIRTUAL_ROW_PX[density] + 2;
+
 export interface TableColumn<Row> extends Omit<Column<Row>, 'sorting'> {
   /**
    * A comparator that makes the column sortable. The first click on the header sorts in the comparator's order, and a

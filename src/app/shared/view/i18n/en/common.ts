@@ -30,6 +30,7 @@ export const commonMessages = {
   name: 'Name',
   path: 'Path',
   resize: 'Resize panes',
+  resizeDiff: 'Resize list and diff',
   selectedCount: '{n} selected',
   selectionActions: 'Actions for selected rows',
   chooseAll: 'Select all',

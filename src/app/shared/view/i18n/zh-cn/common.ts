@@ -32,6 +32,7 @@ export const commonMessages: TranslationOf<typeof en> = {
   name: '名称',
   path: '路径',
   resize: '调整面板大小',
+  resizeDiff: '调整列表与差异的高度',
   selectedCount: '已选 {n} 项',
   selectionActions: '批量操作',
   chooseAll: '全选',

@@ -83,8 +83,8 @@ export const healthMessages = {
     leaderless: '{server} elected after {time} without a leader',
     firing: 'Alert: {title}',
     resolved: 'Resolved: {title}',
-    all: 'Show all {n} events',
   },
+  eventColumns: { time: 'Time', event: 'Event' },
   alerts: {
     title: 'Alerts',
     since: '(first seen {time})',

@@ -166,8 +166,8 @@ export const healthMessages: TranslationOf<typeof en> = {
     leaderless: '{server} 当选 Leader（此前无 Leader 时长：{time}）',
     firing: '告警：{title}',
     resolved: '已恢复：{title}',
-    all: '显示全部 {n} 条',
   },
+  eventColumns: { time: '时间', event: '事件' },
   alerts: {
     title: '告警',
     since: '（{time} 首次发现）',
