@@ -93,6 +93,8 @@ export const jobMessages = defineMessages('job', {
   unknownOperation: 'this change is no longer in the undo history',
   unknownEntry: 'the recorded change has no entry {index}',
   otherConnection: 'this change was made on {name}. Open that connection to undo the change',
+  moveSidesMerged:
+    'both connections of this move now lead to {now}, so its undo would delete the only copy. Change the address of one back',
   connectionRetargeted:
     'the connection {name} now has another address. Change it back. If the ensemble has only moved, stop the job and resume it',
   targetUnknown: 'this operation was recorded without its servers. Check that it ran on {now}',

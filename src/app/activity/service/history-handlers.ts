@@ -26,7 +26,7 @@ import { createJobSessionProvider, type JobSessionDeps } from '../../connections
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
 import { findUndoObstacle } from '../../history/service/read-before-image.ts';
 import { createRunningError, type UndoJournal } from '../../history/service/journal.ts';
-import type { MoveLookup } from '../../history/service/move-route.ts';
+import { assertSidesDiffer, type MoveLookup } from '../../history/service/move-route.ts';
 import { describeMoveRoute } from '../../jobs/service/job-journal.ts';
 import { createUndoJob, previewUndo } from '../../history/service/undo-engine.ts';
 import { findTargetMismatchInTime } from '../../connections/service/target.ts';
@@ -153,6 +153,9 @@ async function resolveUndoRequest(deps: HistoryDeps, request: UndoRequest): Prom
   await deps.journal.refresh();
   const parts: [UndoPart, ...UndoPart[]] = [await resolvePart(deps, request)];
   for (const part of request.laterParts ?? []) parts.push(await resolvePart(deps, { ...request, ...part }));
+
+  const targets = parts.map(({ connection }) => connection.target);
+  if (request.confirmTarget === true) assertSidesDiffer(parts[0].operation.route, targets);
 
   const running = await deps.journal.listRunning();
   for (const { operation } of parts) if (running.has(getUndoId(operation))) throw createRunningError(operation);

@@ -68,7 +68,8 @@ export function isOnConnection(
   connection: HistoryConnection,
 ): boolean {
   const { profileId, target, origin, connectArguments } = operation;
-  if (profileId === connection.profileId) return true;
+  // The job of a command has an empty ID unless it used a saved connection.
+  if (profileId !== '' && profileId === connection.profileId) return true;
 
   const involvesCommand = (origin ?? connectArguments ?? connection.connectArguments) !== undefined;
   if (!involvesCommand || target === undefined || connection.target === undefined) return false;

@@ -1,9 +1,12 @@
 /** Finds where a recorded move took its znodes from. The undo of a move is a move in the opposite direction. */
 
 import type { ZooKeeper } from '#core/client/api.ts';
-import { ZooError } from '#core/model/errors.ts';
+import { jobMessages } from '#core/messages/jobs.ts';
+import { UsageError, ZooError } from '#core/model/errors.ts';
 import { toAbsolutePath, toRelativePath } from '#core/model/relative-path.ts';
+import { haveCommonServer } from '#core/model/server-address.ts';
 import { listPathsFromRoot } from '#core/model/znode-path.ts';
+import { formatTarget, type EnsembleTarget } from '../../connections/contract/target.ts';
 import type { HistoryOperation, MoveEnd, MoveRoute } from '../contract/history.ts';
 import { isSameEnd } from '../core/changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
@@ -24,6 +27,28 @@ export const reverseMoveRoute = ({ paths, ends }: MoveRoute): MoveRoute => ({
   paths: paths.map(({ from, to }) => ({ from: to, to: from })),
   ...(ends && { ends: { from: ends.to, to: ends.from } }),
 });
+
+/** Whether the two sides of a move now lead to the same znodes. */
+export function leadsToSameZnodes({ paths }: MoveRoute, source: EnsembleTarget, target: EnsembleTarget): boolean {
+  const toFullPath = ({ chroot }: EnsembleTarget, path: string): string => chroot + (path === '/' ? '' : path);
+  const hasSamePath = paths.some(({ from, to }) => toFullPath(source, from) === toFullPath(target, to));
+  return hasSamePath && source.route === target.route && haveCommonServer(source.servers, target.servers);
+}
+
+/**
+ * After a migration, the saved connection of the source often leads to the target. If the user confirms that address,
+ * the undo would take the copies for the restored originals, and then delete them.
+ *
+ * @param targets Where the pending parts of the change lead now, in the order of their undo.
+ * @throws UsageError OtherEnsemble
+ */
+export function assertSidesDiffer(
+  route: MoveRoute | undefined,
+  [source, target]: readonly (EnsembleTarget | undefined)[],
+): void {
+  if (route !== undefined && source !== undefined && target !== undefined && leadsToSameZnodes(route, source, target))
+    throw new UsageError('OtherEnsemble', jobMessages.moveSidesMerged({ now: formatTarget(target) }));
+}
 
 /** Returns undefined if the operation is neither a move nor derived from one by undos. */
 export async function findMoveRoute(

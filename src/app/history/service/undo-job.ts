@@ -163,10 +163,9 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   }
 
   async #restoreCounters(context: UndoContext): Promise<void> {
-    const counters = this.#counters;
-    this.#counters = null;
     const { source, path } = this.request;
-    await counters?.restore(this.jobRun, context, { kind: 'live', source, path });
+    await this.#counters?.restore(this.jobRun, context, { kind: 'live', source, path });
+    this.#counters = null;
   }
 
   /** Returns false if the entries must be undone separately. */
@@ -244,7 +243,7 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   }
 
   #noteCounter({ operation, isPending }: PlannedUndo, index: number, entry: JournalEntry, outcome: UndoOutcome): void {
-    const mayBeEarlier = outcome.action === 'same' && operation.archive !== undefined && operation.state === 'partly';
+    const mayBeEarlier = outcome.action === 'same' && operation.archive !== undefined;
     if (!isPending(index) || mayBeEarlier) this.#counters?.add(entry, 'earlier');
     else if (outcome.action === 'create') this.#counters?.add(entry, 'created');
     else if (outcome.reason === 'NoAuth') this.#counters?.addDenied(entry);
@@ -262,8 +261,9 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   async #markUndone({ operation, plan, isPending }: PlannedUndo): Promise<void> {
     const { journal, operationId } = this.request;
     const isUndone = (index: number): boolean => this.#undone[index] === 1 || !isPending(index);
-    if (operation.archive?.isPartial !== true && plan.isComplete(isUndone))
-      return journal.markUndone(operationId, [], true);
+    // The next undo of an archive restores the counters that this one has not reached.
+    const isUnfinished = operation.archive !== undefined && (operation.archive.isPartial || this.#counters !== null);
+    if (!isUnfinished && plan.isComplete(isUndone)) return journal.markUndone(operationId, [], true);
 
     const indexes: number[] = [];
     this.#undone.forEach((flag, index) => flag === 1 && indexes.push(index));

@@ -150,6 +150,10 @@ function decideRemoval(rules: UndoDecisionInput, entry: JournalEntry, current: C
       return isPlaceholderBeforeImage(current.image) ? NO_AUTH : createUndoSkippedOutcome('changed');
     }
   }
+
+  // A redo could bring back neither another client's ephemeral znode nor a value that cannot be saved.
+  if (current.image.kind === 'ephemeral' && entry.kind !== 'ephemeral') return createUndoSkippedOutcome('kindDiffers');
+  if (isPlaceholderBeforeImage(current.image) && !hasCreatedData(rules, entry, current)) return NO_AUTH;
   return current.image.stat.numChildren > 0 ? createUndoSkippedOutcome('hasChildren') : 'write';
 }
 

@@ -5,14 +5,15 @@ import { createConnectionCliOptions, parseConnectionCliOptions } from '#app/conn
 import { readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
 import { isSameTarget, type EnsembleTarget } from '#app/connections/contract/target.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
-import type { MoveEnd } from '#app/history/contract/history.ts';
+import type { MoveEnd, MoveRoute } from '#app/history/contract/history.ts';
+import { leadsToSameZnodes } from '#app/history/service/move-route.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { invariant } from '#core/base/invariant.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { UsageError } from '#core/model/errors.ts';
-import { formatStoredAddress, haveCommonServer } from '#core/model/server-address.ts';
+import { formatStoredAddress } from '#core/model/server-address.ts';
 import { TransferEnsembleConnection, type JobSessionProvider } from '#core/transfer/endpoint.ts';
 import type { TransferCommand } from '#features/transfer/cli/parsed-command.ts';
 import {
@@ -32,6 +33,8 @@ export interface JobSide {
   /** Its command describes a deletion at the side's path, which is what the shared reports and hints need to know. */
   readonly sides: TransferSourceAndTarget;
   readonly connect: string;
+  /** Where its options lead now. */
+  readonly target: EnsembleTarget | undefined;
   /** Each of its sessions is checked against the recorded ensemble. */
   readonly source: JobSessionProvider;
 }
@@ -66,7 +69,7 @@ export class JobSides {
         `the change reached ${side.connect} through another SSH host, proxy or Kubernetes context. Switch back to that one first`,
       );
 
-    const verify = (client: ZooKeeper) => this.#verify(end.target, command.targets?.[1], client);
+    const verify = (client: ZooKeeper) => this.#verify(end.target, side.target, client);
     return { ...side, source: { ...side.source, verify } };
   }
 
@@ -75,16 +78,14 @@ export class JobSides {
    *
    * @throws ZooError if it cannot be read.
    */
-  async readOriginals(end: MoveEnd, path: string, copies: JobSide, copiesPath: string): Promise<ZooKeeper | null> {
-    const { source } = await this.open(end, path, true);
-    const originals = await this.#read(source);
-    if (end.target !== undefined || source.network !== copies.source.network) return originals.bulk;
+  async readOriginals(end: MoveEnd, route: MoveRoute, copies: JobSide): Promise<ZooKeeper | null> {
+    const { source, target } = await this.open(end, route.paths[0]?.from ?? '/', true);
+    if (target !== undefined && copies.target !== undefined && leadsToSameZnodes(route, target, copies.target))
+      return null;
 
-    // After a migration, the saved connection of the source often leads to the target, and a copy equals itself.
-    const own = await this.#read(copies.source);
-    const toFullPath = ({ chroot }: ZooKeeper, below: string): string => chroot + (below === '/' ? '' : below);
-    const isSamePath = toFullPath(originals, path) === toFullPath(own, copiesPath);
-    return isSamePath && haveCommonServer(originals.servers, own.servers) ? null : originals.bulk;
+    const reader = new TransferEnsembleConnection(source, nodeJsClock, this.#deps.signal);
+    this.#readers.push(reader);
+    return (await reader.prepare()).bulk;
   }
 
   cancelPrompts(): void {
@@ -96,20 +97,15 @@ export class JobSides {
     for (const { sides } of this.#opened.values()) sides.close();
   }
 
-  #read(source: JobSessionProvider): Promise<ZooKeeper> {
-    const reader = new TransferEnsembleConnection(source, nodeJsClock, this.#deps.signal);
-    this.#readers.push(reader);
-    return reader.prepare();
-  }
-
   async #connect(end: MoveEnd, path: string, isOnlyRead: boolean): Promise<JobSide> {
     const env = selectSide(this.#deps.env, end.jobSide?.name);
     const command = this.#describe(end, path, isOnlyRead, env);
     const sides = await openTransferSourceAndTarget({ ...this.#deps, command, env });
 
-    const { task } = sides.command;
+    const { task, targets } = sides.command;
     invariant(task.verb === 'delete', 'the side has another task');
-    const side = { sides, connect: task.at.connect, source: await sides.createSource(task.at, 'TO') };
+    const source = await sides.createSource(task.at, 'TO');
+    const side = { sides, connect: task.at.connect, target: targets?.[1], source };
     this.#opened.set(end.jobSide?.name, side);
     return side;
   }

@@ -5,6 +5,7 @@ import { listHistoryHomes } from '#app/history/node/history-folders.ts';
 import { createRunningError } from '#app/history/service/journal.ts';
 import type { CliRunContext } from '#app/shared/cli/run-context.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
+import { UsageError } from '#core/model/errors.ts';
 import { openCommandLineJournal } from '#features/console/cli/journal.ts';
 import { printChanges, printChangesAsJson } from './list-changes.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
@@ -32,7 +33,13 @@ export async function runUndo(command: ParsedUndoCommand, context: CliRunContext
 
   if (change[0].jobSide !== undefined)
     return (await import('./undo-command-job.ts')).undoCommandJob(change, command, context);
-  return (await import('./undo-journal-change.ts')).undoJournalChange(change, command, context);
+
+  const { undoJournalChange } = await import('./undo-journal-change.ts');
+  return undoJournalChange(change, command, context).catch((error: unknown) => {
+    if (!(error instanceof UsageError) || error.code !== 'OtherEnsemble') throw error;
+    reportError(error);
+    return EXIT_USAGE;
+  });
 }
 
 async function listChanges({ json }: ParsedUndoCommand, context: CliRunContext): Promise<number> {

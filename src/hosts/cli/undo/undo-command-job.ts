@@ -3,10 +3,12 @@
  * of which the first restores the originals.
  */
 
+import type { EnsembleTarget } from '#app/connections/contract/target.ts';
 import { getUndoId, type HistoryOperation } from '#app/history/contract/history.ts';
 import { listPendingParts, type ChangeParts } from '#app/history/core/changes.ts';
 import { JOB_UNDO_HISTORY_FOLDER } from '#app/history/node/history-folders.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
+import { assertSidesDiffer } from '#app/history/service/move-route.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import type { CliRunContext } from '#app/shared/cli/run-context.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
@@ -58,6 +60,8 @@ export async function undoCommandJob(
   };
   try {
     return await undoParts(undo, pending);
+  } catch (error) {
+    return reportRefusal(undo, error);
   } finally {
     await undo.sides.close();
     printRedoCommand(undo);
@@ -80,24 +84,26 @@ function openJournal({ deps: { dataDirectory, logger, stderr } }: CliRunContext)
 }
 
 async function undoParts(undo: JobUndo, pending: readonly HistoryOperation[]): Promise<number> {
+  const open = (part: HistoryOperation) => undo.sides.open(part, part.path, undo.command.dryRun === true);
+  if (undo.command.confirmTarget === true) {
+    const targets: (EnsembleTarget | undefined)[] = [];
+    for (const part of pending) targets.push((await open(part)).target);
+    assertSidesDiffer(pending[0]?.route, targets);
+  }
+
   for (const [at, part] of pending.entries()) {
-    const exitCode = await undoPart(undo, part, pending[at - 1]);
+    const exitCode = await new PartUndo(undo, part, pending[at - 1], await open(part)).run();
     // The copy that a move has made stays unless its source is restored in full.
     if (exitCode !== 0) return exitCode;
   }
   return 0;
 }
 
-async function undoPart(undo: JobUndo, part: HistoryOperation, earlier: HistoryOperation | undefined): Promise<number> {
-  try {
-    const side = await undo.sides.open(part, part.path, undo.command.dryRun === true);
-    return await new PartUndo(undo, part, earlier, side).run();
-  } catch (error) {
-    if (!(error instanceof UsageError) || error.code === 'AlreadyRunning') throw error;
-    const failure = { code: error.code, message: error.message };
-    undo.deps.reportError(error, { type: 'end', state: 'refused', resumable: false, failure });
-    return error.code === 'OnlyCopy' ? EXIT_TRANSFER_INCOMPLETE : EXIT_USAGE;
-  }
+function reportRefusal({ deps }: JobUndo, error: unknown): number {
+  if (!(error instanceof UsageError) || error.code === 'AlreadyRunning') throw error;
+  const failure = { code: error.code, message: error.message };
+  deps.reportError(error, { type: 'end', state: 'refused', resumable: false, failure });
+  return error.code === 'OnlyCopy' ? EXIT_TRANSFER_INCOMPLETE : EXIT_USAGE;
 }
 
 /** Each side of a move's undo reports its own ID. A script may run both, of which the first has done all the work. */

@@ -255,12 +255,11 @@ export class PartUndo {
   }
 
   #createMoveLookup(): MoveLookup {
-    const { path, route } = this.#operation;
+    const { route = { paths: [] } } = this.#operation;
     let client: ReturnType<MoveLookup['findClient']> | undefined;
     return {
       findJobRoute: () => Promise.resolve(undefined),
-      findClient: (end) =>
-        (client ??= this.#undo.sides.readOriginals(end, route?.paths[0]?.from ?? path, this.#side, path)),
+      findClient: (end) => (client ??= this.#undo.sides.readOriginals(end, route, this.#side)),
     };
   }
 }

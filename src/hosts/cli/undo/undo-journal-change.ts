@@ -2,12 +2,13 @@
 
 import { join } from 'node:path';
 import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
-import { formatTarget, isSameTarget } from '#app/connections/contract/target.ts';
+import { formatTarget, isSameTarget, type EnsembleTarget } from '#app/connections/contract/target.ts';
 import { getUnambiguousProfileName } from '#app/connections/service/profiles/find-profile.ts';
 import { readProfiles } from '#app/connections/service/profiles/profiles-service.ts';
 import { createTarget } from '#app/connections/service/target.ts';
 import { getUndoId, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
 import { listPendingParts, type ChangeParts } from '#app/history/core/changes.ts';
+import { assertSidesDiffer } from '#app/history/service/move-route.ts';
 import { createClientCommandDeps, type CliRunContext } from '#app/shared/cli/run-context.ts';
 import { createRandomId } from '#app/shared/service/util/ids.ts';
 import { tryParseConnectString } from '#core/model/connect-string.ts';
@@ -31,6 +32,9 @@ export async function undoJournalChange(
   const profiles = needsProfiles ? await readProfiles(store) : [];
   const steps = pending.map((part) => ({ part, connect: requireConnectArguments(part, profiles) }));
   if (command.dryRun !== true) for (const part of pending) throwIfReadOnly(part, profiles);
+
+  const targets = pending.map((part) => findCurrentTarget(part, profiles));
+  if (command.confirmTarget === true) assertSidesDiffer(pending[0]?.route, targets);
 
   const { runShCommand } = await import('#features/console/cli/run-sh.ts');
   const jobId = parts.length > 1 ? createRandomId(cryptoRandomGenerator) : undefined;
@@ -60,6 +64,16 @@ function findConnectArguments({ profileId, target }: MoveEnd, profiles: readonly
   return target?.route === '' ? [formatTarget(target)] : null;
 }
 
+function toTarget({ connectString, access }: ConnectionProfile): EnsembleTarget | undefined {
+  const parsed = tryParseConnectString(connectString);
+  return parsed.ok ? createTarget(parsed.target, access) : undefined;
+}
+
+function findCurrentTarget({ profileId, target }: MoveEnd, profiles: readonly ConnectionProfile[]) {
+  const profile = profiles.find(({ id }) => id === profileId);
+  return profile === undefined ? target : toTarget(profile);
+}
+
 function requireConnectArguments(part: HistoryOperation, profiles: readonly ConnectionProfile[]): readonly string[] {
   const { connectArguments, origin, ensemble } = part;
   const found = connectArguments ?? (origin === undefined ? findConnectArguments(part, profiles) : null);
@@ -81,9 +95,9 @@ function throwIfReadOnly(
 ): void {
   if (connectArguments !== undefined) return;
 
-  const hasTarget = ({ connectString, access }: ConnectionProfile): boolean => {
-    const parsed = tryParseConnectString(connectString);
-    return parsed.ok && target !== undefined && isSameTarget(createTarget(parsed.target, access), target);
+  const hasTarget = (each: ConnectionProfile): boolean => {
+    const saved = toTarget(each);
+    return saved !== undefined && target !== undefined && isSameTarget(saved, target);
   };
   const profile =
     profiles.find(({ id }) => id === profileId) ?? profiles.find((each) => each.readOnly && hasTarget(each));

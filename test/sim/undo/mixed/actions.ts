@@ -1,5 +1,6 @@
 /** Describes what a user does, and translates it into the calls, console lines and command lines of each route. */
 
+import { isOtherTarget } from '#app/connections/contract/target.ts';
 import type { TransferJobSpec } from '#app/jobs/contract/jobs.ts';
 import { CallFailed } from '../world.ts';
 import { runCommand } from './command.ts';
@@ -53,7 +54,8 @@ export function listRoutes(edit: Edit, getAddress: ActionContext['getAddress']):
 
 export async function listUndoRoutes(window: BackendWindow, id: string): Promise<readonly Route[]> {
   const parts = (await window.listChanges()).get(id)!;
-  return parts.length > 1 ? ['window', 'command'] : ROUTES;
+  const { from, to } = parts[0].route?.ends ?? {};
+  return parts.length > 1 || isOtherTarget(from?.target, to?.target) ? ['window', 'command'] : ROUTES;
 }
 
 export async function runAction(action: Action, context: ActionContext): Promise<Outcome> {

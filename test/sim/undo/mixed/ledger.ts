@@ -44,12 +44,12 @@ export class Change {
     this.writes.set(path, { before: continuesOwnWrite ? earlier.before : before, after });
   }
 
-  get broughtValues(): Set<string> {
-    return this.chain.broughtValues[this.isReverse ? 1 : 0];
+  hasMovedTo(path: string, value: string): boolean {
+    return this.action.verb === 'move' && this.writes.get(path)?.after === value;
   }
 
-  get hasCreated(): boolean {
-    return [...this.writes.values()].some(({ before }) => before === undefined);
+  get broughtValues(): Set<string> {
+    return this.chain.broughtValues[this.isReverse ? 1 : 0];
   }
 
   get hasOnlyCreated(): boolean {
@@ -68,6 +68,8 @@ export class Ledger {
   readonly destroyers = new Map<string, Change>();
   /** The paths at which each value was overwritten in place. */
   readonly #replacedPaths = new Map<string, string[]>();
+  /** Who last took each value out of a znode. A move that updates its outdated copy does not count. */
+  readonly #removers = new Map<string, Change | null>();
 
   /**
    * Attributes the differences from the last tree to one author.
@@ -84,13 +86,17 @@ export class Ledger {
       if (old?.value === written?.value) continue;
       if (old !== undefined && old.czxid === written?.czxid)
         this.#replacedPaths.set(old.value, [...(this.#replacedPaths.get(old.value) ?? []), path]);
+      if (old !== undefined && !author?.hasMovedTo(path, old.value)) this.#removers.set(old.value, author);
       if (author !== null) recordWrite(author, path, { old, written, earlierValues });
     }
     this.tree = tree;
 
     const vanished = [...earlierValues].filter((value) => !values.has(value));
     for (const value of values) this.destroyers.delete(value);
-    if (author !== null) for (const value of vanished) this.destroyers.set(value, author);
+    for (const value of vanished) {
+      const remover = this.#removers.get(value);
+      if (remover != null) this.destroyers.set(value, remover);
+    }
     return vanished;
   }
 
@@ -98,6 +104,7 @@ export class Ledger {
   merge(earlier: Change, run: Change): void {
     for (const [path, write] of run.writes) earlier.addWrite(path, write);
     for (const [value, destroyer] of this.destroyers) if (destroyer === run) this.destroyers.set(value, earlier);
+    for (const [value, remover] of this.#removers) if (remover === run) this.#removers.set(value, earlier);
     earlier.mayLackCreations ||= run.mayLackCreations;
     run.id = earlier.id;
   }

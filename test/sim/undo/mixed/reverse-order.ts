@@ -82,7 +82,6 @@ class UndoStack {
     if (change.mayLackCreations && this.#hasLeftCreations(change)) throw new EarlyEnd('unrecorded creation');
     if (!succeeded) throw new Error('the undo has failed');
     if (this.#formatTree() !== expected) throw new Error(`the undo has not returned the trees to ${expected}`);
-    if (undo.mayLackCreations && undo.hasCreated) throw new EarlyEnd('unrecorded recreation');
     return repeats ? null : { entries: [undo], before };
   }
 

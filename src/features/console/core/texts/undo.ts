@@ -18,7 +18,7 @@ export const CONSOLE_UNDO_TEXTS_EN = {
   undoOnlyCopy:
     'The target of the move stays, because it may have the only copy of a value. Compare both sides, copy back what you need, and delete the rest yourself. If a later command moved or deleted the source and is not undone yet, you can undo that one first instead.',
   undoSeveralEnsembles:
-    'Nothing was undone, because the change has written to two ensembles. Undo it in Activity, or run "zooscope undo {id}".',
+    'Nothing was undone, because the change involves two ensembles. Undo it in Activity, or run "zooscope undo {id}".',
   undoInterrupted: 'The undo stopped before it was complete. Run "undo {id}" to continue.',
   undoUnconfirmed:
     'A reply from the server was lost, so it is unknown whether this command created the {nodes} {nodes|znode|znodes} listed above. Check the listed paths, then run "undo --overwrite {id}" to delete them.',

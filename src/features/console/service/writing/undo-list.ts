@@ -2,7 +2,13 @@
 
 import { isOtherTarget } from '#app/connections/contract/target.ts';
 import { getUndoId, operationAffectsPath, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
-import { getChangeState, groupChanges, isOnConnection, listPendingParts } from '#app/history/core/changes.ts';
+import {
+  getChangeState,
+  groupChanges,
+  isOnConnection,
+  isSameEnd,
+  listPendingParts,
+} from '#app/history/core/changes.ts';
 import { createRunningError } from '#app/history/service/journal.ts';
 import type { MoveLookup } from '#app/history/service/move-route.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
@@ -56,12 +62,19 @@ export async function findOperationsToUndo(call: CommandInvocation, id: string):
 
   const pending = listPendingParts(parts);
   if (pending.length === 0) throw createCommandError('alreadyUndone', { id });
-  if (parts.length > 1 && !parts.every((part) => isOnConnection(part, call.session)))
+  const ends = [...parts, ...pending.flatMap(listOriginalsEnd)];
+  if (undoPart === undefined && !ends.every((end) => isOnConnection(end, call.session)))
     throw createCommandError('undoSeveralEnsembles', { id });
 
   const running = await journal.listRunning();
   for (const part of pending) if (running.has(getUndoId(part))) throw createRunningError(part);
   return pending;
+}
+
+/** The undo of a move's copies must read their originals, even if the move has not written there. */
+function listOriginalsEnd(part: HistoryOperation): MoveEnd[] {
+  const ends = part.route?.ends;
+  return ends !== undefined && isSameEnd(ends.to, part) ? [ends.from] : [];
 }
 
 /** Returns what the undo of a part needs to know about the others, if the console undoes them all in its own session. */

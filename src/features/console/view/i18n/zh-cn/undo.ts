@@ -20,7 +20,7 @@ export const undoTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     undoExposes: '撤销会使 {nodes} 个节点的私有值可被更多客户端读取。请检查 ACL，或运行 "undo --accept-acl {id}"。',
     undoOnlyCopy:
       '移动的目标可能持有某个值的唯一副本，因此予以保留。请比较两侧，将需要的内容复制回去，再自行删除其余节点。如果之后的命令移动或删除了源且尚未撤销，也可以先撤销该命令。',
-    undoSeveralEnsembles: '此变更写入了两个集群，因此未撤销任何内容。请在操作记录中撤销，或执行“zooscope undo {id}”。',
+    undoSeveralEnsembles: '此变更涉及两个集群，因此未撤销任何内容。请在操作记录中撤销，或执行“zooscope undo {id}”。',
     undoInterrupted: '撤销已中断，请执行“undo {id}”继续。',
     undoUnconfirmed:
       '未收到服务器响应，无法确定上述 {nodes} 个节点是否由此命令创建。请先检查上述路径，再执行“undo --overwrite {id}”删除这些节点。',

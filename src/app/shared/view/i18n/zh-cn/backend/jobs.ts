@@ -83,6 +83,7 @@ export const job: BackendTranslations<typeof jobMessages> = {
     unknownOperation: '操作记录中已没有此变更',
     unknownEntry: '该变更中没有第 {index} 条记录',
     otherConnection: '此变更是在 {name} 上执行的，请打开该连接后再撤销',
+    moveSidesMerged: '此次移动的两个连接现在都指向 {now}，撤销会删除唯一的副本。请将其中一个改回原地址',
     connectionRetargeted: '连接 {name} 的地址已修改。请改回原地址。如果集群只是迁移了，请停止任务后再继续',
     targetUnknown: '此操作的记录中没有服务器地址。请确认它是在 {now} 上执行的',
     targetMoved: '此操作是在 {before} 上执行的，但连接现在指向 {now}。请仅在集群已迁移到该地址时继续',

@@ -1,0 +1,131 @@
+/** Tests the guards of an undo that depend on the route, with the window's backend and the CLI on two ensembles. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { JOB_UNDO_HISTORY_FOLDER } from '#app/history/node/history-folders.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { CreateMode } from '#core/model/create-mode.ts';
+import { getSequenceCounter } from '#core/model/sequence-counters.ts';
+import { createHome } from '../support/archived-undo.ts';
+import { createProfileDraft } from '../unit/app/shared/service/service-harness.ts';
+import { listChangesByCommand, runCommand } from './undo/mixed/command.ts';
+import { Site } from './undo/mixed/site.ts';
+
+async function startSite(): Promise<Site> {
+  const site = new Site(createHome());
+  onTestFinished(() => site.close());
+  await site.start();
+  return site;
+}
+
+const findNewestId = async (): Promise<string> => (await listChangesByCommand())[0]!.id;
+
+describe('a move between ensembles whose source connection now leads to the target', () => {
+  const PATH = '/t/x';
+
+  async function migrate(route: 'window' | 'command') {
+    const site = await startSite();
+    const { window } = site;
+    const from = site.getEnsemble('/t/a');
+    const to = site.getEnsemble('/t/c');
+    await from.other.create(PATH, encodeUtf8('only'));
+
+    const draft = (connectString: string) => createProfileDraft({ name: 'old', connectString });
+    const { id: profileId } = await window.call('profiles.save', draft(from.address));
+    const { connectionId } = await window.call('connections.open', { profileId });
+    await window.call('node.stat', { connectionId, path: '/' });
+    const targetId = window.getConnectionId(to.address);
+    if (route === 'command') {
+      expect(await runCommand(['move', '--connection-from', 'old', PATH, to.address, PATH])).toMatchObject({ code: 0 });
+    } else {
+      const target = { connectionId: targetId, path: PATH, ephemerals: false, acl: true, policy: 'stop' } as const;
+      const work = { kind: 'move', from: { kind: 'live', connectionId, path: PATH }, ...target } as const;
+      const request = { connectionId: targetId, work, previewId: null, nodesPerSecondMax: null };
+      await window.runJob(() => window.call('jobs.write', request));
+    }
+    await window.call('connections.close', { connectionId });
+
+    const pointSourceAt = (address: string) => window.call('profiles.save', { ...draft(address), id: profileId });
+    const readValues = () => [from, to].map((ensemble) => ensemble.readTree('/t').get(PATH)?.value);
+    await pointSourceAt(to.address);
+    return { window, profileId, targetId, readValues, repair: () => pointSourceAt(from.address) };
+  }
+
+  test.each(['window', 'command'] as const)('made in the %s is refused despite --confirm-target', async (route) => {
+    const { readValues, repair } = await migrate(route);
+    const undo = ['undo', await findNewestId(), '--confirm-target'];
+
+    const { code, err } = await runCommand(undo);
+    expect([code, readValues()]).toEqual([2, [undefined, 'only']]);
+    expect(err).toContain('both connections of this move');
+
+    await repair();
+    expect([(await runCommand(undo)).code, readValues()]).toEqual([0, ['only', undefined]]);
+  });
+
+  test('is refused in the window despite the confirmation', async () => {
+    const { window, profileId, targetId, readValues } = await migrate('window');
+    const { connectionId } = await window.call('connections.open', { profileId });
+    const [source, target] = (await window.listChanges()).get(await findNewestId())!;
+
+    const laterParts = [{ connectionId: targetId, operationId: target!.operationId }];
+    const request = { connectionId, operationId: source.operationId, laterParts, indexes: null, confirmTarget: true };
+    await expect(window.call('history.undo', { ...request, conflicts: 'leave' })).rejects.toThrow('both connections');
+    expect(readValues()).toEqual([undefined, 'only']);
+  });
+});
+
+test.each([
+  ['cancel', 2],
+  ['killBefore', 3],
+] as const)("a repeated undo restores the counter of a command's deletion after %s at write %i", async (end, at) => {
+  const site = await startSite();
+  const { other } = site.getEnsemble('/t/a');
+  await other.create('/t/a', null);
+  for (let count = 0; count < 5; count++) {
+    const { path } = await other.create('/t/a/n-', null, { mode: CreateMode.PERSISTENT_SEQUENTIAL });
+    if (count < 4) await other.delete(path, -1);
+  }
+  await site.run({ route: 'command', verb: 'delete', path: '/t/a', isJob: true }, false);
+  const readCounter = async (): Promise<number> => getSequenceCounter((await other.exists('/t/a')).stat!);
+
+  const store = join(site.home, JOB_UNDO_HISTORY_FOLDER);
+  const readStore = (): string =>
+    readdirSync(store)
+      .map((name) => readFileSync(join(store, name), 'utf8'))
+      .join();
+  const meanwhile = () => vi.waitFor(() => expect(readStore()).toContain('"restores"'));
+  const undo = { route: 'command', verb: 'undo', id: await findNewestId(), overwrites: false } as const;
+  await site.run(undo, false, { at, end, meanwhile });
+  expect(await readCounter()).toBe(1);
+
+  expect(await site.run(undo, false)).toMatchObject({ succeeded: true });
+  expect(await readCounter()).toBe(5);
+});
+
+test("a command's deletion on another ensemble does not keep an undo from creating a missing parent", async () => {
+  const site = await startSite();
+  const ensembles = [site.getEnsemble('/t/a'), site.getEnsemble('/t/c')] as const;
+  for (const { other } of ensembles) for (const path of ['/t/p', '/t/p/x']) await other.create(path, encodeUtf8('v'));
+
+  await runCommand(['delete', ensembles[0].address, '/t/p/x', '--recursive', '--yes']);
+  const id = await findNewestId();
+  await ensembles[0].other.delete('/t/p', -1);
+  await runCommand(['delete', ensembles[1].address, '/t/p', '--recursive', '--yes']);
+
+  expect(await runCommand(['undo', id])).toMatchObject({ code: 0 });
+  expect(ensembles[0].readTree('/t').get('/t/p/x')?.value).toBe('v');
+});
+
+test('the console names the command for a move that has only copied from another ensemble', async () => {
+  const site = await startSite();
+  await site.getEnsemble('/t/a').other.create('/t/a', encodeUtf8('v'));
+  const move = { route: 'window', verb: 'move', from: '/t/a', path: '/t/c', policy: 'stop' } as const;
+  await site.run(move, false, { at: 1, end: 'cancel' });
+
+  const undo = { verb: 'undo', id: await findNewestId(), overwrites: false } as const;
+  expect((await site.run({ ...undo, route: 'sh' }, false)).output).toContain(`run "zooscope undo ${undo.id}"`);
+  expect(await site.run({ ...undo, route: 'command' }, false)).toMatchObject({ succeeded: true });
+  expect([...site.readTree().keys()]).toEqual(['/t/a']);
+});
