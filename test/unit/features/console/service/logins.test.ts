@@ -37,6 +37,14 @@ test.each([
   ['setAcl /a auth:bob:s3cret:cdrwa', 'setAcl /a auth:bob:••••••:cdrwa'],
   ['setAcl /a auth:bob:cdrwa,world:anyone:r', 'setAcl /a auth:bob:cdrwa,world:anyone:r'],
   ['setAcl /a auth::cdrwa', 'setAcl /a auth::cdrwa'],
+  ['setAcl /a auth:bob:cdrwa; ls /', 'setAcl /a auth:bob:cdrwa; ls /'],
+  ['addauth bob:s3cret', 'addauth bob:••••••'],
+  ['addauth digest:bob:s3cret', 'addauth digest:••••••'],
+  ['setAcl /a username_password:bob:s3cret', 'setAcl /a username_password:bob:••••••'],
+  ['setAcl /a username_password:bob:s3cret:xyz', 'setAcl /a username_password:bob:••••••'],
+  ['setAcl /a username_password:bob:"s3 cret":rw', 'setAcl /a username_password:bob:••••••:rw'],
+  ['setAcl /a digest:bob:s3cret:cdrwa', 'setAcl /a digest:bob:••••••:cdrwa'],
+  ['setAcl /a digest:bob:smGaoVKd/cQkjm7b88GyorAUz20=:r', 'setAcl /a digest:bob:smGaoVKd/cQkjm7b88GyorAUz20=:r'],
 ])('%s is shown as %s', (line, shown) => expect(maskCommandPasswords(line)).toBe(shown));
 
 test('history and redo mask a password, and history cannot be searched for it', async () => {
