@@ -28,6 +28,11 @@ import type { BackendFeature } from './feature.ts';
 import { createAllHandlers } from './handlers.ts';
 import type { ConnectionAccessSecrets, PlatformAdapters } from '../../shared/service/ports.ts';
 import { normalizeConnectString } from '#core/model/connect-string.ts';
+import {
+  findFreeProfileName,
+  getQualifiedProfileName,
+  MAX_PROFILE_NAME_LENGTH,
+} from '../../connections/contract/profile-name.ts';
 import type { DigestLogin } from '../../connections/service/profiles/credentials.ts';
 import { getProfileByName, findProfileByServersAndAccess } from '../../connections/service/profiles/find-profile.ts';
 import type { TargetBinding } from '../../connections/service/target-binding.ts';
@@ -155,13 +160,15 @@ async function findOrCreateProfile(
   const connectString = normalizeConnectString(connect);
   const findEntry = ({ auth }: ConnectionProfile, user: string) =>
     auth.find((entry) => entry.scheme === 'digest' && entry.user === user);
-  const candidates = (await profiles.list()).filter((each) => logins.every(({ user }) => findEntry(each, user)));
+  const saved = await profiles.list();
+  const candidates = saved.filter((each) => logins.every(({ user }) => findEntry(each, user)));
   const existing = findProfileByServersAndAccess(candidates, connectString, access);
   if (existing !== undefined && environment === 'production') connections.holdReadOnly(existing.id);
 
   const isRemote = isRemoteEnsemble(connectString, usesTunnelOrProxy(access));
   const defaults = getEnvironmentDefaults(environment ?? (isRemote ? 'production' : 'local'));
-  const name = [...logins.map(({ user }) => user), connectString].join('@').slice(0, 200);
+  const address = [...logins.map(({ user }) => user), connectString].join('@').slice(0, MAX_PROFILE_NAME_LENGTH);
+  const name = findFreeProfileName({ group: null, name: address }, new Set(saved.map(getQualifiedProfileName)));
   const auth = logins.map(({ user }) => ({ id: null, scheme: 'digest', user }));
   const profile =
     existing ??

@@ -192,6 +192,13 @@ describe('settings', () => {
     }
   });
 
+  test('a second connection from the command line to the same address gets another name', async () => {
+    const h = createServiceHarness();
+    const ssh = { ...createPlainTcpAccessSettings(), ssh: { destination: 'bastion', port: null } };
+    for (const access of [undefined, ssh, ssh]) await h.services.findOrCreateProfile('zk9:2181', access);
+    expect((await h.call('profiles.list', {})).map(({ name }) => name)).toEqual(['zk9:2181', 'zk9:2181 (2)']);
+  });
+
   test('an existing connection that the command line declares production opens read-only, and stays saved as it is', async () => {
     const h = createServiceHarness();
     const profileId = await h.services.findOrCreateProfile('zk8', undefined, 'staging');
