@@ -151,7 +151,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await page.getByText('Saved a snapshot of /partial').waitFor();
     await suite.other.set('/partial/flag', 'off');
     const review = getReview(page);
-    const banner = review.getByText('1 unreadable znode is missing');
+    const banner = review.getByText(/1 unreadable znode is missing|The file lacks znodes/);
 
     await clickTreeRowMenuItem(page, '/partial', 'Restore snapshot…');
     await getDifferenceRow(page, 'vault').getByText('Not compared').waitFor();

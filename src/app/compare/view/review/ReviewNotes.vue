@@ -37,8 +37,10 @@ const needsCounterChoice = computed(() => preview.job.failure?.code === 'TooMany
 /** The status line reports what could not be compared. */
 const WRITE_WARNINGS = JOB_WARNING_KINDS.filter((kind) => !isUncomparedKind(kind));
 const warnings = computed((): readonly JobWarning[] => {
-  if (preview.isCut) return preview.job.warnings?.filter(({ kind }) => WRITE_WARNINGS.includes(kind)) ?? [];
-  return WRITE_WARNINGS.flatMap((kind) => {
+  // The notice about a snapshot's origin already reports its unreadable znodes.
+  const kinds = WRITE_WARNINGS.filter((kind) => kind !== 'lacksUnreadable' || !isFromSnapshot(preview.work));
+  if (preview.isCut) return preview.job.warnings?.filter(({ kind }) => kinds.includes(kind)) ?? [];
+  return kinds.flatMap((kind) => {
     if (WHOLE_JOB_WARNINGS.includes(kind)) return preview.job.warnings?.find((each) => each.kind === kind) ?? [];
     const rows = selectedRows.filter((row) => row.warnings?.includes(kind));
     const paths = rows.slice(0, MAX_WARNING_PATHS).map(({ path }) => toAbsolutePath(preview.work.path, path));
