@@ -7,7 +7,7 @@ import type { FilterPreview } from './preview.ts';
 
 /** Returns the lines of a preview. A search has no samples of selected znodes, because the user selects those. */
 export function describeFilterPreview(
-  { times, selected, kept, unusedExclusions, belowExcluded }: FilterPreview,
+  { times, selected, kept, unusedExclusions, belowExcluded, suggestedCondition }: FilterPreview,
   source: 'deletion' | 'search',
   formatTime: (atMs: number) => string,
 ): { readonly notes: KeyedMessage[]; readonly warnings: KeyedMessage[] } {
@@ -25,6 +25,7 @@ export function describeFilterPreview(
       ...(keepsNothing ? [filterMessages.keptNone()] : []),
       ...unusedExclusions.map((condition) => filterMessages.unusedExclusion({ condition })),
       ...list('belowExcluded', belowExcluded),
+      ...(suggestedCondition === undefined ? [] : [filterMessages.useLike({ condition: suggestedCondition })]),
     ],
   };
 }

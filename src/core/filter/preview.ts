@@ -3,6 +3,8 @@
 import { getParentPath, listPathsFromRoot } from '../model/znode-path.ts';
 import { toFilterCandidate } from './candidate.ts';
 import { evaluateFilter, resolveFilterTime, type FilterClock, type FilterEvaluationContext } from './matcher.ts';
+import { parseFilter } from './parse-filter.ts';
+import { suggestGlobCondition } from './suggestions.ts';
 import { listPathExclusions, listWrittenConditions, type WrittenCondition } from './written-filter.ts';
 
 export const MAX_SAMPLE_PATHS = 5;
@@ -16,6 +18,8 @@ export interface FilterPreview {
   readonly unusedExclusions: string[];
   /** Samples of selected znodes that have an ancestor to which such an exclusion applies. */
   readonly belowExcluded: string[];
+  /** Set if nothing is selected, and a condition has braces that were probably meant as alternatives. */
+  readonly suggestedCondition?: string | undefined;
 }
 
 const formatCondition = ({ text, isNegated }: WrittenCondition): string => (isNegated ? `not ${text}` : text);
@@ -37,6 +41,7 @@ export class FilterPreviewCollector {
   readonly #preview: FilterPreview;
   readonly #exclusions: readonly WrittenCondition[];
   readonly #unused: Set<WrittenCondition>;
+  readonly #globCondition: string | null;
   /** The last parent that was found not to be excluded, so that its other children need no check. */
   #checkedParent = '';
 
@@ -46,10 +51,18 @@ export class FilterPreviewCollector {
     this.#preview = createFilterPreview(filter, clock);
     this.#exclusions = listPathExclusions(filter);
     this.#unused = new Set(this.#exclusions);
+
+    const parsed = parseFilter(filter).filter;
+    this.#globCondition = parsed && suggestGlobCondition(parsed);
   }
 
   get preview(): FilterPreview {
-    return { ...this.#preview, unusedExclusions: [...this.#unused].map(formatCondition) };
+    const suggestedCondition = this.#preview.selected.length === 0 ? this.#globCondition : null;
+    return {
+      ...this.#preview,
+      unusedExclusions: [...this.#unused].map(formatCondition),
+      ...(suggestedCondition !== null && { suggestedCondition }),
+    };
   }
 
   /** Records a znode, or the root of a subtree that is not read. */

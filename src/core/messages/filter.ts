@@ -37,6 +37,7 @@ export const filterMessages = defineMessages('filter', {
   kept: 'To keep, for example: {paths}',
   keptNone: 'No znode below the path is kept',
   unmatched: 'Not matched, for example: {paths}',
+  useLike: 'Only `like` reads braces as alternatives: `{condition}`',
   unusedExclusion: '`{condition}` excludes none of the scanned znodes',
   belowExcluded: 'Descendants of excluded znodes still match, for example: {paths}. To keep a subtree, use `not below`',
 });

@@ -9,5 +9,6 @@ export const FilterPreviewSchema = v.object({
   selected: v.array(v.string()),
   kept: v.array(v.string()),
   unusedExclusions: v.array(v.string()),
+  suggestedCondition: v.optional(v.string()),
   belowExcluded: v.array(v.string()),
 });

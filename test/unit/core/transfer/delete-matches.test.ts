@@ -130,6 +130,15 @@ describe('selection', () => {
     });
   });
 
+  test.each([
+    ['path /t/{a,b}', 'path like "/t/{a,b}"'],
+    ['name a or name {b,c}', undefined],
+    ['name c', undefined],
+  ])('a dry run of "%s" suggests %s', async (filter, suggestion) => {
+    const { end } = await runTransferJob(createSpec(createTree(['a', 'b']), filter), { dryRun: true });
+    expect(end.filterPreview?.suggestedCondition).toBe(suggestion);
+  });
+
   test('keepNewest keeps the last created matches of each parent with their subtrees', async () => {
     const releases = ['x/r3', 'x/r1', 'x/r2'].flatMap((path) => [path, `${path}/r-a`, `${path}/r-b`, `${path}/r-c`]);
     const ensemble = createTree(['x', ...releases, 'x/other', 'y', 'y/r1', 'y/r2', 'y/r3', 'z', 'z/r1']);

@@ -38,6 +38,7 @@ export const filter: BackendTranslations<typeof filterMessages> = {
     kept: '将保留的节点示例：{paths}',
     keptNone: '该路径下不会保留任何节点',
     unmatched: '未匹配的节点示例：{paths}',
+    useLike: '只有 `like` 会把花括号解释为多个备选项：`{condition}`',
     unusedExclusion: '`{condition}` 未排除任何已扫描的节点',
     belowExcluded: '已排除节点的后代节点仍会匹配，例如：{paths}。如需保留整个子树，请使用 `not below`',
   },
