@@ -242,6 +242,8 @@ export class TableWindow {
   async check(name: string, { steps, hasDetails, after = [] }: Screen, variants: WindowVariants): Promise<void> {
     const { page } = this;
     const firstRow = page.locator('[data-row]:visible').first();
+    // A recorded session opens in an inspector below the list.
+    const details = page.locator('aside.detail, .inspector [role=tab][aria-selected=true]');
     await this.run(steps);
 
     for (const language of variants.languages) {
@@ -251,9 +253,10 @@ export class TableWindow {
         await this.#expectFit(`${name}-${language}-${width}`);
         if (!hasDetails) continue;
         await firstRow.press('Enter');
-        await page.locator('aside.detail').waitFor();
+        await details.waitFor();
         await this.#expectFit(`${name}-${language}-${width}-details`);
-        await page.locator('aside.detail').press('Escape');
+        await details.press('Escape');
+        await details.waitFor({ state: 'hidden' });
       }
     }
 

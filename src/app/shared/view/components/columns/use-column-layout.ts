@@ -51,6 +51,12 @@ function scaleWidths(choices: ColumnChoices, roomPx: number): ReadonlyMap<string
   return new Map(Object.entries(choices.widths).map(([key, px]) => [key, Math.round(px * scale)]));
 }
 
+/** A column with a set width stays until the table gets narrower, so that it cannot vanish during a drag. */
+function getIsChosen(choices: ColumnChoices, key: string, roomPx: number): boolean | undefined {
+  const keepsWidth = Object.hasOwn(choices.widths, key) && roomPx >= choices.roomPx;
+  return choices.shown[key] ?? (keepsWidth ? true : undefined);
+}
+
 export function useColumnLayout(
   getTableId: () => string | null,
   getColumns: () => readonly Column<never>[],
@@ -67,7 +73,7 @@ export function useColumnLayout(
       importance,
       isPinned: at <= findFirstColumnIndex(columns),
       chosenPx: chosenWidths.value.get(key),
-      isChosen: choices.value.shown[key],
+      isChosen: getIsChosen(choices.value, key, roomPx.value),
     })),
   );
   const fit = computed(() => (byKey.value.size === 0 ? null : fitColumns(demands.value, roomPx.value)));
@@ -91,8 +97,9 @@ export function useColumnLayout(
   function resize(at: number, widthPx: number): void {
     const { key, spare } = getColumns()[at] as Column<never>;
     const before = placed.value.slice(0, at).filter(({ isShown, kind }) => isShown && kind !== 'buttons');
+    const omitted = placed.value.filter(({ isShown, isHiddenByUser }) => !isShown && !isHiddenByUser);
     const widths = Object.fromEntries([
-      ...chosenWidths.value,
+      ...[...chosenWidths.value].filter(([each]) => !omitted.some(({ column }) => column.key === each)),
       ...before.map((each) => [each.column.key, each.widthPx] as const),
       [key, Math.max(MIN_CHOSEN_PX, Math.round(widthPx))] as const,
     ]);
