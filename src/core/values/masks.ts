@@ -33,9 +33,9 @@ const BOOLEAN = /^(?:true|false)$/i;
 const QUANTITY = /^-?\d+(?:\.\d+)?(?:ms|[smhd])?$/;
 /** Matches a map, a list, or a text of several lines. */
 const NOT_ONE_SCALAR = /^[[{]|\n/;
-/** Matches the text in double, single or escaped quotes, or in a CDATA section, if the value ends with it. */
+/** Matches the text in triple, double, single or escaped quotes, or in a CDATA section, if the value ends with it. */
 const ENCLOSED =
-  /(?:"((?:[^"\\\n]|\\.){0,65536})"|'((?:[^'\n]|''){0,65536})'|\\"((?:[^"\\\n]|\\\\\\.|\\[^"]){0,65536})\\"|<!\[CDATA\[([^<]*?)\]\]>)(?![^\s,;})\]/<>"\\&])/dy;
+  /(?:"""((?:(?!""")[^]){0,65536})"""|"((?:[^"\\\n]|\\.){0,65536})"|'((?:[^'\n]|''){0,65536})'|\\"((?:[^"\\\n]|\\\\\\.|\\[^"]){0,65536})\\"|<!\[CDATA\[((?:[^<]|<(?!!\[)){0,65536}?)\]\]>)(?![^\s,;})\]/<>"\\&])/dy;
 /** Matches a quote that ends the surrounding string, as after `user=root&password=`. */
 const CLOSING_QUOTE = /\\?["'](?=[,}\]]|\s?\/?>| \w+="|$)/my;
 /** Matches a text that is only a query or a connection string, and captures its separator. */

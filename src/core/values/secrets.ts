@@ -3,6 +3,7 @@
  * masks.ts narrows that for the window. Detection must take linear time.
  */
 
+import { findInlineSecrets, findMatches } from './inline-secrets.ts';
 import { ADDAUTH_PASSWORD, createLoginTest, LOGIN_HINT } from './logins.ts';
 import { findNestedSecrets } from './nested-secrets.ts';
 import { findInPropertiesFile } from './properties-secrets.ts';
@@ -41,15 +42,11 @@ export function isSecretName(name: string): boolean {
  */
 const NAME_BEFORE_VALUE =
   /(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:<\/name>\s{0,200}<value>|" value=|\\u003d|\\?["']?[ \t]{0,200}[=:][ \t]{0,200}|(?<=<\1)>)/gu;
-const QUOTED = /"(?:[^"\\\n]|\\.){0,65536}"?|'[^'\n]*'?|\\"[^"\n]*"?|\[[^\]]*\]?|\{\s*"[^}]*\}?/y;
+const QUOTED =
+  /"""(?:(?!""")[^]){0,65536}"""|"(?:[^"\\\n]|\\.){0,65536}"?|'[^'\n]*'?|\\"[^"\n]*"?|\[[^\]]*\]?|\{\s*"[^}]*\}?/y;
 const IN_ELEMENT = /\s*(?:<!\[CDATA\[.*|[^<\s][^<]*)/y;
 const REST_OF_LINE = /\S.*/y;
 const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
-/** Matches secrets that are recognizable without a name: the password in a URL, and a PEM private key. */
-const INLINE_SECRET =
-  /(?<=:\\?\/\\?\/[^\s:/@"]{0,200}:)[^\s/@"]+(?=@)|[\w+/\\](?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,200}.)(?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
-/** Matches the password in a DSN of Go's MySQL driver, such as `root:pw1@tcp(db:3306)/shop` or `root:pw1@/shop`. */
-const DSN_PASSWORD = /(?<=\w\\?:)(?!\\?\/\\?\/)[^\s"']{1,200}?(?=@(?:(?:tcp[46]?|unix|cloudsql)\(|\/\w))/g;
 
 export function matchEnd(pattern: RegExp, text: string, start: number): number | null {
   pattern.lastIndex = start;
@@ -96,15 +93,11 @@ export function findSecretSpans(text: string, path = '', rules?: MaskRules): Sec
       : !rules?.isExempt(`${parent}.${name}`);
   const named = findNamedValues(text, (name) => isSecret(name), rules);
   const properties = isPropertiesName(path) ? findInPropertiesFile(text, isSecret) : [];
-  const nested = [...findNestedSecrets(text, isSecret), ...properties]
+  const others = [...findNestedSecrets(text, isSecret), ...properties, ...findInlineSecrets(text, isSecret)]
     .filter((found) => found.end > found.start && !rules?.isReadable(found))
     .map(({ start, end }) => ({ start, end }));
 
-  const inline = [
-    ...findMatches(text, INLINE_SECRET),
-    ...(/@[tuc/]/.test(text) ? findMatches(text, DSN_PASSWORD) : []),
-  ];
-  return mergeSpans([...named, ...inline, ...nested, ...logins]);
+  return mergeSpans([...named, ...others, ...logins]);
 }
 
 /** Finds the values that directly follow a name which `isWanted` accepts. */
@@ -131,12 +124,6 @@ function findNamedValues(
   return spans;
 }
 
-const findMatches = (text: string, pattern: RegExp): SecretSpan[] =>
-  Array.from(text.matchAll(pattern), ({ index, 0: secret }) => ({
-    start: index,
-    end: index + secret.trimEnd().length,
-  }));
-
 export function mergeSpans(unsorted: SecretSpan[]): SecretSpan[] {
   const spans: SecretSpan[] = [];
   for (const span of unsorted.sort((a, b) => a.start - b.start)) {
@@ -151,7 +138,7 @@ export function mergeSpans(unsorted: SecretSpan[]): SecretSpan[] {
  * A fast pre-check for words such as `pass` or `token`. A text without any of them has no detectable secret, so most
  * texts need no further scan.
  */
-const SECRET_HINT = /pass|pw|secret|token|credential|key|密|@/i;
+const SECRET_HINT = /pass|pw|secret|token|credential|key|密|@|%40|authorization|masterauth/i;
 
 /** Whether a znode appears to hold a secret, judging by its name or its data. */
 export const nodeContainsSecret = (name: string, text: string): boolean =>

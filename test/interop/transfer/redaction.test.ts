@@ -79,6 +79,7 @@ describeWithPrerequisites(['java', 'maven', 'zookeeper', 'kazoo'], 'export --red
         },
       );
       expect(seeded, seeded.err).toMatchObject({ code: 0, out: expect.stringContaining('password=REDACTED') });
+      expect(seeded.err).toContain('each placeholder is an ordinary value');
     },
     120_000,
   );

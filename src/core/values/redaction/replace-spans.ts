@@ -1,6 +1,7 @@
 /** Writes a placeholder over each masked range of a text, in the form that the field at that position needs. */
 
 import type { Field, FieldSyntax } from '../fields/model.ts';
+import { findMatches } from '../inline-secrets.ts';
 import { findMaskedSpans } from '../masks.ts';
 import { trimSpan } from '../secret-spans.ts';
 import { mergeSpans, type SecretSpan } from '../secrets.ts';
@@ -18,8 +19,10 @@ export interface ParsedText {
 const QUOTED_PLACEHOLDER = `"${PLACEHOLDER}"`;
 /** Matches a YAML anchor, such as `&password `. */
 const ANCHOR = /^&(\S+)\s*/;
+/** Captures the text of an XML comment. */
+const XML_COMMENT = /<!--([^]*?)(?:-->|$)/dg;
 
-/** @param extent `scalars` replaces each scalar that a mask touches, for a mask that ends within an escape or a tag. */
+/** @param extent `scalars` replaces each scalar or XML comment that a mask touches, for a mask that ends in markup. */
 export function replaceMaskedSpans(parsed: ParsedText, extent: 'spans' | 'scalars'): string {
   const { text, syntax, fields } = parsed;
   const enclosed = new Map(fields.filter((field) => isEnclosed(field, syntax)).map((each) => [each.range.start, each]));
@@ -84,16 +87,23 @@ function findAliasedValues({ text, fields }: ParsedText, spans: readonly SecretS
 
 function widenToScalars({ text, syntax, fields }: ParsedText, spans: readonly SecretSpan[]): SecretSpan[] {
   const findScalars = createOverlapFinder(fields.filter(({ kind }) => kind === 'scalar'));
+  const findComments = createOverlapFinder(
+    syntax === 'xml' ? findMatches(text, XML_COMMENT).map((range) => ({ range })) : [],
+  );
 
   return spans.flatMap((span) => {
-    const scalars = findScalars(span).map(({ range }) => trimSpan(text, range.start, range.end));
+    const scalars = [...findScalars(span), ...findComments(span)].map(({ range }) =>
+      trimSpan(text, range.start, range.end),
+    );
     // In XML, the rest of such a mask is markup.
     return syntax === 'xml' && scalars.length > 0 ? scalars : [span, ...scalars];
   });
 }
 
 /** Returns a function that lists the fields which overlap a span. Both must come in order, and without nesting. */
-function createOverlapFinder(fields: readonly Field[]): (span: SecretSpan) => Field[] {
+function createOverlapFinder<T extends { readonly range: SecretSpan }>(
+  fields: readonly T[],
+): (span: SecretSpan) => T[] {
   let first = 0;
 
   return ({ start, end }) => {

@@ -122,8 +122,8 @@ export function createJobWarningPrinter(write: (text: string) => void, command: 
   let hasPrintedCaveats = settings.quiet;
   const printedCounts = new Map<JobWarningKind, number>();
   const print = (warning: JobWarning): void => {
-    // Each of these may expose a secret, so it is printed even with --quiet.
-    const isUrgent = ['temporaryAcl', 'replacesPrivate'].includes(warning.kind);
+    // Each of these may expose a secret or pass for one, so it is printed even with --quiet, which a seed uses.
+    const isUrgent = ['temporaryAcl', 'replacesPrivate', 'placeholders'].includes(warning.kind);
     if (!(warning.kind in WARNING_FORMATTERS) || (settings.quiet && !isUrgent)) return;
     printedCounts.set(warning.kind, warning.count);
     write(`zooscope: ${formatCliJobWarning(warning)}\n`);

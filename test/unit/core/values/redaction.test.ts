@@ -30,13 +30,35 @@ test.each([
   ['<a password="b"/>', '<a password="REDACTED"/>'],
   ['redis://app:b@cache:6379/0', 'redis://app:REDACTED@cache:6379/0'],
   ['Server=db;Password=b;User Id=app', 'Server=db;Password=REDACTED;User Id=app'],
+  ['redis://app:p@ss@cache/0?owner=a@b', 'redis://app:REDACTED@cache/0?owner=a@b'],
+  ['url=jdbc:oracle:thin:scott/b@db:1521:shop', 'url=jdbc:oracle:thin:scott/REDACTED@db:1521:shop'],
+  ['{"Authorization":"Bearer a.b-c","port":1}', '{"Authorization":"Bearer REDACTED","port":1}'],
+  ['port 1\nrequirepass a\nmasterauth b\n', 'port 1\nrequirepass REDACTED\nmasterauth REDACTED\n'],
+  ['spark.app.name  a\nspark.ssl.keyPassword  b\n', 'spark.app.name  a\nspark.ssl.keyPassword  REDACTED\n'],
+  ['run --password a --token "b c" --port 1', 'run --password REDACTED --token "REDACTED" --port 1'],
+  ['{"args":["--db-password", "a","--port"]}', '{"args":["--db-password", "REDACTED","--port"]}'],
+  ['args:\n  - --password\n  - a\n  - b\n', 'args:\n  - --password\n  - REDACTED\n  - b\n'],
+  ['[db]\ntoken = """\na\n"""\nport = 1\n', '[db]\ntoken = """REDACTED\n"""\nport = 1\n'],
+  ['{"url":"a%3A%2F%2Fapp%3Ab%40host"}', '{"url":"a%3A%2F%2Fapp%3AREDACTED%40host"}'],
+  ['a%3Furl%3Db%3Ftoken%3Dc%26port%3D1', 'a%3Furl%3Db%3Ftoken%3DREDACTED%26port%3D1'],
+  ['<a><!--password=b--></a>', '<a><!--REDACTED--></a>'],
+  ['<a><token><![CDATA[b<c]]></token><d>1</d></a>', '<a><token><![CDATA[REDACTED]]></token><d>1</d></a>'],
 ])('%j becomes %j', (text, expected) => {
   expect(redact(text)).toEqual({ text: expected, outcome: 'replaced' });
+});
+
+test('a mask that reaches from an XML element into a comment leaves no secret there', () => {
+  const { text, outcome } = redact('<a><token><![CDATA[b]]>c</token><!-- <token>hunter2</token> --></a>');
+  expect(outcome).toBe('replaced');
+  expect(text).not.toContain('hunter2');
 });
 
 test.each([
   '',
   'plain text',
+  'password required\nsecret.txt missing\ndb.password is required\nauth.secret true\n',
+  'run --password --port 1 --token-file a',
+  'url=jdbc:oracle:thin:@db:1521/shop\nauthorization=basic\n',
   '{"token-uri": "https://sso/token", "tokenTtl": 30, "note": "a\\nb"}',
   'jwt:\n  tokenHead: Bearer\n  password-required: true\n',
   'metadata format version: 1\ndate column: \nprimary key: id\n',
@@ -59,7 +81,7 @@ test.each([
   ['binary data', Buffer.from('\x0a\x08password\x12\x07hunter2\0\x01')],
   ['damaged gzip', gzipSync('password=hunter2').subarray(0, -4)],
   ['base64 around damaged gzip', gzipSync('password=hunter2').subarray(0, -4).toString('base64')],
-  ['XML that no placeholder leaves valid', '<a><!--password=hunter2--></a>'],
+  ['XML that no placeholder leaves valid', '<a><?b password=hunter2?></a>'],
 ])('%s is emptied', (_name, data) => {
   expect(redact(data)).toEqual({ text: '', outcome: 'emptied' });
 });
