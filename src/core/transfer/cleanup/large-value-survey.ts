@@ -10,12 +10,11 @@ import { openSubtreeForReading, type SubtreeReadOptions } from '../read-subtree.
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { NodeMetadataResult } from '../walk/node-reader.ts';
+import { KeptZnodes } from './kept-znodes.ts';
 import { throwIfSavingNeedsChoice } from './large-value-readers.ts';
 
 /** A larger subtree is read twice, which bounds the memory, and the time between a znode's read and its deletion. */
 const MAX_KEPT = { nodes: 128 * 1024, bytes: 32 * 1024 * 1024 };
-/** The deletion flushes its archive to disk once for each batch. */
-const BATCH_NODES = 1_024;
 
 type Batch = readonly ZnodeRecordOrSkippedEntry[];
 
@@ -49,7 +48,7 @@ export async function surveyLargeValues(
   options: SubtreeReadOptions,
   after: string | null,
 ): Promise<SubtreeSurvey> {
-  let kept: ZnodeRecordOrSkippedEntry[] | null = [];
+  let kept: KeptZnodes | null = new KeptZnodes();
   const data = (_path: string, head: NodeMetadataResult): boolean =>
     kept !== null && isValueSaved(run, head) && !isLargeValue(head.stat.dataLength);
   const { source, nodesTotal } = await openSubtreeForReading(run, at, { ...options, data });
@@ -68,13 +67,9 @@ export async function surveyLargeValues(
     seen.largeBytes += sumSavedLargeValues(run, batch);
 
     if (seen.largeBytes > 0 || seen.nodes > MAX_KEPT.nodes || seen.bytes > MAX_KEPT.bytes) kept = null;
-    kept?.push(...batch);
+    for (const entry of batch) kept?.add(entry);
   }
 
   throwIfSavingNeedsChoice(seen.largeBytes);
-  return { nodesTotal, batches: kept && drain(kept) };
-}
-
-async function* drain(entries: ZnodeRecordOrSkippedEntry[]): AsyncGenerator<Batch> {
-  while (entries.length > 0) yield await Promise.resolve(entries.splice(0, BATCH_NODES));
+  return { nodesTotal, batches: kept?.drain() ?? null };
 }
