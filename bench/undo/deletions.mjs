@@ -1,4 +1,4 @@
-/** Measures the deletion of a large subtree and its undo, by a command and in the window. */
+/** Measures the deletion of a large subtree and its undo, by a command and in the window, and the undo of an import. */
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startSlowLink } from '../lib/slow-link.mjs';
@@ -16,6 +16,7 @@ import {
 
 /** @typedef {import('./setup.mjs').Setup} Setup */
 /** @typedef {import('./setup.mjs').Checkout} Checkout */
+/** @typedef {{ znodes: number, roundTripMs: number, runs: number }} Timing */
 
 const ROOT = '/deleted';
 const WARM_UP_ZNODES = 10_000;
@@ -73,11 +74,13 @@ const measureCommands = (setup, checkout, znodes) =>
     (home) => undoByCommand(checkout, home),
   );
 
-/** @param {Setup} setup @param {number} znodes @param {number} roundTripMs @param {number} runs */
-export async function measureDeletion({ port, ours, other }, znodes, roundTripMs, runs) {
+/** @param {Setup} setup @param {Timing} timing */
+export async function measureDeletion(setup, timing) {
+  const { port, other } = setup;
+  const { znodes } = timing;
   const emptyCount = await countZnodes(port);
-  /** @param {Checkout} checkout @param {number} routePort @param {number} count */
-  const measure = async (checkout, routePort, count) => {
+  /** @param {Checkout} checkout @param {number} routePort */
+  const measure = async (checkout, routePort, count = znodes) => {
     await createTree(port, ROOT, count);
     const usage = await deleteByCommand(checkout, createHome(), routePort);
     await requireZnodeCount(port, emptyCount);
@@ -85,13 +88,38 @@ export async function measureDeletion({ port, ours, other }, znodes, roundTripMs
   };
   // A new JVM is still compiling, which would slow down the checkout that runs first.
   await measure(other, port, Math.min(znodes, WARM_UP_ZNODES));
+  await compareOnRoutes(setup, timing, `saving and deleting ${znodes} znodes`, measure);
+}
 
+/** @param {Setup} setup @param {Timing} timing */
+export async function measureImportUndo(setup, timing) {
+  const { port, other } = setup;
+  const emptyCount = await countZnodes(port);
+  const file = join(createHome(), 'tree.jsonl');
+  await createTree(port, ROOT, timing.znodes);
+  await runCommand(other, createHome(), ['export', toAddress(port), ROOT, '--output', file]);
+  await deleteByCommand(other, createHome(), port);
+
+  await compareOnRoutes(setup, timing, `undoing an import of ${timing.znodes} znodes`, async (checkout, routePort) => {
+    const home = createHome();
+    await runCommand(checkout, home, ['import', file, toAddress(routePort), ROOT]);
+    const usage = await undoByCommand(checkout, home);
+    await requireZnodeCount(port, emptyCount);
+    return usage;
+  });
+}
+
+/**
+ * @param {Setup} setup @param {Timing} timing @param {string} title
+ * @param {(checkout: Checkout, routePort: number) => ReturnType<typeof runCommand>} measure
+ */
+async function compareOnRoutes({ port, ours, other }, { roundTripMs, runs }, title, measure) {
   const link = await startSlowLink(port, roundTripMs);
-  const rows = [[`saving and deleting ${znodes} znodes`, 'this', 'other', 'ratio']];
+  const rows = [[title, 'this', 'other', 'ratio']];
   for (const [route, routePort] of Object.entries({ loopback: port, [`${roundTripMs} ms`]: link.port })) {
     const pairs = [];
     for (let run = 0; run < runs; run++)
-      pairs.push({ own: await measure(ours, routePort, znodes), base: await measure(other, routePort, znodes) });
+      pairs.push({ own: await measure(ours, routePort), base: await measure(other, routePort) });
 
     const own = pairs.map((pair) => pair.own);
     const base = pairs.map((pair) => pair.base);

@@ -9,7 +9,7 @@ import { keepsCreatedZnodes, noteSubstituteAcl, withSubstituteAcl, type CommandJ
 import type { JournalEntry } from './journal-entry.ts';
 import { holdsLaterValue } from './later-values.ts';
 import type { MissingParentFinder } from './missing-parents.ts';
-import { readBeforeImageInBulk } from './read-before-image.ts';
+import { readBeforeImageInBulk, type BatchedValueReader } from './read-before-image.ts';
 import { identifyCurrentZnode, type OriginalsFinder } from './restored-znodes.ts';
 import type { TemporaryUndoAcls } from './undo-acls.ts';
 import type { PlannedUndoEntry } from './undo-plan.ts';
@@ -205,11 +205,13 @@ export async function readCurrentZnode(
   entry: JournalEntry,
   { findOriginals, isAclGuarded, temporaryAcls }: UndoPredictionInput,
   signal: CancelSignal,
+  readInBatch?: BatchedValueReader,
 ): Promise<CurrentZnodeAtUndoPath | null> {
   const { path, action, isAncestor } = entry;
   // Only the existence of a saved ancestor matters.
   const replacedBy = isAncestor && action === 'delete' ? 'setAcl' : action;
-  const image = await readBeforeImageInBulk(client, path, action === 'create' ? 'delete' : replacedBy, signal);
+  const inverse = action === 'create' ? 'delete' : replacedBy;
+  const image = await readBeforeImageInBulk(client, path, inverse, signal, readInBatch);
   if (image === null) return null;
 
   const current = await identifyCurrentZnode(temporaryAcls.predictFinal(entry, image), entry, findOriginals);

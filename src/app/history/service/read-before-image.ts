@@ -5,6 +5,7 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import type { DataAndStat } from '#core/client/batch-read.ts';
 import { hasMaskedDigest, type Acl } from '#core/model/acl.ts';
 import { isKeeperError } from '#core/model/errors.ts';
 import { getKindFromStat, type Stat } from '#core/model/stat.ts';
@@ -97,6 +98,9 @@ export async function readBeforeImageWithKnownAcl(
   return readBeforeImageOrPlaceholder(client, known.path, action, signal);
 }
 
+/** Reads a value together with others. Returns undefined if it must be read alone. */
+export type BatchedValueReader = (path: string, stat: Stat) => Promise<DataAndStat | undefined>;
+
 /**
  * Reads one of many before-images. The ACL comes first, because its stat has the size of the data.
  * The image for a setACL has no data.
@@ -106,13 +110,17 @@ export async function readBeforeImageInBulk(
   path: string,
   action: ZnodeBeforeImage['action'],
   signal: CancelSignal,
+  readInBatch?: BatchedValueReader,
 ): Promise<ZnodeBeforeImage | null> {
   const head = await readAclBeforeImage(client, path, signal);
   if (head === null || action === 'setAcl') return head;
   if (isPlaceholderBeforeImage(head)) return readBeforeImageOrPlaceholder(client, path, action, signal);
   const { czxid, aversion, dataLength } = head.stat;
   const known = { path, acl: head.acl, aclMasked: head.aclMasked, czxid, aversion, dataLength };
-  return readBeforeImageWithKnownAcl(client, known, action, signal);
+
+  const value = readInBatch && (await readInBatch(path, head.stat));
+  const image = value && toImageWithKnownAcl(known, action, value);
+  return image ?? readBeforeImageWithKnownAcl(client, known, action, signal);
 }
 
 async function readPlaceholder(

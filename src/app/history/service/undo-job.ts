@@ -18,6 +18,7 @@ import { UndoCounterRestorer } from './undo-counters.ts';
 import { createMissingParent, undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { undoEntries } from './undo-pipeline.ts';
 import type { EntryFilter, PlannedUndoEntry } from './undo-plan.ts';
+import { RemovalBatcher } from './undo-removals.ts';
 import { createUndoSuccessOutcome, didUndoRestoreZnode, type UndoOutcome } from './undo-rules.ts';
 import { UndoRun, type UndoJobDeps, type UndoRunRequest } from './undo-run.ts';
 import type { PlannedUndo } from './undo-setup.ts';
@@ -101,6 +102,7 @@ class UndoJob extends UndoRun<UndoJobRequest> {
       undo,
       endpoint,
       creates: new CreateBatcher(endpoint),
+      removals: new RemovalBatcher(endpoint),
       pendingAcls: this.#pendingAcls,
       laterValues: this.#laterValues,
       recorder: this.#recorder,

@@ -22,6 +22,7 @@ import { isFailedWriteOutcomeUnknown } from '#core/model/write-outcome.ts';
 import { createNewZnodeJournalEntry } from '#core/transfer/write/before-images.ts';
 import { readCurrentZnode, type UndoPredictionInput } from './predict-undo.ts';
 import type { InProgressJournalOperation } from './journal.ts';
+import type { RemovalBatcher } from './undo-removals.ts';
 import {
   decideUndo,
   INVERSE_UNDO_ACTIONS,
@@ -37,6 +38,7 @@ import {
 export interface UndoContext extends UndoPredictionInput {
   readonly endpoint: TransferEnsembleConnection;
   readonly creates: CreateBatcher;
+  readonly removals: RemovalBatcher;
   /** The undo's own operation, and the writer that saves its entries together, with a single fsync. */
   readonly own: Pick<InProgressJournalOperation, 'discard'>;
   readonly recorder: CreatedZnodeJournalWriter;
@@ -179,8 +181,11 @@ class NodeUndo {
   }
 
   #readCurrent(): Promise<CurrentZnodeAtUndoPath | null> {
-    const { endpoint } = this.#context;
-    return endpoint.read((client) => readCurrentZnode(client, this.#entry, this.#context, endpoint.signal));
+    const { endpoint, removals } = this.#context;
+    const readInBatch = this.#entry.action === 'create' ? removals.readValue.bind(removals) : undefined;
+    return endpoint.read((client) =>
+      readCurrentZnode(client, this.#entry, this.#context, endpoint.signal, readInBatch),
+    );
   }
 
   /**
@@ -223,6 +228,8 @@ class NodeUndo {
       const options = { mode: toCreateMode(kind), acl, isWithdrawn, ...(ttlMs !== null && { ttlMs }) };
       const { stat } = await endpoint.sendOnce((client) => client.create(path, data, options));
       recordRecreation(this.#context, this.#entry, stat);
+    } else if (entry.action === 'create') {
+      await this.#context.removals.delete(entry.path, current.version);
     } else {
       await endpoint.sendOnce((client) => sendInverse(client, entry, current, { isWithdrawn }));
     }
@@ -287,7 +294,6 @@ function sendInverse(
   current: Stat,
   options: CallOptions,
 ): Promise<unknown> {
-  if (action === 'create') return client.delete(path, current.version, options);
   if (action === 'setData') return client.setData(path, data, current.version, options);
   return client.setACL(path, acl ?? [], current.aversion, options);
 }

@@ -3,21 +3,18 @@
  * is left to `exists`. Batches are never retried: the caller reads whatever is missing with single requests.
  */
 
-import { readDataInBatch } from '../../client/batch-read.ts';
+import { readDataInBatch, type DataAndStat } from '../../client/batch-read.ts';
 import { ZooError } from '../../model/errors.ts';
-import type { Stat } from '../../model/stat.ts';
 import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 
 const MAX_SMALL_DATA_BYTES = 1_024;
 
-type StatsByPath = ReadonlyMap<string, { readonly stat: Stat }>;
-
 /** Reads the stats of those znodes that are known to be small. The paths must fit into one request. */
 export async function tryReadSmallStats(
   endpoint: TransferEnsembleConnection,
   znodes: readonly { readonly path: string; readonly dataLength: number }[],
-): Promise<StatsByPath> {
+): Promise<ReadonlyMap<string, DataAndStat>> {
   const small = znodes.filter(({ dataLength }) => dataLength <= MAX_SMALL_DATA_BYTES);
   const paths = small.map(({ path }) => path);
   const replyBytes = small.reduce((sum, { dataLength }) => sum + dataLength, 0);

@@ -30,6 +30,12 @@ interface QueuedDelete {
   readonly resolve: (outcome: JobWriteOutcome) => void;
 }
 
+export const getDeleteBatchLimits = (endpoint: TransferEnsembleConnection) => ({
+  nodes: Math.min(MAX_DELETES_PER_MULTI, endpoint.scheduler.window * DELETES_PER_WINDOW_SLOT),
+  requestBytes: Math.min(MAX_BATCH_BYTES, endpoint.juteMaxBuffer / 4),
+  chroot: endpoint.ready?.chroot ?? '',
+});
+
 /** Only for plans that mix no other writes with their deletes, because those writes would overtake queued deletes. */
 export class DeleteBatcher implements WriteBatcher {
   readonly #endpoint: TransferEnsembleConnection;
@@ -45,11 +51,7 @@ export class DeleteBatcher implements WriteBatcher {
     this.#control = control;
     this.#queue = new DeleteQueue({
       session: endpoint,
-      getLimits: () => ({
-        nodes: Math.min(MAX_DELETES_PER_MULTI, endpoint.scheduler.window * DELETES_PER_WINDOW_SLOT),
-        requestBytes: Math.min(MAX_BATCH_BYTES, endpoint.juteMaxBuffer / 4),
-        chroot: endpoint.ready?.chroot ?? '',
-      }),
+      getLimits: () => getDeleteBatchLimits(endpoint),
       run: (batch) => this.#runBatch(batch),
     });
   }

@@ -110,6 +110,34 @@ test('a large undo recreates znodes in multis, and can itself be undone', async 
   expect((await undo(first.operationId)).counts.remove).toBe(3_000);
 });
 
+test('a large undo reads and removes znodes in batches, and saves their values', async () => {
+  const { ensemble, operationId, undo } = await deleteRecorded(widePaths(2_000));
+  const recreation = await undo(operationId);
+  const before = ensemble.dump('/a');
+  ensemble.requests.clear();
+
+  const removal = await undo(recreation.operationId);
+  expect(removal.counts.remove).toBe(2_000);
+  expect(ensemble.requests.get('getData') ?? 0).toBeLessThan(1_000);
+  expect(ensemble.requests.get('delete')).toBeLessThan(1_000);
+
+  await undo(removal.operationId);
+  expect(ensemble.dump('/a')).toEqual(before);
+});
+
+test('a znode that changes between its read and a batched delete stays, and the others are removed', async () => {
+  const { ensemble, operationId, undo } = await deleteRecorded(widePaths(1_500));
+  const recreation = await undo(operationId);
+  let changedPath = '';
+  ensemble.fault = (operation, path) => {
+    if (operation === 'multi' && changedPath === '') ensemble.set((changedPath = path), Uint8Array.of(1));
+    return null;
+  };
+
+  expect((await undo(recreation.operationId)).counts).toMatchObject({ remove: 1_498, leave: 2, fail: 0 });
+  expect(ensemble.node(changedPath).data).toEqual(Uint8Array.of(1));
+});
+
 test('a conflict inside a multi skips only the conflicting znode', async () => {
   const { ensemble, operationId, undo } = await deleteRecorded(widePaths(2_000));
   ensemble.put('/a', 'value');
