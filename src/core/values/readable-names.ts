@@ -102,17 +102,16 @@ export const formatPathsInText = (text: string): string =>
     }),
   );
 
-/**
- * Masks the secrets that `formatZnodePath` masks, but keeps the other names of a path or text as they are stored. A
- * name is decoded only if its secret cannot be found in the encoded form.
- */
-export const maskZnodeNames = (text: string): string =>
-  replaceNamesInText(text, (name) => {
-    const decoded = decodeReadableName(name)?.decoded;
-    if (decoded === undefined) return name;
-    const masked = maskSecretsInPath(name);
-    return decoded === (decodeName(masked) ?? masked) ? masked : escapeControlCharacters(decoded);
-  });
+/** Masks the secrets that `formatZnodePath` masks in a name. It is decoded only if the encoded form hides a secret. */
+export function maskZnodeName(name: string): string {
+  const decoded = decodeReadableName(name)?.decoded;
+  if (decoded === undefined) return name;
+  const masked = maskSecretsInPath(name);
+  return decoded === (decodeName(masked) ?? masked) ? masked : escapeControlCharacters(decoded);
+}
+
+/** Masks the secrets in the names of a path or text, and keeps the other names as they are stored. */
+export const maskZnodeNames = (text: string): string => replaceNamesInText(text, maskZnodeName);
 
 /** Whether the user has typed a znode's label or its stored name to confirm a write. */
 export const matchesTypedZnodeName = (typed: string, name: string): boolean =>

@@ -1,13 +1,13 @@
-import { maskZnodeNames } from '../readable-names.ts';
+import { maskZnodeName } from '../readable-names.ts';
 import { countSecretMasks, maskSecretsInPath, SECRET_MASK } from '../secrets.ts';
 import { PLACEHOLDER } from './placeholder.ts';
 
 export const hasSecretInName = (name: string): boolean =>
-  countSecretMasks(maskZnodeNames(name)) > countSecretMasks(name);
+  countSecretMasks(maskZnodeName(name)) > countSecretMasks(name);
 
 /** Replaces the secrets in a URL-encoded name. `number` keeps it distinct from siblings that differ only in a secret. */
 export function redactName(name: string, number: number): string {
-  const masked = maskZnodeNames(name);
+  const masked = maskZnodeName(name);
   const redacted = masked.replaceAll(SECRET_MASK, `${PLACEHOLDER}-${number}`);
 
   // A name that had to be decoded to find its secret may now contain slashes.

@@ -7,6 +7,7 @@ import { guessFieldSyntax, isLineOfSeveralPairs } from '../fields/guess-syntax.t
 import { listAllFields, type FieldEntry, type FieldSyntax, type ScalarField } from '../fields/model.ts';
 import { FIELD_PARSERS } from '../fields/parsers.ts';
 import { findMaskedSpans, isMaskedName } from '../masks.ts';
+import type { SecretSpan } from '../secrets.ts';
 import { applyTextSplices, type TextSplice } from '../text-splices.ts';
 import { PLACEHOLDER } from './placeholder.ts';
 import { replaceMaskedSpans, type ParsedText } from './replace-spans.ts';
@@ -27,20 +28,43 @@ function parse(text: string, syntax: FieldSyntax): ParsedText | null {
 export function redactText(text: string, name = '', depth = 0): string | null {
   const syntax = guessFieldSyntax(text, name);
   // Any plain text counts as YAML, whose parser is slow.
-  if (syntax === 'yaml' && !text.includes('\\') && findMaskedSpans(text).length === 0) return text;
+  if (syntax === 'yaml' && !text.includes('\\') && findMaskedSpans(text, name).length === 0) return text;
 
   const original = parse(text, syntax);
-  if (original === null) return replaceMaskedSpans({ text, syntax: null, fields: [] }, 'spans');
+  if (original === null)
+    return replaceMaskedSpans({ text, syntax: null, fields: [] }, findMaskedSpans(text, name), 'spans');
 
-  const splices = depth < MAX_EMBEDDING_DEPTH ? listDecodedSecrets(original, depth) : [];
-  const parsed = splices.length === 0 ? original : parse(applyTextSplices(text, splices), syntax);
-  if (parsed === null) return null;
+  const decoded = depth < MAX_EMBEDDING_DEPTH ? replaceDecodedSecrets(original, name, depth) : original;
+  return decoded && (replaceMasks(decoded, findMaskedSpans(decoded.text, name))?.text ?? null);
+}
 
-  for (const extent of ['spans', 'scalars'] as const) {
-    const redacted = replaceMaskedSpans(parsed, extent);
-    if (redacted === parsed.text || parse(redacted, syntax) !== null) return redacted;
-  }
-  return null;
+/** Returns null if the changed text no longer parses. */
+const reparse = (parsed: ParsedText, text: string): ParsedText | null =>
+  text === parsed.text ? parsed : parsed.syntax && parse(text, parsed.syntax);
+
+const replaceMasks = (parsed: ParsedText, masks: readonly SecretSpan[]): ParsedText | null =>
+  reparse(parsed, replaceMaskedSpans(parsed, masks, 'spans')) ??
+  reparse(parsed, replaceMaskedSpans(parsed, masks, 'scalars'));
+
+function replaceDecodedSecrets(original: ParsedText, name: string, depth: number): ParsedText | null {
+  const splices = listDecodedSecrets(original, depth);
+  if (splices.length === 0) return original;
+
+  // The other masks come first, because a splice may remove what identifies them, such as a PEM key's first line.
+  const masked = replaceMasks(original, excludeSpliced(findMaskedSpans(original.text, name), splices));
+  if (masked === null) return null;
+
+  const remaining = masked === original ? splices : listDecodedSecrets(masked, depth);
+  return reparse(masked, applyTextSplices(masked.text, remaining));
+}
+
+/** Returns the masks that no splice contains. Both must be sorted. */
+function excludeSpliced(masks: readonly SecretSpan[], splices: readonly TextSplice[]): SecretSpan[] {
+  let next = 0;
+  return masks.filter(({ start, end }) => {
+    while ((splices[next]?.end ?? Infinity) < end) next++;
+    return start < (splices[next]?.start ?? Infinity);
+  });
 }
 
 /** Finds the secrets that escapes or an unusual layout hide in the stored text. The window shows such a text decoded. */

@@ -2,7 +2,6 @@
 
 import type { Field, FieldSyntax } from '../fields/model.ts';
 import { findMatches } from '../inline-secrets.ts';
-import { findMaskedSpans } from '../masks.ts';
 import { trimSpan } from '../secret-spans.ts';
 import { mergeSpans, type SecretSpan } from '../secrets.ts';
 import { applyTextSplices } from '../text-splices.ts';
@@ -23,11 +22,15 @@ const ANCHOR = /^&(\S+)\s*/;
 const XML_COMMENT = /<!--([^]*?)(?:-->|$)/dg;
 
 /** @param extent `scalars` replaces each scalar or XML comment that a mask touches, for a mask that ends in markup. */
-export function replaceMaskedSpans(parsed: ParsedText, extent: 'spans' | 'scalars'): string {
+export function replaceMaskedSpans(
+  parsed: ParsedText,
+  masks: readonly SecretSpan[],
+  extent: 'spans' | 'scalars',
+): string {
   const { text, syntax, fields } = parsed;
   const enclosed = new Map(fields.filter((field) => isEnclosed(field, syntax)).map((each) => [each.range.start, each]));
 
-  const masked = keepNullsAndAnchors(parsed, findMaskedSpans(text));
+  const masked = keepNullsAndAnchors(parsed, masks);
   const spans = mergeSpans([...masked, ...findAliasedValues(parsed, masked)]);
   const widened = (extent === 'spans' ? spans : widenToScalars(parsed, spans)).map(({ start, end }) => ({
     start,

@@ -2,6 +2,7 @@
 
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { hasSecretInName, redactName } from '#core/values/redaction/redact-name.ts';
 import { redactValue } from '#core/values/redaction/redact-value.ts';
 import { ORDINARY_VALUE, PLANTED_SECRET, plantSecrets } from '#test/support/planted-secrets.ts';
 
@@ -52,6 +53,26 @@ test('a mask that reaches from an XML element into a comment leaves no secret th
   expect(outcome).toBe('replaced');
   expect(text).not.toContain('hunter2');
 });
+
+test.each([
+  ['password first', 'password REDACTED'],
+  ['host: db\npassword: first #1\n', 'host: db\npassword: REDACTED\n'],
+  ['host db\n  port 1\npassword first\n', 'host db\n  port 1\npassword REDACTED\n'],
+  [
+    'key=-----BEGIN PRIVATE KEY-----\nMIIE\n-----END PRIVATE KEY-----\na=1',
+    'key=REDACTED\nREDACTED\n-----END PRIVATE KEY-----\na=1',
+  ],
+])('in a znode named *.properties, %j becomes %j', (text, expected) => {
+  expect(redact(text, '/app/db.properties').text).toBe(expected);
+});
+
+test.each(['a%20b password=hunter2', 'dubbo%3A%2F%2Fh%2FS%3Fpassword%3Dmy hunter2%26a%3D1'])(
+  'the name %j loses its secret, although it has a space',
+  (name) => {
+    expect(hasSecretInName(name)).toBe(true);
+    expect(redactName(name, 1)).not.toContain('hunter2');
+  },
+);
 
 test.each([
   '',
