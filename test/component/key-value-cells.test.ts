@@ -1,8 +1,11 @@
 /** Tests editing a value in its cell of the key/value table. */
 
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { DOMWrapper } from '@vue/test-utils';
 import { expect, test, vi } from 'vitest';
 import { h } from 'vue';
+import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { toConfigTableId } from '#features/configuration/view/configuration-state.ts';
 import KeyValueTable from '#features/configuration/view/KeyValueTable.vue';
 import { useConfigurationStore } from '#features/configuration/view/store.ts';
@@ -96,4 +99,19 @@ test.each([
   await press(name, 'F2');
   await waitForText('Open znode');
   expect(document.querySelector('.item input')).toBeNull();
+});
+
+test.each([
+  ['an exact export', '1449e12a/consistent.jsonl.gz', true],
+  ['a redacted export', '00b7a7b4/redacted.jsonl', false],
+])('%s (%s) is offered for comparison: %s', async (_, sample, isOffered) => {
+  const { harness, tableId } = await openTable();
+  const stored = readFileSync(`test/vectors/stored/${sample}`);
+  harness.transfer.files.contents.set('/app.jsonl', sample.endsWith('.gz') ? gunzipSync(stored) : stored);
+  const { connectionId } = await harness.call('connections.openFile', { file: '/app.jsonl' });
+  await waitFor(() => expect(useConnectionsStore().byId.has(connectionId)).toBe(true));
+
+  await click('Compare…');
+  await findControl('Path to compare');
+  expect(useConfigurationStore().of(tableId).beside?.connectionId === connectionId).toBe(isOffered);
 });

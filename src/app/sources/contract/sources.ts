@@ -46,6 +46,8 @@ export const OfflineSourceMetadata = v.object({
   file: v.string(),
   bytes: CountSchema,
   format: v.picklist(['zooscope', 'zk_shell', 'zk-migrator', 'zkui', 'zoonavigator', 'dir', 'dataDir']),
+  /** Set for an export in which placeholders replace the secrets. */
+  isRedacted: v.optional(v.boolean()),
   /** Present for a data directory. `nodes`, `atMs` and `zxid` then describe the selected point in time. */
   dataDir: v.optional(
     v.object({

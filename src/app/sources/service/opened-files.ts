@@ -154,7 +154,7 @@ export class OpenFileRegistry {
 
   #addExport({ file, edited }: ExportFileRef, bytes: number, indexed: IndexedExportFile): ConnectionState {
     const nowMs = this.#ports.clock.wallMs();
-    const { format, source: from, root, atMs, zxid, acls } = indexed.metadata;
+    const { format, source: from, root, atMs, zxid, acls, isRedacted } = indexed.metadata;
     const can = { write: false, watch: false, acls, servers: false };
     const sourceInfo: OfflineSourceMetadata = {
       kind: 'file',
@@ -162,6 +162,7 @@ export class OpenFileRegistry {
       file,
       bytes,
       format,
+      ...(isRedacted && { isRedacted }),
       nodes: indexed.nodes,
       from,
       root: from === null ? null : root,

@@ -34,13 +34,19 @@ const tableId = toConfigTableId(connectionId, root);
 const connections = useConnectionsStore();
 
 const comparedSubtree = computed(() => store.of(tableId).beside);
-const options = computed(() => connections.list.map(({ connectionId: value, name }) => ({ value, label: name })));
+// The table offers the compared values for editing, and a placeholder must not replace a real value.
+const options = computed(() =>
+  connections.list.map(({ connectionId: value, name, source }) => {
+    const disabled = source?.isRedacted === true && value !== connectionId;
+    return { value, label: disabled ? t('configuration.redactedSource', { name }) : name, disabled };
+  }),
+);
 const getEquivalentPath = (id: string): string =>
   translatePathBetweenChroots(root, connections.byId.get(connectionId), connections.byId.get(id));
 const getInitialTarget = (): { readonly id: string; readonly path: string } => {
   const current = store.of(tableId).beside;
   if (current !== null) return { id: current.connectionId, path: current.path };
-  const id = connections.list.find((each) => each.connectionId !== connectionId)?.connectionId ?? connectionId;
+  const id = options.value.find(({ value, disabled }) => value !== connectionId && !disabled)?.value ?? connectionId;
   return { id, path: getEquivalentPath(id) };
 };
 const selectedConnectionId = ref<string>(getInitialTarget().id);

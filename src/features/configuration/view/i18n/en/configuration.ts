@@ -30,6 +30,7 @@ export const configurationMessages = {
   notHere: 'does not exist',
   compare: 'Compare…',
   beside: 'Compare with',
+  redactedSource: '{name} (has placeholders)',
   besidePath: 'Path to compare',
   onlyDiffering: 'Differences only',
   endCompare: 'End comparison',

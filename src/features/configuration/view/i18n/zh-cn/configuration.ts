@@ -33,6 +33,7 @@ export const configurationMessages: TranslationOf<typeof en> = {
   notHere: '不存在',
   compare: '比较…',
   beside: '比较对象',
+  redactedSource: '{name}（含占位符）',
   besidePath: '要比较的路径',
   onlyDiffering: '仅显示不同项',
   endCompare: '结束比较',
