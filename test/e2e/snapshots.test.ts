@@ -325,6 +325,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await openBackups(page);
     await runAction(page, 'shared', 'Open in a local ensemble');
     expect(await choice.isChecked()).toBe(true);
+    await dialog.getByRole('button', { name: 'Replace secrets' }).click();
+    await dialog.getByText('Placeholders replace the secrets of 1 znode: /shop/db.yaml').waitFor();
     await captureScreenshotVariants(app, page, 'snapshot-local');
     await dialog.getByRole('button', { name: 'Start ensemble' }).click();
     await page.getByText('each placeholder is an ordinary value').waitFor({ timeout: 120_000 });

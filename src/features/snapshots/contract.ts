@@ -63,10 +63,13 @@ export const snapshotCommands = {
   'snapshots.rename': defineCommand('admin', v.object({ id: v.string(), name: NameSchema }), v.null()),
   /** Deletes a snapshot, and cancels its job if that is still running. */
   'snapshots.delete': defineCommand('admin', v.object({ id: v.string() }), v.null()),
-  /** Writes a copy without secrets beside a snapshot, and says what was replaced. The copy is deleted with it. */
+  /**
+   * Writes a copy without secrets beside a snapshot, and says what was replaced. The copy is deleted with it. Emits
+   * `node.progress` and can be cancelled.
+   */
   'snapshots.redact': defineCommand(
     'admin',
-    v.object({ id: v.string() }),
+    v.object({ id: v.string(), jobId: v.string() }),
     v.object({
       file: v.string(),
       warnings: v.array(

@@ -25,7 +25,7 @@ export function createSnapshotsFeature(folder: SnapshotFolder): BackendFeature {
         'snapshots.listOwn': ({ connectionId }) => service.listOwn(connectionId),
         'snapshots.rename': ({ id, name }) => service.rename(id, name).then(() => null),
         'snapshots.delete': ({ id }) => service.delete(id).then(() => null),
-        'snapshots.redact': ({ id }, { signal }) => service.redact(id, signal),
+        'snapshots.redact': ({ id, jobId }, { signal }) => service.redact(id, jobId, signal),
         'snapshots.save': ({ id, file, overwrite }) => service.save(id, file, overwrite),
       };
     },

@@ -16,6 +16,7 @@ import {
   type StoredDocumentSpec,
 } from '#app/shared/service/shell/documents.ts';
 import { createRandomId } from '#app/shared/service/util/ids.ts';
+import { reportNodeProgress } from '#app/znodes/service/deletion-service.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { JobWarning } from '#core/model/job-warnings.ts';
@@ -164,7 +165,7 @@ export class SnapshotService {
     return { file, trash: output.getLocalChanges?.()?.trash ?? null };
   }
 
-  async redact(id: string, signal: CancelSignal): Promise<{ file: string; warnings: JobWarning[] }> {
+  async redact(id: string, jobId: string, signal: CancelSignal): Promise<{ file: string; warnings: JobWarning[] }> {
     const { files, tools } = this.#app.ports.transfer;
     const { fileName, content } = await this.#get(id);
     if (content === null) throw new UsageError('FileFailed', snapshotErrors.incomplete());
@@ -176,11 +177,17 @@ export class SnapshotService {
     await this.#folder.remove(toRedactedName(fileName));
     const file = this.#folder.resolve(toRedactedName(fileName));
     const output = files.output({ file, compression: 'gzip', overwrite: false });
+    const input = files.input(this.#folder.resolve(fileName));
+
+    const progress = reportNodeProgress(this.#app.ports.clock, this.#app.emit, jobId);
+    let done = 0;
+    const onNode = (): void => progress.update(++done, content.nodes);
     try {
       await output.begin(0);
-      await redactExport(files.input(this.#folder.resolve(fileName)), output, tools, { ...rules, signal, report });
+      await redactExport(input, output, tools, { ...rules, signal, report, onNode });
       await output.finish();
     } finally {
+      progress.end();
       await output.close();
     }
     return { file, warnings: report.warnings };

@@ -4,9 +4,19 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { isSameTarget } from '#app/connections/contract/target.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
+import { randomId } from '#app/shared/view/base/random-id.ts';
 import { useRequest } from '#app/shared/view/base/use-request.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
 import type { SubtreeSnapshot } from '../contract.ts';
+
+/** Writes a copy of a snapshot without its secrets. */
+async function redact(id: string, onProgress: (done: number) => void, signal: AbortSignal) {
+  const jobId = randomId();
+  const stopListening = getBackend().on('node.progress', (progress) => {
+    if (progress.jobId === jobId) onProgress(progress.done);
+  });
+  return getBackend().call('snapshots.redact', { id, jobId }, { signal }).finally(stopListening);
+}
 
 export const useSnapshotsStore = defineStore('snapshots', () => {
   const all = shallowRef<readonly SubtreeSnapshot[]>([]);
@@ -33,7 +43,7 @@ export const useSnapshotsStore = defineStore('snapshots', () => {
     take: (connectionId: string, path: string) => getBackend().call('snapshots.take', { connectionId, path }),
     rename: (id: string, name: string) => getBackend().call('snapshots.rename', { id, name }),
     remove: (id: string) => getBackend().call('snapshots.delete', { id }),
-    redact: (id: string) => getBackend().call('snapshots.redact', { id }),
+    redact,
     save: (id: string, file: string | null, overwrite: boolean) =>
       getBackend().call('snapshots.save', { id, file, overwrite }),
   };

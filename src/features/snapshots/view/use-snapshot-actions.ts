@@ -14,7 +14,6 @@ import { useDialogsStore } from '#app/shared/view/stores/dialogs.ts';
 import { useToastsStore } from '#app/shared/view/stores/toasts.ts';
 import { useTreeStore } from '#app/tree/view/stores/tree.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
-import { formatWarningPaths, type JobWarning } from '#core/model/job-warnings.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { toRelativePath } from '#core/model/relative-path.ts';
 import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
@@ -23,8 +22,6 @@ import { buildRestoreJob, canRestoreAt, placeSnapshot, toSnapshotSide } from './
 import { startingSnapshots } from './running-snapshots.ts';
 import { useSnapshotsStore } from './store.ts';
 import { nodeTabRequest } from '#app/explorer/view/node-tabs.ts';
-
-const MAX_TOAST_PATHS = 5;
 
 /** Locates a znode of the snapshot in a connection. Without `path`, that is the snapshot's root. */
 function locate(snapshot: SubtreeSnapshot, connectionId: string, path: string | undefined) {
@@ -112,10 +109,8 @@ async function save({ id, file: own }: SubtreeSnapshot): Promise<void> {
 }
 
 /** Starts an empty local ensemble, and restores the snapshot at the path that it had on its servers. */
-async function openInLocalEnsemble(snapshot: SubtreeSnapshot, redact: boolean): Promise<void> {
+async function openInLocalEnsemble(snapshot: SubtreeSnapshot): Promise<void> {
   const toasts = useToastsStore();
-  const redacted = redact ? await createRedactedCopy(snapshot) : null;
-
   const toastId = toasts.showSticky(useText().t('snapshots.startingEnsemble'));
   const { profileId } = await useLocalEnsemblesStore()
     .create({ ...DEFAULT_LOCAL_ENSEMBLE_OPTIONS, sampleTree: false })
@@ -129,31 +124,10 @@ async function openInLocalEnsemble(snapshot: SubtreeSnapshot, redact: boolean): 
   const empty = { kind: 'persistent', data: new Uint8Array(0), acl: null, ttlMs: null } as const;
   if (parent !== '/') await useZnodeOperationsStore().create({ connectionId, path: parent, ...empty, parents: true });
 
-  const work = buildRestoreJob({ ...snapshot, file: redacted?.file ?? snapshot.file }, '', { connectionId, path });
+  const work = buildRestoreJob(snapshot, '', { connectionId, path });
   const job = await waitForQuickJob(await useJobsStore().startWriteJob(work, null, null));
   if (job.state === 'done') await useTreeStore().goTo(connectionId, path);
-
-  const isComplete = job.state === 'done' && job.counts.fail + job.counts.leave === 0;
-  if (redacted !== null) showRedactionResult([...redacted.warnings, ...(job.warnings ?? [])]);
-  if (redacted === null || !isComplete) await useJobOutcomeReporter()(job, true);
-}
-
-function createRedactedCopy({ id }: SubtreeSnapshot) {
-  const toasts = useToastsStore();
-  const toastId = toasts.showSticky(useText().t('snapshots.local.redacting'));
-  return useSnapshotsStore()
-    .redact(id)
-    .finally(() => toasts.dismiss(toastId));
-}
-
-function showRedactionResult(warnings: readonly JobWarning[]): void {
-  const { count } = useText();
-  const sentences = warnings.map(({ kind, count: n, paths }) =>
-    count(`jobs.warnings.${kind}`, n, {
-      paths: formatWarningPaths({ count: n, paths: paths.slice(0, MAX_TOAST_PATHS) }),
-    }),
-  );
-  useToastsStore().showSticky(sentences.join(' '));
+  await useJobOutcomeReporter()(job, true);
 }
 
 export function useSnapshotActions() {
