@@ -13,8 +13,8 @@ import { CancelledError, isKeeperError, UsageError } from './errors.ts';
 export const LIMIT_UNITS = ['requests', 'znodes', 'children', 'levels', 'folders', 'results', 'bytes'] as const;
 export type LimitUnit = (typeof LIMIT_UNITS)[number];
 
-/** What a source can lack: the ACLs, the znodes that an export omitted, or the ACL of the subtree's parent. */
-export const MISSING_PARTS = ['acls', 'znodes', 'parent'] as const;
+/** What a source can lack: the ACLs, the znodes that an export omitted, transactions, or the ACL of the subtree's parent. */
+export const MISSING_PARTS = ['acls', 'znodes', 'transactions', 'parent'] as const;
 export type MissingPart = (typeof MISSING_PARTS)[number];
 
 export type IncompleteReason =
@@ -86,7 +86,12 @@ function describeReason(reason: IncompleteReason): KeyedMessage {
     case 'logGaps':
       return messages.logGaps({ count: formatCount(reason.count) });
     case 'missing':
-      return { acls: messages.noAcls, znodes: messages.partialFile, parent: messages.unknownParent }[reason.part]();
+      return {
+        acls: messages.noAcls,
+        znodes: messages.partialFile,
+        transactions: messages.lostTransactions,
+        parent: messages.unknownParent,
+      }[reason.part]();
     case 'cancelled':
       return messages.cancelled();
     case 'withheld':

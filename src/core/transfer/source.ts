@@ -103,6 +103,8 @@ export interface ExportFileMetadata<Format = DetectedExportFormat | ConfigFormat
   readonly mayBeOutdated?: true;
   /** Whether the file includes ephemeral znodes. Absent if the format does not say. */
   readonly ephemerals?: boolean;
+  /** Set if the export met ephemeral znodes, and left them out. */
+  readonly skippedEphemerals?: true;
   /** Whether the file distinguishes container and TTL znodes from persistent ones. */
   readonly kinds: boolean;
   readonly acls: boolean;

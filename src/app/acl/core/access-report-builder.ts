@@ -113,6 +113,10 @@ export class AccessReportBuilder {
     this.#open.push(znode);
   }
 
+  addMissing(part: MissingPart): void {
+    this.#missing.add(part);
+  }
+
   finish(): AccessReport {
     this.#closeUntil(null);
     for (const { paths } of [...Object.values(this.#findings), ...Object.values(this.#notes)])
@@ -174,7 +178,7 @@ export class AccessReportBuilder {
       this.#missing.add('znodes');
       return false;
     }
-    // The stat also counts the ephemeral children that an export leaves out.
+    // The stat also counts the children that were removed from an edited export.
     const hasChildren = visitedChildren > 0 || (childCount ?? 0) > 0;
     return canBeEmptied && (!hasChildren || (access.granted & Perms.DELETE) !== 0);
   }

@@ -32,5 +32,7 @@ export async function reportAccess(context: ScanContext, path: string): Promise<
     // The exports of other tools may contain /zookeeper.
     if (scope.isSystem || !isSystem(each)) builder.add(each, entry);
   });
+
+  if (source.lacksTransactions === true) builder.addMissing('transactions');
   return builder.finish();
 }

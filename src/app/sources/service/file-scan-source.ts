@@ -24,13 +24,13 @@ export async function openFileScanSource(
   { signal }: JobController,
 ): Promise<ScanSource> {
   const checked = await validateExportFile(input, tools, () => throwIfCancelled(signal));
-  const { root: exportedRoot, isPartial = false, excluded = [] } = checked.metadata;
+  const { root: exportedRoot, isPartial = false, excluded = [], skippedEphemerals = false, changes } = checked.metadata;
   return {
     endpoint: null,
     kinds: checked.metadata.kinds,
     acls: checked.metadata.acls,
     exportedRoot: exportedRoot === null || exportedRoot === '/' ? undefined : exportedRoot,
-    isPartial: isPartial || excluded.length > 0,
+    isPartial: isPartial || excluded.length > 0 || skippedEphemerals || changes !== undefined,
     async *entries(root) {
       try {
         for await (const batch of extractSubtreeEntries(checked.records(), toRelativePath('/', root), null)) {

@@ -130,6 +130,7 @@ export function toExportFileInfo(
     kinds: options.kinds === 'data-directory',
     acls: options.acl,
     ephemerals: options.ephemerals,
+    ...((trailer?.left.ephemeral ?? 0) > 0 && { skippedEphemerals: true }),
     ...(isPartial && { isPartial }),
     ...(excluded !== undefined && { excluded }),
     ...(hasUnreadable &&

@@ -17,13 +17,15 @@ const BATCH_SIZE = 512;
  * the scan is running.
  */
 export function createScanSourceForReplayedTree(
-  { tree }: ReplayedTree,
+  replayed: ReplayedTree,
   { yieldToEventLoop }: TransferPlatformUtils,
 ): ScanSource {
+  const { tree } = replayed;
   return {
     endpoint: null,
     kinds: true,
     acls: true,
+    lacksTransactions: replayed.precision === 'partial' || replayed.lastGoodZxid !== null,
     async *entries(root, { within }) {
       const stack = [root];
       const batch: NodeRecord[] = [];

@@ -30,8 +30,10 @@ export interface ScanSource {
   readonly acls: boolean;
   /** The path in the ensemble that an export's `/` stands for, unless that is the ensemble's root. */
   readonly exportedRoot?: string | undefined;
-  /** Whether an export omits znodes that were excluded, not selected or unreadable. */
+  /** Whether an export omits znodes that were excluded, not selected, unreadable or ephemeral. */
   readonly isPartial?: boolean;
+  /** Whether a data directory's tree lacks the transactions before its first log, or after a damaged record. */
+  readonly lacksTransactions?: boolean;
   entries(root: string, fields: ScanFields): AsyncIterable<readonly LiveWalkEntry[]>;
 }
 

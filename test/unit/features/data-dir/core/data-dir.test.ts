@@ -5,6 +5,12 @@
 
 import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { reportAccess } from '#app/acl/service/report-access.ts';
+import { createEmptyScanCounts } from '#app/sources/contract/scan.ts';
+import { JobController } from '#core/transfer/control.ts';
+import { createScanSourceForReplayedTree } from '#features/data-dir/service/tree-scan-source.ts';
+import { nodeJsClock } from '#platform/runtime/node-clock.ts';
+import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { concatBytes, EMPTY_BYTES, toDataView } from '#core/base/bytes.ts';
 import { encodeUtf8 } from '#core/base/utf8.ts';
 import { formatLogFileName, formatSnapshotFileName } from '#server/log/file-names.ts';
@@ -146,6 +152,11 @@ it.each([
   const tree = await rebuildLatestTree(dir, cancelOptions);
 
   expect([tree.zxid, tree.lastGoodZxid]).toEqual([nextEpoch, lastGoodZxid]);
+
+  const source = createScanSourceForReplayedTree(tree, nodeJsTransferPlatformUtils);
+  const control = new JobController(nodeJsClock, null, () => undefined);
+  const report = await reportAccess({ source, control, counts: createEmptyScanCounts(), onStep: () => undefined }, '/');
+  expect(report.incomplete).toEqual(state === 'damaged' ? [{ kind: 'missing', part: 'transactions' }] : []);
 });
 
 it('an indexed search finds every match, whether the index is new, cached or corrupt', async () => {
