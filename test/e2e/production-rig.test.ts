@@ -20,6 +20,7 @@ import { navigateToNode, runPaletteCommand, selectNodeTab, waitUntilConnected } 
 
 /** The arguments of each command that can read an ensemble without changing it, and a part of its output. */
 const READING_COMMANDS: Readonly<Record<string, readonly [args: string, output: RegExp]>> = {
+  acl: ['RIG /kafka', /TOPMOST PATHS/],
   check: ['RIG', /Errors: 0/],
   lens: ['RIG /kafka', /broker/],
   locks: ['RIG', /\/healthy/],

@@ -22,7 +22,7 @@ export const HEAVY_CLI_ROWS: readonly CommandRow[] = [
   ['backup run CHROOT --to NEW', /Stored/],
   ['find RIG /names --name urls-0003', /urls-0003/],
   ['find RIG /solr --value tenant-0023', /tenant-0023/],
-  ['acl RIG /names', /znodes/],
+  ['acl RIG /names', /TOPMOST PATHS/],
   ['du RIG /names', /urls-0003/],
   ['du RIG / --sample', /blobs/],
   ['tree RIG /names', /urls-0003/],

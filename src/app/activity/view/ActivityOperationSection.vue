@@ -30,7 +30,8 @@ function toRelativePath(path: string): string {
 </script>
 
 <template>
-  <section class="section">
+  <!-- A move that stopped early has a part without znodes. -->
+  <section v-if="page?.total !== 0" class="section">
     <div class="heading">
       <h4>
         {{
