@@ -261,7 +261,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     await otherClient.create('/owned', 'desk-7', { ephemeral: true });
     await navigateToNode(page, '/owned');
     await page.getByRole('button', { name: 'Show client' }).click();
-    const client = page.getByRole('complementary', { name: 'desk-7' });
+    const client = page.getByRole('region', { name: 'desk-7' });
+    await client.getByRole('tab', { name: 'Details' }).click();
     await client.getByText(`0x${otherClient.sessionId.toString(16)}`).waitFor();
     await getViewSummary(page, /^\d+ sessions from 1 host$/).waitFor();
     await captureScreenshot(page, 'sessions');

@@ -200,7 +200,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'one histo
   test('Activity says so if it cannot read the changes of commands', async () => {
     const { page, app } = await open();
     mkdirSync(join(app.home, 'console/history'), { recursive: true });
-    appendFileSync(join(app.home, 'console/history/index.log'), '{"version":2}\n');
+    appendFileSync(join(app.home, 'console/history/index.log'), '{"version":999}\n');
     const activity = await openActivity(page);
     await activity.getByText('Could not load the changes of commands').waitFor();
     expect(await activity.getByText('No jobs or changes yet').count()).toBe(0);

@@ -321,6 +321,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await captureScreenshotVariants(app, page, 'export-redacted-result');
     expect(readFileSync(file, 'utf8')).toContain('password: REDACTED');
 
+    await page.getByRole('button', { name: 'Start page' }).click();
+    await page.getByRole('button', { name: 'Open file…' }).click();
+    await dialog.getByLabel('File on this machine').fill(file);
+    await dialog.getByRole('button', { name: 'Open', exact: true }).click();
+    await dialog.waitFor({ state: 'detached' });
+    await navigateToNode(page, '/shop/db.yaml');
+    await page.getByText('Secrets are placeholders in').waitFor();
+
     await page.locator('[data-connection-tab]').first().click();
     await openBackups(page);
     await runAction(page, 'shared', 'Open in a local ensemble');

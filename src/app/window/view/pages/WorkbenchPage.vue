@@ -13,7 +13,7 @@ import { PANEL_AUTOFOCUS_KEY } from '#app/workbench/view/panel-actions.ts';
 import WorkbenchSidebar from '../WorkbenchSidebar.vue';
 import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useDetailPanesStore } from '#app/shared/view/stores/detail-panes.ts';
-import { chooseTreeWidth, TREE_WIDTH_LIMITS_PX } from '#app/workbench/view/stores/layout.ts';
+import { choosePanelShare, chooseTreeWidth, TREE_WIDTH_LIMITS_PX } from '#app/workbench/view/stores/layout.ts';
 import { useWorkbenchStore, type ConnectionWorkspace } from '#app/workbench/view/stores/workbench.ts';
 import ViewRail from '../ViewRail.vue';
 import { useCachedConnectionIds } from '../use-cached-connection-ids.ts';
@@ -81,7 +81,7 @@ watch(
         <template #second>
           <div ref="main" class="workbench">
             <Splitter
-              v-model="workspace.panelShare"
+              :model-value="workspace.panelShare ?? choosePanelShare(workspace.panel)"
               class="fill"
               direction="vertical"
               of="second"
@@ -89,6 +89,7 @@ watch(
               :min="12"
               :max="80"
               :single="!isPanelOpen"
+              @choose="workspace.panelShare = $event"
             >
               <template #first><EditorArea v-model:right-share="workspace.rightShare" /></template>
               <template #second>

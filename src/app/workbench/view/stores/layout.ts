@@ -21,8 +21,8 @@ export interface WorkbenchLayout {
   /** The width of the sidebar in pixels, or null until the user sets it. See `chooseTreeWidth`. */
   readonly treePx: number | null;
   readonly isTreeHidden: boolean;
-  /** The height of the bottom panel, as a percentage. */
-  readonly panelShare: number;
+  /** The height of the bottom panel, as a percentage. It is null until the user sets it. */
+  readonly panelShare: number | null;
   readonly panelOpen: boolean;
   /** The view in the bottom panel, or null for the first one. */
   readonly panel: ViewName | null;
@@ -51,7 +51,7 @@ export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
   rightShare: 45,
   treePx: null,
   isTreeHidden: false,
-  panelShare: 38,
+  panelShare: null,
   panelOpen: false,
   panel: null,
   expanded: ['/'],
@@ -77,6 +77,12 @@ export function chooseTreeWidth(windowPx: number, isCrowded: boolean): number {
   // In a narrower tree, the buttons would move below the filter, and the rows with them.
   return isCrowded || windowPx < 1_100 ? 220 : 272;
 }
+
+/**
+ * Returns the height of a bottom panel that the user has not resized, in percent. Requests needs room for its summary,
+ * and the other panels are used beside the editor.
+ */
+export const choosePanelShare = (panel: WorkbenchLayout['panel']): number => (panel === 'requests' ? 38 : 25);
 
 /**
  * The default value of the legacy `treeShare` field, which stored the tree's width as a percentage of the window's
@@ -140,8 +146,8 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
       .filter((path) => path.startsWith('/'))
       .slice(0, max);
   const tabList = (value: unknown): readonly string[] => [...new Set(strings(value, []))].filter(isRestorableTab);
-  const share = (value: unknown, fallback: number): number =>
-    typeof value === 'number' && value >= 5 && value <= 95 ? value : fallback;
+  const share = (value: unknown): number | null =>
+    typeof value === 'number' && value >= 5 && value <= 95 ? value : null;
   const tabs = tabList(stored['tabs']);
   const rightTabs = tabList(stored['rightTabs']).filter((tab) => !tabs.includes(tab));
   const expanded = paths(stored['expanded'], MAX_PATHS, []);
@@ -152,10 +158,10 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
     rightTabs,
     rightActive: rightTabs.find((path) => path === stored['rightActive']) ?? null,
     previewTabs: tabList(stored['previewTabs']),
-    rightShare: share(stored['rightShare'], DEFAULT_WORKBENCH_LAYOUT.rightShare),
+    rightShare: share(stored['rightShare']) ?? DEFAULT_WORKBENCH_LAYOUT.rightShare,
     treePx: parseTreeWidth(stored),
     isTreeHidden: stored['isTreeHidden'] === true,
-    panelShare: share(stored['panelShare'], DEFAULT_WORKBENCH_LAYOUT.panelShare),
+    panelShare: share(stored['panelShare']),
     panelOpen: typeof stored['panelOpen'] === 'boolean' ? stored['panelOpen'] : DEFAULT_WORKBENCH_LAYOUT.panelOpen,
     panel: panel?.location === 'panel' ? panel.name : null,
     expanded: expanded.length === 0 ? DEFAULT_WORKBENCH_LAYOUT.expanded : expanded,
