@@ -130,9 +130,10 @@ describeWithPrerequisites(['chromium'], 'log analysis', () => {
     }
     await waitForText('4 log files');
     await waitForText('Logs end without a leader');
-    for (const area of ['.facts', '.log-analysis div.name:has(+ .track)'])
-      expect(await page.locator(`${area} .distinct`).allInnerTexts()).toEqual(['01.acme.internal', '02.acme.internal']);
-    expect(await page.locator('.facts').innerText()).toContain('2026-01-02 03:04:30');
+    const facts = page.getByRole('table', { name: 'Servers', exact: true });
+    for (const area of [facts, page.locator('.log-analysis div.name:has(+ .track)')])
+      expect(await area.locator('.distinct').allInnerTexts()).toEqual(['01.acme.internal', '02.acme.internal']);
+    expect(await facts.innerText()).toContain('2026-01-02 03:04:30');
     await captureScreenshotVariants(app, page, 'logs-similar-names');
     await page.getByRole('button', { name: 'Remove notes.log (2)' }).scrollIntoViewIfNeeded();
     await captureScreenshotVariants(app, page, 'logs-similar-files');

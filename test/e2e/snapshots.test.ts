@@ -326,8 +326,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'subtree s
     await dialog.getByLabel('File on this machine').fill(file);
     await dialog.getByRole('button', { name: 'Open', exact: true }).click();
     await dialog.waitFor({ state: 'detached' });
-    await navigateToNode(page, '/shop/db.yaml');
-    await page.getByText('Secrets are placeholders in').waitFor();
+    await navigateToNode(page, '/db.yaml');
+    await page.getByText('Its secrets are placeholders').waitFor();
 
     await page.locator('[data-connection-tab]').first().click();
     await openBackups(page);

@@ -17,7 +17,6 @@ const connections = useConnectionsStore();
 const text = computed(() => {
   const { stat, read, newest } = value;
   const { source } = connections.byId.get(connectionId) ?? {};
-  if (source?.isRedacted === true) return t('file.readInfoRedacted', { file: read.server });
   if (source !== undefined) return formatFileInfo(source.atMs);
   const params = { version: stat.version, time: time(read.atMs), server: read.server };
   return t(newest === true ? 'node.newestInfo' : 'node.readInfo', params);

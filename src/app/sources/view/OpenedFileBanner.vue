@@ -26,8 +26,11 @@ const openTransferDialog = (what: 'copy' | 'compare'): void =>
 <template>
   <Banner :icon="FileText" severity="info">
     <strong>{{ description }}</strong> {{ t('file.limits') }}
+    <strong v-if="source.isRedacted">{{ t('file.redacted') }}</strong>
     <template #actions>
-      <Button size="small" :icon="GitCompare" @click="openTransferDialog('compare')">{{ t('file.compare') }}</Button>
+      <Button v-if="!source.isRedacted" size="small" :icon="GitCompare" @click="openTransferDialog('compare')">{{
+        t('file.compare')
+      }}</Button>
       <Button size="small" :icon="FolderInput" @click="openTransferDialog('copy')">{{ t('file.copy') }}</Button>
     </template>
   </Banner>

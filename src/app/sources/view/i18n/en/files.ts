@@ -17,7 +17,7 @@ export const fileMessages = {
   readOnly: 'Files are read-only. To edit these znodes, copy them to an ensemble.',
   readInfo: 'Version {version}, modified {time} (read from {file})',
   readInfoForeign: 'From {file}',
-  readInfoRedacted: 'Secrets are placeholders in {file}',
+  redacted: 'Its secrets are placeholders.',
   noStatTitle: 'No Stat fields',
   noStatText: 'This file contains only the data of the znodes, without versions, zxids or timestamps.',
   noAclsTitle: 'No ACLs',

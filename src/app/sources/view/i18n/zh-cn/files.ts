@@ -20,7 +20,7 @@ export const fileMessages: TranslationOf<typeof en> = {
   readOnly: '文件为只读。如需修改其中的节点，请先将节点复制到集群。',
   readInfo: '版本 {version}，修改于 {time}，来自 {file}',
   readInfoForeign: '来自 {file}',
-  readInfoRedacted: '{file} 中的敏感信息已替换为占位符',
+  redacted: '其中的敏感信息已替换为占位符。',
   noStatTitle: '没有 Stat 信息',
   noStatText: '此文件只包含节点数据，不含版本号、zxid 和时间戳。',
   noAclsTitle: '没有 ACL',
