@@ -202,7 +202,10 @@ export class JournalStore {
 
   /** Counts the entries of the operations whose process has died. Their writes may or may not have been applied. */
   async #countInterrupted(): Promise<void> {
-    const unended = [...this.#operations.values()].filter(({ operation }) => operation.state === 'kept');
+    // An undo changes the state of such an operation, but does not record its size.
+    const unended = [...this.#operations.values()].filter(
+      ({ operation: { state }, fileBytes }) => state === 'kept' || (state !== 'done' && fileBytes === 0),
+    );
     if (unended.length === 0) return;
 
     const running = await this.listRunning();

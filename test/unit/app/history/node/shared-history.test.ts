@@ -156,6 +156,10 @@ test('a change whose process was killed is counted, and can be undone', async ()
   const { journal } = startProcess('window');
   expect((await journal.get(id)).operation).toMatchObject({ state: 'kept', nodes: 1 });
   expect(await journal.withPinned(id, UNDO)).toBe('undone');
+
+  // The next process must know its size too, or it would refuse to finish the undo.
+  await journal.markUndone(id, [], false);
+  expect((await startProcess('command').journal.get(id)).operation).toMatchObject({ state: 'partly', nodes: 1 });
 });
 
 test('a change that is being undone is not undone again, cleared or evicted by another process', async () => {
