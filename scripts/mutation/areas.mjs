@@ -99,7 +99,7 @@ export const AREAS = {
         'sendInverse',
         'getStateKey',
       ],
-      'app/history/service/restored-znodes.ts': ['identifyCurrentZnode', 'createRestoredByUndoPredicate'],
+      'app/history/service/restored-znodes.ts': ['identifyCurrentZnode', 'createOriginalsFinder'],
     },
     tests: [
       'unit/app/history/service/undo-unreadable',

@@ -32,6 +32,6 @@ test('the connection of a session is unknown while a server does not respond', a
 test('the Watches tab of an ended session says that its watches have ended too', async () => {
   await showSession({ reason: 'expired', atMs: 0, zxid: 1n, ephemerals: [], omitted: 0 }, []);
   const tab = [...document.querySelectorAll('[role=tab]')].find(({ textContent }) => textContent.includes('Watches'));
-  await new DOMWrapper(tab).trigger('keydown', { key: 'Enter' });
+  await new DOMWrapper(tab).trigger('mousedown', { button: 0 });
   await waitForText('The watches ended with the session');
 });

@@ -221,6 +221,7 @@ test('every command that takes a connect string has the access options', () => {
     'locks',
     'find',
     'du',
+    'acl',
     'lens',
     'check',
     'monitor',
