@@ -12,6 +12,8 @@ import { runMixedHistory } from './undo/mixed/run.ts';
 import { Site } from './undo/mixed/site.ts';
 
 const SEEDS = pickValueForRegularOrSoakRun({ regular: 40, soak: 2_000 });
+/** A killed change that is redone, a partial undo that is redone, and the undo of a job that is being resumed. */
+const FORMER_FAILURES = [486, 713, 760, 839];
 
 const EXPECTED_STEPS = [
   ...ROUTES.flatMap((route) => ['set', 'delete', 'undo'].map((verb) => `${verb} in ${route}`)),
@@ -26,7 +28,7 @@ const folder = createTemporaryDirectory();
 afterAll(() => removeTemporaryDirectory(folder));
 
 test('a history that mixes all routes loses no value, and can be undone in reverse order', async () => {
-  const seeds = listHistorySeeds(SEEDS);
+  const seeds = [...listHistorySeeds(SEEDS), ...FORMER_FAILURES];
   const seen = new Set<string>();
   const failures: string[] = [];
   for (const seed of seeds) {

@@ -102,9 +102,11 @@ export class UndoJournal {
    */
   async beginOperation(info: NewHistoryOperationFields): Promise<JournalOperationWriter> {
     await this.#own.load();
-    if (info.jobId !== undefined) await this.#throwIfBeingUndone(info.jobId);
+    const earlierRuns = info.jobId === undefined ? [] : this.#listRuns(info.jobId);
+    await this.#throwIfBeingUndone(earlierRuns);
+
     const { origin, random, clock } = this.#deps;
-    return new JournalOperationWriter(this, {
+    const writer = new JournalOperationWriter(this, {
       ...info,
       ...(info.undoes !== undefined && (await this.#inheritConnection(info, info.undoes))),
       ...(origin && { origin }),
@@ -114,13 +116,18 @@ export class UndoJournal {
       bytes: 0,
       state: 'kept',
     });
+    // A resumed job may write before it records anything, and its earlier runs must not be undone meanwhile.
+    if (earlierRuns.length > 0) await writer.open();
+    return writer;
   }
 
-  async #throwIfBeingUndone(jobId: string): Promise<void> {
-    const earlierRuns = [...this.#own.operations.values()].filter(({ operation }) => operation.jobId === jobId);
+  #listRuns(jobId: string): Operation[] {
+    return [...this.#own.operations.values()].map(({ operation }) => operation).filter((run) => run.jobId === jobId);
+  }
+
+  async #throwIfBeingUndone(earlierRuns: readonly Operation[]): Promise<void> {
     const held = earlierRuns.length === 0 ? [] : ((await this.#own.locks?.listHeld()) ?? []);
-    for (const { operation } of earlierRuns)
-      if (held.includes(getUndoId(operation))) throw createRunningError(operation);
+    for (const run of earlierRuns) if (held.includes(getUndoId(run))) throw createRunningError(run);
   }
 
   /** An undo belongs to the connection of its original, whoever runs it. The route of a move names its sides by that ID. */

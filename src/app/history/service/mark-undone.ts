@@ -1,11 +1,14 @@
 /** Keeps the states of a chain of undos and redos consistent. */
 
+import { ZooError } from '#core/model/errors.ts';
 import type { HistoryOperation } from '../contract/history.ts';
+import type { JournalEntry } from './journal-entry.ts';
 
 interface OperationStates {
   find(operationId: string | undefined): Promise<HistoryOperation | undefined>;
   operations(): Promise<readonly HistoryOperation[]>;
   listAll(): Promise<readonly HistoryOperation[]>;
+  entries(operationId: string): AsyncIterable<JournalEntry>;
   setUndone(operationId: string, indexes: readonly number[], whole: boolean): Promise<void>;
   reopen(operationId: string, isPartlyUndone: boolean): Promise<void>;
 }
@@ -42,6 +45,24 @@ async function markRedone(
   // An undo that is in effect again has undone its own original again. It has an entry for each znode that it wrote.
   const original = await journal.find(undoes);
   if (original === undefined) return;
-  const isWhole = whole && nodes >= original.nodes && original.archive?.isPartial !== true;
+  const isWhole = whole && original.archive?.isPartial !== true && nodes >= (await countChanges(journal, original));
   await markUndone(journal, original.operationId, [], isWhole);
+}
+
+/** Only its archive knows the size of a command's job. Returns Infinity if that cannot be read. */
+async function countChanges(
+  journal: OperationStates,
+  { operationId, nodes, archive }: HistoryOperation,
+): Promise<number> {
+  if (archive === undefined) return nodes;
+
+  let count = 0;
+  try {
+    for await (const { isAncestor, kind } of journal.entries(operationId))
+      if (isAncestor !== true && kind !== 'ephemeral') count++;
+  } catch (error) {
+    if (error instanceof ZooError) return Infinity;
+    throw error;
+  }
+  return count;
 }

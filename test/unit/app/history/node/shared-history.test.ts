@@ -242,6 +242,24 @@ describe('a resumed job', () => {
     expect(entries.at(-1)).toEqual([restored, hashNodeData(tools, encodeUtf8('second'))]);
   });
 
+  test('is running before it has recorded anything', async () => {
+    const { journal, record } = startProcess('window');
+    const id = await record('/a', undefined, JOB);
+    const resumed = await journal.beginOperation({
+      ensemble: 'orders',
+      profileId: 'window',
+      kind: 'setData',
+      path: '/b',
+      ...JOB,
+    });
+
+    await expect(startProcess('command').journal.withPinned(id, UNDO)).rejects.toMatchObject({
+      code: 'AlreadyRunning',
+    });
+    await resumed.end();
+    expect(await startProcess('command').journal.withPinned(id, UNDO)).toBe('undone');
+  });
+
   test('does not start while a command is undoing its earlier run', async () => {
     const window = startProcess('window');
     const id = await window.record('/a', undefined, JOB);
