@@ -259,7 +259,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await page.getByText('The local servers are starting.').waitFor({ state: 'detached' });
     expect(findServerPids(app.home)).toHaveLength(3);
     await page.getByRole('tab', { name: 'readme' }).click();
-    await clickTreeRowMenuItem(page, '/readme', 'Refresh');
+    await clickTreeRowMenuItem(page, '/readme', 'Refresh F5');
     await waitForEditorText(page, '/readme', 'written after the second election');
   });
 

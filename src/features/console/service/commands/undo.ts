@@ -235,7 +235,7 @@ function explainReason(
 
 /** @throws ConsoleError unless the console is on the ensemble on which the operation ran, or may be. */
 async function checkTarget(call: CommandInvocation, { target }: HistoryOperation): Promise<void> {
-  // An operation of an older release has no target, and scripts that undo one must keep working.
+  // A record without a target gives no evidence of another ensemble.
   if (target === undefined || call.args.isEnabled('--confirm-target')) return;
 
   const mismatch = await findTargetMismatch(target, call.session, { signal: call.signal });
@@ -252,7 +252,7 @@ function printSkipped(call: CommandInvocation, preview: UndoPreview | null): voi
     if (reason !== null) call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
 }
 
-/** `zooscope undo --dry-run` fails as the undo would. Released scripts expect the console's own dry run to succeed. */
+/** `zooscope undo --dry-run` fails as the undo would. The console's own dry run always succeeds. */
 function failIncompleteDryRun(call: CommandInvocation, operation: HistoryOperation, preview: UndoPreview): void {
   if (!call.scope.flags.dryRun || !call.state.isSingleCommand || !hasSkippedEntries(preview)) return;
 
