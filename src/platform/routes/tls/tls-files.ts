@@ -11,7 +11,7 @@ import { networkMessages } from '#core/messages/network.ts';
 import type { RouteSettings } from '#app/shared/service/ports.ts';
 import { localHomeDirectoryAccess } from '../../files/home-folder.ts';
 import { Unreadable, type KeyFileContents } from '../../key-files/contents.ts';
-import { findKeyWithChain, readKeyFile, type PemKeyWithChain } from '../../key-files/key-file.ts';
+import type { PemKeyWithChain } from '../../key-files/key-file.ts';
 import { TLS_ALGORITHM_OPTIONS } from '../../runtime/crypto-library.ts';
 import { computeFileChangeFingerprint } from '../../tls/store-watch.ts';
 import { readRegularFile } from '../../transfer/regular-file.ts';
@@ -111,6 +111,8 @@ export class TlsCredentialsLoader {
     if (certificateFile === null && keyFile === null) return null;
     if (certificateFile === null)
       throw createFileError('keyFile', keyFile, new Unreadable(keyFileMessages.certificateMissing()));
+
+    const { findKeyWithChain } = await import('../../key-files/key-file.ts');
     if (keyFile === null) {
       return this.#withKeyFile('certificateFile', ({ keys, certificates }) => {
         if (certificates.length === 0) throw new Unreadable(keyFileMessages.noCertificate());
@@ -127,6 +129,8 @@ export class TlsCredentialsLoader {
 
   /** Reads a key file and passes its contents to `extract`. Any error becomes a TlsFileError that names the file. */
   async #withKeyFile<T>(name: TlsFileSetting, extract: (contents: KeyFileContents) => T): Promise<T> {
+    // Most connections have no key file, so commands start without these readers.
+    const { readKeyFile } = await import('../../key-files/key-file.ts');
     const file = this.#settings[name] as string;
     try {
       const bytes = await readRegularFile(localHomeDirectoryAccess.expand(file));

@@ -248,7 +248,6 @@ describe('a resumed job', () => {
     const resumed = await journal.beginOperation({
       ensemble: 'orders',
       profileId: 'window',
-      kind: 'setData',
       path: '/b',
       ...JOB,
     });
