@@ -8,13 +8,13 @@ import { getUndoId, type HistoryOperation, type MoveEnd } from '../contract/hist
  * The operations of one change, in the order in which they are undone. A move between two ensembles, and every move of a
  * command, has one for each side. The first gives the change its ID.
  */
-export type ChangeParts = readonly [HistoryOperation, ...HistoryOperation[]];
+export type HistoryChange = readonly [HistoryOperation, ...HistoryOperation[]];
 
 /** @param operations Newest first, like the result. */
 export function groupChanges(
   operations: readonly HistoryOperation[],
   getKey = ({ jobId, operationId }: HistoryOperation): string => jobId ?? operationId,
-): Map<string, ChangeParts> {
+): Map<string, HistoryChange> {
   const changes = new Map<string, [HistoryOperation, ...HistoryOperation[]]>();
   for (const operation of operations) {
     const parts = changes.get(getKey(operation));
@@ -34,7 +34,7 @@ const isMoveSource = (operation: HistoryOperation): boolean =>
   operation.route?.ends !== undefined && isSameEnd(operation.route.ends.from, operation);
 
 /** @param undoId The ID of any of its parts. */
-export const findChange = (operations: readonly HistoryOperation[], undoId: string): ChangeParts | undefined =>
+export const findChange = (operations: readonly HistoryOperation[], undoId: string): HistoryChange | undefined =>
   [...groupChanges(operations).values()].find((parts) => parts.some((part) => getUndoId(part) === undoId));
 
 /** Returns the root of the subtree that contains every znode of an operation. */

@@ -14,7 +14,7 @@ import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import type { Logger } from '#core/base/logger.ts';
 import type { Random } from '#core/base/random.ts';
 import { getUndoId, isArchiveId, type HistoryOperation } from '../contract/history.ts';
-import { findChange, mergeByTime, type ChangeParts } from '../core/changes.ts';
+import { findChange, mergeByTime, type HistoryChange } from '../core/changes.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
 import type { ArchivedChanges, ArchivedOperation } from '../contract/stored-changes.ts';
 import type { HistoryFolder, HistoryLock } from '../../shared/service/ports.ts';
@@ -163,7 +163,7 @@ export class UndoJournal {
   }
 
   /** Finds a change by the ID that commands print. It reads no other job's record. */
-  async findChange(undoId: string): Promise<ChangeParts | undefined> {
+  async findChange(undoId: string): Promise<HistoryChange | undefined> {
     const archived = (await (await this.openArchives())?.findChange(undoId)) ?? [];
     if (archived.length > 0) return findChange(archived, undoId);
     await this.refresh();

@@ -1,7 +1,7 @@
 /** Prints the history for `zooscope undo` without an ID. */
 
 import { getUndoId, type HistoryOperation } from '#app/history/contract/history.ts';
-import { getChangeState, groupChanges, type ChangeParts } from '#app/history/core/changes.ts';
+import { getChangeState, groupChanges, type HistoryChange } from '#app/history/core/changes.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import type { CliRunContext } from '#app/shared/cli/run-context.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
@@ -12,7 +12,7 @@ import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 const MAX_LISTED = 20;
 
 /** A move is listed under its target, which is its last part. */
-function describeChange(parts: ChangeParts) {
+function describeChange(parts: HistoryChange) {
   const [first] = parts;
   const { atMs, origin = 'window', archive } = first;
   const last = parts.at(-1) ?? first;

@@ -5,7 +5,7 @@
 
 import type { EnsembleTarget } from '#app/connections/contract/target.ts';
 import { getUndoId, type HistoryOperation } from '#app/history/contract/history.ts';
-import { listPendingParts, type ChangeParts } from '#app/history/core/changes.ts';
+import { listPendingParts, type HistoryChange } from '#app/history/core/changes.ts';
 import { JOB_UNDO_HISTORY_FOLDER } from '#app/history/node/history-folders.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
 import { assertSidesDiffer } from '#app/history/service/move-route.ts';
@@ -29,7 +29,7 @@ import type { ParsedUndoCommand } from './parsed-command.ts';
 import { PartUndo, type JobUndo } from './undo-job-part.ts';
 
 export async function undoCommandJob(
-  parts: ChangeParts,
+  parts: HistoryChange,
   command: ParsedUndoCommand,
   context: CliRunContext,
 ): Promise<number> {
@@ -107,7 +107,7 @@ function reportRefusal({ deps }: JobUndo, error: unknown): number {
 }
 
 /** Each side of a move's undo reports its own ID. A script may run both, of which the first has done all the work. */
-function reportAlreadyUndone(parts: ChangeParts, name: string, { json }: ParsedUndoCommand, { deps }: CliRunContext) {
+function reportAlreadyUndone(parts: HistoryChange, name: string, { json }: ParsedUndoCommand, { deps }: CliRunContext) {
   const message = `the ${name} has already been undone`;
   if (parts.length === 1 || parts[0].kind !== 'undo') throw new UsageError('BadOptions', message);
 

@@ -7,7 +7,7 @@ import { getUnambiguousProfileName } from '#app/connections/service/profiles/fin
 import { readProfiles } from '#app/connections/service/profiles/profiles-service.ts';
 import { createTarget } from '#app/connections/service/target.ts';
 import { getUndoId, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
-import { listPendingParts, type ChangeParts } from '#app/history/core/changes.ts';
+import { listPendingParts, type HistoryChange } from '#app/history/core/changes.ts';
 import { assertSidesDiffer } from '#app/history/service/move-route.ts';
 import { createClientCommandDeps, type CliRunContext } from '#app/shared/cli/run-context.ts';
 import { createRandomId } from '#app/shared/service/util/ids.ts';
@@ -21,7 +21,7 @@ import type { ParsedUndoCommand } from './parsed-command.ts';
 import { parseRecorded, toCounterFlags, toFlags } from './recorded-command.ts';
 
 export async function undoJournalChange(
-  parts: ChangeParts,
+  parts: HistoryChange,
   command: ParsedUndoCommand,
   context: CliRunContext,
 ): Promise<number> {

@@ -2,7 +2,7 @@
 
 import { composeApp, type ComposedApp } from '#app/backend/node/compose.ts';
 import { getUndoId, hasSkippedEntries, isStrictUndo, type HistoryOperation } from '#app/history/contract/history.ts';
-import { groupChanges, isOnConnection, listPendingParts, type ChangeParts } from '#app/history/core/changes.ts';
+import { groupChanges, isOnConnection, listPendingParts, type HistoryChange } from '#app/history/core/changes.ts';
 import type { TransferJob } from '#app/jobs/contract/jobs.ts';
 import type { CommandName, CommandParams, CommandResult, EventPayload } from '#app/shared/contract/contract.ts';
 import { silentLogger } from '#core/base/logger.ts';
@@ -114,7 +114,7 @@ export class BackendWindow {
   }
 
   /** Returns the changes that Activity lists, newest first, by their undo IDs. */
-  async listChanges(): Promise<Map<string, ChangeParts>> {
+  async listChanges(): Promise<Map<string, HistoryChange>> {
     await this.call('history.poll', {});
     const query = { profileId: null, path: null, below: true, from: 0, count: 500 };
     const changes = groupChanges((await this.call('history.list', query)).operations);
@@ -129,7 +129,7 @@ export class BackendWindow {
   }
 
   /** Previews the undo of a change, and confirms it. */
-  async undo(change: ChangeParts, conflicts: 'leave' | 'overwrite', signal?: AbortSignal): Promise<Outcome> {
+  async undo(change: HistoryChange, conflicts: 'leave' | 'overwrite', signal?: AbortSignal): Promise<Outcome> {
     const pending = listPendingParts(change);
     const parts = [];
     for (const operation of pending.length > 0 ? pending : [change[0]]) {
