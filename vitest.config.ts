@@ -143,6 +143,8 @@ export default defineConfig({
       defineSuite('electron-runtime', ['test/electron-runtime/*.test.ts', ...(electron ? electronRuntimeFiles : [])], {
         ...(electron ? { pool: createElectronPool(electron.executable) } : {}),
         isolate: false,
+        // A mock has no effect on a module that an earlier file has loaded into the shared process.
+        exclude: isolatedUnitFiles,
         globalSetup: systemSetup,
         testTimeout: seconds(240),
         hookTimeout: seconds(300),
