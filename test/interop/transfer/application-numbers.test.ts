@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { Perms, WORLD_ANYONE_ID } from '#core/model/acl.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { CreateMode, Op } from '#hosts/library/client.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
@@ -99,8 +100,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     expect(await readValues()).not.toHaveProperty(`b/item-00000${OVER_THE_LIMIT}`);
 
     for (let attempt = 0; attempt < 2; attempt++) {
-      const { code, err } = await transfer();
+      const { code, out, err } = await transfer();
       expect([code, err]).toEqual([1, expect.stringMatching(/--keep-counters.*--no-keep-counters/)]);
+      expect(out).not.toContain('run the same command');
     }
     expect(await readCounter('a')).toBe(OVER_THE_LIMIT + 3);
 
@@ -162,6 +164,44 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
       expect([(await move('--keep-counters')).code, await readVersion('b/brokers/seqid')]).toEqual([0, 2]);
     },
   );
+
+  test.each(Object.entries(COPIES))(
+    '%s keeps the counter of a queue that its user may only read',
+    async (_name, copy) => {
+      const acl = [{ perms: Perms.READ, id: WORLD_ANYONE_ID }];
+      await createQueue(40);
+      await world.superuser.setACL(absolute('a'), acl, -1);
+
+      expect([(await copy()).code, await readCounter('b')]).toEqual([0, 43]);
+      expect((await world.superuser.getACL(absolute('b'))).acl).toEqual(acl);
+    },
+  );
+
+  test('a copy predicts the steps of a read-only queue, and takes none for other read-only parents', async () => {
+    await create({ a: '' });
+    for (const parent of ['a/queue', 'a/plain']) await createParent(parent, 40);
+    await enqueue('a/queue');
+    await create({ 'a/plain/url': '' });
+    for (const parent of ['a/queue', 'a/plain'])
+      await world.superuser.setACL(absolute(parent), [{ perms: Perms.READ, id: WORLD_ANYONE_ID }], -1);
+
+    expect((await run(['copy', ...sides(), '--dry-run'])).out).toContain(
+      'would advance the sequence counter of 1 znode',
+    );
+    expect((await run(['copy', ...sides()])).code).toBe(0);
+    expect([await readCounter('b/queue'), await readCounter('b/plain')]).toEqual([41, 1]);
+  });
+
+  test('a copy that may not delete the children of a queue names the option that continues', async () => {
+    await createQueue(40);
+    await world.superuser.setACL(absolute('a'), [{ perms: Perms.READ | Perms.CREATE, id: WORLD_ANYONE_ID }], -1);
+
+    expect(await run(['copy', ...sides()])).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('--no-keep-counters'),
+    });
+    expect((await run(['copy', ...sides(), '--no-keep-counters'])).code).toBe(0);
+  });
 
   test('a move keeps its source if an ACL forbids raising a version', async () => {
     await create({ a: '', 'a/brokers': '' });

@@ -145,4 +145,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     const { code } = await run([...command, ...flags]);
     expect([code, await readAcl('s'), await readAcl('p/z')]).toEqual([0, undefined, acl]);
   });
+
+  test('a move names the source that its hidden ACL keeps, and finishes with the advised option', async () => {
+    await create({ s: 'v' }, `${FOREIGN},world:anyone:r`);
+    const command = ['move', ...sides(), '--inherit-acl'];
+
+    const { code, out, err } = await run(command);
+    expect([code, out]).toEqual([1, expect.stringContaining(`skipped  ${world.root}/s  aclHidden`)]);
+    expect(err).toContain('--no-archive');
+
+    expect([(await run([...command, '--no-archive'])).code, await readValues()]).toEqual([0, { p: 'v' }]);
+  });
 });

@@ -16,6 +16,7 @@ import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair, ZnodeEntryStream } from '../walk/pairs.ts';
 import { DestinationZnodeLookup } from '../walk/target-lookup.ts';
+import { getSessionPermissions } from '../write/acl-rules.ts';
 import { advanceCounter, type CounterAdvanceResult } from './advance-counter.ts';
 import { ListedVersionFinder, type VersionedZnode } from './application-numbers.ts';
 import { CounterPairTracker, type CounterPair } from './counter-pairs.ts';
@@ -57,6 +58,8 @@ export class SequenceCounterCopier {
   readonly #isKnown: boolean;
   /** The paths whose counters were advanced before their final ACL was set. That ACL may hide their stat. */
   readonly #advancedEarly = new Set<string>();
+  /** The new znodes whose counters are in use. */
+  readonly #required = new Set<string>();
   readonly #notCreated = new Set<string>();
   readonly #skipped = new Set<string>();
   #predictedSteps = 0;
@@ -105,6 +108,15 @@ export class SequenceCounterCopier {
     if (run.startZxid === undefined) return;
 
     this.#created = { job, session: await run.endpoint(this.#to).readIdentities() };
+  }
+
+  get keepsCreated(): boolean {
+    return this.#created !== null;
+  }
+
+  /** Whether the job fails if it cannot advance this counter. It is known once `observe` has passed the subtree. */
+  mustKeep(path: string): boolean {
+    return this.keeps || this.#required.has(path);
   }
 
   /** Whether the job raises the version of a listed znode that has this state in the target. */
@@ -167,6 +179,7 @@ export class SequenceCounterCopier {
    */
   async advanceCreatedCounters(): Promise<void> {
     this.#keeper.remove(this.#skipped);
+    this.#keeper.removeAdvanced(this.#advancedEarly);
     await this.#keeper.advance(this.#notCreated);
     this.#allSteps.assertWithinLimit();
 
@@ -192,7 +205,7 @@ export class SequenceCounterCopier {
     for (const pair of tracker.finish()) this.#predict(pair);
   }
 
-  /** Advances a counter while a temporary ACL still allows it. A failure is reported later, by `synchronize`. */
+  /** Advances a counter while a temporary ACL still allows it. A failure is reported by the later attempt. */
   async advanceBeforeFinalAcl(path: string, wanted: number): Promise<void> {
     const run = this.#run;
     const { nodes, nodesTotal, at } = run.meter;
@@ -282,9 +295,15 @@ export class SequenceCounterCopier {
     if (!isCreated || source <= children || !justifiesSteps(counter, job)) return false;
     this.hasCountersToKeep = true;
 
+    const isRequired = isCounterRequired(counter);
+    if (isRequired && this.#required.size < MAX_REMEMBERED_PATHS) this.#required.add(counter.path);
+
     const { options } = this.#run;
     // A real run asks the server, which may ignore ACLs.
-    if (options.dryRun && options.acl && acl !== null && mayAdvanceCounter(acl, session) === false) return false;
+    if (options.dryRun && options.acl && acl !== null && mayAdvanceCounter(acl, session) === false) {
+      const hasTemporaryAcl = children > 0 && getSessionPermissions(acl, session).create === false;
+      if (!isRequired || !hasTemporaryAcl) return false;
+    }
 
     this.#keeper.add(counter);
     return true;

@@ -138,6 +138,11 @@ export class CreatedCounterKeeper {
     this.#pending = this.#pending.filter(({ path }) => !paths.has(path));
   }
 
+  /** Removes the sequence counters that are advanced already. The versions of these znodes are not. */
+  removeAdvanced(paths: ReadonlySet<string>): void {
+    this.#pending = this.#pending.filter(({ path, isVersion }) => isVersion === true || !paths.has(path));
+  }
+
   /**
    * Call this when all children exist. A dry run only counts the steps.
    *
@@ -176,7 +181,8 @@ export class CreatedCounterKeeper {
 
     if (result.refusal !== null && isCounterRequired(counter)) {
       this.failures++;
-      reportRefusedCounter(run, this.#target.path, wanted, result.refusal);
+      const cause = `${result.refusal}. To accept a lower one, use --no-keep-counters`;
+      reportRefusedCounter(run, this.#target.path, wanted, cause);
     }
 
     if (result.counter === null) run.counters.addUnknown();

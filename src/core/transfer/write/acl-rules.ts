@@ -84,6 +84,21 @@ export function findCounterBlockedByAcl(
 }
 
 /**
+ * Returns the sequence counter that a job may have to keep by default before it sets `acl` on a new znode. It is not
+ * known yet whether the counter is in use, so this covers only a parent that needs a temporary ACL anyway.
+ */
+export function findDefaultCounterBlockedByAcl(
+  { keepsCreatedCounters, session }: { readonly keepsCreatedCounters: boolean; readonly session: SessionIdentities },
+  { stat, implied }: NodeRecord,
+  acl: readonly Acl[] | null,
+  hasChildren: boolean,
+): number | undefined {
+  if (!keepsCreatedCounters || !hasChildren || stat === null || acl === null || implied === true) return undefined;
+  const counter = getSequenceCounter(stat);
+  return counter > stat.numChildren && getSessionPermissions(acl, session).create === false ? counter : undefined;
+}
+
+/**
  * Chooses the ACL with which a znode is created. It differs from the final ACL if that is only partly known, or if it
  * would prevent the session from creating the znode's children or from advancing its counter.
  */

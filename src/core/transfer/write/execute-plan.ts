@@ -74,6 +74,7 @@ export async function executeWritePlan(
       acls,
       session,
       keepsCounters: counters?.keeps === true,
+      keepsCreatedCounters: counters?.keepsCreated === true,
       openAcl: !run.options.acl && run.options.openAcl === true,
       ancestors: new AncestorAclTracker(
         new NodeReader(endpoint, true),
@@ -157,10 +158,10 @@ async function pushAll(
   counters: SequenceCounterCopier | undefined,
 ): Promise<void> {
   for (const step of steps) {
-    if (step.kind === 'write' && step.counter !== undefined) {
+    if (step.kind === 'write' && step.counter !== undefined && counters?.mustKeep(step.path) === true) {
       // All children must exist first, because each of them advances the counter too.
       await pipeline.drain();
-      await counters?.advanceBeforeFinalAcl(step.path, step.counter);
+      await counters.advanceBeforeFinalAcl(step.path, step.counter);
     }
     if (step.kind !== 'mark' && !run.canStepImmediately()) await run.step();
     // Try the synchronous `tryPush` first. Without an `await` in between, several requests can be sent in one socket

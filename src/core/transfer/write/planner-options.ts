@@ -20,6 +20,8 @@ export interface WritePlannerOptions {
   /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL (see JobOptions.openAcl). */
   readonly openAcl: boolean;
   readonly keepsCounters: boolean;
+  /** Whether the job keeps the counters in use on the znodes that it creates. */
+  readonly keepsCreatedCounters: boolean;
   readonly session: SessionIdentities;
   readonly ancestors: AncestorAclTracker;
   readonly widening?: WideningGuard | undefined;

@@ -16,6 +16,7 @@ import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import {
   chooseInitialAcl,
   findCounterBlockedByAcl,
+  findDefaultCounterBlockedByAcl,
   hasTemporaryAcl,
   type InitialAclPlan,
   type NodeWriteRefusal,
@@ -268,7 +269,9 @@ export class TransferWritePlanner {
     const wanted = this.#chooseFinalAcl(relative, source);
     if ('reason' in wanted) return this.#fail(out, relative, { ...planned, action: 'fail', ...wanted });
 
-    const counter = findCounterBlockedByAcl(this.#options, source, wanted.acl, hasChildren);
+    const counter =
+      findCounterBlockedByAcl(this.#options, source, wanted.acl, hasChildren) ??
+      findDefaultCounterBlockedByAcl(this.#options, source, wanted.acl, hasChildren);
     const grant = chooseInitialAcl(wanted, hasChildren, session, counter !== undefined);
     if ('reason' in grant) return this.#fail(out, relative, { ...planned, action: 'fail', ...grant });
 

@@ -165,7 +165,7 @@ export function formatTransferItem(
   dryRun: boolean,
 ): string | null {
   const { action, path, differences, reason, message, dataLength, kind } = item;
-  const name = escapeForDisplay(toAbsolutePath(getReportRoot(task), path));
+  const name = escapeForDisplay(toAbsolutePath(getReportRoot(task, reason), path));
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
   if (action === 'leave')
     return isListedSkip(item, task, dryRun) ? `skipped  ${name}  ${formatReason(reason, message)}` : null;
@@ -209,8 +209,10 @@ function listItemWarnings({ warnings = [] }: JobNodeResult): string[] {
  * Returns the base path for the relative paths in the report. The base is the target of a write, or the source of an
  * export. A diff has two roots, so its base is `/`.
  */
-function getReportRoot(task: TransferOperationAndOperands): string {
+function getReportRoot(task: TransferOperationAndOperands, reason: JobNodeResult['reason']): string {
   if (task.verb === 'diff') return '/';
+  // A move has copied such a znode, and skips only the deletion of its source.
+  if (task.verb === 'move' && reason === 'aclHidden') return task.from.path;
   if (task.verb === 'export') return task.from.path;
   return task.verb === 'delete' ? task.at.path : task.to.path;
 }
@@ -315,8 +317,11 @@ function formatExpiredSessions({ progress: { sessionsLost } }: JobResult): strin
   return sessionsLost > 0 ? [`  sessions expired during the run: ${formatCount(sessionsLost)}`] : [];
 }
 
+const COUNTER_FAILURES = ['TooManyCounterSteps', 'CountersNotKept'];
+
 function formatResumeHint(end: JobResult, { undoTitle }: TextTransferReportOptions): string[] {
-  if (hasStoppedOnConflict(end)) return [];
+  // These errors name the option that continues. Without it, the job would only stop there again.
+  if (hasStoppedOnConflict(end) || COUNTER_FAILURES.includes(end.failure?.code ?? '')) return [];
   if (end.failure?.code === 'AclNotAccepted')
     return ['  to continue, change the options as the error says. If you only add --accept-acl, add --resume too'];
   return [`  to continue, run the same command ${undoTitle === undefined ? 'with --resume' : 'again'}`];
