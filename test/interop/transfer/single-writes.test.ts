@@ -67,6 +67,13 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a write in a script', () => {
       expect(await readValues()).toEqual({ vault: '' });
     });
 
+    test('an existing znode below a hidden ACL fails with NodeExists, which a script may tolerate', async () => {
+      await create({ vault: '', 'vault/a': 'old' }, `${FOREIGN},${PRIVATE.replace(/a$/, '')}`);
+
+      const { code, out, err } = await run(['create', ...at('/vault/a'), 'new', '--json']);
+      expect([code, out + err]).toEqual([1, expect.stringContaining('"NodeExists"')]);
+    });
+
     test('a parent whose ACL is unreadable needs a stated ACL, which is used as it is', async () => {
       await create({ drop: '' }, `${FOREIGN},world:anyone:c`);
 
@@ -181,6 +188,17 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a write in a script', () => {
       expect(await run(['create', ...at('/empty')])).toMatchObject(SILENT_SUCCESS);
       expect((await run(['set', ...at('/a'), `@${saveFile('value', GZIP)}`])).code).toBe(0);
       expect(await readBytes('/a')).toEqual(GZIP);
+    });
+
+    test.each([
+      ['accepts text that its decoder reads', 'base64 -d', btoa('user=shop'), 0],
+      ['refuses a word that decodes to binary data', 'base64 -d', 'password', 2],
+      ['refuses any text if its decoder rejects nothing', 'tr a-z n-za-m', 'user=shop', 2],
+    ])('the path of a custom format %s', async (_name, decoder, text, code) => {
+      await run(['formats', 'add', 'text', '--decoder', decoder, '--path', world.root]);
+
+      expect((await run(['create', ...at('/a'), text])).code).toBe(code);
+      expect(await readValues()).toEqual(code === 0 ? { a: text } : {});
     });
 
     test('--strict refuses an undecodable value even with --yes', async () => {

@@ -22,7 +22,13 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleShellState } from '../shell-state.ts';
 import { openValueForEditing, unquoteJavaString } from '../stored-values.ts';
 import { confirmWrite, throwIfSessionReadOnly } from '../writing/confirm-write.ts';
-import { chooseDefaultAcl, getParentOfNewZnode, readAncestor, UNSEEN_PARENT } from '../writing/default-acl.ts';
+import {
+  chooseDefaultAcl,
+  getParentOfNewZnode,
+  readAncestor,
+  throwIfRefusedZnodeExists,
+  UNSEEN_PARENT,
+} from '../writing/default-acl.ts';
 import { reviewNewValue, type DecodedWrite } from '../writing/review-value.ts';
 import { deleteSingleNode, setNodeValue } from '../writing/single-node.ts';
 import { getUndoIdField, toConsoleWriteSession, pushUndoEntry } from '../writing/undo-stack.ts';
@@ -208,7 +214,10 @@ export async function createSingleNode(
   // In a dry run, an earlier line of the script may have been meant to create the parent.
   if (lacksParent && !call.scope.flags.dryRun) throw createCommandError('noParent', { path });
   const ancestor = lacksParent ? UNSEEN_PARENT : found;
-  const acls = await chooseAcls(call, node, ancestor);
+  const acls = await chooseAcls(call, node, ancestor).catch(async (error: unknown) => {
+    if (!isSequentialMode(mode)) await throwIfRefusedZnodeExists(call, path, error);
+    throw error;
+  });
 
   const { hasWarned } = await reviewNewValue(call, node, null, decoded);
   const riskLevel = hasWarned ? 'risky' : 'harmless';

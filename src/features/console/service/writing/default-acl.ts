@@ -1,13 +1,15 @@
 /** Chooses the ACL of a new znode for which the user has stated none. */
 
+import { znodeExists } from '#core/client/znode-existence.ts';
 import { widensAccess } from '#core/model/acl-comparison.ts';
 import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
-import { isKeeperError } from '#core/model/errors.ts';
+import { ErrorCode } from '#core/model/error-code.ts';
+import { isKeeperError, KeeperError } from '#core/model/errors.ts';
 import { inheritAcl, letsEveryoneRead } from '#core/model/inherited-acl.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { readNearestAncestor, type NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
-import { createCommandError } from '../console-error.ts';
+import { ConsoleError, createCommandError } from '../console-error.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { getConsoleIdentities } from './recorded-writes.ts';
 
@@ -27,6 +29,17 @@ export async function readAncestor(call: CommandInvocation, parent: string): Pro
     // creates the chroot znode.
     return UNSEEN_PARENT;
   }
+}
+
+/**
+ * A script that tolerates NodeExists must get that error, although the ACL for a new znode would be unknown.
+ *
+ * @throws KeeperError NodeExists if the znode exists and `error` is the refusal of `chooseDefaultAcl`.
+ */
+export async function throwIfRefusedZnodeExists(call: CommandInvocation, path: string, error: unknown): Promise<void> {
+  const isRefusal = error instanceof ConsoleError && error.key === 'aclHidden';
+  if (isRefusal && (await znodeExists(call.client, path, call.readOptions)))
+    throw new KeeperError(ErrorCode.NodeExists, path);
 }
 
 /**

@@ -1,6 +1,9 @@
 /** Checks that the readers of a znode can use its new value. */
 
 import { findFormatForPath } from '#app/values/core/custom-formats.ts';
+import { decodeWithFormat, type FormatContext } from '#app/values/service/format-codec.ts';
+import { encodeUtf8 } from '#core/base/utf8.ts';
+import { UsageError } from '#core/model/errors.ts';
 import { isSystemPath } from '#core/transfer/path-guards.ts';
 import { countSecretMasks } from '#core/values/secrets.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
@@ -8,6 +11,8 @@ import { ConsoleError } from '../console-error.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { findLostFormat, isUnencodedText } from '../stored-values.ts';
 import type { ConsoleTextKey, ConsoleTextParams } from '../texts/texts.ts';
+
+const PLAIN_TEXT_SAMPLE = 'This text is not encoded!';
 
 /** A value in a custom format, as its readers see it. The warnings and the preview describe that, not the stored bytes. */
 export interface DecodedWrite {
@@ -65,17 +70,19 @@ export async function reviewNewValue(
   return { before, after, hasWarned: problems.length > 0 };
 }
 
+const refusesProblems = ({ output, scope: { flags } }: CommandInvocation): boolean =>
+  !output.canAsk && !flags.yes && !flags.dryRun;
+
 /** Unlike `confirmWrite`, this prints no preview, which would put the plain text of an encrypted value into a log. */
 function throwIfUnconfirmed(call: CommandInvocation, problems: readonly ValueProblem[]): void {
-  const { yes, dryRun } = call.scope.flags;
   const evident = problems.filter(({ isEvident }) => isEvident);
-  if (evident.length === 0 || call.output.canAsk || yes || dryRun) return;
+  if (evident.length === 0 || !refusesProblems(call)) return;
 
   const text = evident.map(({ key, params }) => call.text(key, params)).join(' ');
   throw new ConsoleError('usage', 'valueNotConfirmed', { problems: text }, 'notConfirmed');
 }
 
-/** The format's commands are not run, so binary data may be encoded already. */
+/** Binary data may be encoded already. So may text, which the decoder checks only to avoid a refusal. */
 async function findCustomFormatProblems(call: CommandInvocation, { path, data }: ValueWrite): Promise<ValueProblem[]> {
   if (!data?.length || isSystemPath(call.client, path)) return [];
 
@@ -85,7 +92,27 @@ async function findCustomFormatProblems(call: CommandInvocation, { path, data }:
 
   const format = findFormatForPath(loaded.formats, call.session.profileId, path);
   if (format === null) return [];
-  return [{ key: 'bypassesFormat', params: { path, name: format.name }, isEvident: isUnencodedText(data) }];
+
+  const isText = isUnencodedText(data);
+  const context = { runFilter: loaded.runFilter, format, path, signal: call.signal };
+  if (isText && refusesProblems(call) && (await isEncodedText(context, data))) return [];
+  return [{ key: 'bypassesFormat', params: { path, name: format.name }, isEvident: isText }];
+}
+
+/**
+ * Whether text is in the format already, as Base64 ciphertext is. A decoder that accepts any input proves nothing, and
+ * neither does a binary result, because many words are valid Base64.
+ */
+async function isEncodedText(context: FormatContext, data: Uint8Array): Promise<boolean> {
+  const tryDecode = (input: Uint8Array): Promise<Uint8Array | null> =>
+    decodeWithFormat(context, input).catch((error: unknown) => {
+      if (error instanceof UsageError) return null;
+      throw error;
+    });
+
+  const decoded = await tryDecode(data);
+  if (decoded === null || decoded.length === 0 || !isUnencodedText(decoded)) return false;
+  return (await tryDecode(encodeUtf8(PLAIN_TEXT_SAMPLE))) === null;
 }
 
 function findLostFormatProblems({ path, data }: ValueWrite, stored: Uint8Array | null): ValueProblem[] {
