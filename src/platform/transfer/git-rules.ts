@@ -21,6 +21,9 @@ const LITTER_PATTERNS = [
   '._*', '__MACOSX/', '[Tt]humbs.db', '[Dd]esktop.ini', '.directory',
 ];
 
+/** Matches a blank line, a comment, or an exception for a file that is no znode, such as `!.gitignore`. */
+const NO_DATA_PATTERN = /^(?:#.*|!\/?\.git(?:ignore|keep|attributes))?$/;
+
 /** Git treats data as binary if its first bytes contain a NUL. */
 const BINARY_SCAN_BYTES = 8000;
 const CR = 13;
@@ -48,6 +51,12 @@ class Patterns {
 
   constructor(lines: readonly string[]) {
     this.#lines = lines;
+  }
+
+  /** Whether these are the patterns with which a folder ignores itself. A list of allowed files is not. */
+  get ignoresEverything(): boolean {
+    const patterns = this.#lines.map((line) => line.trim()).filter((line) => !NO_DATA_PATTERN.test(line));
+    return patterns.length === 1 && patterns[0] === '*';
   }
 
   /** Returns the result of the last pattern that matches the path itself, or undefined if none does. */
@@ -111,8 +120,11 @@ export class GitRules {
     for (const name of root === folder ? [] : relative(root, folder).split(sep))
       rules = (await rules.load()).descend(name);
     // A folder that is ignored as a whole, such as a build's output, is not a working folder full of stray files.
-    const firstStrayLayer = rules.isIgnored('any-file', false) ? rules.#at.layers.length : 0;
-    return new GitRules({ ...rules.#at, firstStrayLayer, isStray: false }).load();
+    const loaded = await rules.load();
+    const outer = rules.#at.layers.length;
+    let firstStrayLayer = rules.isIgnored('any-file', false) ? outer : 0;
+    if (loaded.#at.layers[outer]?.ignored?.ignoresEverything === true) firstStrayLayer = outer + 1;
+    return new GitRules({ ...loaded.#at, firstStrayLayer, isStray: false });
   }
 
   /** Returns the rules for a subfolder, without those in its own files. */

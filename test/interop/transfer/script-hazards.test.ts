@@ -190,6 +190,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
       const { code } = await run(['import', join(folder, 'build/config'), ...at()]);
       expect([code, await readValues()]).toEqual([0, { port: '80' }]);
     });
+
+    test('needs no option for a folder that ignores itself', async () => {
+      const folder = createCheckout({ 'out/.gitignore': '# generated\n*\n!.gitignore\n', 'out/port': '80' });
+      const { code } = await run(['import', join(folder, 'out'), ...at()]);
+      expect([code, await readValues()]).toEqual([0, { port: '80' }]);
+    });
+
+    test('refuses a file that a list of allowed files omits', async () => {
+      const folder = createCheckout({ '.gitignore': '*\n!port\n', token: 's3cr3t', port: '80' });
+      expect(await expectRefusal(['import', folder, ...at()])).toContain('/token. Use --skip-ignored');
+    });
   });
 
   describe('that deletes a private znode', () => {
