@@ -42,3 +42,9 @@
 - scenarios: [delete/full-heap]
   aspects: ['step*']
   reason: A deletion of many large values waits for a choice, so only the step with `--no-archive` deletes them.
+- scenarios: [deploy/read-only-queue]
+  aspects: [tree.counter, 'step1.cost.*']
+  reason: A copy keeps the counter of a queue.
+- scenarios: [deploy/folder-that-ignores-itself]
+  aspects: [step1.item.warnings, step1.end.warnings]
+  reason: The files of a folder that ignores itself are not stray.

@@ -2,7 +2,7 @@
 
 import { ORDINARY_VALUES } from '../../support/ordinary-values.ts';
 import type { Scenario } from '../scenario.ts';
-import { configuration, PRIVATE, READABLE, repeat } from '../trees.ts';
+import { configuration, createQueue, FOREIGN, PRIVATE, READABLE, repeat } from '../trees.ts';
 
 const MIRROR = 'import release $ZK $ROOT --policy overwrite --remove-extra';
 
@@ -33,6 +33,25 @@ export const DEPLOYMENT_SCENARIOS: readonly Scenario[] = [
       { run: `${MIRROR} --dry-run`, isAnonymous: true },
       { run: MIRROR, isAnonymous: true },
     ],
+  },
+  {
+    name: 'deploy/folder-that-ignores-itself',
+    tree: () => ({ url: 'v1' }),
+    files: { 'release/.gitignore': '*\n', 'release/url': 'v2', 'release/pool': '5' },
+    steps: [MIRROR],
+  },
+  {
+    name: 'deploy/provision-twice-without-admin',
+    tree: () => {
+      const acl = `${FOREIGN},${PRIVATE.replace(/a$/, '')}`;
+      return { app: { acl }, 'app/url': { data: 'v1', acl } };
+    },
+    steps: ['create $ZK $ROOT/app/url v2', 'set $ZK $ROOT/app/url v2 -p'],
+  },
+  {
+    name: 'deploy/read-only-queue',
+    tree: () => ({ ...createQueue('jobs', 40, 43), jobs: { counter: 43, acl: 'world:anyone:r' } }),
+    steps: [{ run: 'copy $ZK $ROOT/jobs $ZK $ROOT/copy', output: 'none' }],
   },
   {
     name: 'deploy/spring-file',
