@@ -23,6 +23,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo', 'sshd'], 'a
     page.setDefaultTimeout(90_000);
     const click = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
     const fill = (label: string, text: string): Promise<void> => page.getByLabel(label, { exact: true }).fill(text);
+    const enterPassphrase = async (): Promise<void> => {
+      await page.getByRole('textbox', { name: /^Passphrase for/ }).fill(BASTION_KEY_PASSPHRASE);
+      await page.keyboard.press('Enter');
+    };
     const archive = join(app.home, 'archive');
 
     await click('Backups');
@@ -32,11 +36,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo', 'sshd'], 'a
     await fill('Data directory', suite.server.dataDir);
     await fill('Archive folder', archive);
     await fill('Command after each new file (optional)', `echo "$ZOOSCOPE_BACKUP_FILE" >> '${app.home}/hooked'`);
+    // Saving logs in too, because it compares the source with the ensemble.
     await click('Save');
-    await click('Back up now');
     await click('Trust and connect');
-    await page.getByRole('textbox', { name: /^Passphrase for/ }).fill(BASTION_KEY_PASSPHRASE);
-    await page.keyboard.press('Enter');
+    await enterPassphrase();
+    await click('Back up now');
+    await enterPassphrase();
     await page.getByText('No restore has been tested').waitFor();
     await page.getByText('No backup is running.').waitFor();
     expect(await readFile(join(app.home, 'hooked'), 'utf8')).toContain('snapshot.');

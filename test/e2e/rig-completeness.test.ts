@@ -176,7 +176,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper'], 'on the production 
       await page.getByRole('button', { name: 'Health' }).first().click();
       await rig.endOutage();
       await expect.poll(monitor.out, WAIT).toContain('the ensemble is reachable again');
-      await page.getByRole('listitem').getByText('reachable again').waitFor(WAIT);
+      await page.getByRole('table', { name: 'Events' }).getByText('reachable again').waitFor(WAIT);
       expect(await page.locator('.chart .gap').count()).toBe(1);
       await captureScreenshotVariants(app, page, 'health-link-back');
       const { events } = await api.call('health.span', { connectionId, fromMs: 0, toMs: Date.now(), pointsMax: 1 });
