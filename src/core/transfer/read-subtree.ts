@@ -30,6 +30,8 @@ import { LiveSubtreeWalker, type LiveWalkOptions } from './walk/live-walk.ts';
 export interface OpenedSubtree {
   readonly source: NodeRecordSource;
   readonly nodesTotal: number | null;
+  /** For a live subtree, the last zxid before any znode is read. */
+  readonly syncedZxid?: bigint;
   /** Absent for a live subtree. */
   readonly file?: ValidatedExportFile;
   /** Set for a configuration file. */
@@ -38,7 +40,10 @@ export interface OpenedSubtree {
   readonly incompleteParents?: IncompleteParents;
 }
 
-export interface SubtreeReadOptions extends Pick<LiveWalkOptions, 'data' | 'largeValues' | 'acl' | 'ephemerals'> {
+export interface SubtreeReadOptions extends Pick<
+  LiveWalkOptions,
+  'data' | 'largeValues' | 'acl' | 'ephemerals' | 'knownZnodes'
+> {
   /** Set for the source of a job that copies znodes. See `ValidatedExportFile.records`. */
   readonly includesCreated?: boolean;
   /** If true, the subtree's root must exist and be readable. If 'unread', the root must exist but may be unreadable. */
@@ -93,7 +98,7 @@ async function openLive(
   );
   run.zxidBefore ??= last;
   const since = options.since ?? last;
-  const { acl, data, largeValues, ephemerals } = options;
+  const { acl, data, largeValues, ephemerals, knownZnodes } = options;
   const kinds = subtree.kinds ?? null;
   const selected = options.mappings === undefined ? (options.within ?? null) : null;
   // A job that lets znodes inherit their ACLs must still know which ones are private (see `IgnoredAclGuard`).
@@ -102,12 +107,16 @@ async function openLive(
   const walkOptions = { acl: aclMode, data, largeValues, ephemerals, isExcluded: run.exclusions.has, kinds, since };
   const read = createSubtreeReader(options, (relative, after, within) => {
     const root = toAbsolutePath(subtree.path, relative);
-    const entries = new LiveSubtreeWalker(endpoint, root, { ...walkOptions, within: within ?? selected }).read(after);
+    const entries = new LiveSubtreeWalker(endpoint, root, {
+      ...walkOptions,
+      knownZnodes,
+      within: within ?? selected,
+    }).read(after);
     if (options.needsRoot === false) return entries;
     // As in a selection, one unreadable subtree among several is reported as skipped.
     return throwIfSubtreeRootMissing(entries, root, options.needsRoot !== 'unread' && relative === '');
   });
-  return { source: { kinds: kinds !== null, acls: acl !== false, read }, nodesTotal };
+  return { source: { kinds: kinds !== null, acls: acl !== false, read }, nodesTotal, syncedZxid: last };
 }
 
 /** @param readBelow Streams the subtree at a relative path. */

@@ -1,6 +1,6 @@
 /**
- * Adds up the large values of a subtree before its deletion reads any of them, or deletes anything. The survey
- * keeps the znodes of an ordinary subtree, so that the deletion does not read them again.
+ * Adds up the large values of a subtree before its deletion reads any of them, or deletes anything. The deletion
+ * then reads the znodes again, mostly in batches, so that it saves and deletes their current state.
  */
 
 import { isLargeValue, sumLargeValueBytes } from '../../model/saving.ts';
@@ -9,12 +9,12 @@ import type { LiveSubtreeRef } from '../api.ts';
 import { openSubtreeForReading, type SubtreeReadOptions } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
+import { KnownZnodes } from '../walk/known-znodes.ts';
 import type { NodeMetadataResult } from '../walk/node-reader.ts';
-import { KeptZnodes } from './kept-znodes.ts';
 import { throwIfSavingNeedsChoice } from './large-value-readers.ts';
 
-/** A larger subtree is read twice, which bounds the memory, and the time between a znode's read and its deletion. */
-const MAX_KEPT = { nodes: 128 * 1024, bytes: 32 * 1024 * 1024 };
+/** A subtree that fits into a walk's read-ahead is read only once, which saves round trips. */
+const MAX_KEPT = { nodes: 1_024, bytes: 8 * 1024 * 1024 };
 
 type Batch = readonly ZnodeRecordOrSkippedEntry[];
 
@@ -22,6 +22,7 @@ export interface SubtreeSurvey {
   readonly nodesTotal: number | null;
   /** All znodes with their values, or null if the deletion must read them. */
   readonly batches: AsyncIterable<Batch> | null;
+  readonly knownZnodes: KnownZnodes | undefined;
 }
 
 /** Whether a deletion with an undo reads the value of a znode. It skips every other znode. */
@@ -29,6 +30,10 @@ export const isValueSaved = (
   { options }: TransferJobRun,
   { stat, masked }: Pick<NodeMetadataResult, 'stat' | 'masked'>,
 ): boolean => (isEphemeralStat(stat) ? options.ephemerals : !masked);
+
+/** Under a rate limit, the sizes would be outdated by the time of the second walk. */
+export const createKnownZnodes = ({ options }: TransferJobRun, zxid: bigint | undefined): KnownZnodes | undefined =>
+  options.nodesPerSecondMax === null && zxid !== undefined ? new KnownZnodes(zxid) : undefined;
 
 export const sumSavedLargeValues = (run: TransferJobRun, batch: Batch): number =>
   sumLargeValueBytes(
@@ -48,10 +53,11 @@ export async function surveyLargeValues(
   options: SubtreeReadOptions,
   after: string | null,
 ): Promise<SubtreeSurvey> {
-  let kept: KeptZnodes | null = new KeptZnodes();
+  let kept: ZnodeRecordOrSkippedEntry[] | null = [];
   const data = (_path: string, head: NodeMetadataResult): boolean =>
     kept !== null && isValueSaved(run, head) && !isLargeValue(head.stat.dataLength);
-  const { source, nodesTotal } = await openSubtreeForReading(run, at, { ...options, data });
+  const { source, nodesTotal, syncedZxid } = await openSubtreeForReading(run, at, { ...options, data });
+  const knownZnodes = createKnownZnodes(run, syncedZxid);
   // Under a rate limit, the kept znodes would be outdated by the time of their deletion.
   if (run.options.nodesPerSecondMax !== null || (nodesTotal ?? 0) > MAX_KEPT.nodes) kept = null;
 
@@ -61,15 +67,20 @@ export async function surveyLargeValues(
     for (const entry of batch) {
       if (!run.canStepImmediately()) await run.step();
       run.count(entry.path, 0);
+      knownZnodes?.add(entry);
       seen.bytes += entry.path.length + (isSkippedEntry(entry) ? 0 : (entry.data?.length ?? 0));
     }
     seen.nodes += batch.length;
     seen.largeBytes += sumSavedLargeValues(run, batch);
 
     if (seen.largeBytes > 0 || seen.nodes > MAX_KEPT.nodes || seen.bytes > MAX_KEPT.bytes) kept = null;
-    for (const entry of batch) kept?.add(entry);
+    kept?.push(...batch);
   }
 
   throwIfSavingNeedsChoice(seen.largeBytes);
-  return { nodesTotal, batches: kept?.drain() ?? null };
+  return { nodesTotal, batches: kept && streamBatch(kept), knownZnodes };
+}
+
+async function* streamBatch(batch: Batch): AsyncGenerator<Batch> {
+  yield await Promise.resolve(batch);
 }

@@ -18,6 +18,7 @@ import {
   createPermissionProbe,
   throwIfSavingNeedsChoice,
 } from '../cleanup/large-value-readers.ts';
+import { createKnownZnodes } from '../cleanup/large-value-survey.ts';
 import {
   DeletionMatcher,
   parseDeletionFilter,
@@ -32,6 +33,7 @@ import type { NodeRecord } from '../record.ts';
 import { getRelativeParent, toAbsolutePath } from '../../model/relative-path.ts';
 import { throwIfSubtreeRootMissing, type TransferJobRun } from '../run.ts';
 import { isSkippedEntry } from '../source.ts';
+import type { KnownZnodes } from '../walk/known-znodes.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { NodeReader, type AclReadMode } from '../walk/node-reader.ts';
 import { createBeforeImages } from '../write/before-images.ts';
@@ -47,6 +49,9 @@ const MAX_BATCH_AGE_MS = 250;
 const IDLE_CHECKPOINT_INTERVAL_MS = 2_000;
 
 type DeletionClock = Pick<DeletionCheckpoint, 'atMs' | 'zoneMinutes'>;
+
+/** The scan for large values fills a `collector`, which the deletion's scan then gets as `knownZnodes`. */
+type ScanMemory = Partial<Record<'collector' | 'knownZnodes', KnownZnodes | undefined>>;
 
 export async function runDeleteMatchesJob(
   run: TransferJobRun,
@@ -74,10 +79,12 @@ export async function runDeleteMatchesJob(
 
   const deps = { run, endpoint, matcher, root: at.path };
   const { dryRun, isUndoable, refusesLargeValues } = run.options;
+  let knownZnodes: KnownZnodes | undefined;
   if (refusesLargeValues && isUndoable && !dryRun && !matcher.needsData) {
+    knownZnodes = createKnownZnodes(run, lastZxid);
     run.begin('checking', null);
     const plan = run.createDryRun(() => undefined, true);
-    await new MatchDeletion({ ...deps, run: plan }, spec, { atMs, zoneMinutes }, null).plan(checkpoint);
+    await new MatchDeletion({ ...deps, run: plan }, spec, { atMs, zoneMinutes }, null).plan(checkpoint, knownZnodes);
     throwIfSavingNeedsChoice(plan.largeValueBytes);
   }
 
@@ -91,7 +98,7 @@ export async function runDeleteMatchesJob(
   }
 
   try {
-    await new MatchDeletion(deps, spec, { atMs, zoneMinutes }, archive).run(checkpoint);
+    await new MatchDeletion(deps, spec, { atMs, zoneMinutes }, archive).run(checkpoint, knownZnodes);
     await archive?.finish();
   } finally {
     await archive?.close();
@@ -134,7 +141,7 @@ class MatchDeletion {
     this.#committedAtMs = run.deps.clock.monotonicMs();
   }
 
-  async run(checkpoint: JobCheckpoint | null): Promise<void> {
+  async run(checkpoint: JobCheckpoint | null, knownZnodes: KnownZnodes | undefined): Promise<void> {
     const { run } = this.#deps;
     const saved = checkpoint?.deletion;
     const nodes = checkpoint?.nodes ?? 0;
@@ -144,7 +151,7 @@ class MatchDeletion {
       const remaining = await run.countSubtree(this.#spec.at);
       run.begin('running', remaining === null ? null : remaining + run.report.counts.remove, nodes);
       try {
-        await this.#scan(checkpoint?.at ?? null);
+        await this.#scan(checkpoint?.at ?? null, { knownZnodes });
         this.#planner.closeBefore(null);
         await this.#commit(null);
       } finally {
@@ -156,12 +163,12 @@ class MatchDeletion {
   }
 
   /** Scans the rest of the subtree in a dry run. The pending deletions of a checkpoint are saved already. */
-  async plan(checkpoint: JobCheckpoint | null): Promise<void> {
+  async plan(checkpoint: JobCheckpoint | null, collector: KnownZnodes | undefined): Promise<void> {
     if (checkpoint?.deletion?.isScanned === true) return;
 
     for (const state of checkpoint?.deletion?.open ?? [])
       this.#planner.restore(state, await this.#readAgain(state.path));
-    await this.#scan(checkpoint?.at ?? null);
+    await this.#scan(checkpoint?.at ?? null, { collector });
     this.#planner.closeBefore(null);
     await this.#commit(null);
     await this.#deleting;
@@ -204,15 +211,19 @@ class MatchDeletion {
     };
   }
 
-  async #scan(after: string | null): Promise<void> {
+  async #scan(after: string | null, { collector, knownZnodes }: ScanMemory): Promise<void> {
     const { run, endpoint, matcher, root } = this.#deps;
     const walker = new LiveSubtreeWalker(endpoint, root, {
       acl: this.#readsAcl,
       data: (path, head) => (this.#checker === null ? matcher.mayMatch(path, head) : matcher.mayBeInMatch(path, head)),
       largeValues: this.#defersLargeValues ? createPermissionProbe(endpoint) : undefined,
       ephemerals: true,
+      knownZnodes,
       within: (relative) => {
-        if (this.#planner.isInSkippedSubtree(relative)) return false;
+        if (this.#planner.isInSkippedSubtree(relative)) {
+          collector?.close();
+          return false;
+        }
         const canMatch = matcher.canMatchBelow(relative);
         if (!canMatch) run.filterPreview?.add(toAbsolutePath(root, relative), 'kept');
         return canMatch;
@@ -224,6 +235,7 @@ class MatchDeletion {
     for await (const batch of this.#checker?.check(entries, this.#planner.openSubtree?.path ?? null) ?? entries) {
       for (const entry of batch) {
         if (!run.canStepImmediately()) await run.step();
+        collector?.add(entry);
         await this.#planner.visit(entry);
         run.count(entry.path, isSkippedEntry(entry) ? 0 : (entry.stat?.dataLength ?? 0));
         // The first checkpoint follows the root. It fixes the time and the zxid for a resumed run.

@@ -49,7 +49,7 @@ export async function runDeleteJob(
   let batches: Batches | null = survey?.batches ?? null;
   let nodesTotal = survey?.nodesTotal ?? options.nodesTotal ?? null;
   if (batches === null) {
-    const opened = await openSubtreeForReading(run, at, { ...options, nodesTotal });
+    const opened = await openSubtreeForReading(run, at, { ...options, nodesTotal, knownZnodes: survey?.knownZnodes });
     batches = opened.source.read(after);
     nodesTotal = opened.nodesTotal;
   }

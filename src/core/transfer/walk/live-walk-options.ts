@@ -1,6 +1,7 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { Watcher } from '../../client/api.ts';
 import type { Stat } from '../../model/stat.ts';
+import type { KnownZnodes } from './known-znodes.ts';
 import type { KnownWalkRoot } from './name-bound.ts';
 import type { AclReadMode, NodeMetadataResult, LargeValueReader } from './node-reader.ts';
 import type { NodeRecordOptions } from './slot-record.ts';
@@ -34,6 +35,8 @@ export interface LiveWalkOptions extends NodeRecordOptions {
    * after it has taken every earlier znode.
    */
   readonly mayStopEarly?: boolean | undefined;
+  /** The result of an earlier walk with the same root and `acl`. Small values are then read even if not needed. */
+  readonly knownZnodes?: KnownZnodes | undefined;
   /** Saves a walk with `needsStat` its first round trips. */
   readonly knownRoot?: KnownWalkRoot | undefined;
   /** Returns the names to look up instead of listing a wide parent. The missing ones are reported as vanished. */

@@ -10,6 +10,7 @@ import { compareInTraversalOrder, isInRelativeSubtree, toAbsolutePath } from '..
 import { throwIfCancelled } from '../../tasks/cancel.ts';
 import { isSystemPath } from '../path-guards.ts';
 import type { NodeSkipReason, NodeRecordSource } from '../source.ts';
+import type { KnownMetadata } from './known-znodes.ts';
 import type { LiveWalkOptions } from './live-walk-options.ts';
 import { sortChildNames, type SortedChildNames } from './name-list.ts';
 import {
@@ -42,6 +43,8 @@ const FLUSH_BELOW_IN_FLIGHT = 16;
 
 interface PendingRead extends NodeReadRequest {
   readonly slot: PrefetchedZnode;
+  /** Set if the read of the data replaces that of the stat and the ACL. */
+  readonly known?: KnownMetadata;
 }
 
 /** What one pass over the queued znodes has covered so far. */
@@ -317,9 +320,34 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   #requestMetadata(slot: PrefetchedZnode): void {
     const lister = slot.retries === 0 ? this.#lister : null;
     slot.headPart = 'requested';
-    if (lister?.add(slot) === true) return;
+    if (lister?.add(slot) === true || this.#tryReadKnown(slot)) return;
     const reply = lister?.survey.readMetadata(slot.relative) ?? this.#reader.readMetadata(slot.path);
     this.#track(reply, (head) => this.#onMetadata(slot, head));
+  }
+
+  #tryReadKnown(slot: PrefetchedZnode): boolean {
+    const parent = slot.from?.slot.head;
+    if (parent == null || slot.needsStat || slot.retries > 0) return false;
+    const known = this.#options.knownZnodes?.find(slot.relative, parent.stat);
+    if (known == null) return false;
+
+    this.#batch.add({ slot, path: slot.path, part: 'data', stat: known.largest, known });
+    return true;
+  }
+
+  #onKnownData(slot: PrefetchedZnode, known: KnownMetadata, result: ZnodeDataReadResult | UnavailableNode): void {
+    if (result.absent === 'vanished') return this.#onMetadata(slot, result);
+    const head = result.absent === null ? this.#options.knownZnodes?.confirm(known, result.stat) : null;
+    if (head == null) {
+      slot.needsStat = true;
+      slot.headPart = 'none';
+      return;
+    }
+
+    this.#onMetadata(slot, head);
+    if (slot.dropped || slot.left !== null || slot.dataPart === 'have') return;
+    this.#reserveData(slot, head.stat);
+    this.#onData(slot, result);
   }
 
   /** @param names Null if the list failed. Only a read of the stat then gives the same outcome as in any other walk. */
@@ -353,17 +381,22 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     slot.listed = head.stat.numChildren;
   }
 
-  #queueDataRead(slot: PrefetchedZnode, stat: Stat): void {
+  #reserveData(slot: PrefetchedZnode, stat: Stat): void {
     slot.dataPart = 'requested';
     slot.wantsData = true;
     this.#dataBytes += stat.dataLength;
+  }
+
+  #queueDataRead(slot: PrefetchedZnode, stat: Stat): void {
+    this.#reserveData(slot, stat);
     this.#batch.add({ slot, path: slot.path, part: 'data', stat });
   }
 
   #sendBatch(pending: readonly PendingRead[]): void {
     this.#track(this.#reader.readMany(pending), (results) => {
-      pending.forEach(({ slot, part }, i) => {
-        if (part === 'data') this.#onData(slot, results[i] as ZnodeDataReadResult | UnavailableNode);
+      pending.forEach(({ slot, part, known }, i) => {
+        if (known !== undefined) this.#onKnownData(slot, known, results[i] as ZnodeDataReadResult | UnavailableNode);
+        else if (part === 'data') this.#onData(slot, results[i] as ZnodeDataReadResult | UnavailableNode);
         else this.#onChildren(slot, results[i] as ChildNamesResult | UnavailableNode);
       });
     });

@@ -60,7 +60,7 @@ export class PrefetchedZnode {
    */
   cursor: ChildListCursor | null = null;
   changed = false;
-  /** Whether an attempt to list the znode without its stat has failed. */
+  /** Whether an attempt to read or list the znode without its stat has failed. */
   needsStat = false;
   /** How often the znode was read again because it changed between two replies. */
   retries = 0;

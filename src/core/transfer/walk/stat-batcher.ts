@@ -8,7 +8,7 @@ import { ZooError } from '../../model/errors.ts';
 import { BATCHING_THRESHOLDS } from '../batching-thresholds.ts';
 import type { TransferEnsembleConnection } from '../endpoint.ts';
 
-const MAX_SMALL_DATA_BYTES = 1_024;
+export const MAX_SMALL_DATA_BYTES = 1_024;
 
 /** Reads the stats of those znodes that are known to be small. The paths must fit into one request. */
 export async function tryReadSmallStats(

@@ -243,19 +243,6 @@ describe.each([
   });
 });
 
-test('the survey of a subtree with small values costs no request', async () => {
-  const requests = [];
-  for (const options of [{}, ASKS]) {
-    const ensemble = createTree(numbered(3_000));
-    await runTransferJob(createSpec('delete', ensemble, new MemoryExportFile()), options, NO_JOURNAL);
-    requests.push([ensemble.requests.get('getACL'), ensemble.dump('/t').size]);
-  }
-  expect(requests).toEqual([
-    [3_001, 0],
-    [3_001, 0],
-  ]);
-});
-
 describe('a filtered deletion of large values', () => {
   test('counts and reads only the matches that it deletes', async () => {
     const ensemble = createTree(numbered(20), LARGE_VALUE);
