@@ -40,6 +40,16 @@ class SharedLog implements SharedAppendLog {
     this.#tailBytes = Math.max(0, size - this.#knownBytes);
   }
 
+  async readTail(bytes: number): Promise<string[] | null> {
+    if ((await this.#readSize()) <= bytes) return null;
+    const tail = await this.#withOpenFile(async (handle) => {
+      const { size } = await handle.stat();
+      return readFullyAt(handle, Math.max(0, size - bytes), Math.min(size, bytes));
+    });
+    const lines = decodeUtf8(tail).split('\n').slice(1, -1);
+    return lines.filter((line) => line !== '');
+  }
+
   async isOutdated(): Promise<boolean> {
     return (await this.#readSize()) !== this.#knownBytes + this.#tailBytes;
   }

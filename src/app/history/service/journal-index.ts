@@ -30,13 +30,35 @@ const INDEX_LINE_SCHEMAS = {
   }),
   undone: v.object({ undone: v.object({ operationId: v.string(), indexes: v.array(v.number()), whole: v.boolean() }) }),
   version: v.object({ version: v.literal(INDEX_VERSION) }),
-  forget: v.object({ forget: v.array(v.string()) }),
+  // `checked` says that a process has read the whole index, and how many more bytes of records need no eviction.
+  forget: v.object({
+    forget: v.array(v.string()),
+    checked: v.optional(v.object({ version: v.literal(INDEX_VERSION), spareBytes: v.number() })),
+  }),
 };
 type IndexLineKind = keyof typeof INDEX_LINE_SCHEMAS;
 export type IndexLine = v.InferOutput<(typeof INDEX_LINE_SCHEMAS)[IndexLineKind]>;
 const INDEX_LINE_KINDS = Object.keys(INDEX_LINE_SCHEMAS) as IndexLineKind[];
 
 export const toLogFileName = (operationId: string): string => `${operationId}.log`;
+
+/**
+ * Whether the last lines of an index show that a write can do without the others: a process has checked those, and
+ * nothing since needs a cleaning or may exceed the size limit.
+ *
+ * @throws UsageError StoreFailed for an unknown version.
+ */
+export function hasValidCheck(tail: readonly string[]): boolean {
+  let spareBytes = -1;
+  let addedBytes = 0;
+  for (const line of tail.map(parseIndexLine)) {
+    if (line === null || ('op' in line && line.clean !== true)) return false;
+    // The check may have missed an operation that ended just before its line.
+    if ('end' in line) addedBytes += line.end.fileBytes;
+    if ('forget' in line) spareBytes = line.checked?.spareBytes ?? spareBytes;
+  }
+  return addedBytes <= spareBytes;
+}
 
 /**
  * Returns null for a damaged line. Version 1 has no marker, and a later version adds a line such as `{"version":2}`.

@@ -9,12 +9,21 @@ import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
 import type { HistoryFolder, SharedAppendLog } from '../../shared/service/ports.ts';
 import { getUndoId, type HistoryOperation } from '../contract/history.ts';
 import { parseJournalEntry, removeStoredPasswords, type JournalEntry } from './journal-entry.ts';
-import { HISTORY_INDEX_FILE, INDEX_VERSION, parseIndexLine, toLogFileName, type IndexLine } from './journal-index.ts';
+import {
+  hasValidCheck,
+  HISTORY_INDEX_FILE,
+  INDEX_VERSION,
+  parseIndexLine,
+  toLogFileName,
+  type IndexLine,
+} from './journal-index.ts';
 import { isPackedLine, packLines, unpackLines } from './packed-lines.ts';
 
 /** The index is compacted when it has more than this many lines per operation. */
 const COMPACTION_LINES_PER_OPERATION = 8;
 const MIN_LINES_FOR_COMPACTION = 1_000;
+/** A check is valid while it is in this end of the index, which holds less than 100 operations. */
+const TAIL_BYTES = 24 * 1024;
 
 export interface StoredOperation {
   operation: HistoryOperation;
@@ -28,6 +37,8 @@ export interface JournalStoreDeps {
   readonly logger: Logger;
   /** Whether this process records its operations here. */
   readonly isOwn: boolean;
+  /** Whether the process may end after one write, for which reading a long index would take most of its time. */
+  readonly isShortLived?: boolean | undefined;
 }
 
 /** The size of an operation that has no end in the index. */
@@ -43,6 +54,7 @@ export class JournalStore {
   #indexLines = 0;
   #hasVersion = false;
   #isLoaded = false;
+  #isCheckDue = false;
   #queue: Promise<unknown> = Promise.resolve();
   #revision = 0;
 
@@ -73,6 +85,28 @@ export class JournalStore {
   /** Reads the index, unless it has been read. */
   async load(): Promise<void> {
     if (!this.#isLoaded) await this.#enqueue(async () => (this.#isLoaded ? undefined : this.#read()));
+  }
+
+  /**
+   * Reads the index, unless a recent check makes that needless for a write. `operations` then has only those of this
+   * process, and nothing may be evicted.
+   *
+   * @returns Whether the index has been read.
+   */
+  async loadIfDue(): Promise<boolean> {
+    const tail = this.#isLoaded || !this.#deps.isShortLived ? null : await this.#index.readTail?.(TAIL_BYTES);
+    if (tail != null && hasValidCheck(tail)) return false;
+    this.#isCheckDue ||= tail != null;
+    await this.load();
+    return true;
+  }
+
+  /** Spares the next commands from reading the index, if this one had to. Call it after the evictions. */
+  async recordCheck(countSpareBytes: () => number): Promise<void> {
+    if (!this.#isCheckDue) return;
+    this.#isCheckDue = false;
+    const spareBytes = countSpareBytes();
+    if (spareBytes > 0) await this.#write({ forget: [], checked: { version: INDEX_VERSION, spareBytes } });
   }
 
   /** Takes in what other processes have written, and counts the operations whose process has died. */

@@ -36,6 +36,7 @@ import { JournalStore } from './journal-store.ts';
 import { markUndone } from './mark-undone.ts';
 import { JournalOperationWriter } from './operation-writer.ts';
 import {
+  countSpareBytes,
   forecastEvictions,
   MAX_HISTORY_BYTES,
   selectEvictions,
@@ -67,6 +68,8 @@ export interface UndoJournalDeps {
   readonly openArchives?: (() => Promise<ArchivedChanges | undefined>) | undefined;
   /** The origin of this process's operations. The window has none. */
   readonly origin?: Operation['origin'];
+  /** Set for a command. It evicts in batches, so that most writes need not read the index. */
+  readonly isShortLived?: boolean | undefined;
   readonly base64: Base64Codec;
   readonly hashData?: RunLineDeps['hashData'];
   readonly clock: Clock;
@@ -101,7 +104,7 @@ export class UndoJournal {
    *   undone. The caller must not overwrite anything in that case.
    */
   async beginOperation(info: NewHistoryOperationFields): Promise<JournalOperationWriter> {
-    await this.#own.load();
+    await (info.jobId === undefined ? this.#own.loadIfDue() : this.#own.load());
     const earlierRuns = info.jobId === undefined ? [] : this.#listRuns(info.jobId);
     await this.#throwIfBeingUndone(earlierRuns);
 
@@ -399,7 +402,7 @@ export class UndoJournal {
         this.#recordingLocks.delete(operationId);
         this.#reportChange(this.#own, operationId);
       });
-      await (nodes === 0 ? this.#drop([operation]) : this.#evictAfter(operationId));
+      await (nodes === 0 ? this.#drop([operation]) : this.#evictIfDue(operationId));
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       this.#deps.logger.log('warn', 'cannot write the result of an operation to the undo history', {
@@ -448,7 +451,9 @@ export class UndoJournal {
 
   async #locate(operationId: string | undefined): Promise<LocatedRuns | undefined> {
     if (operationId === undefined) return undefined;
-    await this.#own.load();
+    // Only a job has other runs, so a command finds its own edit without the index.
+    const known = this.#own.operations.get(operationId);
+    if (known === undefined || known.operation.jobId !== undefined) await this.#own.load();
     for (const store of this.#own.operations.has(operationId) ? [this.#own] : await this.#openStores()) {
       const runs = findRuns(store, operationId);
       if (runs !== undefined) return { store, runs };
@@ -471,6 +476,12 @@ export class UndoJournal {
     const { clock, bytesMax: maxBytes = MAX_HISTORY_BYTES, oldBytesMax: maxOldBytes } = this.#deps;
     const pinnedIds = new Set([...this.#own.openIds, ...this.#pinnedIds, ...alsoPinned]);
     return { operations: [...this.#own.operations.values()], pinnedIds, nowMs: clock.wallMs(), maxBytes, maxOldBytes };
+  }
+
+  async #evictIfDue(endedId: string): Promise<void> {
+    if (!(await this.#own.loadIfDue())) return;
+    await this.#evictAfter(endedId);
+    await this.#own.recordCheck(() => countSpareBytes(this.#getRetentionState([])));
   }
 
   /** The operation that has just ended stays, however large it is. The user is most likely to want to undo that one. */

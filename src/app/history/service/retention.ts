@@ -71,6 +71,13 @@ export function selectEvictions(state: RetentionState, plannedBytes = 0): Evicti
   return [...evicted].map(({ operation, rank }) => ({ operation, needsNotice: rank !== 'old' }));
 }
 
+/** Returns how many more bytes are certain to cause no eviction, however old the operations become. */
+export const countSpareBytes = ({
+  operations,
+  maxBytes,
+  maxOldBytes = MAX_OLD_HISTORY_BYTES,
+}: RetentionState): number => Math.min(maxBytes, maxOldBytes) - sumBytes(operations);
+
 /** Returns the warnings for the preview of an operation that will record about `plannedBytes`. */
 export function forecastEvictions(state: RetentionState, plannedBytes: number): KeyedMessage[] {
   if (plannedBytes === 0) return [];

@@ -113,6 +113,8 @@ export interface Sha1Hasher {
 export interface SharedAppendLog extends AppendOnlyLog {
   /** Whether another process has written since this one read the log. A log with one writer omits it. */
   isOutdated?(): Promise<boolean>;
+  /** Returns the complete lines in the last `bytes` of the log, or null if the log is no longer than that. */
+  readTail?(bytes: number): Promise<readonly string[] | null>;
 }
 
 /** A folder of append-only logs. Log names consist of letters, digits, dots and dashes. */

@@ -51,6 +51,7 @@ function openFolderLazily(getHome: () => Promise<string>, store: string): Histor
         replace: async (lines) => (await openLog()).replace(lines),
         size: async () => (await openLog()).size(),
         isOutdated: async () => (await (await openLog()).isOutdated?.()) === true,
+        readTail: async (bytes) => (await (await openLog()).readTail?.(bytes)) ?? null,
         close: async () => (await log)?.close(),
       };
     },
@@ -65,6 +66,7 @@ export function openCommandLineJournal(
   const getHome = () => (choosing ??= chooseHome?.() ?? Promise.resolve(dataDirectory));
   return new UndoJournal({
     folder: openFolderLazily(getHome, store),
+    isShortLived: true,
     async listOtherFolders() {
       const ownHome = await getHome();
       const others = await openCommandHistories(dataDirectory, (home, each) => home === ownHome && each === store);
