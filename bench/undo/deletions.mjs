@@ -8,6 +8,7 @@ import {
   createHome,
   createTree,
   measureDiskBytes,
+  removeTree,
   requireZnodeCount,
   runCommand,
   runInWindow,
@@ -47,7 +48,7 @@ async function undoByCommand(checkout, home) {
  * @param {Setup} setup @param {number} znodes
  * @param {(home: string) => Promise<T>} remove @param {(home: string) => Promise<T>} undo
  */
-async function deleteAndUndo({ port, ours }, znodes, remove, undo) {
+async function deleteAndUndo({ port }, znodes, remove, undo) {
   const home = createHome();
   const emptyCount = await countZnodes(port);
   await createTree(port, ROOT, znodes);
@@ -61,7 +62,8 @@ async function deleteAndUndo({ port, ours }, znodes, remove, undo) {
   await requireZnodeCount(port, fullCount);
   const undoDiskBytes = measureDiskBytes(home) - diskBytes;
 
-  await runCommand(ours, createHome(), ['delete', toAddress(port), ROOT, '--recursive', '--yes', '--no-archive']);
+  await removeTree(port, ROOT, znodes);
+  await requireZnodeCount(port, emptyCount);
   return { deletion, restoration, diskBytes, undoDiskBytes };
 }
 
@@ -141,6 +143,7 @@ export async function measureMemory(setup, znodes) {
   printTable([
     [`commands, ${znodes} znodes`, 'this', 'other', 'ratio'],
     toRow('delete, peak MB', ours.deletion.peak / MB, other.deletion.peak / MB),
+    toRow('delete, s', ours.deletion.ms / 1e3, other.deletion.ms / 1e3),
     toRow('delete, disk MB', ours.diskBytes / MB, other.diskBytes / MB),
     toRow('undo, peak MB', ours.restoration.peak / MB, other.restoration.peak / MB),
     toRow('undo, disk MB', ours.undoDiskBytes / MB, other.undoDiskBytes / MB),

@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { LOOPBACK_HOST, sendFourLetterCommand, tempWorkDirectory } from '../../scripts/golden/launch.mjs';
-import { encodeCreateRequest, encodeMultiRequest, OpCode } from '../../scripts/golden/raw.mjs';
+import { encodeCreateRequest, encodeMultiRequest, encodePathAndIntFields, OpCode } from '../../scripts/golden/raw.mjs';
 import { importSource } from '../../scripts/lib/import-source.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
 import { startWebHostWithHomeDirectory } from '../lib/app.mjs';
@@ -37,6 +37,20 @@ export async function createTree(port, root, count) {
     );
     await session.request(OpCode.multi, encodeMultiRequest(creates));
   }
+  await session.close();
+}
+
+/** Deletes a tree of `createTree`, much faster than a command. @param {number} port @param {string} root @param {number} count */
+export async function removeTree(port, root, count) {
+  const session = await PipelinedSession.open(LOOPBACK_HOST, port);
+  for (let first = 0; first < count; first += CHILDREN_PER_PARENT) {
+    const parent = `${root}/group-${first / CHILDREN_PER_PARENT}`;
+    const length = Math.min(CHILDREN_PER_PARENT, count - first);
+    const paths = [...Array.from({ length }, (_, at) => `${parent}/item-${first + at}`), parent];
+    const deletes = paths.map((path) => /** @type {const} */ ([OpCode.delete, encodePathAndIntFields(path, -1)]));
+    await session.request(OpCode.multi, encodeMultiRequest(deletes));
+  }
+  await session.request(OpCode.delete, encodePathAndIntFields(root, -1));
   await session.close();
 }
 

@@ -1,13 +1,16 @@
 /** Measures short commands in a data folder whose history is full, and in one whose history is empty. */
-import { writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { computeMedian, formatRatio, printTable } from '../lib/table.mjs';
-import { createHome, createTree, runCommand, runInWindow, toAddress } from './setup.mjs';
+import { createHome, createTree, runCommand, toAddress } from './setup.mjs';
 
 /** @typedef {import('./setup.mjs').Checkout} Checkout */
 
 /** These commands are short and their times vary, so each runs this much more often. */
 const REPEATS_PER_RUN = 3;
+
+/** Matches `1a2b3c` in `2027-01-05T164513Z-1a2b3c.jsonl.gz`. */
+const ENTRY_ID_PATTERN = /(?<=Z-)[\da-f]+(?=\.)/;
 
 let treeCount = 0;
 
@@ -19,22 +22,45 @@ async function createSmallTree(port) {
 }
 
 /**
- * Returns a data folder in which both the console and the window have made `entries` changes.
+ * Returns a data folder with `entries` edits of the console, as many of the window, and as many archives. Making each
+ * for real would take minutes, so they are copies of one.
  *
  * @param {Checkout} checkout @param {number} port @param {number} entries
  */
 async function createFullHome(checkout, port, entries) {
   const home = createHome();
   const path = await createSmallTree(port);
-  const script = join(createHome(), 'script');
-  writeFileSync(script, Array.from({ length: entries }, (_, n) => `set ${path} ${n}\n`).join(''));
-  await runCommand(checkout, home, ['sh', toAddress(port), '-f', script]);
+  await runCommand(checkout, home, ['set', toAddress(port), path, 'value']);
+  await runCommand(checkout, home, ['delete', toAddress(port), path, '--recursive', '--yes']);
 
-  await runInWindow(checkout, home, port, async ({ call, connectionId }) => {
-    for (let version = entries; version < 2 * entries; version++)
-      await call('node.write', { connectionId, path, data: Buffer.from(`${version}`), version });
-  });
+  multiplyEdit(join(home, 'console/history'), entries);
+  cpSync(join(home, 'console/history'), join(home, 'history'), { recursive: true });
+  multiplyArchive(home, entries);
   return home;
+}
+
+/** Overwrites the start of a hexadecimal ID. @param {string} id @param {number} number */
+const toNumberedId = (id, number) => number.toString(16).padStart(6, '0') + id.slice(6);
+
+/** @param {string} folder @param {number} entries */
+function multiplyEdit(folder, entries) {
+  const index = readFileSync(join(folder, 'index.log'), 'utf8');
+  const id = JSON.parse(index.trim().split('\n')[0] ?? '').op.operationId;
+  const ids = Array.from({ length: entries - 1 }, (_, number) => toNumberedId(id, number));
+  for (const copy of ids) copyFileSync(join(folder, `${id}.log`), join(folder, `${copy}.log`));
+  writeFileSync(join(folder, 'index.log'), [id, ...ids].map((each) => index.replaceAll(id, each)).join(''));
+}
+
+/** @param {string} home @param {number} entries */
+function multiplyArchive(home, entries) {
+  const [name = ''] = readdirSync(join(home, 'undo'));
+  const record = JSON.parse(readFileSync(join(home, 'undo', name), 'utf8'));
+  for (let number = 1; number < entries; number++) {
+    const renumber = (/** @type {string} */ file) => file.replace(ENTRY_ID_PATTERN, (id) => toNumberedId(id, number));
+    const archive = renumber(record.archive);
+    copyFileSync(record.archive, archive);
+    writeFileSync(join(home, 'undo', renumber(name)), JSON.stringify({ ...record, archive }));
+  }
 }
 
 /** @param {import('./setup.mjs').Setup} setup @param {number} entries @param {number} runs */
@@ -57,7 +83,7 @@ export async function measureStart({ port, ours, other }, entries, runs) {
       for (const [at, { checkout, home }] of variants.entries())
         times[at]?.push((await runCommand(checkout, home, toArguments(await createSmallTree(port)))).ms);
 
-    // The first run writes the code cache.
+    // The first run writes the code cache, and does the housekeeping that is due only now and then.
     const [ownEmpty = NaN, ownFull = NaN, empty = NaN, full = NaN] = times.map((ms) => computeMedian(ms.slice(1)));
     rows.push([name, ...toCells(ownEmpty, ownFull), ...toCells(empty, full)]);
   }
