@@ -5,7 +5,7 @@
 
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeFileWithComments } from '#core/values/text-file.ts';
+import { decodeFileWithComments, decodePropertiesFileLeniently, findDamagedLine } from '#core/values/text-file.ts';
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { removeLensComments } from '../core/custom/comments.ts';
 import { lensFileMessages } from '../core/custom/messages.ts';
@@ -17,6 +17,15 @@ export const MAX_LENS_FILE_BYTES = 256_000;
 const describeReadError = (error: unknown): KeyedMessage =>
   lensFileMessages.unreadable({ code: (error as NodeJS.ErrnoException).code ?? String(error) });
 
+/** A stored lens may be in Latin-1. Refusing it would unmask its secrets, where no user sees the error. */
+function decodeLensFile(bytes: Uint8Array): { text: string; problem?: KeyedMessage } {
+  const { text, problem } = decodeFileWithComments(bytes, removeLensComments);
+  if (problem === null) return { text };
+
+  const latin1 = decodePropertiesFileLeniently(bytes);
+  return findDamagedLine(removeLensComments(latin1)) === null ? { text: latin1 } : { text, problem };
+}
+
 /** Returns a reader for the custom lens files. Hidden files, editor backups and notes are ignored. */
 export function createCustomLensFolder(dataDirectory: string): CustomLensFolder {
   const path = join(dataDirectory, 'lenses');
@@ -26,9 +35,7 @@ export function createCustomLensFolder(dataDirectory: string): CustomLensFolder 
     const stats = await stat(join(path, file));
     if (!stats.isFile() || stats.size > MAX_LENS_FILE_BYTES)
       return { file, problem: lensFileMessages.tooLarge({ kilobytes: MAX_LENS_FILE_BYTES / 1_000 }) };
-    const bytes = await readFile(join(path, file));
-    const { text, problem } = decodeFileWithComments(bytes, removeLensComments);
-    return problem === null ? { file, text } : { file, problem };
+    return { file, ...decodeLensFile(await readFile(join(path, file))) };
   }
   return {
     path,

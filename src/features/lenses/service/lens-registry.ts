@@ -12,13 +12,16 @@ import { parseCustomLensFile } from '../core/custom/lens-file.ts';
 import { createCustomLens } from '../core/custom/custom-lens.ts';
 import { ServiceKey } from '#app/shared/service/service-registry.ts';
 
+/** A file has its text, or the reason why it is unreadable. One with an invalid encoding has both. */
+type CustomLensFile = { readonly file: string } & (
+  { readonly text: string; readonly problem?: undefined } | { readonly text?: string; readonly problem: MessageText }
+);
+
 /** The folder that holds the user's custom lens files. */
 export interface CustomLensFolder {
   readonly path: string;
-  /** Returns each file with its text, or with the reason why it is unreadable. A missing folder has no files. */
-  files(): Promise<
-    readonly ({ readonly file: string } & ({ readonly text: string } | { readonly problem: MessageText }))[]
-  >;
+  /** A missing folder has no files. */
+  files(): Promise<readonly CustomLensFile[]>;
 }
 
 /** The service key for the folder of custom lenses. The value is undefined if the host has no such folder. */
@@ -27,23 +30,30 @@ export const CUSTOM_LENS_FOLDER_KEY = new ServiceKey<CustomLensFolder | undefine
 export interface LensRegistry {
   readonly lenses: readonly Lens[];
   readonly own: ProductDetectionResult['own'];
+  /** The invalid files that would mark znodes as secret. */
+  readonly ignoredSecrets: readonly { readonly file: string; readonly problem: MessageText }[];
 }
+
+const SECRET_MARK = /\bsecret["']?\s*:\s*["']?true/i;
 
 /** Loads all lenses. An invalid file is reported with its problem, and does not affect the others. */
 export async function loadLenses(folder: CustomLensFolder | undefined): Promise<LensRegistry> {
   const lenses = [...BUILT_IN_LENSES];
-  const problems = [];
+  const invalid = [];
   for (const entry of (await folder?.files()) ?? []) {
     const id = entry.file.replace(/\.jsonc?$/i, '').toLowerCase();
-    const parsed = 'text' in entry ? parseCustomLensFile(entry.text) : entry;
-    if ('problem' in parsed) problems.push({ file: entry.file, ...toTextFields('problem', parsed.problem) });
+    const parsed = entry.problem === undefined ? parseCustomLensFile(entry.text) : { problem: entry.problem };
+    if ('problem' in parsed) invalid.push({ ...entry, problem: parsed.problem });
     else if (lenses.some((lens) => lens.id === id))
-      problems.push({ file: entry.file, ...toTextFields('problem', lensFileMessages.duplicateName({ name: id })) });
+      invalid.push({ ...entry, problem: lensFileMessages.duplicateName({ name: id }) });
     else lenses.push(createCustomLens(id, parsed));
   }
+
+  const problems = invalid.map(({ file, problem }) => ({ file, ...toTextFields('problem', problem) }));
   return {
     lenses,
     own: { folder: folder?.path ?? '', names: lenses.slice(BUILT_IN_LENSES.length).map(({ name }) => name), problems },
+    ignoredSecrets: invalid.filter(({ text = '' }) => SECRET_MARK.test(text)),
   };
 }
 

@@ -1,8 +1,21 @@
+import { UsageError } from '#core/model/errors.ts';
+import { lensFileMessages } from '../core/custom/messages.ts';
 import { matchesBelowAnyRoot } from '../core/kit/patterns.ts';
 import { listSecretPatterns, loadLenses, type CustomLensFolder } from './lens-registry.ts';
 
-/** Recognises the znodes in which a product keeps secrets. The test errs towards secrets, and sends no request. */
+/**
+ * Recognises the znodes in which a product keeps secrets. The test errs towards secrets, and sends no request.
+ *
+ * @throws UsageError FileFailed if a custom lens that marks secrets is invalid.
+ */
 export async function createSecretPathTest(folder: CustomLensFolder | undefined): Promise<(path: string) => boolean> {
-  const patterns = (await loadLenses(folder)).lenses.flatMap(listSecretPatterns);
+  const { lenses, own, ignoredSecrets } = await loadLenses(folder);
+  const [ignored] = ignoredSecrets;
+  if (ignored !== undefined) {
+    const { file, problem } = ignored;
+    throw new UsageError('FileFailed', lensFileMessages.secretsIgnored({ file, folder: own.folder, problem }));
+  }
+
+  const patterns = lenses.flatMap(listSecretPatterns);
   return (path) => patterns.some((pattern) => matchesBelowAnyRoot(pattern, path));
 }

@@ -8,6 +8,8 @@ export const lensFileMessages = defineMessages('lensFile', {
   tooManyFiles: 'lens file skipped, because the folder exceeds the limit of {limit} lens files',
   tooLarge: 'a lens file must be a regular file of at most {kilobytes} kB',
   duplicateName: 'a lens named {name} already exists. Rename the file',
+  secretsIgnored:
+    'cannot hide the secrets that the lens {file} marks, because it is invalid: {problem}. Correct that file in {folder}, or remove it',
   nestedTooDeeply: 'the JSON is nested too deeply',
   invalidJson: 'invalid JSON in line {line}: {reason}',
   topLevel: 'the top-level value',

@@ -11,6 +11,7 @@ import { createCustomLens } from '#features/lenses/core/custom/custom-lens.ts';
 import { readLensReport } from '#features/lenses/core/read-report.ts';
 import { createCustomLensFolder } from '#features/lenses/node/lens-folder.ts';
 import { loadLenses } from '#features/lenses/service/lens-registry.ts';
+import { createSecretPathTest } from '#features/lenses/service/secret-patterns.ts';
 import { TimeSlicer } from '#core/tasks/time-slicer.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
@@ -189,7 +190,9 @@ test('lens files load in common encodings, and an invalid file does not affect t
     'A.JSON': `\ufeff${EXAMPLE.replaceAll('\n', '\r\n')}`,
     'b.jsonc': Buffer.from(`\ufeff// mine\n${EXAMPLE}`, 'utf16le'),
     'comment.jsonc': Buffer.concat([Buffer.from('// Grüße\n/* Köln */', 'latin1'), Buffer.from(EXAMPLE)]),
-    'damaged.json': Buffer.from(EXAMPLE.replace('"Canal"', '"Köln"'), 'latin1'),
+    // These are the bytes of 实例 in GBK.
+    'damaged.json': Buffer.from(EXAMPLE.replace('"Canal"', '"\xca\xb5\xc0\xfd"'), 'latin1'),
+    'western.json': Buffer.from(EXAMPLE.replace('"Canal"', '"Köln"').replace(/[^\0-\xff]/g, 'x'), 'latin1'),
     '._a.json': '\0',
     'README.md': '',
     'kafka.json': EXAMPLE,
@@ -199,7 +202,24 @@ test('lens files load in common encodings, and an invalid file does not affect t
   for (const [name, content] of Object.entries(files)) writeFileSync(join(home, 'lenses', name), content);
   const { names, problems } = (await loadLenses(createCustomLensFolder(home))).own;
   expect([names, problems.map(({ file }) => file)]).toEqual([
-    ['Canal', 'Canal', 'Canal'],
+    ['Canal', 'Canal', 'Canal', 'Köln'],
     ['damaged.json', 'folder.json', 'kafka.json', 'large.json', 'other.yaml'],
   ]);
+});
+
+test('the test for secret znodes fails for an invalid lens only if that lens marks secrets', async () => {
+  const home = createTemporaryDirectory('lenses');
+  onTestFinished(() => removeTemporaryDirectory(home));
+  mkdirSync(join(home, 'lenses'));
+  const load = (text: string) => {
+    writeFileSync(join(home, 'lenses', 'shop.json'), text, 'latin1');
+    return createSecretPathTest(createCustomLensFolder(home));
+  };
+  const nodes = [{ path: 'licence', is: 'The licence.', secret: true }];
+  const lens = JSON.stringify({ version: 1, name: 'Bücher', recognise: { children: ['licence'] }, nodes });
+
+  expect(['/shop/licence', '/shop/name'].map(await load(lens))).toEqual([true, false]);
+  await expect(load(lens.replace('name', 'nmae'))).rejects.toThrow(/lens shop\.json marks.*unknown field/);
+  await expect(load(lens.replace('ü', '\xca\xb5\xc0\xfd'))).rejects.toThrow(/lens shop\.json marks.*UTF-8/);
+  expect((await load(lens.replace('name', 'nmae').replace('true', 'false')))('/shop/licence')).toBe(false);
 });

@@ -11,6 +11,7 @@ export const lensFileTranslations: BackendTranslations<typeof lensFileMessages> 
     tooManyFiles: '目录中的解析器文件超过 {limit} 个，已跳过此文件',
     tooLarge: '解析器文件必须是普通文件，且不超过 {kilobytes} kB',
     duplicateName: '已存在名为 {name} 的解析器。请重命名此文件',
+    secretsIgnored: '解析器 {file} 无效，因此无法隐藏它标记的敏感信息：{problem}。请修正或移除 {folder} 中的该文件',
     nestedTooDeeply: 'JSON 嵌套层级过深',
     invalidJson: '第 {line} 行有 JSON 语法错误：{reason}',
     topLevel: '顶层 JSON',
