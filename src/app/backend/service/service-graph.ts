@@ -66,6 +66,7 @@ export function createServiceGraph(ports: PlatformAdapters, events: Emitter<Serv
   const jobDeps = { ports, openClient, askServer, askAdmin: createAdminCommandSender(ports), connections, writer };
   const transfers = new JobService({
     ...jobDeps,
+    journal,
     tasks: core.tasks,
     notices,
     emit,

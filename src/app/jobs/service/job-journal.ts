@@ -5,7 +5,7 @@ import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
 import type { MoveEnd, MoveRoute } from '../../history/contract/history.ts';
-import type { NewHistoryOperationFields } from '../../history/service/journal.ts';
+import type { NewHistoryOperationFields, UndoJournal } from '../../history/service/journal.ts';
 
 type WritingJobSpec = Exclude<TransferJobSpec, { kind: 'export' | 'compare' }>;
 
@@ -45,6 +45,18 @@ export function listJournalOperations(
     { ...describe(work.from.connectionId, work.from.path), route },
     { ...describe(work.connectionId, work.path), route },
   ];
+}
+
+/** Returns the IDs of the jobs whose undo any process has begun. A killed undo has not marked its original. */
+export async function listUndoneJobIds(journal: UndoJournal): Promise<Set<string>> {
+  await journal.refresh();
+  const operations = await journal.operations();
+  const originalIds = new Set(operations.map(({ undoes }) => undoes));
+
+  const undone = operations.filter(
+    ({ operationId, state }) => state === 'undone' || state === 'partly' || originalIds.has(operationId),
+  );
+  return new Set(undone.flatMap(({ jobId }) => jobId ?? []));
 }
 
 export function describeMoveRoute(

@@ -149,3 +149,11 @@ export const parseStoredJobItem = (text: string): TransferZnodeResult | null =>
 
 export const parseStoredSelection = (text: string): ReviewSelection | undefined =>
   parseJsonLine(ReviewSelection, text) ?? undefined;
+
+/** Ends a stopped job for good. */
+export const withoutResume = (record: TransferJob, nowMs: number): TransferJob => ({
+  ...record,
+  state: record.state === 'interrupted' ? 'cancelled' : record.state,
+  endedAtMs: record.endedAtMs ?? nowMs,
+  resumable: false,
+});

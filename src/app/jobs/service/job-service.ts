@@ -18,6 +18,7 @@ import type {
 import type { ReviewSelection } from '../contract/review.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
+import type { UndoJournal } from '../../history/service/journal.ts';
 import type { ServiceEventEmitFn } from '../../shared/service/context.ts';
 import { toFailure } from '../../shared/service/failure.ts';
 import type { PlatformAdapters } from '../../shared/service/ports.ts';
@@ -32,8 +33,8 @@ import {
 } from './job-connections.ts';
 import { createEventFeedEntriesForJob, describeJob } from './job-feed.ts';
 import { TransferJobItemList } from './job-items.ts';
-import { listJournalOperations } from './job-journal.ts';
-import { createJobRecord, withJobResult, withJobProgress, type InitialJobFields } from './job-record.ts';
+import { listJournalOperations, listUndoneJobIds } from './job-journal.ts';
+import { createJobRecord, withJobResult, withJobProgress, withoutResume, type InitialJobFields } from './job-record.ts';
 import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
 import type { JobSessionDeps } from '../../connections/service/job-sessions.ts';
 import {
@@ -68,6 +69,7 @@ export interface JobServiceDeps extends JobSessionDeps {
   readonly connections: ConnectionsService;
   readonly tasks: TaskManager;
   readonly writer: ChangeWriter;
+  readonly journal: UndoJournal;
   readonly notices: UserNotificationService;
   readonly emit: ServiceEventEmitFn;
   readonly createJob: JobFactory;
@@ -108,6 +110,7 @@ export class JobService {
   /** Returns all jobs: running jobs first, then newest first. */
   async list(): Promise<TransferJob[]> {
     await this.#load();
+    await this.#endUndoneJobs();
     const order = (job: TransferJob): number => (job.endedAtMs === null && job.state !== 'interrupted' ? 0 : 1);
     return [...this.#entries.values()]
       .map(({ record }) => record)
@@ -270,6 +273,7 @@ export class JobService {
     if (job.operationId !== null) entry.record = { ...entry.record, operationId: job.operationId };
     try {
       if (isPersisted(entry.record)) await this.#persist(entry);
+      if (entry.record.work.kind === 'undo') await this.#endUndoneJobs();
       await this.#evictOldJobs();
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
@@ -288,7 +292,30 @@ export class JobService {
     await this.#store.save(entry.record);
   }
 
+  /** A job resumes after its checkpoint, so it would not repeat the writes that an undo has reverted. */
+  async #endUndoneJobs(): Promise<void> {
+    const { journal, ports, emit } = this.#deps;
+    const stopped = [...this.#entries.values()].filter(
+      ({ record }) => record.resumable && record.work.kind !== 'export',
+    );
+    if (stopped.length === 0) return;
+
+    try {
+      const undoneIds = await listUndoneJobIds(journal);
+      for (const entry of stopped.filter(({ record }) => record.resumable && undoneIds.has(record.jobId))) {
+        entry.record = withoutResume(entry.record, ports.clock.wallMs());
+        emit('jobs.changed', entry.record);
+        await this.#persist(entry);
+      }
+    } catch (error) {
+      // The jobs must still be listed. Without a readable journal, none of these can be resumed anyway.
+      if (!(error instanceof ZooError)) throw error;
+      ports.logger.log('warn', 'cannot end the jobs that have been undone', { reason: error.message });
+    }
+  }
+
   async #resume(entry: JobEntry, confirmTarget: boolean): Promise<void> {
+    await this.#endUndoneJobs();
     const { record } = entry;
     if (!record.resumable || record.work.kind === 'undo')
       throw new UsageError('NotResumable', jobMessages.notResumable());

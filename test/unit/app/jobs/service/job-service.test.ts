@@ -101,6 +101,7 @@ function setUp() {
     tasks,
     ports,
     connections,
+    journal,
     writer: new ChangeWriter({ journal, tools: transfer.tools, clock: nodeJsClock, tasks }),
     notices: { add: () => undefined },
     emit: () => undefined,
