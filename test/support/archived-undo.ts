@@ -18,13 +18,13 @@ export function createHome(): string {
 }
 
 /** Records a job that has written this archive at `path`, and returns its ID. */
-export function recordArchive(home: string, kind: string, path: string, bytes: Uint8Array): string {
+export function recordArchive(home: string, kind: string, path: string, bytes: Uint8Array, isPartial = false): string {
   const archive = join(home, 'archive.jsonl');
   const steps = [{ side: 'TO', connect: ['zk1:2181'], path, options: ['--allow-edited'] }];
   const record = { version: 1, atMs: 0, kind, ensemble: 'zk1:2181', path, state: 'done', archive, job: 'job', steps };
   mkdirSync(join(home, 'undo'));
   writeFileSync(archive, bytes);
-  writeFileSync(join(home, 'undo', '2027-01-01T000000Z-0123abcd.json'), JSON.stringify(record));
+  writeFileSync(join(home, 'undo', '2027-01-01T000000Z-0123abcd.json'), JSON.stringify({ ...record, isPartial }));
   return '0123abcd';
 }
 

@@ -70,7 +70,8 @@ export class MissingParentFinder {
         return true;
     }
     const own = await this.#listDeletions(this.#operationId);
-    return listPathsFromRoot(path).some((each) => own.has(each));
+    // A partial archive may lack a parent in the middle of its subtree, which nothing else would recreate.
+    return undone.archive?.isPartial === true ? own.has(path) : listPathsFromRoot(path).some((each) => own.has(each));
   }
 
   #listDeletions(operationId: string): Promise<Set<string>> {

@@ -4,7 +4,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { listArchivedJobs } from '#app/history/node/archive-records.ts';
-import { createHome, undoArchivedJob } from '#test/support/archived-undo.ts';
+import { createHome, recordArchive, undoArchivedJob } from '#test/support/archived-undo.ts';
 import { createSeededRandom, FakeTransferEnsemble } from '../../../core/transfer/engine-helpers.ts';
 
 const SAMPLE = join(import.meta.dirname, '../../../../vectors/stored/0e245d9c');
@@ -43,4 +43,17 @@ test('the archive of a filtered deletion restores its matches, and overwrites no
   for (const path of ['/app1', '/app1/w', '/app1/w/p']) ensemble.put(path, 'later');
   expect(await undo(ensemble, '893c715e', 'overwrite')).toMatchObject({ create: 2, change: 0, state: 'undone' });
   expect([...ensemble.dump('/app1/w').keys()]).toEqual(['', 'p', 'p/n1', 'p/n2']);
+});
+
+test('the undo of a resumed deletion creates a parent that is in the gap of its partial archive', async () => {
+  const options = { ephemerals: false, acl: true, kinds: 'protocol', changes: 'delete' };
+  const header = { format: 'zooscope-export', version: 2, source: 'zk1:2181', server: null, root: '/t', atMs: 0 };
+  const deleted = { text: 'old', write: { action: 'delete' }, stat: ['0x2', '0x2', 0, 0, 0, 0, 0, '0x0', 0, '0x2'] };
+  const lines = [{ ...header, zxid: '0x2', options }, ...['', 'a', 'b/2'].map((path) => ({ path, ...deleted }))];
+  const home = createHome();
+  const archive = Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+
+  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+  const { state } = await undoArchivedJob(home, recordArchive(home, 'delete', '/t', archive, true), ensemble.source());
+  expect([state, ...ensemble.dump('/t').keys()]).toEqual(['partly', '', 'a', 'b', 'b/2']);
 });
