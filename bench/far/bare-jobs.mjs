@@ -1,8 +1,36 @@
 /** The limits of the server and the link: pipelined requests for known paths, whose replies are not decoded. */
-import { encodeSetAclRequest, encodeString, OPEN_ACL, OpCode } from '../../scripts/golden/raw.mjs';
-import { buildCreateRequests, buildDeleteRequests, sendPipelined } from './tree.mjs';
+import {
+  encodePathAndWatchFlag,
+  encodeSetAclRequest,
+  encodeString,
+  OPEN_ACL,
+  OpCode,
+} from '../../scripts/golden/raw.mjs';
+import { buildCreateRequests, buildDeleteRequests, sendPipelined, splitIntoChunks } from './tree.mjs';
 
 const ACL_ID = '192.0.2.1';
+const JOB_ACL_ID = '192.0.2.4';
+/** A server is fastest if reads and writes rarely alternate. */
+const SAME_KIND_REQUESTS = 1_000;
+
+/** @typedef {import('./tree.mjs').RawRequest} RawRequest */
+
+/** @param {string} path @returns {RawRequest} */
+const buildGetAcl = (path) => [OpCode.getACL, encodeString(path)];
+/** @param {string} path @returns {RawRequest} */
+const buildExists = (path) => [OpCode.exists, encodePathAndWatchFlag(path)];
+/** @param {string} path @param {string} id @returns {RawRequest} */
+const buildSetAcl = (path, id) => [OpCode.setACL, encodeSetAclRequest(path, [...OPEN_ACL, [1, 'ip', id]])];
+
+/** A preview reads each ACL. The job reads it again for the undo, checks the znode's czxid, and writes. @param {string[]} paths */
+const buildAclJobRequests = (paths) => [
+  ...paths.map(buildGetAcl),
+  ...splitIntoChunks(paths, SAME_KIND_REQUESTS).flatMap((chunk) => [
+    ...chunk.map(buildGetAcl),
+    ...chunk.map(buildExists),
+    ...chunk.map((path) => buildSetAcl(path, JOB_ACL_ID)),
+  ]),
+];
 
 /** @param {import('./tree.mjs').Tree} tree @returns {import('./jobs.mjs').Job[]} */
 export const listBareJobs = (tree) => [
@@ -12,7 +40,7 @@ export const listBareJobs = (tree) => [
     run: ({ route, source }) =>
       sendPipelined(
         route.port,
-        tree.paths.map((path) => [OpCode.getACL, encodeString(source + path)]),
+        tree.paths.map((path) => buildGetAcl(source + path)),
       ),
   },
   {
@@ -22,14 +50,21 @@ export const listBareJobs = (tree) => [
     run: ({ route, target }) => sendPipelined(route.port, buildCreateRequests(tree, target)),
   },
   {
-    name: 'acl',
+    // A multi cannot contain setACL, so each znode costs the ensemble a transaction.
+    name: 'set-acl',
     needs: 'present',
     addsAclId: ACL_ID,
     run: ({ route, target }) =>
       sendPipelined(
         route.port,
-        tree.paths.map((path) => [OpCode.setACL, encodeSetAclRequest(target + path, [...OPEN_ACL, [1, 'ip', ACL_ID]])]),
+        tree.paths.map((path) => buildSetAcl(target + path, ACL_ID)),
       ),
+  },
+  {
+    name: 'acl',
+    needs: 'present',
+    addsAclId: JOB_ACL_ID,
+    run: ({ route, target }) => sendPipelined(route.port, buildAclJobRequests(tree.paths.map((path) => target + path))),
   },
   {
     name: 'delete',

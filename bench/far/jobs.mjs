@@ -1,6 +1,6 @@
 /** Runs the bulk jobs across the link and on loopback, checks their results, and prints one row for each. */
 import { once } from 'node:events';
-import { startTable } from '../lib/table.mjs';
+import { formatRatio, printTable, startTable } from '../lib/table.mjs';
 import { listBareJobs } from './bare-jobs.mjs';
 import { listCliJobs } from './cli-jobs.mjs';
 import { checkCount } from './setup.mjs';
@@ -140,10 +140,13 @@ export async function measureJobs(setup, tree, source, names) {
     if (outcome === 'timeout') return `> ${setup.limitMs / 1000}`;
     return typeof outcome === 'string' ? outcome : formatSeconds(outcome.ms);
   };
+  /** @type {Map<string, Outcome[]>} */
+  const outcomes = new Map();
   for (const job of selectJobs(tree, names)) {
     // The far run comes first, so that what remains of the warm-up cannot raise the allowance.
     const far = await farSeries.measure(job);
     const loopback = await loopbackSeries.measure(job);
+    outcomes.set(`${job.group}:${job.name}`, [loopback, far]);
     const allowedMs = typeof loopback === 'string' ? NaN : ALLOWED_FACTOR * loopback.ms + ALLOWED_EXTRA_MS;
     const link = typeof far === 'string' ? null : far;
     printRow([
@@ -155,6 +158,18 @@ export async function measureJobs(setup, tree, source, names) {
     ]);
   }
   console.log();
+  printAclRatios(outcomes);
+}
+
+/** Compares the ACL changes with `bare:acl`, which sends the same requests. @param {Map<string, Outcome[]>} outcomes */
+function printAclRatios(outcomes) {
+  const listTimes = (/** @type {string} */ name) =>
+    (outcomes.get(name) ?? []).map((outcome) => (typeof outcome === 'string' ? NaN : outcome.ms));
+  const bare = listTimes('bare:acl');
+  const rows = ['cli:acl', 'window:acl']
+    .filter((name) => outcomes.has(name))
+    .map((name) => [name, ...listTimes(name).map((ms, route) => formatRatio(ms, bare[route]))]);
+  if (bare.length > 0 && rows.length > 0) printTable([['relative to bare:acl', 'loopback', 'far'], ...rows]);
 }
 
 /** Returns the cells for the allowance and the result. @param {Outcome} far @param {number} allowedMs @param {number} limitMs */

@@ -6,7 +6,8 @@ import { LOOPBACK_HOST, tempWorkDirectory } from '../../scripts/golden/launch.mj
 import { importSource } from '../../scripts/lib/import-source.mjs';
 import { startWebHostWithHomeDirectory } from '../lib/app.mjs';
 import { startBenchEnsemble } from '../lib/bench-ensemble.mjs';
-import { runProgramAndMeasureUsage } from '../lib/measured-run.mjs';
+import { startBenchServer } from '../lib/bench-servers.mjs';
+import { readCpuMicros, runProgramAndMeasureUsage } from '../lib/measured-run.mjs';
 import { openWindowConnection } from '../lib/window-connection.mjs';
 import { startHelper } from './helper-process.mjs';
 import { openTreeInspector } from './tree.mjs';
@@ -29,12 +30,22 @@ export function checkCount(what, actual, expected) {
 /** @param {string} name @param {number} port @returns {Route} */
 const createRoute = (name, port) => ({ name, port, address: `${LOOPBACK_HOST}:${port}` });
 
-/** @param {{ cli: string, roundTripMs: number, limitMs: number }} options `cli` is the built command's script. */
-export async function startSetup({ cli, roundTripMs, limitMs }) {
-  process.env['ZOOSCOPE_HOME'] = join(tempWorkDirectory, 'home');
+/** Returns the port of a follower of three new servers. */
+async function startFollower() {
   const ensemble = await startBenchEnsemble('apache', 'far', [], () => DEFAULT_SETTINGS);
-  const port = Number(ensemble.ports[(await ensemble.modes()).indexOf('follower')]);
+  return Number(ensemble.ports[(await ensemble.modes()).indexOf('follower')]);
+}
+
+/**
+ * @param {{ cli: string, roundTripMs: number, limitMs: number, isStandalone?: boolean }} options `cli` is the built
+ *   command's script.
+ */
+export async function startSetup({ cli, roundTripMs, limitMs, isStandalone = false }) {
+  process.env['ZOOSCOPE_HOME'] = join(tempWorkDirectory, 'home');
+  const port = isStandalone ? (await startBenchServer('apache', 'far')).port : await startFollower();
   const link = await startHelper(new URL('link-process.mjs', import.meta.url), [port, roundTripMs]);
+  const backend = createLazyBackend(() => startBackend(cli, port));
+  let commandMicros = 0;
   return {
     roundTripMs,
     limitMs,
@@ -47,15 +58,17 @@ export async function startSetup({ cli, roundTripMs, limitMs }) {
      * @param {readonly string[]} args
      * @returns {Promise<string[]>} The lines of its standard output.
      */
-    async runCommand(args, signal = AbortSignal.timeout(limitMs)) {
+    async runCommand(args, signal = AbortSignal.timeout(limitMs), exitCode = 0) {
       const file = createFileName();
       const stdout = openSync(file, 'w');
-      await runProgramAndMeasureUsage(process.execPath, [cli, ...args], { stdout, signal }).finally(() =>
-        closeSync(stdout),
-      );
+      const running = runProgramAndMeasureUsage(process.execPath, [cli, ...args], { stdout, signal, exitCode });
+      const { micros } = await running.finally(() => closeSync(stdout));
+      commandMicros += micros;
       return readFileSync(file, 'utf8').split('\n').slice(0, -1);
     },
-    backend: createLazyBackend(() => startBackend(cli, port)),
+    backend,
+    /** Returns the CPU time of the finished commands and of the running backend. */
+    readAppMicros: () => commandMicros + backend.readCpuMicros(),
   };
 }
 
@@ -68,6 +81,7 @@ function createLazyBackend(start) {
   let running;
   return {
     connect: async (/** @type {Route} */ route) => (running ??= await start()).connect(route),
+    readCpuMicros: () => (running === undefined ? 0 : readCpuMicros(running.pid)),
     stop() {
       running?.stop();
       running = undefined;
@@ -94,6 +108,7 @@ async function startBackend(cli, port) {
   /** @type {Map<Route, import('../lib/window-connection.mjs').WindowConnection>} */
   const connections = new Map();
   return {
+    pid: host.pid,
     /** Returns the connection of a route, and opens it first if necessary. @param {Route} route */
     async connect(route) {
       const connection = connections.get(route) ?? (await openWindowConnection(api.call, route.address));

@@ -39,7 +39,7 @@ export function describeTree(size) {
 }
 
 /** @template T @param {readonly T[]} items @param {number} size */
-const splitIntoChunks = (items, size) =>
+export const splitIntoChunks = (items, size) =>
   Array.from({ length: Math.ceil(items.length / size) }, (_, n) => items.slice(n * size, (n + 1) * size));
 
 /** @param {readonly RawRequest[]} operations @returns {RawRequest[]} */

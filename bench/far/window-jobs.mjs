@@ -10,12 +10,13 @@ const ACL = [
 const INCLUDED = { acl: true, ephemerals: false };
 const FULL_SPEED = { nodesPerSecondMax: null };
 const PAGE_ROWS = 1_000;
+const WRITES = ['create', 'change'];
 
 /** @typedef {import('./jobs.mjs').Job} Job */
 /** @typedef {import('../lib/window-connection.mjs').WindowConnection} WindowConnection */
 
 /** @param {WindowConnection} window @param {object} work */
-const runReadJob = async ({ call, waitForJob }, work, dryRun = false) =>
+export const runReadJob = async ({ call, waitForJob }, work, dryRun = false) =>
   waitForJob(await call('jobs.read', { work, dryRun, ...FULL_SPEED }));
 
 /** @param {WindowConnection} window @param {object} work @param {object} [more] */
@@ -23,34 +24,34 @@ const runWriteJob = async ({ call, waitForJob, connectionId }, work, more) =>
   waitForJob(await call('jobs.write', { connectionId, work, previewId: null, ...FULL_SPEED, ...more }));
 
 /** @param {WindowConnection} window @param {string} path */
-const describeLiveSide = ({ connectionId }, path) => ({ kind: 'live', connectionId, path });
+export const describeLiveSide = ({ connectionId }, path) => ({ kind: 'live', connectionId, path });
 
-/** @param {WindowConnection} window @param {string} path @param {string} file */
-export const exportInWindow = (window, path, file) =>
+/** @param {WindowConnection} window @param {string} path @param {string} file @param {object} [more] */
+export const exportInWindow = (window, path, file, more) =>
   runReadJob(window, {
     ...{ kind: 'export', connectionId: window.connectionId, path, ...INCLUDED },
-    ...{ file, compression: 'none', overwriteFile: false },
+    ...{ file, compression: 'none', overwriteFile: false, ...more },
   });
 
 /**
  * Previews an import or a copy, loads the rows of its review, and applies them all.
- * @param {WindowConnection} window @param {object} from @param {string} path
+ * @param {WindowConnection} window @param {object} from @param {string} path @param {object[] | null} only
  */
-async function reviewAndWrite(window, from, path) {
+export async function reviewAndWrite(window, from, path, only = null) {
   const work = {
     ...{ kind: 'write', from, connectionId: window.connectionId, path, ...INCLUDED },
-    ...{ policy: 'overwrite', removeExtra: false, reviewed: true, only: null },
+    ...{ policy: 'overwrite', removeExtra: false, reviewed: true, only },
   };
   const { jobId, counts } = await runReadJob(window, work, true);
   /** @type {{ path: string, token: string }[]} */
   const rows = [];
   for (let isComplete = false; !isComplete;) {
-    const page = await window.call('jobs.items', { jobId, actions: ['create'], from: rows.length, count: PAGE_ROWS });
+    const page = await window.call('jobs.items', { jobId, actions: WRITES, from: rows.length, count: PAGE_ROWS });
     for (const item of page.items) rows.push({ path: item.path, token: item.review.token ?? '' });
     isComplete = rows.length >= page.total;
   }
   const createsAfter = rows.length < counts.create ? rows.at(-1)?.path : null;
-  await runWriteJob(window, work, { previewId: jobId, selection: { rows, createsAfter, atomic: false } });
+  return runWriteJob(window, work, { previewId: jobId, selection: { rows, createsAfter, atomic: false } });
 }
 
 /** @param {import('./tree.mjs').Tree} tree @returns {Job[]} */

@@ -35,12 +35,12 @@ export function readCpuMicros(pid) {
 /**
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ stdout?: number, signal?: AbortSignal }} [options] `stdout` is a file descriptor. The signal kills the
- *   program.
+ * @param {{ stdout?: number, signal?: AbortSignal, exitCode?: number }} [options] `stdout` is a file descriptor. The
+ *   signal kills the program.
  * @returns {Promise<{ ms: number, peak: number, micros: number }>}
- * @throws Error if the program exits with a code other than 0.
+ * @throws Error if the program exits with a code other than `exitCode`.
  */
-export async function runProgramAndMeasureUsage(command, args, { stdout, signal } = {}) {
+export async function runProgramAndMeasureUsage(command, args, { stdout, signal, exitCode = 0 } = {}) {
   const beganMs = performance.now();
   const child = spawnTrackedProcess(command, args, ['ignore', stdout ?? 'ignore', 'pipe']);
   signal?.addEventListener('abort', () => child.kill('SIGKILL'));
@@ -54,6 +54,6 @@ export async function runProgramAndMeasureUsage(command, args, { stdout, signal 
   }, SAMPLE_INTERVAL_MS);
   const [code] = await once(child, 'exit');
   clearInterval(timer);
-  if (code !== 0) throw new Error(`${command} ${args.join(' ')} ended with ${code}:\n${err}`);
+  if (code !== exitCode) throw new Error(`${command} ${args.join(' ')} ended with ${code}:\n${err}`);
   return { ms: performance.now() - beganMs, peak, micros };
 }
