@@ -17,6 +17,8 @@ import { findInYaml } from './yaml-secrets.ts';
 /** Matches `name: X` with a following `value:`, as in Kubernetes, and the same in JSON. */
 const NAME_AND_VALUE =
   /\b(?:name|key)"?: {0,9}["']?([\p{L}\w.-]{1,200})["']?,?\s{0,200}"?value"?: {0,9}(?:([\w.-]+)(?=,\s*"|\s*\})|)/dgiu;
+/** Most texts have no `value` field, and this is much faster to search for than a pair. */
+const VALUE_FIELD_HINT = /value"?:/i;
 /** Matches `export X=` in a shell, and `x[0]=` in properties. `x[a]=` before several words may be a log message. */
 const ASSIGNMENT = /^(?:export +(\w+)=(?=[^\s"'])|([\p{L}\w.-]{1,200})\[(?=\d|\S+$)[\w.[\]-]{1,200} ?= *(?=\S)).+/gmu;
 const XML_TOKEN =
@@ -174,10 +176,11 @@ function* findInIniSections(text: string, isSecret: SecretTest): Generator<Found
 
 /** The ranges are not sorted, and may overlap. */
 export function findNestedSecrets(text: string, isSecret: SecretTest): FoundSecret[] {
+  const mayHavePairs = VALUE_FIELD_HINT.test(text);
   return [
     ...(/^\s*</.test(text) ? findInXml(text, isSecret) : findInYaml(text, isSecret)),
-    ...findValuesAfterNames(text, isSecret),
-    ...findValuesBeforeNames(text, isSecret),
+    ...(mayHavePairs ? findValuesAfterNames(text, isSecret) : []),
+    ...(mayHavePairs ? findValuesBeforeNames(text, isSecret) : []),
     ...findInAssignments(text, isSecret),
     ...findInIniSections(text, isSecret),
   ].filter(({ start, end }) => end > start);

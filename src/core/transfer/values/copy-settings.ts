@@ -2,7 +2,7 @@
 
 import { decodeValueLayers, findNonReproducibleLayers } from '../../values/decode-value.ts';
 import { decodeValueForTextEditing } from '../../values/editable-text.ts';
-import { copySettings, diffSettings } from '../../values/fields/diff-settings.ts';
+import { copySettings } from '../../values/fields/diff-settings.ts';
 import { VALUE_LAYER_CODECS } from '../../values/layers.ts';
 import { isPropertiesName } from '../../values/properties-text.ts';
 import { catchValueError, ValueError } from '../../values/value-error.ts';
@@ -25,16 +25,9 @@ export const copyStoredSettings: SettingsCopier = function* ({ source, target, i
   const to = target && decodeValueForTextEditing(target);
   if (target === null || from === null || to === null) return { reason: 'settingsUnreadable' };
 
-  const name = chooseSyntaxName(absolutePaths);
-  const diff = yield* diffSettings(from.text, to.text, name);
-  if (!diff.isComparable) return { reason: 'settingsUnreadable' };
-
-  // A setting may have become equal since the comparison, for example before this job was interrupted.
-  const selected = new Set(ids);
-  const differing = diff.differences.map(({ id }) => id).filter((id) => selected.has(id));
-  if (differing.length === 0) return { data: target };
-
-  const copied = yield* copySettings(from.text, to.text, differing, name);
+  const copied = yield* copySettings(from.text, to.text, ids, chooseSyntaxName(absolutePaths));
+  if ('isComparable' in copied) return { reason: 'settingsUnreadable' };
+  if ('text' in copied && copied.text === to.text) return { data: target };
   if ('reason' in copied || hasInexactEncoding(target)) return { reason: 'settingsUnwritable' };
 
   const data = catchValueError(() => to.encode(copied.text));

@@ -20,12 +20,13 @@ const WORD = /[\p{L}\p{N}]+/gu;
 const INDENTATION = /^[ -]*/;
 const LIST_INDEX = /^\[\d+\]$/;
 
-/** Returns the words that occur only below a mask. */
-function listHiddenWords(side: MaskableText): string[] {
-  if (side.secrets.length === 0) return [];
+/** Returns those of the given words that occur only below a mask. */
+function listHiddenWords(side: MaskableText, words: ReadonlySet<string>): string[] {
+  const masked = listSecrets(side).flatMap((secret) => secret.match(WORD)?.filter((word) => words.has(word)) ?? []);
+  if (masked.length === 0) return [];
 
   const visible = new Set(sliceMasked(side).match(WORD));
-  return listSecrets(side).flatMap((secret) => secret.match(WORD)?.filter((word) => !visible.has(word)) ?? []);
+  return masked.filter((word) => !visible.has(word));
 }
 
 /** A key can be a secret too, such as a token in a masked JSON object, or the value that identifies a list item. */
@@ -99,7 +100,9 @@ export function* listSettings(
   const sideA = findSecretsOfValue(a.text, znode);
   yield;
   const sides = [sideA, findSecretsOfValue(b.text, znode)] as const;
-  const hiddenWords = new Set(sides.flatMap(listHiddenWords));
+  const names = diff.differences.flatMap(({ key, document }) => [key, document?.name ?? '']);
+  const wordsInNames = new Set(names.flatMap((name) => name.match(WORD) ?? []));
+  const hiddenWords = new Set(sides.flatMap((side) => listHiddenWords(side, wordsInNames)));
 
   const settings: ListedSetting[] = [];
   for (const difference of diff.differences) {

@@ -37,6 +37,11 @@ export interface SettingDifference {
 export type IncomparableReason =
   SettingsProblem | 'oneUnreadable' | 'otherSyntax' | 'duplicateKey' | 'alias' | 'documents';
 
+export interface IncomparableTexts {
+  readonly isComparable: false;
+  readonly reason: IncomparableReason;
+}
+
 export type SettingsDiff =
   | {
       readonly isComparable: true;
@@ -45,7 +50,7 @@ export type SettingsDiff =
       /** Whether the formatting, the comments or the order of the keys differ too. */
       readonly formattingDiffers: boolean;
     }
-  | { readonly isComparable: false; readonly reason: IncomparableReason };
+  | IncomparableTexts;
 
 export interface DocumentSettingPair extends SettingPair {
   readonly document: DocumentLabel | null;
@@ -80,20 +85,21 @@ export function* diffSettings(left: string, right: string, name = ''): TimeSlice
   };
 }
 
-/** Gives the target these settings of the source, by setting, adding or removing them. Its other bytes stay. */
+/**
+ * Gives the target these settings of the source, by setting, adding or removing them. Its other bytes stay. A setting
+ * that does not differ is ignored, because it may have become equal since the comparison.
+ */
 export function* copySettings(
   source: string,
   target: string,
   ids: readonly string[],
   name = '',
-): TimeSlicedTask<{ readonly text: string } | ChangeRefusal | { readonly reason: IncomparableReason | 'missing' }> {
+): TimeSlicedTask<{ readonly text: string } | ChangeRefusal | IncomparableTexts> {
   const comparison = yield* compareTexts(source, target, name);
-  if (typeof comparison === 'string') return { reason: comparison };
+  if (typeof comparison === 'string') return { isComparable: false, reason: comparison };
 
   const wanted = new Set(ids);
   const pairs = comparison.pairs.filter(({ id }) => wanted.has(id));
-  if (pairs.length < wanted.size) return { reason: 'missing' };
-
   const result = yield* changeFields(comparison.target, listChanges(pairs));
   return 'reason' in result ? result : { text: result.text };
 }

@@ -24,7 +24,8 @@ export function getFingerprint(field: Field | undefined): string {
 
   let fingerprint = fingerprints.get(field);
   if (fingerprint === undefined) {
-    fingerprint = JSON.stringify([field.tag, field.anchor]) + describeContent(field);
+    const isMarked = field.tag !== undefined || field.anchor !== undefined;
+    fingerprint = (isMarked ? `!${JSON.stringify([field.tag, field.anchor])}` : '') + describeContent(field);
     fingerprints.set(field, fingerprint);
   }
   return fingerprint;

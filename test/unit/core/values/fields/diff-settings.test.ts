@@ -139,8 +139,8 @@ describe('copying settings', () => {
     expect(copy(source, target, ...keys)).toBe(expected);
   });
 
-  it('refuses a setting that does not differ', () => {
-    expect(run(copySettings('a: 1', 'a: 2', ['1 b']))).toEqual({ reason: 'missing' });
+  it('ignores a setting that does not differ', () => {
+    expect(run(copySettings('a: 1', 'a: 2', ['1 b']))).toEqual({ text: 'a: 2' });
   });
 
   it('refuses an edit that would change another setting', () => {
