@@ -24,7 +24,7 @@ const findNewestId = async (): Promise<string> => (await listChangesByCommand())
 describe('a move between ensembles whose source connection now leads to the target', () => {
   const PATH = '/t/x';
 
-  async function migrate(route: 'window' | 'command') {
+  async function migrate(route: 'window' | 'command', host = '127.0.0.1') {
     const site = await startSite();
     const { window } = site;
     const from = site.getEnsemble('/t/a');
@@ -48,12 +48,18 @@ describe('a move between ensembles whose source connection now leads to the targ
 
     const pointSourceAt = (address: string) => window.call('profiles.save', { ...draft(address), id: profileId });
     const readValues = () => [from, to].map((ensemble) => ensemble.readTree('/t').get(PATH)?.value);
-    await pointSourceAt(to.address);
-    return { window, profileId, targetId, readValues, repair: () => pointSourceAt(from.address) };
+    await pointSourceAt(to.address.replace('127.0.0.1', host));
+    const repair = (name = '127.0.0.1') => pointSourceAt(from.address.replace('127.0.0.1', name));
+    return { window, profileId, targetId, readValues, repair };
   }
 
-  test.each(['window', 'command'] as const)('made in the %s is refused despite --confirm-target', async (route) => {
-    const { readValues, repair } = await migrate(route);
+  test.each([
+    ['window', '127.0.0.1'],
+    ['command', '127.0.0.1'],
+    ['window', 'localhost'],
+    ['command', 'localhost'],
+  ] as const)('made in the %s is refused despite --confirm-target, at %s', async (route, host) => {
+    const { readValues, repair } = await migrate(route, host);
     const undo = ['undo', await findNewestId(), '--confirm-target'];
 
     const { code, err } = await runCommand(undo);
@@ -64,45 +70,65 @@ describe('a move between ensembles whose source connection now leads to the targ
     expect([(await runCommand(undo)).code, readValues()]).toEqual([0, ['only', undefined]]);
   });
 
-  test('is refused in the window despite the confirmation', async () => {
-    const { window, profileId, targetId, readValues } = await migrate('window');
+  test.each([
+    ['history.undo', '127.0.0.1'],
+    ['history.previewUndo', 'localhost'],
+  ] as const)('is refused by %s despite the confirmation, at %s', async (call, host) => {
+    const { window, profileId, targetId, readValues } = await migrate('window', host);
     const { connectionId } = await window.call('connections.open', { profileId });
     const [source, target] = (await window.listChanges()).get(await findNewestId())!;
 
-    const laterParts = [{ connectionId: targetId, operationId: target!.operationId }];
-    const request = { connectionId, operationId: source.operationId, laterParts, indexes: null, confirmTarget: true };
-    await expect(window.call('history.undo', { ...request, conflicts: 'leave' })).rejects.toThrow('both connections');
+    const laterSides = [{ connectionId: targetId, operationId: target!.operationId }];
+    const request = { connectionId, operationId: source.operationId, laterSides, indexes: null, confirmTarget: true };
+    await expect(window.call(call, { ...request, conflicts: 'leave' })).rejects.toThrow('both connections');
     expect(readValues()).toEqual([undefined, 'only']);
   });
+
+  test.each(['window', 'command'] as const)(
+    'made in the %s is undone if it leads to an alias of the source',
+    async (route) => {
+      const { readValues, repair } = await migrate(route);
+      await repair('localhost');
+
+      const { code } = await runCommand(['undo', await findNewestId(), '--confirm-target']);
+      expect([code, readValues()]).toEqual([0, ['only', undefined]]);
+    },
+  );
 });
 
 test.each([
-  ['cancel', 2],
-  ['killBefore', 3],
-] as const)("a repeated undo restores the counter of a command's deletion after %s at write %i", async (end, at) => {
-  const site = await startSite();
-  const { other } = site.getEnsemble('/t/a');
-  await other.create('/t/a', null);
-  for (let count = 0; count < 5; count++) {
-    const { path } = await other.create('/t/a/n-', null, { mode: CreateMode.PERSISTENT_SEQUENTIAL });
-    if (count < 4) await other.delete(path, -1);
-  }
-  await site.run({ route: 'command', verb: 'delete', path: '/t/a', isJob: true }, false);
-  const readCounter = async (): Promise<number> => getSequenceCounter((await other.exists('/t/a')).stat!);
+  ['command', 'cancel', 2],
+  ['command', 'killBefore', 3],
+  ['window', 'cancel', 2],
+  ['window', 'killBefore', 3],
+] as const)(
+  'a repeated undo restores the counter of a deletion in the %s after %s at write %i',
+  async (route, end, at) => {
+    const site = await startSite();
+    const { other } = site.getEnsemble('/t/a');
+    await other.create('/t/a', null);
+    for (let count = 0; count < 5; count++) {
+      const { path } = await other.create('/t/a/n-', null, { mode: CreateMode.PERSISTENT_SEQUENTIAL });
+      if (count < 4) await other.delete(path, -1);
+    }
+    await site.run({ route, verb: 'delete', path: '/t/a', isJob: true }, false);
+    const readCounter = async (): Promise<number> => getSequenceCounter((await other.exists('/t/a')).stat!);
 
-  const store = join(site.home, JOB_UNDO_HISTORY_FOLDER);
-  const readStore = (): string =>
-    readdirSync(store)
-      .map((name) => readFileSync(join(store, name), 'utf8'))
-      .join();
-  const meanwhile = () => vi.waitFor(() => expect(readStore()).toContain('"restores"'));
-  const undo = { route: 'command', verb: 'undo', id: await findNewestId(), overwrites: false } as const;
-  await site.run(undo, false, { at, end, meanwhile });
-  expect(await readCounter()).toBe(1);
+    const store = join(site.home, route === 'window' ? 'history' : JOB_UNDO_HISTORY_FOLDER);
+    const readStore = (): string =>
+      readdirSync(store)
+        .map((name) => readFileSync(join(store, name), 'utf8'))
+        .join();
+    const meanwhile = () => vi.waitFor(() => expect(readStore()).toContain('"restores"'));
+    const undo = { route, verb: 'undo', id: await findNewestId(), overwrites: false } as const;
+    await site.run(undo, false, { at, end, meanwhile });
+    expect(await readCounter()).toBe(1);
+    expect((await listChangesByCommand()).at(-1)?.state).not.toBe('undone');
 
-  expect(await site.run(undo, false)).toMatchObject({ succeeded: true });
-  expect(await readCounter()).toBe(5);
-});
+    expect(await site.run(undo, false)).toMatchObject({ succeeded: true });
+    expect(await readCounter()).toBe(5);
+  },
+);
 
 test("a command's deletion on another ensemble does not keep an undo from creating a missing parent", async () => {
   const site = await startSite();

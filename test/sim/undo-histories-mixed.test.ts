@@ -12,8 +12,8 @@ import { runMixedHistory } from './undo/mixed/run.ts';
 import { Site } from './undo/mixed/site.ts';
 
 const SEEDS = pickValueForRegularOrSoakRun({ regular: 40, soak: 2_000 });
-/** A killed change that is redone, a partial undo that is redone, and the undo of a job that is being resumed. */
-const FORMER_FAILURES = [486, 713, 760, 839];
+/** Killed and partial undos that are redone or repeated, and jobs that are resumed after another client's write. */
+const FORMER_FAILURES = [486, 587, 619, 713, 736, 760, 839, 1298, 1973];
 
 const EXPECTED_STEPS = [
   ...ROUTES.flatMap((route) => ['set', 'delete', 'undo'].map((verb) => `${verb} in ${route}`)),

@@ -38,7 +38,7 @@ test.each([
     const undo = world.call('history.undo', {
       connectionId: world.connectionId,
       operationId: source!.operationId,
-      laterParts: [{ connectionId, operationId: target!.operationId }],
+      laterSides: [{ connectionId, operationId: target!.operationId }],
       indexes: null,
       conflicts: 'leave',
     });

@@ -57,6 +57,8 @@ export interface NodeRecord extends ZnodeKindAndTtl {
   readonly isAncestor?: true;
   /** Set in a change archive. The rest of the record is the znode's state before this write. */
   readonly write?: ArchivedWrite;
+  /** Set when a change archive is read: the older values of this znode that the job has saved too. */
+  readonly superseded?: readonly NodeRecord[];
 }
 
 /** The lowest and highest czxid of the znodes that a run created, and the first ctime (0 if unknown), in decimal. */

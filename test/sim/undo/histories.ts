@@ -322,10 +322,10 @@ class History {
   }
 }
 
-/** Returns the seeds of a run. ZOOSCOPE_SEEDS sets their number or a range such as 501-1000, and ZOOSCOPE_SEED repeats one. */
+/** Returns the seeds of a run. ZOOSCOPE_SEEDS sets their number or a range (501-1000), and ZOOSCOPE_SEED lists some (7,42). */
 export function listHistorySeeds(defaultCount: number): number[] {
   const only = process.env['ZOOSCOPE_SEED'];
-  if (only !== undefined) return [Number(only)];
+  if (only !== undefined) return only.split(',').map(Number);
 
   const [last = 0, first = 1] = (process.env['ZOOSCOPE_SEEDS'] ?? `${defaultCount}`)
     .split('-')

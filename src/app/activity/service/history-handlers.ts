@@ -91,7 +91,7 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
       throw new UsageError('UnknownOperation', jobMessages.unknownEntry({ index }));
     },
     'history.undo': (params) => startUndo(deps, params),
-    'history.previewUndo': (request, { signal }) => previewParts(deps, request, signal),
+    'history.previewUndo': (request, { signal }) => previewSides(deps, request, signal),
     'history.forecast': ({ bytes, undoes }) => journal.forecast(bytes, undoes),
     'history.forget': async ({ operationIds }) => {
       await forgetHistory(deps, operationIds);
@@ -101,7 +101,10 @@ export function createHistoryHandlers(deps: HistoryDeps): CommandHandlersFor<key
   };
 }
 
-function createMoveLookup({ connections, transfers, ports }: HistoryDeps): MoveLookup {
+function createMoveLookup(
+  { connections, transfers, ports }: HistoryDeps,
+  [source, ...laterSides]: UndoSides,
+): MoveLookup {
   return {
     async findJobRoute(jobId) {
       try {
@@ -114,6 +117,8 @@ function createMoveLookup({ connections, transfers, ports }: HistoryDeps): MoveL
       }
     },
     async findClient(end) {
+      if (laterSides.length > 0) return source.connection.client.bulk;
+
       const { profileId, target, connectArguments } = end;
       const matching = connections.list().filter((each) => isOnConnection(end, each));
       const open = matching.find((each) => each.profileId === profileId) ?? matching[0];
@@ -139,33 +144,35 @@ async function forgetHistory({ journal, connections }: HistoryDeps, operationIds
       connections.get(connection.connectionId).subscriptions.observed.clear();
 }
 
-interface UndoPart {
+interface UndoSide {
   readonly operation: HistoryOperation;
   readonly connection: ActiveEnsembleConnection;
 }
 
+type UndoSides = [UndoSide, ...UndoSide[]];
+
 /**
- * Checks all parts of a change before any is undone.
+ * Checks all sides of a change before any is undone.
  *
  * @throws UsageError UnknownOperation, UnknownConnection, AlreadyRunning, OtherEnsemble, TargetUnconfirmed or Unreachable.
  */
-async function resolveUndoRequest(deps: HistoryDeps, request: UndoRequest): Promise<[UndoPart, ...UndoPart[]]> {
+async function resolveUndoRequest(deps: HistoryDeps, request: UndoRequest): Promise<UndoSides> {
   await deps.journal.refresh();
-  const parts: [UndoPart, ...UndoPart[]] = [await resolvePart(deps, request)];
-  for (const part of request.laterParts ?? []) parts.push(await resolvePart(deps, { ...request, ...part }));
+  const sides: UndoSides = [await resolveSide(deps, request)];
+  for (const side of request.laterSides ?? []) sides.push(await resolveSide(deps, { ...request, ...side }));
 
-  const targets = parts.map(({ connection }) => connection.target);
-  if (request.confirmTarget === true) assertSidesDiffer(parts[0].operation.route, targets);
+  const targets = sides.map(({ connection }) => connection.target);
+  if (request.confirmTarget === true) assertSidesDiffer(sides[0].operation.route, targets);
 
   const running = await deps.journal.listRunning();
-  for (const { operation } of parts) if (running.has(getUndoId(operation))) throw createRunningError(operation);
-  return parts;
+  for (const { operation } of sides) if (running.has(getUndoId(operation))) throw createRunningError(operation);
+  return sides;
 }
 
-async function resolvePart(
+async function resolveSide(
   { connections, journal, ports }: HistoryDeps,
   { connectionId, operationId, confirmTarget }: UndoRequest,
-): Promise<UndoPart> {
+): Promise<UndoSide> {
   const { operation } = await journal.get(operationId);
   const connection = connections.get(connectionId);
   if (!isOnConnection(operation, { profileId: connection.profile.id, target: connection.target }))
@@ -177,16 +184,16 @@ async function resolvePart(
   return { operation, connection };
 }
 
-async function previewParts(deps: HistoryDeps, request: UndoRequest, signal: CancelSignal): Promise<UndoPreview> {
+async function previewSides(deps: HistoryDeps, request: UndoRequest, signal: CancelSignal): Promise<UndoPreview> {
   const { journal } = deps;
   const { tools } = deps.ports.transfer;
-  const moves = createMoveLookup(deps);
-  const parts = await resolveUndoRequest(deps, request);
+  const sides = await resolveUndoRequest(deps, request);
+  const moves = createMoveLookup(deps, sides);
 
   const previews: UndoPreview[] = [];
-  for (const [at, { operation, connection }] of parts.entries()) {
+  for (const [at, { operation, connection }] of sides.entries()) {
     const { identities, juteMaxBuffer } = await createJobSessionProvider(deps, connection);
-    const earlierPart = parts[at - 1]?.operation;
+    const earlierSide = sides[at - 1]?.operation;
     const previewDeps = {
       journal,
       client: connection.client,
@@ -194,7 +201,7 @@ async function previewParts(deps: HistoryDeps, request: UndoRequest, signal: Can
       identities,
       juteMaxBuffer,
       moves,
-      earlierPart,
+      earlierSide,
     };
     const selection = { operationId: operation.operationId, indexes: at === 0 ? request.indexes : null };
     previews.push(await previewUndo(previewDeps, { ...request, ...selection }, signal));
@@ -213,35 +220,36 @@ async function startUndo(deps: HistoryDeps, request: UndoRequest): ReturnType<Jo
     allowsPartial = false,
     isStrict = false,
   } = request;
-  const parts = await resolveUndoRequest(deps, request);
-  const [first, ...later] = parts;
+  const sides = await resolveUndoRequest(deps, request);
+  const [first, ...later] = sides;
   // The dispatcher has checked only the first connection.
   for (const refusal of later.map(({ connection }) => connection.checkWrite())) if (refusal !== null) throw refusal;
 
   const { operationId } = first.operation;
   const path = findCommonRootOfOperation(first.operation);
-  const options = { conflicts, acceptsAcl, keepCounters, allowsPartial, isStrict, moves: createMoveLookup(deps) };
+  const moves = createMoveLookup(deps, sides);
+  const options = { conflicts, acceptsAcl, keepCounters, allowsPartial, isStrict, moves };
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, async (listeners, jobId) => {
     const sequence = new JobSequence();
-    const prepare = async (part: UndoPart, selected: readonly number[] | null) => {
-      const { operation, connection } = part;
-      const earlierPart = parts[parts.indexOf(part) - 1]?.operation;
+    const prepare = async (side: UndoSide, selected: readonly number[] | null) => {
+      const { operation, connection } = side;
+      const earlierSide = sides[sides.indexOf(side) - 1]?.operation;
       const source = await createJobSessionProvider(deps, connection);
       const root = findCommonRootOfOperation(operation);
       return writer.prepareUndo(
         createUndoJob,
         { ...connection.origin, jobId },
         operation,
-        { ...options, source, earlierPart, indexes: selected && new Set(selected) },
+        { ...options, source, earlierSide, indexes: selected && new Set(selected) },
         {
-          // The job shows a relative path below its own root, which is that of the first part.
+          // The job shows a relative path below its own root, which is that of the first side.
           onItems: (items) =>
             listeners.onItems(operation === first.operation ? items : items.map(toAbsoluteItem(root))),
           onProgress: (progress) => listeners.onProgress(sequence.addEarlierProgress(progress)),
         },
       );
     };
-    return sequence.join(await prepare(first, indexes), await Promise.all(later.map((part) => prepare(part, null))));
+    return sequence.join(await prepare(first, indexes), await Promise.all(later.map((side) => prepare(side, null))));
   });
 }
 

@@ -1,4 +1,4 @@
-/** Joins the undos of a change's parts into one job and one preview. A move between two ensembles has two parts. */
+/** Joins the undos of a change's sides into one job and one preview. A move between two ensembles has two sides. */
 
 import { ZooError } from '#core/model/errors.ts';
 import type { JobProgress, JobResult } from '#core/transfer/api.ts';
@@ -53,12 +53,12 @@ export class JobSequence {
         setNodesPerSecondMax: (limit) => jobs.forEach(({ handle }) => handle.setNodesPerSecondMax(limit)),
       },
       run: async () => {
-        let result = await runPart(first);
+        let result = await runSide(first);
         for (const job of later) {
           if (result.state !== 'done') break;
           this.#ended = result;
           current = job;
-          result = this.#addEarlierResult(result, await runPart(job));
+          result = this.#addEarlierResult(result, await runSide(job));
         }
         return result;
       },
@@ -68,7 +68,7 @@ export class JobSequence {
     };
   }
 
-  /** Only the first part recreates znodes, so only it has counters to report. */
+  /** Only the first side recreates znodes, so only it has counters to report. */
   #addEarlierResult(earlier: JobResult, result: JobResult): JobResult {
     const denials = [...(earlier.denials ?? []), ...(result.denials ?? [])];
     return {
@@ -81,7 +81,7 @@ export class JobSequence {
 }
 
 /** An undo rejects if another process has taken its operation since the request was checked. */
-const runPart = (job: JournaledJob): Promise<JobResult> =>
+const runSide = (job: JournaledJob): Promise<JobResult> =>
   job.run().catch((failure: unknown) => {
     if (!(failure instanceof ZooError)) throw failure;
     const { progress } = job.handle;

@@ -3,7 +3,7 @@
 import { Download } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
-import { listPendingParts } from '../../history/core/changes.ts';
+import { listPendingSides } from '../../history/core/changes.ts';
 import { getEntryOrigin, isEntryRunning, type ActivityEntry } from '../../jobs/view/activity-entries.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -27,7 +27,7 @@ const activity = useActivityStore();
 const download = useExportDownload();
 
 const command = computed(() => (entry.job === null ? null : jobToConsoleCommand(entry.job.work)));
-const pending = computed(() => listPendingParts(entry.operations));
+const pending = computed(() => listPendingSides(entry.operations));
 const pendingNodes = computed(() => pending.value.reduce((sum, { nodes }) => sum + nodes, 0));
 const fields = computed(() => {
   const { job } = entry;

@@ -30,7 +30,7 @@ function toRelativePath(path: string): string {
 </script>
 
 <template>
-  <!-- A move that stopped early has a part without znodes. -->
+  <!-- A move that stopped early has a side without znodes. -->
   <section v-if="page?.total !== 0" class="section">
     <div class="heading">
       <h4>

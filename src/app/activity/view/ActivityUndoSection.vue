@@ -9,7 +9,7 @@ import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-t
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { formatUndoCommand, getUndoVerb, needsUndoCommand, useUndoPreview } from './activity-actions.ts';
 
-/** `operation` is the first of the change's parts that are not undone, which have `nodes` znodes, or 0 if unknown. */
+/** `operation` is the first of the change's sides that are not undone, which have `nodes` znodes, or 0 if unknown. */
 const { operation } = defineProps<{ operation: HistoryOperation; nodes: number }>();
 const { t } = useText();
 const previewUndo = useUndoPreview();

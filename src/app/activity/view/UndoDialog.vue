@@ -43,14 +43,14 @@ const {
   connectionId,
   operation,
   indexes,
-  laterParts = [],
+  laterSides = [],
   skip = undefined,
 } = defineProps<{
   connectionId: string;
   operation: HistoryOperation;
   indexes: readonly number[] | null;
   /** The further operations of the same change, such as the target of a move between two ensembles. */
-  laterParts?: readonly { readonly connectionId: string; readonly operation: HistoryOperation }[];
+  laterSides?: readonly { readonly connectionId: string; readonly operation: HistoryOperation }[];
   /** Leaves this operation as it is, and offers the one before it. */
   skip?: (() => void) | undefined;
 }>();
@@ -67,7 +67,7 @@ const name = computed(() => getZnodeName(operation.path) || '/');
 /** The path of a move's operation is the common ancestor of both sides, which is not what was moved. */
 const moveJob = computed(() => (operation.job === 'move' ? jobs.byId.get(operation.jobId ?? '') : undefined));
 const connection = computed(() => connections.byId.get(connectionId));
-const connectionIds = computed(() => [...new Set([connectionId, ...laterParts.map((part) => part.connectionId)])]);
+const connectionIds = computed(() => [...new Set([connectionId, ...laterSides.map((side) => side.connectionId)])]);
 const servers = computed(() =>
   connectionIds.value
     .flatMap((id) => connections.byId.get(id) ?? [])
@@ -119,7 +119,7 @@ const describeChoice = (choice: 'leave' | 'overwrite'): string =>
 const toRequest = (): UndoRequest => ({
   connectionId,
   operationId: operation.operationId,
-  laterParts: laterParts.map((part) => ({ connectionId: part.connectionId, operationId: part.operation.operationId })),
+  laterSides: laterSides.map((side) => ({ connectionId: side.connectionId, operationId: side.operation.operationId })),
   indexes: indexes && [...indexes],
   conflicts: conflicts.value,
   confirmTarget: confirmTarget.value,
@@ -166,12 +166,12 @@ async function undo(): Promise<void> {
     @close="emit('close')"
   >
     <template
-      v-if="!moveJob && laterParts.length === 0 && !workbench.isMixed && connection?.environment !== 'production'"
+      v-if="!moveJob && laterSides.length === 0 && !workbench.isMixed && connection?.environment !== 'production'"
       #header
       ><ConnectionBadge :connection-id="connectionId"
     /></template>
     <JobRoute v-if="moveJob" :job="moveJob" />
-    <p v-else-if="laterParts.length > 0" class="sentence">
+    <p v-else-if="laterSides.length > 0" class="sentence">
       {{ t('activity.onEnsembles', { names: connectionIds.map((id) => connections.byId.get(id)?.name).join(' → ') }) }}
     </p>
     <div v-if="preview" :title="describeRecreation(operation, preview)">

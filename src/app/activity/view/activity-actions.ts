@@ -7,7 +7,7 @@ import { useActivityListStore } from './stores/activity-list.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
 import { useProfilesStore } from '../../connections/view/stores/profiles.ts';
 import { getUndoId } from '../../history/contract/history.ts';
-import { isOnConnection, listPendingParts } from '../../history/core/changes.ts';
+import { isOnConnection, listPendingSides } from '../../history/core/changes.ts';
 import { useCopyToClipboard } from '../../shared/view/components/base/use-copy-to-clipboard.ts';
 import { useDialogsStore } from '../../shared/view/stores/dialogs.ts';
 import type { HistoryOperation } from '../../history/view/stores/history.ts';
@@ -47,14 +47,14 @@ export function needsUndoCommand(operation: HistoryOperation): boolean {
   return isOfCommand && !useProfilesStore().profiles.some(({ id }) => id === operation.profileId);
 }
 
-/** Returns the parts of the operation's change that are not undone, in the order of their undo. */
+/** Returns the sides of the operation's change that are not undone, in the order of their undo. */
 function listPartsToUndo(operation: HistoryOperation): readonly HistoryOperation[] {
   // The store loads the whole history, so it is created only when needed.
   if (operation.jobId === undefined) return [operation];
-  const parts = listPendingParts(
+  const sides = listPendingSides(
     useActivityListStore().entries.find(({ key }) => key === operation.jobId)?.operations ?? [],
   );
-  return parts.length > 0 ? parts : [operation];
+  return sides.length > 0 ? sides : [operation];
 }
 
 /**
@@ -89,12 +89,12 @@ export function useUndoPreview(): (operation: HistoryOperation, skip?: () => voi
   return function preview(requested, skip) {
     const [operation = requested, ...later] = listPartsToUndo(requested);
     if ([operation, ...later].some(needsUndoCommand)) return showCommand(operation);
-    const closed = [operation, ...later].find((part) => findOpenConnectionId(part) === undefined);
+    const closed = [operation, ...later].find((side) => findOpenConnectionId(side) === undefined);
     if (closed !== undefined) return offerToConnect(closed, () => preview(requested, skip));
 
-    const toPart = (part: HistoryOperation) => ({ connectionId: findOpenConnectionId(part) ?? '', operation: part });
-    const laterParts = later.map(toPart);
+    const toSide = (side: HistoryOperation) => ({ connectionId: findOpenConnectionId(side) ?? '', operation: side });
+    const laterSides = later.map(toSide);
     // The user may have opened another dialog while the connection or the history was loading.
-    dialogs.keepOpenDuring(() => dialogs.open({ kind: 'undo', ...toPart(operation), laterParts, indexes: null, skip }));
+    dialogs.keepOpenDuring(() => dialogs.open({ kind: 'undo', ...toSide(operation), laterSides, indexes: null, skip }));
   };
 }

@@ -154,7 +154,7 @@ const UndoRequestSchema = v.object({
   connectionId: v.string(),
   operationId: v.string(),
   /** The further operations of the same change, in order. They are undone whole, after the first. */
-  laterParts: v.optional(v.array(v.object({ connectionId: v.string(), operationId: v.string() }))),
+  laterSides: v.optional(v.array(v.object({ connectionId: v.string(), operationId: v.string() }))),
   indexes: v.nullable(v.array(CountSchema)),
   conflicts: v.picklist(['leave', 'overwrite']),
   /** Whether the user has confirmed the connection's target, although it is not the recorded one. */

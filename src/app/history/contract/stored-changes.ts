@@ -24,6 +24,8 @@ export interface JournalEntry extends ZnodeBeforeImage {
   readonly isAncestor?: true;
   /** Set for a match of a filtered deletion, which the job may have skipped after saving it. */
   readonly isMatch?: true;
+  /** Set for an older value in an archive, if the job has saved its znode again. */
+  readonly isSuperseded?: true;
 }
 
 /** An entry and its position in the operation. `image` is null if it is damaged. */

@@ -17,12 +17,12 @@ export function groupChanges(
 ): Map<string, HistoryChange> {
   const changes = new Map<string, [HistoryOperation, ...HistoryOperation[]]>();
   for (const operation of operations) {
-    const parts = changes.get(getKey(operation));
-    if (parts === undefined) changes.set(getKey(operation), [operation]);
-    else parts.push(operation);
+    const sides = changes.get(getKey(operation));
+    if (sides === undefined) changes.set(getKey(operation), [operation]);
+    else sides.push(operation);
   }
   // The source of a move is restored before the copies are deleted, so that the data always exists somewhere.
-  for (const parts of changes.values()) parts.sort((a, b) => Number(isMoveSource(b)) - Number(isMoveSource(a)));
+  for (const sides of changes.values()) sides.sort((a, b) => Number(isMoveSource(b)) - Number(isMoveSource(a)));
   return changes;
 }
 
@@ -33,21 +33,21 @@ export const isSameEnd = (a: MoveEnd, b: MoveEnd): boolean =>
 const isMoveSource = (operation: HistoryOperation): boolean =>
   operation.route?.ends !== undefined && isSameEnd(operation.route.ends.from, operation);
 
-/** @param undoId The ID of any of its parts. */
+/** @param undoId The ID of any of its sides. */
 export const findChange = (operations: readonly HistoryOperation[], undoId: string): HistoryChange | undefined =>
-  [...groupChanges(operations).values()].find((parts) => parts.some((part) => getUndoId(part) === undoId));
+  [...groupChanges(operations).values()].find((sides) => sides.some((side) => getUndoId(side) === undoId));
 
 /** Returns the root of the subtree that contains every znode of an operation. */
 export const findCommonRootOfOperation = ({ path, renamedTo }: HistoryOperation): string =>
   renamedTo === undefined ? path : findCommonAncestor([path, renamedTo]);
 
-export const listPendingParts = (parts: readonly HistoryOperation[]): HistoryOperation[] =>
-  parts.filter(({ state }) => state !== 'undone');
+export const listPendingSides = (sides: readonly HistoryOperation[]): HistoryOperation[] =>
+  sides.filter(({ state }) => state !== 'undone');
 
 /** Returns the state of a change, in the words of the commands' output. */
-export function getChangeState(parts: readonly HistoryOperation[]): 'done' | 'unfinished' | 'partly' | 'undone' {
-  const states = new Set(parts.map(({ state }) => state));
-  if (states.has('undone') || states.has('partly')) return listPendingParts(parts).length === 0 ? 'undone' : 'partly';
+export function getChangeState(sides: readonly HistoryOperation[]): 'done' | 'unfinished' | 'partly' | 'undone' {
+  const states = new Set(sides.map(({ state }) => state));
+  if (states.has('undone') || states.has('partly')) return listPendingSides(sides).length === 0 ? 'undone' : 'partly';
   return states.has('kept') ? 'unfinished' : 'done';
 }
 

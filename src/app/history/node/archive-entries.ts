@@ -71,7 +71,8 @@ export async function* readArchiveEntries(
     yield records.flatMap((record) => {
       if (record.implied === true || !isInRelativeSubtree(record.path, subtree)) return [];
       const path = toAbsolutePath(step.path, subtree === '' ? record.path : toRelativePath(subtree, record.path));
-      return toEntries(path, record, stayed.has(record.path));
+      const entries = toEntries(path, record, stayed.has(record.path));
+      return record.superseded === undefined ? entries : [...toSupersededEntries(path, record.superseded), ...entries];
     });
 }
 
@@ -88,6 +89,9 @@ function toCreatedParents(root: string, decimalCzxids: readonly string[]): Journ
     .slice(1, -1)
     .map((path) => ({ ...entry, path, createdIn, isAncestor: true }));
 }
+
+const toSupersededEntries = (path: string, records: readonly NodeRecord[]): JournalEntry[] =>
+  records.flatMap((record) => toEntries(path, record, false)).map((entry) => ({ ...entry, isSuperseded: true }));
 
 function toEntries(path: string, record: NodeRecord, hasStayed: boolean): JournalEntry[] {
   const { data, acl, aclMasked, kind, ttlMs, write } = record;

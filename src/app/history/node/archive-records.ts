@@ -91,11 +91,13 @@ async function findArchive({ archive, bytes }: UndoRecord): Promise<string | nul
   return null;
 }
 
-export async function setStepState({ home, recordFile }: RecordedJob, step: number, state: RecordedState) {
+export async function setStepStates({ home, recordFile }: RecordedJob, steps: readonly number[], state: RecordedState) {
   const record = (await readRecord(home, basename(recordFile)))?.record;
   if (record === undefined) return;
 
-  const stepStates = record.steps.map((_step, at) => (at === step ? state : (record.stepStates?.[at] ?? record.state)));
+  const stepStates = record.steps.map((_step, at) =>
+    steps.includes(at) ? state : (record.stepStates?.[at] ?? record.state),
+  );
   const updated = { ...record, stepStates, state: stepStates.every((each) => each === state) ? state : 'partly' };
   await replaceFileAtomically(recordFile, JSON.stringify(updated));
 }

@@ -23,12 +23,14 @@ import {
   forgetJob,
   listArchivedJobs,
   loadJobFingerprint,
-  setStepState,
+  setStepStates,
 } from './archive-records.ts';
 import { toOperations } from './archived-operations.ts';
 import { listHistoryHomes } from './history-folders.ts';
 import { needsOtherJobs } from './move-halves.ts';
 import type { RecordedJob } from './recorded-job.ts';
+
+const SOURCE_STEP = 0;
 
 const loadArchiveReader = () => import('./archive-entries.ts');
 
@@ -146,11 +148,30 @@ class JobArchives implements ArchivedChanges {
       operation,
       readEntries: (isWanted) => this.#readEntries(job, step, isWanted),
       setState: async (state) => {
-        await setStepState(job, step, state).catch(() => undefined);
+        const steps = await this.#listStepsWithState(job, step);
+        if (steps.length > 0) await setStepStates(job, steps, state).catch(() => undefined);
         this.#cache = undefined;
       },
       claim: () => claimJob(job).finally(() => (this.#cache = undefined)),
     }));
+  }
+
+  /** A move that stopped before it deleted anything has nothing to undo in its source, which follows the target. */
+  async #listStepsWithState(job: RecordedJob, step: number): Promise<number[]> {
+    const { bytes, steps } = job.record;
+    const isStoppedMove = steps.length > 1 && bytes === undefined;
+    if (!isStoppedMove || (await this.#mayHaveEntries(job, SOURCE_STEP))) return [step];
+    return step === SOURCE_STEP ? [] : [SOURCE_STEP, step];
+  }
+
+  async #mayHaveEntries(job: RecordedJob, step: number): Promise<boolean> {
+    try {
+      for await (const batch of this.#readEntries(job, step, () => true)) if (batch.length > 0) return true;
+      return false;
+    } catch (error) {
+      if (error instanceof ZooError) return true;
+      throw error;
+    }
   }
 
   async *#readEntries(job: RecordedJob, step: number, isWanted: (index: number) => boolean) {

@@ -297,7 +297,7 @@ export class UndoJournal {
     this.#reportChange(store, operationId);
   }
 
-  /** Lets all entries of an operation be undone again. Only `markUndone` calls this. */
+  /** Lets all entries of an operation be undone again. */
   async reopen(operationId: string, isPartlyUndone: boolean): Promise<void> {
     await this.#setArchivedState(operationId, isPartlyUndone ? 'partly' : 'done');
     const located = await this.#locate(operationId);
@@ -311,7 +311,9 @@ export class UndoJournal {
     const archived = await this.#findArchived(operationId);
     if (archived === undefined) return;
     await archived.setState(state);
-    this.#deps.onChanged({ ...archived.operation, state });
+    // A side without entries shares the state of the other one.
+    const sides = await (await this.openArchives())?.findChange(getUndoId({ operationId }));
+    for (const side of sides ?? []) this.#deps.onChanged(side);
   }
 
   /**
@@ -421,6 +423,10 @@ export class UndoJournal {
 
   get base64(): Base64Codec {
     return this.#deps.base64;
+  }
+
+  get hashData(): RunLineDeps['hashData'] {
+    return this.#deps.hashData;
   }
 
   /** Returns the stores that can be read. The failure of another process's store must not disable this one's undo. */

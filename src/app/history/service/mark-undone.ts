@@ -1,10 +1,14 @@
 /** Keeps the states of a chain of undos and redos consistent. */
 
+import { formatAcl } from '#core/model/acl.ts';
 import { ZooError } from '#core/model/errors.ts';
+import type { Base64Codec } from '#core/transfer/ports.ts';
 import type { HistoryOperation } from '../contract/history.ts';
+import { hashText, SortedHashes } from '../core/text-hashes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 
 interface OperationStates {
+  readonly base64: Base64Codec;
   find(operationId: string | undefined): Promise<HistoryOperation | undefined>;
   operations(): Promise<readonly HistoryOperation[]>;
   listAll(): Promise<readonly HistoryOperation[]>;
@@ -29,7 +33,7 @@ export async function markUndone(
 /** Reopens an operation whose undo has been undone, so that all its entries can be undone again. */
 async function markRedone(
   journal: OperationStates,
-  { operationId, undoes, nodes, archive }: HistoryOperation,
+  { operationId, undoes, archive }: HistoryOperation,
   undoId: string,
   whole: boolean,
 ): Promise<void> {
@@ -42,27 +46,39 @@ async function markRedone(
   }
   await journal.reopen(operationId, !whole || isStillUndone);
 
-  // An undo that is in effect again has undone its own original again. It has an entry for each znode that it wrote.
+  // An undo that is in effect again has undone its own original again.
   const original = await journal.find(undoes);
   if (original === undefined) return;
-  const isWhole = whole && original.archive?.isPartial !== true && nodes >= (await countChanges(journal, original));
-  await markUndone(journal, original.operationId, [], isWhole);
+  await markUndone(journal, original.operationId, [], whole && (await hasSavedAll(journal, undoId, original)));
 }
 
-/** Only its archive knows the size of a command's job. Returns Infinity if that cannot be read. */
-async function countChanges(
-  journal: OperationStates,
-  { operationId, nodes, archive }: HistoryOperation,
-): Promise<number> {
-  if (archive === undefined) return nodes;
+/**
+ * Whether a redo has saved every state that its original did, so that the undo of the redo has restored them all.
+ * Counting entries would not do, because a killed undo also has entries for the writes that it never sent.
+ */
+async function hasSavedAll(journal: OperationStates, redoId: string, original: HistoryOperation): Promise<boolean> {
+  if (original.archive?.isPartial === true) return false;
 
-  let count = 0;
   try {
-    for await (const { isAncestor, kind } of journal.entries(operationId))
-      if (isAncestor !== true && kind !== 'ephemeral') count++;
+    const hashes: number[] = [];
+    for await (const entry of journal.entries(redoId)) hashes.push(hashSavedState(entry, journal.base64));
+    const saved = new SortedHashes(hashes);
+
+    let count = 0;
+    for await (const entry of journal.entries(original.operationId)) {
+      count++;
+      const isRestorable = !entry.isAncestor && !(entry.action === 'delete' && entry.kind === 'ephemeral');
+      if (isRestorable && !saved.has(hashSavedState(entry, journal.base64))) return false;
+    }
+    return count >= original.nodes;
   } catch (error) {
-    if (error instanceof ZooError) return Infinity;
+    if (error instanceof ZooError) return false;
     throw error;
   }
-  return count;
+}
+
+function hashSavedState({ action, path, data, acl }: JournalEntry, base64: Base64Codec): number {
+  if (action === 'create') return hashText(`${path} absent`);
+  if (action === 'setAcl') return hashText(`${path} acl ${acl?.map(formatAcl).join()}`);
+  return hashText(`${path} data ${data === null ? '' : base64.encode(data)}`);
 }

@@ -25,7 +25,7 @@ export class MissingParentFinder {
   #operations: Promise<readonly HistoryOperation[]> | undefined;
   /** The existing ancestors that `find` has read, so that a preview need not read them again. */
   readonly ancestors = new Map<string, ZnodeBeforeImage>();
-  /** The paths that each operation has deleted, by its ID. */
+  /** The paths that each operation has deleted, by its ID, except those that an undo has already restored once. */
   readonly #deletions = new Map<string, Promise<Set<string>>>();
 
   constructor(journal: UndoJournal, operationId: string, identities: readonly Id[]) {
@@ -55,7 +55,7 @@ export class MissingParentFinder {
     return null;
   }
 
-  /** Whether this operation or a later one deleted the znode. An empty substitute would obstruct its undo. */
+  /** Whether the undo of this operation or a later one recreates the znode. An empty substitute would obstruct it. */
   async #hasOriginal(path: string): Promise<boolean> {
     const undone = (await this.#journal.get(this.#operationId)).operation;
     for (const operation of await (this.#operations ??= this.#journal.listAll())) {
@@ -78,8 +78,9 @@ export class MissingParentFinder {
     const read = async (): Promise<Set<string>> => {
       const paths = new Set<string>();
       try {
-        for await (const { action, path, isAncestor } of this.#journal.entries(operationId))
-          if (action === 'delete' && !isAncestor) paths.add(path);
+        const { undone } = await this.#journal.get(operationId);
+        for await (const { index, action, path, isAncestor } of this.#journal.entries(operationId))
+          if (action === 'delete' && !isAncestor && !undone.has(index)) paths.add(path);
       } catch (error) {
         // A later change whose record is damaged cannot bring a parent back.
         if (!(error instanceof ZooError) || operationId === this.#operationId) throw error;

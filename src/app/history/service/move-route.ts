@@ -16,7 +16,10 @@ import type { UndoJournal } from './journal.ts';
 export interface MoveLookup {
   /** Reads the route from the job's own record, for an operation without `route`. */
   findJobRoute(jobId: string): Promise<MoveRoute | undefined>;
-  /** Returns the `bulk` client of an open connection to that ensemble, or null if there is none. */
+  /**
+   * Returns the `bulk` client of an open connection to a move's source, or null if there is none. If the same undo
+   * restores the source, it is that connection, wherever it leads.
+   */
   findClient(end: MoveEnd): Promise<ZooKeeper | null>;
 }
 
@@ -28,8 +31,11 @@ export const reverseMoveRoute = ({ paths, ends }: MoveRoute): MoveRoute => ({
   ...(ends && { ends: { from: ends.to, to: ends.from } }),
 });
 
-/** Whether the two sides of a move now lead to the same znodes. */
-export function leadsToSameZnodes({ paths }: MoveRoute, source: EnsembleTarget, target: EnsembleTarget): boolean {
+export const createMergedSidesError = (now: string): UsageError =>
+  new UsageError('OtherEnsemble', jobMessages.moveSidesMerged({ now }));
+
+/** Whether the addresses of a move's two sides now lead to the same znodes. */
+function leadsToSameZnodes({ paths }: MoveRoute, source: EnsembleTarget, target: EnsembleTarget): boolean {
   const toFullPath = ({ chroot }: EnsembleTarget, path: string): string => chroot + (path === '/' ? '' : path);
   const hasSamePath = paths.some(({ from, to }) => toFullPath(source, from) === toFullPath(target, to));
   return hasSamePath && source.route === target.route && haveCommonServer(source.servers, target.servers);
@@ -37,9 +43,10 @@ export function leadsToSameZnodes({ paths }: MoveRoute, source: EnsembleTarget, 
 
 /**
  * After a migration, the saved connection of the source often leads to the target. If the user confirms that address,
- * the undo would take the copies for the restored originals, and then delete them.
+ * the undo would take the copies for the restored originals, and then delete them. This refuses before anything is
+ * written. `compareSides` finds the aliases that it misses, before the first copy is deleted.
  *
- * @param targets Where the pending parts of the change lead now, in the order of their undo.
+ * @param targets Where the pending sides of the change lead now, in the order of their undo.
  * @throws UsageError OtherEnsemble
  */
 export function assertSidesDiffer(
@@ -47,7 +54,7 @@ export function assertSidesDiffer(
   [source, target]: readonly (EnsembleTarget | undefined)[],
 ): void {
   if (route !== undefined && source !== undefined && target !== undefined && leadsToSameZnodes(route, source, target))
-    throw new UsageError('OtherEnsemble', jobMessages.moveSidesMerged({ now: formatTarget(target) }));
+    throw createMergedSidesError(formatTarget(target));
 }
 
 /** Returns undefined if the operation is neither a move nor derived from one by undos. */

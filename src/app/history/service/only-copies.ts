@@ -3,6 +3,7 @@
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { ZooError } from '#core/model/errors.ts';
+import { formatStoredAddress } from '#core/model/server-address.ts';
 import type { Stat } from '#core/model/stat.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import { hashNodeData } from '#core/transfer/hashes.ts';
@@ -10,7 +11,8 @@ import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import type { OnlyCopy } from '../contract/history.ts';
 import { hashText, SortedHashes } from '../core/text-hashes.ts';
 import type { JournalEntry } from './journal-entry.ts';
-import type { MoveCopies } from './move-route.ts';
+import { compareSides } from './merged-sides.ts';
+import { createMergedSidesError, type MoveCopies } from './move-route.ts';
 import {
   findUndoObstacle,
   isPlaceholderBeforeImage,
@@ -46,15 +48,16 @@ interface Suspect {
 
 /**
  * Finds a copy that the undo would delete or revert, and whose original is gone, different or unreadable. The undo of a
- * complete move sends no request here.
+ * complete move reads no value here.
  *
  * @param bulk The `bulk` client of the operation's own connection.
+ * @throws UsageError OtherEnsemble if both sides lead to the same znodes.
  */
 export async function findOnlyCopy(undo: PlannedUndo, check: OnlyCopyCheck, bulk: ZooKeeper): Promise<OnlyCopy | null> {
   const { copies } = undo;
   if (copies === null) return null;
 
-  const search = { ...undo, ...check, copies };
+  const search = await checkSource({ ...undo, ...check, copies }, bulk);
   for await (const suspects of listSuspects(search)) {
     let found: OnlyCopy | null = null;
     await bulk.scheduler.map(await selectWithoutOriginal(search, suspects, bulk), check.signal, async (suspect) => {
@@ -64,6 +67,30 @@ export async function findOnlyCopy(undo: PlannedUndo, check: OnlyCopyCheck, bulk
     if (found !== null) return found;
   }
   return null;
+}
+
+/** Returns a search that relies on the source only if that is not the target itself. */
+async function checkSource(search: Search, bulk: ZooKeeper): Promise<Search> {
+  const { copies, plan, options, isPending, isChecked = isPending, restoredSourceId, signal } = search;
+  const { journal, moves } = options;
+  const { ends } = copies.route;
+  if (ends === undefined) return search;
+
+  const relation = await compareSides({
+    copies,
+    target: bulk,
+    findSource: async () => (await moves?.findClient(ends.from)) ?? null,
+    readCopies: () => plan.read((index, group) => group.isCopy && isChecked(index, group)),
+    signal,
+  });
+  if (relation === 'distinct') return search;
+  if (relation === 'unknown')
+    return { ...search, restoredSourceId: undefined, options: { ...options, moves: undefined } };
+
+  // The undo of the source has taken the copies for restored originals, so it must run again on the right ensemble.
+  const source = await journal.find(restoredSourceId);
+  if (source?.state === 'undone') await journal.reopen(source.operationId, false);
+  throw createMergedSidesError(bulk.servers.map(formatStoredAddress).join(',') + bulk.chroot);
 }
 
 /** Without a route, an original with the same data counts wherever it is. */
@@ -82,7 +109,8 @@ async function listRestoredValues(search: Search): Promise<SortedHashes> {
     for (const { image } of batch) if (!isPlaceholderBeforeImage(image)) add(image);
   if (restoredSourceId !== undefined)
     for await (const batch of search.options.journal.readEntries(restoredSourceId))
-      for (const { image } of batch) if (image !== null && findUndoObstacle(image) === null) add(image);
+      for (const { image } of batch)
+        if (image !== null && !image.isSuperseded && findUndoObstacle(image) === null) add(image);
   return new SortedHashes(hashes);
 }
 

@@ -30,7 +30,7 @@ export interface SizedOperation {
 export interface RetentionState {
   /** All operations, oldest first. */
   readonly operations: readonly SizedOperation[];
-  /** The operations that must stay whatever their size. The other parts of their jobs stay too. */
+  /** The operations that must stay whatever their size. The other sides of their jobs stay too. */
   readonly pinnedIds: ReadonlySet<string>;
   readonly nowMs: number;
   readonly maxBytes: number;

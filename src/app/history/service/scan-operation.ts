@@ -2,8 +2,10 @@
 
 import { hashText, SortedHashes } from '../core/text-hashes.ts';
 import { estimateEntryBytes, type IndexedEntry, type JournalEntry } from './journal-entry.ts';
+import type { RunLineDeps } from './journal-runs.ts';
 import type { MoveCopies } from './move-route.ts';
 import { OperationSummary } from './operation-summary.ts';
+import { NO_REPEATS, resolveRepeats, type Repeats } from './repeated-entries.ts';
 import { findGroup } from './undo-order.ts';
 
 /** The group of an entry that is damaged, or that a later one replaces. */
@@ -11,23 +13,13 @@ export const NO_GROUP = -1;
 
 export type EntryBatches = AsyncIterable<readonly IndexedEntry[]> | Iterable<readonly IndexedEntry[]>;
 
-export interface ScanOptions {
+export interface ScanOptions extends Pick<RunLineDeps, 'hashData'> {
   readonly copies: MoveCopies | null;
   /** The indexes of the entries to undo, or null for all. */
   readonly selected: ReadonlySet<number> | null;
   /** The limit for the entries in memory. */
   readonly maxBytes: number;
 }
-
-/** What follows from the znodes that have several entries. */
-interface Repeats {
-  /** Another client may change a znode just before the write, which then saves it again. Only the last entry counts. */
-  readonly superseded: ReadonlySet<number>;
-  readonly replacedPaths: ReadonlySet<string>;
-  readonly dataAndAclPaths: ReadonlySet<string>;
-}
-
-const NO_REPEATS: Repeats = { superseded: new Set(), replacedPaths: new Set(), dataAndAclPaths: new Set() };
 
 interface CachedGroup {
   bytes: number;
@@ -62,7 +54,7 @@ export class OperationScan {
 
     const all = scan.#all;
     const readAgain = all === null ? read : () => [all];
-    const repeats = await resolveRepeats(readAgain(), repeatedHashes);
+    const repeats = await resolveRepeats(readAgain(), repeatedHashes, options.hashData);
     if (repeats.superseded.size + repeats.replacedPaths.size > 0) {
       scan = new OperationScan(options);
       await scan.#addAll(readAgain(), repeats);
@@ -91,7 +83,9 @@ export class OperationScan {
   #add(entry: IndexedEntry, { superseded, replacedPaths }: Repeats): void {
     const { index, image } = entry;
     const { copies, selected } = this.#options;
-    const group = image === null || superseded.has(index) ? NO_GROUP : findGroup(image, replacedPaths, copies);
+    // The user can still restore an older value of a znode by selecting only its entry.
+    const isSkipped = superseded.has(index) && !(selected?.size === 1 && selected.has(index));
+    const group = image === null || isSkipped ? NO_GROUP : findGroup(image, replacedPaths, copies);
     const bytes = image === null ? 0 : estimateEntryBytes(image);
     this.groups.push(group);
     this.sizes.push(bytes);
@@ -122,25 +116,4 @@ export class OperationScan {
     this.#cachedBytes -= largest.bytes;
     this.#all = null;
   }
-}
-
-async function resolveRepeats(batches: EntryBatches, pathHashes: ReadonlySet<number>): Promise<Repeats> {
-  const superseded = new Set<number>();
-  const indexesByPath = new Map<string, Partial<Record<JournalEntry['action'], number>>>();
-  for await (const batch of batches)
-    for (const { index, image } of batch) {
-      if (image === null || !pathHashes.has(hashText(image.path))) continue;
-      const indexes = indexesByPath.get(image.path);
-      const earlier = indexes?.[image.action];
-      if (earlier !== undefined) superseded.add(earlier);
-      indexesByPath.set(image.path, { ...indexes, [image.action]: index });
-    }
-
-  const replacedPaths = new Set<string>();
-  const dataAndAclPaths = new Set<string>();
-  for (const [path, indexes] of indexesByPath) {
-    if ('create' in indexes && 'delete' in indexes) replacedPaths.add(path);
-    if ('setData' in indexes && 'setAcl' in indexes) dataAndAclPaths.add(path);
-  }
-  return { superseded, replacedPaths, dataAndAclPaths };
 }

@@ -29,13 +29,16 @@ export class UndoCounterRestorer {
   readonly #versions = new ListedVersionFinder();
   /** The original czxid of each znode from an earlier run that may have a counter to restore. */
   readonly #earlier = new Map<string, bigint>();
+  /** The index of each entry that may have a counter or a listed version, by its path. */
+  readonly #indexes = new Map<string, number>();
   readonly #existing = new Set<string>();
   readonly #incomplete = new Set<string | null>();
 
-  add(entry: JournalEntry, origin: RestoredZnodeOrigin): void {
+  add(index: number, entry: JournalEntry, origin: RestoredZnodeOrigin): void {
     const hasCounter = getSequenceCounter(entry.stat) > 0 || ListedVersionFinder.mayNeed(entry.path);
     if (origin === 'existing' && !hasCounter) return;
 
+    if (hasCounter) this.#indexes.set(entry.path, index);
     this.#finder.add(entry);
     this.#versions.add({ path: entry.path, version: entry.stat.version });
     if (origin === 'earlier' && hasCounter) this.#earlier.set(entry.path, entry.stat.czxid);
@@ -45,6 +48,11 @@ export class UndoCounterRestorer {
   /** Leaves the counter of the entry's parent to the run that has the missing login. */
   addDenied({ path }: JournalEntry): void {
     this.#incomplete.add(getParentPath(path));
+  }
+
+  /** Returns the indexes of the entries whose counters or versions `restore` considers. */
+  listIndexes(): number[] {
+    return [...this.#finder.counters, ...this.#versions.found].flatMap(({ path }) => this.#indexes.get(path) ?? []);
   }
 
   async restore(run: TransferJobRun, context: UndoContext, target: LiveSubtreeRef): Promise<void> {

@@ -26,7 +26,7 @@ class UndoDryRun extends UndoRun<UndoRunRequest> {
 
   async #predictAll(): Promise<void> {
     const undo = await this.plan();
-    const input = await this.check(undo, this.request.earlierPart?.operationId);
+    const input = await this.check(undo, this.request.earlierSide?.operationId);
     const predictor = new UndoPredictor(input);
     const { endpoint } = this;
     await this.#findLaterValues(undo, predictor);

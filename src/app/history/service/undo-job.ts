@@ -64,6 +64,7 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   readonly #laterValues = new Set<string>();
   /** Null once the counters have been restored. */
   #counters: UndoCounterRestorer | null = new UndoCounterRestorer();
+  #lacksCounters = false;
 
   run(): Promise<JobResult> {
     const { journal, operationId } = this.request;
@@ -89,8 +90,15 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     if (isAtomic && (await this.#undoAtomically(context))) await this.#restoreCounters(context);
     else await this.#undoStepwise(context).finally(() => this.#setFinalAcls(context));
 
-    const { create, change, remove, leave, fail } = this.jobRun.report.counts;
-    this.#mayHaveWritten = create + change + remove + this.request.own.nodes > 0 || leave + fail === 0;
+    // If the source of a move has nothing to undo, its target decides whether the job can still be resumed.
+    const isEmptySource = plan.length === 0 && operation.route !== undefined && undo.copies === null;
+    const { leave, fail } = this.jobRun.report.counts;
+    this.#mayHaveWritten = this.#hasWritten() || this.request.own.nodes > 0 || (leave + fail === 0 && !isEmptySource);
+  }
+
+  #hasWritten(): boolean {
+    const { create, change, remove } = this.jobRun.report.counts;
+    return create + change + remove > 0;
   }
 
   async #createContext(undo: PlannedUndo): Promise<JobContext> {
@@ -122,13 +130,13 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     );
   }
 
-  /** The earlier part proves its originals only if this undo has just restored or found every one of them. */
+  /** The earlier side proves its originals only if this undo has just restored or found every one of them. */
   async #findRestoredSourceId(): Promise<string | undefined> {
-    const { journal, earlierPart } = this.request;
+    const { journal, earlierSide } = this.request;
     // Only the journal remembers the entries that an earlier undo has restored, and skips them.
-    if (earlierPart === undefined || (earlierPart.state === 'partly' && earlierPart.archive === undefined))
+    if (earlierSide === undefined || (earlierSide.state === 'partly' && earlierSide.archive === undefined))
       return undefined;
-    const { operation } = await journal.get(earlierPart.operationId);
+    const { operation } = await journal.get(earlierSide.operationId);
     return operation.state === 'undone' ? operation.operationId : undefined;
   }
 
@@ -164,10 +172,17 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     }
   }
 
+  /** If this ends early, the znodes with counters are not undone yet, so the next run continues with them. */
   async #restoreCounters(context: UndoContext): Promise<void> {
     const { source, path } = this.request;
-    await this.#counters?.restore(this.jobRun, context, { kind: 'live', source, path });
+    const counters = this.#counters;
     this.#counters = null;
+    await counters?.restore(this.jobRun, context, { kind: 'live', source, path }).catch((error: unknown) => {
+      const indexes = counters.listIndexes();
+      for (const index of indexes) this.#undone[index] = 0;
+      this.#lacksCounters = indexes.length > 0;
+      throw error;
+    });
   }
 
   /** Returns false if the entries must be undone separately. */
@@ -244,12 +259,12 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     this.reportEntry(image, outcome);
   }
 
-  #noteCounter({ operation, isPending }: PlannedUndo, index: number, entry: JournalEntry, outcome: UndoOutcome): void {
-    const mayBeEarlier = outcome.action === 'same' && operation.archive !== undefined;
-    if (!isPending(index) || mayBeEarlier) this.#counters?.add(entry, 'earlier');
-    else if (outcome.action === 'create') this.#counters?.add(entry, 'created');
+  /** A znode that is already restored may be from an earlier run, even if that has not marked it. */
+  #noteCounter({ isPending }: PlannedUndo, index: number, entry: JournalEntry, outcome: UndoOutcome): void {
+    if (!isPending(index) || outcome.action === 'same') this.#counters?.add(index, entry, 'earlier');
+    else if (outcome.action === 'create') this.#counters?.add(index, entry, 'created');
     else if (outcome.reason === 'NoAuth') this.#counters?.addDenied(entry);
-    else if (didUndoRestoreZnode(outcome) || outcome.reason === 'exists') this.#counters?.add(entry, 'existing');
+    else if (didUndoRestoreZnode(outcome) || outcome.reason === 'exists') this.#counters?.add(index, entry, 'existing');
   }
 
   async #finishJournal(): Promise<void> {
@@ -263,12 +278,13 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   async #markUndone({ operation, plan, isPending }: PlannedUndo): Promise<void> {
     const { journal, operationId } = this.request;
     const isUndone = (index: number): boolean => this.#undone[index] === 1 || !isPending(index);
-    // The next undo of an archive restores the counters that this one has not reached.
-    const isUnfinished = operation.archive !== undefined && (operation.archive.isPartial || this.#counters !== null);
+    const isUnfinished = this.#lacksCounters || operation.archive?.isPartial === true;
     if (!isUnfinished && plan.isComplete(isUndone)) return journal.markUndone(operationId, [], true);
 
     const indexes: number[] = [];
     this.#undone.forEach((flag, index) => flag === 1 && indexes.push(index));
-    if (indexes.length > 0) await journal.markUndone(operationId, indexes, false);
+    // An archive does not remember its undone entries, so only a write makes it partly undone.
+    const hasProgress = this.#hasWritten() || (operation.archive === undefined && indexes.length > 0);
+    if (hasProgress) await journal.markUndone(operationId, indexes, false);
   }
 }

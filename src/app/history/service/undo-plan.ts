@@ -39,10 +39,10 @@ export async function planUndo(
   journal: UndoJournal,
   operationId: string,
   selected: ReadonlySet<number> | null,
-  { maxBytes = MAX_LOADED_BYTES, copies = null }: Partial<Omit<ScanOptions, 'selected'>> = {},
+  { maxBytes = MAX_LOADED_BYTES, copies = null }: Partial<Pick<ScanOptions, 'maxBytes' | 'copies'>> = {},
 ): Promise<UndoPlan> {
   const { operation } = await journal.get(operationId);
-  const options = { copies, selected, maxBytes };
+  const options = { copies, selected, maxBytes, hashData: journal.hashData };
   const read: UndoPlanSource = (isWanted) => journal.readEntries(operationId, isWanted);
   return new UndoPlan(await OperationScan.run(read, options), read, options, operation.nodes);
 }

@@ -18,7 +18,7 @@ import { estimateUndoBytes } from '#core/model/undo-size.ts';
 const MAX_PREVIEW_ENTRIES = 100;
 
 export interface UndoPreviewDeps
-  extends Pick<UndoDecisionInput, 'tools' | 'identities'>, Pick<UndoOptions, 'journal' | 'moves' | 'earlierPart'> {
+  extends Pick<UndoDecisionInput, 'tools' | 'identities'>, Pick<UndoOptions, 'journal' | 'moves' | 'earlierSide'> {
   readonly client: ZooKeeper;
   readonly juteMaxBuffer: number;
 }
@@ -29,7 +29,7 @@ export interface UndoPreviewDeps
  * @throws UsageError UnknownOperation or FileFailed, a transient error, or CancelledError.
  */
 export async function previewUndo(
-  { journal, client, tools, identities, juteMaxBuffer, moves, earlierPart }: UndoPreviewDeps,
+  { journal, client, tools, identities, juteMaxBuffer, moves, earlierSide }: UndoPreviewDeps,
   { operationId, indexes, conflicts, acceptsAcl }: Omit<UndoRequest, 'connectionId'>,
   signal: CancelSignal,
 ): Promise<UndoPreview> {
@@ -40,7 +40,7 @@ export async function previewUndo(
 
   const checkedIndexes = new Set(checked.map(({ index }) => index));
   const isChecked = (index: number): boolean => checkedIndexes.has(index);
-  const check = { tools, restoredSourceId: earlierPart?.operationId, isChecked, signal };
+  const check = { tools, restoredSourceId: earlierSide?.operationId, isChecked, signal };
   const onlyCopy = await findOnlyCopy(undo, check, client.bulk);
 
   const readIdentities = () => completeIdentities({ client, identities: { own: identities, reported: null }, signal });

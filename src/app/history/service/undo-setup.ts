@@ -19,8 +19,8 @@ export interface UndoOptions extends Pick<UndoDecisionInput, 'conflicts' | 'acce
   /** The indexes of the entries to undo, or null for all entries. */
   readonly indexes: ReadonlySet<number> | null;
   readonly moves?: MoveLookup | undefined;
-  /** The part of the same change that the same undo reverts before this one, as it was until then. */
-  readonly earlierPart?: HistoryOperation | undefined;
+  /** The side of the same change that the same undo reverts before this one, as it was until then. */
+  readonly earlierSide?: HistoryOperation | undefined;
 }
 
 export interface PlannedUndo {

@@ -5,7 +5,7 @@
 
 import { hashNodeData } from '../hashes.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
-import type { CreationRange, NodeRecord } from '../record.ts';
+import { isSameNodeData, type CreationRange, type NodeRecord } from '../record.ts';
 import { compareInTraversalOrder } from '../../model/relative-path.ts';
 import { asNodeRecord } from '../source.ts';
 import { pairZnodeEntriesByPath } from '../walk/pairs.ts';
@@ -35,6 +35,13 @@ function createLineClassifier(): (record: NodeRecord) => Sequence {
 async function* selectSequence(batches: RecordBatches | readonly [], sequence: Sequence): RecordBatches {
   const classify = createLineClassifier();
   for await (const batch of batches) yield batch.filter((record) => classify(record) === sequence);
+}
+
+/** Keeps the value of an earlier line reachable, if the combined record has another one. */
+function withOlderValues(combined: NodeRecord, { superseded = [], ...earlier }: NodeRecord): NodeRecord {
+  const hasOtherValue = earlier.write?.action !== 'create' && !isSameNodeData(earlier.data, combined.data);
+  const older = hasOtherValue ? [...superseded, earlier] : superseded;
+  return older.length === 0 ? combined : { ...combined, superseded: older };
 }
 
 export class ChangeArchiveSorter {
@@ -97,7 +104,10 @@ export class ChangeArchiveSorter {
       // The sort is stable, so the lines of one znode keep the order of the file.
       for (const record of due.sort(byPath).flatMap((line) => this.#applySummary(line))) {
         const earlier = merged.get(record.path);
-        merged.set(record.path, earlier === undefined ? record : this.#combine(earlier, record));
+        merged.set(
+          record.path,
+          earlier === undefined ? record : withOlderValues(this.#combine(earlier, record), earlier),
+        );
       }
       yield [...merged.values()];
     }

@@ -16,7 +16,7 @@ import { chooseWritableDirectory } from '#platform/files/writable-directory.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { nodeJsTransferPlatformUtils } from '#platform/transfer/tools.ts';
 import { describeCommandError, type CommandOutcome } from '../service/console-error.ts';
-import type { ConsolePlatformDeps, UndoPartDeps } from '../service/ports.ts';
+import type { ConsolePlatformDeps, UndoSideDeps } from '../service/ports.ts';
 import { ConsoleShell } from '../service/shell.ts';
 import { findLastUndoId } from '../service/writing/undo-stack.ts';
 import { openCommandLineJournal } from './journal.ts';
@@ -58,7 +58,7 @@ export interface RunShOptions extends Omit<OpenEnsembleDeps, 'signal'> {
   readonly version: string;
   readonly reportError: ErrorReporter;
   /** Set by `zooscope undo`. `source` connects to the other ensemble of a move, whose originals the undo checks. */
-  readonly undoPart?: Omit<UndoPartDeps, 'moves'> & { readonly source: ParsedConsoleCommand | undefined };
+  readonly undoSide?: Omit<UndoSideDeps, 'moves'> & { readonly source: ParsedConsoleCommand | undefined };
 }
 
 const readsCommandsFromStdin = ({ texts, words, file }: ParsedConsoleCommand): boolean =>
@@ -263,9 +263,9 @@ export async function runShCommand(requested: RunShOptions): Promise<number> {
   const interrupts = new InterruptHandler();
   const { signal } = interrupts;
   const output = new TerminalOutput(terminal, command.kind === 'basic' ? reportError : undefined);
-  const moves = openMoveSource(options.undoPart?.source, options, signal);
-  const undoPart = options.undoPart && { ...options.undoPart, moves };
-  const shell = new ConsoleShell({ ...createConsoleHost(options, output, signal), undoPart }, output);
+  const moves = openMoveSource(options.undoSide ?? {}, options, signal);
+  const undoSide = options.undoSide && { ...options.undoSide, moves };
+  const shell = new ConsoleShell({ ...createConsoleHost(options, output, signal), undoSide }, output);
 
   shell.state.flags = { json: command.at.json, yes: command.yes, dryRun: command.dryRun };
   shell.state.isSingleCommand = command.kind === 'basic';

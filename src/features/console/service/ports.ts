@@ -47,12 +47,12 @@ export interface ConsoleSession {
   close(): Promise<void>;
 }
 
-export interface UndoPartDeps {
-  /** Makes one change of the undos of all parts. */
+export interface UndoSideDeps {
+  /** Makes one change of the undos of all sides. */
   readonly jobId: string | undefined;
   readonly moves: MoveLookup;
   /** The part that is undone before this one. */
-  readonly earlierPart: HistoryOperation | undefined;
+  readonly earlierSide: HistoryOperation | undefined;
 }
 
 export interface ConsolePlatformDeps {
@@ -62,8 +62,8 @@ export interface ConsolePlatformDeps {
   readonly tools: TransferPlatformUtils;
   readonly journal: UndoJournal;
   readonly writer: ChangeWriter;
-  /** Set by `zooscope undo`, which undoes each part of a change in a console on that part's ensemble. */
-  readonly undoPart?: UndoPartDeps | undefined;
+  /** Set by `zooscope undo`, which undoes each side of a change in a console on that side's ensemble. */
+  readonly undoSide?: UndoSideDeps | undefined;
   readonly machine: ConsoleEnvironment;
   /** `zooscope sh` loads the jobs, the undo and the export formats on first use, because most commands need none. */
   loadUndoEngine(): Promise<typeof undoEngine>;

@@ -6,7 +6,6 @@ import { readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
 import { isSameTarget, type EnsembleTarget } from '#app/connections/contract/target.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
 import type { MoveEnd, MoveRoute } from '#app/history/contract/history.ts';
-import { leadsToSameZnodes } from '#app/history/service/move-route.ts';
 import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { invariant } from '#core/base/invariant.ts';
@@ -50,6 +49,8 @@ export class JobSides {
   /** Each side asks for its passwords once. */
   readonly #opened = new Map<string | undefined, JobSide>();
   readonly #readers: TransferEnsembleConnection[] = [];
+  /** A side may have several sessions, but warns once. */
+  readonly #warnings = new Set<string>();
 
   constructor(command: ParsedUndoCommand, deps: JobSideDeps) {
     this.#command = command;
@@ -74,15 +75,12 @@ export class JobSides {
   }
 
   /**
-   * Returns the `bulk` client for the originals of a move's copies, or null if that side leads to the copies now.
+   * Returns the `bulk` client for the originals of a move's copies.
    *
    * @throws ZooError if it cannot be read.
    */
-  async readOriginals(end: MoveEnd, route: MoveRoute, copies: JobSide): Promise<ZooKeeper | null> {
-    const { source, target } = await this.open(end, route.paths[0]?.from ?? '/', true);
-    if (target !== undefined && copies.target !== undefined && leadsToSameZnodes(route, target, copies.target))
-      return null;
-
+  async readOriginals(end: MoveEnd, route: MoveRoute): Promise<ZooKeeper> {
+    const { source } = await this.open(end, route.paths[0]?.from ?? '/', true);
     const reader = new TransferEnsembleConnection(source, nodeJsClock, this.#deps.signal);
     this.#readers.push(reader);
     return (await reader.prepare()).bulk;
@@ -147,7 +145,9 @@ export class JobSides {
 
     if (mismatch.code === 'OtherEnsemble' || !isSameTarget(recorded, target))
       throw new UsageError('OtherEnsemble', `nothing was undone: ${mismatch.message}`);
-    if (recorded.fingerprint !== undefined) this.#deps.stderr(`zooscope: warning: ${mismatch.message}\n`);
+    if (recorded.fingerprint === undefined || this.#warnings.has(mismatch.message)) return;
+    this.#warnings.add(mismatch.message);
+    this.#deps.stderr(`zooscope: warning: ${mismatch.message}\n`);
   }
 }
 

@@ -11,19 +11,19 @@ import { formatLocalDateTime } from '#platform/runtime/local-time.ts';
 
 const MAX_LISTED = 20;
 
-/** A move is listed under its target, which is its last part. */
-function describeChange(parts: HistoryChange) {
-  const [first] = parts;
+/** A move is listed under its target, which is its last side. */
+function describeChange(sides: HistoryChange) {
+  const [first] = sides;
   const { atMs, origin = 'window', archive } = first;
-  const last = parts.at(-1) ?? first;
+  const last = sides.at(-1) ?? first;
   const { ensemble } = last;
-  // A move with a partial archive has no part for its target.
+  // A move with a partial archive has no side for its target.
   const path = (archive?.isPartial === true ? first.route?.paths[0]?.to : undefined) ?? last.path;
   return {
     id: getUndoId(first),
     atMs,
     kind: getCommandName(first),
-    state: getChangeState(parts),
+    state: getChangeState(sides),
     ensemble,
     path,
     origin,
@@ -40,7 +40,7 @@ function getCommandName({ kind, job, origin, archive }: HistoryOperation): strin
 }
 
 export function printChangesAsJson(operations: readonly HistoryOperation[], { deps }: CliRunContext): void {
-  for (const parts of groupChanges(operations).values()) deps.stdout(toJsonOutputLine(describeChange(parts)));
+  for (const sides of groupChanges(operations).values()) deps.stdout(toJsonOutputLine(describeChange(sides)));
 }
 
 export function printChanges(operations: readonly HistoryOperation[], { deps }: CliRunContext): void {

@@ -29,7 +29,7 @@ export async function runUndo(command: ParsedUndoCommand, context: CliRunContext
 
   // The lock of an archive is tested when its undo begins, so that no journal need be read for it.
   const running = change[0].archive === undefined ? await journal.listRunning() : new Set();
-  if (change.some((part) => running.has(getUndoId(part)))) throw createRunningError(change[0]);
+  if (change.some((side) => running.has(getUndoId(side)))) throw createRunningError(change[0]);
 
   if (change[0].jobSide !== undefined)
     return (await import('./undo-command-job.ts')).undoCommandJob(change, command, context);

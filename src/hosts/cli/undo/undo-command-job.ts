@@ -1,11 +1,11 @@
 /**
- * Undoes the job of a command, or an undo of one, with the reports and exit codes of a transfer. A move has two parts,
+ * Undoes the job of a command, or an undo of one, with the reports and exit codes of a transfer. A move has two sides,
  * of which the first restores the originals.
  */
 
 import type { EnsembleTarget } from '#app/connections/contract/target.ts';
 import { getUndoId, type HistoryOperation } from '#app/history/contract/history.ts';
-import { listPendingParts, type HistoryChange } from '#app/history/core/changes.ts';
+import { listPendingSides, type HistoryChange } from '#app/history/core/changes.ts';
 import { JOB_UNDO_HISTORY_FOLDER } from '#app/history/node/history-folders.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
 import { assertSidesDiffer } from '#app/history/service/move-route.ts';
@@ -26,18 +26,18 @@ import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 import { JobSides } from './job-sides.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
-import { PartUndo, type JobUndo } from './undo-job-part.ts';
+import { SideUndo, type JobUndo } from './undo-job-side.ts';
 
 export async function undoCommandJob(
-  parts: HistoryChange,
+  sides: HistoryChange,
   command: ParsedUndoCommand,
   context: CliRunContext,
 ): Promise<number> {
-  const [first] = parts;
+  const [first] = sides;
   const id = getUndoId(first);
   const name = `${first.job ?? first.kind} ${id}`;
-  const pending = listPendingParts(parts);
-  if (pending.length === 0) return reportAlreadyUndone(parts, name, command, context);
+  const pending = listPendingSides(sides);
+  if (pending.length === 0) return reportAlreadyUndone(sides, name, command, context);
   for (const { archive } of pending)
     if (archive?.isLost === true)
       throw new UsageError('FileFailed', storedFileMessages.archiveGone({ id, file: archive.file }));
@@ -52,14 +52,14 @@ export async function undoCommandJob(
     stop,
     name,
     title: first.kind === 'undo' ? `redo what ${id} undid` : `undo ${name}`,
-    jobId: parts.length > 1 ? createRandomId(cryptoRandomGenerator) : undefined,
+    jobId: sides.length > 1 ? createRandomId(cryptoRandomGenerator) : undefined,
     journal,
     writer: new ChangeWriter({ journal, tools, clock: nodeJsClock, tasks: new TaskManager() }),
     sides: new JobSides(command, { ...context.deps, env: context.env, terminal: hooks.terminal, signal: stop.signal }),
     undoIds: [],
   };
   try {
-    return await undoParts(undo, pending);
+    return await undoSides(undo, pending);
   } catch (error) {
     return reportRefusal(undo, error);
   } finally {
@@ -83,16 +83,16 @@ function openJournal({ deps: { dataDirectory, logger, stderr } }: CliRunContext)
   });
 }
 
-async function undoParts(undo: JobUndo, pending: readonly HistoryOperation[]): Promise<number> {
-  const open = (part: HistoryOperation) => undo.sides.open(part, part.path, undo.command.dryRun === true);
+async function undoSides(undo: JobUndo, pending: readonly HistoryOperation[]): Promise<number> {
+  const open = (side: HistoryOperation) => undo.sides.open(side, side.path, undo.command.dryRun === true);
   if (undo.command.confirmTarget === true) {
     const targets: (EnsembleTarget | undefined)[] = [];
-    for (const part of pending) targets.push((await open(part)).target);
+    for (const side of pending) targets.push((await open(side)).target);
     assertSidesDiffer(pending[0]?.route, targets);
   }
 
-  for (const [at, part] of pending.entries()) {
-    const exitCode = await new PartUndo(undo, part, pending[at - 1], await open(part)).run();
+  for (const [at, side] of pending.entries()) {
+    const exitCode = await new SideUndo(undo, side, pending[at - 1], await open(side)).run();
     // The copy that a move has made stays unless its source is restored in full.
     if (exitCode !== 0) return exitCode;
   }
@@ -107,16 +107,16 @@ function reportRefusal({ deps }: JobUndo, error: unknown): number {
 }
 
 /** Each side of a move's undo reports its own ID. A script may run both, of which the first has done all the work. */
-function reportAlreadyUndone(parts: HistoryChange, name: string, { json }: ParsedUndoCommand, { deps }: CliRunContext) {
+function reportAlreadyUndone(sides: HistoryChange, name: string, { json }: ParsedUndoCommand, { deps }: CliRunContext) {
   const message = `the ${name} has already been undone`;
-  if (parts.length === 1 || parts[0].kind !== 'undo') throw new UsageError('BadOptions', message);
+  if (sides.length === 1 || sides[0].kind !== 'undo') throw new UsageError('BadOptions', message);
 
   deps.stderr(`zooscope: ${message}\n`);
   if (json === true) deps.stdout(toJsonOutputLine({ type: 'end', state: 'done', resumable: false }));
   return 0;
 }
 
-/** The history lists a move's undo under the ID of its last part, which a redo reverts first. */
+/** The history lists a move's undo under the ID of its last side, which a redo reverts first. */
 function printRedoCommand({ undoIds, command, deps }: JobUndo): void {
   const undoId = undoIds.at(-1);
   if (undoId === undefined || command.json === true) return;

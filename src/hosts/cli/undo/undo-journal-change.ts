@@ -1,4 +1,4 @@
-/** Undoes a change of the window, the console, `create` or `set` with the console's `undo`, on the ensemble of each of its parts. */
+/** Undoes a change of the window, the console, `create` or `set` with the console's `undo`, on the ensemble of each of its sides. */
 
 import { join } from 'node:path';
 import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
@@ -7,7 +7,7 @@ import { getUnambiguousProfileName } from '#app/connections/service/profiles/fin
 import { readProfiles } from '#app/connections/service/profiles/profiles-service.ts';
 import { createTarget } from '#app/connections/service/target.ts';
 import { getUndoId, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
-import { listPendingParts, type HistoryChange } from '#app/history/core/changes.ts';
+import { listPendingSides, type HistoryChange } from '#app/history/core/changes.ts';
 import { assertSidesDiffer } from '#app/history/service/move-route.ts';
 import { createClientCommandDeps, type CliRunContext } from '#app/shared/cli/run-context.ts';
 import { createRandomId } from '#app/shared/service/util/ids.ts';
@@ -21,34 +21,34 @@ import type { ParsedUndoCommand } from './parsed-command.ts';
 import { parseRecorded, toCounterFlags, toFlags } from './recorded-command.ts';
 
 export async function undoJournalChange(
-  parts: HistoryChange,
+  sides: HistoryChange,
   command: ParsedUndoCommand,
   context: CliRunContext,
 ): Promise<number> {
   // The console reports a change that is already undone.
-  const pending = listPendingParts(parts).length > 0 ? listPendingParts(parts) : [parts[0]];
+  const pending = listPendingSides(sides).length > 0 ? listPendingSides(sides) : [sides[0]];
   const needsProfiles = pending.some(({ connectArguments, route }) => connectArguments === undefined || route?.ends);
   const store = createJsonFileStore(join(context.deps.dataDirectory, 'profiles.json'));
   const profiles = needsProfiles ? await readProfiles(store) : [];
-  const steps = pending.map((part) => ({ part, connect: requireConnectArguments(part, profiles) }));
-  if (command.dryRun !== true) for (const part of pending) throwIfReadOnly(part, profiles);
+  const steps = pending.map((side) => ({ side, connect: requireConnectArguments(side, profiles) }));
+  if (command.dryRun !== true) for (const side of pending) throwIfReadOnly(side, profiles);
 
-  const targets = pending.map((part) => findCurrentTarget(part, profiles));
+  const targets = pending.map((side) => findCurrentTarget(side, profiles));
   if (command.confirmTarget === true) assertSidesDiffer(pending[0]?.route, targets);
 
   const { runShCommand } = await import('#features/console/cli/run-sh.ts');
-  const jobId = parts.length > 1 ? createRandomId(cryptoRandomGenerator) : undefined;
-  for (const [at, { part, connect }] of steps.entries()) {
-    const source = part.route?.ends?.from;
-    const sourceConnect = source && source.profileId !== part.profileId ? findConnectArguments(source, profiles) : null;
+  const jobId = sides.length > 1 ? createRandomId(cryptoRandomGenerator) : undefined;
+  for (const [at, { side, connect }] of steps.entries()) {
+    const source = side.route?.ends?.from;
+    const sourceConnect = source && source.profileId !== side.profileId ? findConnectArguments(source, profiles) : null;
     const exitCode = await runShCommand({
       ...createClientCommandDeps(context),
       version: context.files.version,
-      command: toConsoleCommand(part, connect, command, context),
-      undoPart: {
+      command: toConsoleCommand(side, connect, command, context),
+      undoSide: {
         jobId,
-        source: sourceConnect === null ? undefined : toConsoleCommand(part, sourceConnect, command, context),
-        earlierPart: steps[at - 1]?.part,
+        source: sourceConnect === null ? undefined : toConsoleCommand(side, sourceConnect, command, context),
+        earlierSide: steps[at - 1]?.side,
       },
     });
     // The copies that a move has made stay unless its source is restored in full.
@@ -74,21 +74,21 @@ function findCurrentTarget({ profileId, target }: MoveEnd, profiles: readonly Co
   return profile === undefined ? target : toTarget(profile);
 }
 
-function requireConnectArguments(part: HistoryOperation, profiles: readonly ConnectionProfile[]): readonly string[] {
-  const { connectArguments, origin, ensemble } = part;
-  const found = connectArguments ?? (origin === undefined ? findConnectArguments(part, profiles) : null);
+function requireConnectArguments(side: HistoryOperation, profiles: readonly ConnectionProfile[]): readonly string[] {
+  const { connectArguments, origin, ensemble } = side;
+  const found = connectArguments ?? (origin === undefined ? findConnectArguments(side, profiles) : null);
   if (found !== null) return found;
 
-  const id = getUndoId(part);
+  const id = getUndoId(side);
   const problem =
     origin === undefined
       ? `${id} was made through the connection '${ensemble}', which is no longer saved`
       : `${id} was recorded without its connection options`;
-  const place = part.target === undefined || origin !== undefined ? ensemble : formatTarget(part.target);
+  const place = side.target === undefined || origin !== undefined ? ensemble : formatTarget(side.target);
   throw new UsageError('UnknownOperation', `${problem}. Run "undo ${id}" in "zooscope sh" on ${place}`);
 }
 
-/** Refuses before the first part is undone. An address counts as read-only if a saved connection to it is. */
+/** Refuses before the first side is undone. An address counts as read-only if a saved connection to it is. */
 function throwIfReadOnly(
   { profileId, target, connectArguments }: HistoryOperation,
   profiles: readonly ConnectionProfile[],
@@ -109,7 +109,7 @@ function throwIfReadOnly(
 }
 
 function toConsoleCommand(
-  part: HistoryOperation,
+  side: HistoryOperation,
   connectArguments: readonly string[],
   command: ParsedUndoCommand,
   { env }: CliRunContext,
@@ -127,6 +127,6 @@ function toConsoleCommand(
     ...sh,
     kind: 'basic',
     at: { ...sh.at, auth, juteMaxBuffer: command.juteMaxbuffer },
-    words: ['undo', ...flags, getUndoId(part)],
+    words: ['undo', ...flags, getUndoId(side)],
   };
 }

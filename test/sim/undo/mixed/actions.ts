@@ -53,9 +53,9 @@ export function listRoutes(edit: Edit, getAddress: ActionContext['getAddress']):
 }
 
 export async function listUndoRoutes(window: BackendWindow, id: string): Promise<readonly Route[]> {
-  const parts = (await window.listChanges()).get(id)!;
-  const { from, to } = parts[0].route?.ends ?? {};
-  return parts.length > 1 || isOtherTarget(from?.target, to?.target) ? ['window', 'command'] : ROUTES;
+  const sides = (await window.listChanges()).get(id)!;
+  const { from, to } = sides[0].route?.ends ?? {};
+  return sides.length > 1 || isOtherTarget(from?.target, to?.target) ? ['window', 'command'] : ROUTES;
 }
 
 export async function runAction(action: Action, context: ActionContext): Promise<Outcome> {
@@ -127,8 +127,8 @@ function toConsoleLine(action: Action): string {
 async function runInWindow(action: Action, context: ActionContext): Promise<Outcome> {
   const { window, getAddress, signal } = context;
   if (action.verb === 'undo') {
-    const parts = (await window.listChanges()).get(action.id)!;
-    return window.undo(parts, action.overwrites ? 'overwrite' : 'leave', signal);
+    const sides = (await window.listChanges()).get(action.id)!;
+    return window.undo(sides, action.overwrites ? 'overwrite' : 'leave', signal);
   }
   if (isResumable(action)) return window.runJob(() => startJob(action, context), signal);
 

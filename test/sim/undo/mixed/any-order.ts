@@ -105,9 +105,18 @@ async function recoverDestroyedValues(history: MixedHistory): Promise<void> {
     }
     // The undo of a move leaves a target alone that has the only copy of a value, and so what the move overwrote there.
     if (/only ?copy/i.test(output)) continue;
-    if (listMissing().length > 0) throw new Error(`the undo cannot bring back ${listMissing().join(', ')}`);
+    await checkUnrestoredValues(history, change, listMissing());
     history.seen.add('value recovered');
   }
+}
+
+/** A znode holds one value. If a change has overwritten two, its undo restores the later, and its entry shows both. */
+async function checkUnrestoredValues(history: MixedHistory, change: Change, values: readonly string[]): Promise<void> {
+  if (values.length === 0) return;
+
+  const shown = await history.site.window.listSavedValues(change.id!);
+  const lost = values.filter((value) => !change.supersededValues.has(value) || !shown.includes(value));
+  if (lost.length > 0) throw new Error(`the undo cannot bring back ${lost.join(', ')}`);
 }
 
 /** An undo does not recreate an overwritten znode that has been deleted since, so its user must. */
@@ -120,11 +129,17 @@ async function recreateOverwrittenZnodes(history: MixedHistory, { writes }: Chan
 }
 
 /** An undo does not create a parent that a later change has moved away, because that would obstruct the later undo. */
-function recreateParents(history: MixedHistory, { writes }: Change): Promise<void> {
-  const ancestors = [...writes.keys()].flatMap((path) => listPathsFromRoot(path));
+function recreateParents(history: MixedHistory, change: Change): Promise<void> {
+  const { writes } = change;
+  const changes = [...new Set(history.changes.values())];
+  const later = changes.slice(changes.indexOf(change) + 1).filter(({ undone }) => undone === undefined);
+  const isDeletedLater = (path: string): boolean =>
+    later.some((each) => each.writes.has(path) && each.writes.get(path)?.after === undefined);
+
+  const ancestors = [...writes.keys()].flatMap((path) => listPathsFromRoot(path).slice(0, -1));
   return recreateZnodes(
     history,
-    ancestors.filter((path) => !writes.has(path)),
+    ancestors.filter((path) => !writes.has(path) || isDeletedLater(path)),
   );
 }
 

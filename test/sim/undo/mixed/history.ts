@@ -112,6 +112,7 @@ export class MixedHistory {
     const { at, meanwhile, end } = disturbance ?? {};
     this.trace.push(`${resumes ? 'resume ' : ''}${formatAction(action)}${at ? `, ${end ?? 'held'} at ${at}` : ''}`);
     const isFirstUndo = undone !== undefined && ++undone.undoCount === 1;
+    if (resumes) change.noteResume(this.ledger.tree);
 
     let wasOvertaken = false;
     const overtake = async (): Promise<void> => {
@@ -127,8 +128,7 @@ export class MixedHistory {
     );
     if (this.#deferredError !== undefined) throw this.#deferredError;
 
-    // Only a job waits for its outstanding replies when it is cancelled.
-    change.mayLackCreations ||= outcome.wasKilled || (end === 'cancel' && action.verb === 'create');
+    change.mayLackCreations ||= outcome.wasKilled;
     this.observe(change, outcome.output, wasOvertaken);
     await this.#claimNewEntries(change);
 
@@ -172,7 +172,7 @@ export class MixedHistory {
 
   async #claimNewEntries(change: Change): Promise<void> {
     const listed = await this.site.window.listChanges();
-    this.#states = new Map([...listed].map(([id, parts]) => [id, getChangeState(parts)]));
+    this.#states = new Map([...listed].map(([id, sides]) => [id, getChangeState(sides)]));
 
     for (const id of [...listed.keys()].filter((each) => !this.changes.has(each))) {
       // A move between ensembles takes the ID of its source, which it writes last.
@@ -183,7 +183,9 @@ export class MixedHistory {
       this.changes.set(id, change);
       this.trace.push(`  recorded ${id}`);
     }
-    if (change.id !== undefined && !listed.has(change.id)) change.id = undefined;
+    // If that source has deleted nothing in the end, the move has the ID of its target again.
+    if (change.id !== undefined && !listed.has(change.id))
+      change.id = [...listed.keys()].find((id) => this.changes.get(id) === change);
   }
 
   #addCoverage({ action, undone, writes }: Change, { succeeded, wasKilled }: RunOutcome, resumes: boolean): void {

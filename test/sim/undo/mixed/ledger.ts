@@ -26,6 +26,8 @@ export class Change {
   /** True for an undo, and false for an edit or a redo. */
   readonly isReverse: boolean;
   readonly writes = new Map<string, ValueChange>();
+  /** The values that it has overwritten in a znode that someone else then wrote, before the change had ended. */
+  readonly supersededValues = new Set<string | undefined>();
   id: string | undefined;
   /** A creation is recorded only after its reply. */
   mayLackCreations = false;
@@ -41,7 +43,14 @@ export class Change {
   addWrite(path: string, { before, after }: ValueChange): void {
     const earlier = this.writes.get(path);
     const continuesOwnWrite = earlier !== undefined && earlier.after === before;
+    if (earlier !== undefined && !continuesOwnWrite) this.supersededValues.add(earlier.before);
     this.writes.set(path, { before: continuesOwnWrite ? earlier.before : before, after });
+  }
+
+  /** The resumed run may save a znode again, even if it is killed before it writes. */
+  noteResume(tree: Tree): void {
+    for (const [path, { before, after }] of this.writes)
+      if (tree.get(path)?.value !== after) this.supersededValues.add(before);
   }
 
   hasMovedTo(path: string, value: string): boolean {

@@ -2,10 +2,11 @@
 
 import { composeApp, type ComposedApp } from '#app/backend/node/compose.ts';
 import { getUndoId, hasSkippedEntries, isStrictUndo, type HistoryOperation } from '#app/history/contract/history.ts';
-import { groupChanges, isOnConnection, listPendingParts, type HistoryChange } from '#app/history/core/changes.ts';
+import { groupChanges, isOnConnection, listPendingSides, type HistoryChange } from '#app/history/core/changes.ts';
 import type { TransferJob } from '#app/jobs/contract/jobs.ts';
 import type { CommandName, CommandParams, CommandResult, EventPayload } from '#app/shared/contract/contract.ts';
 import { silentLogger } from '#core/base/logger.ts';
+import { decodeUtf8 } from '#core/base/utf8.ts';
 import { BACKEND_FEATURES } from '#hosts/features.ts';
 import { createMemorySecretStore } from '#platform/secrets/memory-secrets.ts';
 import { createProfileDraft } from '../../../unit/app/shared/service/service-harness.ts';
@@ -118,7 +119,20 @@ export class BackendWindow {
     await this.call('history.poll', {});
     const query = { profileId: null, path: null, below: true, from: 0, count: 500 };
     const changes = groupChanges((await this.call('history.list', query)).operations);
-    return new Map([...changes.values()].map((parts) => [getUndoId(parts[0]), parts]));
+    return new Map([...changes.values()].map((sides) => [getUndoId(sides[0]), sides]));
+  }
+
+  /** Returns the old values that Activity shows for a change. */
+  async listSavedValues(id: string): Promise<string[]> {
+    const values: string[] = [];
+    for (const { operationId } of (await this.listChanges()).get(id)!) {
+      const { entries } = await this.call('history.entries', { operationId, from: 0, count: 500 });
+      for (const { index } of entries) {
+        const { data } = await this.call('history.value', { operationId, index });
+        if (data !== null) values.push(decodeUtf8(data));
+      }
+    }
+    return values;
   }
 
   /** Returns the address of the open connection through which an operation is undone. */
@@ -130,14 +144,14 @@ export class BackendWindow {
 
   /** Previews the undo of a change, and confirms it. */
   async undo(change: HistoryChange, conflicts: 'leave' | 'overwrite', signal?: AbortSignal): Promise<Outcome> {
-    const pending = listPendingParts(change);
-    const parts = [];
+    const pending = listPendingSides(change);
+    const sides = [];
     for (const operation of pending.length > 0 ? pending : [change[0]]) {
       const connectionId = this.getConnectionId(await this.findAddress(operation));
-      parts.push({ connectionId, operationId: operation.operationId });
+      sides.push({ connectionId, operationId: operation.operationId });
     }
 
-    const request = { ...parts[0]!, laterParts: parts.slice(1), indexes: null, conflicts };
+    const request = { ...sides[0]!, laterSides: sides.slice(1), indexes: null, conflicts };
     const preview = await this.call('history.previewUndo', request);
     const confirmed = { ...request, allowsPartial: hasSkippedEntries(preview), isStrict: isStrictUndo(preview) };
     return this.runJob(() => this.call('history.undo', confirmed), signal);

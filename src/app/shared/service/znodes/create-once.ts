@@ -4,7 +4,7 @@
  */
 
 import type { Clock } from '#core/base/clock.ts';
-import type { CancelSignal } from '#core/base/signal.ts';
+import { onCancel, type CancelSignal } from '#core/base/signal.ts';
 import type { ReplyInfo, ZooKeeper } from '#core/client/api.ts';
 import { matchesRequestedAcl } from '#core/model/acl-comparison.ts';
 import type { Acl, Id } from '#core/model/acl.ts';
@@ -13,11 +13,14 @@ import { ErrorCode } from '#core/model/error-code.ts';
 import { ConnectionLostError, KeeperError, isKeeperError } from '#core/model/errors.ts';
 import { isEphemeralStat, type Stat } from '#core/model/stat.ts';
 import { formatSequenceSuffix, getParentPath } from '#core/model/znode-path.ts';
+import { createCancelSource } from '#core/tasks/cancel.ts';
 import { isSameNodeData } from '#core/transfer/record.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
 
 /** The maximum number of new siblings that are inspected to find a sequential znode whose create reply was lost. */
 const MAX_CANDIDATES = 1_000;
+/** How long a cancelled create still waits for the reply to a request that it has sent. */
+const REPLY_GRACE_MS = 2_000;
 
 export interface ZnodeCreationDeps {
   readonly client: ZooKeeper;
@@ -62,11 +65,11 @@ export async function createZnodeWithoutRetry(
   request: CreateZnodeRequest,
   parent: Stat | null,
 ): Promise<CreateZnodeResult> {
-  const { client, clock, signal } = session;
-  const { path, data, ...options } = request;
+  const { client, clock } = session;
+  const { path } = request;
   const baseline = { parent, zxid: client.lastZxid };
   try {
-    return { ...(await client.create(path, data, { ...options, signal })), recovered: false };
+    return { ...(await sendCreate(session, request)), recovered: false };
   } catch (error) {
     if (!(error instanceof ConnectionLostError) || error.retrySafe) throw error;
     const check = (limited: CancelSignal) => checkOutcome({ ...session, signal: limited }, request, baseline);
@@ -75,6 +78,32 @@ export async function createZnodeWithoutRetry(
     if (verdict === 'existed') throw new KeeperError(ErrorCode.NodeExists, path);
     if (verdict === 'notApplied') throw new ConnectionLostError(error.text, false);
     return verdict;
+  }
+}
+
+/** Without the reply, an undo could not tell the new znode from another client's. */
+async function sendCreate(
+  { client, clock, signal }: ZnodeCreationDeps,
+  { path, data, ...options }: CreateZnodeRequest,
+) {
+  const waiting = createCancelSource();
+  let isSent = false;
+  let stopTimer: (() => void) | undefined;
+  const stopListening = onCancel(signal, () => {
+    if (isSent) stopTimer = clock.after(REPLY_GRACE_MS, () => waiting.cancel());
+    else waiting.cancel();
+  });
+
+  // The client asks this just before it sends the request.
+  const isWithdrawn = (): boolean => {
+    isSent = !signal.aborted;
+    return signal.aborted;
+  };
+  try {
+    return await client.create(path, data, { ...options, signal: waiting.signal, isWithdrawn });
+  } finally {
+    stopListening();
+    stopTimer?.();
   }
 }
 

@@ -111,7 +111,7 @@ export interface Dialogs {
     readonly connectionId: string;
     readonly operation: HistoryOperation;
     /** The further operations of the same change, in the order of their undo. */
-    readonly laterParts?: readonly { readonly connectionId: string; readonly operation: HistoryOperation }[];
+    readonly laterSides?: readonly { readonly connectionId: string; readonly operation: HistoryOperation }[];
     readonly indexes: readonly number[] | null;
     readonly skip?: (() => void) | undefined;
   };

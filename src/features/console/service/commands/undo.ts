@@ -21,7 +21,7 @@ import { findCommonRootOfOperation } from '#app/history/core/changes.ts';
 import { didUndoRestoreZnode } from '#app/history/service/undo-rules.ts';
 import { createCommandError, type ConsoleError } from '../console-error.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import type { UndoPartDeps } from '../ports.ts';
+import type { UndoSideDeps } from '../ports.ts';
 import type { ConsoleUndoRecord } from '../shell-state.ts';
 import { isConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
@@ -33,7 +33,7 @@ import {
 } from '../writing/subtree-jobs.ts';
 import { addCounterFlagHint, COUNTER_FLAGS, parseKeepCounters } from '../writing/counter-flags.ts';
 import { toConsoleWriteSession } from '../writing/undo-stack.ts';
-import { createTargetError, describeOwnPart, findOperationsToUndo, listChanges } from '../writing/undo-list.ts';
+import { createTargetError, describeOwnSide, findOperationsToUndo, listChanges } from '../writing/undo-list.ts';
 import { UndoJsonResultBuilder, type UnrestoredNode } from '../writing/undo-results.ts';
 import { isSameTarget } from '#app/connections/contract/target.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
@@ -93,7 +93,7 @@ const getConflictChoice = (call: CommandInvocation): 'leave' | 'overwrite' =>
 async function announceUndo(
   call: CommandInvocation,
   operation: HistoryOperation | null,
-  undoPart: UndoPartDeps,
+  undoSide: UndoSideDeps,
 ): Promise<AnnouncedUndo> {
   const acceptsAcl = call.args.isEnabled('--accept-acl');
   if (operation === null) return { preview: null, acceptsAcl };
@@ -107,7 +107,7 @@ async function announceUndo(
   const { journal, tools } = call.host;
   const { identities, juteMaxBuffer } = toLiveSubtreeRef(call, operation.path).source;
   const request = { operationId: operation.operationId, indexes: null, conflicts: getConflictChoice(call) };
-  const deps = { journal, tools, identities, juteMaxBuffer, client: call.session.client, ...undoPart };
+  const deps = { journal, tools, identities, juteMaxBuffer, client: call.session.client, ...undoSide };
   let preview = await previewUndo(deps, { ...request, acceptsAcl }, call.signal);
 
   // The answer must not cover znodes that the preview has not checked.
@@ -135,7 +135,7 @@ async function restoreOperation(
   operation: HistoryOperation,
   isOwnWrite: boolean,
   consent: UndoConsent,
-  { jobId, moves, earlierPart }: UndoPartDeps,
+  { jobId, moves, earlierSide }: UndoSideDeps,
 ): Promise<void> {
   const { writer } = call.host;
   const session = toConsoleWriteSession(call.session);
@@ -164,7 +164,7 @@ async function restoreOperation(
       ...consent,
       source,
       moves,
-      earlierPart,
+      earlierSide,
     },
     { onItems, onProgress: ({ nodes }) => call.reportProgress(nodes), ...(isOwnWrite && { observer: results }) },
   );
@@ -305,11 +305,11 @@ async function undo(call: CommandInvocation): Promise<void> {
 
   const writes = await selectWritesToUndo(call);
   const jobId = writes.length > 1 ? `${writes[0]?.operationId}-${call.host.clock.wallMs()}` : undefined;
-  let earlierPart: HistoryOperation | undefined;
+  let earlierSide: HistoryOperation | undefined;
   for (const write of writes) {
     const operation = write.operationId === null ? null : (await call.host.journal.get(write.operationId)).operation;
-    await undoWrite(call, write, operation, call.host.undoPart ?? describeOwnPart(call, jobId, earlierPart));
-    earlierPart = operation ?? undefined;
+    await undoWrite(call, write, operation, call.host.undoSide ?? describeOwnSide(call, jobId, earlierSide));
+    earlierSide = operation ?? undefined;
   }
 }
 
@@ -317,12 +317,12 @@ async function undoWrite(
   call: CommandInvocation,
   write: ConsoleUndoRecord,
   operation: HistoryOperation | null,
-  part: UndoPartDeps,
+  side: UndoSideDeps,
 ): Promise<void> {
   const { command } = write;
   if (operation !== null) await checkTarget(call, operation);
 
-  const announced = await announceUndo(call, operation, part);
+  const announced = await announceUndo(call, operation, side);
   const isArchived = operation?.archive !== undefined;
   const nodes = (isArchived ? announced.preview?.total : operation?.nodes) ?? write.created.length;
   if (operation !== null && announced.preview !== null) failIncompleteDryRun(call, operation, announced.preview);
@@ -333,7 +333,7 @@ async function undoWrite(
 
   call.note('undoing', { command });
   if (operation === null) return deleteCreatedZnodes(call, write);
-  return restoreOperation(call, operation, isOwnWrite, consent, part);
+  return restoreOperation(call, operation, isOwnWrite, consent, side);
 }
 
 export const undoConsoleCommands: ConsoleCommandGroup = {

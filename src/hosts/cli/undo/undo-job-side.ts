@@ -1,4 +1,4 @@
-/** Undoes one part of a command's job: it asks at a terminal, runs the undo or its dry run, and reports the result. */
+/** Undoes one side of a command's job: it asks at a terminal, runs the undo or its dry run, and reports the result. */
 
 import { getUndoId, type HistoryOperation } from '#app/history/contract/history.ts';
 import type { UndoJournal } from '#app/history/service/journal.ts';
@@ -37,7 +37,7 @@ const MAX_EXAMPLES = 10;
 /** These end an undo before its first write. */
 const REFUSAL_CODES = ['OnlyCopy', 'OtherEnsemble'];
 
-/** What the parts of one `zooscope undo` share. */
+/** What the sides of one `zooscope undo` share. */
 export interface JobUndo {
   readonly command: ParsedUndoCommand;
   readonly deps: CliRunContext['deps'];
@@ -48,12 +48,12 @@ export interface JobUndo {
   readonly name: string;
   /** The start of the summary, such as `undo import 1a2b3c4d`. */
   readonly title: string;
-  /** Makes one change of the undos of all parts. */
+  /** Makes one change of the undos of all sides. */
   readonly jobId: string | undefined;
   readonly journal: UndoJournal;
   readonly writer: ChangeWriter;
   readonly sides: JobSides;
-  /** The IDs that the parts have recorded. */
+  /** The IDs that the sides have recorded. */
   readonly undoIds: string[];
 }
 
@@ -75,18 +75,18 @@ interface EndedPass {
 
 const nowMs = (): number => nodeJsClock.monotonicMs();
 
-export class PartUndo {
+export class SideUndo {
   readonly #undo: JobUndo;
   readonly #operation: HistoryOperation;
-  readonly #earlierPart: HistoryOperation | undefined;
+  readonly #earlierSide: HistoryOperation | undefined;
   readonly #side: JobSide;
   /** It gives the reports their root. */
   readonly #task: TransferOperationAndOperands;
 
-  constructor(undo: JobUndo, operation: HistoryOperation, earlierPart: HistoryOperation | undefined, side: JobSide) {
+  constructor(undo: JobUndo, operation: HistoryOperation, earlierSide: HistoryOperation | undefined, side: JobSide) {
     this.#undo = undo;
     this.#operation = operation;
-    this.#earlierPart = earlierPart;
+    this.#earlierSide = earlierSide;
     this.#side = side;
     this.#task = { verb: 'delete', at: { kind: 'live', connect: side.connect, path: operation.path }, yes: true };
   }
@@ -184,7 +184,7 @@ export class PartUndo {
     const place = `${this.#side.connect} ${escapeForDisplay(this.#operation.path)}`;
     const writes = `${formatNodeCount(counts.create + counts.change)} to restore, ${counts.remove} to delete`;
     if (await askYesOrNo(hooks.terminal, `Undo the ${name} in ${place} (${writes})?`)) return acceptsAcl;
-    const unchanged = this.#earlierPart === undefined ? 'nothing' : 'nothing more';
+    const unchanged = this.#earlierSide === undefined ? 'nothing' : 'nothing more';
     throw new UsageError('NotConfirmed', `the undo was not confirmed, so ${unchanged} was changed`);
   }
 
@@ -243,7 +243,7 @@ export class PartUndo {
       keepCounters: command.keepCounters,
       source: this.#side.source,
       moves: this.#createMoveLookup(),
-      earlierPart: this.#earlierPart,
+      earlierSide: this.#earlierSide,
     } as const;
     if (dryRun) {
       const deps = { ...listeners, clock: nodeJsClock, tools };
@@ -259,7 +259,7 @@ export class PartUndo {
     let client: ReturnType<MoveLookup['findClient']> | undefined;
     return {
       findJobRoute: () => Promise.resolve(undefined),
-      findClient: (end) => (client ??= this.#undo.sides.readOriginals(end, route, this.#side)),
+      findClient: (end) => (client ??= this.#undo.sides.readOriginals(end, route)),
     };
   }
 }
