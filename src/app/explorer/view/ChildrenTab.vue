@@ -13,6 +13,7 @@ import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useAppStore } from '../../shared/view/stores/app.ts';
 import {
   MAX_CHILDREN_FOR_SORT_BY_STAT,
+  type NodeRowSummary,
   type StatColumnKey,
   getNamesInRange,
   useChildrenTable,
@@ -26,6 +27,7 @@ import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import { useIsOnScreen } from '../../shared/view/components/base/use-is-on-screen.ts';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import SelectionActionBar from '../../shared/view/components/patterns/SelectionActionBar.vue';
+import type { CellTexts } from '../../shared/view/components/columns/column.ts';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
 import type { VirtualTableColumn } from '../../shared/view/components/patterns/table-rows.ts';
 import VirtualTable from '../../shared/view/components/patterns/VirtualTable.vue';
@@ -33,6 +35,7 @@ import { runBulkActionForShortcut, useRowSelection } from '../../shared/view/com
 import ChildNameCell from './ChildNameCell.vue';
 import ChildValueCell from './ChildValueCell.vue';
 import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
+import { useChildValueText } from './use-child-value-text.ts';
 import { useZnodeEditRestrictions } from '../../znodes/view/use-znode-edit-restrictions.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 import StaleBadge from '../../shared/view/components/patterns/StaleBadge.vue';
@@ -87,7 +90,13 @@ const selectionCommands = computed(() =>
 );
 const listLabel = computed(() => t('node.children.listAll', { size: bytes(table.listBytes.value) }));
 
-const getSize = (name: string): number => table.summaryOf(name)?.stat?.dataLength ?? 0;
+const getValueText = useChildValueText();
+const formatValue = (summary: NodeRowSummary, name: string): string =>
+  `${summary.layers ?? ''} ${getValueText(connectionId, joinPath(path, name), summary).text}`;
+const formatSize = (summary?: NodeRowSummary): string =>
+  summary?.stat?.dataLength ? bytes(summary.stat.dataLength) : '';
+const formatMtime = (summary?: NodeRowSummary): string =>
+  summary?.stat?.mtime ? shortTime(Number(summary.stat.mtime), app.nowMs) : '';
 const getMtime = (name: string): number => Number(table.summaryOf(name)?.stat?.mtime ?? 0);
 const columns = computed((): VirtualTableColumn<string>[] => {
   const isSortable = table.count.value <= MAX_CHILDREN_FOR_SORT_BY_STAT;
@@ -107,16 +116,29 @@ const columns = computed((): VirtualTableColumn<string>[] => {
     {
       ...statColumn('size'),
       label: t('node.children.size'),
-      text: (name) => (getSize(name) ? bytes(getSize(name)) : ''),
+      text: (name) => formatSize(table.summaryOf(name)),
     },
     {
       ...statColumn('changed'),
       label: t('node.children.changed'),
-      text: (name) => (getMtime(name) ? shortTime(getMtime(name), app.nowMs) : ''),
+      text: (name) => formatMtime(table.summaryOf(name)),
       title: (name) => (getMtime(name) ? dateTime(getMtime(name)) : undefined),
     },
   ];
 });
+
+async function readTexts(copied: readonly string[]): Promise<CellTexts<string>> {
+  const summaries = await table.readSummaries(copied);
+  const ifRead = (format: (summary: NodeRowSummary, name: string) => string) => (name: string) => {
+    const summary = summaries.get(name) ?? table.summaryOf(name);
+    return summary === undefined ? t('common.unknown') : format(summary, name);
+  };
+  return {
+    value: ifRead(formatValue),
+    size: ifRead(formatSize),
+    changed: ifRead(formatMtime),
+  };
+}
 
 function open(name: string | undefined, keepOpen: boolean): void {
   if (name === undefined) return;
@@ -189,6 +211,7 @@ watch(
         :rows="names"
         :check-state-of="(name) => selection.getState(name === undefined ? undefined : [name])"
         :attributes="(name) => ({ 'data-changed': table.hasJustChanged(joinPath(path, name)) || undefined })"
+        :read-texts="readTexts"
         @update:order="list?.scrollToTop()"
         @check="selection.handleCheck"
         @check-all="selection.toggle()"

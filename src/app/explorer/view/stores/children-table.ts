@@ -16,6 +16,7 @@ import { createChildNamesView, type ChildNames } from '#app/shared/view/names/ch
 import { getStaleResultAtMs } from '#app/subscriptions/view/znode-subscription.ts';
 import type { TableSortOrder } from '#app/shared/view/components/patterns/table-rows.ts';
 import { useWorkbenchStore } from '#app/workbench/view/stores/workbench.ts';
+import { getBackend } from '#app/shared/view/stores/backend.ts';
 import { subscribeToChildList } from '#app/tree/view/stores/child-list.ts';
 import { subscribeToVisibleRows } from '#app/tree/view/stores/visible-rows.ts';
 import { trackChangedRows } from '#app/tree/view/stores/changed-rows.ts';
@@ -64,6 +65,8 @@ export interface ChildrenTable {
   /** The indexes of the first and last visible rows. The view sets them. */
   readonly visibleRange: ShallowRef<readonly [number, number]>;
   summaryOf(name: string): NodeRowSummary | undefined;
+  /** Reads the first `MAX_ROWS_PER_CALL` of these children once, whether or not they are visible. */
+  readonly readSummaries: (names: readonly string[]) => Promise<ReadonlyMap<string, NodeRowSummary>>;
   hasJustChanged(path: string): boolean;
   /**
    * Reloads the list of children.
@@ -159,6 +162,12 @@ export function getNamesInRange(names: ChildNames, first: number, last: number):
   return Array.from({ length: Math.min(last + 1, names.length) - from }, (_, at) => names.at(from + at) as string);
 }
 
+async function readSummaries(connectionId: string, path: string, names: readonly string[]) {
+  const paths = names.slice(0, MAX_ROWS_PER_CALL).map((name) => joinPath(path, name));
+  const summaries = await getBackend().call('node.summaries', { connectionId, paths });
+  return new Map(summaries.map((summary, at) => [names[at] as string, summary]));
+}
+
 /**
  * Creates the children table of a znode. Call this in a component's setup. The table stops when the component is
  * unmounted.
@@ -201,6 +210,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: ()
     filter,
     visibleRange,
     summaryOf,
+    readSummaries: (wanted) => readSummaries(connectionId, path, wanted),
     hasJustChanged: trackChangedRows(rows.value, () => children.value),
     ...useRowAnchors({ names, order, filter, visibleRange }),
     listBytes: computed(() => children.value?.bytes ?? 0),

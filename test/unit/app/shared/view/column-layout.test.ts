@@ -13,11 +13,12 @@ const COLUMNS: readonly Column<never>[] = [
   { key: 'wait', label: 'Wait', numeric: true, spare: true, importance: 1 },
 ];
 
-/** Each column needs 100 pixels, and the table has exactly enough room. */
-function createTable() {
+/** Each column after the path needs 100 pixels, and the table has exactly enough room. */
+function createTable(pathPx = 100) {
   setActivePinia(createPinia());
-  const roomPx = shallowRef(400);
+  const roomPx = shallowRef(pathPx + 300);
   const byKey = shallowRef(new Map(COLUMNS.map(({ key }) => [key, { headingPx: 100, contentPx: 100, plainPx: 100 }])));
+  byKey.value.set('path', { headingPx: 100, contentPx: pathPx, plainPx: pathPx });
   const layout = useColumnLayout(
     () => null,
     () => COLUMNS,
@@ -41,4 +42,22 @@ test('a narrower table still hides a spare column, and resizing does not bring i
 
   layout.resize(2, 110);
   expect(listShown()).toEqual(['path', 'waiters', 'wait']);
+});
+
+test.each([
+  ['a later column', 2, 110],
+  ['the path itself', 0, 300],
+])('after %s was resized, the path still gets room first in a narrower table', (_name, at, widthPx) => {
+  const { layout, roomPx, listShown } = createTable(300);
+  layout.resize(at, widthPx);
+  roomPx.value = 420;
+  expect(listShown()).toEqual(['path', 'waiters']);
+  expect(layout.placed.value[0]?.widthPx).toBeGreaterThanOrEqual(300);
+});
+
+test('a path that the user has narrowed does not outgrow that width in a narrower table', () => {
+  const { layout, roomPx } = createTable(300);
+  layout.resize(0, 150);
+  roomPx.value = 560;
+  expect(layout.placed.value[0]?.widthPx).toBe(150);
 });

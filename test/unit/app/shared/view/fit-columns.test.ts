@@ -85,3 +85,8 @@ test.each([
     choices,
   );
 });
+
+test('a long name does not push a result out of view when only the text after it needs scrolling', () => {
+  const { widths, scrolls } = fitColumns([column('whole', 200), NAME, column('whole', 80), column('text', 900)], 480);
+  expect([scrolls, widths]).toEqual([true, [200, 200, 80, 200]]);
+});

@@ -4,7 +4,7 @@
  * and End keys emit `activate`. The parent component handles all other keys and provides the content and label of each
  * row.
  */
-import { computed, nextTick, useId, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, renderSlot, useId, useTemplateRef, watch, type Slots } from 'vue';
 import { useVirtualRows } from '../../base/virtual-rows.ts';
 
 const {
@@ -37,7 +37,13 @@ const {
   attributes?: ((item: Item, at: number) => Readonly<Record<string, unknown>>) | undefined;
   /** Whether the list handles the navigation keys. Set it to false if the parent component handles them. */
   steers?: boolean | undefined;
+  /**
+   * Whether scrolling leaves the content of the remaining rows alone. A row is then rendered again only if its item,
+   * `itemOf` or reactive state that it reads has changed, so an item must not change in place.
+   */
+  cachesRows?: boolean | undefined;
 }>();
+const slots = defineSlots<{ default: (props: { item: Item; at: number }) => unknown; sticky?: () => unknown }>();
 const emit = defineEmits<{
   /** Asks the parent component to make a row active, after a key press or a click. */
   activate: [at: number];
@@ -61,11 +67,12 @@ const rows = computed(() => {
 });
 /**
  * The number of DOM elements that are reused for rows during scrolling. It is at least the number of rendered rows, so
- * that each row has its own element.
+ * that each row has its own element, and hardly more, so that a jump finds most of its elements in the DOM.
  */
-const elementPoolSize = computed(() =>
-  Math.max(64, 2 ** Math.ceil(Math.log2(rowWindow.range.value.end - rowWindow.range.value.first))),
-);
+const elementPoolSize = computed<number>((previous = 32) => {
+  const { first, end } = rowWindow.range.value;
+  return Math.max(previous, 8 * Math.ceil((end - first) / 8));
+});
 const keyFor = (item: Item, at: number): string | number => keyOf?.(item) ?? at % elementPoolSize.value;
 const heightOf = (at: number): number => (typeof rowPx === 'number' ? rowPx : rowPx(at));
 /** Without the word, this could equal the `useId` of an async component, such as `v-20-8`. */
@@ -79,6 +86,11 @@ watch(
   ([first, last]) => emit('shown', first, last),
   { immediate: true },
 );
+
+/** As a component of its own, a row's content is skipped while its props stay the same. */
+const CachedRow = ({ item, at }: { item: Item; at: number; source: unknown }) =>
+  renderSlot(slots as Slots, 'default', { item, at });
+CachedRow.props = ['item', 'at', 'source'];
 
 function onClick(item: Item, at: number, event: MouseEvent): void {
   if (keyOf === undefined) emit('activate', at);
@@ -144,7 +156,8 @@ defineExpose({
         @click="onClick(item, at, $event)"
         @dblclick="emit('dblclick', item, at)"
       >
-        <slot :item="item" :at="at" />
+        <CachedRow v-if="cachesRows" :item="item" :at="at" :source="itemOf" />
+        <slot v-else :item="item" :at="at" />
       </div>
     </div>
   </div>

@@ -9,7 +9,7 @@ import { computed, defineAsyncComponent, nextTick, ref, useTemplateRef } from 'v
 import { useText } from '../../i18n/use-text.ts';
 import SortButton from '../patterns/SortButton.vue';
 import { getColumnSortDirection, getNextSortOrder, type TableSortOrder } from '../patterns/table-rows.ts';
-import { CHECK_COLUMN_KEY, type CellClasses, type Column } from './column.ts';
+import { CHECK_COLUMN_KEY, type CellClasses, type CellTexts, type Column } from './column.ts';
 import ColumnEdge from './ColumnEdge.vue';
 import { useColumnLayout, type PlacedColumn } from './use-column-layout.ts';
 import { useColumnMeasurements } from './use-column-measurements.ts';
@@ -26,6 +26,7 @@ const {
   rowCount = undefined,
   order = null,
   listChecked = undefined,
+  readTexts = undefined,
 } = defineProps<{
   /** The name under which the user's choices are remembered, or null if the columns depend on the data. */
   tableId: string | null;
@@ -41,6 +42,8 @@ const {
   order?: TableSortOrder | null | undefined;
   /** Returns the checked rows, including those that are not rendered. */
   listChecked?: (() => readonly unknown[]) | undefined;
+  /** Reads the cells of the checked rows for a copy, if the table loads them only while they are visible. */
+  readTexts?: ((rows: readonly never[]) => Promise<CellTexts<never>>) | undefined;
 }>();
 const emit = defineEmits<{ 'update:order': [order: TableSortOrder] }>();
 defineSlots<{ default: (props: { cells: CellClasses }) => unknown } & Record<`head-${string}`, () => unknown>>();
@@ -61,6 +64,7 @@ const { menu, ...tableMenu } = useTableMenu({
   layout,
   isVirtual: () => virtual === true,
   listChecked: () => listChecked?.() ?? [],
+  readTexts: (rows) => readTexts?.(rows),
 });
 const isResizing = ref<boolean>(false);
 
@@ -126,6 +130,7 @@ function stopResizing(event: KeyboardEvent): void {
     class="table-frame"
     :class="{ virtual, boxed, scrolls: fit?.scrolls, undecorated: fit?.showsDecoration === false }"
     :style="style"
+    :data-table="tableId"
     @scroll.capture.passive="onScroll"
     @contextmenu="tableMenu.onContextMenu"
     @keydown="tableMenu.onKey"

@@ -42,6 +42,9 @@ export interface Column<Row> {
   readonly largestFirst?: boolean;
 }
 
+/** Replaces the `text` of some columns, by the column's key. */
+export type CellTexts<Row> = Readonly<Record<string, (row: Row) => string>>;
+
 /** The classes of the cells of each column, by the column's key. */
 export type CellClasses = Readonly<Record<string, string>>;
 

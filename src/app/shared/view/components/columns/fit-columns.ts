@@ -21,6 +21,8 @@ export interface ColumnDemand extends ColumnMeasurement {
   readonly isPinned: boolean;
   /** The width that the user has set. */
   readonly chosenPx?: number | undefined;
+  /** The share of `chosenPx` that is guaranteed. It is below 1 if the table has become narrower since. */
+  readonly chosenScale?: number | undefined;
   /** Whether the user has shown or hidden the column. */
   readonly isChosen?: boolean | undefined;
 }
@@ -63,22 +65,25 @@ const sum = (tracks: readonly Track[], getPx: (track: Track) => number): number 
 const canCutColumn = (kind: ColumnKind): boolean => kind === 'name' || kind === 'text';
 
 function toTrack(demand: ColumnDemand, roomPx: number, showsDecoration: boolean): Track {
-  const { kind, chosenPx, isPinned } = demand;
+  const { kind, chosenPx, chosenScale = 1, isPinned } = demand;
   const headingPx = Math.min(demand.headingPx, MAX_HEADING_PX);
   const fullPx = Math.max(headingPx, showsDecoration ? demand.contentPx : demand.plainPx);
   const limit = (px: number): number => Math.max(headingPx, Math.min(fullPx, px));
   const fix = (px: number): Track => ({ demand, grows: false, minPx: px, preferredPx: px, fullPx: px, widthPx: px });
 
-  if (!canCutColumn(kind)) return fix(Math.max(fullPx, chosenPx ?? 0));
-  if (chosenPx !== undefined)
-    return fix(Math.max(headingPx, Math.min(chosenPx, isPinned ? roomPx * MAX_PINNED_SHARE : Infinity)));
+  const reducedPx = Math.round((chosenPx ?? 0) * chosenScale);
+  if (!canCutColumn(kind)) return fix(Math.max(fullPx, reducedPx));
 
-  const minPx = limit(kind === 'name' ? MIN_NAME_PX : MIN_TEXT_PX);
-  const preferredPx = Math.max(
-    minPx,
-    limit(kind === 'name' ? Math.min(PREFERRED_NAME_PX, roomPx * NAME_SHARE) : PREFERRED_TEXT_PX),
-  );
-  return { demand, grows: true, minPx, preferredPx, fullPx, widthPx: minPx };
+  const usualPx = limit(kind === 'name' ? Math.min(PREFERRED_NAME_PX, roomPx * NAME_SHARE) : PREFERRED_TEXT_PX);
+  if (chosenPx === undefined) {
+    const minPx = limit(kind === 'name' ? MIN_NAME_PX : MIN_TEXT_PX);
+    return { demand, grows: true, minPx, preferredPx: Math.max(minPx, usualPx), fullPx, widthPx: minPx };
+  }
+
+  // A column that a narrower table has reduced gets back what its content needs, up to the width that was set.
+  const minPx = Math.max(headingPx, Math.min(reducedPx, isPinned ? roomPx * MAX_PINNED_SHARE : Infinity));
+  const restore = (px: number): number => (chosenScale < 1 ? Math.max(minPx, Math.min(chosenPx, px)) : minPx);
+  return { ...fix(minPx), preferredPx: restore(usualPx), fullPx: restore(fullPx) };
 }
 
 /** Removes spare columns, the least important first, until the others have their preferred widths. */
@@ -115,16 +120,25 @@ function widen(tracks: readonly Track[], roomPx: number, getLimitPx: (track: Tra
 
 function shareRoom(tracks: readonly Track[], roomPx: number): void {
   const growing = tracks.filter(({ grows }) => grows);
-  const names = growing.filter(({ demand }) => demand.kind === 'name');
+  const texts = tracks.filter(({ demand }) => canCutColumn(demand.kind));
+  const names = texts.filter(({ demand }) => demand.kind === 'name');
   const spaced = tracks.filter(({ demand }) => demand.kind === 'whole' && demand.chosenPx === undefined);
 
   let restPx = roomPx - sum(tracks, ({ widthPx }) => widthPx);
   restPx = widen(names, restPx, ({ preferredPx }) => preferredPx);
-  restPx = widen(growing, restPx, ({ preferredPx }) => preferredPx);
+  restPx = widen(texts, restPx, ({ preferredPx }) => preferredPx);
   restPx = widen(names, restPx, ({ fullPx }) => fullPx);
-  restPx = widen(growing, restPx, ({ fullPx }) => fullPx);
+  restPx = widen(texts, restPx, ({ fullPx }) => fullPx);
   restPx = widen(spaced, restPx, ({ fullPx }) => fullPx + SPACING_PX);
   widen(growing.length > 0 ? growing : spaced, restPx, () => Infinity);
+}
+
+/** The narrowest widths are of use only if they leave nothing but the texts at the end out of view. */
+function sizeScrollingTracks(tracks: readonly Track[], roomPx: number): void {
+  const leading = tracks.slice(0, tracks.findLastIndex(({ demand }) => demand.kind !== 'text') + 1);
+  const inView = sum(leading, ({ minPx }) => minPx) <= roomPx ? leading : [];
+  for (const track of tracks) if (!inView.includes(track)) track.widthPx = track.preferredPx;
+  widen(inView, Math.max(0, roomPx - sum(inView, ({ minPx }) => minPx)), ({ preferredPx }) => preferredPx);
 }
 
 export function fitColumns(demands: readonly ColumnDemand[], roomPx: number): ColumnFit {
@@ -139,9 +153,8 @@ export function fitColumns(demands: readonly ColumnDemand[], roomPx: number): Co
   const tracks = showsDecoration ? decorated : dropSpareTracks(plain, roomPx);
 
   const scrolls = sum(tracks, ({ minPx }) => minPx) > roomPx;
-  if (!scrolls) shareRoom(tracks, roomPx);
-  // A table that scrolls anyway gains nothing from the narrowest columns.
-  else for (const track of tracks) track.widthPx = track.preferredPx;
+  if (scrolls) sizeScrollingTracks(tracks, roomPx);
+  else shareRoom(tracks, roomPx);
 
   const widths = new Map(tracks.map(({ demand, widthPx }) => [demand, widthPx]));
   return { widths: demands.map((demand) => widths.get(demand) ?? null), showsDecoration, scrolls };

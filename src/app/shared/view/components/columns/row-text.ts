@@ -1,7 +1,7 @@
 /** Turns rows into tab-separated text. It is the displayed text, so a secret that is masked stays masked. */
 
 import { formatZnodePath } from '#core/values/readable-names.ts';
-import type { Column } from './column.ts';
+import type { CellTexts, Column } from './column.ts';
 import type { PlacedColumn } from './use-column-layout.ts';
 
 const isCopied = ({ kind, isHiddenByUser }: PlacedColumn): boolean =>
@@ -39,10 +39,14 @@ export function formatRenderedRows(placed: readonly PlacedColumn[], rows: readon
 }
 
 /** Formats rows that need not be rendered. A column that only a slot can draw is left out. */
-export function formatRecords<Row>(placed: readonly PlacedColumn[], rows: readonly Row[]): string {
+export function formatRecords<Row>(
+  placed: readonly PlacedColumn[],
+  rows: readonly Row[],
+  texts: CellTexts<Row> = {},
+): string {
   const columns = placed
     .filter(isCopied)
-    .map(({ column }) => column as Column<Row>)
+    .map(({ column }) => ({ ...column, text: texts[column.key] ?? column.text }) as Column<Row>)
     .filter(({ text, path }) => text ?? path);
   const readCells = (row: Row): string[] =>
     columns.map(({ text, path }) => (path ? formatZnodePath(path(row)) : (text?.(row) ?? '')));

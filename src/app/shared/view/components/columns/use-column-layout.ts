@@ -1,12 +1,13 @@
 /** Combines the columns of a table with their measurements and the user's choices. */
 
-import { computed, shallowRef, type ComputedRef } from 'vue';
+import { computed, shallowRef, watch, type ComputedRef } from 'vue';
 import { NO_COLUMN_CHOICES, useColumnChoicesStore, type ColumnChoices } from './column-choices.ts';
 import { findFirstColumnIndex, getColumnKind, type Column, type ColumnKind } from './column.ts';
 import { fitColumns, type ColumnDemand, type ColumnFit } from './fit-columns.ts';
 import type { ColumnMeasurements } from './use-column-measurements.ts';
 
 const MIN_CHOSEN_PX = 40;
+const NO_WIDTHS: ReadonlyMap<string, number> = new Map();
 
 export interface PlacedColumn {
   readonly column: Column<never>;
@@ -45,16 +46,32 @@ function useChoices(getTableId: () => string | null) {
   });
 }
 
-/** Returns the widths that the user has set, reduced if the table has become narrower since. */
-function scaleWidths(choices: ColumnChoices, roomPx: number): ReadonlyMap<string, number> {
-  const scale = roomPx < choices.roomPx ? roomPx / choices.roomPx : 1;
-  return new Map(Object.entries(choices.widths).map(([key, px]) => [key, Math.round(px * scale)]));
-}
+const getChosenWidth = ({ widths }: ColumnChoices, key: string): number | undefined =>
+  Object.hasOwn(widths, key) ? widths[key] : undefined;
 
 /** A column with a set width stays until the table gets narrower, so that it cannot vanish during a drag. */
 function getIsChosen(choices: ColumnChoices, key: string, roomPx: number): boolean | undefined {
   const keepsWidth = Object.hasOwn(choices.widths, key) && roomPx >= choices.roomPx;
   return choices.shown[key] ?? (keepsWidth ? true : undefined);
+}
+
+/** Returns the widths to remember when the user resizes a column, before that column's new width is added. */
+function listKeptWidths(choices: ColumnChoices, placed: readonly PlacedColumn[]): Record<string, number> {
+  const kept = { ...choices.widths };
+  for (const { column, isShown, isHiddenByUser, widthPx } of placed) {
+    if (!Object.hasOwn(kept, column.key) || isHiddenByUser) continue;
+    if (isShown) kept[column.key] = widthPx;
+    else delete kept[column.key];
+  }
+  return kept;
+}
+
+/** @param widthPx This is null for a column without room, and undefined until the table has been measured. */
+function placeColumn(column: Column<never>, demand: ColumnDemand, widthPx: number | null | undefined): PlacedColumn {
+  const { kind, isPinned, isChosen } = demand;
+  const isHiddenByUser = isChosen === false;
+  const isShown = widthPx !== null && !isHiddenByUser;
+  return { column, kind, isPinned, isHiddenByUser, isShown, widthPx: widthPx ?? 0 };
 }
 
 export function useColumnLayout(
@@ -63,7 +80,12 @@ export function useColumnLayout(
   { byKey, roomPx, remeasure }: ColumnMeasurements,
 ): ColumnLayout {
   const choices = useChoices(getTableId);
-  const chosenWidths = computed(() => scaleWidths(choices.value, roomPx.value));
+  /**
+   * The columns before a resized one hold their widths, so that its edge follows the pointer. The user has not chosen
+   * these widths, so they last only until the room changes.
+   */
+  const heldWidths = shallowRef(NO_WIDTHS);
+  watch([roomPx, getTableId], () => (heldWidths.value = NO_WIDTHS), { flush: 'sync' });
 
   const demands = computed(() =>
     getColumns().map(({ key, spare = false, importance = 0 }, at, columns): ColumnDemand => ({
@@ -72,38 +94,26 @@ export function useColumnLayout(
       spare,
       importance,
       isPinned: at <= findFirstColumnIndex(columns),
-      chosenPx: chosenWidths.value.get(key),
-      isChosen: getIsChosen(choices.value, key, roomPx.value),
+      chosenPx: heldWidths.value.get(key) ?? getChosenWidth(choices.value, key),
+      chosenScale: roomPx.value < choices.value.roomPx ? roomPx.value / choices.value.roomPx : 1,
+      isChosen: heldWidths.value.has(key) || getIsChosen(choices.value, key, roomPx.value),
     })),
   );
   const fit = computed(() => (byKey.value.size === 0 ? null : fitColumns(demands.value, roomPx.value)));
   const placed = computed(() =>
-    getColumns().map((column, at): PlacedColumn => {
-      const { kind, isPinned, isChosen } = demands.value[at] as ColumnDemand;
-      const widthPx = fit.value?.widths[at];
-      const isHiddenByUser = isChosen === false;
-      return {
-        column,
-        kind,
-        isPinned,
-        isHiddenByUser,
-        isShown: widthPx !== null && !isHiddenByUser,
-        widthPx: widthPx ?? 0,
-      };
-    }),
+    getColumns().map((column, at) => placeColumn(column, demands.value[at] as ColumnDemand, fit.value?.widths[at])),
   );
 
-  /** The columns before the resized one keep their widths, so that its edge follows the pointer. */
   function resize(at: number, widthPx: number): void {
     const { key, spare } = getColumns()[at] as Column<never>;
     const before = placed.value.slice(0, at).filter(({ isShown, kind }) => isShown && kind !== 'buttons');
-    const omitted = placed.value.filter(({ isShown, isHiddenByUser }) => !isShown && !isHiddenByUser);
-    const widths = Object.fromEntries([
-      ...[...chosenWidths.value].filter(([each]) => !omitted.some(({ column }) => column.key === each)),
-      ...before.map((each) => [each.column.key, each.widthPx] as const),
-      [key, Math.max(MIN_CHOSEN_PX, Math.round(widthPx))] as const,
-    ]);
+    const widths = {
+      ...listKeptWidths(choices.value, placed.value),
+      [key]: Math.max(MIN_CHOSEN_PX, Math.round(widthPx)),
+    };
     const couldVanish = spare === true || placed.value[at]?.kind === 'decoration';
+
+    heldWidths.value = new Map(before.map((each) => [each.column.key, each.widthPx]));
     choices.value = {
       widths,
       roomPx: roomPx.value,
@@ -117,7 +127,13 @@ export function useColumnLayout(
     resize(at, Math.max(headingPx, contentPx));
   }
 
+  function setShown(key: string, isShown: boolean): void {
+    heldWidths.value = NO_WIDTHS;
+    choices.value = { ...choices.value, shown: { ...choices.value.shown, [key]: isShown } };
+  }
+
   function reset(): void {
+    heldWidths.value = NO_WIDTHS;
     choices.value = NO_COLUMN_CHOICES;
     remeasure();
   }
@@ -128,8 +144,7 @@ export function useColumnLayout(
     hasChoices: computed(() => Object.keys({ ...choices.value.widths, ...choices.value.shown }).length > 0),
     resize,
     fitToContent,
-    setShown: (key, isShown) =>
-      (choices.value = { ...choices.value, shown: { ...choices.value.shown, [key]: isShown } }),
+    setShown,
     reset,
   };
 }

@@ -2,8 +2,11 @@
 
 import { shallowRef, type Ref } from 'vue';
 import { isTextField } from '../../base/edit-commands.ts';
+import { useText } from '../../i18n/use-text.ts';
 import { getPressedShortcut } from '../../stores/commands.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
+import type { CellTexts } from './column.ts';
 import { formatRecords, formatRenderedRows } from './row-text.ts';
 import type { ColumnLayout } from './use-column-layout.ts';
 
@@ -27,6 +30,8 @@ export interface TableMenuSource {
   readonly layout: ColumnLayout;
   readonly isVirtual: () => boolean;
   readonly listChecked: () => readonly unknown[];
+  /** Returns undefined if the table has the texts of all its rows. */
+  readonly readTexts: (rows: readonly never[]) => Promise<CellTexts<never>> | undefined;
 }
 
 /** The browser's own menu and shortcut apply to a field and to selected text. */
@@ -34,7 +39,9 @@ const isAboutText = ({ target, currentTarget }: Event): boolean =>
   isTextField(target) ||
   (getSelection()?.isCollapsed === false && (currentTarget as Node).contains(getSelection()?.anchorNode ?? null));
 
-export function useTableMenu({ frame, layout, isVirtual, listChecked }: TableMenuSource) {
+export function useTableMenu({ frame, layout, isVirtual, listChecked, readTexts }: TableMenuSource) {
+  const { t } = useText();
+  const toasts = useToastsStore();
   const copyText = useCopyToClipboard();
   const menu = shallowRef<OpenMenu | null>(null);
   let latest: OpenMenu | undefined;
@@ -48,15 +55,18 @@ export function useTableMenu({ frame, layout, isVirtual, listChecked }: TableMen
     return target.closest(ROW) ?? listRows(`.active > ${ROW}`).find((row) => target.contains(row));
   }
 
-  function formatChecked(): string {
-    const checked = listChecked();
+  async function copyChecked(): Promise<void> {
+    const checked = listChecked() as readonly never[];
     const rendered = listRows(`[aria-selected=true] > ${ROW}`);
-    return rendered.length === checked.length ? formatRows(rendered) : formatRecords(layout.placed.value, checked);
+    const reading = readTexts(checked);
+    if (reading === undefined && rendered.length === checked.length) await copyText(formatRows(rendered));
+    else await copyText(formatRecords(layout.placed.value, checked, reading && (await reading)));
   }
 
   function copy(scope: CopyScope): void {
     if (scope === 'row') void copyText(latest?.rowText ?? '');
-    else void copyText(scope === 'checked' ? formatChecked() : formatRows(listRows(ROW)));
+    else if (scope === 'shown') void copyText(formatRows(listRows(ROW)));
+    else copyChecked().catch((thrown: unknown) => toasts.showError(t('common.table.readFailed'), thrown));
   }
 
   function open(x: number, y: number, row?: Element): void {

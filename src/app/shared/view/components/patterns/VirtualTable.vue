@@ -8,7 +8,7 @@ import { listNeighbours } from '../../base/distinct-name-part.ts';
 import { useText } from '../../i18n/use-text.ts';
 import NodeName from '../base/NodeName.vue';
 import VirtualList from '../base/VirtualList.vue';
-import { CHECK_COLUMN_KEY } from '../columns/column.ts';
+import { CHECK_COLUMN_KEY, type CellTexts } from '../columns/column.ts';
 import TableFrame from '../columns/TableFrame.vue';
 import RowCheckbox from './RowCheckbox.vue';
 import { VIRTUAL_ROW_PX, type TableSortOrder, type VirtualTableColumn } from './table-rows.ts';
@@ -22,6 +22,7 @@ const {
   checkStateOf = undefined,
   checkAllLabel = undefined,
   attributes = undefined,
+  readTexts = undefined,
 } = defineProps<{
   /** The name under which the user's choice of columns is remembered. */
   tableId: string;
@@ -39,6 +40,8 @@ const {
   checkStateOf?: ((row?: Row) => SelectionState | undefined) | undefined;
   checkAllLabel?: string | undefined;
   attributes?: ((row: Row) => Readonly<Record<string, unknown>>) | undefined;
+  /** Reads the cells of the checked rows for a copy, if the parent loads them only while they are visible. */
+  readTexts?: ((rows: readonly Row[]) => Promise<CellTexts<Row>>) | undefined;
 }>();
 const emit = defineEmits<{
   /** Also emitted by a click on the row that is already active. */
@@ -91,6 +94,7 @@ defineExpose({
     :columns="frameColumns"
     :order="order"
     :list-checked="listChecked"
+    :read-texts="readTexts"
     @update:order="emit('update:order', $event)"
   >
     <template #head-check>
@@ -116,6 +120,7 @@ defineExpose({
         v-slot="{ item: row, at }"
         class="list grow"
         role="listbox"
+        caches-rows
         :aria-multiselectable="checkStateOf && true"
         :label="label"
         :count="rows.length"

@@ -45,6 +45,7 @@ export const commonMessages = {
     reset: 'Reset columns',
     width: 'Width of column {name}',
     copy: { row: 'Copy row', checked: 'Copy selected rows', shown: 'Copy shown rows' },
+    readFailed: 'Cannot read the selected rows',
   },
   /** The severity of a finding. */
   severity: { error: 'Error', warning: 'Warning', info: 'Info' },

@@ -47,6 +47,7 @@ export const commonMessages: TranslationOf<typeof en> = {
     reset: '重置列',
     width: '“{name}”列的宽度',
     copy: { row: '复制此行', checked: '复制所选行', shown: '复制显示的行' },
+    readFailed: '无法读取所选行',
   },
   severity: { error: '错误', warning: '警告', info: '提示' },
   confidence: { inferred: '推断', unknown: '未知' },
