@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /** The result of a comparison: filters, the table of differences, the copy buttons and the diff. */
 import { CircleCheck, CircleHelp, Copy } from '@lucide/vue';
-import { computed, ref, watch } from 'vue';
+import { useElementSize } from '@vueuse/core';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { countUncompared } from '#core/model/job-warnings.ts';
 import { ONLY_ON_SIDE_ACTIONS, type ZnodeSelectedForWrite } from './difference-selection.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
@@ -17,6 +18,7 @@ import EmptyState from '../../shared/view/components/base/EmptyState.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
 import LoadingIndicator from '../../shared/view/components/base/LoadingIndicator.vue';
 import SegmentedSwitch from '../../shared/view/components/base/SegmentedSwitch.vue';
+import Select from '../../shared/view/components/base/Select.vue';
 import FilterField from '../../shared/view/components/patterns/FilterField.vue';
 import { resolveSidePath, type CompareJobSpec, type ComparisonSide } from './compare-sides.ts';
 import DifferencePane from './DifferencePane.vue';
@@ -28,6 +30,8 @@ import { planRowCopy } from './row-selection.ts';
 import { DIFFERENCE_FILTERS, type DifferenceFilter, type useDifferences } from './use-differences.ts';
 
 const SELECTION_BAR_PX = 45;
+/** In a narrower view, the controls would wrap and take the height of the rows, so they are more compact. */
+const MIN_WIDE_PX = 680;
 const MIN_ROWS_FOR_PATH_FILTER = 8;
 /** Reading one znode from a file scans the whole file, so the table shows no values for larger files. */
 const MAX_FILE_NODES_FOR_VALUES = 2_000;
@@ -49,6 +53,10 @@ const workbench = useWorkbenchStore();
 const { loaded, failure, filter, pathFilter, showsExpected, counts, rows, checkedIds, checkedRows } = differences;
 const active = ref<number>(0);
 watch(rows, () => (active.value = Math.max(0, Math.min(active.value, rows.value.length - 1))));
+
+const { width } = useElementSize(useTemplateRef<HTMLElement>('filterBar'));
+const isNarrow = computed(() => width.value > 0 && width.value < MIN_WIDE_PX);
+const showsSelectionBar = computed(() => !isNarrow.value || checkedRows.value.length > 0);
 
 /** The job whose rows are shown. During a refresh, that is still the previous one. */
 const listedJob = computed<TransferJob>((previous) =>
@@ -128,8 +136,9 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
 </script>
 
 <template>
-  <div class="filters hstack wrap">
-    <SegmentedSwitch v-model="filter" class="chips" :label="t('compare.filter')" :options="filters" />
+  <div ref="filterBar" class="filters hstack wrap">
+    <Select v-if="isNarrow" v-model="filter" class="kinds" hide-label :label="t('compare.filter')" :options="filters" />
+    <SegmentedSwitch v-else v-model="filter" :label="t('compare.filter')" :options="filters" />
     <FilterField
       v-if="pathFilter || rows.length >= MIN_ROWS_FOR_PATH_FILTER"
       v-model="pathFilter"
@@ -162,7 +171,12 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
     <p v-if="isCut" class="muted note">
       {{ t('compare.truncated', { n: number(loaded.items.length) }) }}
     </p>
-    <ListWithDiff class="fills differences" :list-px="getVirtualTablePx(rows.length) + SELECTION_BAR_PX">
+    <ListWithDiff
+      class="fills differences"
+      :class="{ 'has-bar': showsSelectionBar }"
+      :list-px="getVirtualTablePx(rows.length) + (showsSelectionBar ? SELECTION_BAR_PX : 0)"
+      :diff-share="showsSelectionBar ? 40 : 48"
+    >
       <template #list>
         <div class="list-pane">
           <DifferenceTable
@@ -175,14 +189,14 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
             @check="differences.setChecked"
             @open="openZnode($event.item)"
           />
-          <div class="selection hstack wrap">
+          <div v-if="showsSelectionBar" class="selection hstack wrap">
             <template v-if="checkedRows.length > 0">
               <strong role="status">{{ count('compare.selected', checkedRows.length) }}</strong>
               <button type="button" class="link" @click="checkedIds = new Set()">
                 {{ t('compare.clearSelection') }}
               </button>
             </template>
-            <span v-else class="muted hint">{{ t('compare.selectHint') }}</span>
+            <span v-else class="muted">{{ t('compare.selectHint') }}</span>
             <div class="hstack wrap push-end">
               <ExpectedMenu :rows="checkedRows" :expected="differences.expected" @changed="checkedIds = new Set()" />
               <Button
@@ -217,10 +231,8 @@ function openZnode({ path, action }: TransferZnodeResult, requested?: Comparison
   margin-bottom: var(--s-2);
 }
 
-.filters > .chips {
-  flex-wrap: wrap;
+.filters > .kinds {
   max-width: 100%;
-  height: auto;
 }
 
 .filters > .path-filter {
@@ -256,14 +268,12 @@ strong {
   margin: var(--s-2) 0;
 }
 
-@container page (max-width: 680px) {
-  .hint {
-    display: none;
-  }
+.differences {
+  min-height: 240px;
+  margin-inline: calc(-1 * var(--s-6));
 }
 
-.differences {
-  min-height: 320px;
-  margin-inline: calc(-1 * var(--s-6));
+.differences.has-bar {
+  min-height: 340px;
 }
 </style>

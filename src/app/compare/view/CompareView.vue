@@ -251,6 +251,12 @@ function exportDifferences(): void {
   margin-top: calc(-1 * var(--s-2));
 }
 
+@container page (max-width: 360px) {
+  .sides {
+    grid-template-columns: minmax(0, 1fr) auto;
+  }
+}
+
 .options {
   display: flex;
   flex-wrap: wrap;

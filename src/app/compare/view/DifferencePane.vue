@@ -67,6 +67,13 @@ h3 {
   line-height: var(--row-roomy);
 }
 
+/* In a narrow view, the notes below the diff wrap. They must not take the room of its first lines. */
+@container page (max-width: 680px) {
+  .difference-pane > :deep(.lines) {
+    min-height: 60px;
+  }
+}
+
 .state {
   margin: var(--s-2);
 }

@@ -232,7 +232,7 @@ function browse(at: ArchivePoint): void {
 }
 
 .selection .time {
-  flex-direction: row;
+  flex-flow: row wrap;
   align-items: center;
   gap: var(--s-2);
 }

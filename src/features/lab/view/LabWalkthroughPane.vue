@@ -163,6 +163,16 @@ aside {
   border-left: 1px solid var(--line);
 }
 
+/* In a narrow editor group, the pane is below the page. */
+@container group (max-width: 720px) {
+  aside {
+    flex-basis: 40%;
+    width: auto;
+    border-top: 1px solid var(--line);
+    border-left: 0;
+  }
+}
+
 h2 {
   margin-bottom: var(--s-2);
   font-size: var(--text-lg);

@@ -69,7 +69,11 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
     >
       <template v-for="measure in QUOTA_LIMIT_KINDS" :key="measure" #[measure]="{ row }">
         {{ formatUsage(row, measure) }}
-        <ProportionBar v-if="getQuotaUsage(row, measure).limit !== null" v-bind="getQuotaUsage(row, measure).bar" />
+        <ProportionBar
+          v-if="getQuotaUsage(row, measure).limit !== null"
+          class="bar"
+          v-bind="getQuotaUsage(row, measure).bar"
+        />
       </template>
     </DataTable>
     <p v-else-if="quotas && !hasMore">{{ t('quotas.none') }}</p>
@@ -82,6 +86,10 @@ const edit = (at: string | null): void => void (at !== null && dialogs.open({ ki
   display: flex;
   justify-content: space-between;
   line-height: var(--row-roomy);
+}
+
+.bar {
+  margin-inline-start: var(--s-2);
 }
 
 h3,

@@ -73,3 +73,10 @@ function closeInspector(): void {
     </template>
   </Splitter>
 </template>
+
+<style scoped>
+/* In a low window, the list scrolls until the neighbours of the selected session are in view too. */
+:deep([data-row][aria-pressed='true']) {
+  scroll-margin-block: calc(2 * var(--row-list));
+}
+</style>

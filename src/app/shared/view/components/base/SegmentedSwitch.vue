@@ -26,8 +26,10 @@ const model = defineModel<Value>({ required: true });
 .switch {
   display: flex;
   flex: none;
+  flex-wrap: wrap;
   width: fit-content;
-  height: var(--control-small);
+  max-width: 100%;
+  min-height: var(--control-small);
   overflow: hidden;
   border: 1px solid var(--line-field);
   border-radius: var(--radius-m);

@@ -3,6 +3,7 @@
  * The pane next to a table that shows details of the selected row. Escape closes it. By convention, actions come last.
  */
 import { X } from '@lucide/vue';
+import { onMounted, useTemplateRef } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useDetailPanesStore } from '../../stores/detail-panes.ts';
 import { runWhileOnScreen } from '../base/use-is-on-screen.ts';
@@ -22,10 +23,16 @@ runWhileOnScreen(
   () => panes.count++,
   () => panes.count--,
 );
+
+// In a narrow group the pane opens below the table, where it must not cover the row that has opened it.
+const pane = useTemplateRef<HTMLElement>('pane');
+onMounted(() =>
+  pane.value?.parentElement?.querySelector('[data-row][aria-pressed="true"]')?.scrollIntoView({ block: 'nearest' }),
+);
 </script>
 
 <template>
-  <aside class="detail" tabindex="-1" :aria-label="toRegionLabel(title)" @keydown.esc.stop="emit('close')">
+  <aside ref="pane" class="detail" tabindex="-1" :aria-label="toRegionLabel(title)" @keydown.esc.stop="emit('close')">
     <header>
       <h3 class="selectable">{{ title }}</h3>
       <IconButton :icon="X" size="small" :label="t('common.close')" @click="emit('close')" />
