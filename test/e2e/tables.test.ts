@@ -5,8 +5,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshot } from './support/browser.ts';
-import { SETTINGS_PATH, TABLE_SCREENS, TableWindow } from './support/table-screens.ts';
-import { getTreeRow, retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
+import { TABLE_SCREENS } from './support/table-screens.ts';
+import { SETTINGS_PATH, TableWindow } from './support/table-window.ts';
+import { getTreeRow, navigateToNode, retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
 
 const readWidth = async (locator: Locator): Promise<number> => Math.round((await locator.boundingBox())?.width ?? 0);
 /** A divider's own pixel may be rounded into a pane. */
@@ -15,10 +16,13 @@ const expectWidth = (locator: Locator, px: number): Promise<void> =>
 
 describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
   const window = new TableWindow();
-  const check = (name: keyof typeof TABLE_SCREENS, width: number, height: number): Promise<void> =>
-    window.check(`quick-${name}`, TABLE_SCREENS[name], { sizes: [[width, height]], languages: ['en'] });
   const getHeading = (name: string): Locator => window.page.getByRole('columnheader', { name }).first();
   const readClipboard = (): Promise<string> => window.page.evaluate(() => navigator.clipboard.readText());
+
+  async function check(name: keyof typeof TABLE_SCREENS, width: number, height: number): Promise<void> {
+    await window.page.setViewportSize({ width, height });
+    await window.check(`quick-${name}`, TABLE_SCREENS[name], { sizes: [[width, height]], languages: ['en'] });
+  }
 
   async function chooseOption(name: string): Promise<void> {
     await window.page.getByRole('button', { name: 'Table columns' }).first().press('Enter');
@@ -29,7 +33,9 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
   test.each(['dubbo', 'sessions', 'locks'] as const)('%s fits, also beside its details', (name) =>
     check(name, 1280, 720),
   );
-  test('the buttons of a narrow panel fit beside its tabs', () => check('console', 900, 600));
+  test('the buttons of a narrow panel fit beside its tabs', () => check('feed', 900, 600));
+  test('Requests opens with room for its rows', () => check('requests', 1280, 720));
+  test('Compare shows both its rows and the diff', () => check('compare', 1280, 720));
 
   test('a column is resized by dragging, by a double click and with the keyboard', async () => {
     const { page } = window;
@@ -102,6 +108,24 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
     await page.getByRole('button', { name: 'upstream-url' }).press('ControlOrMeta+c');
     await retryUntilPasses(async () => expect(await readClipboard()).toMatch(/^upstream-url\thttps:\S+\/v2\t/));
     await window.run(TABLE_SCREENS.keyValues.after);
+  });
+
+  test('selected children are copied with their values, also those that were never in view', async () => {
+    const { page } = window;
+    await window.kazoo.run(
+      "for at in range(502): zk.create('/many/child-%d' % at, b'password=hunter2\\nslot=%d' % at, makepath=True)",
+    );
+    await navigateToNode(page, '/many');
+    await page.getByRole('listbox').getByText('slot=0').waitFor();
+    await page.getByRole('checkbox', { name: 'Select all' }).click();
+    await page.getByRole('option', { name: /^child-0/ }).click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Copy selected rows' }).click();
+
+    await retryUntilPasses(async () => expect(await readClipboard()).toMatch(/^Name\tData\tSize\t/));
+    const lines = (await readClipboard()).split('\n').slice(1);
+    expect(lines[499]).toMatch(/^child-499\tpassword=•+.*slot=499\t25 B\t\S/);
+    expect(lines.slice(500)).toEqual([500, 501].map((at) => `child-${at}\tunknown\tunknown\tunknown`));
+    expect(lines.join()).not.toContain('hunter2');
   });
 
   test("the znode's menu has the everyday commands at the top, and groups the others", async () => {

@@ -80,7 +80,9 @@ function findCutTexts(texts: DrawnText[]): string[] {
     const showsBars = [...table.querySelectorAll('.share')].some((bar) => bar.checkVisibility());
     const isPinned = [...row.querySelectorAll('*')].some((each) => getComputedStyle(each).position === 'sticky');
 
-    if (needsScrolling && (showsBars || !isPinned) && cells.length > 1) return 'beyond the edge';
+    // The ACL editor is a form, which may scroll as a whole.
+    if (needsScrolling && !table.matches('.acl-table') && (showsBars || !isPinned) && cells.length > 1)
+      return 'beyond the edge';
     if (cutAtPx === null) return null;
     if (row.matches('.table-head, thead tr')) return 'clipped heading';
     if (NUMBER.test(text)) return 'clipped number';
@@ -120,7 +122,63 @@ function findCollisions(texts: DrawnText[]): string[] {
   return problems;
 }
 
+/** Finds the parts of a view that the user would have to scroll to, or cannot reach at all. */
+function findCrampedParts(): string[] {
+  const MIN_ROWS = 3;
+  const MIN_DIFF_PX = 54;
+  const SCROLLING_PARTS = '.table-frame, table, [role=tablist], .row-list, .monaco-editor, .board, .sr-only';
+
+  /** A narrower view stacks its form above its rows, and has to scroll. */
+  const MIN_UNSCROLLED_PAGE_PX = 400;
+
+  /** Returns the size of the part of an element that is drawn within its ancestors. */
+  function measureVisible(element: Element): { width: number; height: number } {
+    let { left, right, top, bottom } = element.getBoundingClientRect();
+    for (let outer = element.parentElement; outer !== null; outer = outer.parentElement) {
+      if (getComputedStyle(outer).overflowY === 'visible') continue;
+      const box = outer.getBoundingClientRect();
+      [left, right] = [Math.max(left, box.left), Math.min(right, box.right)];
+      if (outer.matches('section.page') && box.width < MIN_UNSCROLLED_PAGE_PX) break;
+      [top, bottom] = [Math.max(top, box.top), Math.min(bottom, box.bottom)];
+    }
+    return { width: Math.max(0, right - left), height: Math.max(0, bottom - top) };
+  }
+
+  const scope = document.querySelector('[role=dialog]') ?? document;
+  const listShown = (selector: string): Element[] =>
+    [...scope.querySelectorAll(selector)].filter((each) => each.checkVisibility({ visibilityProperty: true }));
+  const problems: string[] = [];
+
+  for (const list of listShown('.row-list:not([role=tree])')) {
+    const rows = [...list.querySelectorAll('[aria-posinset]')];
+    const rowCount = Math.floor((measureVisible(list).height + 1) / (rows[0]?.clientHeight ?? 1));
+    if (rowCount < Math.min(MIN_ROWS, rows.length)) problems.push(`only ${rowCount} rows: “${list.ariaLabel}”`);
+  }
+
+  for (const diff of listShown('.lines[role=group]').slice(0, 1)) {
+    const { height } = measureVisible(diff);
+    if (height < Math.min(MIN_DIFF_PX, diff.scrollHeight) - 1)
+      problems.push(`diff at the bottom edge: ${Math.round(height)} px are visible`);
+  }
+
+  for (const page of listShown('section.page'))
+    if (page.scrollWidth > page.clientWidth + 1) problems.push(`wider than its pane: “${page.ariaLabel}”`);
+
+  for (const control of listShown('button, input')) {
+    if (control.closest('section.page, aside, .panel-area, [role=dialog]') === null) continue;
+    if (control.closest(SCROLLING_PARTS) !== null) continue;
+    if (measureVisible(control).width < control.getBoundingClientRect().width - 2)
+      problems.push(`clipped control: “${control.ariaLabel ?? control.textContent.trim().slice(0, 40)}”`);
+  }
+  return problems;
+}
+
 export async function findTableProblems(page: Page): Promise<string[]> {
   await using texts = await readDrawnTexts(page);
-  return [...new Set([...(await texts.evaluate(findCutTexts)), ...(await texts.evaluate(findCollisions))])];
+  const problems = [
+    await texts.evaluate(findCutTexts),
+    await texts.evaluate(findCollisions),
+    await page.evaluate(findCrampedParts),
+  ];
+  return [...new Set(problems.flat())];
 }

@@ -1,49 +1,23 @@
-/** Opens each view that has a table, on a local ensemble with long names, and checks it at several sizes. */
+/** The steps that open each view, and each dialog that has a table, in a `TableWindow`. */
 
-import { readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect } from 'vitest';
+import { BACKUP_SCREENS } from '../../sheet/backup-screens.ts';
 import { LOG_SCREENS } from '../../sheet/log-screens.ts';
-import { logAnalysisMessages } from '#features/log-analysis/view/i18n/en/log-analysis.ts';
 import * as step from '../../sheet/steps.ts';
-import { startKazoo, type KazooClient } from '../../support/kazoo.ts';
+import { startKazoo } from '../../support/kazoo.ts';
 import { englishMessages as text } from '../../support/messages.ts';
-import * as fixture from '../../support/products/tree-fixture.ts';
-import { BROKEN_PRODUCT_TREES, buildDubboUrlPath } from '../../support/products/trees.ts';
-import { startWebApp, type WebAppProcess } from './app.ts';
-import { captureScreenshot, captureScreenshotOnFailure, closeAppPages, openAppPage, type AppPage } from './browser.ts';
-import { findTableProblems } from './table-check.ts';
-import { getZnodeDetailPane, retryUntilPasses, waitUntilConnected } from './workbench.ts';
+import { writeCapture } from '../../support/traffic/capture-writer.ts';
+import { frame, reply, stat, TestConnection } from '../../support/traffic/test-connection.ts';
+import { COMPARED_PATH, SETTINGS_PATH, type Screen, type TableStep } from './table-window.ts';
+import {
+  createAndOpenConnection,
+  getPathField,
+  getZnodeDetailPane,
+  pasteIntoEditor,
+  selectDropdownOption,
+  waitForEditorText,
+} from './workbench.ts';
 
 const { runCommand, waitForVisibleText, openNode, clickButton, clickRole } = step;
-
-export const SETTINGS_PATH = '/platform/payment-gateway-eu-central';
-const SERVICES = ['billing.BillingStatementService', 'gateway.GatewayRoutingService', 'inventory.InventoryService'];
-const LONG_NAMES: fixture.TreeFixture = {
-  ...BROKEN_PRODUCT_TREES.kafka,
-  ...Object.fromEntries(
-    SERVICES.flatMap((service, at) =>
-      ['providers', 'consumers'].map((folder) => [
-        buildDubboUrlPath(service, folder, `10.120.${at}.114:20880`, 'application=order-fulfilment&version=1.0.0'),
-        fixture.createEphemeralZnodeFixture(),
-      ]),
-    ),
-  ),
-  '/platform/routes.json': fixture.createPersistentZnodeFixture(
-    SERVICES.map((service, at) => ({
-      service,
-      host: `gateway-${at}.eu-central-1.example.com`,
-      port: 20_880,
-      weight: 100,
-    })),
-  ),
-  ...fixture.prefixPaths(SETTINGS_PATH, {
-    '/circuit-breaker-thresholds.json': fixture.createPersistentZnodeFixture({ failureRate: 0.5, upstream: 'ledger' }),
-    '/datasource.properties': fixture.createPersistentZnodeFixture('password=hunter2-secret\nupstream=ledger-db-1'),
-    '/upstream-url': fixture.createPersistentZnodeFixture('https://ledger.eu-central-1.internal.example.com/api/v2'),
-  }),
-};
 
 const waitForRow: step.Step = ({ page }) => page.locator('[data-row]:visible').first().waitFor();
 const openNodeTab = (path: string, name: string): step.Step[] => [
@@ -56,23 +30,41 @@ const openProduct = (name: string): step.Step[] => [
   ({ page }) => page.locator('.product-table').first().waitFor(),
 ];
 
-interface Screen {
-  readonly steps: readonly step.Step[];
-  /** Whether a click on the first row opens a detail pane. */
-  readonly hasDetails?: boolean;
-  /** The steps that undo what would disturb the next screen. */
-  readonly after?: readonly step.Step[];
-}
-
-const withDetails = (...steps: step.Step[]): Screen => ({ steps: [...steps, waitForRow], hasDetails: true });
+const withDetails = (...steps: TableStep[]): Screen => ({ steps: [...steps, waitForRow], hasDetails: true });
+const showTable =
+  (id: string): TableStep =>
+  ({ page }) =>
+    page.locator(`[data-table="${id}"]:visible`).first().scrollIntoViewIfNeeded();
+const inDialog = (...steps: TableStep[]): Screen => ({
+  steps,
+  after: [step.pressKey('Escape'), ({ page }) => page.getByRole('dialog').waitFor({ state: 'detached' })],
+});
+const openFirstRow: TableStep = ({ page }) => page.locator('[data-row]:visible').first().press('Enter');
+/** When a split shows two connections, the name of a znode's pane ends with that of its connection. */
+const openNodeOfOtherConnection =
+  (path: string): TableStep =>
+  async ({ page }) => {
+    await getPathField(page).fill(path);
+    await page.keyboard.press('Enter');
+    await page.getByRole('region', { name: `Znode ${path}` }).waitFor();
+  };
 const inPanel = (show: string): Screen => ({
-  steps: [runCommand(show)],
+  steps: [openNode('/readme'), runCommand(show)],
   after: [runCommand(text.command.togglePanel)],
 });
 
+/** These screens can be opened in any order, and repeatedly. */
 export const TABLE_SCREENS = {
   overview: { steps: [runCommand(text.view.overview.show), waitForVisibleText('held by')] },
   cluster: { steps: [runCommand(text.view.cluster.show), waitForVisibleText('3 of 3 servers online')] },
+  serverDetails: {
+    steps: [
+      runCommand(text.view.cluster.show),
+      clickButton(/^127\.0\.0\.1:\d+$/),
+      waitForVisibleText('zk_server_state'),
+    ],
+    after: [({ page }) => page.locator('aside.inspector').press('Escape')],
+  },
   watches: { steps: [runCommand(text.view.watches.show), waitForVisibleText(/^\/queue\/job-/)] },
   search: {
     steps: [
@@ -82,15 +74,32 @@ export const TABLE_SCREENS = {
       waitForVisibleText('3 found'),
     ],
   },
+  noMatches: {
+    steps: [
+      runCommand(text.search.view.search.show),
+      step.fill(text.search.field, 'name nowhere'),
+      step.pressKey('Enter'),
+      waitForVisibleText(/^Scanned \d/),
+    ],
+  },
   traffic: { steps: [runCommand(text.traffic.command.openTraffic), waitForRow] },
-  sessions: withDetails(runCommand(text.sessions.view.sessions.show)),
+  sessions: { ...withDetails(runCommand(text.sessions.view.sessions.show)), narrowSizes: [[800, 600]] },
+  sessionWatches: {
+    steps: [
+      runCommand(text.sessions.view.sessions.show),
+      ({ page }) => page.locator('[data-row]:visible', { hasText: 'Kafka broker' }).first().press('Enter'),
+      ({ page }) => page.locator('.inspector').getByRole('tab', { name: 'Watches' }).click(),
+      showTable('sessionWatches'),
+    ],
+    after: [({ page }) => page.locator('.inspector').getByRole('button', { name: 'Close' }).click()],
+  },
   locks: withDetails(runCommand(text.coordination.view.locks.show)),
   services: withDetails(runCommand(text.coordination.view.services.show)),
   backups: {
     steps: [({ page }) => page.getByRole('navigation').getByRole('button', { name: 'Backups' }).click(), waitForRow],
   },
   activity: withDetails(runCommand(text.view.activity.show)),
-  space: { steps: [runCommand(text.search.view.space.show), waitForRow] },
+  space: { steps: [runCommand(text.search.view.space.show), showTable('largestSubtrees'), showTable('quotas')] },
   applications: { steps: [runCommand(text.lenses.view.products.show), waitForRow] },
   dubbo: withDetails(...openProduct('Dubbo')),
   kafka: withDetails(...openProduct('Kafka')),
@@ -99,6 +108,7 @@ export const TABLE_SCREENS = {
     ...withDetails(openNode(SETTINGS_PATH), runCommand(text.configuration.command.asConfiguration)),
     after: [step.selectRadio(text.node.children.list)],
   },
+  znodeWatchers: { steps: [...openNodeTab(`${SETTINGS_PATH}/upstream-url`, 'Watchers'), showTable('znodeWatchers')] },
   history: {
     steps: [...openNodeTab('/config/app/rate-limit', 'History'), waitForVisibleText(text.timeline.current)],
   },
@@ -113,6 +123,27 @@ export const TABLE_SCREENS = {
     ],
     after: [clickButton('Cancel')],
   },
+  aclReview: {
+    steps: [
+      ...openNodeTab('/platform', 'ACL'),
+      clickRole('checkbox', 'Admin permission for entry 1'),
+      clickButton('Save'),
+      showTable('aclChange'),
+    ],
+    after: [clickButton('Keep editing'), clickButton('Revert')],
+  },
+  accessReport: inDialog(openNode('/'), ...step.openDialog(text.command.reportAccess), showTable('accessGroups')),
+  shortcuts: inDialog(...step.openDialog('Keyboard shortcuts')),
+  memberChange: inDialog(
+    runCommand(text.view.cluster.show),
+    clickButton(text.maintenanceMembers.open),
+    step.selectRadio('Remove'),
+    clickRole('combobox', 'Server to remove'),
+    clickRole('option', 'Server 1'),
+    clickButton('Preview'),
+    waitForVisibleText('New configuration'),
+  ),
+  playground: inPanel(text.playground.view.playground.show),
   requests: inPanel(text.view.requests.show),
   feed: inPanel(text.view.feed.show),
   console: inPanel(text.console.view.console.show),
@@ -120,10 +151,12 @@ export const TABLE_SCREENS = {
     steps: [
       openNode(SETTINGS_PATH),
       ...step.openDialog(text.transfer.command.compareNode),
-      step.fill('Path', '/config/app'),
+      step.fill('Path', COMPARED_PATH),
       clickButton('Compare'),
       waitForVisibleText(/^\d+ differences$/),
+      ({ page }) => page.getByRole('group', { name: text.value.diff.label }).first().waitFor({ state: 'attached' }),
     ],
+    narrowSizes: [[720, 600]],
   },
   restart: {
     steps: [
@@ -142,126 +175,147 @@ export const TABLE_SCREENS = {
   },
 } satisfies Record<string, Screen>;
 
-/** These screens can be reached only once in a window. */
-export const listOneTimeScreens = (getDataDir: () => string): Record<string, Screen> => ({
-  logs: {
+const EDITED_PATH = `${SETTINGS_PATH}/upstream-url`;
+/** The last step of `week` clicks at a position that only a wide timeline has. */
+const showSampleArchive: TableStep = async ({ page, window }) => {
+  const steps = ['none', 'empty', 'week'].flatMap((name) => BACKUP_SCREENS[name]!).slice(0, -1);
+  for (const each of steps) await each({ page, dataDir: window.findDataDir() });
+};
+const uploadCapture: TableStep = async (context) => {
+  const GET_DATA = 4;
+  const client = new TestConnection().exchange(frame(1, GET_DATA, EDITED_PATH, false), reply(1, 0, 'value', stat(0)));
+  const probe = new TestConnection(1, [[10, 120, 0, 114], 41_234])
+    .open()
+    .exchange(Buffer.from('ruok'), Buffer.from('imok'));
+  const buffer = writeCapture([...probe.segments, ...client.segments]);
+
+  await selectDropdownOption(context.page, text.traffic.source, text.traffic.file.name);
+  const [chooser] = await Promise.all([context.page.waitForEvent('filechooser'), clickButton('Upload…')(context)]);
+  await chooser.setFiles({ name: 'payments.pcap', mimeType: 'application/octet-stream', buffer });
+};
+const stopLeader: TableStep = async ({ window: { api } }) => {
+  const { ensembleId, servers } = (await api.call('localEnsemble.list', {}))[0]!;
+  const { id: serverId } = servers.find(({ role }) => role === 'leader')!;
+  await api.call('localEnsemble.stopServer', { ensembleId, serverId });
+};
+
+/** Each of these screens starts from the one before it, and can be opened only once in a window. */
+export const SEQUENTIAL_SCREENS: Record<string, Screen> = {
+  operation: {
     steps: [
-      ...LOG_SCREENS['empty']!,
-      ...LOG_SCREENS['incident']!,
-      ({ page }) => page.getByRole('table', { name: logAnalysisMessages.lines.title }).scrollIntoViewIfNeeded(),
+      ...openNodeTab(EDITED_PATH, 'Data'),
+      ({ page }) => waitForEditorText(page, EDITED_PATH, 'ledger'),
+      ({ page }) => pasteIntoEditor(page, EDITED_PATH, 'https://ledger.eu-west-2.internal.example.com/api/v3'),
+      step.pressKey('ControlOrMeta+s'),
+      waitForVisibleText(/^Saved .*upstream-url/),
+      runCommand(text.view.activity.show),
+      openFirstRow,
+      clickButton(text.activity.showChanges),
+      waitForVisibleText('eu-west-2'),
     ],
   },
-  transactions: withDetails(
+  undo: inDialog(clickButton('Undo…'), showTable('undoPreview')),
+  review: {
+    steps: [
+      openNode('/platform'),
+      ...step.openDialog(text.transfer.command.copyNode),
+      step.fill('Path', '/platform-disaster-recovery'),
+      clickButton('Preview'),
+      waitForVisibleText(text.jobReview.undoable),
+    ],
+    after: [clickButton('Cancel')],
+  },
+  deletionPreview: {
+    steps: [
+      ...TABLE_SCREENS.search.steps,
+      clickButton(text.search.matchActions),
+      clickRole('menuitem', text.search.deleteMatches),
+      clickButton('Preview'),
+      showTable('jobItems'),
+    ],
+    after: [clickButton('Cancel')],
+  },
+  endedSessions: {
+    steps: [
+      async ({ window }) => {
+        const { connectString } = (await window.api.call('profiles.list', {}))[0]!;
+        await using client = await startKazoo(connectString);
+        await client.create('/platform/settlement-worker-eu-central-1a', '', { ephemeral: true });
+      },
+      runCommand(text.sessions.view.sessions.show),
+      clickRole('radio', /^Ended/),
+      showTable('endedSessions'),
+    ],
+  },
+  capture: { steps: [runCommand(text.traffic.command.openTraffic), uploadCapture, showTable('trafficAttempts')] },
+  archive: { steps: [showSampleArchive, showTable('archiveSnapshots')], narrowSizes: [[1000, 700]] },
+  restartLog: {
+    steps: [
+      ...TABLE_SCREENS.restart.steps,
+      step.selectRadio('Manual'),
+      clickButton('Start rolling restart'),
+      waitForVisibleText(/^Restart .* now\.$/),
+      showTable('restartLog'),
+    ],
+    after: [
+      clickButton('Abort…'),
+      ({ page }) => page.getByRole('alertdialog').getByRole('button', { name: 'Abort' }).click(),
+      ({ page }) => page.getByRole('alertdialog').waitFor({ state: 'detached' }),
+    ],
+  },
+  elections: {
+    steps: [
+      runCommand(text.view.cluster.show),
+      stopLeader,
+      waitForVisibleText('2 of 3 servers online'),
+      showTable('elections'),
+    ],
+  },
+  healthEvents: {
+    steps: [
+      runCommand(text.health.view.health.show),
+      clickRole('tab', text.health.metricsTitle),
+      showTable('healthEvents'),
+    ],
+  },
+  logs: {
+    steps: [...LOG_SCREENS['empty']!, ...LOG_SCREENS['incident']!, showTable('logLines')],
+  },
+  supportBundle: inDialog(...LOG_SCREENS['bundle']!, showTable('bundleFiles')),
+  lab: {
+    steps: [runCommand(text.lab.view.lab.show), clickButton(text.lab.open), waitForVisibleText(/\d of 3 online/)],
+  },
+  dataDirectory: withDetails(
     ...step.openDialog(text.command.openFile),
-    (context) => step.fill(text.jobs.form.file, getDataDir())(context),
+    (context) => step.fill(text.jobs.form.file, context.window.findDataDir())(context),
     clickButton('Open'),
     waitForVisibleText(text.dataDir.health.starts),
-    runCommand(text.dataDir.view.changes.show),
+    runCommand(text.view.overview.show),
+    clickButton(text.dataDir.showFiles),
+    showTable('deletions'),
   ),
-  nodeHistory: { steps: [...openNodeTab('/config/app/rate-limit', text.dataDir.nodeHistory.tab), waitForRow] },
-});
-
-export interface WindowVariants {
-  readonly sizes: readonly (readonly [width: number, height: number])[];
-  readonly languages: readonly ('en' | 'zh-CN')[];
-}
-
-/** One window for all tests of a file. Resizing and splitting it costs much less than opening another. */
-export class TableWindow {
-  #app!: WebAppProcess;
-  #api!: Awaited<ReturnType<WebAppProcess['api']>>;
-  #kazoo: KazooClient | undefined;
-  #opened: AppPage | undefined;
-
-  /** Registers the hooks that open and close the window. */
-  constructor() {
-    beforeAll(() => this.#open());
-    afterAll(async () => {
-      await this.#kazoo?.close();
-      await closeAppPages();
-      await this.#app?.stop();
-      expect(this.#opened?.complaints ?? []).toEqual([]);
-    });
-    captureScreenshotOnFailure(() => this.#opened?.page);
-  }
-
-  get page(): Page {
-    return this.#opened!.page;
-  }
-
-  /** Returns the data directory of one of the servers. */
-  findDataDir(): string {
-    const files = readdirSync(this.#app.home, { recursive: true, encoding: 'utf8' });
-    return dirname(join(this.#app.home, files.find((file) => file.endsWith('version-2')) ?? ''));
-  }
-
-  async #open(): Promise<void> {
-    this.#app = await startWebApp(null);
-    this.#api = await this.#app.api();
-    this.#kazoo = await startKazoo((await this.#api.call('profiles.list', {}))[0]!.connectString);
-    await fixture.createTreeOnServer(this.#kazoo, LONG_NAMES);
-    this.#opened = await openAppPage(this.#app.url, { width: 1280, height: 720 });
-    await waitUntilConnected(this.page);
-    await this.run([
-      runCommand(text.view.watches.show),
-      clickButton(text.watches.add.open),
-      clickButton(text.watches.add.title),
-      openNode(SETTINGS_PATH),
-      runCommand(text.snapshots.command.snapshotNode),
-      waitForVisibleText(/Saved a snapshot/),
-    ]);
-  }
-
-  async run(steps: readonly step.Step[]): Promise<void> {
-    for (const each of steps) await each({ page: this.page });
-  }
-
-  split(): Promise<void> {
-    return this.run([openNode('/readme'), runCommand(text.command.splitEditor)]);
-  }
-
-  async #setLanguage(language: 'en' | 'zh-CN'): Promise<void> {
-    await this.#api.call('settings.set', { language, theme: language === 'en' ? 'light' : 'dark' });
-    await this.page.locator(`html[lang=${language}]`).waitFor();
-  }
-
-  /** A table follows a change within a few frames, so only a problem that stays counts. */
-  async #expectFit(name: string): Promise<void> {
-    let problems: string[] = [];
-    await retryUntilPasses(async () => {
-      await this.page.evaluate(async () => {
-        for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
-      });
-      problems = await findTableProblems(this.page);
-      expect(problems).toEqual([]);
-    }, 3_000).catch(() => undefined);
-    await captureScreenshot(this.page, `tables-${name}`);
-    expect.soft(problems.join('\n'), name).toBe('');
-  }
-
-  async check(name: string, { steps, hasDetails, after = [] }: Screen, variants: WindowVariants): Promise<void> {
-    const { page } = this;
-    const firstRow = page.locator('[data-row]:visible').first();
-    // A recorded session opens in an inspector below the list.
-    const details = page.locator('aside.detail, .inspector [role=tab][aria-selected=true]');
-    await this.run(steps);
-
-    for (const language of variants.languages) {
-      await this.#setLanguage(language);
-      for (const [width, height] of variants.sizes) {
-        await page.setViewportSize({ width, height });
-        await this.#expectFit(`${name}-${language}-${width}`);
-        if (!hasDetails) continue;
-        await firstRow.press('Enter');
-        await details.waitFor();
-        await this.#expectFit(`${name}-${language}-${width}-details`);
-        await details.press('Escape');
-        await details.waitFor({ state: 'hidden' });
-      }
-    }
-
-    await this.#setLanguage('en');
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await this.run(after);
-  }
-}
+  transactions: withDetails(runCommand(text.dataDir.view.changes.show)),
+  nodeHistory: {
+    steps: [
+      openNodeOfOtherConnection('/config/app/rate-limit'),
+      clickRole('tab', text.dataDir.nodeHistory.tab),
+      showTable('nodeHistory'),
+    ],
+  },
+  remoteSessions: withDetails(
+    runCommand(text.command.startPage),
+    async ({ page, window }) =>
+      createAndOpenConnection(page, { name: 'payments-eu-central-1', connectString: await window.startRemoteServer() }),
+    runCommand(text.sessions.view.sessions.show),
+  ),
+  settingWatchers: {
+    steps: [
+      openNodeOfOtherConnection(SETTINGS_PATH),
+      runCommand(text.configuration.command.asConfiguration),
+      openFirstRow,
+      clickButton(text.configuration.detail.ask),
+      showTable('entryWatchers'),
+    ],
+  },
+  startPage: { steps: [runCommand(text.command.startPage), showTable('connections')] },
+};
