@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { readJsonVersion } from '#core/base/json-version.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { describeNewerFile } from '#core/model/stored-version.ts';
+import { mapWithConcurrency } from '#core/tasks/pool.ts';
 import { toFileError } from '#platform/files/file-error.ts';
 import { acquireInstanceLock } from '#platform/files/instance-lock.ts';
 import { replaceFileAtomically } from '#platform/files/replace-file.ts';
@@ -19,6 +20,8 @@ import { RECORD_VERSION, UndoRecord, type RecordedJob, type RecordedState } from
 /** The file in a job folder that has the name of the job's record. */
 export const RECORD_NAME_FILE = 'undo-record';
 export const JOB_LOG_FILE = 'job.log';
+/** A frequent script leaves thousands of records, and each file operation waits for another thread. */
+const MAX_CONCURRENT_READS = 32;
 
 export const readJobRecordName = (jobFolder: string): Promise<string> =>
   readFile(join(jobFolder, RECORD_NAME_FILE), 'utf8').catch(() => '');
@@ -52,18 +55,22 @@ async function readRecord(home: string, name: string, isWanted = false): Promise
   }
 }
 
+async function readJob(home: string, name: string): Promise<RecordedJob | null> {
+  const job = await readRecord(home, name);
+  return job && { ...job, file: await findArchive(job.record) };
+}
+
 /** Returns the recorded jobs, newest first. Damaged records are omitted. */
 export async function listArchivedJobs(home: string): Promise<RecordedJob[]> {
-  const found: Omit<RecordedJob, 'file'>[] = [];
-  for (const name of await listRecordNames(home)) {
-    const job = await readRecord(home, name);
-    if (job !== null) found.push(job);
-  }
+  const names = await listRecordNames(home);
+  const read = await mapWithConcurrency(names, MAX_CONCURRENT_READS, undefined, (name) => readJob(home, name));
+  const found = read.filter((job) => job !== null);
+
   const jobs: RecordedJob[] = [];
   // A script may delete its --archive file and use the name again, which then belongs to the newest job.
   const taken = new Set<string>();
   for (const job of found.sort((a, b) => b.record.atMs - a.record.atMs)) {
-    jobs.push({ ...job, file: taken.has(job.record.archive) ? null : await findArchive(job.record) });
+    jobs.push(taken.has(job.record.archive) ? { ...job, file: null } : job);
     taken.add(job.record.archive);
   }
   return jobs;
