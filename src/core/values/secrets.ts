@@ -26,6 +26,8 @@ const SECRET_NAME_PATTERN =
  * `signing.key`.
  */
 export function isSecretName(name: string): boolean {
+  if (!SECRET_HINT.test(name)) return false;
+
   return name.split('/').some((part) => {
     const words = part
       .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
@@ -88,9 +90,7 @@ export function findSecretSpans(text: string, path = '', rules?: MaskRules): Sec
   if (!SECRET_HINT.test(text)) return mergeSpans(logins);
 
   const isSecret = (name: string, parent?: string): boolean =>
-    parent === undefined
-      ? SECRET_HINT.test(name) && isSecretName(name) && !rules?.isExempt(name)
-      : !rules?.isExempt(`${parent}.${name}`);
+    parent === undefined ? isSecretName(name) && !rules?.isExempt(name) : !rules?.isExempt(`${parent}.${name}`);
   const named = findNamedValues(text, (name) => isSecret(name), rules);
   const properties = isPropertiesName(path) ? findInPropertiesFile(text, isSecret) : [];
   const others = [...findNestedSecrets(text, isSecret), ...properties, ...findInlineSecrets(text, isSecret)]
@@ -142,7 +142,7 @@ const SECRET_HINT = /pass|pw|secret|token|credential|key|密|@|%40|authorization
 
 /** Whether a znode appears to hold a secret, judging by its name or its data. */
 export const nodeContainsSecret = (name: string, text: string): boolean =>
-  (text !== '' && SECRET_HINT.test(name) && isSecretName(name)) || findSecretSpans(text, name).length > 0;
+  (text !== '' && isSecretName(name)) || findSecretSpans(text, name).length > 0;
 
 const ENCODED_PARAMETER = /(?<=%3F|%26)([\w.-]{1,200})%3D[^/]*?(?=%26|\/|$)/gi;
 const ENCODED_PASSWORD = /(%3A%2F%2F[\w.-]{0,200}%3A)(?:(?!%2F|%3F)[^/]){1,600}(?=%40)/gi;

@@ -15,6 +15,7 @@ export const isLiteralPatternSegment = (segment: string): boolean => !/[*?[{]/.t
 /** @param compileGlob Compiles the glob of one segment, which must match a whole name. */
 export function createPathMatcher(compileGlob: (glob: string) => { test(name: string): boolean } | undefined) {
   const compiled = new Map<string, ReturnType<typeof compileGlob>>();
+  const literalsByPattern = new Map<string, readonly string[]>();
 
   function matchSegment(segment: string, name: string, captures: PathPatternCaptures): PathPatternCaptures | null {
     const capture = getPatternCaptureName(segment);
@@ -38,7 +39,11 @@ export function createPathMatcher(compileGlob: (glob: string) => { test(name: st
 
   /** Whether a path matches a pattern below any of its ancestors. A pattern without a literal name never does. */
   function matchesBelowAnyRoot(pattern: string, path: string): boolean {
-    if (!splitPathSegments(pattern).some(isLiteralPatternSegment)) return false;
+    const literals = literalsByPattern.get(pattern) ?? splitPathSegments(pattern).filter(isLiteralPatternSegment);
+    literalsByPattern.set(pattern, literals);
+    // An export tests every path against every pattern, and nearly all of them lack a literal name.
+    if (literals.length === 0 || !literals.every((name) => path.includes(name))) return false;
+
     return splitPathSegments(path).some((_name, at, names) => matchPathPattern(pattern, names.slice(at)) !== null);
   }
 

@@ -103,6 +103,13 @@ describe('readSimpleYaml', () => {
     expect(parseYamlFields(text)).toMatchObject([{ entries: [{ key: 'a', value: { value } }] }]);
   });
 
+  it.each(['b: c', 'b: &x c'])('ends an indented map with the line %j, before the comments below it', (line) => {
+    const text = `a:\n  ${line} # last\n    # deeper\n  # below\nd: e`;
+    const range = { start: text.indexOf('b'), end: text.indexOf('    # deeper') };
+
+    expect(parseYamlFields(text)).toMatchObject([{ entries: [{ key: 'a', value: { range } }, { key: 'd' }] }]);
+  });
+
   it('accepts no key that is too long for YAML', () => {
     expect(parseYamlFields(`${'k'.repeat(1_100)}: a`)).toBeNull();
   });
