@@ -10,6 +10,8 @@ import { SECRET_MASK } from '#core/values/secrets.ts';
  * can hide where the credentials end, so the rest of the line counts.
  */
 const ADD_AUTH = /(add_?auth\s+(?:[^\s:]*:|\S+\s+(?:[^\s:]*:)?)).+/gi;
+/** Matches the arguments of a misspelt `addauth`, as in `adauth digest bob:s3cret`. */
+const DIGEST_LOGIN = /(\sdigest\s+[^\s:/]{1,200}:).+/gi;
 
 /** Matches the start of `username_password:bob:s3cret:rw`, of zkCli's `auth:bob:s3cret:rw`, or of a digest entry. */
 const SCHEME_AND_USER = String.raw`\b(?:username_password|auth|digest):[^\s:,]+:`;
@@ -29,6 +31,9 @@ function maskAclLogin(entry: string, schemeAndUser: string, password: string): s
 }
 
 export function maskCommandPasswords(line: string): string {
-  const withoutLogins = line.replace(ADD_AUTH, `$1${SECRET_MASK}`).replace(ACL_LOGIN, maskAclLogin);
+  const withoutLogins = line
+    .replace(ADD_AUTH, `$1${SECRET_MASK}`)
+    .replace(DIGEST_LOGIN, `$1${SECRET_MASK}`)
+    .replace(ACL_LOGIN, maskAclLogin);
   return maskZnodeNames(withoutLogins).replace(ADDRESS, maskEmbeddedPasswords);
 }

@@ -10,8 +10,9 @@ import { describeNewerFile } from '#core/model/stored-version.ts';
 import { maskEmbeddedPasswords } from '#core/model/connect-string.ts';
 import { ZooError } from '#core/model/errors.ts';
 import type { AppendOnlyLog } from '#core/transfer/ports.ts';
-import { isSecretName } from '#core/values/secrets.ts';
+import { findSecretSpans, isSecretName } from '#core/values/secrets.ts';
 import type { LogFolder } from '#app/shared/service/ports.ts';
+import { maskCommandPasswords } from '../core/mask-command.ts';
 
 export const MAX_COMMAND_HISTORY_LINES = 1_000;
 const RECORD_VERSION = 1;
@@ -19,6 +20,8 @@ const MAX_LINE_LENGTH = 4_096;
 
 const isPrivate = (line: string): boolean =>
   /^\s|add_?auth|digest:|auth:|:\/\/[^/\s]*@/i.test(line) ||
+  maskCommandPasswords(line) !== line ||
+  findSecretSpans(line).length > 0 ||
   /--field[\s=]+\S*(?:digest|auth|key.?data)/i.test(line) ||
   (line.includes('--format') && /\b(?:set|create)\b/i.test(line)) ||
   line

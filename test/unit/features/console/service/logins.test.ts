@@ -2,6 +2,8 @@
 
 import { expect, test, vi } from 'vitest';
 import { maskCommandPasswords } from '#features/console/core/mask-command.ts';
+import { CommandHistory } from '#features/console/service/command-history.ts';
+import type { LogFolder } from '#app/shared/service/ports.ts';
 import { createServiceHarness } from '../../../app/shared/service/service-harness.ts';
 
 async function openConsole() {
@@ -29,6 +31,8 @@ async function openConsole() {
 test.each([
   ['addauth digest bob:s3cret', 'addauth digest bob:••••••'],
   ['ls /; add_auth digest "bob:s3 cret"', 'ls /; add_auth digest "bob:••••••'],
+  ['adauth digest bob:s3cret', 'adauth digest bob:••••••'],
+  ['grep digest /jobs/a:b', 'grep digest /jobs/a:b'],
   ['addauth token s3cret', 'addauth token ••••••'],
   [
     'setAcl /a username_password:bob:s3:cret:rw,world:anyone:r',
@@ -46,6 +50,19 @@ test.each([
   ['setAcl /a digest:bob:s3cret:cdrwa', 'setAcl /a digest:bob:••••••:cdrwa'],
   ['setAcl /a digest:bob:smGaoVKd/cQkjm7b88GyorAUz20=:r', 'setAcl /a digest:bob:smGaoVKd/cQkjm7b88GyorAUz20=:r'],
 ])('%s is shown as %s', (line, shown) => expect(maskCommandPasswords(line)).toBe(shown));
+
+test.each([
+  ['adauth digest bob:s3cret', 0],
+  ['setAcl /a username_password:bob:s3cret:rw', 0],
+  ['set /app root:s3cret@tcp(db:3306)/shop', 0],
+  ['set /app db:3306', 1],
+])('%s adds %d lines to the stored history', async (line, count) => {
+  const append = vi.fn(() => Promise.resolve());
+  const history = new CommandHistory();
+  await history.open({ log: () => ({ read: () => [], append }) } as unknown as LogFolder, 'profile');
+  await history.add(line, { directory: '/', previousDirectory: '/' });
+  expect(append).toHaveBeenCalledTimes(count);
+});
 
 test('history and redo mask a password, and history cannot be searched for it', async () => {
   const { run } = await openConsole();
