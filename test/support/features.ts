@@ -61,6 +61,7 @@ const MEMORY_SNAPSHOT_FOLDER: SnapshotFolder = {
 const NO_LOCAL_ENSEMBLES: SessionSockets = {
   listEnsembles: () => Promise.resolve([]),
   send: () => Promise.resolve(null),
+  isRunning: () => Promise.resolve(false),
 };
 
 export function createTestServices(ports: TestBackendPorts): AppServices {

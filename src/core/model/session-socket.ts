@@ -82,4 +82,6 @@ export interface SessionSockets {
   listEnsembles(): Promise<RunningEnsemble[]>;
   /** Returns the reply, or null if the server is not running, does not record, or does not respond in time. */
   send(server: RunningServer, request: string): Promise<string | null>;
+  /** Whether the server's process exists. A paused one does, although it does not respond. */
+  isRunning(server: RunningServer): Promise<boolean>;
 }

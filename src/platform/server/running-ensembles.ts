@@ -8,7 +8,12 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, realpath, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { RunningEnsemble, RunningServer, SessionSockets } from '../../core/model/session-socket.ts';
-import { findPrivateTempDirectory, openPrivateTempDirectory, sendToLockHolder } from '../files/instance-lock.ts';
+import {
+  findPrivateTempDirectory,
+  isInstanceLockHeld,
+  openPrivateTempDirectory,
+  sendToLockHolder,
+} from '../files/instance-lock.ts';
 import { replaceFileAtomically } from '../files/replace-file.ts';
 
 const FOLDER_NAME = 'running-ensembles';
@@ -62,6 +67,10 @@ export function createSessionSockets(dataDirectory: string): SessionSockets {
         .catch(() => null);
       return reply === '' ? null : reply;
     },
+    isRunning: ({ dataDir }) =>
+      realpath(dataDir)
+        .then(isInstanceLockHeld)
+        .catch(() => false),
   };
 }
 

@@ -142,7 +142,7 @@ async function follow(
     const isLast = signal.aborted || (session !== null && (await ensemble.hasEnded(session)));
     await printUntilNow();
     if (isLast || isOutputClosed) return;
-    if (!(await ensemble.isPublished())) return stderr('zooscope: the ensemble has stopped\n');
+    if (await ensemble.hasStopped()) return stderr('zooscope: the ensemble has stopped\n');
     await cancellableSleep(nodeJsClock, POLL_INTERVAL_MS);
   }
 }

@@ -25,6 +25,7 @@ import { sessionErrors } from '../core/messages.ts';
 /** This is longer than `syncLimit`, after which a server that is cut off stops serving. */
 const EXPIRY_TIMEOUT_MS = 15_000;
 const EXPIRY_POLL_INTERVAL_MS = 20;
+const MAX_RESTART_MS = 10_000;
 
 export interface RecordedEnsembleDeps {
   readonly sockets: SessionSockets;
@@ -76,6 +77,7 @@ export class RecordedEnsemble {
   readonly directory: string;
   readonly servers: readonly RunningServer[];
   readonly #deps: RecordedEnsembleDeps;
+  #stoppedAtMs: number | null = null;
 
   constructor(deps: RecordedEnsembleDeps, { directory, servers }: RunningEnsemble) {
     this.#deps = deps;
@@ -83,9 +85,17 @@ export class RecordedEnsemble {
     this.servers = servers;
   }
 
-  /** Returns whether the ensemble still has its record. `zooscope ensemble` removes it when it exits. */
-  async isPublished(): Promise<boolean> {
-    return (await this.#deps.sockets.listEnsembles()).some(({ directory }) => directory === this.directory);
+  /**
+   * Returns whether the ensemble has stopped. `zooscope ensemble` removes its record when it exits. The record of the
+   * app or of a killed launcher stays, so there all servers must have been gone for longer than a restart takes.
+   */
+  async hasStopped(): Promise<boolean> {
+    const { sockets, clock } = this.#deps;
+    if (!(await sockets.listEnsembles()).some(({ directory }) => directory === this.directory)) return true;
+
+    const isRunning = await Promise.all(this.servers.map((server) => sockets.isRunning(server)));
+    this.#stoppedAtMs = isRunning.includes(true) ? null : (this.#stoppedAtMs ?? clock.monotonicMs());
+    return this.#stoppedAtMs !== null && clock.monotonicMs() - this.#stoppedAtMs >= MAX_RESTART_MS;
   }
 
   /** Returns the live and the recently ended sessions, oldest first. */

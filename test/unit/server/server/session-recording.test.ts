@@ -34,6 +34,7 @@ async function start() {
   const sockets: SessionSockets = {
     listEnsembles: () => Promise.resolve([RUNNING]),
     send: (_server, line) => Promise.resolve(answerSessionSocketRequest(harness.recorder, line)),
+    isRunning: () => Promise.resolve(true),
   };
   const deps = { sockets, clock: nodeJsClock };
   const ensemble = new RecordedEnsemble(deps, RUNNING);
