@@ -1,8 +1,10 @@
 /** Copies selected settings into a stored value, which keeps its other bytes, its encoding and its compression. */
 
+import { escapeNonAscii } from '../../model/report-json.ts';
 import { decodeValueLayers, findNonReproducibleLayers } from '../../values/decode-value.ts';
 import { decodeValueForTextEditing } from '../../values/editable-text.ts';
 import { copySettings } from '../../values/fields/diff-settings.ts';
+import { guessFieldSyntax } from '../../values/fields/guess-syntax.ts';
 import { VALUE_LAYER_CODECS } from '../../values/layers.ts';
 import { isPropertiesName } from '../../values/properties-text.ts';
 import { catchValueError, ValueError } from '../../values/value-error.ts';
@@ -12,20 +14,32 @@ import type { SettingsCopier } from './ports.ts';
 export const chooseSyntaxName = (absolutePaths: readonly string[]): string =>
   absolutePaths.find(isPropertiesName) ?? '';
 
+const listEncodings = (data: Uint8Array) =>
+  decodeValueLayers(data).layers.filter(({ name }) => VALUE_LAYER_CODECS[name].kind !== 'packing');
+
 /** Whether encoding the text again would change the bytes of characters that were not edited. */
-function hasInexactEncoding(data: Uint8Array): boolean {
-  const layers = decodeValueLayers(data).layers.filter(({ name }) => VALUE_LAYER_CODECS[name].kind !== 'packing');
-  return findNonReproducibleLayers({ layers }).length > 0;
-}
+const hasInexactEncoding = (data: Uint8Array): boolean =>
+  findNonReproducibleLayers({ layers: listEncodings(data) }).length > 0;
+
+/** Escapes the characters outside ASCII in properties. A backslash before one has no meaning, and is dropped. */
+const escapeProperties = (text: string): string =>
+  text.replace(/\\[\0-\x7f]|\\?([^\0-\x7f])/g, (match, character?: string) =>
+    character === undefined ? match : escapeNonAscii(character),
+  );
 
 export const copyStoredSettings: SettingsCopier = function* ({ source, target, ids, absolutePaths }) {
   if (ids.length === 0) return { data: target };
 
   const from = source && decodeValueForTextEditing(source);
   const to = target && decodeValueForTextEditing(target);
-  if (target === null || from === null || to === null) return { reason: 'settingsUnreadable' };
+  if (source === null || target === null || from === null || to === null) return { reason: 'settingsUnreadable' };
 
-  const copied = yield* copySettings(from.text, to.text, ids, chooseSyntaxName(absolutePaths));
+  // A target in ASCII would get the `é` of a Latin-1 source as UTF-8, which Java reads as `Ã©`.
+  const name = chooseSyntaxName(absolutePaths);
+  const losesEncoding = listEncodings(source).length > 0 && listEncodings(target).length === 0;
+  const needsEscapes = losesEncoding && guessFieldSyntax(from.text, name) === 'properties';
+
+  const copied = yield* copySettings(needsEscapes ? escapeProperties(from.text) : from.text, to.text, ids, name);
   if ('isComparable' in copied) return { reason: 'settingsUnreadable' };
   if ('text' in copied && copied.text === to.text) return { data: target };
   if ('reason' in copied || hasInexactEncoding(target)) return { reason: 'settingsUnwritable' };

@@ -11,6 +11,13 @@ const STRUCTURE_START = /^(?:[[{]|\/[/*]|-(?:--)?(?:\s|$))/;
 /** Matches a further pair in a value, such as ` port=` or `;User Id=`. In `cn=a,dc=b`, the comma separates none. */
 const FURTHER_PAIR = /[\s;&][\p{L}_][\p{L}\w.-]{0,200} ?=|^[^=,]*,[\p{L}_][\p{L}\w.-]{0,200}=/u;
 const URL_VALUE = /^(?:jdbc\\?:|[a-z][\w+.:\\-]{0,100}:\/\/)\S*$/i;
+/** Each matches a single value that has pairs of its own: an address with a query, an SQL statement, a JAAS entry. */
+const VALUES_WITH_PAIRS = [
+  URL_VALUE,
+  /^[\w.:\\,-]{0,1000}\/[\w./-]{0,1000}\?\S*$/,
+  /^(?:select\s.{0,1000}\sfrom|update\s+\S+\s+set|delete\s+from|insert\s+into)\s/i,
+  /^[\w.]{1,200}LoginModule\s+(?:required|requisite|sufficient|optional)\s[^;]*;$/,
+];
 /** Matches padded Base64. With one `=`, it needs a digit, `+` or `/`, which a key such as `allowedHostnameList` lacks. */
 const BASE64_TOKEN = /^(?:[\w+/-]{14,}==|(?=.*[\d+/])[\w+/-]{19,}=)$/;
 
@@ -66,5 +73,5 @@ export function isBase64Token(text: string): boolean {
 /** Whether the whole text is a line such as `host=a port=1`, which Java would read as one property. */
 export function isLineOfSeveralPairs(text: string): boolean {
   const value = /^[^\s=:]+ ?= ?([^\r\n]*)$/.exec(text.trim())?.[1];
-  return value !== undefined && FURTHER_PAIR.test(value) && !URL_VALUE.test(value);
+  return value !== undefined && FURTHER_PAIR.test(value) && !VALUES_WITH_PAIRS.some((each) => each.test(value));
 }

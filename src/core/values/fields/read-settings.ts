@@ -1,6 +1,7 @@
 /** Reads a value as JSON, YAML or properties, in steps. */
 
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
+import { isPropertiesName } from '../properties-text.ts';
 import { guessFieldSyntax, isBase64Token, isLineOfSeveralPairs } from './guess-syntax.ts';
 import { parseJsonFieldsInSteps } from './json-fields.ts';
 import type { Field } from './model.ts';
@@ -30,7 +31,7 @@ export function* readSettings(text: string, name = ''): TimeSlicedTask<Settings 
 
   const syntax = guessFieldSyntax(text, name);
   if (syntax === 'xml' || isBase64Token(text)) return 'unparsable';
-  if (syntax === 'properties' && isLineOfSeveralPairs(text)) return 'severalPairs';
+  if (syntax === 'properties' && !isPropertiesName(name) && isLineOfSeveralPairs(text)) return 'severalPairs';
 
   const settings = yield* parseSettings(syntax, text);
   return typeof settings === 'string' || hasFields(settings.documents) ? settings : 'unparsable';

@@ -101,3 +101,16 @@ test('a copied setting leaves the compression, the byte order mark and the other
   expect(formattingDiffers).toBe(true);
   expect(run(copyStoredSettings({ source, target: copied.data, ids, absolutePaths: ['/app'] }))).toEqual(copied);
 });
+
+test.each([
+  ['latin1', 'name=Cafe\nport=2\n', 'name=Caf\\u00e9\nport=2\n'],
+  ['latin1', 'name=Thé\nport=2\n', 'name=Café\nport=2\n'],
+  ['utf8', 'name=Cafe\nport=2\n', 'name=Café\nport=2\n'],
+] as const)('a property in %s that is copied into %j means to Java what it did', (encoding, target, expected) => {
+  const sides = { source: Buffer.from('name=Café\nport=1\n', encoding), target: Buffer.from(target, encoding) };
+  const { settings = [] } = compare(createRowComparer(), sides.source, sides.target);
+  const ids = settings.flatMap(({ key, id }) => (key === 'name' ? [id!] : []));
+
+  const copied = run(copyStoredSettings({ ...sides, ids, absolutePaths: ['/app'] })) as { data: Uint8Array };
+  expect(Buffer.from(copied.data).toString(encoding)).toBe(expected);
+});

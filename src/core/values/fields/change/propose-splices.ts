@@ -11,6 +11,8 @@ const ATTEMPT_COUNT = 2;
 const WHITESPACE = ' \t\r\n';
 const ENDS_WITH_COMMENT_LINE = /(?:^|[\r\n])[ \t]*[#!][^\r\n]*\s*$/;
 const FINAL_LINE_BREAK = /(?:\r\n?|\n)$/;
+/** Matches the end of a YAML value that is empty, quoted, in brackets, or only the header of a block. */
+const NOT_PLAIN_END = /(?:^|["'\]}]|[|>][+-]?)$/;
 
 /** Yields the most natural edit first. */
 export function* proposeSplices(settings: Settings, plan: ChangePlan): Generator<TextSplice[]> {
@@ -46,7 +48,7 @@ class SpliceWriter {
 
   visit(field: Field): void {
     const value = this.#plan.replaced.get(field);
-    if (value !== undefined) this.splices.push(this.#speller.replace(field, value));
+    if (value !== undefined) this.splices.push(this.#replaceFollowingTabs(this.#speller.replace(field, value)));
     else if (this.#layout.hasBrackets(field)) this.#editBrackets(field);
     else if (field.kind === 'map' || field.kind === 'list') this.#editLines(field);
   }
@@ -72,6 +74,15 @@ class SpliceWriter {
       text: (start === text.length ? lineBreak : '') + lines.replace(FINAL_LINE_BREAK, ''),
     };
     return [...this.splices.slice(0, first), last];
+  }
+
+  /** SnakeYAML accepts a tab before a comment or a line's end only after an unquoted value. */
+  #replaceFollowingTabs(splice: TextSplice): TextSplice {
+    const { syntax, text } = this.#layout;
+    if (syntax !== 'yaml' || !NOT_PLAIN_END.test(splice.text)) return splice;
+
+    const blank = /^[ \t]*\t/.exec(text.slice(splice.end, splice.end + 1_000))?.[0] ?? '';
+    return { ...splice, end: splice.end + blank.length, text: splice.text + blank.replaceAll('\t', ' ') };
   }
 
   #replaceLines(start: number, end: number, text: string): void {

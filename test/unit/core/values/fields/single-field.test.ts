@@ -25,6 +25,11 @@ it.each([
   expect('text' in result ? read(result.text, 'a') : result).toBe(expected);
 });
 
+it('reads one line of several pairs as Java does in a znode named *.properties', () => {
+  const located = runSlicedTaskWithoutPausing(locateScalar('a=1 b=2', parseJsonPath('a')!, '/app.properties'));
+  expect(located).toMatchObject({ scalar: { value: '1 b=2' } });
+});
+
 describe('replacing a scalar', () => {
   it.each([
     ['{ "a" : "x", "n": 9007199254740993 }', '5', '{ "a" : "5", "n": 9007199254740993 }'],
@@ -37,6 +42,11 @@ describe('replacing a scalar', () => {
     ["a: 'x'", 'x\ny', 'a: "x\\ny"'],
     ['a: "x"', 'y', 'a: "y"'],
     ['a: x', '8080', 'a: "8080"'],
+    ['a: x\t# note\n', '8080', 'a: "8080" # note\n'],
+    ['a: x\t# note\n', 'z', 'a: z\t# note\n'],
+    ['a=select * from t where id=1', 'x', 'a=x'],
+    ['a=org.a.PlainLoginModule required username="b" password="c";', 'x', 'a=x'],
+    ['a=db:3306/shop?b=1&c=2', 'x', 'a=x'],
     ['a: x', '0089', 'a: "0089"'],
     ['a: 0600', '0644', 'a: 0644'],
     ['a: 1', '0.50', 'a: 0.50'],
@@ -135,6 +145,7 @@ describe('replacing a scalar', () => {
     ['a=1\n#---\na=2', 'a', { reason: 'severalDocuments' }],
     ['a=db-7 port=5432', 'a', { reason: 'severalPairs' }],
     ['a=db:5432;User Id=sa\n', 'a', { reason: 'severalPairs' }],
+    ['a=select b=2', 'a', { reason: 'severalPairs' }],
     ['a=1&b=2', 'a', { reason: 'severalPairs' }],
     ['a=1,b=2', 'a', { reason: 'severalPairs' }],
     ['a=http://db b=2', 'a', { reason: 'severalPairs' }],
