@@ -50,7 +50,7 @@ function toFoundField(text: string, { field, isKeyPrefix, range, keyStart }: Sel
   const { end } = range;
   if (isKeyPrefix) return { start: keyStart, end, value: text.slice(keyStart, end) };
 
-  // An excerpt starts in the first line of the range, and masks a secret only if it includes the key.
+  // An excerpt starts in the first line of the range, which should show the key.
   const isBelowKey = text.slice(keyStart, range.start).includes('\n');
   const value = field.kind === 'scalar' ? field.value : text.slice(field.range.start, field.range.end);
   return { start: isBelowKey ? keyStart : range.start, end, value };

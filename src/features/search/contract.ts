@@ -11,12 +11,16 @@ import { FilterPreviewSchema } from '../../app/shared/contract/filter-preview.ts
 /** The maximum number of hits that a search reports. Further matches are only counted. */
 export const MAX_SEARCH_HITS = 10_000;
 
+const Excerpt = v.object({ before: v.string(), match: v.string(), after: v.string() });
+
 export const SearchHit = v.object({
   path: NodePathSchema,
   /** The znode's Stat, or null if the searched file does not store Stats. */
   stat: v.nullable(StatSchema),
   /** The matching text in the value, with the text before and after it on the same line. */
-  excerpt: v.nullable(v.object({ before: v.string(), match: v.string(), after: v.string() })),
+  excerpt: v.nullable(Excerpt),
+  /** The excerpt as the window shows it. Set if the value has a secret. */
+  maskedExcerpt: v.optional(Excerpt),
   /** The entries as `scheme:id:perms`, with `x` for digest hashes. Set if the filter asks about the ACL and it is known. */
   acl: v.optional(v.array(v.string())),
 });

@@ -97,9 +97,8 @@ function toggle(at: number): void {
         :variant="getVariant(item.node, sideOf(item))"
         :text="
           formatSnippetForDisplay(
-            { path: item.node.path, isSecret: isSecretZnode(connectionId, item.node.path) },
-            item.node.getDiff((item.line - 1) >> 1)[sideOf(item)],
-            revealed,
+            item.node.getDiff((item.line - 1) >> 1, !revealed)[sideOf(item)],
+            !revealed && isSecretZnode(connectionId, item.node.path),
           )
         "
       />

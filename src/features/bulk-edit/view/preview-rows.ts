@@ -1,6 +1,5 @@
 /** Computes the preview of a bulk edit for each znode. */
 
-import { sliceText, truncateText } from '#core/base/slice-text.ts';
 import type { BulkEditNode } from '../contract.ts';
 import { widensAccess } from '#core/model/acl-comparison.ts';
 import { equalAcls, formatAcl, type Acl } from '#core/model/acl.ts';
@@ -11,19 +10,15 @@ import {
   decodeValueLayers,
   type DecodedValue,
 } from '#core/values/decode-value.ts';
+import type { Excerpt } from '#core/values/excerpt.ts';
 import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
-import { applyTextSplices, type TextSplice } from '#core/values/text-splices.ts';
+import { applyTextSplices } from '#core/values/text-splices.ts';
 import { returnNullOnValueError } from '#core/values/value-error.ts';
 import { isTextEncodingLayer } from '#app/values/view/layered-value.ts';
 import { encodeUtf8Text, decodeUtf8Text } from '#app/values/view/utf8-text.ts';
 import type { FieldEditProblem, ValueEditFn } from '#app/values/view/value-edits.ts';
-import type { HighlightedSnippet } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
+import { createChangeExcerpts, type ChangeExcerpts } from './change-excerpts.ts';
 
-/**
- * The number of context characters on each side of a change. A secret value is recognized and masked by its key, so the
- * context must be long enough to include that key.
- */
-const MAX_CONTEXT_CHARS = 160;
 /** The limit on the total decoded size of all values in one preview. */
 export const MAX_PREVIEW_DECODED_BYTES = 32 * 1024 * 1024;
 
@@ -34,7 +29,7 @@ export interface NodeChangePreview {
   readonly changeCount: number;
   /** Whether the new ACL grants more than the old one. A change of data does not have this field. */
   readonly widensAccess?: boolean;
-  readonly getDiff: (index: number) => { readonly goes: HighlightedSnippet; readonly comes: HighlightedSnippet };
+  readonly getDiff: (index: number, isMasked: boolean) => ChangeExcerpts;
 }
 
 export interface ValueChangePreview extends NodeChangePreview {
@@ -114,7 +109,7 @@ export function* previewValueEdit(
     edit,
     bytesMax,
   );
-  const firstDiff = isPreviewOfChangedZnode(storedPreview) ? storedPreview.getDiff(0).goes : null;
+  const firstDiff = isPreviewOfChangedZnode(storedPreview) ? storedPreview.getDiff(0, false).goes : null;
   return firstDiff?.before === '' && /^=*$/.test(firstDiff.after) ? storedPreview : decodedPreview;
 }
 
@@ -140,14 +135,6 @@ function createLazyEncoder(
     (data ??= new Uint8Array(reencodeValueLayers({ layers: compressionLayers }, encoded)));
   const worstCaseBytes = compressionLayers.reduceRight((size, { outer }) => 2 * size + outer.length, encoded.length);
   return worstCaseBytes > bytesMax && stored().length > bytesMax ? 'tooLarge' : stored;
-}
-
-const truncate = (match: string): string => truncateText(match, 4 * MAX_CONTEXT_CHARS);
-
-/** Whether a splice inserts whole lines, so that the lines beside it are not its context. */
-function isNewLine(text: string, start: number, end: number, inserted: string): boolean {
-  const isAtLineStart = start === 0 || text[start - 1] === '\n';
-  return start === end && (isAtLineStart ? inserted.endsWith('\n') : end === text.length && /^\r?\n/.test(inserted));
 }
 
 function* previewContentEdit(
@@ -190,22 +177,7 @@ function* previewContentEdit(
       return stored();
     },
     getTexts: () => ({ previous: text, text: applyTextSplices(text, splices) }),
-    getDiff(index) {
-      const { start, end, text: replacement } = splices[index] as TextSplice;
-      if (isNewLine(text, start, end, replacement)) {
-        const blank = { before: '', match: '', after: '' };
-        return { goes: blank, comes: { ...blank, match: truncate(replacement.replace(/^[\r\n]+|[\r\n]+$/g, '')) } };
-      }
-
-      const context = {
-        before: sliceText(text, Math.max(0, start - MAX_CONTEXT_CHARS), start).replace(/^[^]*[\r\n]/, ''),
-        after: sliceText(text, end, end + MAX_CONTEXT_CHARS).replace(/[\r\n][^]*/, ''),
-      };
-      return {
-        goes: { ...context, match: truncate(text.slice(start, end)) },
-        comes: { ...context, match: truncate(replacement) },
-      };
-    },
+    getDiff: createChangeExcerpts(path, text, splices),
   };
 }
 
@@ -214,7 +186,7 @@ export function previewAclChange(node: BulkEditNode, acl: readonly Acl[]): NodeC
   if (node.kind !== 'acl') return { path, stays: node.kind === 'value' ? null : node.kind };
   if (equalAcls(node.acl, acl)) return { path, stays: 'same' };
   /** Highlights the entries that only the first ACL has, and appends the entries that both ACLs have. */
-  const markDifferences = (one: readonly string[], other: readonly string[]): HighlightedSnippet => ({
+  const markDifferences = (one: readonly string[], other: readonly string[]): Excerpt => ({
     before: '',
     match: one.filter((entry) => !other.includes(entry)).join(' '),
     after: ` ${one.filter((entry) => other.includes(entry)).join(' ')}`,

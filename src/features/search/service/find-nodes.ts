@@ -34,9 +34,7 @@ import { recordUnreadablePath, scanSubtree, type ScanContext } from '#app/shared
 import type { FilterPreviewCollector } from '#core/filter/preview.ts';
 import type { TextRange } from '#core/filter/text-pattern.ts';
 import { unescapeValue } from '#core/filter/unescape.ts';
-
-/** The maximum length of each part of an excerpt: the match, and the text before and after it. */
-const MAX_EXCERPT_LENGTH = 160;
+import { cutExcerpt, MAX_CONTEXT_LENGTH, type Excerpt } from '#core/values/excerpt.ts';
 
 interface FindOptions {
   /** Whether the caller cancels the search at a limit of hits. */
@@ -46,6 +44,8 @@ interface FindOptions {
   readonly paths?: PathPacker | undefined;
   /** False if `value` must match only the stored spelling of JSON and properties. */
   readonly unescape?: boolean;
+  /** Finds what `maskedExcerpt` hides. It gets the whole value, because a secret's name may be on another line. */
+  readonly findSecrets?: ((text: string, path: string) => readonly TextRange[]) | undefined;
 }
 
 interface RunningSearch extends FindOptions {
@@ -68,7 +68,7 @@ export async function findMatchingNodes(
   filter: NodeFilter,
   filterContext: FilterEvaluationContext,
   onHit: (hit: SearchHit) => void,
-  { preview, paths, unescape = true, mayStopEarly }: FindOptions = {},
+  { preview, paths, unescape = true, mayStopEarly, findSecrets }: FindOptions = {},
 ): Promise<void> {
   const { source, counts } = context;
   const conditions = listFilterConditions(filter);
@@ -93,6 +93,7 @@ export async function findMatchingNodes(
     preview,
     paths,
     unescape,
+    findSecrets,
   };
   const isSliced = hasExpressions(filter) || fieldMatcher !== undefined;
   await scanSubtree(
@@ -151,10 +152,11 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
   search.preview?.add(path, verdict === true ? 'selected' : 'kept');
   if (verdict !== true) return;
 
-  const excerpt = yield* findExcerpt(search, node);
+  const match = yield* locateMatch(search, node);
+  const excerpts = match === null ? { excerpt: null } : buildExcerpts(search, path, match);
   counts.found++;
   const acl = search.needsAcl && node.acl !== null && maskDigestHashes(node.acl).map(formatAcl);
-  search.onHit({ path, stat: node.stat, excerpt, ...(acl && { acl }) });
+  search.onHit({ path, stat: node.stat, ...excerpts, ...(acl && { acl }) });
 }
 
 /** Returns null if a part of the znode could not be read. */
@@ -168,35 +170,35 @@ function* findUndecidedCause(
   return needsHiddenHash(filter, node.acl) ? 'hashHidden' : null;
 }
 
-function* findExcerpt(
+/** Returns the text from which the excerpt of a hit is cut, and the match in it. */
+function* locateMatch(
   { filter, filterContext }: RunningSearch,
   node: FilterCandidateNode,
-): TimeSlicedTask<SearchHit['excerpt']> {
+): TimeSlicedTask<[text: string, range: TextRange] | null> {
   for (const text of [node.text, node.storedText].filter((each) => typeof each === 'string')) {
     const range = yield* findValueMatchRange(filter, { ...node, text }, filterContext.fieldMatcher);
-    if (range !== null) return buildExcerpt(text, range);
+    if (range !== null) return [text, range];
   }
   if (node.text === null || node.unescapedText === undefined) return null;
 
   const range = yield* findValueMatchRange(filter, { ...node, text: node.unescapedText });
-  const source = range && unescapeValue(node.text)?.toExcerptSource(range);
-  return source ? buildExcerpt(...source) : null;
+  return (range && unescapeValue(node.text)?.toExcerptSource(range)) ?? null;
 }
 
-function buildExcerpt(text: string, range: TextRange): SearchHit['excerpt'] {
-  const { start } = range;
-  const end = Math.min(range.end, start + MAX_EXCERPT_LENGTH);
-  // Copy the text through UTF-8, because a slice would keep the whole value in memory.
-  const copySlice = (from: number, to: number): string =>
-    decodeUtf8(encodeUtf8(sliceText(text, Math.max(0, from), to)));
-  const from = start - MAX_EXCERPT_LENGTH;
-  const to = end + MAX_EXCERPT_LENGTH;
-  // Both marks disappear with the neighbouring lines, unless it is the match's own line that is cut.
-  const markCut = (next = '\n'): string => (next === '\n' || next === '\r' ? '' : '…');
+/** Copies a text through UTF-8, because a slice would keep the whole value in memory. */
+const detach = (text: string): string => decodeUtf8(encodeUtf8(text));
 
-  return {
-    before: (markCut(text[from - 1]) + copySlice(from, start)).replace(/^[^]*[\r\n]/, ''),
-    match: copySlice(start, end),
-    after: (copySlice(end, to) + markCut(text[to])).replace(/[\r\n][^]*/, ''),
+function buildExcerpts(
+  { findSecrets }: RunningSearch,
+  path: string,
+  [text, { start, end }]: [string, TextRange],
+): Pick<SearchHit, 'excerpt' | 'maskedExcerpt'> {
+  const range = { start, end: start + sliceText(text, start, Math.min(end, start + MAX_CONTEXT_LENGTH)).length };
+  const cut = (secrets: readonly TextRange[]): Excerpt => {
+    const { before, match, after } = cutExcerpt({ text, secrets }, range);
+    return { before: detach(before), match: detach(match), after: detach(after) };
   };
+
+  const secrets = findSecrets?.(text, path) ?? [];
+  return { excerpt: cut([]), ...(secrets.length > 0 && { maskedExcerpt: cut(secrets) }) };
 }

@@ -12,6 +12,7 @@ import { createEmptyScanCounts } from '#app/sources/contract/scan.ts';
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { PathPacker } from '#core/model/packed-paths.ts';
+import { findMaskedSpans } from '#core/values/masks.ts';
 import { JobController } from '#core/transfer/control.ts';
 import { TransferEnsembleConnection } from '#core/transfer/endpoint.ts';
 import type { ConnectionsService } from '#app/connections/service/connections-service.ts';
@@ -102,7 +103,11 @@ export class TreeScanService {
                 ? new FilterPreviewCollector(params.filter, getFilterRootPath(filter), time)
                 : undefined;
             const paths = params.withPaths === true ? new PathPacker() : undefined;
-            await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, { preview: collector, paths });
+            await findMatchingNodes(context, filter, { ...time, ...owners }, onHit, {
+              preview: collector,
+              paths,
+              findSecrets: findMaskedSpans,
+            });
             return {
               ...context.counts,
               ...(collector && { filterPreview: collector.preview }),

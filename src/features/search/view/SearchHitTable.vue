@@ -18,10 +18,8 @@ import { useText } from '#app/shared/view/i18n/use-text.ts';
 import { useAppStore } from '#app/shared/view/stores/app.ts';
 import type { MenuAction } from '#app/shared/view/components/base/menu-item.ts';
 import { isSecretZnode } from '#app/values/view/hidden-secrets.ts';
-import {
-  formatSnippetForDisplay,
-  type HighlightedSnippet,
-} from '#app/shared/view/components/patterns/highlighted-snippet.ts';
+import type { Excerpt } from '#core/values/excerpt.ts';
+import { formatSnippetForDisplay } from '#app/shared/view/components/patterns/highlighted-snippet.ts';
 import HighlightedText from '#app/shared/view/components/patterns/HighlightedText.vue';
 import type { TableSortOrder, VirtualTableColumn } from '#app/shared/view/components/patterns/table-rows.ts';
 import VirtualTable from '#app/shared/view/components/patterns/VirtualTable.vue';
@@ -49,12 +47,12 @@ const rows = computed(() =>
     : sortSearchHits(hits, order.value),
 );
 
-const maskExcerpt = (path: string, excerpt: HighlightedSnippet): HighlightedSnippet =>
-  formatSnippetForDisplay({ path, isSecret: isSecretZnode(connectionId, path) }, excerpt, false);
+const maskExcerpt = ({ path, maskedExcerpt }: SearchHit, excerpt: Excerpt): Excerpt =>
+  formatSnippetForDisplay(maskedExcerpt ?? excerpt, isSecretZnode(connectionId, path));
 
 function formatExcerpt(row: SearchHitRow): string {
   if (!('excerpt' in row) || !row.excerpt) return '';
-  const { before, match, after } = maskExcerpt(row.path, row.excerpt);
+  const { before, match, after } = maskExcerpt(row, row.excerpt);
   return before + match + after;
 }
 
@@ -162,11 +160,7 @@ const groupNeighbours = computed(() => {
       </span>
     </template>
     <template #found="{ row }">
-      <HighlightedText
-        v-if="'excerpt' in row && row.excerpt"
-        variant="found"
-        :text="maskExcerpt(row.path, row.excerpt)"
-      />
+      <HighlightedText v-if="'excerpt' in row && row.excerpt" variant="found" :text="maskExcerpt(row, row.excerpt)" />
     </template>
   </VirtualTable>
 </template>

@@ -143,17 +143,16 @@ const selectionActions = computed(() =>
 );
 const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
 
-const formatExcerpt = ({ path, excerpt }: SearchHit): string =>
-  excerpt === null
-    ? ''
-    : Object.values(
-        formatSnippetForDisplay(
-          { path, isSecret: isSecretName(path) || isSecretZnode(connectionId, path) },
-          excerpt,
-          false,
-          maskSecretsInText,
-        ),
-      ).join('');
+/** A file leaves the window, so it also gets the more generous redaction. */
+function formatExcerpt({ path, excerpt, maskedExcerpt }: SearchHit): string {
+  if (excerpt === null) return '';
+
+  const { before, match, after } = maskedExcerpt ?? excerpt;
+  const redacted = { before: '', match: '', after: maskSecretsInText(before + match + after, path).trimStart() };
+  return Object.values(formatSnippetForDisplay(redacted, isSecretName(path) || isSecretZnode(connectionId, path))).join(
+    '',
+  );
+}
 
 function save(name: string, format: () => string): void {
   runAfterSearch(t('search.save'), () => {

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** A line of text with one highlighted part: a search match, removed or inserted text, or changed ACL entries. */
-import type { HighlightedSnippet } from './highlighted-snippet.ts';
+import type { Excerpt } from '#core/values/excerpt.ts';
 
-defineProps<{ text: HighlightedSnippet; variant: 'found' | 'goes' | 'comes' | 'widens' | 'neutral' }>();
+defineProps<{ text: Excerpt; variant: 'found' | 'goes' | 'comes' | 'widens' | 'neutral' }>();
 </script>
 
 <template>
