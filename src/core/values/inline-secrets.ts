@@ -4,13 +4,24 @@ import type { FoundSecret, SecretSpan, SecretTest } from './secret-spans.ts';
 
 /** Matches the password in a URL. It may contain `@`, as in `redis://app:p@ss@cache`. */
 const URL_PASSWORD = /(?<=:\\?\/\\?\/[^\s:/@"]{0,200}:)[^\s/@"]+(?:@[^\s/@"'?,;&<]+){0,5}(?=@)/g;
-const PRIVATE_KEY = /[\w+/\\](?<=BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s{0,200}.)(?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
+/** Captures the password after a user with `@`, as in `smtp://ann@test.org:pw1@mail`, but not a port. */
+const PASSWORD_AFTER_EMAIL = /:\\?\/\\?\/[\w.+-]{1,200}@[\w.-]{1,200}\\?:(?!\d{1,5}[,;?])([^\s/@"]{1,200})@/dg;
+/** Captures a password with a slash, as in `s3a://id:a/b@bucket`, but not a port with a path. */
+const PASSWORD_WITH_SLASH = /:\\?\/\\?\/[\w.-]{2,200}\\?:(?!\d{1,5}\/)([\w+=-]{1,200}\/[\w+=/-]{1,200})@\w/dg;
+/** Captures the password of a ShardingSphere user, such as `- root@%:pw1` or `- app@:pw1`. */
+const SHARDINGSPHERE_PASSWORD = /^ {0,200}- ["']?\w{1,200}@(?:[\d.]{0,20}%)?:([^\s"']+)/dgm;
+const PRIVATE_KEY =
+  /[\w+/\\](?<=BEGIN [A-Z ]{0,20}PRIVATE KEY(?: BLOCK)?-----\s{0,200}.)(?:[\w+/=\\\s:,]|-(?!-)){0,65536}/g;
 /** Matches the password in a DSN of Go's MySQL driver, such as `root:pw1@tcp(db:3306)/shop` or `root:pw1@/shop`. */
 const DSN_PASSWORD = /(?<=\w\\?:)(?!\\?\/\\?\/)[^\s"']{1,200}?(?=@(?:(?:tcp[46]?|unix|cloudsql)\(|\/\w))/g;
 /** Captures the password in `jdbc:oracle:thin:scott/pw1@db:1521:shop`. */
 const ORACLE_PASSWORD = /jdbc\\?:oracle\\?:\w{1,10}\\?:[\w$#]{1,200}\\?\/([^\s@"]{1,200})@/dg;
 /** Captures the token in `Authorization: Bearer t0k3n`. */
-const AUTHORIZATION = /authorization[\\"':= \t]{1,9}(?:bearer|basic|token) ((?:[\w.~+/=-]|\\[/=]){1,65536})/dgi;
+const AUTHORIZATION = /authorization[\\"':=[ \t]{1,9}(?:bearer|basic|token) ((?:[\w.~+/=-]|\\[/=]){1,65536})/dgi;
+/** Captures a long token without a scheme. The digit tells it from the name of a class. */
+const BARE_AUTHORIZATION = /authorization[\\"':= \t]{1,9}(?=[a-z_.-]{0,200}\d)([\w.~+/=-]{20,65536})/dgi;
+/** Captures the token that is the whole login of a URL, as for GitHub or Sentry. */
+const URL_TOKEN = /https?\\?:\\?\/\\?\/([\w-]{20,200})@/dg;
 /** Captures the password in Redis's `requirepass pw1`. */
 const REDIS_PASSWORD = /^(?:requirepass|masterauth)[ \t]{1,200}([^\s=:].*)/dgm;
 /** Captures the password in `dubbo%3A%2F%2Fapp%3Apw1%40host`. */
@@ -25,10 +36,15 @@ const OPTION_ARGUMENT = new RegExp(`${SECRET_OPTION.source}(?:${ARGUMENT.source}
 /** Most texts lack a pattern's hint, which is faster to search for. */
 const PATTERNS: readonly (readonly [hint: RegExp, pattern: RegExp])[] = [
   [/@/, URL_PASSWORD],
+  [/@/, PASSWORD_AFTER_EMAIL],
+  [/@/, PASSWORD_WITH_SLASH],
+  [/@/, URL_TOKEN],
+  [/[@%]:/, SHARDINGSPHERE_PASSWORD],
   [/PRIVATE KEY/, PRIVATE_KEY],
   [/@[tuc/]/, DSN_PASSWORD],
   [/oracle/, ORACLE_PASSWORD],
   [/authorization/i, AUTHORIZATION],
+  [/authorization/i, BARE_AUTHORIZATION],
   [/requirepass|masterauth/, REDIS_PASSWORD],
   [/%40/, ENCODED_URL_PASSWORD],
   [/--/, OPTION_ARGUMENT],

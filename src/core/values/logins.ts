@@ -5,8 +5,8 @@ export const LOGIN_HINT = /digest|auth|key[._-]?data|LoginModule/i;
 /** Matches the password in zkCli's `addauth digest app:pw1`. */
 export const ADDAUTH_PASSWORD = /(?<=\baddauth {1,9}digest {1,9}[^\s:]{1,200}:)\S+/g;
 
-/** Matches Storm's `auth.payload`, and a kubeconfig's `client-key-data`. */
-const LOGIN_NAME = /(?:auth[._-]?payload|client[._-]?key[._-]?data)$/i;
+/** Matches Storm's `auth.payload`, Confluent's `basic.auth.user.info`, and a kubeconfig's `client-key-data`. */
+const LOGIN_NAME = /(?:auth[._-]?(?:payload|user[._-]?info)|client[._-]?key[._-]?data)$/i;
 /** Matches `digest`, `superDigest`, `zk.auth` or `authInfo`. These may also hold a checksum or a mode. */
 const POSSIBLE_LOGIN_NAME = /(?:^|[._-])(?:digest|auth|DIGEST|AUTH)$|(?:Digest|Auth|[aA]uth[._-]?[iI]nfo)$/;
 /** Matches the start of `app:pw1`, but not of `sha256:9f86` or of a URL. */

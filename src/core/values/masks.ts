@@ -35,11 +35,19 @@ const QUANTITY = /^-?\d+(?:\.\d+)?(?:ms|[smhd])?$/;
 const NOT_ONE_SCALAR = /^[[{]|\n/;
 /** Matches the text in triple, double, single or escaped quotes, or in a CDATA section, if the value ends with it. */
 const ENCLOSED =
-  /(?:"""((?:(?!""")[^]){0,65536})"""|"((?:[^"\\\n]|\\.){0,65536})"|'((?:[^'\n]|''){0,65536})'|\\"((?:[^"\\\n]|\\\\\\.|\\[^"]){0,65536})\\"|<!\[CDATA\[((?:[^<]|<(?!!\[)){0,65536}?)\]\]>)(?![^\s,;})\]/<>"\\&])/dy;
+  /(?:("""|''')((?:(?!\1)[^]){0,65536})\1|"((?:[^"\\\n]|\\.){0,65536})"|'((?:[^'\n]|''){0,65536})'|\\"((?:[^"\\\n]|\\\\\\.|\\[^"]){0,65536})\\"|<!\[CDATA\[((?:[^<]|<(?!!\[)){0,65536}?)\]\]>)(?![^\s,;})\]/<>"\\&])/dy;
 /** Matches a quote that ends the surrounding string, as after `user=root&password=`. */
 const CLOSING_QUOTE = /\\?["'](?=[,}\]]|\s?\/?>| \w+="|$)/my;
 /** Matches a text that is only a query or a connection string, and captures its separator. */
 const PARAMETER_LIST = /^(?![^\n]*\n\s*\S)\w+=[^&;]*([&;])[a-z][\w ]{2,40}=\w/i;
+/** Matches the indentation before a name, with any comment sign or dash. */
+const MARGIN = /(?:^|[\r\n])[ \t#!-]*$/;
+/** Also matches the start of a key that the name ends, such as `ds[0]` before `.password`, or `"[` in YAML. */
+const MARGIN_AND_KEY_START = /(?:^|[\r\n])[ \t#!-]*["']?[\w./[\]-]*$/;
+/** Matches the start of a YAML map in braces, up to one of its keys. */
+const OPEN_FLOW_MAP = /(?:^|[:-] )\{(?:[^{}\n]*,)? ?$/;
+/** Matches what ends the value in a string such as `"DB_PASSWORD=a b"`: another pair, or another option. */
+const NEXT_PAIR_IN_STRING = /\s-|\s[\w.-]{1,200}=|[,;&][\w. -]{1,200}=|;(?=\\?")/;
 const BLOCK_HEADER = /[|>][+-]?\r?\n +|\s*/y;
 
 /** Matches the start of a ClickHouse table's metadata, whose keys are columns. */
@@ -95,24 +103,33 @@ function findContainerEnd(text: string, start: number): number {
   return text.length;
 }
 
-/** Returns the pattern of an unquoted value within a line. What ends it depends on the separator before its name. */
-function getInlinePattern(before: string, kind: TextValueKind): RegExp {
-  const ends = [
-    /\\?"|'(?![^\s,;)\]}])|<\/|\]\]>|[\r\n]|$/,
-    before.endsWith(';') && !before.endsWith('&amp;') ? /\s(?![^;\n]{0,200};)/ : /\s/,
-  ];
-  if (kind === 'json') ends.push(/(?<!\\)\\[nr]/);
+/**
+ * What ends an unquoted value depends on the separator before its name.
+ *
+ * @param lead The name, with the separator after it.
+ */
+function listInlineEnds(before: string, lead: string): RegExp[] {
   // A password in a URL may contain `&`, so only a further `&name=` ends it.
   if (/(?:[?&\\]|&amp;)$/.test(before))
-    ends.push(/(?:&amp;|\\u0026|[&;])[\w.-]{1,200}(?:\\?=|\\u003d)|,[\w:]{1,30}\/\/|[,\]}](?!\S)/);
-  else ends.push(before.endsWith(';') ? /;/ : /[,;}]/);
+    return [/\s/, /(?:&amp;|\\u0026|[&;])[\w.-]{1,200}(?:\\?=|\\u003d)|,[\w:]{1,30}\/\/|[,\]}](?!\S)/];
+  if (before.endsWith(';')) return [/\s(?![^;\n]{0,200};)/, /;/];
+  if (before.endsWith('"') && /^[^"]*=$/.test(lead)) return [NEXT_PAIR_IN_STRING];
+  return lead.endsWith(': ') && OPEN_FLOW_MAP.test(before) ? [/[,}]/] : [/[\s,;}]/];
+}
+
+/** Returns the pattern of an unquoted value within a line. */
+function getInlinePattern(before: string, lead: string, kind: TextValueKind): RegExp {
+  const ends = [/\\?"|'(?![^\s,;)\]}])|<\/|\]\]>|[\r\n]|$/, ...listInlineEnds(before, lead)];
+  if (kind === 'json') ends.push(/(?<!\\)\\[nr]/);
   return new RegExp(String.raw`(?:\$?\{[^}"\n]{1,200}\})?[^]*?(?=${ends.map(({ source }) => source).join('|')})`, 'y');
 }
 
 function locateValue(text: string, kind: TextValueKind, nameStart: number, start: number): SecretSpan {
   const separator = nameStart === 0 ? PARAMETER_LIST.exec(text)?.[1] : undefined;
   const before = separator ?? text.slice(Math.max(0, nameStart - 200), nameStart);
-  const margin = /(?:^|\n)[ \t#!-]*$/.exec(before)?.[0];
+  const lead = text.slice(nameStart, start);
+  const hasLineKeys = kind === 'properties' || (kind === 'yaml' && lead.endsWith(': '));
+  const margin = (hasLineKeys ? MARGIN_AND_KEY_START : MARGIN).exec(before)?.[0];
 
   const upTo = (pattern: RegExp) => ({ start, end: matchEnd(pattern, text, start) ?? start });
   const startsWith = (pattern: RegExp): boolean => upTo(pattern).end > start;
@@ -126,9 +143,11 @@ function locateValue(text: string, kind: TextValueKind, nameStart: number, start
   if (margin !== undefined && kind === 'properties') return upTo(/[#!]/.test(margin) ? /.*/y : CONTINUED_LINE);
   if (startsWith(/\[|\{\s*"/y)) return { start, end: findContainerEnd(text, start) };
   if (margin === undefined)
-    return startsWith(/\\?["']/y) && !startsWith(CLOSING_QUOTE) ? coverMore() : upTo(getInlinePattern(before, kind));
+    return startsWith(/\\?["']/y) && !startsWith(CLOSING_QUOTE)
+      ? coverMore()
+      : upTo(getInlinePattern(before, lead, kind));
   if (startsWith(BLOCK_HEADER)) return coverMore();
-  return upTo(kind === 'yaml' && text.slice(nameStart, start).includes(':') ? /.*?(?= #|$)/my : /.*/y);
+  return upTo(kind === 'yaml' && lead.includes(':') ? /.*?(?= #|$)/my : /.*/y);
 }
 
 /**

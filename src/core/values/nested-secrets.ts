@@ -14,16 +14,26 @@ import {
 } from './secret-spans.ts';
 import { findInYaml } from './yaml-secrets.ts';
 
-/** Matches `name: X` with a following `value:`, as in Kubernetes, and the same in JSON. */
-const NAME_AND_VALUE =
-  /\b(?:name|key)"?: {0,9}["']?([\p{L}\w.-]{1,200})["']?,?\s{0,200}"?value"?: {0,9}(?:([\w.-]+)(?=,\s*"|\s*\})|)/dgiu;
+/** Matches a further line of a YAML item, such as `type: string` or a comment. */
+const OTHER_YAML_FIELD = /[ \t]{0,200}\r?\n {0,200}(?:#|(?!(?:name|key|value):)\w{1,50}: \S).{0,1000}(?!.)/;
+const OTHER_JSON_FIELD = /\s{0,200}"(?!(?:name|key|value)")\w{1,50}": ?(?:"(?:[^"\\\n]|\\.){0,1000}"|[\w.-]{1,50}),/;
+/** Matches `name: X` with a following `value:`, as in Kubernetes, and the same in JSON. Other fields may lie between. */
+const NAME_AND_VALUE = new RegExp(
+  String.raw`\b(?:name|key)"?: {0,9}["']?([\p{L}\w.-]{1,200})["']?(?:,| +#.{0,200}(?!.))?` +
+    `(?:${OTHER_YAML_FIELD.source}|${OTHER_JSON_FIELD.source}){0,8}` +
+    String.raw`\s{0,200}"?value"?: {0,9}(?:([\w.-]+)(?=,\s*"|\s*\})|)`,
+  'dgiu',
+);
 /** Most texts have no `value` field, and this is much faster to search for than a pair. */
 const VALUE_FIELD_HINT = /value"?:/i;
-/** Matches `export X=` in a shell, and `x[0]=` in properties. `x[a]=` before several words may be a log message. */
-const ASSIGNMENT = /^(?:export +(\w+)=(?=[^\s"'])|([\p{L}\w.-]{1,200})\[(?=\d|\S+$)[\w.[\]-]{1,200} ?= *(?=\S)).+/gmu;
+/** Captures the indentation and the lines of a YAML block. */
+const BLOCK = /[|>][+-]?\d?(?: +#.*)?\r?\n( +)(\S.*(?:(?:\r?\n){1,9}\1.*){0,10000})/dy;
+/** Matches `export X=` or `set X=` in a shell, and `x[0]=` in properties. `x[a]=` before several words may be a log message. */
+const ASSIGNMENT =
+  /^(?:(?:export|set) +(\w+)=(?=[^\s"'])|([\p{L}\w.-]{1,200})\[(?=\d|\S+$)[\w.[\]-]{1,200} ?= *(?=\S)).+/gmu;
 const XML_TOKEN =
   /<!\[CDATA\[([^]*?)(?:\]\]>|$)|<!--[^<]*?(?:-->|(?=<)|$)|<(\/?)([\p{L}\w:.-]{1,200})(?=[\s/>])((?:"[^"<]*"|'[^'<]*'|[^<>"']){0,65536})>|[^<]+/dgu;
-const XML_NAME = /\s(?:name|key)=["']([^"']*)/;
+const XML_NAME = /\s(?:name|key) ?= ?["']([^"']*)/;
 const XML_VALUE = /\svalue=(["'])(.*?)\1/ds;
 const XML_NAME_TAG = /(?:^|-)(?:name|key)$/;
 const XML_VALUE_TAG = /(?:^|-)value$/;
@@ -109,13 +119,19 @@ function* findInXml(text: string, isSecret: SecretTest): Generator<FoundSecret> 
   }
 }
 
+function locateBlockOrScalar(text: string, at: number): SecretSpan {
+  BLOCK.lastIndex = at;
+  const lines = BLOCK.exec(text)?.indices?.[2];
+  return lines ? trimSpan(text, ...lines) : locateScalar(text, at);
+}
+
 function* findValuesAfterNames(text: string, isSecret: SecretTest): Generator<FoundSecret> {
   let covered = 0;
   for (const { index, indices, 0: lead, 1: name = '' } of text.matchAll(NAME_AND_VALUE)) {
     if (index < covered || !isSecret(name)) continue;
 
     const literal = indices?.[2];
-    const span = literal ? { start: literal[0], end: literal[1] } : locateScalar(text, index + lead.length);
+    const span = literal ? { start: literal[0], end: literal[1] } : locateBlockOrScalar(text, index + lead.length);
     covered = span.end;
     // A range that includes a further pair must not be exempted by the first name.
     yield { ...span, name: /\bvalue"?:/i.test(text.slice(span.start, span.end)) ? undefined : name };

@@ -19,7 +19,7 @@ export const countSecretMasks = (text: string): number => text.match(/(?:•|\\u
 
 /** Matches words that indicate a secret, also as the suffix of a longer word such as `dbpassword` or `keystorepass`. */
 const SECRET_NAME_PATTERN =
-  /(passwords?|passwd|pwd|passphrase|secrets?|tokens?|credentials?|(api|private|access|secret)key|^(db|key|\w{0,8}store|require)?pass|^pw|密码|密钥)\d{0,3}$/;
+  /(passwords?|passwd|pwd|^psw|passphrase|secrets?|tokens?|credentials?|(api|private|access|secret|encryption|signing)key|^(db|key|admin|root|\w{0,8}store|require)?pass|^pw|密码|密钥)\d{0,3}$/;
 
 /**
  * Whether a name, or any segment of a path, indicates a secret value. `key` counts only as the last word, as in
@@ -38,14 +38,19 @@ export function isSecretName(name: string): boolean {
   });
 }
 
-/**
- * Matches a name and the syntax before its value: `a=`, `"a": `, `\"a\":` inside a string, `<a>`, `a</name><value>` or
- * `"a" value=`.
- */
-const NAME_BEFORE_VALUE =
-  /(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:<\/name>\s{0,200}<value>|" value=|\\u003d|\\?["']?[ \t]{0,200}[=:][ \t]{0,200}|(?<=<\1)>)/gu;
+/** Matches the colon of JSON whose value begins on the next line. */
+const COLON_BEFORE_NEXT_LINE = /"\s{0,200}: ?\r?\n\s{0,200}(?=[[{]|"(?![^"\n]{0,200}":))/;
+/** Matches `=`, `": `, `\":` inside a string, or `]=` after a key in brackets. */
+const SEPARATOR = /\]?\\?["']?[ \t]{0,200}[=:：][ \t]{0,200}/;
+/** Matches what follows the name in `<a>`, `a</name><value>` and `"a" value=`. */
+const XML_SEPARATOR = String.raw`<\/name>\s{0,200}<value>|" value=|(?<=<\1)>`;
+/** Captures a name, and matches the syntax before its value. */
+const NAME_BEFORE_VALUE = new RegExp(
+  String.raw`(?<![\p{L}\w.-])([\p{L}\w.-]{1,200})(?:${XML_SEPARATOR}|\\u003d|${COLON_BEFORE_NEXT_LINE.source}|${SEPARATOR.source})`,
+  'gu',
+);
 const QUOTED =
-  /"""(?:(?!""")[^]){0,65536}"""|"(?:[^"\\\n]|\\.){0,65536}"?|'[^'\n]*'?|\\"[^"\n]*"?|\[[^\]]*\]?|\{\s*"[^}]*\}?/y;
+  /("""|''')(?:(?!\1)[^]){0,65536}\1|"(?:[^"\\\n]|\\.){0,65536}"?|'[^'\n]*'?|\\"[^"\n]*"?|\[[^\]]*\]?|\{\s*"[^}]*\}?/y;
 const IN_ELEMENT = /\s*(?:<!\[CDATA\[.*|[^<\s][^<]*)/y;
 const REST_OF_LINE = /\S.*/y;
 const WORD = /(?:\{\w+\})?[^\s,;}"]+/y;
@@ -138,7 +143,7 @@ export function mergeSpans(unsorted: SecretSpan[]): SecretSpan[] {
  * A fast pre-check for words such as `pass` or `token`. A text without any of them has no detectable secret, so most
  * texts need no further scan.
  */
-const SECRET_HINT = /pass|pw|secret|token|credential|key|密|@|%40|authorization|masterauth/i;
+const SECRET_HINT = /pass|ps?w|secret|token|credential|key|密|@|%40|authorization|masterauth/i;
 
 /** Whether a znode appears to hold a secret, judging by its name or its data. */
 export const nodeContainsSecret = (name: string, text: string): boolean =>

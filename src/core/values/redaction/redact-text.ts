@@ -4,7 +4,7 @@
  */
 
 import { guessFieldSyntax, isLineOfSeveralPairs } from '../fields/guess-syntax.ts';
-import { listAllFields, type FieldEntry, type FieldSyntax, type ScalarField } from '../fields/model.ts';
+import { listAllFields, splitDottedKey, type FieldEntry, type FieldSyntax, type ScalarField } from '../fields/model.ts';
 import { FIELD_PARSERS } from '../fields/parsers.ts';
 import { findMaskedSpans, isMaskedName } from '../masks.ts';
 import type { SecretSpan } from '../secrets.ts';
@@ -84,7 +84,8 @@ function listDecodedSecrets({ text, syntax, fields }: ParsedText, depth: number)
 function isSecretEntry({ key, value }: FieldEntry): boolean {
   if (value.kind !== 'scalar' || value.type === 'null' || !isMaskedName(key)) return false;
 
-  const lead = `{${JSON.stringify(key)}: "`;
+  // The masks need a name of ordinary characters, which `password[prod]` is not.
+  const lead = `{"${splitDottedKey(key.trim()).join('.').replace(/["\\]/g, '')}": "`;
   return findMaskedSpans(`${lead}${JSON.stringify(value.value).slice(1)}}`).some(({ start }) => start === lead.length);
 }
 

@@ -1,6 +1,6 @@
 /** Writes a placeholder over each masked range of a text, in the form that the field at that position needs. */
 
-import type { Field, FieldSyntax } from '../fields/model.ts';
+import { listAllFields, type Field, type FieldSyntax } from '../fields/model.ts';
 import { findMatches } from '../inline-secrets.ts';
 import { trimSpan } from '../secret-spans.ts';
 import { mergeSpans, type SecretSpan } from '../secrets.ts';
@@ -77,14 +77,14 @@ function keepNullsAndAnchors({ text, syntax, fields }: ParsedText, spans: readon
   });
 }
 
-/** In `password: *shared`, the secret is the scalar that has the anchor. */
+/** In `password: *shared`, the secret is the value that has the anchor. */
 function findAliasedValues({ text, fields }: ParsedText, spans: readonly SecretSpan[]): SecretSpan[] {
   const aliases = fields.filter(({ kind }) => kind === 'alias');
   const masked = spans.flatMap(createOverlapFinder(aliases));
   const names = new Set(masked.flatMap((field) => (field.kind === 'alias' ? field.name : [])));
 
-  return fields
-    .filter(({ kind, anchor }) => kind === 'scalar' && anchor !== undefined && names.has(anchor))
+  return listAllFields(fields.filter(({ anchor }) => anchor !== undefined && names.has(anchor)))
+    .filter((field) => field.kind === 'scalar' && field.type !== 'null')
     .map(({ range }) => trimSpan(text, range.start, range.end));
 }
 

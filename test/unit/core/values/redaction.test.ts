@@ -27,6 +27,8 @@ test.each([
   ['a: 1\npassword: &abc\n', 'a: 1\npassword: REDACTED\n'],
   ['a: 1\npassword: #abc\n', 'a: 1\npassword: # REDACTED\n'],
   ['password: &p b\nc: *p\n', 'password: &p REDACTED\nc: *p\n'],
+  ['a: &p\n  b: c\n  d:\ncredentials: *p\n', 'a: &p\n  b: REDACTED\n  d:\ncredentials: REDACTED\n'],
+  ['a=1\npassword[prod]=b c\n', 'a=1\npassword[prod]=REDACTED\n'],
   ['a=1\npassword=b c\n', 'a=1\npassword=REDACTED\n'],
   ['<a password="b"/>', '<a password="REDACTED"/>'],
   ['redis://app:b@cache:6379/0', 'redis://app:REDACTED@cache:6379/0'],
