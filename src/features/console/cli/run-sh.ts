@@ -112,6 +112,7 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
     tools: nodeJsTransferPlatformUtils,
     loadUndoEngine: () => import('#app/history/service/undo-engine.ts'),
     loadJobFactory: async () => (await import('#core/transfer/job.ts')).createTransferJob,
+    loadSearch: async () => (await import('#features/search/service/find-nodes.ts')).findMatchingNodes,
     async loadExports() {
       const { createNodeExportFiles } = await import('#platform/transfer/export-files.ts');
       return createNodeExportFiles(process.cwd(), new Trash(dataDirectory));

@@ -5,6 +5,7 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import type { ConsoleLine } from '../contract.ts';
 import type { JobSessionProvider } from '#core/transfer/endpoint.ts';
+import type { findMatchingNodes } from '#features/search/service/find-nodes.ts';
 import type { createTransferJob } from '#core/transfer/job.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import type { HistoryOperation } from '#app/history/contract/history.ts';
@@ -68,6 +69,7 @@ export interface ConsolePlatformDeps {
   /** `zooscope sh` loads the jobs, the undo and the export formats on first use, because most commands need none. */
   loadUndoEngine(): Promise<typeof undoEngine>;
   loadJobFactory(): Promise<typeof createTransferJob>;
+  loadSearch(): Promise<typeof findMatchingNodes>;
   loadExports(): Promise<Pick<ExportFileSystem, 'input' | 'output' | 'exists'>>;
   loadCustomFormats(): Promise<{ readonly formats: readonly CustomFormat[]; readonly runFilter: FilterRunner }>;
   /**

@@ -8,7 +8,6 @@ import { CLI_FILTER_OPTION_DEFINITIONS, joinFilterArguments } from '#core/filter
 import { parseFilter } from '#core/filter/parse-filter.ts';
 import { suggestGlobCondition } from '#core/filter/suggestions.ts';
 import { createContainsPattern, createRegexPattern, type TextPattern } from '#core/filter/text-pattern.ts';
-import { findMatchingNodes } from '#features/search/service/find-nodes.ts';
 import { findSessionIdsForFilteredHosts } from '#features/search/service/host-sessions.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment, toStatJson } from '../formats.ts';
@@ -53,6 +52,7 @@ async function search(
     ...(await findSessionIdsForFilteredHosts(filter, call.session.serverQueries, call.signal)),
   };
 
+  const findMatchingNodes = await call.host.loadSearch();
   const unescape = !call.args.isEnabled('--no-unescape');
   const counts = await runConsoleScan(call, (context) =>
     findMatchingNodes(

@@ -3,6 +3,7 @@
  * console's window or the console's connection closes.
  */
 
+import { findMatchingNodes } from '#features/search/service/find-nodes.ts';
 import { createTransferJob } from '#core/transfer/job.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { CommandParams, CommandResult } from '#app/shared/contract/contract.ts';
@@ -146,6 +147,7 @@ export class ConsoleService {
         machine,
         loadUndoEngine: () => Promise.resolve(undoEngine),
         loadJobFactory: () => Promise.resolve(createTransferJob),
+        loadSearch: () => Promise.resolve(findMatchingNodes),
         loadExports: () => Promise.resolve(files),
         loadCustomFormats: async () => ({
           formats: await readFormats(this.#deps.ports.openStore(FORMATS_STORE)),
