@@ -140,8 +140,18 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'tables', () => {
   describe('in a split', () => {
     beforeAll(() => window.split());
 
-    test('backups fits', () => check('backups', 1280, 720));
-    test('search fits', () => check('search', 1440, 900));
+    const focusGroup = (at: number): Promise<void> =>
+      window.page.locator('.editor-group').nth(at).getByRole('tab', { selected: true }).first().click();
+
+    test('search fits into the wider group, which is too narrow for all its columns', async () => {
+      await focusGroup(0);
+      await check('search', 1440, 900);
+    });
+
+    test('backups fits into the narrower group', async () => {
+      await focusGroup(1);
+      await check('backups', 1280, 720);
+    });
 
     test('the tree yields to the split until the user has set its width', async () => {
       const { page } = window;
