@@ -17,8 +17,8 @@ export function hashText(text: string): number {
 export class SortedHashes {
   readonly #hashes: Float64Array;
 
-  constructor(hashes: readonly number[]) {
-    this.#hashes = Float64Array.from(hashes).sort();
+  constructor(hashes: ArrayLike<number>) {
+    this.#hashes = new Float64Array(hashes).sort();
   }
 
   has(hash: number): boolean {

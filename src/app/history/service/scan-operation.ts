@@ -1,5 +1,6 @@
 /** Reads an operation for the plan of its undo. It keeps a few numbers for each entry, and the entries that fit. */
 
+import { NumberList } from '../core/number-list.ts';
 import { hashText, SortedHashes } from '../core/text-hashes.ts';
 import { estimateEntryBytes, type IndexedEntry, type JournalEntry } from './journal-entry.ts';
 import type { RunLineDeps } from './journal-runs.ts';
@@ -29,8 +30,8 @@ interface CachedGroup {
 export class OperationScan {
   readonly summary = new OperationSummary();
   /** The group of each entry, and its estimated size in memory, by its index. */
-  readonly groups: number[] = [];
-  readonly sizes: number[] = [];
+  readonly groups = new NumberList(Int32Array);
+  readonly sizes = new NumberList(Int32Array);
   /** The number of entries that can be read. */
   valid = 0;
   /** The paths whose data and ACL the operation has both set. */
@@ -70,14 +71,14 @@ export class OperationScan {
 
   /** Returns the hashes of the paths that have several entries. */
   async #addAll(batches: EntryBatches, repeats: Repeats): Promise<Set<number>> {
-    const pathHashes: number[] = [];
+    const pathHashes = new NumberList(Float64Array);
     for await (const batch of batches)
       for (const entry of batch) {
         this.#add(entry, repeats);
         if (entry.image !== null) pathHashes.push(hashText(entry.image.path));
       }
-    this.valid = pathHashes.length;
-    return new SortedHashes(pathHashes).listRepeated();
+    this.valid = pathHashes.values.length;
+    return new SortedHashes(pathHashes.values).listRepeated();
   }
 
   #add(entry: IndexedEntry, { superseded, replacedPaths }: Repeats): void {

@@ -5,6 +5,7 @@
 
 import { jobMessages } from '#core/messages/jobs.ts';
 import { UsageError } from '#core/model/errors.ts';
+import { NumberList } from '../core/number-list.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 import type { OperationSummary } from './operation-summary.ts';
@@ -24,7 +25,7 @@ export type EntryFilter = (index: number, group: UndoGroup) => boolean;
 
 interface WantedGroup {
   readonly group: UndoGroup;
-  readonly indexes: number[];
+  readonly indexes: NumberList;
   bytes: number;
 }
 
@@ -68,7 +69,7 @@ export class UndoPlan {
     this.#read = read;
     this.#options = options;
     this.summary = scan.summary;
-    this.length = scan.groups.length;
+    this.length = scan.groups.values.length;
     this.damaged = Math.max(this.length, recordedNodes) - scan.valid;
     this.dataAndAclPaths = scan.dataAndAclPaths;
     this.restrictedParents = scan.summary.listRestrictedParents();
@@ -76,7 +77,9 @@ export class UndoPlan {
 
   /** Whether `isUndone` accepts every entry that a complete undo must restore, selected or not. */
   isComplete(isUndone: (index: number) => boolean): boolean {
-    return this.damaged === 0 && this.#scan.groups.every((group, index) => group === NO_GROUP || isUndone(index));
+    return (
+      this.damaged === 0 && this.#scan.groups.values.every((group, index) => group === NO_GROUP || isUndone(index))
+    );
   }
 
   /** Counts the selected entries. */
@@ -100,7 +103,7 @@ export class UndoPlan {
       if (images === undefined) {
         ahead = this.#chooseGroupsToLoad(wanted.slice(at + 1));
         yield* this.#stream(each, ahead);
-      } else yield indexes.map((index) => toPlannedEntry(group, index, images.get(index)));
+      } else yield Array.from(indexes.values, (index) => toPlannedEntry(group, index, images.get(index)));
     }
   }
 
@@ -115,7 +118,7 @@ export class UndoPlan {
   #forEach(filter: EntryFilter, visit: (index: number, group: UndoGroup) => void): void {
     const { selected } = this.#options;
     let group: UndoGroup | undefined;
-    this.#scan.groups.forEach((each, index) => {
+    this.#scan.groups.values.forEach((each, index) => {
       if (each === NO_GROUP || selected?.has(index) === false) return;
       if (each !== group?.group) group = describeGroup(each);
       if (filter(index, group)) visit(index, group);
@@ -124,10 +127,12 @@ export class UndoPlan {
 
   #listGroups(filter: EntryFilter): WantedGroup[] {
     const groups = new Map<number, WantedGroup>();
+    const sizes = this.#scan.sizes.values;
     this.#forEach(filter, (index, group) => {
-      const wanted = groups.get(group.group) ?? { group, indexes: [], bytes: 0 };
-      if (wanted.indexes.push(index) === 1) groups.set(group.group, wanted);
-      wanted.bytes += this.#scan.sizes[index] ?? 0;
+      const wanted = groups.get(group.group) ?? { group, indexes: new NumberList(Int32Array), bytes: 0 };
+      groups.set(group.group, wanted);
+      wanted.indexes.push(index);
+      wanted.bytes += sizes[index] ?? 0;
     });
     return [...groups.values()].sort((a, b) => a.group.group - b.group.group);
   }
@@ -139,14 +144,16 @@ export class UndoPlan {
     for (const { group, indexes, bytes } of later) {
       if (this.#scan.findImages(group.group) !== undefined) continue;
       if ((room -= bytes) < 0) break;
-      slots.set(group.group, new Map(indexes.map((index) => [index, undefined])));
+      slots.set(group.group, new Map(Array.from(indexes.values, (index) => [index, undefined])));
     }
     return slots;
   }
 
   /** Yields one group from the record, and fills the slots of `ahead` on the way. */
-  async *#stream({ group, indexes }: WantedGroup, ahead: ImagesByGroup): AsyncGenerator<readonly PlannedUndoEntry[]> {
-    const { groups } = this.#scan;
+  async *#stream(wanted: WantedGroup, ahead: ImagesByGroup): AsyncGenerator<readonly PlannedUndoEntry[]> {
+    const { group } = wanted;
+    const indexes = wanted.indexes.values;
+    const groups = this.#scan.groups.values;
     const findSlots = (index: number) => ahead.get(groups[index] ?? NO_GROUP);
     const isWanted = (index: number): boolean => groups[index] === group.group || findSlots(index)?.has(index) === true;
 
