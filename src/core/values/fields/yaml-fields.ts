@@ -13,8 +13,6 @@ import {
 } from './model.ts';
 import { composeValidYaml, parseYamlTokens } from './parse-yaml.ts';
 import { detectPlainScalarType } from './plain-scalars.ts';
-import { readSimpleYaml } from './simple-yaml.ts';
-import { findBlockEnd } from './yaml-block-end.ts';
 
 const STYLES: Readonly<Record<Scalar.Type, ScalarStyle>> = {
   PLAIN: 'plain',
@@ -37,11 +35,6 @@ export const parseYamlFieldsInSteps = (text: string): TimeSlicedTask<readonly Fi
   catchDeepNestingInSteps(readDocuments(text));
 
 function* readDocuments(text: string): TimeSlicedTask<Field[] | null> {
-  return readSimpleYaml(text) ?? (yield* readAnyYaml(text));
-}
-
-/** Reads a text with the library. @throws RangeError if the value is nested too deeply. */
-export function* readAnyYaml(text: string): TimeSlicedTask<Field[] | null> {
   const documents = yield* composeValidYaml(yield* parseYamlTokens(text), text);
   if (documents === null) return null;
 
@@ -80,11 +73,11 @@ class DocumentReader {
 
     if (isMap(node)) {
       const entries = node.items.map((pair) => this.#readEntry(pair, path, start));
-      return { kind: 'map', ...base, ...this.#describeCollection(node, start, entries.at(-1)?.value), entries };
+      return { kind: 'map', ...base, ...(node.flow && { isFlow: true }), entries };
     }
     if (isSeq(node)) {
       const items = node.items.map((each, index) => this.read(each, extendPath(path, index), start));
-      return { kind: 'list', ...base, ...this.#describeCollection(node, start, items.at(-1)), items };
+      return { kind: 'list', ...base, ...(node.flow && { isFlow: true }), items };
     }
     if (isAlias(node)) {
       if (!this.#anchors.has(node.source)) this.hasUnresolvedAlias = true;
@@ -95,11 +88,6 @@ class DocumentReader {
       return { kind: 'scalar', ...base, type: detectScalarType(node), style, value: this.#readScalar(node, end) };
     }
     return { kind: 'scalar', ...base, type: 'null', style: 'plain', value: '' };
-  }
-
-  #describeCollection({ flow }: { readonly flow?: boolean | undefined }, start: number, last: Field | undefined) {
-    if (flow) return { isFlow: true } as const;
-    return last && { range: { start, end: findBlockEnd(this.#text, last) } };
   }
 
   /** The library ends a block with a line break even if the text has none there, but SnakeYAML does not. */
