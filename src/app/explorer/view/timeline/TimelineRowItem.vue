@@ -63,7 +63,7 @@ const change = computed(() => {
     </span>
     <span :class="cells['change']">
       <span v-if="change" class="hstack clipped">
-        <ValueChange class="clipped" :change="change" :hides-before="row.previous === null" :is-raw="isRaw" />
+        <ValueChange class="summary clipped" :change="change" :hides-before="row.previous === null" :is-raw="isRaw" />
         <span v-if="row.previous && row.skipsVersions" class="since muted truncate">{{
           t(row.kind === 'setAcl' ? 'timeline.sinceAcl' : 'timeline.since', { n: String(row.previous.version) })
         }}</span>
@@ -103,6 +103,11 @@ const change = computed(() => {
 
 .clipped {
   overflow: hidden;
+}
+
+/* The key may take a share of the summary's width, so the summary must fill its cell. */
+.summary {
+  flex: auto;
 }
 
 .since {
