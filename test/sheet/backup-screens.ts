@@ -45,6 +45,14 @@ export const BACKUP_SCREENS: Readonly<Record<string, readonly Step[]>> = {
     waitForVisibleText(backup.taskFailed.once),
   ],
   exports: [
+    // The warning about the missing source would otherwise stay on the later screens.
+    ({ page }) =>
+      page
+        .getByRole('list', { name: 'Notifications' })
+        .getByRole('listitem')
+        .filter({ hasText: 'could not confirm' })
+        .getByRole('button', { name: common.dismiss })
+        .click(),
     clickButton(backup.settings),
     selectSource(backup.kinds.export.name),
     fillFolder(backup.setup.archive, 'exports'),

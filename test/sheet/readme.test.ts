@@ -103,6 +103,7 @@ test('ensemble', async () => {
   await runPaletteCommand(page, 'Show Overview');
   await waitForText('held by');
   await waitForText('Partition orders-1 is offline');
+  await waitForText(/Requests\/s\s*\d/);
   await page.mouse.move(0, 0);
   await capture('ensemble');
 });
