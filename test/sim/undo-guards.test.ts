@@ -10,6 +10,7 @@ import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { createHome } from '../support/archived-undo.ts';
 import { createProfileDraft } from '../unit/app/shared/service/service-harness.ts';
 import { listChangesByCommand, runCommand } from './undo/mixed/command.ts';
+import type { GatedEnsemble } from './undo/mixed/ensemble.ts';
 import { Site } from './undo/mixed/site.ts';
 
 async function startSite(): Promise<Site> {
@@ -24,7 +25,11 @@ const findNewestId = async (): Promise<string> => (await listChangesByCommand())
 describe('a move between ensembles whose source connection now leads to the target', () => {
   const PATH = '/t/x';
 
-  async function migrate(route: 'window' | 'command', host = '127.0.0.1') {
+  type Address = 'its address' | 'an alias';
+  const findAddress = async (ensemble: GatedEnsemble, at: Address): Promise<string> =>
+    at === 'an alias' ? ensemble.addAddress() : ensemble.address;
+
+  async function migrate(route: 'window' | 'command', address: Address = 'its address') {
     const site = await startSite();
     const { window } = site;
     const from = site.getEnsemble('/t/a');
@@ -48,18 +53,18 @@ describe('a move between ensembles whose source connection now leads to the targ
 
     const pointSourceAt = (address: string) => window.call('profiles.save', { ...draft(address), id: profileId });
     const readValues = () => [from, to].map((ensemble) => ensemble.readTree('/t').get(PATH)?.value);
-    await pointSourceAt(to.address.replace('127.0.0.1', host));
-    const repair = (name = '127.0.0.1') => pointSourceAt(from.address.replace('127.0.0.1', name));
+    await pointSourceAt(await findAddress(to, address));
+    const repair = async (at: Address = 'its address') => pointSourceAt(await findAddress(from, at));
     return { window, profileId, targetId, readValues, repair };
   }
 
   test.each([
-    ['window', '127.0.0.1'],
-    ['command', '127.0.0.1'],
-    ['window', 'localhost'],
-    ['command', 'localhost'],
-  ] as const)('made in the %s is refused despite --confirm-target, at %s', async (route, host) => {
-    const { readValues, repair } = await migrate(route, host);
+    ['window', 'its address'],
+    ['command', 'its address'],
+    ['window', 'an alias'],
+    ['command', 'an alias'],
+  ] as const)('made in the %s is refused despite --confirm-target, at %s', async (route, address) => {
+    const { readValues, repair } = await migrate(route, address);
     const undo = ['undo', await findNewestId(), '--confirm-target'];
 
     const { code, err } = await runCommand(undo);
@@ -71,10 +76,10 @@ describe('a move between ensembles whose source connection now leads to the targ
   });
 
   test.each([
-    ['history.undo', '127.0.0.1'],
-    ['history.previewUndo', 'localhost'],
-  ] as const)('is refused by %s despite the confirmation, at %s', async (call, host) => {
-    const { window, profileId, targetId, readValues } = await migrate('window', host);
+    ['history.undo', 'its address'],
+    ['history.previewUndo', 'an alias'],
+  ] as const)('is refused by %s despite the confirmation, at %s', async (call, address) => {
+    const { window, profileId, targetId, readValues } = await migrate('window', address);
     const { connectionId } = await window.call('connections.open', { profileId });
     const [source, target] = (await window.listChanges()).get(await findNewestId())!;
 
@@ -88,7 +93,7 @@ describe('a move between ensembles whose source connection now leads to the targ
     'made in the %s is undone if it leads to an alias of the source',
     async (route) => {
       const { readValues, repair } = await migrate(route);
-      await repair('localhost');
+      await repair('an alias');
 
       const { code } = await runCommand(['undo', await findNewestId(), '--confirm-target']);
       expect([code, readValues()]).toEqual([0, ['only', undefined]]);

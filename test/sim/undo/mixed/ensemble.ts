@@ -1,7 +1,7 @@
 /** Serves the embedded server from this process on a TCP port, and lets a test hold or reject each write of the app. */
 
 import { once } from 'node:events';
-import { createServer, type AddressInfo, type Socket } from 'node:net';
+import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { createSeededRandom } from '#core/base/random.ts';
 import { decodeUtf8 } from '#core/base/utf8.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
@@ -33,7 +33,7 @@ export class GatedEnsemble {
   readonly #clock = new FakeClock();
   readonly #network = new InMemoryNetwork();
   readonly #sockets = new Set<Socket>();
-  readonly #listener = createServer({ noDelay: true }, (socket) => this.#accept(socket));
+  readonly #listeners: Server[] = [];
   #server!: StandaloneServer;
 
   /** @param files The snapshots and transaction logs to start from, by name. */
@@ -52,12 +52,19 @@ export class GatedEnsemble {
     disk.onWaiting = () => queueMicrotask(() => disk.step());
     this.#server = await this.#network.startServer(clock, disk);
 
-    await once(this.#listener.listen(0, '127.0.0.1'), 'listening');
-    this.address = `127.0.0.1:${(this.#listener.address() as AddressInfo).port}`;
+    this.address = await this.addAddress();
 
     const transport: Transport = { connect: (_address, events) => this.#connect('other', events) };
     this.other = connectZooKeeper({ connectString: 'zk:2181', clock, random: createSeededRandom(2), transport });
     await this.other.ready();
+  }
+
+  /** Listens on another port, as a port forward to this ensemble would. */
+  async addAddress(): Promise<string> {
+    const listener = createServer({ noDelay: true }, (socket) => this.#accept(socket));
+    this.#listeners.push(listener);
+    await once(listener.listen(0, '127.0.0.1'), 'listening');
+    return `127.0.0.1:${(listener.address() as AddressInfo).port}`;
   }
 
   /** Reads the descendants of a znode from the server's memory, parents first. */
@@ -77,7 +84,7 @@ export class GatedEnsemble {
   }
 
   close(): void {
-    this.#listener.close();
+    for (const listener of this.#listeners) listener.close();
     for (const socket of this.#sockets) socket.destroy();
   }
 
