@@ -103,6 +103,10 @@ function findCollisions(texts: DrawnText[]): string[] {
   const overlaps = (one: Box, other: Box): boolean =>
     Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1.5 &&
     Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 5;
+  const isPinned = (element: Element | null, row: Element): boolean =>
+    element !== null &&
+    element !== row &&
+    (getComputedStyle(element).position === 'sticky' || isPinned(element.parentElement, row));
   const problems: string[] = [];
 
   for (const [at, one] of texts.entries()) {
@@ -110,7 +114,9 @@ function findCollisions(texts: DrawnText[]): string[] {
     if (lineCount > 2 && one.text.length / lineCount < 4) problems.push(`wraps by the letter: “${one.text}”`);
     for (const other of texts.slice(at + 1)) {
       if (other.row !== one.row) break;
-      if (one.lines.some((line) => other.lines.some((each) => overlaps(line, each))))
+      if (!one.lines.some((line) => other.lines.some((each) => overlaps(line, each)))) continue;
+      // A pinned cell is opaque, and hides the cells that have scrolled behind it.
+      if (isPinned(one.element, one.row) === isPinned(other.element, other.row))
         problems.push(`overlap: “${one.text}” and “${other.text}”`);
     }
   }

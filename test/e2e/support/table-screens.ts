@@ -24,6 +24,11 @@ const openNodeTab = (path: string, name: string): step.Step[] => [
   openNode(path),
   ({ page }) => getZnodeDetailPane(page, path).getByRole('tab', { name }).click(),
 ];
+/** The other group of a split may show another znode, with the same controls. */
+const clickInNode =
+  (path: string, role: 'button' | 'checkbox', name: string): step.Step =>
+  ({ page }) =>
+    getZnodeDetailPane(page, path).getByRole(role, { name, exact: true }).click();
 const openProduct = (name: string): step.Step[] => [
   runCommand(text.lenses.view.products.show),
   ({ page }) => page.getByRole('table').getByRole('button', { name }).first().click(),
@@ -126,11 +131,11 @@ export const TABLE_SCREENS = {
   aclReview: {
     steps: [
       ...openNodeTab('/platform', 'ACL'),
-      clickRole('checkbox', 'Admin permission for entry 1'),
-      clickButton('Save'),
+      clickInNode('/platform', 'checkbox', 'Admin permission for entry 1'),
+      clickInNode('/platform', 'button', 'Save'),
       showTable('aclChange'),
     ],
-    after: [clickButton('Keep editing'), clickButton('Revert')],
+    after: [clickButton('Keep editing'), clickInNode('/platform', 'button', 'Revert')],
   },
   accessReport: inDialog(openNode('/'), ...step.openDialog(text.command.reportAccess), showTable('accessGroups')),
   shortcuts: inDialog(...step.openDialog('Keyboard shortcuts')),

@@ -126,4 +126,11 @@ const about = computed(() => {
 
   flex: none;
 }
+
+/* In a narrow group, the description takes so many lines that it would push the diff out of view. */
+@container group (max-width: 400px) {
+  .diff {
+    order: -1;
+  }
+}
 </style>

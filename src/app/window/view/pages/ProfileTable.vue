@@ -35,7 +35,7 @@ const describeGroupMoves = useRowMoves(list.moveGroup);
 
 const columns = computed((): Column<never>[] => [
   { key: 'name', label: t('start.columns.name') },
-  { key: 'servers', wraps: true, label: t('start.columns.servers') },
+  { key: 'servers', kind: 'name', wraps: true, label: t('start.columns.servers') },
   { key: 'environment', kind: 'whole', label: t('start.columns.environment') },
   { key: 'lastOpened', kind: 'whole', spare: true, label: t('start.columns.lastOpened') },
   { key: 'more', kind: 'buttons', label: t('common.more'), hidesLabel: true },
