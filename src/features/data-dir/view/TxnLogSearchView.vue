@@ -163,114 +163,128 @@ function openNodeHistory(path: string): void {
 </script>
 
 <template>
-  <ListWithDiff class="transactions" :hides-diff="changedPath === null">
-    <template #list>
-      <ViewPage :label="t('dataDir.view.changes.name')" :title="title" :waiting="searchResult.busy">
-        <template #about>
-          <span>{{ t('dataDir.changes.about') }}</span>
-          <button v-if="olderThan !== null" type="button" class="link" @click="olderThan = null">
-            {{ t('dataDir.newest') }}
-          </button>
+  <div class="transactions">
+    <ListWithDiff :hides-diff="changedPath === null">
+      <template #list>
+        <ViewPage :label="t('dataDir.view.changes.name')" :title="title" :waiting="searchResult.busy">
+          <template #about>
+            <span>{{ t('dataDir.changes.about') }}</span>
+            <button v-if="olderThan !== null" type="button" class="link" @click="olderThan = null">
+              {{ t('dataDir.newest') }}
+            </button>
+            <button
+              v-if="searchResult.value?.more"
+              type="button"
+              class="link"
+              @click="olderThan = rows.at(-1)?.zxid ?? null"
+            >
+              {{ t('dataDir.older') }}
+            </button>
+          </template>
+          <form @submit.prevent="search">
+            <TextField v-model="form.path" mono :label="t('dataDir.columns.below')" :problem="problems.path" />
+            <TextField
+              v-model="form.since"
+              :label="t('dataDir.changes.since')"
+              :placeholder="t('dataDir.changes.sinceExample')"
+              :problem="problems.since"
+            />
+            <TextField v-model="form.until" :label="t('dataDir.changes.until')" :problem="problems.until" />
+            <TextField v-model="form.session" mono :label="t('dataDir.who.session')" :problem="problems.session" />
+            <Select v-model="form.kind" :label="t('dataDir.columns.kind')" :options="kindOptions" />
+            <Button type="submit" variant="primary" class="go">{{ t('dataDir.changes.search') }}</Button>
+          </form>
+          <IncompleteNote :reasons="incomplete" />
+          <ErrorNote v-if="searchResult.failure" :failure="searchResult.failure" :title="t('dataDir.failed')" />
+          <DataTable
+            v-else-if="rows.length > 0"
+            v-model:selected="selected"
+            table-id="transactions"
+            :label="t('dataDir.view.changes.name')"
+            :columns="columns"
+            :rows="rows"
+            :key-of="(row) => String(row.zxid)"
+          >
+            <template #who="{ row }"
+              ><TxnLogSessionInfo :connection-id="connectionId" :session="row.session"
+            /></template>
+          </DataTable>
+          <EmptyState
+            v-else-if="!searchResult.busy"
+            compact
+            drawing="empty"
+            :title="t(incomplete.length === 0 ? 'dataDir.changes.none' : 'dataDir.changes.noneRead')"
+          />
+        </ViewPage>
+      </template>
+      <template #diff>
+        <div v-if="changedPath && diff.value && !diff.busy" class="difference">
+          <NodeDiff
+            :path="changedPath"
+            :a="diff.value.before"
+            :b="diff.value.after"
+            :origins="Array(2).fill({ connectionId, path: changedPath })"
+            :label-a="t('dataDir.nodeHistory.before')"
+            :label-b="t('dataDir.nodeHistory.after')"
+          />
+        </div>
+      </template>
+    </ListWithDiff>
+    <DetailPane
+      v-if="selectedChange"
+      :key="String(selectedChange.zxid)"
+      :title="formatChangeKind(selectedChange)"
+      :address="formatHexId(selectedChange.zxid)"
+      @close="selected = null"
+    >
+      <DetailSection :title="dateTime(selectedChange.atMs)">
+        <div class="parts">
+          <p v-for="({ path, kind }, at) in selectedChange.parts" :key="at">
+            {{ t(`dataDir.kinds.${kind}`) }}
+            <button v-if="path" type="button" class="link mono" @click="openNodeHistory(path)">
+              {{ formatZnodePath(path) }}
+            </button>
+          </p>
+        </div>
+        <p v-if="selectedChange.partsTotal > selectedChange.parts.length">
+          {{ count('common.andMore', selectedChange.partsTotal - selectedChange.parts.length) }}
+        </p>
+        <p>
           <button
-            v-if="searchResult.value?.more"
             type="button"
             class="link"
-            @click="olderThan = rows.at(-1)?.zxid ?? null"
+            @click="dataDirs.seek(connectionId, { to: 'zxid', zxid: selectedChange.zxid - 1n })"
           >
-            {{ t('dataDir.older') }}
+            {{ t('dataDir.treeBefore') }}
           </button>
-        </template>
-        <form @submit.prevent="search">
-          <TextField v-model="form.path" mono :label="t('dataDir.columns.below')" :problem="problems.path" />
-          <TextField
-            v-model="form.since"
-            :label="t('dataDir.changes.since')"
-            :placeholder="t('dataDir.changes.sinceExample')"
-            :problem="problems.since"
-          />
-          <TextField v-model="form.until" :label="t('dataDir.changes.until')" :problem="problems.until" />
-          <TextField v-model="form.session" mono :label="t('dataDir.who.session')" :problem="problems.session" />
-          <Select v-model="form.kind" :label="t('dataDir.columns.kind')" :options="kindOptions" />
-          <Button type="submit" variant="primary" class="go">{{ t('dataDir.changes.search') }}</Button>
-        </form>
-        <IncompleteNote :reasons="incomplete" />
-        <ErrorNote v-if="searchResult.failure" :failure="searchResult.failure" :title="t('dataDir.failed')" />
-        <DataTable
-          v-else-if="rows.length > 0"
-          v-model:selected="selected"
-          table-id="transactions"
-          :label="t('dataDir.view.changes.name')"
-          :columns="columns"
-          :rows="rows"
-          :key-of="(row) => String(row.zxid)"
-        >
-          <template #who="{ row }"><TxnLogSessionInfo :connection-id="connectionId" :session="row.session" /></template>
-        </DataTable>
-        <EmptyState
-          v-else-if="!searchResult.busy"
-          compact
-          drawing="empty"
-          :title="t(incomplete.length === 0 ? 'dataDir.changes.none' : 'dataDir.changes.noneRead')"
-        />
-        <template #detail>
-          <DetailPane
-            v-if="selectedChange"
-            :key="String(selectedChange.zxid)"
-            :title="formatChangeKind(selectedChange)"
-            :address="formatHexId(selectedChange.zxid)"
-            @close="selected = null"
-          >
-            <DetailSection :title="dateTime(selectedChange.atMs)">
-              <div class="parts">
-                <p v-for="({ path, kind }, at) in selectedChange.parts" :key="at">
-                  {{ t(`dataDir.kinds.${kind}`) }}
-                  <button v-if="path" type="button" class="link mono" @click="openNodeHistory(path)">
-                    {{ formatZnodePath(path) }}
-                  </button>
-                </p>
-              </div>
-              <p v-if="selectedChange.partsTotal > selectedChange.parts.length">
-                {{ count('common.andMore', selectedChange.partsTotal - selectedChange.parts.length) }}
-              </p>
-              <p>
-                <button
-                  type="button"
-                  class="link"
-                  @click="dataDirs.seek(connectionId, { to: 'zxid', zxid: selectedChange.zxid - 1n })"
-                >
-                  {{ t('dataDir.treeBefore') }}
-                </button>
-              </p>
-            </DetailSection>
-            <DataDirRestorePanel
-              v-if="selectedChange.parts[0]?.kind !== 'error'"
-              :connection-id="connectionId"
-              :text="undoText"
-              :offers="getRestoreOptions(selectedChange)"
-            />
-            <TxnLogSessionInfo whole :connection-id="connectionId" :session="selectedChange.session" />
-          </DetailPane>
-        </template>
-      </ViewPage>
-    </template>
-    <template #diff>
-      <div v-if="changedPath && diff.value && !diff.busy" class="difference">
-        <NodeDiff
-          :path="changedPath"
-          :a="diff.value.before"
-          :b="diff.value.after"
-          :origins="Array(2).fill({ connectionId, path: changedPath })"
-          :label-a="t('dataDir.nodeHistory.before')"
-          :label-b="t('dataDir.nodeHistory.after')"
-        />
-      </div>
-    </template>
-  </ListWithDiff>
+        </p>
+      </DetailSection>
+      <DataDirRestorePanel
+        v-if="selectedChange.parts[0]?.kind !== 'error'"
+        :connection-id="connectionId"
+        :text="undoText"
+        :offers="getRestoreOptions(selectedChange)"
+      />
+      <TxnLogSessionInfo whole :connection-id="connectionId" :session="selectedChange.session" />
+    </DetailPane>
+  </div>
 </template>
 
 <style scoped>
+/* The detail pane has the whole height, so that the diff never hides its buttons. */
 .transactions {
+  display: flex;
   height: 100%;
+}
+
+.transactions > .list-with-diff {
+  flex: 1;
+}
+
+@container group (max-width: 720px) {
+  .transactions {
+    flex-direction: column;
+  }
 }
 
 form {

@@ -26,9 +26,11 @@ runWhileOnScreen(
 
 // In a narrow group the pane opens below the table, where it must not cover the row that has opened it.
 const pane = useTemplateRef<HTMLElement>('pane');
-onMounted(() =>
-  pane.value?.parentElement?.querySelector('[data-row][aria-pressed="true"]')?.scrollIntoView({ block: 'nearest' }),
-);
+function revealSelectedRow(): void {
+  pane.value?.parentElement?.querySelector('[data-row][aria-pressed="true"]')?.scrollIntoView({ block: 'nearest' });
+}
+// A diff that opens together with the pane has its height only in the next frame.
+onMounted(() => requestAnimationFrame(revealSelectedRow));
 </script>
 
 <template>
