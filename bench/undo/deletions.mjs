@@ -1,6 +1,7 @@
 /** Measures the deletion of a large subtree and its undo, by a command and in the window, and the undo of an import. */
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { startSlowLink } from '../lib/slow-link.mjs';
 import { computeMedian, formatRatio, printTable } from '../lib/table.mjs';
 import {
@@ -22,6 +23,7 @@ import {
 const ROOT = '/deleted';
 const WARM_UP_ZNODES = 10_000;
 const MB = 1e6;
+const FINGERPRINT_MS = 2_000;
 
 /** @param {string} name @param {number} ours @param {number} other */
 const toRow = (name, ours, other) => [name, ours.toFixed(2), other.toFixed(2), formatRatio(ours, other)];
@@ -153,6 +155,9 @@ export async function measureMemory(setup, znodes) {
 
 /** @param {import('../lib/window-connection.mjs').WindowConnection} window */
 async function runDeletionJob({ call, connectionId, waitForJob }) {
+  // A job that starts before its connection has read the ensemble's fingerprint needs a confirmation for its undo.
+  await delay(FINGERPRINT_MS);
+
   const work = { kind: 'delete', connectionId, path: ROOT, ephemerals: false, acl: true };
   await waitForJob(await call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: null }));
 }
