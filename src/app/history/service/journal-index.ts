@@ -30,7 +30,7 @@ const INDEX_LINE_SCHEMAS = {
   }),
   undone: v.object({ undone: v.object({ operationId: v.string(), indexes: v.array(v.number()), whole: v.boolean() }) }),
   version: v.object({ version: v.literal(INDEX_VERSION) }),
-  // `checked` says that a process has read the whole index, and how many more bytes of records need no eviction.
+  // A command writes `checked` after it has read the whole index. `spareBytes` is the room left below the size limit.
   forget: v.object({
     forget: v.array(v.string()),
     checked: v.optional(v.object({ version: v.literal(INDEX_VERSION), spareBytes: v.number() })),
@@ -43,21 +43,21 @@ const INDEX_LINE_KINDS = Object.keys(INDEX_LINE_SCHEMAS) as IndexLineKind[];
 export const toLogFileName = (operationId: string): string => `${operationId}.log`;
 
 /**
- * Whether the last lines of an index show that a write can do without the others: a process has checked those, and
- * nothing since needs a cleaning or may exceed the size limit.
+ * Whether a command can record a write without reading the whole index. The last lines must include a `checked` line,
+ * no operation that may hold a password, and no more bytes of records than that line allows.
  *
  * @throws UsageError StoreFailed for an unknown version.
  */
-export function hasValidCheck(tail: readonly string[]): boolean {
-  let spareBytes = -1;
+export function canSkipFullRead(tail: readonly string[]): boolean {
+  let spareBytes: number | undefined;
   let addedBytes = 0;
   for (const line of tail.map(parseIndexLine)) {
     if (line === null || ('op' in line && line.clean !== true)) return false;
-    // The check may have missed an operation that ended just before its line.
+    // Operations before the `checked` line count too, because another process may have ended them after its read.
     if ('end' in line) addedBytes += line.end.fileBytes;
     if ('forget' in line) spareBytes = line.checked?.spareBytes ?? spareBytes;
   }
-  return addedBytes <= spareBytes;
+  return spareBytes !== undefined && addedBytes <= spareBytes;
 }
 
 /**

@@ -10,7 +10,7 @@ import type { HistoryFolder, SharedAppendLog } from '../../shared/service/ports.
 import { getUndoId, type HistoryOperation } from '../contract/history.ts';
 import { parseJournalEntry, removeStoredPasswords, type JournalEntry } from './journal-entry.ts';
 import {
-  hasValidCheck,
+  canSkipFullRead,
   HISTORY_INDEX_FILE,
   INDEX_VERSION,
   parseIndexLine,
@@ -22,7 +22,7 @@ import { isPackedLine, packLines, unpackLines } from './packed-lines.ts';
 /** The index is compacted when it has more than this many lines per operation. */
 const COMPACTION_LINES_PER_OPERATION = 8;
 const MIN_LINES_FOR_COMPACTION = 1_000;
-/** A check is valid while it is in this end of the index, which holds less than 100 operations. */
+/** A `checked` line counts while it is this near the end of the index, which is fewer than 100 operations. */
 const TAIL_BYTES = 24 * 1024;
 
 export interface StoredOperation {
@@ -54,7 +54,7 @@ export class JournalStore {
   #indexLines = 0;
   #hasVersion = false;
   #isLoaded = false;
-  #isCheckDue = false;
+  #needsCheckedLine = false;
   #queue: Promise<unknown> = Promise.resolve();
   #revision = 0;
 
@@ -88,24 +88,29 @@ export class JournalStore {
   }
 
   /**
-   * Reads the index, unless a recent check makes that needless for a write. `operations` then has only those of this
-   * process, and nothing may be evicted.
+   * Reads the index before a write, unless another command has done so recently. In that case `operations` has only
+   * those of this process, and nothing may be evicted.
    *
    * @returns Whether the index has been read.
    */
   async loadIfDue(): Promise<boolean> {
-    const tail = this.#isLoaded || !this.#deps.isShortLived ? null : await this.#index.readTail?.(TAIL_BYTES);
-    if (tail != null && hasValidCheck(tail)) return false;
-    this.#isCheckDue ||= tail != null;
+    if (this.#isLoaded) return true;
+
+    // A short index has no tail, and is always read whole.
+    const tail = this.#deps.isShortLived ? await this.#index.readTail?.(TAIL_BYTES) : null;
+    if (tail != null) {
+      if (canSkipFullRead(tail)) return false;
+      this.#needsCheckedLine = true;
+    }
+
     await this.load();
     return true;
   }
 
   /** Spares the next commands from reading the index, if this one had to. Call it after the evictions. */
-  async recordCheck(countSpareBytes: () => number): Promise<void> {
-    if (!this.#isCheckDue) return;
-    this.#isCheckDue = false;
-    const spareBytes = countSpareBytes();
+  async writeCheckedLine(spareBytes: number): Promise<void> {
+    if (!this.#needsCheckedLine) return;
+    this.#needsCheckedLine = false;
     if (spareBytes > 0) await this.#write({ forget: [], checked: { version: INDEX_VERSION, spareBytes } });
   }
 

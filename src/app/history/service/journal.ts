@@ -3,8 +3,8 @@
  * `save` resolves only once the copies are durable. An unreadable operation does not affect the others.
  *
  * The window and the commands record in separate stores, and each evicts only from its own (`retention.ts`). Both
- * list and undo the operations of all stores, and the jobs of commands, which have archives. A process holds the lock of an operation while it records or undoes it,
- * and no other process then undoes, evicts or clears it.
+ * list and undo the operations of all stores, and the jobs of commands, which have archives. A process holds the lock
+ * of an operation while it records or undoes it, and no other process then undoes, evicts or clears it.
  */
 
 import { jobMessages } from '#core/messages/jobs.ts';
@@ -487,7 +487,7 @@ export class UndoJournal {
   async #evictIfDue(endedId: string): Promise<void> {
     if (!(await this.#own.loadIfDue())) return;
     await this.#evictAfter(endedId);
-    await this.#own.recordCheck(() => countSpareBytes(this.#getRetentionState([])));
+    await this.#own.writeCheckedLine(countSpareBytes(this.#getRetentionState([])));
   }
 
   /** The operation that has just ended stays, however large it is. The user is most likely to want to undo that one. */

@@ -320,7 +320,7 @@ export class JobService {
     if (!record.resumable || record.work.kind === 'undo')
       throw new UsageError('NotResumable', jobMessages.notResumable());
     const { work } = record;
-    // Update the record before the first await, so that a second resume request is rejected.
+    // No await may come between the check and this update, so that a second resume request is rejected.
     entry.record = { ...record, state: 'running', phase: 'running', endedAtMs: null, failure: null, resumable: false };
     try {
       await this.#launch(entry, () => this.#rebuildJob(entry, work, confirmTarget));

@@ -50,8 +50,12 @@ const IDLE_CHECKPOINT_INTERVAL_MS = 2_000;
 
 type DeletionClock = Pick<DeletionCheckpoint, 'atMs' | 'zoneMinutes'>;
 
-/** The scan for large values fills a `collector`, which the deletion's scan then gets as `knownZnodes`. */
-type ScanMemory = Partial<Record<'collector' | 'knownZnodes', KnownZnodes | undefined>>;
+interface ScanOptions {
+  /** Set for the first scan, which looks for large values. It receives every znode that the scan reads. */
+  readonly collector?: KnownZnodes | undefined;
+  /** Set for the second scan, which deletes. It is the first scan's `collector`. */
+  readonly knownZnodes?: KnownZnodes | undefined;
+}
 
 export async function runDeleteMatchesJob(
   run: TransferJobRun,
@@ -211,7 +215,7 @@ class MatchDeletion {
     };
   }
 
-  async #scan(after: string | null, { collector, knownZnodes }: ScanMemory): Promise<void> {
+  async #scan(after: string | null, { collector, knownZnodes }: ScanOptions): Promise<void> {
     const { run, endpoint, matcher, root } = this.#deps;
     const walker = new LiveSubtreeWalker(endpoint, root, {
       acl: this.#readsAcl,

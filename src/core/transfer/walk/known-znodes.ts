@@ -19,7 +19,7 @@ const MAX_RANGES = 16_384;
 export interface KnownMetadata {
   readonly acl: readonly Acl[];
   readonly masked: boolean;
-  /** The stat of the one with the most data. All have its `aversion`. */
+  /** The stat of the range's largest znode, which sizes the batches. Every znode of the range has its `aversion`. */
   largest: Stat;
 }
 
@@ -50,7 +50,8 @@ export class KnownZnodes {
     if (current !== null && next !== null && hasSameAcl(current, next)) {
       if (next.largest.dataLength > current.largest.dataLength) current.largest = next.largest;
     } else if (current !== null || next !== null) {
-      if (this.#ranges.push({ firstPath: entry.path, known: next }) === MAX_RANGES) this.close();
+      this.#ranges.push({ firstPath: entry.path, known: next });
+      if (this.#ranges.length === MAX_RANGES) this.close();
     }
   }
 
@@ -59,7 +60,11 @@ export class KnownZnodes {
     this.#isClosed = true;
   }
 
-  /** @param parent The current stat of the znode's parent. */
+  /**
+   * Returns what the first walk has seen of a znode, or null if the znode needs a request of its own.
+   *
+   * @param parent The current stat of the znode's parent.
+   */
   find(relative: string, parent: Stat): KnownMetadata | null {
     // The parent may have a new child, which can have any size.
     if (parent.pzxid > this.#zxid || compareInTraversalOrder(relative, this.#lastPath) > 0) return null;

@@ -148,10 +148,9 @@ function formatExcerpt({ path, excerpt, maskedExcerpt }: SearchHit): string {
   if (excerpt === null) return '';
 
   const { before, match, after } = maskedExcerpt ?? excerpt;
-  const redacted = { before: '', match: '', after: maskSecretsInText(before + match + after, path).trimStart() };
-  return Object.values(formatSnippetForDisplay(redacted, isSecretName(path) || isSecretZnode(connectionId, path))).join(
-    '',
-  );
+  const redacted = maskSecretsInText(before + match + after, path).trim();
+  const isHidden = isSecretName(path) || isSecretZnode(connectionId, path);
+  return formatSnippetForDisplay({ before: '', match: redacted, after: '' }, isHidden).match;
 }
 
 function save(name: string, format: () => string): void {

@@ -24,7 +24,7 @@ import { chooseWritableDirectory } from '#platform/files/writable-directory.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
-import { JobSides } from './job-sides.ts';
+import { SideConnections } from './side-connections.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 import { SideUndo, type JobUndo } from './undo-job-side.ts';
 
@@ -55,7 +55,12 @@ export async function undoCommandJob(
     jobId: sides.length > 1 ? createRandomId(cryptoRandomGenerator) : undefined,
     journal,
     writer: new ChangeWriter({ journal, tools, clock: nodeJsClock, tasks: new TaskManager() }),
-    sides: new JobSides(command, { ...context.deps, env: context.env, terminal: hooks.terminal, signal: stop.signal }),
+    connections: new SideConnections(command, {
+      ...context.deps,
+      env: context.env,
+      terminal: hooks.terminal,
+      signal: stop.signal,
+    }),
     undoIds: [],
   };
   try {
@@ -63,7 +68,7 @@ export async function undoCommandJob(
   } catch (error) {
     return reportRefusal(undo, error);
   } finally {
-    await undo.sides.close();
+    await undo.connections.close();
     printRedoCommand(undo);
   }
 }
@@ -84,7 +89,7 @@ function openJournal({ deps: { dataDirectory, logger, stderr } }: CliRunContext)
 }
 
 async function undoSides(undo: JobUndo, pending: readonly HistoryOperation[]): Promise<number> {
-  const open = (side: HistoryOperation) => undo.sides.open(side, side.path, undo.command.dryRun === true);
+  const open = (side: HistoryOperation) => undo.connections.open(side, side.path, undo.command.dryRun === true);
   if (undo.command.confirmTarget === true) {
     const targets: (EnsembleTarget | undefined)[] = [];
     for (const side of pending) targets.push((await open(side)).target);

@@ -30,7 +30,7 @@ import { nodeJsClock } from '#platform/runtime/node-clock.ts';
 import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.ts';
 import { listAdvice, listPartialArchiveNotices } from './job-advice.ts';
 import { UndoJobResults } from './job-results.ts';
-import type { JobSide, JobSides } from './job-sides.ts';
+import type { SideConnection, SideConnections } from './side-connections.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 
 const MAX_EXAMPLES = 10;
@@ -52,7 +52,7 @@ export interface JobUndo {
   readonly jobId: string | undefined;
   readonly journal: UndoJournal;
   readonly writer: ChangeWriter;
-  readonly sides: JobSides;
+  readonly connections: SideConnections;
   /** The IDs that the sides have recorded. */
   readonly undoIds: string[];
 }
@@ -79,16 +79,21 @@ export class SideUndo {
   readonly #undo: JobUndo;
   readonly #operation: HistoryOperation;
   readonly #earlierSide: HistoryOperation | undefined;
-  readonly #side: JobSide;
+  readonly #connection: SideConnection;
   /** It gives the reports their root. */
   readonly #task: TransferOperationAndOperands;
 
-  constructor(undo: JobUndo, operation: HistoryOperation, earlierSide: HistoryOperation | undefined, side: JobSide) {
+  constructor(
+    undo: JobUndo,
+    operation: HistoryOperation,
+    earlierSide: HistoryOperation | undefined,
+    connection: SideConnection,
+  ) {
     this.#undo = undo;
     this.#operation = operation;
     this.#earlierSide = earlierSide;
-    this.#side = side;
-    this.#task = { verb: 'delete', at: { kind: 'live', connect: side.connect, path: operation.path }, yes: true };
+    this.#connection = connection;
+    this.#task = { verb: 'delete', at: { kind: 'live', connect: connection.connect, path: operation.path }, yes: true };
   }
 
   /** @throws UsageError if the undo is refused or not confirmed. */
@@ -99,7 +104,7 @@ export class SideUndo {
 
     const mask = createPasswordMasker(process.argv.slice(2));
     const write = (text: string): void => deps.stdout(mask(text));
-    const undoTitle = `${title} in ${this.#side.connect} ${escapeForDisplay(this.#operation.path)}`;
+    const undoTitle = `${title} in ${this.#connection.connect} ${escapeForDisplay(this.#operation.path)}`;
     const jsonReport = json === true ? createJsonTransferReport(write, nowMs) : null;
     const report =
       jsonReport ?? createTextTransferReport({ task: this.#task, dryRun, undoTitle, hasEarlierRun: false, write });
@@ -121,7 +126,7 @@ export class SideUndo {
         : consent;
     if (ended.result === null) return ended.interrupted ?? EXIT_USAGE;
 
-    const { sides } = this.#side;
+    const { sides } = this.#connection;
     const result = await addFailureHints(ended.result, sides, sides.command);
     const { undoId } = ended;
     const archive = json === true && undoId !== undefined ? { undoId, needsAuth: command.auth.length > 0 } : null;
@@ -181,7 +186,7 @@ export class SideUndo {
     for (const path of planned.result.createdParents ?? [])
       deps.stderr(`zooscope: warning: the undo creates the missing parent ${escapeForDisplay(path)} without data\n`);
 
-    const place = `${this.#side.connect} ${escapeForDisplay(this.#operation.path)}`;
+    const place = `${this.#connection.connect} ${escapeForDisplay(this.#operation.path)}`;
     const writes = `${formatNodeCount(counts.create + counts.change)} to restore, ${counts.remove} to delete`;
     if (await askYesOrNo(hooks.terminal, `Undo the ${name} in ${place} (${writes})?`)) return acceptsAcl;
     const unchanged = this.#earlierSide === undefined ? 'nothing' : 'nothing more';
@@ -189,7 +194,7 @@ export class SideUndo {
   }
 
   async #runPass(pass: Pass): Promise<EndedPass> {
-    const { deps, hooks, sides, stop, undoIds } = this.#undo;
+    const { deps, hooks, connections, stop, undoIds } = this.#undo;
     const results = new UndoJobResults(this.#operation);
     const idleTimer = createJobIdleTimer(nowMs);
     const progressLine = createTransferProgressLine({ columns: hooks.columns, write: rawOutputWriters.stderr, nowMs });
@@ -202,7 +207,7 @@ export class SideUndo {
       onProgress: (progress) => {
         idleTimer.update(progress);
         pass.onProgress?.(results.toProgress(progress));
-        progressLine.show(progress, this.#side.sides.describeFailure(), idleTimer.getIdleMs());
+        progressLine.show(progress, this.#connection.sides.describeFailure(), idleTimer.getIdleMs());
       },
     });
 
@@ -211,7 +216,7 @@ export class SideUndo {
       deps.stderr(
         'zooscope: stopping after the outstanding requests complete. Press Ctrl+C again to exit immediately\n',
       );
-      sides.cancelPrompts();
+      connections.cancelPrompts();
       job.handle.cancel();
       stop.abort();
     });
@@ -241,7 +246,7 @@ export class SideUndo {
       conflicts: command.overwrite === true ? 'overwrite' : 'leave',
       acceptsAcl,
       keepCounters: command.keepCounters,
-      source: this.#side.source,
+      source: this.#connection.source,
       moves: this.#createMoveLookup(),
       earlierSide: this.#earlierSide,
     } as const;
@@ -259,7 +264,7 @@ export class SideUndo {
     let client: ReturnType<MoveLookup['findClient']> | undefined;
     return {
       findJobRoute: () => Promise.resolve(undefined),
-      findClient: (end) => (client ??= this.#undo.sides.readOriginals(end, route)),
+      findClient: (end) => (client ??= this.#undo.connections.readOriginals(end, route)),
     };
   }
 }

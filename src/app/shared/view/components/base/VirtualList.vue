@@ -87,7 +87,10 @@ watch(
   { immediate: true },
 );
 
-/** As a component of its own, a row's content is skipped while its props stay the same. */
+/**
+ * As a component of its own, a row's content is skipped while its props stay the same. `source` is only there to be
+ * compared: a parent that renders again passes a new `itemOf`, and its slot may then have new variables too.
+ */
 const CachedRow = ({ item, at }: { item: Item; at: number; source: unknown }) =>
   renderSlot(slots as Slots, 'default', { item, at });
 CachedRow.props = ['item', 'at', 'source'];

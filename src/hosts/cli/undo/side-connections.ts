@@ -28,7 +28,7 @@ const SESSION_TIMEOUT_MS = 30_000;
 /** Matches the side in a name such as `ZOOSCOPE_AUTH_FROM_FILE`. */
 const SIDE_IN_VARIABLE = /(?<=^ZOOSCOPE_\w+_)(?:FROM|TO)(?=(?:_FILE)?$)/;
 
-export interface JobSide {
+export interface SideConnection {
   /** Its command describes a deletion at the side's path, which is what the shared reports and hints need to know. */
   readonly sides: TransferSourceAndTarget;
   readonly connect: string;
@@ -38,21 +38,21 @@ export interface JobSide {
   readonly source: JobSessionProvider;
 }
 
-type JobSideDeps = Omit<OpenSourceAndTargetOptions, 'command'> & {
+type SideConnectionDeps = Omit<OpenSourceAndTargetOptions, 'command'> & {
   readonly stderr: (text: string) => void;
   readonly signal: CancelSignal;
 };
 
-export class JobSides {
+export class SideConnections {
   readonly #command: ParsedUndoCommand;
-  readonly #deps: JobSideDeps;
+  readonly #deps: SideConnectionDeps;
   /** Each side asks for its passwords once. */
-  readonly #opened = new Map<string | undefined, JobSide>();
+  readonly #opened = new Map<string | undefined, SideConnection>();
   readonly #readers: TransferEnsembleConnection[] = [];
   /** A side may have several sessions, but warns once. */
   readonly #warnings = new Set<string>();
 
-  constructor(command: ParsedUndoCommand, deps: JobSideDeps) {
+  constructor(command: ParsedUndoCommand, deps: SideConnectionDeps) {
     this.#command = command;
     this.#deps = deps;
   }
@@ -61,7 +61,7 @@ export class JobSides {
    * @param isOnlyRead If so, it neither warns about production nor refuses a read-only connection.
    * @throws UsageError OtherEnsemble, ReadOnlyConnection or BadOptions.
    */
-  async open(end: MoveEnd, path: string, isOnlyRead: boolean): Promise<JobSide> {
+  async open(end: MoveEnd, path: string, isOnlyRead: boolean): Promise<SideConnection> {
     const side = this.#opened.get(end.jobSide?.name) ?? (await this.#connect(end, path, isOnlyRead));
     const { command } = side.sides;
     if (command.networks?.[1] !== end.jobSide?.network && this.#command.confirmTarget !== true)
@@ -95,7 +95,7 @@ export class JobSides {
     for (const { sides } of this.#opened.values()) sides.close();
   }
 
-  async #connect(end: MoveEnd, path: string, isOnlyRead: boolean): Promise<JobSide> {
+  async #connect(end: MoveEnd, path: string, isOnlyRead: boolean): Promise<SideConnection> {
     const env = selectSide(this.#deps.env, end.jobSide?.name);
     const command = this.#describe(end, path, isOnlyRead, env);
     const sides = await openTransferSourceAndTarget({ ...this.#deps, command, env });
