@@ -11,13 +11,15 @@ const STRUCTURE_START = /^(?:[[{]|\/[/*]|-(?:--)?(?:\s|$))/;
 /** Matches a further pair in a value, such as ` port=` or `;User Id=`. In `cn=a,dc=b`, the comma separates none. */
 const FURTHER_PAIR = /[\s;&][\p{L}_][\p{L}\w.-]{0,200} ?=|^[^=,]*,[\p{L}_][\p{L}\w.-]{0,200}=/u;
 const URL_VALUE = /^(?:jdbc\\?:|[a-z][\w+.:\\-]{0,100}:\/\/)\S*$/i;
-/** Each matches a single value that has pairs of its own: an address with a query, an SQL statement, a JAAS entry. */
+/** Each matches a single value that has pairs of its own: a URL, an address with a query, a JAAS entry. */
 const VALUES_WITH_PAIRS = [
   URL_VALUE,
-  /^[\w.:\\,-]{0,1000}\/[\w./-]{0,1000}\?\S*$/,
-  /^(?:select\s.{0,1000}\sfrom|update\s+\S+\s+set|delete\s+from|insert\s+into)\s/i,
+  /^[\w.:\\,-]{0,1000}\/[\w./-]{0,1000}\?[^\s;,]*$/,
   /^[\w.]{1,200}LoginModule\s+(?:required|requisite|sufficient|optional)\s[^;]*;$/,
 ];
+const SQL_START = /^(?:select\s.{0,1000}\sfrom|update\s+\S+\s+set|delete\s+from|insert\s+into)\s/i;
+/** Matches the start of a condition or an assignment in SQL, such as ` where id=`. */
+const SQL_COMPARISON = /\s(?:where|and|or|not|on|when|having|set)\s{1,200}[\w.]{1,200} ?=/gi;
 /** Matches padded Base64. With one `=`, it needs a digit, `+` or `/`, which a key such as `allowedHostnameList` lacks. */
 const BASE64_TOKEN = /^(?:[\w+/-]{14,}==|(?=.*[\d+/])[\w+/-]{19,}=)$/;
 
@@ -73,5 +75,7 @@ export function isBase64Token(text: string): boolean {
 /** Whether the whole text is a line such as `host=a port=1`, which Java would read as one property. */
 export function isLineOfSeveralPairs(text: string): boolean {
   const value = /^[^\s=:]+ ?= ?([^\r\n]*)$/.exec(text.trim())?.[1];
-  return value !== undefined && FURTHER_PAIR.test(value) && !VALUES_WITH_PAIRS.some((each) => each.test(value));
+  if (value === undefined || VALUES_WITH_PAIRS.some((each) => each.test(value))) return false;
+
+  return FURTHER_PAIR.test(SQL_START.test(value) ? value.replace(SQL_COMPARISON, ' ') : value);
 }

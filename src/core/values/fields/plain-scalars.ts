@@ -10,6 +10,8 @@ const FLOAT =
 /** SnakeYAML reads any longer scalar as a string. */
 const MAX_NUMBER_LENGTH = 1024;
 
+export const isPlainInteger = (text: string): boolean => INTEGER.test(text);
+
 export function detectPlainScalarType(text: string): ScalarType {
   if (text.length > MAX_NUMBER_LENGTH) return 'string';
   if (NULL.test(text)) return 'null';

@@ -2,14 +2,16 @@
 
 import { findJsonSyntaxProblem } from '../../json-text.ts';
 import type { ScalarField } from '../model.ts';
-import { detectPlainScalarType } from '../plain-scalars.ts';
+import { detectPlainScalarType, isPlainInteger } from '../plain-scalars.ts';
 import type { TypedValue } from './field-change.ts';
 import type { Layout } from './layout.ts';
 
 /** Matches what YAML allows only as an escape, or what YAML 1.1 reads as a line break. */
 const YAML_UNPRINTABLE = /[\0-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g;
 /** Matches a string for SnakeYAML that other parsers read as a date, a number or a boolean, or that Maven replaces. */
-const DOUBTFUL_PLAIN_STRING = /^(?:\d{4}-\d\d?-\d\d?(?:$|[Tt ])|0o[0-7]+$|[-+]?0\d*[89]\d*$|(?:[yYnN=]|<<)$|@)/;
+const DOUBTFUL_PLAIN_STRING = /^(?:\d{4}-\d\d?-\d\d?(?:$|[Tt ])|0o[0-7]+$|[-+]?0\d*[89]\d*$|[yYnN]$|@)/;
+/** Matches what parsers fail to load without quotes: YAML's special keys, and a float without digits, such as `._`. */
+const UNLOADABLE_PLAIN = /^(?:<<|=|[-+]?\._+(?:[eE][-+]?\d+)?)$/;
 /** Captures the indentation digit of a block scalar's header, its comment, the line break and the indentation. */
 const BLOCK_START = /^[|>][+-]?(\d?)[+-]?([^\r\n]*)(\r?\n|$)(?:[ \t]*\r?\n)*( *)/;
 const PROPERTY_ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 't', '\f': 'f' };
@@ -61,8 +63,14 @@ export function spellYamlKey(name: string, spelling: string | undefined, inBrack
   return !inBrackets || spelling !== name || isSafeInBrackets(name) ? spelling : quoteYaml(name);
 }
 
-export const violatesTypeTag = (old: ScalarField, text: string): boolean =>
-  old.tag !== undefined && old.type !== 'string' && detectPlainScalarType(text) !== old.type;
+/** Whether SnakeYAML would fail to load the text with the tag that the field has, such as `!!int`. */
+export function violatesTypeTag({ tag, type }: ScalarField, text: string): boolean {
+  if (tag === undefined || type === 'string') return false;
+  if (detectPlainScalarType(text) !== type || UNLOADABLE_PLAIN.test(text)) return true;
+
+  if (tag.endsWith(':int')) return !isPlainInteger(text);
+  return tag.endsWith(':float') && /^[-+]?0[xb]/.test(text);
+}
 
 /**
  * Whether YAML would read another value than the user probably means, and quotes would change the field's type. A
@@ -99,7 +107,7 @@ function spellYaml(source: string, old: ScalarField | undefined, value: TypedVal
 
 /** A string must stay a string. A number or a boolean may become what the new value looks like. */
 function canStayPlain(old: ScalarField | undefined, { text, isString }: TypedValue, inBrackets: boolean): boolean {
-  if (UNSAFE_PLAIN.test(text)) return false;
+  if (UNSAFE_PLAIN.test(text) || UNLOADABLE_PLAIN.test(text)) return false;
   if (DOUBTFUL_PLAIN_STRING.test(text) && !DOUBTFUL_PLAIN_STRING.test(old?.value ?? '')) return false;
   if (detectPlainScalarType(text) === 'string') return !inBrackets || isSafeInBrackets(text);
 

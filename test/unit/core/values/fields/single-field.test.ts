@@ -47,6 +47,11 @@ describe('replacing a scalar', () => {
     ['a=select * from t where id=1', 'x', 'a=x'],
     ['a=org.a.PlainLoginModule required username="b" password="c";', 'x', 'a=x'],
     ['a=db:3306/shop?b=1&c=2', 'x', 'a=x'],
+    ['a=update t set b=1 where c = 2 and t.d=3', 'x', 'a=x'],
+    ['a: 1', '._', 'a: "._"'],
+    ['a: 2025-01-31', '<<', 'a: "<<"'],
+    ['a: !!float 1.5', '2', 'a: !!float 2'],
+    ['a: !!int 1', '0x1F', 'a: !!int 0x1F'],
     ['a: x', '0089', 'a: "0089"'],
     ['a: 0600', '0644', 'a: 0644'],
     ['a: 1', '0.50', 'a: 0.50'],
@@ -118,6 +123,14 @@ describe('replacing a scalar', () => {
     expect(runSlicedTaskWithoutPausing(task)).toMatchObject({ text: expected });
   });
 
+  it.each([
+    ['a: !!float 5', '0x1F'],
+    ['a: !!float 5', '._'],
+    ['a: !!int 5', '1.5'],
+  ])('refuses to make %j unloadable with %s', (text, value) => {
+    expect(replace(text, 'a', value)).toEqual({ reason: 'unwritable' });
+  });
+
   it('reports a changed type', () => {
     expect(replace('a: 5', 'a', 'many')).toEqual({ text: 'a: many', oldType: 'number', newType: 'string' });
   });
@@ -146,6 +159,9 @@ describe('replacing a scalar', () => {
     ['a=db-7 port=5432', 'a', { reason: 'severalPairs' }],
     ['a=db:5432;User Id=sa\n', 'a', { reason: 'severalPairs' }],
     ['a=select b=2', 'a', { reason: 'severalPairs' }],
+    ['a=select * from t;interval=60', 'a', { reason: 'severalPairs' }],
+    ['a=select * from t where id=1 timeout=30', 'a', { reason: 'severalPairs' }],
+    ['a=db:3306/shop?ssl=true;user=sa', 'a', { reason: 'severalPairs' }],
     ['a=1&b=2', 'a', { reason: 'severalPairs' }],
     ['a=1,b=2', 'a', { reason: 'severalPairs' }],
     ['a=http://db b=2', 'a', { reason: 'severalPairs' }],
