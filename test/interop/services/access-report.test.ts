@@ -133,6 +133,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the access report', (
   const reportByCli = async (...argv: string[]) =>
     JSON.parse((await runCli('acl', ...argv, '--json')).out) as AccessReport;
 
+  test('the command masks a password in a URL-encoded name', async () => {
+    const path = `/dubbo/${encodeURIComponent('dubbo://app:s3cret@host:20880/shop?token=s3cret')}`;
+    await kazoo.run(
+      `from kazoo.security import make_digest_acl
+zk.create('/dubbo')
+zk.create(args, acl=[make_digest_acl('bob', 'pw', all=True)])`,
+      path,
+    );
+
+    for (const options of [[], ['--json']]) {
+      const { out } = await runCli('acl', servers.connectString, '/dubbo', ...options);
+      expect(out).toContain('app%3A••••••%40host');
+      expect(out).not.toContain('s3cret');
+    }
+  });
+
   test('it agrees with real clients on random trees of ACLs', async () => {
     const totals = { exposed: 0, deletable: 0, kept: 0 };
     for (const seed of SEEDS) {

@@ -3,6 +3,7 @@
 import type { AccessGroup, AccessReport } from '#app/acl/contract/access-report.ts';
 import type { PathSample } from '#app/acl/contract/acl-editor.ts';
 import { countFindings, filterReportByUser, formatAccessEntry, usesNoAcls } from '#app/acl/core/access-rights.ts';
+import { maskReportPaths } from '#app/acl/core/mask-report.ts';
 import { reportAccess } from '#app/acl/service/report-access.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
@@ -72,7 +73,7 @@ export async function runAccessReport(
   { check, user }: AccessCommandArguments,
   json: boolean,
 ): Promise<{ readonly output: string; readonly exitCode: number }> {
-  const whole = await reportAccess(context, path);
+  const whole = maskReportPaths(await reportAccess(context, path));
   const report = user === undefined ? whole : filterReportByUser(whole, user);
   const hasFailed = check && (countFindings(report) > 0 || report.incomplete.length > 0);
   return { output: json ? toJsonOutputLine(report) : formatAccessReport(report), exitCode: hasFailed ? 1 : 0 };

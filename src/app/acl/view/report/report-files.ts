@@ -2,18 +2,16 @@
 
 import { formatCsvForExcel } from '#core/base/csv.ts';
 import { formatIncompleteLines } from '#core/model/completeness.ts';
-import { maskZnodeNames } from '#core/values/readable-names.ts';
 import type { AccessGroup, AccessReport } from '../../contract/access-report.ts';
 import type { PathSample } from '../../contract/acl-editor.ts';
 import { formatAccessEntry } from '../../core/access-rights.ts';
+import { maskReportPaths } from '../../core/mask-report.ts';
 
-const maskPaths = (_key: string, value: unknown): unknown =>
-  typeof value === 'string' && value.startsWith('/') ? maskZnodeNames(value) : value;
-
-export const formatReportAsJson = (report: AccessReport): string => `${JSON.stringify(report, maskPaths, 2)}\n`;
+export const formatReportAsJson = (report: AccessReport): string =>
+  `${JSON.stringify(maskReportPaths(report), null, 2)}\n`;
 
 const listPaths = ({ count, paths }: PathSample): string[] => [
-  ...paths.map((path) => maskZnodeNames(path)),
+  ...paths,
   ...(count > paths.length ? [`and ${count - paths.length} more`] : []),
 ];
 
@@ -23,10 +21,11 @@ function listGroupRows({ acl, hashesHidden, count, topmost, userPerms }: AccessG
   return listPaths(topmost).map((path, at) => ['acl', path, entries, at === 0 ? count : null, user, userPerms]);
 }
 
-export function formatReportAsCsv({ groups, user, findings, notes, unreadable, incomplete }: AccessReport): string {
+export function formatReportAsCsv(report: AccessReport): string {
+  const { groups, user, findings, notes, unreadable, incomplete } = maskReportPaths(report);
   const listed = Object.entries({ ...findings, ...notes, unreadable });
   const rows = [
-    ...formatIncompleteLines(incomplete).map((line) => ['incomplete', maskZnodeNames(line)]),
+    ...formatIncompleteLines(incomplete).map((line) => ['incomplete', line]),
     ...listed.flatMap(([kind, sample]) => listPaths(sample).map((path) => [kind, path])),
     ...groups.flatMap((group) => listGroupRows(group, user)),
   ];
