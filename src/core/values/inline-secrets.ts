@@ -18,10 +18,15 @@ const DSN_PASSWORD = /(?<=\w\\?:)(?!\\?\/\\?\/)[^\s"']{1,200}?(?=@(?:(?:tcp[46]?
 const ORACLE_PASSWORD = /jdbc\\?:oracle\\?:\w{1,10}\\?:[\w$#]{1,200}\\?\/([^\s@"]{1,200})@/dg;
 /** Captures the token in `Authorization: Bearer t0k3n`. */
 const AUTHORIZATION = /authorization[\\"':=[ \t]{1,9}(?:bearer|basic|token) ((?:[\w.~+/=-]|\\[/=]){1,65536})/dgi;
-/** Captures a long token without a scheme. The digit tells it from the name of a class. */
-const BARE_AUTHORIZATION = /authorization[\\"':= \t]{1,9}(?=[a-z_.-]{0,200}\d)([\w.~+/=-]{20,65536})/dgi;
-/** Captures the token that is the whole login of a URL, as for GitHub or Sentry. */
-const URL_TOKEN = /https?\\?:\\?\/\\?\/([\w-]{20,200})@/dg;
+/** Matches a name of three or more words, such as `com.shop.oauth2.Provider` or `/etc/v2/rules.json`. */
+const WORDS = /\/?(?:[a-z]{1,20}(?:\d[a-z]{0,15})?(?:[._/-]|(?![\w+=]))){3,20}(?![\w.~+/=-])/;
+/** Captures a long token without a scheme. It has a digit, and is not made of words. */
+const BARE_AUTHORIZATION = new RegExp(
+  String.raw`authorization[\\"':= \t]{1,9}(?=[a-z_.-]{0,200}\d)(?!${WORDS.source})([\w.~+/=-]{20,65536})`,
+  'dgi',
+);
+/** Captures the token that is the whole login of a URL, as for GitHub or Sentry, but not a name such as `ci-deploy`. */
+const URL_TOKEN = /https?\\?:\\?\/\\?\/(?![A-Za-z_-]{1,31}@)([\w-]{20,200})@/dg;
 /** Captures the password in Redis's `requirepass pw1`. */
 const REDIS_PASSWORD = /^(?:requirepass|masterauth)[ \t]{1,200}([^\s=:].*)/dgm;
 /** Captures the password in `dubbo%3A%2F%2Fapp%3Apw1%40host`. */

@@ -33,9 +33,16 @@ const BOOLEAN = /^(?:true|false)$/i;
 const QUANTITY = /^-?\d+(?:\.\d+)?(?:ms|[smhd])?$/;
 /** Matches a map, a list, or a text of several lines. */
 const NOT_ONE_SCALAR = /^[[{]|\n/;
-/** Matches the text in triple, double, single or escaped quotes, or in a CDATA section, if the value ends with it. */
+/**
+ * Matches the text in triple, double, single or escaped quotes, or in a CDATA section, if the value ends with it. A shell
+ * writes a single quote within single quotes as `'\''` or `'"'"'`.
+ */
 const ENCLOSED =
-  /(?:("""|''')((?:(?!\1)[^]){0,65536})\1|"((?:[^"\\\n]|\\.){0,65536})"|'((?:[^'\n]|''){0,65536})'|\\"((?:[^"\\\n]|\\\\\\.|\\[^"]){0,65536})\\"|<!\[CDATA\[((?:[^<]|<(?!!\[)){0,65536}?)\]\]>)(?![^\s,;})\]/<>"\\&])/dy;
+  /(?:("""|''')((?:(?!\1)[^]){0,65536})\1|"((?:[^"\\\n]|\\.){0,65536})"|'((?:[^'\n]|''|'\\''|'"'"'){0,65536})'|\\"((?:[^"\\\n]|\\\\\\.|\\[^"]){0,65536})\\"|<!\[CDATA\[((?:[^<]|<(?!!\[)){0,65536}?)\]\]>)(?![^\s,;})\]/<>"\\&])/dy;
+/** Matches the name of a variable in a `.env` file or a shell, with its separator. */
+const VARIABLE_LEAD = /^[A-Z\d_]+=$/;
+/** Matches the quoted value of such a variable, if it has several lines. */
+const ENCLOSED_LINES = /(?:"((?:[^"\\]|\\[^]){1,65536})"|'([^']{1,65536})')(?=[ \t]{0,200}$)/dmy;
 /** Matches a quote that ends the surrounding string, as after `user=root&password=`. */
 const CLOSING_QUOTE = /\\?["'](?=[,}\]]|\s?\/?>| \w+="|$)/my;
 /** Matches a text that is only a query or a connection string, and captures its separator. */
@@ -46,8 +53,8 @@ const MARGIN = /(?:^|[\r\n])[ \t#!-]*$/;
 const MARGIN_AND_KEY_START = /(?:^|[\r\n])[ \t#!-]*["']?[\w./[\]-]*$/;
 /** Matches the start of a YAML map in braces, up to one of its keys. */
 const OPEN_FLOW_MAP = /(?:^|[:-] )\{(?:[^{}\n]*,)? ?$/;
-/** Matches what ends the value in a string such as `"DB_PASSWORD=a b"`: another pair, or another option. */
-const NEXT_PAIR_IN_STRING = /\s-|\s[\w.-]{1,200}=|[,;&][\w. -]{1,200}=|;(?=\\?")/;
+/** Matches another pair or option, which ends the value in a string such as `"DB_PASSWORD=a b"`. A password may have `&b=`. */
+const NEXT_PAIR_IN_STRING = /\s-|\s[\w.-]{1,200}=|[,;][\w. -]{1,200}=|;(?=\\?")/;
 const BLOCK_HEADER = /[|>][+-]?\r?\n +|\s*/y;
 
 /** Matches the start of a ClickHouse table's metadata, whose keys are columns. */
@@ -124,6 +131,12 @@ function getInlinePattern(before: string, lead: string, kind: TextValueKind): Re
   return new RegExp(String.raw`(?:\$?\{[^}"\n]{1,200}\})?[^]*?(?=${ends.map(({ source }) => source).join('|')})`, 'y');
 }
 
+function findEnclosedText(pattern: RegExp, text: string, start: number): SecretSpan | undefined {
+  pattern.lastIndex = start;
+  const range = pattern.exec(text)?.indices?.findLast(Boolean);
+  return range && { start: range[0], end: range[1] };
+}
+
 function locateValue(text: string, kind: TextValueKind, nameStart: number, start: number): SecretSpan {
   const separator = nameStart === 0 ? PARAMETER_LIST.exec(text)?.[1] : undefined;
   const before = separator ?? text.slice(Math.max(0, nameStart - 200), nameStart);
@@ -135,10 +148,11 @@ function locateValue(text: string, kind: TextValueKind, nameStart: number, start
   const startsWith = (pattern: RegExp): boolean => upTo(pattern).end > start;
   const coverMore = () => ({ start: upTo(BLOCK_HEADER).end, end: findValueEnd(text, nameStart, start) ?? start });
 
-  ENCLOSED.lastIndex = start;
-  const enclosed = ENCLOSED.exec(text)?.indices?.findLast(Boolean);
+  const enclosed =
+    findEnclosedText(ENCLOSED, text, start) ??
+    (VARIABLE_LEAD.test(lead) ? findEnclosedText(ENCLOSED_LINES, text, start) : undefined);
   if (text[start - 1] === '>' && !(enclosed && text[start] === '<')) return coverMore();
-  if (enclosed) return { start: enclosed[0], end: enclosed[1] };
+  if (enclosed) return enclosed;
 
   if (margin !== undefined && kind === 'properties') return upTo(/[#!]/.test(margin) ? /.*/y : CONTINUED_LINE);
   if (startsWith(/\[|\{\s*"/y)) return { start, end: findContainerEnd(text, start) };

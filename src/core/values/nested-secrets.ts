@@ -27,7 +27,7 @@ const NAME_AND_VALUE = new RegExp(
 /** Most texts have no `value` field, and this is much faster to search for than a pair. */
 const VALUE_FIELD_HINT = /value"?:/i;
 /** Captures the indentation and the lines of a YAML block. */
-const BLOCK = /[|>][+-]?\d?(?: +#.*)?\r?\n( +)(\S.*(?:(?:\r?\n){1,9}\1.*){0,10000})/dy;
+const BLOCK = /[|>][+-]?\d?(?: +#.{0,200})?\r?\n( +)(\S.*(?:(?:\r?\n){1,9}\1.*){0,10000})/dy;
 /** Matches `export X=` or `set X=` in a shell, and `x[0]=` in properties. `x[a]=` before several words may be a log message. */
 const ASSIGNMENT =
   /^(?:(?:export|set) +(\w+)=(?=[^\s"'])|([\p{L}\w.-]{1,200})\[(?=\d|\S+$)[\w.[\]-]{1,200} ?= *(?=\S)).+/gmu;

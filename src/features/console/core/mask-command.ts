@@ -6,10 +6,10 @@ import { maskZnodeNames } from '#core/values/readable-names.ts';
 import { SECRET_MASK } from '#core/values/secrets.ts';
 
 /**
- * Matches `addauth digest bob:s3cret`, and the mistakes `addauth bob:s3cret` and `addauth digest:bob:s3cret`. Quoting
+ * Matches `addauth digest bob:s3cret`, and the mistakes `adauth bob:s3cret` and `addauth digest:bob:s3cret`. Quoting
  * can hide where the credentials end, so the rest of the line counts.
  */
-const ADD_AUTH = /(add_?auth\s+(?:[^\s:]*:|\S+\s+(?:[^\s:]*:)?)).+/gi;
+const ADD_AUTH = /((?:add|\bad)[_-]?auth\s+(?:[^\s:]*:|\S+\s+(?:[^\s:]*:)?)).+/gi;
 /** Matches the arguments of a misspelt `addauth`, as in `adauth digest bob:s3cret`. */
 const DIGEST_LOGIN = /(\sdigest\s+[^\s:/]{1,200}:).+/gi;
 

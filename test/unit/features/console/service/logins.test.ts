@@ -52,7 +52,9 @@ test.each([
 ])('%s is shown as %s', (line, shown) => expect(maskCommandPasswords(line)).toBe(shown));
 
 test.each([
-  ['adauth digest bob:s3cret', 0],
+  ['addath digest bob:s3cret', 0],
+  ['adauth bob:s3cret', 0],
+  ['gte /app/db:3306', 1],
   ['setAcl /a username_password:bob:s3cret:rw', 0],
   ['set /app root:s3cret@tcp(db:3306)/shop', 0],
   ['set /app db:3306', 1],
