@@ -177,6 +177,29 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     },
   );
 
+  // The first checkpoint follows 500 znodes.
+  test.each([
+    ['before', { entries: 100, killedAt: 1, rate: 50 }],
+    ['after', { entries: 1_500, killedAt: 900, rate: 600 }],
+  ])('a copy that is killed %s its first checkpoint keeps the counter of a read-only queue', async (_when, plan) => {
+    const acl = [{ perms: Perms.READ, id: WORLD_ANYONE_ID }];
+    const entry = Op.create(absolute('a/item-'), null, { mode: CreateMode.PERSISTENT_SEQUENTIAL });
+    await createParent('a', 40);
+    await world.superuser.multi(Array.from({ length: plan.entries }, () => entry));
+    await world.superuser.setACL(absolute('a'), acl, -1);
+
+    const first = start(['copy', ...sides(), '--rate', String(plan.rate)]);
+    const countCopies = () => readCounter('b').catch(() => 0);
+    await expect.poll(countCopies, { interval: 10, timeout: 30_000 }).toBeGreaterThanOrEqual(plan.killedAt);
+    first.child.kill('SIGKILL');
+    await first.ended;
+    expect(await countCopies()).toBeLessThan(40 + plan.entries);
+
+    const { code } = await run(['copy', ...sides(), '--resume']);
+    expect([code, await readCounter('b')]).toEqual([0, 40 + plan.entries]);
+    expect((await world.superuser.getACL(absolute('b'))).acl).toEqual(acl);
+  });
+
   test('a copy predicts the steps of a read-only queue, and takes none for other read-only parents', async () => {
     await create({ a: '' });
     for (const parent of ['a/queue', 'a/plain']) await createParent(parent, 40);

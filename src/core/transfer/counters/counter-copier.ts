@@ -10,7 +10,7 @@ import { jobMessages } from '../../messages/jobs.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { UsageError } from '../../model/errors.ts';
 import type { LiveSubtreeRef, SubtreeRef } from '../api.ts';
-import { toAbsolutePath } from '../../model/relative-path.ts';
+import { getRelativeParent, toAbsolutePath } from '../../model/relative-path.ts';
 import type { NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord } from '../source.ts';
@@ -26,11 +26,13 @@ import {
   isCounterRequired,
   isCounterUnused,
   justifiesSteps,
+  parseSequenceNumber,
   type CounterKeepingJob,
   type CounterParent,
 } from './counter-usage.ts';
 import {
   CreatedCounterKeeper,
+  MAX_DEFAULT_COUNTER_STEPS,
   mayAdvanceCounter,
   reportRefusedCounter,
   RequiredSteps,
@@ -116,7 +118,11 @@ export class SequenceCounterCopier {
 
   /** Whether the job fails if it cannot advance this counter. It is known once `observe` has passed the subtree. */
   mustKeep(path: string): boolean {
-    return this.keeps || this.#required.has(path);
+    if (this.keeps) return true;
+
+    // A resumed job adds up its steps only in the second pass, which then fails at the limit.
+    const steps = this.#run.counters.summary?.steps ?? 0;
+    return this.#required.has(path) && steps <= MAX_DEFAULT_COUNTER_STEPS;
   }
 
   /** Whether the job raises the version of a listed znode that has this state in the target. */
@@ -199,6 +205,7 @@ export class SequenceCounterCopier {
     for await (const pairs of batches) {
       for (const pair of tracker.push(pairs)) this.#predict(pair);
       if (!this.needsSecondPass) this.#noteVersions(pairs);
+      if (this.#run.resumed && this.keepsCreated) this.#noteQueues(pairs);
       if (!this.#run.options.dryRun) this.#assertAffordable(tracker.open);
       yield pairs;
     }
@@ -270,6 +277,20 @@ export class SequenceCounterCopier {
     this.#newSteps.assertWithinLimit();
   }
 
+  /** A resumed job may start in the middle of a queue, so it recognizes one by the remaining entries. */
+  #noteQueues(pairs: readonly ZnodeEntryPair[]): void {
+    for (const { path, a } of pairs) {
+      const source = asNodeRecord(a);
+      const parent = getRelativeParent(path);
+      if (source === null || source.kind === 'ephemeral' || parent === null) continue;
+      if (parseSequenceNumber(path) !== null) this.#markRequired(toAbsolutePath(this.#to.path, parent));
+    }
+  }
+
+  #markRequired(path: string): void {
+    if (this.#required.size < MAX_REMEMBERED_PATHS) this.#required.add(path);
+  }
+
   #noteVersions(pairs: readonly ZnodeEntryPair[]): void {
     for (const { path: relative, a, b } of pairs) {
       // The name of the root is not part of its relative path.
@@ -296,7 +317,7 @@ export class SequenceCounterCopier {
     this.hasCountersToKeep = true;
 
     const isRequired = isCounterRequired(counter);
-    if (isRequired && this.#required.size < MAX_REMEMBERED_PATHS) this.#required.add(counter.path);
+    if (isRequired) this.#markRequired(counter.path);
 
     const { options } = this.#run;
     // A real run asks the server, which may ignore ACLs.

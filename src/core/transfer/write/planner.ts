@@ -381,7 +381,10 @@ export class TransferWritePlanner {
     }
 
     const blocksChildren = carriesAcl && hasChildren && blocksWritesToChildren(now.acl, acl, session);
-    const counter = findCounterBlockedByAcl(this.#options, want, acl, hasChildren);
+    const endsTemporaryAcl = acl !== null && hasTemporaryAcl(now, acl, session);
+    const counter =
+      findCounterBlockedByAcl(this.#options, want, acl, hasChildren) ??
+      (endsTemporaryAcl ? findDefaultCounterBlockedByAcl(this.#options, want, acl, hasChildren) : undefined);
     const postponesAcl = strategy.childrenFirst || blocksChildren || counter !== undefined;
     const { first, postponed } = planNodeUpdate(whole, now.acl, postponesAcl, session);
     const finalAcl = first?.acl != null && postponed !== null ? postponed : undefined;
