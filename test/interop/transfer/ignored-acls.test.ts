@@ -150,9 +150,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
     await create({ s: 'v' }, `${FOREIGN},world:anyone:r`);
     const command = ['move', ...sides(), '--inherit-acl'];
 
-    const { code, out, err } = await run(command);
-    expect([code, out]).toEqual([1, expect.stringContaining(`skipped  ${world.root}/s  aclHidden`)]);
-    expect(err).toContain('--no-archive');
+    for (const flags of [['--dry-run'], []]) {
+      const { code, out, err } = await run([...command, ...flags]);
+      expect([code, out]).toEqual([1, expect.stringContaining(`skipped  ${world.root}/s  aclHidden`)]);
+      expect(err).toContain('--no-archive');
+    }
+    expect((await run([...command, '--no-archive', '--dry-run'])).code).toBe(0);
 
     expect([(await run([...command, '--no-archive'])).code, await readValues()]).toEqual([0, { p: 'v' }]);
   });

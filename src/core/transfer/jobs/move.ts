@@ -22,6 +22,7 @@ import type { ZnodeEntryPair } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { createDeleteStrategy, skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
+import { hasUnsavableAcl, HIDDEN_ACL_MESSAGE } from '../write/unsavable-znodes.ts';
 import { ZnodePairComparator } from './compare.ts';
 import { OrphanedCopyFinder } from './orphaned-copies.ts';
 import { adaptEntriesToTargetStorage } from './write-subtree.ts';
@@ -98,14 +99,15 @@ const validateTarget = (run: TransferJobRun, spec: MoveSpec): Promise<void> =>
 
 async function copySource(run: TransferJobRun, move: Move, from: JobCheckpoint | null): Promise<void> {
   const { spec, copies } = move;
-  const adaptStrategy = (strategy: NodeWriteStrategy) => refuseMaskedAcls(strategy, spec);
+  const adaptStrategy = (strategy: NodeWriteStrategy) =>
+    run.options.acl ? refuseMaskedAcls(strategy, spec) : predictKeptSources(run, strategy, spec);
   const copy = {
     ...spec,
     removeExtra: false,
     only: toSelection(spec),
     copies,
     beforeWrites: () => recordStart(run, move),
-    ...(run.options.acl && { adaptStrategy }),
+    adaptStrategy,
   };
   const { missing, counterFailures } = await copySubtree(run, copy, from);
 
@@ -192,6 +194,28 @@ function refuseMaskedAcls(strategy: NodeWriteStrategy, spec: MoveSpec): NodeWrit
       const path = locateSource(spec, relativePath);
       const message = `cannot move ${path}, because the digest hashes in its ACL are hidden and would be lost. No source znode was deleted. Add credentials with ADMIN permission`;
       throw new UsageError('MoveIncomplete', message, { key: 'reason.moveAclMasked', params: { path } });
+    },
+  };
+}
+
+/**
+ * A dry run ends after the copy, so it names here the sources that the real move could not save and delete. A review
+ * has only one result for each znode.
+ */
+function predictKeptSources(run: TransferJobRun, strategy: NodeWriteStrategy, spec: MoveSpec): NodeWriteStrategy {
+  const { dryRun, isUndoable } = run.options;
+  if (!dryRun || !isUndoable || spec.review !== undefined) return strategy;
+
+  return {
+    ...strategy,
+    choose(relativePath, a, b, isOwnChange) {
+      const source = asNodeRecord(a);
+      if (source !== null && hasUnsavableAcl(source)) {
+        const path = toSourcePath(spec.mappings, relativePath);
+        const outcome = { action: 'leave', reason: 'aclHidden', message: HIDDEN_ACL_MESSAGE } as const;
+        run.report.add({ path, differences: [], kind: source.kind, dataLength: 0, ...outcome }, true);
+      }
+      return strategy.choose(relativePath, a, b, isOwnChange);
     },
   };
 }
