@@ -33,7 +33,7 @@ import {
   MAX_AUTOMATIC_RESULT_BYTES,
   WIDE_PARENT_CHILDREN,
 } from '../../src/core/model/read-cost.ts';
-import { MAX_DEFAULT_COUNTER_STEPS } from '../../src/core/transfer/counters/created-counters.ts';
+import { MAX_DEFAULT_COUNTER_STEPS } from '../../src/core/transfer/counters/counter-usage.ts';
 import { MAX_STEPS_PER_TRANSACTION } from '../../src/core/transfer/counters/transaction-counters.ts';
 import { MAX_ZNODES_PER_DELETION } from '../../src/features/console/service/writing/subtree-jobs.ts';
 import { MAX_RECIPE_SEARCH_REQUESTS } from '../../src/features/coordination/service/find-below.ts';

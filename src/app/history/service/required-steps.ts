@@ -4,13 +4,8 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { ListedVersionFinder } from '#core/transfer/counters/application-numbers.ts';
-import { isCounterRequired } from '#core/transfer/counters/counter-usage.ts';
-import {
-  MAX_DEFAULT_COUNTER_STEPS,
-  RequiredSteps,
-  toVersionCounter,
-  type CreatedCounter,
-} from '#core/transfer/counters/created-counters.ts';
+import { isCounterRequired, MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/counter-usage.ts';
+import { RequiredSteps, toVersionCounter, type CreatedCounter } from '#core/transfer/counters/created-counters.ts';
 import { isEmptyContainer, LowerCounterFinder } from '#core/transfer/counters/transaction-counters.ts';
 import type { UndoPlan } from './undo-plan.ts';
 import type { PlannedUndo } from './undo-setup.ts';

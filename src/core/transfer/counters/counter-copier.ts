@@ -26,13 +26,13 @@ import {
   isCounterRequired,
   isCounterUnused,
   justifiesSteps,
+  MAX_DEFAULT_COUNTER_STEPS,
   parseSequenceNumber,
   type CounterKeepingJob,
   type CounterParent,
 } from './counter-usage.ts';
 import {
   CreatedCounterKeeper,
-  MAX_DEFAULT_COUNTER_STEPS,
   mayAdvanceCounter,
   reportRefusedCounter,
   RequiredSteps,

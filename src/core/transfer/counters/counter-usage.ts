@@ -4,6 +4,9 @@ import type { CounterSummary } from '../../model/sequence-counters.ts';
 import { splitSequenceSuffix } from '../../model/znode-path.ts';
 import { findListedCounterUsage } from './application-numbers.ts';
 
+/** Above this number of steps, the user must decide whether a job keeps the counters in use. */
+export const MAX_DEFAULT_COUNTER_STEPS = 10_000;
+
 /**
  * Matches a `%010d` suffix (PrepRequestProcessor). The leading zero is required so that Unix timestamps do not match.
  */

@@ -16,9 +16,14 @@ import type { TransferJobRun } from '../run.ts';
 import { getSessionPermissions } from '../write/acl-rules.ts';
 import { advanceCounter, type WantedCounter } from './advance-counter.ts';
 import type { VersionedZnode } from './application-numbers.ts';
-import { findCounterUsage, isCounterRequired, NO_CHILDREN, type CounterParent } from './counter-usage.ts';
+import {
+  findCounterUsage,
+  isCounterRequired,
+  MAX_DEFAULT_COUNTER_STEPS,
+  NO_CHILDREN,
+  type CounterParent,
+} from './counter-usage.ts';
 
-export const MAX_DEFAULT_COUNTER_STEPS = 10_000;
 const MAX_NAMED_PATHS = 3;
 
 /** The counter of a new znode. `target` is the value that the creation of its children leaves. */

@@ -22,6 +22,7 @@ import {
 } from '../../model/acl-rights.ts';
 import { WORLD_ANYONE_ID, equalIds, hasMaskedDigest, Perms, type Acl, type Id } from '../../model/acl.ts';
 import { getSequenceCounter } from '../../model/sequence-counters.ts';
+import { MAX_DEFAULT_COUNTER_STEPS } from '../counters/counter-usage.ts';
 import type { NodeRecord } from '../record.ts';
 import { asNodeRecord, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 
@@ -95,7 +96,9 @@ export function findDefaultCounterBlockedByAcl(
 ): number | undefined {
   if (!keepsCreatedCounters || !hasChildren || stat === null || acl === null || implied === true) return undefined;
   const counter = getSequenceCounter(stat);
-  return counter > stat.numChildren && getSessionPermissions(acl, session).create === false ? counter : undefined;
+  const steps = counter - stat.numChildren;
+  if (steps <= 0 || steps > MAX_DEFAULT_COUNTER_STEPS) return undefined;
+  return getSessionPermissions(acl, session).create === false ? counter : undefined;
 }
 
 /**

@@ -5,7 +5,7 @@ import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatWarningPaths } from '#core/model/job-warnings.ts';
 import { splitLowerCounters, type CounterDifferenceGroup, type CounterSummary } from '#core/model/sequence-counters.ts';
-import { MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/created-counters.ts';
+import { MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/counter-usage.ts';
 import { formatCounterRepairCommand } from './archive.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 

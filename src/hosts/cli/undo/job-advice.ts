@@ -4,7 +4,7 @@ import type { HistoryOperation } from '#app/history/contract/history.ts';
 import { formatNodeCount } from '#app/shared/cli/text-format.ts';
 import { formatCount } from '#core/base/units.ts';
 import type { JobResult } from '#core/transfer/api.ts';
-import { MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/created-counters.ts';
+import { MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/counter-usage.ts';
 import { MOVE_ARCHIVE_SUBTREES } from '#core/transfer/format/layout.ts';
 import { describeCounterProblems } from '#features/transfer/cli/format-counters.ts';
 

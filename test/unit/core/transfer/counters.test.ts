@@ -6,6 +6,8 @@ import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
 import { CreateMode } from '#core/model/create-mode.ts';
 import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import type { JobSpec } from '#core/transfer/api.ts';
+import type { NodeRecord } from '#core/transfer/record.ts';
+import { findDefaultCounterBlockedByAcl } from '#core/transfer/write/acl-rules.ts';
 import {
   createExportFileSubtreeRef,
   createLiveEnsembleSubtreeRef,
@@ -54,6 +56,15 @@ function expectFaithfulCopy(ensemble: FakeTransferEnsemble): void {
 
 test('the counter is correct after cversion has overflowed', () => {
   expect(getSequenceCounter({ cversion: (2 * 2_000_000_000 - 3) | 0, numChildren: 3 })).toBe(2_000_000_000);
+});
+
+test.each([
+  [10_000, 10_001],
+  [10_001, undefined],
+])('a read-only queue that needs %i steps gets the counter %s before its final ACL', (steps, counter) => {
+  const job = { keepsCreatedCounters: true, session: { own: [], reported: null } };
+  const queue = { stat: { cversion: 2 * steps + 1, numChildren: 1 } } as NodeRecord;
+  expect(findDefaultCounterBlockedByAcl(job, queue, READ_ONLY, true)).toBe(counter);
 });
 
 test('a copy and its preview report the counters of empty and non-empty parents', async () => {
