@@ -48,3 +48,6 @@
 - scenarios: [deploy/folder-that-ignores-itself]
   aspects: [step1.item.warnings, step1.end.warnings]
   reason: The files of a folder that ignores itself are not stray.
+- scenarios: [undo/deletion-above-archive-limit]
+  aspects: [step1.cost.requests]
+  reason: A deletion of more than 1 MiB first reads every stat, to add up the large values.

@@ -13,8 +13,8 @@ import { KnownZnodes } from '../walk/known-znodes.ts';
 import type { NodeMetadataResult } from '../walk/node-reader.ts';
 import { throwIfSavingNeedsChoice } from './large-value-readers.ts';
 
-/** A subtree that fits into a walk's read-ahead is read only once, which saves round trips. */
-const MAX_KEPT = { nodes: 1_024, bytes: 8 * 1024 * 1024 };
+/** A small subtree is read only once, which saves round trips. Of another, this much may be read in vain. */
+const MAX_KEPT = { nodes: 1_024, bytes: 1024 * 1024 };
 
 type Batch = readonly ZnodeRecordOrSkippedEntry[];
 
@@ -54,26 +54,31 @@ export async function surveyLargeValues(
   after: string | null,
 ): Promise<SubtreeSurvey> {
   let kept: ZnodeRecordOrSkippedEntry[] | null = [];
-  const data = (_path: string, head: NodeMetadataResult): boolean =>
-    kept !== null && isValueSaved(run, head) && !isLargeValue(head.stat.dataLength);
+  let requestedBytes = 0;
+  // The walk reads ahead, so the bytes are counted before they are requested.
+  const data = (_path: string, head: NodeMetadataResult): boolean => {
+    if (!isValueSaved(run, head)) return false;
+    requestedBytes += head.stat.dataLength;
+    if (isLargeValue(head.stat.dataLength) || requestedBytes > MAX_KEPT.bytes) kept = null;
+    return kept !== null;
+  };
   const { source, nodesTotal, syncedZxid } = await openSubtreeForReading(run, at, { ...options, data });
   const knownZnodes = createKnownZnodes(run, syncedZxid);
   // Under a rate limit, the kept znodes would be outdated by the time of their deletion.
   if (run.options.nodesPerSecondMax !== null || (nodesTotal ?? 0) > MAX_KEPT.nodes) kept = null;
 
   run.begin('checking', nodesTotal);
-  const seen = { nodes: 0, bytes: 0, largeBytes: 0 };
+  const seen = { nodes: 0, largeBytes: 0 };
   for await (const batch of source.read(after)) {
     for (const entry of batch) {
       if (!run.canStepImmediately()) await run.step();
       run.count(entry.path, 0);
       knownZnodes?.add(entry);
-      seen.bytes += entry.path.length + (isSkippedEntry(entry) ? 0 : (entry.data?.length ?? 0));
     }
     seen.nodes += batch.length;
     seen.largeBytes += sumSavedLargeValues(run, batch);
 
-    if (seen.largeBytes > 0 || seen.nodes > MAX_KEPT.nodes || seen.bytes > MAX_KEPT.bytes) kept = null;
+    if (seen.nodes > MAX_KEPT.nodes) kept = null;
     kept?.push(...batch);
   }
 

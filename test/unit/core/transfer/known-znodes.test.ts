@@ -153,6 +153,18 @@ describe('a recursive deletion', () => {
     expect(aclReads).toBeLessThan(6);
   });
 
+  test('reads at most 1 MiB twice, and saves every value', async () => {
+    const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+    const paths = Array.from({ length: 200 }, (_, index) => `/t/n${index}`);
+    ensemble.put('/t');
+    for (const path of paths) ensemble.put(path, new Uint8Array(60_000));
+
+    const { saved } = await runDeletion(ensemble, RECURSIVE);
+
+    expect(paths.map((path) => saved.get(path)?.text.length)).toEqual(paths.map(() => 60_000));
+    expect(ensemble.requests.get('getData')).toBeLessThanOrEqual(200 + 18);
+  });
+
   test('checks each size again once a value has grown large', async () => {
     const ensemble = createTree();
     const grown = [toPath(COUNT - 2), toPath(COUNT - 1)];
