@@ -183,6 +183,13 @@ function hasCreatedAcl(
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
 }
 
+/** A copy that another undo has created with other data, and that nobody has written since, lacks the entry's value. */
+function standsForDeleted(entry: JournalEntry, { identity, image }: CurrentZnodeAtUndoPath): boolean {
+  if (identity !== 'restored') return identity !== 'other';
+  const isUntouched = image.stat.mzxid === image.stat.czxid;
+  return !isUntouched || isPlaceholderBeforeImage(image) || isSameNodeData(image.data, entry.data);
+}
+
 /** If the reply to the delete was lost, another client may have deleted the znode. It is recreated all the same. */
 function decideRecreation(
   rules: UndoDecisionInput,
@@ -190,7 +197,8 @@ function decideRecreation(
   current: CurrentZnodeAtUndoPath | null,
 ): UndoDecision {
   // The original znode or a restored copy exists. So either the deletion never happened, or it has already been undone.
-  if (current !== null && (current.identity !== 'other' || entry.isAncestor)) return createUndoSuccessOutcome('same');
+  if (current !== null && (entry.isAncestor || standsForDeleted(entry, current)))
+    return createUndoSuccessOutcome('same');
 
   const obstacle = findUndoObstacle(entry);
   if (obstacle !== null) return createUndoSkippedOutcome(obstacle);

@@ -43,9 +43,13 @@ const DEFAULTS = {
   after: null,
 } as const;
 
-function createImage({ czxid = 1n, version = 0, aversion = 0, numChildren = 0, ...fields }: Fields): JournalEntry {
+function createImage(given: Fields): JournalEntry {
+  const { czxid = 1n, mzxid = 2n, version = 0, aversion = 0, numChildren = 0, ...fields } = given;
   const image = { ...DEFAULTS, ...fields };
-  return { ...image, stat: { czxid, version, aversion, numChildren, dataLength: image.data?.length ?? 0 } as Stat };
+  return {
+    ...image,
+    stat: { czxid, mzxid, version, aversion, numChildren, dataLength: image.data?.length ?? 0 } as Stat,
+  };
 }
 
 /** Returns the decisions for both ways of handling conflicts. */
@@ -89,6 +93,8 @@ test.each<Case>([
   ['was ephemeral', { kind: 'ephemeral' }, null, 'ephemeral', 'ephemeral'],
   ['had a masked ACL', { aclMasked: true }, null, 'aclMasked', 'aclMasked'],
   ['was restored and then changed', {}, { identity: 'restored', data: FOREIGN }, 'same', 'same'],
+  ['was restored with its value', {}, { identity: 'restored', mzxid: 1n }, 'same', 'same'],
+  ['was restored with another value', {}, { identity: 'restored', data: OWN, mzxid: 1n }, 'exists data', 'replace'],
   ['was recreated identically', {}, {}, 'same', 'same'],
   ['was recreated as ephemeral', {}, { kind: 'ephemeral' }, 'exists', 'kindDiffers'],
   ['was recreated with other data', {}, { data: FOREIGN }, 'exists data', 'replace'],
