@@ -13,6 +13,9 @@ import { join } from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'electron-vite';
 import type { Plugin } from 'vite';
+import { patchJsYaml } from './scripts/lib/patch-js-yaml.mjs';
+
+patchJsYaml();
 
 const at = (path: string): string => join(import.meta.dirname, path);
 
@@ -63,7 +66,7 @@ const commonJsScope: Plugin = {
 };
 
 /** These modules are slow to load, and most commands never use them. Loading them must have no side effect. */
-const lazyPackages = ['re2js', 'pako', 'diff', 'jsonc-parser', 'yaml', '@noble/hashes', '@exodus/bytes'];
+const lazyPackages = ['re2js', 'pako', 'diff', 'jsonc-parser', 'js-yaml', '@noble/hashes', '@exodus/bytes'];
 const lazyBuiltins = ['child_process', 'crypto', 'dns', 'fs/promises', 'process', 'readline', 'tls'];
 
 /** Gives each lazy package a chunk of its own. */
@@ -115,8 +118,6 @@ const compileHints: Plugin = {
 export default defineConfig({
   main: {
     plugins: [commonJsScope, lazyRequires],
-    // The package's build for Node is CommonJS, which every importer would run as it loads. Its other build is ESM.
-    resolve: { alias: [{ find: /^yaml$/, replacement: at('node_modules/yaml/browser/index.js') }] },
     build: {
       outDir: at('out/main'),
       license,

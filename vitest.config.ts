@@ -4,12 +4,14 @@ import { availableParallelism } from 'node:os';
 import { join, sep } from 'node:path';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { patchJsYaml } from './scripts/lib/patch-js-yaml.mjs';
 import { addToolsToPath } from './scripts/testing/tools.mjs';
 import { uncachedGlobalSetup } from './scripts/testing/uncached-setup.mjs';
 import { createElectronPool } from './test/support/electron-pool.ts';
 import { findElectron } from './test/support/electron.ts';
 
 addToolsToPath();
+patchJsYaml();
 
 const seconds = (count: number): number => count * 1000;
 

@@ -30,10 +30,10 @@ const UI_PACKAGES = ['@lucide/vue', '@rgrove/parse-xml', '@vueuse/core', 'monaco
  */
 // prettier-ignore
 export const SOURCE_CODE_LAYERS = [
-  { name: 'core',     at: 'core/',                  runtime: 'pure',    imports: [], packages: ['@exodus/bytes', '@rgrove/parse-xml', 'diff', 'jsonc-parser', 'pako', 're2js', 'yaml'] },
+  { name: 'core',     at: 'core/',                  runtime: 'pure',    imports: [], packages: ['@exodus/bytes', '@rgrove/parse-xml', 'diff', 'js-yaml', 'jsonc-parser', 'pako', 're2js'] },
   { name: 'server',   at: 'server/',                runtime: 'pure',    imports: ['core'], packages: [] },
   { name: 'contract', at: '*/contract(/|\\.ts$)',   runtime: 'pure',    imports: ['core'], packages: ['valibot'] },
-  { name: 'logic',    at: '*/core/',                runtime: 'pure',    imports: ['core', 'server', 'contract'], packages: ['@rgrove/parse-xml', 'jsonc-parser', 'valibot', 'yaml'] },
+  { name: 'logic',    at: '*/core/',                runtime: 'pure',    imports: ['core', 'server', 'contract'], packages: ['@rgrove/parse-xml', 'jsonc-parser', 'valibot'] },
   { name: 'service',  at: '*/service/',             runtime: 'pure',    imports: PURE, packages: ['valibot'] },
   { name: 'platform', at: 'platform/',              runtime: 'node',    imports: ['core'], types: PURE, packages: ['ignore', '@napi-rs/keyring', '@noble/hashes', 'kerberos'] },
   { name: 'node',     at: '*/node/',                runtime: 'node',    imports: [...PURE, 'platform'], packages: NODE_PACKAGES },

@@ -2,7 +2,7 @@
  * Builds what the npm package contains: the app and the type declarations of `zooscope/client`.
  *
  * npm runs this as `prepack` before `npm pack`, and as `prepare` in its temporary clone of a git URL. `prepare` also
- * runs after `npm ci` and during `npm pack`, and then does nothing.
+ * runs after `npm ci` and during `npm pack`, and then only patches js-yaml.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -18,6 +18,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { buildAppIfStale } from './build-where-stale.mjs';
+import { patchJsYaml } from './lib/patch-js-yaml.mjs';
 
 const { env, platform, execPath } = process;
 const root = join(import.meta.dirname, '..');
@@ -78,6 +79,7 @@ function removeUnreachableTypes(directory) {
 // run has this variable.
 const isPackingClone = basename(root).startsWith('git-clone') && env['_PACOTE_NO_PREPARE_'] === undefined;
 if (isPackingClone) repairGlobalInstall();
+patchJsYaml();
 if (isPackingClone || env['npm_lifecycle_event'] === 'prepack') {
   await buildAppIfStale();
   writeClientTypes();

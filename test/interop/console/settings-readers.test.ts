@@ -8,6 +8,7 @@ import { replaceScalar } from '#core/values/fields/single-field.ts';
 import { createSettingsPair } from '../../support/random-settings.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import { copyEachSetting, findWrongCopies, readAsApplications } from '../../support/settings-readers.ts';
+import { YAML_DIALECT_SAMPLES } from '../../support/yaml-samples.ts';
 
 const VALUES = [
   ...[
@@ -73,4 +74,12 @@ describeWithPrerequisites(['java', 'maven'], 'an application', () => {
     expect(wrong).toEqual([]);
     expect(checkedCount).toBeGreaterThan(1_000);
   }, 180_000);
+
+  test('SnakeYAML accepts and rejects the same samples as our parser', async () => {
+    const { accepted, rejected } = YAML_DIALECT_SAMPLES;
+    const texts = [...accepted, ...rejected].map(([text]) => text);
+    const readings = await readAsApplications(texts.map((text) => ({ syntax: 'yaml', text })));
+
+    expect(texts.filter((_, at) => readings[at]?.plain === null)).toEqual(rejected.map(([text]) => text));
+  });
 });

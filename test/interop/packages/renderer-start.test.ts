@@ -8,7 +8,7 @@ const ASSETS = join(import.meta.dirname, '../../../out/renderer/assets');
 /** A text that only this package contains, also after minification. */
 const PACKAGE_MARKERS = {
   pako: 'invalid stored block lengths',
-  yaml: 'Nested mappings are not allowed',
+  'js-yaml': 'bad indentation of a mapping entry',
   'monaco-editor': 'monaco-scrollable-element',
 };
 

@@ -1,22 +1,12 @@
 /** Reads the keys of a YAML file as Spring's YamlProcessor flattens them, but leaves each scalar as it was typed. */
 
-import {
-  isAlias,
-  isCollection,
-  isMap,
-  isNode,
-  isScalar,
-  isSeq,
-  LineCounter,
-  visit,
-  type Document,
-  type Scalar,
-  type YAMLError,
-  type YAMLMap,
-} from 'yaml';
 import type { KeyedMessage } from '../../base/keyed-message.ts';
+import { createLineFinder } from '../../base/line-finder.ts';
 import { configFileMessages } from '../../messages/config-file.ts';
-import { findYamlError, MAVEN_PLACEHOLDER, parseYamlDocuments } from '../../values/fields/parse-yaml.ts';
+import type { Field, MapField, ScalarField } from '../../values/fields/model.ts';
+import { findAliasTargets, getKeyField, isMergeKey, listYamlNodes } from '../../values/fields/yaml/aliases.ts';
+import type { YamlErrorKind } from '../../values/fields/yaml/faults.ts';
+import { MAVEN_PLACEHOLDER, parseYaml } from '../../values/fields/yaml/parse-yaml.ts';
 import { createBadExportError } from '../format/layout.ts';
 import { appendKey, assertZnodeCount, type ConfigKey } from './keys.ts';
 import { classifyPlainScalar, type PlainScalarKind } from './spring-scalars.ts';
@@ -27,108 +17,93 @@ const MAX_EXPANDED_COST = 64_000_000;
 const NODE_COST = 50;
 const MAX_MERGE_DEPTH = 100;
 
+const FAULT_DETAILS: Readonly<Record<Exclude<YamlErrorKind, 'alias' | 'deep'>, string>> = {
+  indent: 'the indentation does not match the lines above',
+  tab: 'indent with spaces, not with tabs',
+  colon: 'unexpected ": ". Check the indentation, or put the value in quotes',
+  key: 'a key followed by ": " is expected',
+  bracket: 'a bracket is not closed',
+  quote: 'a quote is not closed',
+  comma: 'a comma is missing or misplaced',
+  escape: 'invalid escape sequence in double quotes',
+  start: 'a value that starts with a reserved character needs quotes',
+  other: 'unexpected text',
+};
+
 type InheritedFlags = Pick<ConfigKey, 'isConvertedBySpring' | 'isInNumberedMap'>;
 
 interface MapEntry {
-  readonly key: Scalar;
-  readonly value: unknown;
+  readonly key: ScalarField;
+  readonly value: Field;
 }
 
 /** Returns the keys of each document. */
 export function readYamlDocuments(text: string): ConfigKey[][] {
-  const lineCounter = new LineCounter();
-  const flattener = new YamlFlattener(lineCounter);
-  try {
-    return parseYamlDocuments(text, lineCounter).map((document) => flattener.flatten(document, text));
-  } catch (error) {
-    // The parser is recursive, so deep nesting overflows the stack.
-    if (error instanceof RangeError) throw createBadExportError(0, configFileMessages.tooComplex());
-    throw error;
-  }
+  const findLine = createLineFinder(text);
+  const { documents, fault } = parseYaml(text);
+  if (fault !== undefined) throw createBadExportError(findLine(fault.at), describeFault(fault.fault));
+
+  const flattener = new YamlFlattener(findLine);
+  return documents.map((root) => flattener.flatten(root));
 }
 
-function classifyScalar({ type, tag, source = '' }: Scalar): PlainScalarKind {
+function describeFault(kind: YamlErrorKind): KeyedMessage {
+  if (kind === 'alias') return configFileMessages.unknownAlias();
+  if (kind === 'deep') return configFileMessages.tooComplex();
+  return configFileMessages.invalidYaml({ detail: FAULT_DETAILS[kind] });
+}
+
+function classifyScalar({ style, tag, value }: ScalarField): PlainScalarKind {
   if (tag?.endsWith(':null')) return 'null';
-  const isText = tag === undefined ? type !== 'PLAIN' : tag === '!' || tag.endsWith(':str');
-  return isText ? 'string' : classifyPlainScalar(source);
+  const isText = tag === undefined ? style !== 'plain' : tag === '!' || tag.endsWith(':str');
+  return isText ? 'string' : classifyPlainScalar(value);
 }
 
-const isPlaceholder = (node: unknown): boolean =>
-  isScalar(node) && node.type === 'PLAIN' && MAVEN_PLACEHOLDER.test(node.source ?? '');
-
-/** An unclosed quote or bracket causes an error many lines later, so this returns the offset at which it opens. */
-function locateError(document: Document, { message, pos: [at] }: YAMLError): number {
-  let offset = at;
-  visit(document, {
-    Node(_key, node) {
-      const [start = at, end = at] = node.range ?? [];
-      const mayBeUnclosed = isCollection(node)
-        ? node.flow && /end with|within flow/.test(message)
-        : isScalar(node) && node.type?.startsWith('QUOTE');
-      if (mayBeUnclosed && start <= at && at <= end) offset = start;
-    },
-  });
-  return offset;
-}
+const isPlaceholder = (node: Field): boolean =>
+  node.kind === 'scalar' && node.style === 'plain' && MAVEN_PLACEHOLDER.test(node.value);
 
 class YamlFlattener {
-  readonly #lineCounter: LineCounter;
-  readonly #aliasTargets = new Map<unknown, unknown>();
+  readonly #findLine: (offset: number) => number;
+  #aliasTargets: ReadonlyMap<Field, Field> = new Map();
   #keys: ConfigKey[] = [];
   #cost = 0;
   #keyCount = 0;
 
-  constructor(lineCounter: LineCounter) {
-    this.#lineCounter = lineCounter;
+  constructor(findLine: (offset: number) => number) {
+    this.#findLine = findLine;
   }
 
-  flatten(document: Document, text: string): ConfigKey[] {
-    const error = findYamlError(document, text);
-    if (error !== undefined) {
-      const { line } = this.#lineCounter.linePos(locateError(document, error));
-      throw createBadExportError(line, configFileMessages.invalidYaml({ detail: error.message }));
-    }
-    this.#resolveAliases(document);
-    const root = document.contents;
+  flatten(root: Field): ConfigKey[] {
+    const nodes = listYamlNodes(root);
+    for (const node of nodes)
+      if (node.tag !== undefined && !SUPPORTED_TAG.test(node.tag))
+        this.#fail(node, configFileMessages.unsupportedTag({ tag: node.tag.replace('tag:yaml.org,2002:', '!!') }));
+
+    this.#aliasTargets = findAliasTargets(nodes);
     this.#keys = [];
-    if (isMap(root)) this.#add([], root, 0, {});
-    else if (root !== null && !(isScalar(root) && classifyScalar(root) === 'null'))
-      this.#fail(root, configFileMessages.notMap());
+    if (root.kind === 'map') this.#add([], root, 0, {});
+    else if (root.kind !== 'scalar' || classifyScalar(root) !== 'null') this.#fail(root, configFileMessages.notMap());
     return this.#keys;
   }
 
-  #resolveAliases(document: Document): void {
-    const anchors = new Map<string, unknown>();
-    visit(document, {
-      Node: (_key, node) => {
-        if (node.tag !== undefined && !SUPPORTED_TAG.test(node.tag))
-          this.#fail(node, configFileMessages.unsupportedTag({ tag: node.tag.replace('tag:yaml.org,2002:', '!!') }));
-        if (isAlias(node)) {
-          if (!anchors.has(node.source)) this.#fail(node, configFileMessages.unknownAlias());
-          this.#aliasTargets.set(node, anchors.get(node.source));
-        } else if (node.anchor !== undefined) anchors.set(node.anchor, node);
-      },
-    });
-  }
-
-  #add(names: readonly string[], item: unknown, line: number, flags: InheritedFlags): void {
+  #add(names: readonly string[], item: Field, line: number, flags: InheritedFlags): void {
     const node = this.#follow(item);
     this.#cost += names.reduce((sum, name) => sum + name.length, 0);
-    if (isMap(node)) {
+    if (node.kind === 'map') {
       for (const [name, { key, value }] of this.#listEntries(node, 0)) {
-        const keyLine = this.#getLine(key);
+        const keyLine = this.#findLine(key.range.start);
         this.#add(appendKey(names, name, keyLine), value, keyLine, {
           ...flags,
           ...(classifyScalar(key) === 'converted' && { isConvertedBySpring: true }),
-          ...(key.source === '0' && name === '[0]' && { isInNumberedMap: true }),
+          ...(key.value === '0' && name === '[0]' && { isInNumberedMap: true }),
         });
       }
-    } else if (isSeq(node) && node.items.length > 0) {
+    } else if (node.kind === 'list' && node.items.length > 0) {
       for (const [index, each] of node.items.entries())
         this.#add(appendKey(names, `[${index}]`, line), each, line, flags);
     } else {
-      const kind = isScalar(node) ? classifyScalar(node) : isSeq(node) ? 'string' : 'null';
-      const value = kind === 'null' ? null : isScalar(node) ? (node.source ?? '') : '';
+      const [kind, text] = node.kind === 'scalar' ? [classifyScalar(node), node.value] : ['string', ''];
+      const value = kind === 'null' ? null : text;
       assertZnodeCount(++this.#keyCount, line);
       const isConvertedBySpring = flags.isConvertedBySpring === true || kind === 'converted';
       this.#keys.push({ ...flags, names, value, line, isConvertedBySpring, isPlaceholder: isPlaceholder(node) });
@@ -136,16 +111,16 @@ class YamlFlattener {
   }
 
   /** Applies the merge keys. A map's own key wins over a merged one, and an earlier merged map over a later one. */
-  #listEntries(map: YAMLMap, depth: number): Map<string, MapEntry> {
+  #listEntries(map: MapField, depth: number): Map<string, MapEntry> {
     if (depth > MAX_MERGE_DEPTH) this.#fail(map, configFileMessages.tooComplex());
     const entries = new Map<string, MapEntry>();
     const ownNames = new Set<string>();
-    for (const pair of map.items) {
-      const key = this.#follow(pair.key);
-      if (!isScalar(key)) return this.#fail(key ?? map, configFileMessages.complexKey());
-      const text = key.source ?? '';
+    for (const pair of map.entries) {
+      const key = this.#follow(getKeyField(pair));
+      if (key.kind !== 'scalar') return this.#fail(key, configFileMessages.complexKey());
+      const text = key.value;
       if (isPlaceholder(key)) this.#fail(key, configFileMessages.mavenPlaceholder({ key: text }));
-      if (text === '<<' && key.type === 'PLAIN') {
+      if (isMergeKey(key)) {
         for (const [name, entry] of this.#listMergedEntries(key, pair.value, depth))
           if (!entries.has(name)) entries.set(name, entry);
         continue;
@@ -159,27 +134,24 @@ class YamlFlattener {
     return entries;
   }
 
-  #listMergedEntries(key: Scalar, value: unknown, depth: number): [string, MapEntry][] {
+  #listMergedEntries(key: Field, value: Field, depth: number): [string, MapEntry][] {
     const merged = this.#follow(value);
-    return (isSeq(merged) ? merged.items : [merged]).flatMap((item) => {
+    return (merged.kind === 'list' ? merged.items : [merged]).flatMap((item) => {
       const map = this.#follow(item);
-      return isMap(map) ? [...this.#listEntries(map, depth + 1)] : this.#fail(key, configFileMessages.invalidMerge());
+      if (map.kind !== 'map') return this.#fail(key, configFileMessages.invalidMerge());
+      return [...this.#listEntries(map, depth + 1)];
     });
   }
 
   /** Returns the node that an alias refers to, or else the node itself, and charges for its use. */
-  #follow(item: unknown): unknown {
+  #follow(item: Field): Field {
     const node = this.#aliasTargets.get(item) ?? item;
-    this.#cost += NODE_COST + (isScalar(node) ? (node.source?.length ?? 0) : 0);
+    this.#cost += NODE_COST + (node.kind === 'scalar' ? node.value.length : 0);
     if (this.#cost > MAX_EXPANDED_COST) this.#fail(item, configFileMessages.tooComplex());
     return node;
   }
 
-  #getLine(node: unknown): number {
-    return isNode(node) && node.range ? this.#lineCounter.linePos(node.range[0]).line : 0;
-  }
-
-  #fail(node: unknown, problem: KeyedMessage): never {
-    throw createBadExportError(this.#getLine(node), problem);
+  #fail(node: Field, problem: KeyedMessage): never {
+    throw createBadExportError(this.#findLine(node.range.start), problem);
   }
 }

@@ -39,6 +39,8 @@ export interface FieldEntry {
   /** The key without quotes and escapes. A YAML key that is not a scalar is given as it is written. */
   readonly key: string;
   readonly keyRange: SourceRange;
+  /** Set for a YAML key that is more than plain text on one line, such as one with quotes or an anchor. */
+  readonly keyField?: Field;
   readonly value: Field;
 }
 

@@ -6,7 +6,7 @@ import { guessFieldSyntax, isBase64Token, isLineOfSeveralPairs } from './guess-s
 import { parseJsonFieldsInSteps } from './json-fields.ts';
 import type { Field } from './model.ts';
 import { parsePropertiesFields } from './properties-fields.ts';
-import { parseYamlFieldsInSteps } from './yaml-fields.ts';
+import { parseYamlFields } from './yaml-fields.ts';
 
 export type SettingsSyntax = 'json' | 'yaml' | 'properties';
 
@@ -54,6 +54,6 @@ export const hasFields = (documents: readonly Field[] | null): documents is read
   documents?.some((root) => root.kind !== 'scalar') === true;
 
 function* parse(syntax: SettingsSyntax, text: string): TimeSlicedTask<readonly Field[] | null> {
-  if (syntax === 'yaml') return yield* parseYamlFieldsInSteps(text);
+  if (syntax === 'yaml') return parseYamlFields(text);
   return syntax === 'json' ? yield* parseJsonFieldsInSteps(text) : parsePropertiesFields(text);
 }

@@ -1,7 +1,7 @@
 /** Reads XML into the same kind of tree as YAML. Attributes and child elements both become fields. */
 
 import { parseXml, XmlElement, XmlError } from '@rgrove/parse-xml';
-import { LineCounter } from 'yaml';
+import { createLineFinder } from '#core/base/line-finder.ts';
 import { LocatedText, type ParsedDocuments } from './documents.ts';
 
 const PROLOG = /^\s*<\?xml\s[^>]*>|<!DOCTYPE[^<>[]*(?:\[[^[\]]*\]\s*)?>/g;
@@ -9,11 +9,10 @@ const PROLOG = /^\s*<\?xml\s[^>]*>|<!DOCTYPE[^<>[]*(?:\[[^[\]]*\]\s*)?>/g;
 export function parseXmlDocuments(text: string): ParsedDocuments {
   // A copied fragment can have several top-level elements, so it needs a root. The line numbers must not change.
   const content = `<fragment>${text.replace(PROLOG, (prolog) => prolog.replace(/[^\n]/g, ''))}</fragment>`;
-  const lines = new LineCounter();
-  for (const { index } of content.matchAll(/^/gm)) lines.addNewLine(index);
+  const findLine = createLineFinder(content);
   try {
     const { root } = parseXml(content, { ignoreUndefinedEntities: true, includeOffsets: true });
-    return { documents: root === null ? [] : [toTree(root, lines)], problem: null };
+    return { documents: root === null ? [] : [toTree(root, findLine)], problem: null };
   } catch (error) {
     // A RangeError means that the elements are nested too deeply.
     if (!(error instanceof XmlError || error instanceof RangeError)) throw error;
@@ -22,9 +21,9 @@ export function parseXmlDocuments(text: string): ParsedDocuments {
   }
 }
 
-function toTree(element: XmlElement, lines: LineCounter): unknown {
+function toTree(element: XmlElement, findLine: (offset: number) => number): unknown {
   const { attributes } = element;
-  const locate = (value: string): LocatedText => new LocatedText(value, lines.linePos(element.start).line);
+  const locate = (value: string): LocatedText => new LocatedText(value, findLine(element.start));
   const children = element.children.filter((child) => child instanceof XmlElement);
   const text = children.length === 0 ? element.text.trim() : '';
   // ClickHouse reads such an element from an environment variable, and uses its text as the default.
@@ -36,7 +35,7 @@ function toTree(element: XmlElement, lines: LineCounter): unknown {
   for (const child of children) {
     const name = child.name.replace(':', '.');
     if (!fields.has(name)) fields.set(name, []);
-    fields.get(name)?.push(toTree(child, lines));
+    fields.get(name)?.push(toTree(child, findLine));
   }
   return Object.fromEntries([...fields].map(([name, values]) => [name, values.length === 1 ? values[0] : values]));
 }

@@ -260,3 +260,16 @@ test('in random files, only known keys are definite, whatever the syntax, encodi
     );
   }
 });
+
+describe('an address in YAML', () => {
+  const ADDRESS = 'dubbo:\n  registry:\n    address: zookeeper://zk1.test:2181\n';
+
+  test.each([
+    ['found', 'a:\n  hosts: [\nx,\ny\n]\n'],
+    ['found', 'a:\n  dir: "C:\\dir"\n  pattern: %d %m\n'],
+    ['candidates', 'a:\n  {{- if .Values.b }}\n  b: {{ .Values.b }}:80\n  {{- end }}\n'],
+    ['candidates', 'a:\n  b: "x\n  c: d: e\n'],
+  ])('is %s after %j', (kind, before) => {
+    expect(parse(before + ADDRESS)).toMatchObject({ kind, ensembles: [{ line: before.split('\n').length + 2 }] });
+  });
+});
