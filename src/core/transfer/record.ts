@@ -76,6 +76,10 @@ export interface ArchivedWrite {
   readonly run?: number | undefined;
   /** In a summary, the paths at which the run certainly did not create a znode or set data. */
   readonly unwritten?: readonly string[] | undefined;
+  /** In a summary, the paths at which the run certainly did not delete the znode or set its ACL. */
+  readonly unapplied?: readonly string[] | undefined;
+  /** Set when the archive is read, for a deletion that its summary lists as unapplied. */
+  readonly hasStayed?: true;
   /** Stored in a summary, and copied to the lines of its run when the archive is read. */
   readonly created?: CreationRange | undefined;
   /** In a summary, the decimal czxid of an ancestor of the target that the run created. */

@@ -122,6 +122,8 @@ export interface ExportFileMetadata<Format = DetectedExportFormat | ConfigFormat
   readonly exportedSubtree?: string;
   /** In a change archive, the decimal czxids of the target's ancestors that its job created. */
   readonly createdParents?: readonly string[];
+  /** See `ExportTrailer.kept`. */
+  readonly kept?: readonly string[];
 }
 
 /** An export file that has been read completely and conforms to its format. */

@@ -11,10 +11,11 @@ import {
   getWriteUnlock,
   MAX_VALUES_WITHOUT_NAME,
 } from '../../connections/view/stores/connections.ts';
-import { hasExposedValues, hasSkippedEntries, isStrictUndo, type UndoRequest } from '../../history/contract/history.ts';
+import { hasSkippedEntries, isStrictUndo, type UndoRequest } from '../../history/contract/history.ts';
 import { useHistoryStore, type HistoryOperation, type UndoPreview } from '../../history/view/stores/history.ts';
 import { useJobsStore } from '../../jobs/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../workbench/view/stores/workbench.ts';
+import AddCredentialsButton from '../../acl/view/AddCredentialsButton.vue';
 import ConnectionBadge from '../../connections/view/ConnectionBadge.vue';
 import FormDialog from '../../shared/view/components/base/FormDialog.vue';
 import ErrorNote from '../../shared/view/components/base/ErrorNote.vue';
@@ -32,6 +33,8 @@ import {
   countUndoChanges,
   describeRecreation,
   describeUndo,
+  findAclConsent,
+  isAlreadyReverted,
   listUndoWarnings,
   mayHaveConflicts,
 } from './undo-summary.ts';
@@ -82,11 +85,12 @@ const acceptsAcl = ref<boolean>(false);
 const counterChoice = ref<'undecided' | 'keep' | 'reset'>('undecided');
 const nodeCount = computed(() => preview.value?.total ?? indexes?.length ?? operation.nodes);
 const changeCount = computed(() => (preview.value ? countUndoChanges(preview.value) : nodeCount.value));
-const isBlocked = computed(() => changeCount.value === 0);
+const onlyMarks = computed(() => preview.value !== null && isAlreadyReverted(preview.value));
+const isBlocked = computed(() => preview.value !== null && changeCount.value === 0 && !onlyMarks.value);
 /** An undo needs the typed name in production only if the change itself did. The rename of a leaf has two znodes. */
 const maxNodesWithoutName = operation.kind === 'setData' ? MAX_VALUES_WITHOUT_NAME : operation.renamedTo ? 2 : 1;
 const confirmation = computed(() =>
-  nodeCount.value > maxNodesWithoutName && !isBlocked.value
+  nodeCount.value > maxNodesWithoutName && changeCount.value > 0
     ? connectionIds.value.map((id) => getProductionConfirmation(id, name.value)).find((each) => each !== undefined)
     : undefined,
 );
@@ -98,7 +102,7 @@ const unlock = computed(() => {
 const needsCounterChoice = computed(
   () => preview.value?.counterSteps !== undefined && counterChoice.value === 'undecided',
 );
-const canUndo = computed(() => preview.value !== null && changeCount.value > 0 && !needsCounterChoice.value);
+const canUndo = computed(() => preview.value !== null && !isBlocked.value && !needsCounterChoice.value);
 
 const verb = computed(() => getUndoVerb(operation));
 const title = computed(() => {
@@ -110,8 +114,12 @@ const title = computed(() => {
 });
 const submitLabel = computed(() => {
   if (isBlocked.value) return skip && t('history.skip');
-  return count(`history.${verb.value}Count`, changeCount.value);
+  if (onlyMarks.value) return t(`history.${verb.value}Mark`);
+  // Only the preview knows the size of a command's job.
+  return changeCount.value === 0 ? t(`history.${verb.value}`) : count(`history.${verb.value}Count`, changeCount.value);
 });
+/** The key of the label for `acceptsAcl`. A preview that accepts exposed values no longer names them. */
+const aclConsent = ref<ReturnType<typeof findAclConsent>>();
 
 const describeChoice = (choice: 'leave' | 'overwrite'): string =>
   t(`history.conflictChoices.${choice === 'overwrite' && operation.kind === 'create' ? 'delete' : choice}`);
@@ -130,6 +138,7 @@ const toRequest = (): UndoRequest => ({
 async function loadPreview(): Promise<void> {
   clear();
   await load((signal) => history.previewUndo(toRequest(), signal));
+  if (preview.value !== null && !acceptsAcl.value) aclConsent.value = findAclConsent(preview.value);
   const failure = previewFailure.value;
   if (failure?.code !== 'TargetUnconfirmed' && failure?.code !== 'OtherEnsemble') return;
   targetMismatch.value = failure;
@@ -180,6 +189,9 @@ async function undo(): Promise<void> {
       </p>
       <p v-for="sentence in describeUndo(operation, preview)" :key="sentence" class="sentence">{{ sentence }}</p>
     </div>
+    <div v-if="preview?.denials" class="hstack">
+      <AddCredentialsButton small :connection-id="connectionId" :path="operation.path" @added="loadPreview" />
+    </div>
     <template v-if="targetMismatch">
       <ErrorNote :failure="targetMismatch" />
       <Checkbox v-model="confirmTarget" :label="t('history.confirmTarget', { servers })" />
@@ -207,11 +219,7 @@ async function undo(): Promise<void> {
         "
       />
     </template>
-    <Checkbox
-      v-if="acceptsAcl || (preview && hasExposedValues(preview))"
-      v-model="acceptsAcl"
-      :label="t('history.acceptAcl')"
-    />
+    <Checkbox v-if="aclConsent" v-model="acceptsAcl" :label="t(`history.${aclConsent}`)" />
     <template v-if="skip && (previewFailure || targetMismatch)" #aside>
       <Button @click="skip">{{ t('history.skip') }}</Button>
     </template>

@@ -1,26 +1,43 @@
 /** Says what an undo will do, from its preview. */
 
 import { formatPathsInText } from '#core/values/readable-names.ts';
-import { hasSkippedEntries, isAtomicOperation } from '../../history/contract/history.ts';
+import {
+  hasExposedValues,
+  hasSkippedEntries,
+  isAtomicOperation,
+  isSkippedItem,
+} from '../../history/contract/history.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { formatUndoSummary } from '../../history/view/operation-text.ts';
 import type { HistoryOperation, UndoPreview } from '../../history/view/stores/history.ts';
 import { getUndoVerb } from './activity-actions.ts';
 
 /** The reasons for skipping a znode that the user can override. */
-const CONFLICT_REASONS: readonly (string | null)[] = ['changed', 'exists', 'unconfirmed'];
+const CONFLICT_REASONS: readonly (string | null)[] = ['changed', 'exists', 'unconfirmed', 'vanished'];
 
 const MAX_NAMED_PARENTS = 3;
 
 const isComplete = ({ items, total }: UndoPreview): boolean => items.length === total;
 
-/** Returns the number of changes to revert, without those that the preview found to be skipped. */
+/** Returns the number of changes to revert, without those that the preview found to be skipped or unnecessary. */
 export const countUndoChanges = ({ items, total }: UndoPreview): number =>
-  total - items.filter(({ reason }) => reason !== null).length;
+  total - items.filter((item) => isSkippedItem(item) || item.action === 'same').length;
+
+/** Whether every znode is in its old state already, so that the undo only marks the change as undone. */
+export const isAlreadyReverted = (preview: UndoPreview): boolean =>
+  countUndoChanges(preview) === 0 && !hasSkippedEntries(preview);
 
 /** Returns whether the choice for znodes that were changed later can make a difference. */
 export const mayHaveConflicts = (preview: UndoPreview): boolean =>
   !isComplete(preview) || preview.items.some(({ reason }) => CONFLICT_REASONS.includes(reason));
+
+/** Returns what the user would accept with `acceptsAcl`, if anything. */
+export function findAclConsent(
+  preview: UndoPreview,
+): 'acceptAcl' | 'acceptSubstituteAcl' | 'acceptBothAcls' | undefined {
+  if (preview.hiddenAcls === undefined) return hasExposedValues(preview) ? 'acceptAcl' : undefined;
+  return hasExposedValues(preview) ? 'acceptBothAcls' : 'acceptSubstituteAcl';
+}
 
 /** Returns what the undo will do. */
 export function describeUndo(operation: HistoryOperation, preview: UndoPreview): string[] {
@@ -41,6 +58,7 @@ function describeOnlyCopy({ onlyCopy }: UndoPreview): string[] {
 
 function describeChanges(operation: HistoryOperation, preview: UndoPreview): string[] {
   const { t, count } = useText();
+  if (isAlreadyReverted(preview)) return [t('history.outcome.unnecessary')];
   if (countUndoChanges(preview) === 0) return [t('history.outcome.nothing')];
   const countItems = (action: string): number => preview.items.filter((item) => item.action === action).length;
   return isComplete(preview)

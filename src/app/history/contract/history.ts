@@ -127,6 +127,8 @@ export const UndoPreview = v.object({
   total: CountSchema,
   /** The parents that no longer exist, and that the undo creates without data. `acl` is inferred, and for display. */
   parents: v.optional(v.array(v.object({ path: NodePathSchema, acl: v.string() }))),
+  /** The number of deleted znodes whose ACL was hidden. With `acceptsAcl`, they get a substitute. */
+  hiddenAcls: v.optional(CountSchema),
   /** Set if the operation was one transaction, but its undo cannot be. */
   isStepwise: v.optional(v.literal(true)),
   /** A copy that keeps the whole target of a move in place. `originalPath` is null if the source is unknown. */
@@ -141,7 +143,10 @@ export const UndoPreview = v.object({
 export type UndoPreview = v.InferOutput<typeof UndoPreview>;
 export type OnlyCopy = NonNullable<UndoPreview['onlyCopy']>;
 
-export const hasSkippedEntries = ({ items }: UndoPreview): boolean => items.some(({ reason }) => reason !== null);
+export const isSkippedItem = ({ action }: UndoPreview['items'][number]): boolean =>
+  action === 'leave' || action === 'fail';
+
+export const hasSkippedEntries = ({ items }: UndoPreview): boolean => items.some(isSkippedItem);
 
 /** Whether the undo skips a znode because a private value would get more readers. */
 export const hasExposedValues = ({ items }: UndoPreview): boolean =>
@@ -161,7 +166,7 @@ const UndoRequestSchema = v.object({
   confirmTarget: v.optional(v.boolean()),
   /** Whether the user accepts that only a part of an atomic operation is undone. */
   allowsPartial: v.optional(v.boolean()),
-  /** Whether the user accepts that a private value gets more readers. */
+  /** Whether the user accepts that a private value gets more readers, or that a hidden ACL gets a substitute. */
   acceptsAcl: v.optional(v.boolean()),
   /** True restores all counters without a limit, and false none. */
   keepCounters: v.optional(v.boolean()),

@@ -43,6 +43,11 @@ export interface Recreation {
   /** The range of the new czxid. An undo that was killed has not recorded its end. */
   readonly firstZxid: bigint;
   readonly lastZxid: bigint | null;
+  /** The operation whose undo has created it. */
+  readonly undoes: string | undefined;
+  /** The hash of the value, and the ACL, with which it was created. Null means unknown. */
+  readonly dataHash: string | null;
+  readonly acl: JournalEntry['acl'];
 }
 
 /** The subtree and the time of the change that is being undone. */

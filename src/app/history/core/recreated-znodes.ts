@@ -12,7 +12,7 @@ export const isInScope = (path: string, { root }: RecreationScope): boolean =>
 
 export class RecreatedZnodes {
   readonly #read: () => AsyncIterable<Recreation>;
-  readonly #byPath = new Map<string, Omit<Recreation, 'path'>[]>();
+  readonly #byPath = new Map<string, Recreation[]>();
   #loading: Promise<void> | undefined;
 
   /** @param read Yields what later undos have recreated. It is called only when a czxid is not the expected one. */
@@ -24,18 +24,29 @@ export class RecreatedZnodes {
     return (this.#loading ??= this.#readAll());
   }
 
-  /** Returns the czxids of the deleted znodes that this one replaces, through any number of undos. Call `load` first. */
-  listOriginals(path: string, czxid: bigint): bigint[] {
-    const chain = new Set([czxid]);
+  /** Returns the recreations that lead to this znode, through any number of undos. Call `load` first. */
+  list(path: string, czxid: bigint): Recreation[] {
+    const czxids = new Set([czxid]);
+    const found: Recreation[] = [];
     // The loop also visits what it adds.
-    for (const each of chain)
-      for (const { original, firstZxid, lastZxid } of this.#byPath.get(path) ?? [])
-        if (each >= firstZxid && each <= (lastZxid ?? each)) chain.add(original);
-    return [...chain].slice(1);
+    for (const each of czxids)
+      for (const recreation of this.#byPath.get(path) ?? []) {
+        if (each < recreation.firstZxid || each > (recreation.lastZxid ?? each)) continue;
+        czxids.add(recreation.original);
+        found.push(recreation);
+      }
+    return found;
   }
 
   async #readAll(): Promise<void> {
-    for await (const { path, ...recreation } of this.#read())
-      this.#byPath.set(path, [...(this.#byPath.get(path) ?? []), recreation]);
+    // Most znodes share a few ACLs, and an undo may have recreated millions.
+    const acls = new Map<string, Recreation['acl']>();
+    for await (const recreation of this.#read()) {
+      const { path } = recreation;
+      const key = JSON.stringify(recreation.acl);
+      const acl = acls.get(key) ?? recreation.acl;
+      acls.set(key, acl);
+      this.#byPath.set(path, [...(this.#byPath.get(path) ?? []), { ...recreation, acl }]);
+    }
   }
 }

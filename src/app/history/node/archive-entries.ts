@@ -2,7 +2,7 @@
 
 import { ZooError } from '#core/model/errors.ts';
 import { getRelativeParent, isInRelativeSubtree, toAbsolutePath, toRelativePath } from '#core/model/relative-path.ts';
-import { listPathsFromRoot } from '#core/model/znode-path.ts';
+import { isInSubtree, listPathsFromRoot } from '#core/model/znode-path.ts';
 import type { ExportHeader } from '#core/transfer/format/layout.ts';
 import { validateExportFile } from '#core/transfer/format/open.ts';
 import { readExport } from '#core/transfer/format/read.ts';
@@ -51,10 +51,11 @@ export async function openArchive(job: RecordedJob, path: string): Promise<Opene
   const file = await validateExportFile(toInput(job, path), tools, () => undefined);
   if (file.metadata.deletion !== true) return { file, stayed: new Set() };
 
-  // A znode certainly stayed if the archive lacks one of its descendants.
+  // A znode certainly stayed if the trailer says so, or if the archive lacks one of its descendants.
   const stayed = new Set(['']);
   for (const parent of (await findIncompleteParents(file, '')).paths)
     for (let each = parent; !stayed.has(each); each = getRelativeParent(each) ?? '') stayed.add(each);
+  for (const path of file.metadata.kept ?? []) stayed.add(path);
   return { file, stayed };
 }
 
@@ -67,13 +68,35 @@ export async function* readArchiveEntries(
   if (step.side === 'TO') yield toCreatedParents(step.path, file.metadata.createdParents ?? []);
 
   const subtree = getArchiveSubtree(job, step);
-  for await (const records of file.records(true))
-    yield records.flatMap((record) => {
+  const ancestors = new AncestorFilter();
+  for await (const records of file.records(true)) {
+    const entries = records.flatMap((record) => {
       if (record.implied === true || !isInRelativeSubtree(record.path, subtree)) return [];
       const path = toAbsolutePath(step.path, subtree === '' ? record.path : toRelativePath(subtree, record.path));
-      const entries = toEntries(path, record, stayed.has(record.path));
-      return record.superseded === undefined ? entries : [...toSupersededEntries(path, record.superseded), ...entries];
+      const own = toEntries(path, record, stayed.has(record.path));
+      return record.superseded === undefined ? own : [...toSupersededEntries(path, record.superseded), ...own];
     });
+    yield ancestors.select(entries);
+  }
+}
+
+/** A saved znode that the job did not delete matters only as the ancestor of one that it did. */
+class AncestorFilter {
+  /** The ancestors of the current path that have no deleted descendant so far. */
+  readonly #waiting: JournalEntry[] = [];
+
+  /** @param entries The next ones in traversal order. */
+  select(entries: readonly JournalEntry[]): JournalEntry[] {
+    const waiting = this.#waiting;
+    const selected: JournalEntry[] = [];
+    for (const entry of entries) {
+      while (waiting.length > 0 && !isInSubtree(entry.path, waiting.at(-1)?.path ?? '/')) waiting.pop();
+      if (entry.isAncestor) waiting.push(entry);
+      else if (entry.action === 'delete' && waiting.length > 0) selected.push(...waiting.splice(0), entry);
+      else selected.push(entry);
+    }
+    return selected;
+  }
 }
 
 /** The archive has only the czxids of the ancestors that `--parents` created. They had no data. */
@@ -108,7 +131,7 @@ function toEntries(path: string, record: NodeRecord, hasStayed: boolean): Journa
     const written = { data: null, acl: aclHash === undefined ? acl : null, after: dataHash ?? null };
     return [{ ...entry, ...written, action, createdIn: toCreationLimits(write.created) }];
   }
-  if (action === 'delete') return [entry];
+  if (action === 'delete') return [write.hasStayed ? { ...entry, isAncestor: true } : entry];
   return [
     ...(dataHash === undefined ? [] : [{ ...entry, action: 'setData' as const, after: dataHash }]),
     ...(aclHash === undefined ? [] : [{ ...entry, action: 'setAcl' as const, after: aclHash }]),

@@ -156,11 +156,9 @@ class JobArchives implements ArchivedChanges {
     }));
   }
 
-  /** A move that stopped before it deleted anything has nothing to undo in its source, which follows the target. */
+  /** A move that has deleted nothing has nothing to undo in its source, which follows the target. */
   async #listStepsWithState(job: RecordedJob, step: number): Promise<number[]> {
-    const { bytes, steps } = job.record;
-    const isStoppedMove = steps.length > 1 && bytes === undefined;
-    if (!isStoppedMove || (await this.#mayHaveEntries(job, SOURCE_STEP))) return [step];
+    if (job.record.steps.length === 1 || (await this.#mayHaveEntries(job, SOURCE_STEP))) return [step];
     return step === SOURCE_STEP ? [] : [SOURCE_STEP, step];
   }
 
@@ -215,6 +213,13 @@ async function* listRecreatedZnodes(undo: ArchivedOperation, undone: ArchivedOpe
       const original = originals.get(image?.path ?? '');
       if (image?.createdIn === undefined || original === undefined) continue;
       const { firstZxid, lastZxid } = image.createdIn;
-      yield { path: image.path, original, firstZxid: lastZxid === null ? original + 1n : firstZxid, lastZxid };
+      const content = { undoes: undone.operation.operationId, dataHash: image.after, acl: image.acl };
+      yield {
+        ...content,
+        path: image.path,
+        original,
+        firstZxid: lastZxid === null ? original + 1n : firstZxid,
+        lastZxid,
+      };
     }
 }

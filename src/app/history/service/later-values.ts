@@ -25,7 +25,8 @@ export async function findGuardedAcls(
   if (isUnnamedAclJob) return () => false;
 
   const { kind, job } = await findOriginalOperation(journal, operation);
-  const copiesValues = operation.jobSide !== undefined || (kind === 'transfer' && job !== 'setAcl');
+  // An undo whose original has left the history may have copied values too.
+  const copiesValues = kind === 'undo' || (kind === 'transfer' && job !== 'setAcl');
   return (path) => copiesValues && !dataAndAclPaths.has(path);
 }
 

@@ -2,15 +2,16 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
+import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import type { ParentAcl } from '#core/model/inherited-acl.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
-import { keepsCreatedZnodes, noteSubstituteAcl, withSubstituteAcl, type CommandJobRules } from './command-job-rules.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { holdsLaterValue } from './later-values.ts';
 import type { MissingParentFinder } from './missing-parents.ts';
 import { readBeforeImageInBulk, type BatchedValueReader } from './read-before-image.ts';
 import { identifyCurrentZnode, type OriginalsFinder } from './restored-znodes.ts';
+import { noteSubstituteAcl, withSubstituteAcl } from './substitute-acls.ts';
 import type { TemporaryUndoAcls } from './undo-acls.ts';
 import type { PlannedUndoEntry } from './undo-plan.ts';
 import {
@@ -19,13 +20,16 @@ import {
   decideUndo,
   didUndoRestoreZnode,
   INVERSE_UNDO_ACTIONS,
+  keepsCreatedZnodes,
   type CurrentZnodeAtUndoPath,
   type UndoDecision,
   type UndoDecisionInput,
   type UndoOutcome,
 } from './undo-rules.ts';
 
-export interface UndoPredictionInput extends UndoDecisionInput, CommandJobRules {
+export interface UndoPredictionInput extends UndoDecisionInput {
+  /** Set if a znode whose ACL was hidden may be recreated for this session. */
+  readonly substituteLogin: SessionIdentities | null;
   readonly findOriginals: OriginalsFinder;
   /** Whether the undo recreates a child of this znode. */
   readonly isParent: (path: string) => boolean;
@@ -111,12 +115,18 @@ export class UndoPredictor {
 
   /** It may be repeated after a failed request. */
   async predict(bulk: ZooKeeper, batch: readonly PlannedUndoEntry[], signal: CancelSignal): Promise<UndoPrediction> {
+    const entries = batch.map(({ image }) => image);
+    const deleted = entries.filter(({ action }) => action === 'delete');
     const [found] = await Promise.all([
       bulk.scheduler.map(batch, signal, async ({ image }) =>
         this.#absent.has(getParentPath(image.path)) ? null : readCurrentZnode(bulk, image, this.#input, signal),
       ),
-      this.#findOuterParents(bulk, batch, signal),
+      this.#findOuterParents(bulk, deleted, signal),
     ]);
+    const vanished = entries.filter(
+      (entry, at) => found[at] === null && decideUndo(this.#input, entry, null) === 'recreate',
+    );
+    await this.#findOuterParents(bulk, vanished, signal);
     for (const [at, { image }] of batch.entries()) this.#noteLaterValue(image, found[at] ?? null);
 
     const parents: ParentAcl[] = [];
@@ -124,10 +134,9 @@ export class UndoPredictor {
     return { steps, parents };
   }
 
-  async #findOuterParents(bulk: ZooKeeper, batch: readonly PlannedUndoEntry[], signal: CancelSignal): Promise<void> {
-    const deleted = batch.map(({ image }) => image).filter(({ action }) => action === 'delete');
-    const childByParent = new Map(deleted.map((entry) => [getParentPath(entry.path), entry]));
-    for (const { path } of deleted) childByParent.delete(path);
+  async #findOuterParents(bulk: ZooKeeper, recreated: readonly JournalEntry[], signal: CancelSignal): Promise<void> {
+    const childByParent = new Map(recreated.map((entry) => [getParentPath(entry.path), entry]));
+    for (const { path } of recreated) childByParent.delete(path);
 
     const unknown = [...childByParent].filter(([path]) => !this.#lacking.has(path));
     await bulk.scheduler.map(unknown, signal, async ([path, child]) => {
@@ -143,7 +152,7 @@ export class UndoPredictor {
   /** @param parents Receives the missing parents that no earlier step has needed. */
   #predictStep(planned: PlannedUndoEntry, found: CurrentZnodeAtUndoPath | null, parents: ParentAcl[]): UndoStep {
     const input = this.#input;
-    const entry = withSubstituteAcl(input, planned.image);
+    const entry = withSubstituteAcl(input.substituteLogin, planned.image);
     const current = this.#applyRemovals(found);
     let outcome = noteSubstituteAcl(this.#toOutcome(entry, decideUndo(input, entry, current)), planned.image);
 
@@ -155,8 +164,9 @@ export class UndoPredictor {
     }
 
     outcome = keepZnode(input, planned, this.#earlier) ?? outcome;
-    const needsTemporaryAcl = input.temporaryAcls.find(entry) !== null;
-    const step = { planned, entry, current: current?.image ?? null, outcome, needsTemporaryAcl };
+    const final = input.temporaryAcls.noteRepair(entry, outcome);
+    const needsTemporaryAcl = input.temporaryAcls.find(entry) !== null || final !== outcome;
+    const step = { planned, entry, current: current?.image ?? null, outcome: final, needsTemporaryAcl };
     this.#noteStep(step, found === null);
     return step;
   }
@@ -166,6 +176,7 @@ export class UndoPredictor {
     if (decision === 'recreate') {
       const isFirst = !this.#recreated.has(path);
       this.#recreated.add(path);
+      this.#lacking.set(path, []);
       return createUndoSuccessOutcome(isFirst ? 'create' : 'same');
     }
     if (action === 'setAcl' && decision === 'write') this.#pendingAcls.add(path);
@@ -183,7 +194,7 @@ export class UndoPredictor {
     }
 
     if (holdsOriginal(planned) && isUndoObstacle(step)) this.#earlier.isOriginalMissing = true;
-    if (keepsCreatedZnodes(this.#input, entry, outcome)) this.#earlier.hasFailedWrites = true;
+    if (keepsCreatedZnodes(entry, outcome)) this.#earlier.hasFailedWrites = true;
 
     if (entry.action !== 'delete' || !this.#input.isParent(path)) return;
     this.#lacking.set(path, isUndoObstacle(step) && current === null ? null : []);

@@ -6,6 +6,7 @@
 import type { Stat } from '#core/model/stat.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import type { HistoryOperation } from '../contract/history.ts';
+import type { Recreation } from '../contract/stored-changes.ts';
 import { RecreatedZnodes } from '../core/recreated-znodes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { listRecreations } from './journal-recreations.ts';
@@ -13,8 +14,8 @@ import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
 import type { CurrentZnodeAtUndoPath } from './undo-rules.ts';
 
-/** Returns the czxids of the deleted znodes that undos have replaced with the one that has this czxid. */
-export type OriginalsFinder = (path: string, czxid: bigint) => Promise<readonly bigint[]>;
+/** Returns the recreations by which undos have replaced deleted znodes with the one that has this czxid. */
+export type OriginalsFinder = (path: string, czxid: bigint) => Promise<readonly Recreation[]>;
 
 type RecordedZnode = Pick<JournalEntry, 'stat' | 'createdIn'>;
 
@@ -30,8 +31,8 @@ export async function identifyCurrentZnode(
   const isKnown = czxid !== 0n || !isPlaceholderBeforeImage(image);
   if (isKnown && hasCzxid(recorded, czxid) && hasCtime(recorded, image.stat)) return { image, identity: 'same' };
 
-  const originals = await findOriginals(image.path, czxid);
-  return { image, identity: originals.some((original) => hasCzxid(recorded, original)) ? 'restored' : 'other' };
+  const recreations = (await findOriginals(image.path, czxid)).filter(({ original }) => hasCzxid(recorded, original));
+  return recreations.length === 0 ? { image, identity: 'other' } : { image, identity: 'restored', recreations };
 }
 
 function hasCzxid({ stat, createdIn }: RecordedZnode, czxid: bigint): boolean {
@@ -50,6 +51,6 @@ export function createOriginalsFinder(journal: UndoJournal, { atMs }: HistoryOpe
   const recreated = new RecreatedZnodes(() => listRecreations(journal, { root, sinceMs: atMs }));
   return async (path, czxid) => {
     await recreated.load();
-    return recreated.listOriginals(path, czxid);
+    return recreated.list(path, czxid);
   };
 }

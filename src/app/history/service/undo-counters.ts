@@ -84,7 +84,7 @@ export class UndoCounterRestorer {
     if (original === undefined) return true;
 
     const stat = await endpoint.read((client) => getStatIfReadable(client, path));
-    return stat != null && (await findOriginals(path, stat.czxid)).includes(original);
+    return stat != null && (await findOriginals(path, stat.czxid)).some((each) => each.original === original);
   }
 }
 

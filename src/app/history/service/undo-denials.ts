@@ -79,7 +79,9 @@ async function listRequestsOnExistingZnodes(
   { bulk, signal, plan, known = new Map() }: DenialCheck,
   steps: readonly UndoStep[],
 ): Promise<GuardedRequest[]> {
-  const attempts = steps.filter((step) => isUndoWrite(step) || step.outcome.reason === 'NoAuth');
+  // A znode that only loses its temporary ACL is not created.
+  const isRepair = ({ outcome }: UndoStep): boolean => outcome.action === 'change' && outcome.differences !== undefined;
+  const attempts = steps.filter((step) => (isUndoWrite(step) && !isRepair(step)) || step.outcome.reason === 'NoAuth');
   // The undo itself sets the ACL of these znodes, in the order that lets it write.
   const rewritten = new Set(
     attempts

@@ -1,12 +1,11 @@
 /** Predicts the undo of every entry of an operation, as a job that writes nothing. A preview checks only the first. */
 
 import type { JobHandle, JobResult } from '#core/transfer/api.ts';
-import { isUncounted } from './command-job-rules.ts';
 import { estimateEntryBytes } from './journal-entry.ts';
 import { UndoPredictor, type UndoPredictionInput, type UndoStep } from './predict-undo.ts';
 import { findDeniedSteps } from './undo-denials.ts';
 import type { PlannedUndoEntry } from './undo-plan.ts';
-import { toInverseWrite } from './undo-rules.ts';
+import { isUncounted, toInverseWrite } from './undo-rules.ts';
 import { UndoRun, type UndoJobDeps, type UndoRunRequest } from './undo-run.ts';
 import type { PlannedUndo } from './undo-setup.ts';
 

@@ -9,17 +9,23 @@ import type { JobHandle, JobResult } from '#core/transfer/api.ts';
 import { CreateBatcher } from '#core/transfer/write/create-batcher.ts';
 import { CreatedZnodeJournalWriter } from '#core/transfer/write/created-journal.ts';
 import { isAtomicOperation } from '../contract/history.ts';
-import { isUncounted, keepsCreatedZnodes, noteSubstituteAcl, withSubstituteAcl } from './command-job-rules.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { InProgressJournalOperation } from './journal.ts';
 import { findMoveRoute } from './move-route.ts';
 import { holdsOriginal, keepZnode } from './predict-undo.ts';
+import { noteSubstituteAcl, withSubstituteAcl } from './substitute-acls.ts';
 import { UndoCounterRestorer } from './undo-counters.ts';
 import { createMissingParent, undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { undoEntries } from './undo-pipeline.ts';
 import type { EntryFilter, PlannedUndoEntry } from './undo-plan.ts';
 import { RemovalBatcher } from './undo-removals.ts';
-import { createUndoSuccessOutcome, didUndoRestoreZnode, type UndoOutcome } from './undo-rules.ts';
+import {
+  createUndoSuccessOutcome,
+  didUndoRestoreZnode,
+  isUncounted,
+  keepsCreatedZnodes,
+  type UndoOutcome,
+} from './undo-rules.ts';
 import { UndoRun, type UndoJobDeps, type UndoRunRequest } from './undo-run.ts';
 import type { PlannedUndo } from './undo-setup.ts';
 import { undoInTransaction } from './undo-transaction.ts';
@@ -87,8 +93,12 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     this.#mayHaveWritten = true;
 
     const isAtomic = this.request.indexes === null && plan.damaged === 0 && isAtomicOperation(operation);
-    if (isAtomic && (await this.#undoAtomically(context))) await this.#restoreCounters(context);
-    else await this.#undoStepwise(context).finally(() => this.#setFinalAcls(context));
+    try {
+      if (isAtomic && (await this.#undoAtomically(context))) await this.#restoreCounters(context);
+      else await this.#undoStepwise(context);
+    } finally {
+      await this.#setFinalAcls(context);
+    }
 
     // If the source of a move has nothing to undo, its target decides whether the job can still be resumed.
     const isEmptySource = plan.length === 0 && operation.route !== undefined && undo.copies === null;
@@ -167,7 +177,7 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     for (const path of await temporaryAcls.finish(this.endpoint)) {
       const index = undo.plan.restrictedParents.get(path);
       if (index !== undefined) this.#undone[index] = 0;
-      const message = 'it still has a temporary ACL. Undo again';
+      const message = 'it still has a temporary ACL. Undo again, with a login that has ADMIN permission there';
       this.reportZnode(path, { action: 'fail', reason: 'aclNotSet', message });
     }
   }
@@ -225,7 +235,8 @@ class UndoJob extends UndoRun<UndoJobRequest> {
 
     const isOriginalMissing = this.#missingOriginals.size > 0 || plan.damaged > 0;
     const kept = keepZnode(context, entry, { isOriginalMissing, hasFailedWrites: this.#hasFailedWrites });
-    const outcome = kept ?? (await this.#undoWithParents(context, withSubstituteAcl(context, image)));
+    const outcome = kept ?? (await this.#undoWithParents(context, withSubstituteAcl(context.substituteLogin, image)));
+    await context.temporaryAcls.takeOver(this.endpoint, image);
     this.#trackOutcome(entry, outcome);
     if (outcome === 'defer') return void this.#deferredAcls.add(index);
 
@@ -254,9 +265,9 @@ class UndoJob extends UndoRun<UndoJobRequest> {
       this.#undone[index] = 1;
     if (isIgnored) return;
 
-    this.#hasFailedWrites ||= keepsCreatedZnodes(context, image, outcome);
+    this.#hasFailedWrites ||= keepsCreatedZnodes(image, outcome);
     if (image.action === 'delete') this.#noteCounter(context.undo, index, image, outcome);
-    this.reportEntry(image, outcome);
+    this.reportEntry(image, context.temporaryAcls.noteRepair(image, outcome));
   }
 
   /** A znode that is already restored may be from an earlier run, even if that has not marked it. */

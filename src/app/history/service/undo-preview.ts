@@ -4,12 +4,12 @@ import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
 import { completeIdentities } from '#core/client/explain-denial.ts';
 import { isAtomicOperation, type UndoPreview, type UndoRequest } from '../contract/history.ts';
-import { isUncounted } from './command-job-rules.ts';
 import { findOnlyCopy } from './only-copies.ts';
 import { isUndoWrite, UndoPredictor } from './predict-undo.ts';
 import { measureRequiredSteps } from './required-steps.ts';
+import { needsSubstituteAcl } from './substitute-acls.ts';
 import { predictDenials } from './undo-denials.ts';
-import type { UndoDecisionInput } from './undo-rules.ts';
+import { isUncounted, type UndoDecisionInput } from './undo-rules.ts';
 import { createPredictionInput, loadUndo, type UndoOptions } from './undo-setup.ts';
 import { toMultiOps } from './undo-transaction.ts';
 import { formatAcl } from '#core/model/acl.ts';
@@ -55,6 +55,9 @@ export async function previewUndo(
   const replacedBytes = steps
     .filter((step) => isUndoWrite(step) && step.entry.action !== 'setAcl')
     .reduce((sum, { current }) => sum + (current?.stat.dataLength ?? 0), 0);
+  const hiddenAcls = steps.filter(
+    ({ planned, outcome }) => outcome.reason === 'aclMasked' && needsSubstituteAcl(planned.image),
+  ).length;
   const isStepwise = indexes === null && isAtomicOperation(operation) && toMultiOps(steps, juteMaxBuffer) === null;
   const counterSteps = client.capabilities.cversionCountsChildren
     ? (await measureRequiredSteps(undo, (request) => request(client.bulk), signal)).excess
@@ -70,6 +73,7 @@ export async function previewUndo(
     ...(parents.length > 0 && {
       parents: parents.map(({ path, acl }) => ({ path, acl: acl.map(formatAcl).join(',') })),
     }),
+    ...(hiddenAcls > 0 && { hiddenAcls }),
     ...(isStepwise && { isStepwise }),
     ...(denials.length > 0 && { denials }),
     ...(onlyCopy !== null && { onlyCopy }),

@@ -14,6 +14,7 @@ import { hashNodeData } from '#core/transfer/hashes.ts';
 import { areBothParentsWithoutData, isSameNodeData, type NodeDifference } from '#core/transfer/record.ts';
 import { getEffectivePermissions } from '#core/model/acl-rights.ts';
 import { aclExposesData, wouldExposeValue } from '#core/transfer/write/acl-rules.ts';
+import type { Recreation } from '../contract/stored-changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import { findUndoObstacle, isPlaceholderBeforeImage } from './read-before-image.ts';
 import { areAclsEquivalent, matchesRequestedAcl } from '#core/model/acl-comparison.ts';
@@ -53,8 +54,8 @@ export interface UndoDecisionInput {
   readonly contentPending: boolean;
   /** Whether the user accepts that a private value gets more readers. */
   readonly acceptsAcl?: boolean | undefined;
-  /** See `command-job-rules.ts`. */
-  readonly isCommandJob?: boolean;
+  /** The operation that is being undone. */
+  readonly operationId?: string;
   /** The paths whose old ACL this undo is still going to restore. */
   readonly pendingAcls?: ReadonlySet<string>;
   /** The paths whose old value this undo does not restore, because another client has replaced the operation's. */
@@ -72,6 +73,8 @@ export interface CurrentZnodeAtUndoPath {
    * - `other`: it is a different znode at the same path.
    */
   readonly identity: 'same' | 'restored' | 'other';
+  /** For a restored znode, how undos have recreated the recorded one. */
+  readonly recreations?: readonly Recreation[];
   /** Set if the entry is the only write of an import or a copy to this znode, and its value has changed since. */
   readonly hasLaterValue?: boolean;
 }
@@ -106,6 +109,17 @@ export function createUndoFailedOutcome({ code, message }: KeeperError, entry: J
   return { ...outcome, denied: toInverseWrite(entry) };
 }
 
+/** A change that renames a znode has its value in a created one. Those stay while an old value cannot be restored. */
+export function keepsCreatedZnodes(entry: JournalEntry, { action, reason }: UndoOutcome): boolean {
+  const hasFailed = action === 'fail' || (action === 'leave' && (reason === 'exposesValue' || reason === 'aclMasked'));
+  return entry.action !== 'create' && hasFailed;
+}
+
+/** An ancestor counts only if the undo writes it, and a match of a filtered deletion only if it is gone or different. */
+export function isUncounted({ isAncestor, isMatch }: JournalEntry, { action }: UndoOutcome): boolean {
+  return isAncestor === true ? action !== 'create' && action !== 'remove' : isMatch === true && action === 'same';
+}
+
 const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null };
 
 /**
@@ -129,9 +143,8 @@ export function decideUndo(
   return entry.action === 'setData' ? decideData(rules, entry, current) : decideAcl(rules, entry, current);
 }
 
-/** A job saves the data and the ACL of each znode that it overwrites. */
-const mayRecreate = ({ isCommandJob, conflicts }: UndoDecisionInput, entry: JournalEntry): boolean =>
-  isCommandJob === true &&
+/** The record suffices if it has both the data and the ACL. That of an ACL change often lacks the data. */
+const mayRecreate = ({ conflicts }: UndoDecisionInput, entry: JournalEntry): boolean =>
   conflicts === 'overwrite' &&
   (entry.data?.length ?? 0) === entry.stat.dataLength &&
   findUndoObstacle({ ...entry, action: 'delete' }) === null;
@@ -183,11 +196,23 @@ function hasCreatedAcl(
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
 }
 
-/** A copy that another undo has created with other data, and that nobody has written since, lacks the entry's value. */
-function standsForDeleted(entry: JournalEntry, { identity, image }: CurrentZnodeAtUndoPath): boolean {
-  if (identity !== 'restored') return identity !== 'other';
-  const isUntouched = image.stat.mzxid === image.stat.czxid;
-  return !isUntouched || isPlaceholderBeforeImage(image) || isSameNodeData(image.data, entry.data);
+/**
+ * Two runs of a job may both have saved a znode, in different states. What the undo of one has recreated stands for the
+ * other's entry only if it got that entry's value and ACL. Whoever has written it since does not matter.
+ */
+function standsForDeleted(
+  { tools, operationId }: UndoDecisionInput,
+  entry: JournalEntry,
+  { identity, recreations = [] }: CurrentZnodeAtUndoPath,
+): boolean {
+  if (identity !== 'restored') return identity === 'same';
+
+  const entryHash = hashNodeData(tools, entry.data);
+  // An earlier undo of the same operation may have substituted a hidden ACL.
+  const gotAcl = ({ acl, undoes }: Recreation): boolean =>
+    (acl !== null && entry.acl !== null && areAclsEquivalent(acl, entry.acl)) ||
+    (undoes === operationId && findUndoObstacle(entry) === 'aclMasked');
+  return recreations.some((recreation) => recreation.dataHash === entryHash && gotAcl(recreation));
 }
 
 /** If the reply to the delete was lost, another client may have deleted the znode. It is recreated all the same. */
@@ -197,7 +222,7 @@ function decideRecreation(
   current: CurrentZnodeAtUndoPath | null,
 ): UndoDecision {
   // The original znode or a restored copy exists. So either the deletion never happened, or it has already been undone.
-  if (current !== null && (entry.isAncestor || standsForDeleted(entry, current)))
+  if (current !== null && (entry.isAncestor || standsForDeleted(rules, entry, current)))
     return createUndoSuccessOutcome('same');
 
   const obstacle = findUndoObstacle(entry);

@@ -54,20 +54,25 @@ export async function createPredictionInput(
   hasOnlyCopies: boolean,
 ): Promise<UndoPredictionInput> {
   const { tools, identities } = session;
-  const isCommandJob = operation.jobSide !== undefined;
+  const hasEarlierUndo = async () =>
+    (await journal.operations()).some(({ undoes }) => undoes === operation.operationId);
+  const { operationId } = operation;
   return {
     tools,
     identities,
     conflicts,
     acceptsAcl,
     contentPending: false,
-    isCommandJob,
-    substituteLogin: isCommandJob && acceptsAcl === true ? await session.readIdentities() : null,
+    operationId,
+    substituteLogin: acceptsAcl === true ? await session.readIdentities() : null,
     hasOnlyCopies,
     isParent: (path) => plan.summary.isParent(path),
     findOriginals: createOriginalsFinder(journal, operation, findCommonRootOfOperation(operation)),
-    parents: new MissingParentFinder(journal, operation.operationId, identities),
-    temporaryAcls: await TemporaryUndoAcls.prepare(plan, () => session.readIdentities()),
+    parents: new MissingParentFinder(journal, operationId, identities),
+    temporaryAcls: await TemporaryUndoAcls.prepare(plan, {
+      readIdentities: () => session.readIdentities(),
+      hasEarlierUndo,
+    }),
     isAclGuarded: await findGuardedAcls(journal, operation, plan),
   };
 }

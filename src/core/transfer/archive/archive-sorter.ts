@@ -47,8 +47,9 @@ function withOlderValues(combined: NodeRecord, { superseded = [], ...earlier }: 
 export class ChangeArchiveSorter {
   readonly #tools: TransferPlatformUtils;
   readonly #late: NodeRecord[] = [];
-  /** The content of the summaries. The keys of `#unwritten` are `run/path`. */
+  /** The content of the summaries. The keys of the sets are `run/path`. */
   readonly #unwritten = new Set<string>();
+  readonly #unapplied = new Set<string>();
   readonly #created = new Map<number | undefined, CreationRange>();
   readonly #classify = createLineClassifier();
   #hasDeletions = false;
@@ -64,6 +65,7 @@ export class ChangeArchiveSorter {
       const { write } = record;
       if (write?.action === 'summary') {
         for (const path of write.unwritten ?? []) this.#unwritten.add(`${write.run}/${path}`);
+        for (const path of write.unapplied ?? []) this.#unapplied.add(`${write.run}/${path}`);
         if (write.created !== undefined) this.#created.set(write.run, write.created);
         if (write.parent !== undefined) this.createdParents.push(write.parent);
       }
@@ -104,10 +106,7 @@ export class ChangeArchiveSorter {
       // The sort is stable, so the lines of one znode keep the order of the file.
       for (const record of due.sort(byPath).flatMap((line) => this.#applySummary(line))) {
         const earlier = merged.get(record.path);
-        merged.set(
-          record.path,
-          earlier === undefined ? record : withOlderValues(this.#combine(earlier, record), earlier),
-        );
+        merged.set(record.path, earlier === undefined ? record : this.#mergeLines(earlier, record));
       }
       yield [...merged.values()];
     }
@@ -117,9 +116,22 @@ export class ChangeArchiveSorter {
   #applySummary(record: NodeRecord): NodeRecord[] {
     const { path, write } = record;
     if (write === undefined) return [record];
-    if (!this.#unwritten.has(`${write.run}/${path}`))
+    const key = `${write.run}/${path}`;
+    const isUnapplied = this.#unapplied.has(key);
+    if (write.action === 'delete' && isUnapplied) return [{ ...record, write: { ...write, hasStayed: true } }];
+    if (!isUnapplied && !this.#unwritten.has(key))
       return [{ ...record, write: { ...write, created: this.#created.get(write.run) } }];
-    return write.aclHash === undefined ? [] : [{ ...record, write: { ...write, dataHash: undefined } }];
+
+    const dataHash = this.#unwritten.has(key) ? undefined : write.dataHash;
+    const aclHash = isUnapplied ? undefined : write.aclHash;
+    if ((dataHash ?? aclHash) === undefined) return [];
+    return [{ ...record, write: { ...write, dataHash, aclHash, created: this.#created.get(write.run) } }];
+  }
+
+  /** A deletion that was not made counts only if its znode has no other line. */
+  #mergeLines(earlier: NodeRecord, later: NodeRecord): NodeRecord {
+    if (earlier.write?.hasStayed) return later;
+    return later.write?.hasStayed ? earlier : withOlderValues(this.#combine(earlier, later), earlier);
   }
 
   /** Combines two lines of one znode. The later state wins, except where it is only the job's own earlier write. */

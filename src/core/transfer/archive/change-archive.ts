@@ -29,11 +29,15 @@ export class ChangeArchive implements UndoBeforeImageStore {
   /** The size of the file when this run began. */
   #runId = 0;
   /**
-   * The absolute paths of the saved creates and data updates that were not made. Deletes and ACL updates are not
-   * tracked, because a resumed job makes the postponed ones without saving them again. A run that is killed writes no
-   * summary, so its restore can revert another client's identical write.
+   * The absolute paths of the saved creates and data updates that were not made. A run that is killed writes no summary,
+   * so its restore can revert another client's identical write.
    */
   readonly #unwritten = new Set<string>();
+  /**
+   * The archive's paths of the deletes and ACL updates that the job has discarded. A missing confirmation proves nothing
+   * for these, because a resumed job makes the postponed ones without saving them again.
+   */
+  readonly #unapplied = new Set<string>();
   #created: { first: Stat; last: Stat } | 'unknown' | null = null;
 
   private constructor(spec: ArchivedJobSpec, output: ExportOutput) {
@@ -86,8 +90,15 @@ export class ChangeArchive implements UndoBeforeImageStore {
   }
 
   save(images: readonly ZnodeBeforeImage[]): Promise<void> {
-    for (const { path, action } of images) if (action === 'create' || action === 'setData') this.#unwritten.add(path);
+    for (const image of images) {
+      if (image.action === 'create' || image.action === 'setData') this.#unwritten.add(image.path);
+      else if (this.#unapplied.size > 0) this.#unapplied.delete(this.#toArchivePath(image));
+    }
     return this.#append((run) => this.#toRecords(run, images));
+  }
+
+  discard(path: string, action: ZnodeBeforeImage['action']): void {
+    if (action === 'delete' || action === 'setAcl') this.#unapplied.add(this.#toArchivePath({ path, action }));
   }
 
   /** Records an ancestor of the target that the job has created. */
@@ -113,13 +124,15 @@ export class ChangeArchive implements UndoBeforeImageStore {
   }
 
   #summarize(): NodeRecord[] {
-    const parts: Pick<ArchivedWrite, 'created' | 'unwritten'>[] = [];
+    const parts: Pick<ArchivedWrite, 'created' | 'unwritten' | 'unapplied'>[] = [];
     if (this.#created !== null && this.#created !== 'unknown') {
       const { first, last } = this.#created;
       parts.push({ created: { firstZxid: `${first.czxid}`, lastZxid: `${last.czxid}`, firstTime: `${first.ctime}` } });
     }
     const paths = [...this.#unwritten].map((path) => this.#toArchivePath({ path, action: 'create' }));
     while (paths.length > 0) parts.push({ unwritten: paths.splice(0, MAX_PATHS_PER_SUMMARY) });
+    const unapplied = [...this.#unapplied];
+    while (unapplied.length > 0) parts.push({ unapplied: unapplied.splice(0, MAX_PATHS_PER_SUMMARY) });
     const root = createImpliedParentRecord('');
     return parts.map((part) => ({ ...root, write: { action: 'summary', run: this.#runId, ...part } }));
   }

@@ -19,6 +19,9 @@ import type { TransferJobRun } from '../run.ts';
 export const createLostArchiveError = ({ name }: ExportOutput): UsageError =>
   new UsageError('FileFailed', jobMessages.archiveLost({ file: name }));
 
+/** It bounds the trailer, which is one line. The outcome of further znodes stays unknown. */
+const MAX_KEPT_PATH_CHARACTERS = 1_000_000;
+
 export class DeletionArchive {
   readonly #run: TransferJobRun;
   readonly #at: LiveSubtreeRef;
@@ -28,6 +31,8 @@ export class DeletionArchive {
   readonly #totals: { nodes: number; bytes: number; changed: number };
   /** False after a failed write, when the content of the file is unknown, and after the trailer. */
   #isWritable = true;
+  /** The relative paths of the appended znodes that this run has not tried to delete, or has failed to. */
+  readonly kept = new Set<string>();
   /** The number of bytes on disk, before compression. */
   fileBytes: number;
 
@@ -68,7 +73,10 @@ export class DeletionArchive {
 
   /** Appends records in traversal order. They are on disk when the promise resolves. */
   async append(records: readonly NodeRecord[]): Promise<void> {
-    for (const record of records) this.#run.cautions.recordExported(this.#at.path, record);
+    for (const record of records) {
+      this.#run.cautions.recordExported(this.#at.path, record);
+      if (record.isAncestor !== true) this.kept.add(record.path);
+    }
     if (records.length > 0) await this.write(records);
   }
 
@@ -108,6 +116,9 @@ export class DeletionArchive {
   async #writeTrailer(): Promise<void> {
     this.#isWritable = false;
     const left = { ephemeral: 0, system: 0, unreadable: 0, vanished: 0 };
-    await this.#output.write(encodeUtf8(formatExportTrailerLine({ ...this.#totals, left, zxid: null }, this.#hash)));
+    let room = MAX_KEPT_PATH_CHARACTERS;
+    const kept = [...this.kept].filter((path) => (room -= path.length + 1) >= 0);
+    const trailer = { ...this.#totals, left, zxid: null, ...(kept.length > 0 && { kept }) };
+    await this.#output.write(encodeUtf8(formatExportTrailerLine(trailer, this.#hash)));
   }
 }

@@ -34,7 +34,11 @@ type Target = ZnodeToDelete & { readonly dataLength: number; readonly deletion: 
 export class MatchDeleter {
   readonly #deps: DeleterDeps;
 
-  constructor(deps: DeleterDeps) {
+  readonly #kept: Set<string> | undefined;
+
+  /** @param kept See `DeletionArchive.kept`. */
+  constructor(deps: DeleterDeps, kept?: Set<string>) {
+    this.#kept = kept;
     this.#deps = deps;
   }
 
@@ -52,6 +56,7 @@ export class MatchDeleter {
     const requestBytes = Math.min(MAX_MULTI_BYTES, endpoint.juteMaxBuffer / 2);
     const levels = new Map<number, Target[]>();
     for (const deletion of deletions) {
+      this.#kept?.delete(deletion.path);
       const depth = splitRelativePath(deletion.path).length;
       const level = levels.get(depth) ?? [];
       levels.set(depth, level);
@@ -68,10 +73,16 @@ export class MatchDeleter {
   }
 
   async #runBatch(batch: readonly Target[], mayBeApplied: boolean): Promise<void> {
-    const { control, deps } = this.#deps.run;
+    const { control } = this.#deps.run;
     await control.waitWhilePaused();
     if (!control.cancelled) return deleteZnodes(this.#createDeleter(mayBeApplied, 1), batch);
-    if (!mayBeApplied) for (const { path } of batch) deps.before?.discard?.(path, 'delete');
+    if (!mayBeApplied) for (const { deletion } of batch) this.#noteKept(deletion.path);
+  }
+
+  #noteKept(relative: string): void {
+    const { run, root } = this.#deps;
+    run.deps.before?.discard?.(toAbsolutePath(root, relative), 'delete');
+    this.#kept?.add(relative);
   }
 
   #createDeleter(mayBeApplied: boolean, attempt: number): ZnodeDeleter<Target> {
@@ -119,7 +130,7 @@ export class MatchDeleter {
     if (isKeeperError(cause, 'NoAuth'))
       run.noteDenial(endpoint, { action: 'delete', path: toAbsolutePath(root, path) });
     // After a lost reply, the job may have deleted the znode before another client recreated it.
-    if (!mayBeApplied) run.deps.before?.discard?.(toAbsolutePath(root, path), 'delete');
+    if (!mayBeApplied) this.#noteKept(path);
     const item = { path, differences: [], kind, dataLength: 0 };
     if (typeof cause === 'string')
       run.report.add({ ...item, action: 'leave', reason: cause, message: MATCH_SKIP_MESSAGES[cause] ?? null }, true);

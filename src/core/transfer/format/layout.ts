@@ -105,6 +105,8 @@ export interface ExportTrailer {
   readonly zxid: bigint | null;
   /** Set if a server in read-only mode supplied some of the data. It is in the trailer, because a server can change. */
   readonly mayBeOutdated?: true;
+  /** In the archive of a filtered deletion, saved znodes that its last run certainly did not delete. */
+  readonly kept?: readonly string[];
 }
 
 /**

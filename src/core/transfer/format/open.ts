@@ -261,6 +261,7 @@ async function validateZooscopeExport(
     metadata: {
       ...toExportFileInfo(header, trailer),
       ...(isPartial && { isPartial }),
+      ...(trailer.kept && { kept: trailer.kept }),
       ...(sorter?.createdParents.length && { createdParents: sorter.createdParents }),
     },
     nodes,

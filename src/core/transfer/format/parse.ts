@@ -160,13 +160,15 @@ export function parseExportNode(fields: Fields, base64: Base64Codec): NodeRecord
 
 /** Parses the field that each znode of a change archive has. */
 export function parseArchivedWrite(fields: Fields): ArchivedWrite {
-  const { action, dataHash, aclHash, retry, run, unwritten, created, parent } = (fields['write'] ?? {}) as Fields;
+  const { action, dataHash, aclHash, retry, run, unwritten, unapplied, created, parent } = (fields['write'] ??
+    {}) as Fields;
   if (action !== 'create' && action !== 'update' && action !== 'delete' && action !== 'summary')
     return rejectLine(exportFileMessages.missingField({ name: 'write.action' }));
   return {
     action,
     run: run === undefined ? undefined : parseNonNegativeInteger(run, 'write.run'),
     unwritten: unwritten === undefined ? undefined : parseList(unwritten, 'write.unwritten', text),
+    unapplied: unapplied === undefined ? undefined : parseList(unapplied, 'write.unapplied', text),
     created: created === undefined ? undefined : parseCreationRange(created),
     parent: parent === undefined ? undefined : text(parent, 'write.parent'),
     dataHash: dataHash === undefined ? undefined : text(dataHash, 'write.dataHash'),
@@ -192,6 +194,7 @@ export function parseExportTrailer(fields: Fields): ExportTrailer & { readonly s
     },
     zxid: parseNullableId(fields['zxid'], 'zxid'),
     ...(fields['mayBeOutdated'] === true && { mayBeOutdated: true }),
+    ...(fields['kept'] !== undefined && { kept: parseList(fields['kept'], 'kept', text) }),
     sha256: text(fields['sha256'], 'sha256'),
   };
 }

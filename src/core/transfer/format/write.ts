@@ -60,10 +60,10 @@ export function formatExportNodeLine(record: NodeRecord, base64: Base64Codec): s
  *   the checksum.
  */
 export function formatExportTrailerLine(
-  { nodes, bytes, changed, left, zxid, mayBeOutdated }: ExportTrailer,
+  { nodes, bytes, changed, left, zxid, mayBeOutdated, kept }: ExportTrailer,
   hash: Sha256Hasher,
 ): string {
-  const fields = JSON.stringify({ nodes, bytes, changed, left, zxid: formatNullableId(zxid), mayBeOutdated });
+  const fields = JSON.stringify({ nodes, bytes, changed, left, zxid: formatNullableId(zxid), mayBeOutdated, kept });
   const covered = `${EXPORT_TRAILER_PREFIX},${fields.slice(1, -1)}${TRAILER_CHECKSUM_PREFIX}`;
   hash.update(encodeUtf8(covered));
   return `${covered}${hash.hex()}"}\n`;

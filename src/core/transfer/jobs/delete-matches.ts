@@ -135,7 +135,7 @@ class MatchDeletion {
     const inspectUsage = spec.createUsageInspector?.(endpoint);
     this.#planner = new DeletionPlanner(deps, spec, inspectUsage);
     this.#checker = spec.subtrees ? new SubtreeChecker(deps, spec.includeInUse ? undefined : inspectUsage) : null;
-    this.#deleter = new MatchDeleter(deps);
+    this.#deleter = new MatchDeleter(deps, archive?.kept);
 
     this.#readsAcl =
       run.options.acl ||

@@ -139,20 +139,25 @@ export function getSessionPermissions(acl: readonly Acl[], session: SessionIdent
  * temporary entry.
  */
 export function hasTemporaryAcl(current: NodeRecord, wanted: readonly Acl[], session: SessionIdentities): boolean {
+  const candidates = [WORLD_ANYONE_ID, ...listAuthenticatedIdentities(session), ...listAddresses(session)];
+  const extra = listTemporaryEntries(current, wanted);
+  return extra.length > 0 && extra.every(({ id }) => candidates.some((candidate) => equalIds(candidate, id)));
+}
+
+/** Returns the entries after `wanted` if they have the form of temporary ones, whichever session has added them. */
+export function listTemporaryEntries(current: Pick<NodeRecord, 'acl' | 'stat'>, wanted: readonly Acl[]): Acl[] {
   const granted = findTemporaryPerms(current);
-  if (granted === null || current.acl === null || current.stat?.aversion !== 0) return false;
+  if (granted === null || current.acl === null || current.stat?.aversion !== 0) return [];
   const needed = granted & ~Perms.ADMIN;
-  if ((getGrantedPerms(wanted, WORLD_ANYONE_ID) & needed) === needed) return false;
+  if ((getGrantedPerms(wanted, WORLD_ANYONE_ID) & needed) === needed) return [];
   const { length } = dedupeAclEntries(wanted);
   const extra = current.acl.slice(length);
-  const candidates = [WORLD_ANYONE_ID, ...listAuthenticatedIdentities(session), ...listAddresses(session)];
-  const isTemporary = ({ perms, id }: Acl): boolean =>
-    perms === granted && candidates.some((candidate) => equalIds(candidate, id));
-  return extra.length > 0 && extra.every(isTemporary) && areAclsEquivalent(current.acl.slice(0, length), wanted);
+  const isTemporary = extra.every(({ perms }) => perms === granted);
+  return isTemporary && areAclsEquivalent(current.acl.slice(0, length), wanted) ? extra : [];
 }
 
 /** Returns the permissions of the ACL's last entry if they are those of a temporary entry, and otherwise null. */
-export function findTemporaryPerms({ acl }: NodeRecord): number | null {
+export function findTemporaryPerms({ acl }: Pick<NodeRecord, 'acl'>): number | null {
   const perms = acl?.at(-1)?.perms;
   return perms === TEMPORARY_PERMS || perms === TEMPORARY_COUNTER_PERMS ? perms : null;
 }

@@ -26,6 +26,7 @@ import { TransferWritePlanner, type UncopiedNodeSummary } from './planner.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 import { TemporaryAclTracker } from './temporary-acls.ts';
 import { keepUnsavableZnodes } from './unsavable-znodes.ts';
+import { UnmadeWriteTracker } from './unmade-writes.ts';
 import type { WideningGuard } from './widening-guard.ts';
 
 export interface ExecuteWritePlanOptions {
@@ -66,6 +67,7 @@ export async function executeWritePlan(
   // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
   // process children first.
   const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
+  const unmade = run.deps.before && new UnmadeWriteTracker(run.deps.before, target.path, from);
   const planner = new TransferWritePlanner(
     {
       root: target.path,
@@ -84,7 +86,7 @@ export async function executeWritePlan(
       widening: options.widening,
       juteMaxBuffer: endpoint.juteMaxBuffer,
       dryRun: run.options.dryRun,
-      before: run.deps.before,
+      before: unmade?.store ?? null,
       tools: run.deps.tools,
       log: run.log,
       look: createNodeRereader(run, target, strategy),
@@ -96,7 +98,16 @@ export async function executeWritePlan(
   const created = run.deps.before === null || isArchived ? null : new CreatedZnodeJournalWriter(run.deps.before);
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
-  const hooks = createWritePipelineHooks({ ...options, run, endpoint, root: target.path, planner, created, temporary });
+  const reports = createWritePipelineHooks({
+    ...options,
+    run,
+    endpoint,
+    root: target.path,
+    planner,
+    created,
+    temporary,
+  });
+  const hooks = unmade?.observe(reports) ?? reports;
   const batcher = strategy.childrenFirst ? new DeleteBatcher(endpoint, run.control) : new CreateBatcher(endpoint);
   const pipeline = new WritePipeline(endpoint, hooks, batcher);
 
@@ -111,12 +122,14 @@ export async function executeWritePlan(
         created?.throwFailure();
       }
     await pipeline.drain();
+    unmade?.discardUnmade(planner.stopped === null);
   } catch (error) {
     // If the job was cancelled, let the outstanding writes finish first. If that fails, `abandon` below records the
     // unfinished writes.
     if (isJobCancellation(error, run.control)) await pipeline.drain().catch(() => undefined);
     await pipeline.waitForReplies();
     pipeline.abandon();
+    unmade?.discardUnmade(false);
     throw error;
   } finally {
     await temporary.finalize(endpoint);

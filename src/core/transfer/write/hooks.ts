@@ -127,12 +127,8 @@ function updateJournal(
     const stat = outcome.kind === 'done' ? (outcome.created ?? null) : null;
     if (stat !== null || isUncertain) before?.confirm?.(path, stat);
     if (stat !== null || maybeApplied) created?.add(createNewZnodeJournalEntry(tools, path, act.want, stat));
-  } else if (outcome.kind === 'refused' && !maybeApplied) {
-    if (act.kind === 'remove') before?.discard?.(path, 'delete');
-    if (act.kind === 'change' && act.data !== null) before?.discard?.(path, 'setData');
-    // An ACL may be written in two steps: first a temporary ACL, then the final one. If the second step is rejected,
-    // undo still needs the saved previous ACL.
-    if (act.kind === 'change' && act.acl !== null && !step.second) before?.discard?.(path, 'setAcl');
+  } else if (act.kind === 'change' && act.data !== null && outcome.kind === 'refused' && !maybeApplied) {
+    before?.discard?.(path, 'setData');
   }
 }
 
@@ -156,9 +152,6 @@ function reportZnode(
   const warnings = selectWarnings(step, report);
   for (const warning of warnings ?? []) run.report.warn(warning, absolutePath);
   if (isLossyDeletion(report) && run.deps.before?.isArchive === true) run.report.warn('notRestorable', absolutePath);
-
-  // The before-image was saved when the deletion was planned, but the znode stays because it still has children.
-  if (step.kind === 'note' && report.reason === 'hasChildren') run.deps.before?.discard?.(absolutePath, 'delete');
 
   const leftOut = step.kind === 'note' && step.leftOut;
   if (isListed(step, report, run.options.dryRun))

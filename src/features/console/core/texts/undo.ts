@@ -13,6 +13,11 @@ export const CONSOLE_UNDO_TEXTS_EN = {
   undoAllOrNothing:
     'Nothing was undone, because the change was one transaction. Run "undo --partial {id}" to undo the other znodes, or "undo --overwrite {id}" to discard the later changes.',
   undoWillExpose: 'Warning: the undo lets more clients read a private value of {path}.',
+  undoWillSubstituteAcl:
+    'Warning: the undo replaces the hidden ACL of {nodes} {nodes|znode|znodes}, which may lock out {nodes|its|their} users.',
+  undoSubstitutedAcl: 'Warning: {path} has a substitute ACL, because its own was hidden.',
+  undoHiddenAcls:
+    'The ACL of {nodes} {nodes|znode|znodes} was hidden. To recreate a deleted znode with a substitute ACL, run "undo --accept-acl {id}".',
   undoExposes:
     'The undo would let more clients read the private {nodes|value|values} of {nodes} {nodes|znode|znodes}. Check the {nodes|ACL|ACLs}, or run "undo --accept-acl {id}".',
   undoOnlyCopy:

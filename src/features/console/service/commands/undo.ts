@@ -14,6 +14,7 @@ import {
   hasExposedValues,
   hasSkippedEntries,
   isAtomicOperation,
+  isSkippedItem,
   isStrictUndo,
 } from '#app/history/contract/history.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '#app/history/service/read-before-image.ts';
@@ -40,7 +41,7 @@ import { findTargetMismatch } from '#app/connections/service/target.ts';
 import { estimateUndoBytes } from '#core/model/undo-size.ts';
 
 /** The skip reasons that indicate a conflict: the znode was written again after the operation. */
-const CONFLICT_REASONS = ['changed', 'exists'];
+const CONFLICT_REASONS = ['changed', 'exists', 'vanished'];
 
 interface SelectedUndo {
   /** The command that made the write, for display. */
@@ -111,9 +112,11 @@ async function announceUndo(
   let preview = await previewUndo(deps, { ...request, acceptsAcl }, call.signal);
 
   // The answer must not cover znodes that the preview has not checked.
-  const isExposing = asks && hasExposedValues(preview) && preview.items.length === preview.total;
+  const isExposing =
+    asks && (hasExposedValues(preview) || preview.hiddenAcls !== undefined) && preview.items.length === preview.total;
   if (isExposing) {
     for (const { path, reason } of preview.items) if (reason === 'exposesValue') call.warn('undoWillExpose', { path });
+    if (preview.hiddenAcls !== undefined) call.warn('undoWillSubstituteAcl', { nodes: preview.hiddenAcls });
     preview = await previewUndo(deps, { ...request, acceptsAcl: true }, call.signal);
   }
 
@@ -147,6 +150,7 @@ async function restoreOperation(
       const itemPath = item.path.startsWith('/') ? item.path : toAbsolutePath(path, item.path);
       call.state.seen.delete(itemPath);
       if (item.reason === 'emptyParent') call.note('undoCreatedParent', { path: itemPath });
+      if (item.action === 'create' && item.reason === 'aclMasked') call.warn('undoSubstitutedAcl', { path: itemPath });
       if (didUndoRestoreZnode(item)) continue;
       notRestored.push({ path: itemPath, reason: item.reason });
       call.note('notRestored', { path: itemPath, reason: explainReason(call, item) });
@@ -197,6 +201,8 @@ function explainIncompleteUndo(notRestored: readonly UnrestoredNode[], id: strin
   const exposing = notRestored.filter(({ reason }) => reason === 'exposesValue').length;
   const hasConflict = notRestored.some(({ reason }) => CONFLICT_REASONS.includes(reason ?? ''));
   if (exposing > 0 && !hasConflict) return createCommandError('undoExposes', { nodes: exposing, id });
+  const hidden = notRestored.filter(({ reason }) => reason === 'aclMasked').length;
+  if (hidden > 0 && !hasConflict) return createCommandError('undoHiddenAcls', { nodes: hidden, id });
   if (notRestored.some(({ reason }) => reason === 'allOrNothing'))
     return createCommandError('undoAllOrNothing', { id });
   const conflicting = notRestored.filter(({ reason }) => CONFLICT_REASONS.includes(reason ?? '')).length;
@@ -216,8 +222,8 @@ function predictIncompleteUndo(
   { items }: UndoPreview,
 ): ConsoleError {
   const id = getUndoId(operation);
-  const skipped = items.filter(({ reason }) => reason !== null);
-  const writes = items.filter(({ action, reason }) => reason === null && action !== 'same').length;
+  const skipped = items.filter(isSkippedItem);
+  const writes = items.filter((item) => !isSkippedItem(item) && item.action !== 'same').length;
   const isAllOrNothing = isAtomicOperation(operation) && !call.args.isEnabled('--partial');
   if (writes > 0 && isAllOrNothing && skipped.some(({ reason }) => reason !== 'ephemeral'))
     return createCommandError('undoAllOrNothing', { id });
@@ -248,8 +254,8 @@ async function checkTarget(call: CommandInvocation, { target }: HistoryOperation
 }
 
 function printSkipped(call: CommandInvocation, preview: UndoPreview | null): void {
-  for (const { path, reason } of preview?.items ?? [])
-    if (reason !== null) call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
+  for (const { path, reason } of preview?.items.filter(isSkippedItem) ?? [])
+    call.note('willNotRestore', { path, reason: explainReason(call, { reason, message: null }) });
 }
 
 /** `zooscope undo --dry-run` fails as the undo would. The console's own dry run always succeeds. */

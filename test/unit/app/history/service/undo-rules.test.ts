@@ -18,7 +18,7 @@ import { nodeJsTransferPlatformUtils as tools } from '#platform/transfer/tools.t
 
 type Stat = JournalEntry['stat'];
 type Fields = Partial<Omit<JournalEntry, 'stat'> & Stat>;
-type Current = (Fields & Partial<Pick<CurrentZnodeAtUndoPath, 'identity'>>) | null;
+type Current = (Fields & Partial<Pick<CurrentZnodeAtUndoPath, 'identity' | 'recreations'>>) | null;
 type Case = [title: string, entry: Fields, current: Current, withLeave: string, withOverwrite: string];
 
 const OLD = Buffer.from('old');
@@ -43,6 +43,13 @@ const DEFAULTS = {
   after: null,
 } as const;
 
+/** A znode that another undo has recreated with this value and ACL. */
+function restoredWith(data: Buffer, acl = OPEN_ACL): Current {
+  const zxids = { original: 1n, firstZxid: 5n, lastZxid: 5n };
+  const recreation = { ...zxids, path: '/a', undoes: 'other', dataHash: hashNodeData(tools, data), acl };
+  return { identity: 'restored', data, acl, recreations: [recreation] };
+}
+
 function createImage(given: Fields): JournalEntry {
   const { czxid = 1n, mzxid = 2n, version = 0, aversion = 0, numChildren = 0, ...fields } = given;
   const image = { ...DEFAULTS, ...fields };
@@ -56,7 +63,11 @@ function createImage(given: Fields): JournalEntry {
 function decide(entry: Fields, current: Current, contentPending = false): string[] {
   return (['leave', 'overwrite'] as const).map((conflicts) => {
     const rules: UndoDecisionInput = { tools, identities: [], conflicts, contentPending };
-    const znode = current && { image: createImage(current), identity: current.identity ?? 'same' };
+    const znode = current && {
+      image: createImage(current),
+      identity: current.identity ?? 'same',
+      recreations: current.recreations ?? [],
+    };
     const decision = decideUndo(rules, createImage(entry), znode);
     if (typeof decision === 'string') return decision;
     return [decision.reason ?? decision.action, ...(decision.differences ?? [])].join(' ');
@@ -92,9 +103,17 @@ test.each<Case>([
   ['is still absent', {}, null, 'write', 'write'],
   ['was ephemeral', { kind: 'ephemeral' }, null, 'ephemeral', 'ephemeral'],
   ['had a masked ACL', { aclMasked: true }, null, 'aclMasked', 'aclMasked'],
-  ['was restored and then changed', {}, { identity: 'restored', data: FOREIGN }, 'same', 'same'],
-  ['was restored with its value', {}, { identity: 'restored', mzxid: 1n }, 'same', 'same'],
-  ['was restored with another value', {}, { identity: 'restored', data: OWN, mzxid: 1n }, 'exists data', 'replace'],
+  ['was restored and then changed', {}, { ...restoredWith(OLD), data: FOREIGN }, 'same', 'same'],
+  ['was restored with its value', {}, restoredWith(OLD), 'same', 'same'],
+  ['was restored with another value', {}, restoredWith(OWN), 'exists data', 'replace'],
+  [
+    'was restored with another value and its version',
+    {},
+    { ...restoredWith(OWN), version: 3 },
+    'exists data',
+    'replace',
+  ],
+  ['was restored with another ACL', {}, restoredWith(OLD, READ_ACL), 'exists acl', 'replace'],
   ['was recreated identically', {}, {}, 'same', 'same'],
   ['was recreated as ephemeral', {}, { kind: 'ephemeral' }, 'exists', 'kindDiffers'],
   ['was recreated with other data', {}, { data: FOREIGN }, 'exists data', 'replace'],
@@ -108,7 +127,7 @@ test.each<Case>([
 
 const UPDATE_CASES: Case[] = [
   ['is unchanged since', {}, {}, 'write', 'write'],
-  ['is gone', {}, null, 'vanished', 'vanished'],
+  ['is gone', {}, null, 'vanished', 'recreate'],
   ['was unreadable', UNREADABLE, {}, 'notRecorded', 'notRecorded'],
   ['is unreadable', {}, UNREADABLE, 'NoAuth', 'NoAuth'],
   ['is already reverted', {}, { data: OLD, acl: OPEN_ACL }, 'same', 'same'],
@@ -196,4 +215,15 @@ test.each([
   ['same', true],
 ] as const)('the outcome %s counts as restored: %s', (action, expected) => {
   expect(didUndoRestoreZnode({ action, reason: null, message: null })).toBe(expected);
+});
+
+test.each<[string, Fields]>([
+  ['ACL', { action: 'setData', aclMasked: true }],
+  ['data', { action: 'setAcl', data: null }],
+])('a vanished znode is not recreated from a record without its %s', (_part, fields) => {
+  const entry = createImage(fields);
+  const rules: UndoDecisionInput = { tools, identities: [], conflicts: 'overwrite', contentPending: false };
+  expect(decideUndo(rules, { ...entry, stat: { ...entry.stat, dataLength: OLD.length } }, null)).toMatchObject({
+    reason: 'vanished',
+  });
 });

@@ -34,7 +34,7 @@ export const historyMessages = {
   obstacles: {
     notRecorded: '{action} (cannot be undone, because no backup was recorded)',
     ephemeral: '{action} (cannot be undone, because the znode was ephemeral)',
-    aclMasked: '{action} (cannot be undone, because the ACL could not be read in full)',
+    aclMasked: '{action} (the ACL could not be read in full, so an undo cannot restore it)',
   },
   damaged: '{n} {n|change|changes} cannot be undone, because {n|its record is|their records are} corrupt.',
   conflicts: 'If a znode was changed later',
@@ -49,7 +49,11 @@ export const historyMessages = {
     reset: 'Reset them, so that numbers repeat',
   },
   acceptAcl: 'Undo anyway, and let more clients read the private values',
+  acceptSubstituteAcl: 'Recreate the znodes whose ACL was hidden, with my login in place of their digest users',
+  acceptBothAcls:
+    'Undo anyway: let more clients read the private values, and put my login in place of hidden digest users',
   outcome: {
+    unnecessary: 'No znode needs to change.',
     remove: 'Deletes {n} {n|znode|znodes}.',
     create: 'Recreates {n} {n|znode|znodes}.',
     change: 'Restores {n} {n|znode to its|znodes to their} previous state.',
@@ -76,6 +80,8 @@ export const historyMessages = {
   now: 'Current',
   undoAsks: 'Undo…',
   undoCount: 'Undo {n} {n|change|changes}',
+  undoMark: 'Mark as undone',
+  redoMark: 'Mark as redone',
   redo: 'Redo',
   redoAsks: 'Redo…',
   redoAll: 'Redo all…',
