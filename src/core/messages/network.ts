@@ -21,6 +21,11 @@ export const networkMessages = defineMessages('network', {
   noResponse: 'no response within {ms} ms',
   connectTimedOut: 'connection timed out after {ms} ms',
   closedByServer: 'the server closed the connection',
+  localServerStopped: 'connection refused, because the local server is stopped',
+  localPortTaken:
+    'the local server is stopped, and another program has taken its port. Stop that program, and start the server',
+  localServerUnconfirmed:
+    'cannot confirm that the program on this port belongs to the local ensemble. A server that Zooscope did not start must have a quorum and allow conf',
 });
 
 /** Returns whether the English reason of a direct connection attempt says that nothing listens on the port. */

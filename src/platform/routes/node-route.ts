@@ -20,6 +20,7 @@ import {
   type ConnectionDiagnosis,
 } from './protocol-probe.ts';
 import { createKubectlRoute } from './kubernetes/kubectl-route.ts';
+import { restrictToLocalEnsemble } from './local-ensemble-transport.ts';
 import { withAddressOverrides } from './mapped-dial.ts';
 import { createProxyDialer } from './proxy/proxy-route.ts';
 import { createTcpDialer } from './tcp-dial.ts';
@@ -51,10 +52,13 @@ export function createNodeJsRouteFactory(
     const { tls, addresses } = settings.access;
     const route = withStreamTracking(createBaseRoute(settings, options));
     const dial = withAddressOverrides(route.dial, addresses);
-    const { secrets, skipsHostCheck } = settings;
+    const { secrets, skipsHostCheck, localEnsembleDirectory: directory } = settings;
     const transport =
       tls === null ? createPlaintextTransport(dial) : createTlsTransport(dial, { ...tls, skipsHostCheck }, secrets);
-    return { transport, close: () => route.close() };
+    return {
+      transport: directory === undefined ? transport : restrictToLocalEnsemble(transport, directory),
+      close: () => route.close(),
+    };
   };
 }
 

@@ -134,7 +134,7 @@ export const HTTP_PORT_DIAGNOSIS: ConnectionDiagnosis = {
 };
 
 /** No ZooKeeper message or four-letter command begins like this. */
-const isHttpRequest = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 5)) === 'GET /';
+export const isHttpRequest = (bytes: Uint8Array): boolean => String.fromCharCode(...bytes.subarray(0, 5)) === 'GET /';
 
 export interface ConnectionDiagnosticHooks {
   /** Called when a server has not sent anything. Resolves to null if no cause is found. */

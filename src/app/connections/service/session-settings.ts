@@ -4,6 +4,7 @@ import { ZooError } from '#core/model/errors.ts';
 import type { ConnectionProfile } from '../contract/connections.ts';
 import type { PlatformAdapters, RouteSettings } from '../../shared/service/ports.ts';
 import type { AuthCredentials } from './profiles/credentials.ts';
+import { findLocalEnsembleDirectory } from './profiles/local-ensemble-directory.ts';
 import type { ProfilesService } from './profiles/profiles-service.ts';
 import type { ConnectionSecretsProvider } from './profiles/required-secrets.ts';
 import type { RoutePromptService } from './prompt-service.ts';
@@ -43,12 +44,15 @@ export async function prepareSession(deps: SessionSettingsDeps, profileId: strin
     if (!(error instanceof ZooError)) throw error;
   });
   const access = pinned ?? profile.access;
-  const route = { name, access, secrets, ...createRoutePromptCallbacks(deps, id, name) };
+  const localEnsembleDirectory = await findLocalEnsembleDirectory(deps.ports.openStore, profile);
+  const route = { name, access, secrets, localEnsembleDirectory, ...createRoutePromptCallbacks(deps, id, name) };
   return { settings: { profile, credentials, route }, skippedCredentials };
 }
 
 /** Whether two sessions log in alike. The access settings include the SASL login and the client certificate. */
 export function haveSameIdentity(a: SessionSettings, b: SessionSettings): boolean {
-  const describe = ({ credentials, profile }: SessionSettings): string => JSON.stringify([credentials, profile.access]);
+  // The SSH password is no login to ZooKeeper, and a prompt may save it while a session runs.
+  const describe = ({ credentials, profile, route }: SessionSettings): string =>
+    JSON.stringify([credentials, profile.access, { ...route.secrets, ssh: undefined }]);
   return describe(a) === describe(b);
 }

@@ -262,7 +262,7 @@ async function resolveAccessOptions(
   const { resolveEnsembleAccess } = await import('../../connections/cli/access/resolve-access.ts');
   const { openAppSecrets } = await import('../../secrets/node/app-secrets.ts');
   return resolveEnsembleAccess(access, connect, {
-    store: createJsonFileStore(join(dataDirectory, 'profiles.json')),
+    openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),
     secrets: withPassphrasePrompt(terminal, openAppSecrets({ dataDirectory, logger })),
     passwords: createPasswordProviders(env, terminal)('FROM'),
     hasAuth: auth.length > 0,

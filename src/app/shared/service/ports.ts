@@ -245,6 +245,8 @@ export interface RouteSettings {
   readonly secrets: ConnectionAccessSecrets;
   /** Accepts a certificate from the CA file for any host. It is no access setting, so that it is never saved or shared. */
   readonly skipsHostCheck?: boolean | undefined;
+  /** Set for a local ensemble. The route then reaches only the servers that run on the data in this directory. */
+  readonly localEnsembleDirectory?: string | undefined;
   /** Shows a prompt to the user. It is omitted if the program runs without user interaction. */
   readonly ask?: RoutePrompter | undefined;
   /** Prints what a login waits for, if the notice needs no user or there is none. */

@@ -14,6 +14,7 @@ import { getErrorText, type KeyedMessage } from '#core/base/keyed-message.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
 import { UsageError, ZooError } from '#core/model/errors.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
+import { findLocalEnsembleDirectory } from '#app/connections/service/profiles/local-ensemble-directory.ts';
 import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
 import { BackupSetup, type BackupTask } from '../contract.ts';
 import { backupSetupErrors as errors } from '../contract/setup-errors.ts';
@@ -184,7 +185,8 @@ export class BackupService implements BackupArchiveLocator {
     const { name, access, juteMaxBuffer } = profile;
     const { credentials = [], accessSecrets = {} } =
       source.kind === 'local' ? {} : await this.#app.needs.secrets(profile);
-    const route = { name, access, secrets: accessSecrets };
+    const localEnsembleDirectory = await findLocalEnsembleDirectory(this.#app.ports.openStore, profile);
+    const route = { name, access, secrets: accessSecrets, localEnsembleDirectory };
     return { setup, source, route, credentials, juteMaxBuffer, dataDirectory: this.platform.dataDirectory };
   }
 

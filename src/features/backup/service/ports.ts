@@ -20,7 +20,7 @@ import type { UnattendedBackup } from '../core/unattended.ts';
 export interface BackupSourceRequest {
   readonly setup: BackupSetup;
   readonly source: BackupSourceAddress;
-  readonly route: Pick<RouteSettings, 'name' | 'access' | 'secrets'>;
+  readonly route: Pick<RouteSettings, 'name' | 'access' | 'secrets' | 'localEnsembleDirectory'>;
   readonly credentials: readonly AuthCredentials[];
   readonly juteMaxBuffer: number;
   readonly dataDirectory: string;

@@ -13,7 +13,7 @@ import { publishRunningEnsemble } from '#platform/server/running-ensembles.ts';
 import { checkMyidFiles, openEnsembleDirectory, type OpenedEnsembleDirectory } from '../node/directory.ts';
 import { startProcessGuard, type GuardProcessCommandLine, type ServerProcessGuard } from '../node/guard.ts';
 import { formatLocalConnectString } from '../node/layout.ts';
-import { findRunningServer } from '../node/process-record.ts';
+import { findRunningServer } from '#platform/server/process-record.ts';
 import { checkEnsemblePortsFree } from '../node/ports.ts';
 import { checkServerProperties } from '../node/server-properties.ts';
 import { waitForAbort } from '#core/tasks/cancel.ts';

@@ -9,7 +9,7 @@ import { UsageError } from '#core/model/errors.ts';
 import { askLockHolderToStop } from '#platform/files/instance-lock.ts';
 import { openEnsembleDirectory } from '../node/directory.ts';
 import type { LocalServerLayout } from '../node/layout.ts';
-import { findRunningServer } from '../node/process-record.ts';
+import { findRunningServer } from '#platform/server/process-record.ts';
 import { EXIT_USAGE } from '#app/shared/node/exit-codes.ts';
 import { readLocalServerConfig } from '../node/read-config.ts';
 import { findRunningServers } from './unmanaged-servers.ts';

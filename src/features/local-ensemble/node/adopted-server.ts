@@ -18,7 +18,7 @@ import {
 } from '#platform/processes/server-process.ts';
 import { processExists, ProcessQueryError } from '#platform/processes/process-info.ts';
 import { localEnsembleErrors } from '../core/messages.ts';
-import { isRecordedServerRunning, type RunningServerProcess } from './process-record.ts';
+import { isRecordedServerRunning, type RunningServerProcess } from '#platform/server/process-record.ts';
 
 /** How often to check whether the server has exited. */
 const MONITOR_INTERVAL_MS = 250;

@@ -20,7 +20,11 @@ import { findZooKeeperJars } from './apache/zookeeper.ts';
 import { openEnsembleDirectory } from './directory.ts';
 import { takeControlOfRunningServer } from './adopted-server.ts';
 import type { GuardProcessCommandLine } from './guard.ts';
-import { findRunningServer, removeServerProcessRecord, writeServerProcessRecord } from './process-record.ts';
+import {
+  findRunningServer,
+  removeServerProcessRecord,
+  writeServerProcessRecord,
+} from '#platform/server/process-record.ts';
 import {
   ProcessFailedError,
   spawnServerProcess,

@@ -24,7 +24,7 @@ export const createBackend: BackendFeatureFactory = ({ files, dataDirectory, log
           'cannot start the cleanup process. If Zooscope is killed, the local servers may keep running',
         ),
     }),
-    startSampleClients: (connectString) => startSampleClients(connectString, logger),
+    startSampleClients: (connectString, dir) => startSampleClients(connectString, dir, logger),
     readResource: (name) => readFile(join(files.resources, name), 'utf8'),
   });
 };

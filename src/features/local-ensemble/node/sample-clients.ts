@@ -28,12 +28,14 @@ const CLOSE_TIMEOUT_MS = 2_000;
  */
 const START_DELAY_MS = 600;
 
-export function createDemoClientDeps(connectString: string, signal: CancelSignal): DemoClientDeps {
+/** @param dir The directory of the local ensemble, if the clients may use only its servers. */
+export function createDemoClientDeps(connectString: string, signal: CancelSignal, dir?: string): DemoClientDeps {
   const runtime = { clock: nodeJsClock, random: cryptoRandomGenerator };
   const { transport } = createNodeJsRouteFactory({ random: runtime.random })({
     name: connectString,
     access: createPlainTcpAccessSettings(),
     secrets: {},
+    localEnsembleDirectory: dir,
   });
   const options = { ...runtime, connectString, sessionTimeoutMs: SESSION_TIMEOUT_MS, transport, logger: silentLogger };
   return { ...runtime, signal, openClient: () => connectZooKeeper(options) };
@@ -54,9 +56,9 @@ export async function runDemoClients(deps: DemoClientDeps): Promise<void> {
 }
 
 /** Starts the demo clients after a short delay. A failure stops them, and is only logged. */
-export function startSampleClients(connectString: string, logger: Logger): SampleClients {
+export function startSampleClients(connectString: string, dir: string, logger: Logger): SampleClients {
   const end = createCancelSource();
-  const ended = prepareAndRun(connectString, end.signal).catch((error: unknown) => {
+  const ended = prepareAndRun(connectString, dir, end.signal).catch((error: unknown) => {
     if (!end.signal.aborted) logger.log('warn', `the sample clients have stopped: ${getErrorMessage(error)}`);
     end.cancel();
   });
@@ -68,9 +70,9 @@ export function startSampleClients(connectString: string, logger: Logger): Sampl
   };
 }
 
-async function prepareAndRun(connectString: string, signal: CancelSignal): Promise<void> {
+async function prepareAndRun(connectString: string, dir: string, signal: CancelSignal): Promise<void> {
   await cancellableSleep(nodeJsClock, START_DELAY_MS, signal);
-  const deps = createDemoClientDeps(connectString, signal);
+  const deps = createDemoClientDeps(connectString, signal, dir);
   const client = deps.openClient();
   // Closing the client also ends its outstanding requests, so paused servers cannot delay `stop` for long.
   const stopListening = onCancel(signal, () => void client.close());

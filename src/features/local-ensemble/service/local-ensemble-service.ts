@@ -301,7 +301,7 @@ class EnsembleManager implements LocalEnsembleService {
   #startClients({ stored, run: { state, connectString }, clients }: EnsembleEntry): void {
     // Do not start the clients in a lab session, where their requests would hide the user's actions in the timeline.
     if (this.#controller.has(stored.labId)) return;
-    if (stored.clients && state === 'running' && connectString !== null) clients.start(connectString);
+    if (stored.clients && state === 'running' && connectString !== null) clients.start(connectString, stored.dir);
   }
 
   async #find(ensembleId: string): Promise<EnsembleEntry> {

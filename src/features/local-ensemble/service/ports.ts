@@ -134,7 +134,7 @@ export interface SampleClients {
 export interface LocalEnsemblePlatformDeps {
   readonly localServers: LocalServerManager;
   /** Starts the sample clients. If this function is omitted, no sample clients run. */
-  readonly startSampleClients?: (connectString: string) => SampleClients;
+  readonly startSampleClients?: (connectString: string, dir: string) => SampleClients;
   /** Reads a text file from the app's resources. */
   readonly readResource: (name: 'sample-tree.json') => Promise<string>;
 }

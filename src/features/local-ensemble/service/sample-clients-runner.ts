@@ -18,9 +18,10 @@ export class SampleClientsRunner {
    * Starts the clients, unless they are already running.
    *
    * @param connectString The addresses of servers that are serving.
+   * @param dir The directory of the ensemble.
    */
-  start(connectString: string): void {
-    this.#running ??= this.#start?.(connectString) ?? null;
+  start(connectString: string, dir: string): void {
+    this.#running ??= this.#start?.(connectString, dir) ?? null;
   }
 
   /** Resolves when the clients have stopped. */

@@ -11,6 +11,7 @@ import { openStoredDocument, type StoredDocument } from '#app/shared/service/she
 import type { UserNotificationService } from '#app/shared/service/shell/notices.ts';
 import type { LocalServerStartOptions, LocalEnsemblePlatformDeps } from './ports.ts';
 import type { PlatformAdapters } from '#app/shared/service/ports.ts';
+import { LOCAL_ENSEMBLES_STORE } from '#app/connections/service/profiles/local-ensemble-directory.ts';
 import type { ProfilesService } from '#app/connections/service/profiles/profiles-service.ts';
 import { formatLocalConnectString } from './first-write.ts';
 import { upsertLocalEnsembleProfile } from './local-profile.ts';
@@ -43,7 +44,7 @@ export function openLocalEnsembleListDocument(
   ports: PlatformAdapters,
   notices: UserNotificationService,
 ): LocalEnsembleListDocument {
-  return openStoredDocument(ports.openStore('lab'), notices, {
+  return openStoredDocument(ports.openStore(LOCAL_ENSEMBLES_STORE), notices, {
     title: storedFileMessages.localEnsembles(),
     version: DOCUMENT_VERSION,
     schema: DocumentSchema,

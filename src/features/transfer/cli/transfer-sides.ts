@@ -250,7 +250,7 @@ function createAccessResolver({
     if (text === undefined || isDataDirConnectArgument(connect)) return null;
     const own = side === 'FROM' ? settings.authFrom : settings.authTo;
     return resolveEnsembleAccess(text, connect, {
-      store: createJsonFileStore(join(dataDirectory, 'profiles.json')),
+      openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),
       secrets,
       passwords: passwords(side),
       hasAuth: settings.auth.length + own.length > 0,

@@ -21,6 +21,7 @@ import { TlsFileError, TlsCredentialsLoader } from '#platform/routes/tls/tls-fil
 import type { ConnectionAccessSecrets, SecretStore, DocumentStore, RouteSettings } from '#app/shared/service/ports.ts';
 import { toAuthInfo } from '../../service/profiles/credentials.ts';
 import { getProfileByName } from '../../service/profiles/find-profile.ts';
+import { findLocalEnsembleDirectory } from '../../service/profiles/local-ensemble-directory.ts';
 import { createConnectionSecretsProvider } from '../../service/profiles/required-secrets.ts';
 import { readProfiles } from '../../service/profiles/profiles-service.ts';
 import { SAVED_CONNECTION_PLACEHOLDER, type AuthArgument } from '#app/shared/cli/arguments.ts';
@@ -45,8 +46,8 @@ export interface ResolvedEnsembleAccess {
 }
 
 export interface ResolveEnsembleAccessDeps extends ConfigFileDeps {
-  /** The store of the saved connections. */
-  readonly store: Pick<DocumentStore, 'load' | 'name'>;
+  /** Opens a document of the data folder by its name, such as `profiles`. */
+  readonly openStore: (name: string) => Pick<DocumentStore, 'load' | 'name'>;
   readonly secrets: SecretStore;
   readonly passwords: PasswordProvider;
   /**
@@ -153,8 +154,8 @@ function removeClientCredentials(profile: ConnectionProfile): ConnectionProfile 
 }
 
 async function resolveSavedConnection(name: string, deps: ResolveEnsembleAccessDeps): Promise<ResolvedEnsembleAccess> {
-  const { store, secrets, passwords, hasAuth } = deps;
-  const saved = getProfileByName(await readProfiles(store), name);
+  const { openStore, secrets, passwords, hasAuth } = deps;
+  const saved = getProfileByName(await readProfiles(openStore('profiles')), name);
   const profile = deps.isRouteOnly === true ? removeClientCredentials(saved) : saved;
 
   const requiredSecrets = createConnectionSecretsProvider(secrets);
@@ -189,6 +190,7 @@ async function resolveSavedConnection(name: string, deps: ResolveEnsembleAccessD
       name: profile.name,
       access: profile.access,
       secrets: await completeSecrets(profile.access, accessSecrets, passwords, 'the saved connection'),
+      localEnsembleDirectory: await findLocalEnsembleDirectory(openStore, profile),
     },
   };
 }

@@ -43,6 +43,7 @@ const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string | null
   ClientCertificateNeeded: 'use --cert FILE',
   ClientCertificateRefused: 'use --cert FILE to specify another certificate',
   ProxyForbidden: null,
+  PortTaken: null,
   TlsFile: TLS_FILE_ADVICE,
   TlsFilePassword: TLS_FILE_ADVICE,
 };

@@ -9,7 +9,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { takeControlOfRunningServer } from '#features/local-ensemble/node/adopted-server.ts';
-import { findRunningServer, writeServerProcessRecord } from '#features/local-ensemble/node/process-record.ts';
+import { findRunningServer, writeServerProcessRecord } from '#platform/server/process-record.ts';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
 
 /** A mock that returns PowerShell's output, or null to simulate a timeout. */

@@ -124,7 +124,9 @@ test('without a terminal, one error lists all missing passwords, for typed and s
     lastOpenedMs: null,
   };
   const createDeps = (env: Record<string, string>) => ({
-    store: { load: () => Promise.resolve({ kind: 'document' as const, value: { schema: 3, profiles: [profile] } }) },
+    openStore: () => ({
+      load: () => Promise.resolve({ kind: 'document' as const, value: { schema: 3, profiles: [profile] } }),
+    }),
     secrets: createMemorySecretStore(),
     passwords: createPasswordProviders(env, nonInteractiveTerminal)('FROM'),
     hasAuth: false,

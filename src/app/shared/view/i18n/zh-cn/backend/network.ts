@@ -22,5 +22,9 @@ export const network: BackendTranslations<typeof networkMessages> = {
     noResponse: '{ms} 毫秒内未收到响应',
     connectTimedOut: '连接超时（{ms} 毫秒）',
     closedByServer: '服务器关闭了连接',
+    localServerStopped: '连接被拒绝，因为本地服务器已停止',
+    localPortTaken: '本地服务器已停止，其端口已被其他程序占用。请停止该程序，然后启动服务器',
+    localServerUnconfirmed:
+      '无法确认此端口上的程序属于本地集群。不是由 Zooscope 启动的服务器必须已形成过半，并允许 conf 命令',
   },
 };

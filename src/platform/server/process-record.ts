@@ -9,9 +9,9 @@
 
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { replaceFileAtomically } from '#platform/files/replace-file.ts';
-import { isLoopbackPortOpen } from '#platform/processes/server-process.ts';
-import { queryProcessInfo, ProcessQueryError, type ProcessInfo } from '#platform/processes/process-info.ts';
+import { replaceFileAtomically } from '../files/replace-file.ts';
+import { isLoopbackPortOpen } from '../processes/server-process.ts';
+import { queryProcessInfo, ProcessQueryError, type ProcessInfo } from '../processes/process-info.ts';
 
 export interface ServerProcessRecord {
   readonly pid: number;
@@ -83,7 +83,7 @@ async function readStartTime(pid: number, platform: string): Promise<string | un
 
 /** Removes the record of a process that has exited. A record with a different process id is kept. */
 export async function removeServerProcessRecord(configFile: string, pid: number): Promise<void> {
-  if ((await readRecord(configFile))?.pid === pid) await rm(getRecordPath(configFile), { force: true });
+  if ((await readServerProcessRecord(configFile))?.pid === pid) await rm(getRecordPath(configFile), { force: true });
 }
 
 /**
@@ -93,7 +93,7 @@ export async function findRunningServer(
   configFile: string,
   platform: string = process.platform,
 ): Promise<RunningServerProcess | null> {
-  const record = await readRecord(configFile);
+  const record = await readServerProcessRecord(configFile);
   if (record === null) return null;
   try {
     const info = await findMatchingProcess(configFile, record, platform);
@@ -142,7 +142,8 @@ function isSameOnWindows(configFile: string, { pid, started }: ServerProcessReco
   return info.command.toLowerCase().includes(configFile.toLowerCase());
 }
 
-async function readRecord(configFile: string): Promise<ServerProcessRecord | null> {
+/** Returns null if there is no valid record. The recorded process may be gone. */
+export async function readServerProcessRecord(configFile: string): Promise<ServerProcessRecord | null> {
   try {
     const value: unknown = JSON.parse(await readFile(getRecordPath(configFile), 'utf8'));
     const { pid, started, clientPort } = value as Partial<ServerProcessRecord>;

@@ -14,7 +14,7 @@ import {
   removeServerProcessRecord,
   writeServerProcessRecord,
   type RunningServerProcess,
-} from '#features/local-ensemble/node/process-record.ts';
+} from '#platform/server/process-record.ts';
 import type { ServerProcessExit } from '#platform/processes/server-process.ts';
 import { queryProcessInfo } from '#platform/processes/process-info.ts';
 import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '#test/support/process-guard.ts';
