@@ -42,6 +42,57 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     run(process.execPath, [PROGRAM, 'sh', suite.server.connectString, ...args], input);
   const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString();
 
+  test('a script stops at a quote that it would lose, and keeps quoted words and JSON', async () => {
+    await sh(['create', '/quotes', 'old']);
+    const lost = await sh([], 'set /quotes user="app"\n');
+    expect(lost).toMatchObject({ code: 2, err: expect.stringContaining('Line 1 was not run') });
+    const joined = await sh([], "ls /\nset /quotes it's\ncreate /quotes/a don't\n");
+    expect(joined).toMatchObject({ code: 2, err: expect.stringContaining('Lines 2 to 3 were not run') });
+    expect(await readValue('/quotes')).toBe('old');
+
+    const values = [`'user="app"'`, '{"a": "b c"}', `'it'\\''s'`, `"two\nlines"`, `$'a\\tb'`, `'it'"'"'s'`];
+    const lines = values.map((value) => `set /quotes ${value}\nget /quotes\n`);
+    const rest = `deleteall --name='q*' /quotes\nquoting shell\nset /quotes user="app"\nget /quotes`;
+    expect(await sh(['--yes'], lines.join('') + rest)).toMatchObject({
+      code: 0,
+      out: `user="app"\n{"a": "b c"}\nit's\ntwo\nlines\na\tb\nit's\nuser=app`,
+    });
+  });
+
+  test('the panel keeps its directory and quoting when the link drops, and says that its session has ended', async () => {
+    await sh(['-c', 'create /m1; create -p /drop/m1']);
+    const { page, app } = await suite.open();
+    await waitUntilConnected(page);
+    await page.keyboard.press('ControlOrMeta+Shift+Y');
+    const input = page.getByRole('textbox', { name: 'Command', exact: true });
+    const submitCommand = async (text: string): Promise<void> => {
+      await input.fill(text);
+      await input.press('Enter');
+      await page.locator('.prompt[aria-busy=false]').waitFor();
+    };
+    await submitCommand('cd /drop; quoting zkcli');
+
+    // The page's next message closes its link.
+    await page.evaluate(`{
+      const { send } = WebSocket.prototype;
+      WebSocket.prototype.send = function () {
+        WebSocket.prototype.send = send;
+        this.close();
+      };
+    }`);
+    await input.press('Tab');
+    await page.getByText('the console’s session has ended').waitFor();
+    await retryUntilPasses(async () => {
+      await submitCommand('set m1 user="app"');
+      expect(await readValue('/drop/m1')).toBe('user="app"');
+    });
+    await captureScreenshotVariants(app, page, 'console-link-lost');
+
+    await submitCommand('delete m1');
+    expect((await sh(['-c', 'ls /drop; ls /m1'])).out).toBe('[]\n[]\n');
+    expect(await page.getByText('the console’s session has ended').count()).toBe(1);
+  });
+
   test('in a pipe, passes bytes unchanged, separates stdout from stderr, and sets exit codes', async () => {
     const bytes = Buffer.from(Array.from({ length: 300_000 }, (_, index) => index % 256));
     expect(await sh(['create', '-p', '/pipe/bin', '@-'], bytes)).toMatchObject({

@@ -16,6 +16,8 @@ export interface CommandToken {
   readonly windowsText?: string;
   /** The first unquoted escape, such as `\.`, whose character is not special there. `text` lacks its backslash. */
   readonly needlessEscape?: string;
+  /** Set if the token mixes quoted and bare text, as `user="app"` does. An escaped character counts as neither. */
+  readonly isPartlyQuoted?: true;
   readonly start: number;
   readonly end: number;
 }
@@ -32,6 +34,7 @@ const SEPARATOR = /(?:[ \t\r\u00a0\u3000\ufeff]|\\\r?\n)+|#(?=[\s!#\u4e00-\u9fff
 /** Matches text to skip before a command: a comment, or a prompt that was copied from a tutorial. */
 const COMMAND_PREFIX = /#[^\n]*|[$>] |\[zk(?:shell)?: ?[^\]\n]*\]/y;
 const WORD_END = /[ \t\r\n\u00a0]|;(?=\s|$)|$/y;
+const OPENING_QUOTE = /["']|\$'/y;
 /** Matches the escape of a character that is special anywhere in a word, such as a space or a quote. */
 const SPECIAL_ESCAPE = /\\(?:[\s'"\\;]|\$\\?')/y;
 /** At the start of a word, these characters begin a comment, JSON, a file reference, a flag or a shell operator. */
@@ -77,6 +80,7 @@ export function tokenizeCommands(text: string): TokenizedCommands {
         end: word.end,
         ...(windowsText !== word.text && { windowsText }),
         ...(word.needlessEscape !== undefined && { needlessEscape: word.needlessEscape }),
+        ...(word.isPartlyQuoted && { isPartlyQuoted: true }),
       });
       ({ open, end: at } = word);
     }
@@ -90,20 +94,29 @@ interface TokenFragment {
   readonly open: string | null;
 }
 
-function readWord(text: string, start: number): TokenFragment & { readonly needlessEscape: string | undefined } {
+interface Word extends TokenFragment {
+  readonly needlessEscape: string | undefined;
+  readonly isPartlyQuoted: boolean;
+}
+
+function readWord(text: string, start: number): Word {
   let at = findClosingBracketEnd(text, start);
   let word = text.slice(start, at);
   let open: string | null = null;
   let needlessEscape: string | undefined;
+  let hasBareText = word !== '';
+  let hasQuotes = false;
   while (open === null && matchLengthAt(WORD_END, text, at) === null) {
     const piece = readFragment(text, at);
     const isEscape = text[at] === '\\' && piece.end === at + 2;
     if (isEscape && !escapesSpecialCharacter(text, at, at === start))
       needlessEscape ??= `\\${String.fromCodePoint(text.codePointAt(at + 1) ?? 0)}`;
+    if (matchLengthAt(OPENING_QUOTE, text, at) !== null) hasQuotes = true;
+    else if (!isEscape) hasBareText = true;
     word += piece.text;
     ({ open, end: at } = piece);
   }
-  return { text: word, end: at, open, needlessEscape };
+  return { text: word, end: at, open, needlessEscape, isPartlyQuoted: hasQuotes && hasBareText };
 }
 
 const escapesSpecialCharacter = (text: string, at: number, startsWord: boolean): boolean =>

@@ -7,6 +7,8 @@ import { KeyedMessageSchema, CountSchema, TranslationSchema } from '../../app/sh
 /** The maximum number of characters in one typed or pasted input. */
 export const MAX_CONSOLE_INPUT_LENGTH = 2_000_000;
 
+export const QUOTING_MODES = ['default', 'shell', 'zkcli'] as const;
+
 /** A segment of an output line. A segment with a `path` is a link to that znode. */
 export const ConsoleLineSegment = v.object({
   text: v.string(),
@@ -43,6 +45,10 @@ export const estimateConsoleLineRenderCost = ({ parts }: ConsoleLine): number =>
  * connection is closed.
  */
 const consoleRefFields = { consoleId: v.pipe(v.string(), v.maxLength(100)), connectionId: v.string() };
+/** What decides the meaning of a command. The UI sends it back, because it outlives a console whose link has dropped. */
+const ConsoleContext = v.object({ directory: v.string(), quoting: v.picklist(QUOTING_MODES) });
+export type ConsoleContext = v.InferOutput<typeof ConsoleContext>;
+const consoleInputFields = { ...consoleRefFields, context: v.optional(ConsoleContext) };
 const InputSchema = v.pipe(v.string(), v.maxLength(MAX_CONSOLE_INPUT_LENGTH));
 
 export const consoleCommands = {
@@ -53,15 +59,15 @@ export const consoleCommands = {
   'console.run': defineCommand(
     'admin',
     v.object({
-      ...consoleRefFields,
+      ...consoleInputFields,
       text: InputSchema,
       ...TranslationSchema.entries,
       templates: v.optional(TranslationSchema.entries.templates),
     }),
-    v.object({ directory: v.string() }),
+    ConsoleContext,
   ),
   'console.answer': defineCommand('admin', v.object({ ...consoleRefFields, answer: InputSchema }), v.null()),
-  'console.complete': defineCommand('read', v.object({ ...consoleRefFields, text: InputSchema }), ConsoleCompletions),
+  'console.complete': defineCommand('read', v.object({ ...consoleInputFields, text: InputSchema }), ConsoleCompletions),
   /** Returns the command history of this connection, oldest first. */
   'console.history': defineCommand('read', v.object(consoleRefFields), v.array(v.string())),
 };

@@ -9,7 +9,7 @@ import { startFaultProxy } from '../../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../../support/requirements.ts';
 import type { ServerGroupHandle } from '../../support/server-group.ts';
 import { openTestConsole, type TestConsole } from './support.ts';
-import { startInteropApp, pollUntilValueAvailable } from '../services/app.ts';
+import { createProfileDraft, startInteropApp, pollUntilValueAvailable } from '../services/app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', () => {
   const app = startInteropApp();
@@ -22,6 +22,35 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
   afterAll(async () => {
     await app.close();
     await server.stopAll();
+  });
+
+  test('the console gets the edited login of its connection, and otherwise keeps its session', async () => {
+    const logIn = (user: string, secret: string) => [{ id: null, scheme: 'digest', user, secret }];
+    const connectionId = await app.open(server.connectString, { name: 'edited', auth: logIn('ann', 'a') });
+    const { profileId: id } = (await app.call('connections.list', {})).find((each) => each.name === 'edited')!;
+    const reconnectAs = async (user: string, secret: string): Promise<void> => {
+      await app.call('profiles.save', createProfileDraft(server.connectString, { id, auth: logIn(user, secret) }));
+      await app.call('connections.reopen', { connectionId });
+    };
+    const { ok, type } = openTestConsole(app, connectionId);
+    await ok('create /ann old auth::cdrwa; cd /ann; create -e /of-console');
+
+    await reconnectAs('ann', 'a');
+    expect(await type('set . same; get /of-console')).toMatchObject({
+      error: null,
+      notes: expect.not.stringContaining('login'),
+    });
+
+    await reconnectAs('bob', 'b');
+    expect(await type('set . bob', 'y')).toMatchObject({
+      notes: expect.stringContaining('login has changed'),
+      error: expect.stringContaining('NoAuth'),
+    });
+
+    await reconnectAs('ann', 'typo');
+    expect((await type('get .')).error).toContain('NoAuth');
+    await reconnectAs('ann', 'a');
+    expect(await ok('get .')).toEqual(['same']);
   });
 
   test('json_set, json_get and find read the same path', async () => {
@@ -37,7 +66,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
     expect((await main.type('json_set /k $.config["retention.ms"] 1')).error).toContain('not a valid JSON path');
     expect((await main.type('json_set /k $..a 1')).error).toContain('several fields');
     expect(await main.ok('stat /k')).toContain('dataVersion = 1');
-    expect((await main.type('json_set /k config.retention.ms 1')).notes).toContain('"retention.ms" exists');
+    expect(await main.ok('json_set /k config.retention.ms 1; json_get /k config')).toEqual(['{"retention.ms":1}']);
   });
 
   test('an x509 ID that can never match gets a note with the right form, and a right one gets none', async () => {

@@ -34,10 +34,15 @@ export interface ChangedSettings extends Settings {
   readonly splices: readonly TextSplice[];
 }
 
-/** Applies all changes or none. Their fields must be those of `settings`. */
+/**
+ * Applies all changes or none. Their fields must be those of `settings`.
+ *
+ * @param parse Reads the result. The default refuses a text above the size limit of its syntax.
+ */
 export function* changeFields(
   settings: Settings,
   requested: readonly FieldChange[],
+  parse = parseSettings,
 ): TimeSlicedTask<ChangedSettings | ChangeRefusal> {
   const changes = requested.filter((change) => !isAlreadySet(change));
   if (changes.length === 0) return { ...settings, splices: [] };
@@ -53,7 +58,7 @@ export function* changeFields(
     if (rejected.has(text)) continue;
     rejected.add(text);
 
-    const after = yield* parseSettings(settings.syntax, text);
+    const after = yield* parse(settings.syntax, text);
     if (after === 'tooLarge') return { reason: after };
     if (after !== 'unparsable' && plan && followsPlan(settings.documents, after.documents, plan)) {
       return { ...after, splices };

@@ -33,6 +33,8 @@ export interface ConsoleSession {
   readonly readOnly: boolean;
   /** Whether the session logs in with SASL or Kerberos. */
   readonly usesSasl?: boolean;
+  /** Whether the session's connection has changed to another login since the session was opened. */
+  readonly hasOutdatedLogin?: () => boolean;
   /** Set for a data directory. It throws if the tree is too incomplete to be copied. */
   readonly requireComplete?: (() => void) | undefined;
   readonly client: ZooKeeper;

@@ -104,6 +104,20 @@ export class ConsoleShellState {
   }
 
   /**
+   * Ends the session if its connection now logs in differently, so that the next one gets the new login.
+   *
+   * @returns Whether it has ended the session.
+   */
+  async endOutdatedSession(): Promise<boolean> {
+    const session = this.#session === 'closed' ? null : await this.#session?.catch(() => null);
+    if (session?.hasOutdatedLogin?.() !== true) return false;
+
+    await this.close();
+    this.#session = null;
+    return true;
+  }
+
+  /**
    * Waits up to CONNECT_TIMEOUT_MS for the session to be connected.
    *
    * @throws ConsoleError if the session does not connect, or CancelledError.

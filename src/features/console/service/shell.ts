@@ -19,6 +19,7 @@ import { ConsoleCompleter } from './completer.ts';
 import { ConsoleError, describeCommandError, createUsageError, type CommandOutcome } from './console-error.ts';
 import { CommandInvocation, type CommandInterpreter, type ConsoleCommandRunOptions } from './invocation.ts';
 import { throwIfBackslashIsLost } from './lost-backslashes.ts';
+import { throwIfQuoteIsLost } from './lost-quotes.ts';
 import type { ConsolePlatformDeps, ConsoleOutput } from './ports.ts';
 import { tokenizeCommandsWithQuotingMode } from './quoting.ts';
 import { ConsoleShellState } from './shell-state.ts';
@@ -102,6 +103,7 @@ export class ConsoleShell implements CommandInterpreter {
       if (tokens.length === 0 || this.state.ended) continue;
       throwIfBackslashIsLost(this.state, tokens);
       const difference = differenceAt.get(tokens[0]?.start ?? -1);
+      if (warns && firstLine !== null) throwIfQuoteIsLost({ text, firstLine }, tokens, difference);
       if (difference !== undefined) this.#warnOfDifference(difference, firstLine);
       await this.runCommand(tokens, scope);
       const rest = (): string => text.slice(tokens.at(-1)?.end).replace(/^[ \t]*;/, '');
@@ -120,6 +122,7 @@ export class ConsoleShell implements CommandInterpreter {
     const args = new CommandArguments(parseCommandUsage(command), tokens);
     this.#hasJsonFlag = args.isEnabled('--json');
     if (args.missing !== undefined) throw createUsageError('missingWord', { name: args.missing });
+    if (await this.state.endOutdatedSession()) this.#warn('loginChanged', {});
     const session = command.needs === 'nothing' ? null : await this.state.session(scope.signal);
     if (session !== null && command.needs === 'write') throwIfSessionReadOnly(session);
     if (session !== null && command.needs !== 'servers') await this.state.awaitConnected(session, scope.signal);

@@ -19,6 +19,8 @@ export interface ZkCliParsingDifference {
   readonly line: number;
   readonly key: ConsoleTextKey;
   readonly values: ConsoleTextParams;
+  /** Whether the data differs because the console removes quotes from inside it. */
+  readonly losesQuotes?: boolean;
 }
 
 type Command = readonly CommandToken[];
@@ -50,7 +52,7 @@ export function findZkCliParsingDifferences(text: string, isScript: boolean): Zk
   return differences;
 }
 
-const countLineBreaks = (text: string): number => text.split('\n').length - 1;
+export const countLineBreaks = (text: string): number => text.split('\n').length - 1;
 
 function groupByLines(text: string): LineGroup[] {
   const groups: LineGroup[] = [];
@@ -70,7 +72,7 @@ function groupByLines(text: string): LineGroup[] {
   return groups;
 }
 
-type Finding = Pick<ZkCliParsingDifference, 'key' | 'values'>;
+type Finding = Pick<ZkCliParsingDifference, 'key' | 'values' | 'losesQuotes'>;
 
 function compareGroup(source: string, commands: readonly Command[], isScript: boolean): Finding | null {
   const lines = splitZkCliCommands(source).commands;
@@ -124,7 +126,7 @@ function compareWrite(tokens: Command, theirs: ZkCliWriteArguments, { isScript, 
     if (name !== 'data') return otherArguments;
     const path = theirs.operands.get('path')?.text ?? '';
     const sizes = { ours: encodeUtf8(ourText ?? '').length, theirs: encodeUtf8(theirText ?? '').length };
-    return { key: 'zkcliValue', values: { path, ...sizes } };
+    return { key: 'zkcliValue', values: { path, ...sizes }, losesQuotes: token?.isPartlyQuoted === true };
   }
   // Warn about extra arguments only in a script. Interactive input may deliberately use the console's extended forms,
   // such as `deleteall /a /b`.

@@ -5,6 +5,7 @@ import { shallowReactive } from 'vue';
 import {
   MAX_CONSOLE_LINES,
   estimateConsoleLineRenderCost,
+  type ConsoleContext,
   type ConsoleLine,
   type ConsoleCompletions,
 } from '../contract.ts';
@@ -22,12 +23,13 @@ export interface ConsoleLineWithRenderKey extends ConsoleLine {
   readonly key: number;
 }
 
-export interface ConsoleState {
+export interface ConsoleState extends ConsoleContext {
   consoleId: string;
+  /** Whether a command has run since the console got its ID. */
+  isUsed: boolean;
   lines: readonly ConsoleLineWithRenderKey[];
   /** The number of earlier lines that were dropped from the output. */
   dropped: number;
-  directory: string;
   /** The text in the input field. */
   draft: string;
   /** The command history, oldest first. */
@@ -68,7 +70,9 @@ function createConsoleState(connectionId: string): ConsoleState {
     consoleId: randomId(),
     lines: [],
     dropped: 0,
+    isUsed: false,
     directory: '/',
+    quoting: 'default',
     draft: '',
     typed: [],
     running: null,
@@ -85,10 +89,20 @@ function createConsoleState(connectionId: string): ConsoleState {
   return state;
 }
 
+const getContext = ({ directory, quoting }: ConsoleState): ConsoleContext => ({ directory, quoting });
+
+/** The backend closes all consoles of a UI whose link has dropped. The next command creates one with the same context. */
+function replaceLostConsole(state: ConsoleState): void {
+  if (state.isUsed) print(state, [{ kind: 'note', parts: [{ text: useText().t('console.linkLost'), strong: true }] }]);
+  Object.assign(state, { consoleId: randomId(), isUsed: false });
+}
+
 /** Echoes a command and runs it. Its output arrives as `console.output` events. */
 async function runCommand(connectionId: string, state: ConsoleState, text: string): Promise<void> {
   const running = new AbortController();
-  Object.assign(state, { running, failure: null, typed: [...state.typed.filter((each) => each !== text), text] });
+  const typed = [...state.typed.filter((each) => each !== text), text];
+  Object.assign(state, { running, failure: null, typed });
+  state.isUsed ||= getBackend().linkState.kind === 'open';
   print(state, [
     {
       kind: 'typed',
@@ -106,6 +120,7 @@ async function runCommand(connectionId: string, state: ConsoleState, text: strin
         {
           connectionId,
           consoleId: state.consoleId,
+          context: getContext(state),
           text,
           ...getTranslation(useText().language.value, 'consoleOutput'),
         },
@@ -126,11 +141,7 @@ export const useConsoleStore = defineStore('console', () => {
     for (const state of consoles.values()) if (state.consoleId === output.consoleId) applyOutputEvent(state, output);
   });
   getBackend().on('connections.closed', ({ connectionId }) => void consoles.delete(connectionId));
-  // When the UI's connection to the backend is lost, the backend closes all consoles. Give each console a new id, and
-  // reset its current directory to `/`.
-  getBackend().onLinkState(() => {
-    for (const state of consoles.values()) Object.assign(state, { consoleId: randomId(), directory: '/' });
-  });
+  getBackend().onLinkState(() => consoles.forEach(replaceLostConsole));
 
   function of(connectionId: string): ConsoleState {
     const existing = consoles.get(connectionId);
@@ -164,7 +175,7 @@ export const useConsoleStore = defineStore('console', () => {
 
   const complete = (connectionId: string, text: string): Promise<ConsoleCompletions> =>
     getBackend()
-      .call('console.complete', { ...idsOf(connectionId), text })
+      .call('console.complete', { ...idsOf(connectionId), context: getContext(of(connectionId)), text })
       .catch(() => ({ start: text.length, words: [] }));
 
   return { of, run, submitInput, complete };

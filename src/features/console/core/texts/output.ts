@@ -249,6 +249,7 @@ export const CONSOLE_OUTPUT_TEXTS_EN = {
   fieldUnwritable:
     'Cannot store this value in {field} without changing its YAML tag or other parts of {path}. Edit the whole value instead.',
   fieldTypeChanges: 'Warning: the type of {field} changes from {oldType} to {newType}.',
+  jsonUnwritable: 'Cannot make this change without changing other parts of {path}. Edit the whole value instead.',
   noList: 'The JSON in {path} has no array at {keys}.',
   badJsonType: '"{word}" is not a valid {type}. The supported types are str, int, float, bool and json.',
   different: 'The subtrees differ in {nodes} {nodes|znode|znodes}.',

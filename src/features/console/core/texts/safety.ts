@@ -5,7 +5,7 @@
 
 export const CONSOLE_SAFETY_TEXTS_EN = {
   'help.quoting':
-    'Shows or sets how lines are split into arguments.\n  default  use shell rules, warn when zkCli would differ, and reject a backslash that escapes nothing\n  shell    use shell rules without these checks\n  zkcli    use the same rules as zkCli',
+    'Shows or sets how lines are split into arguments.\n  default  use shell rules, warn when zkCli would differ, and reject stray backslashes and quotes\n  shell    use shell rules without these checks\n  zkcli    use the same rules as zkCli',
   zkcliValue:
     'zkCli would store different data in {path} ({theirs} {theirs|byte|bytes} instead of {ours} {ours|byte|bytes}).',
   zkcliLines:
@@ -16,15 +16,18 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'Warning: line {line}: {difference} To use zkCli\'s quoting rules, pass --zkcli or start the script with "quoting zkcli". To hide this warning, use "quoting shell".',
   lostBackslash:
     'The backslash in {escape} escapes nothing and would be lost, so the command was not run. To keep it, put the argument in single quotes, or use zkCli\'s rules with --zkcli or "quoting zkcli". To drop it as a shell does, use "quoting shell".',
+  lostQuotes:
+    'Line {line} was not run, because its data would lose the quotes inside it. To keep them, put the whole value in other quotes, or use zkCli\'s rules with --zkcli or "quoting zkcli". To drop them as a shell does, use "quoting shell".',
+  quoteJoinsLines:
+    'Lines {line} to {last} were not run, because a quote inside a word joins them into one command. Put the whole value in other quotes, or use zkCli\'s rules with --zkcli or "quoting zkcli". To join the lines as a shell does, use "quoting shell".',
+  loginChanged:
+    'The connection\'s login has changed, so the console continues in a new session with that login. The ephemeral znodes, watches and "addauth" logins of its previous session have ended.',
   zkcliIgnored:
     'Warning: "{command}" ignores {count} {count|extra argument|extra arguments}, as zkCli does. Put quotes around a value that contains spaces.',
   badJsonPath:
     '{keys} is not a valid JSON path. Use a path such as db.hosts.0. If a key contains a dot, use brackets and single quotes, as in \'$.config["retention.ms"]\'.',
   jsonPathNotUnique:
     '{keys} can match several fields, but this command changes only one. Specify a path without the wildcards * and "..". For a key that is named *, write ["*"].',
-  dottedKeyExists:
-    'Warning: the dots in {keys} create nested objects, although a key named {key} exists. To change that key instead, write [{key}] in ' +
-    'the JSON path, and put the JSON path in single quotes.',
   encodingGuessed:
     'Warning: the data of {path} is not UTF-8. The encoding appears to be {encoding}, so the new text is written in {encoding}.',
   encodingNotExact:

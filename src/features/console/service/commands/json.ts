@@ -3,52 +3,30 @@
  * encoding.
  */
 
-import {
-  selectJsonFields,
-  getJsonFieldText,
-  isSingleFieldJsonPath,
-  parseJsonTree,
-  parseJsonPath,
-  type JsonNode,
-  type JsonPath,
-} from '#core/filter/json-path.ts';
+import { isSingleFieldJsonPath, parseJsonPath, type JsonPath } from '#core/filter/json-path.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { getZnodeName } from '#core/model/znode-path.ts';
+import type { FieldChange } from '#core/values/fields/change-fields.ts';
+import type { Field } from '#core/values/fields/model.ts';
 import { formatJson } from '#core/values/json-text.ts';
 import { decodeValueAsText } from '#core/values/value-text.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toZnodeLinkSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import {
-  findJsonField,
-  findJsonKeyContainingDots,
-  getJsonNodeSourceText,
-  setJsonField,
-  appendJsonMember,
-  removeJsonItems,
-} from '../json-edits.ts';
+  changeJson,
+  findJsonFields,
+  getSourceText,
+  parseJson,
+  planJsonSet,
+  type JsonDocument,
+} from '../json-document.ts';
 import { findGuessedEncodingOfEdit, openValueForEditing } from '../stored-values.ts';
 import { forEachZnodeWithDataOrAcl } from '../traversal.ts';
 import { setNodeValue } from '../writing/single-node.ts';
 
-interface ParsedJson {
-  readonly text: string;
-  readonly root: JsonNode;
-}
-
-function parseJsonValue(text: string): ParsedJson | null {
-  try {
-    JSON.parse(text);
-  } catch {
-    return null;
-  }
-  // Wrap the text in an array, so that a top-level string or number is parsed as well.
-  const [root] = parseJsonTree(`[${text}]`)?.children ?? [];
-  return root === undefined ? null : { text: `[${text}]`, root };
-}
-
-const decodeJsonValue = (data: Uint8Array | null): ParsedJson | null =>
-  data && parseJsonValue(decodeValueAsText(data).text?.replace(/^\ufeff/, '') ?? '');
+const decodeJsonValue = (data: Uint8Array | null): JsonDocument | null =>
+  data && parseJson(decodeValueAsText(data).text?.replace(/^\ufeff/, '') ?? '');
 
 /**
  * Parses a JSON path argument.
@@ -72,25 +50,27 @@ function readDefinitePath(keys: string): JsonPath {
   return path;
 }
 
+/** Returns the content of a string without its quotes, or the source text of any other value. */
+const getFieldText = (value: JsonDocument, field: Field): string =>
+  field.kind === 'scalar' ? field.value : getSourceText(value, field);
+
 /**
  * Compiles a JSON path, or a template such as `#{host}:#{port}`. The returned function gives null if a field is
  * missing. A path with `*` or `..` gives one line per match.
  */
-function compileSelector(keys: string): (value: ParsedJson) => string | null {
+function compileSelector(keys: string): (value: JsonDocument) => string | null {
   const pieces = keys.includes('#{') ? keys.split(/#\{([^}]*)\}/) : ['', keys];
   const template = pieces.map((piece, index) => (index % 2 === 0 ? piece : readJsonPath(piece)));
-  return ({ text, root }) => {
+  return (value) => {
     let result = '';
     for (const piece of template) {
       if (typeof piece === 'string') {
         result += piece;
         continue;
       }
-      const matches = isSingleFieldJsonPath(piece)
-        ? [findJsonField(root, piece) ?? []].flat()
-        : selectJsonFields(root, piece);
+      const matches = findJsonFields(value, piece);
       if (matches.length === 0) return null;
-      result += matches.map((field) => getJsonFieldText(text, field)).join('\n');
+      result += matches.map((field) => getFieldText(value, field)).join('\n');
     }
     return result;
   };
@@ -101,7 +81,7 @@ function compileSelector(keys: string): (value: ParsedJson) => string | null {
  * prints one line per descendant instead, and skips those for which `format` returns null.
  */
 const createPrintCommand =
-  (format: (value: ParsedJson | null, call: CommandInvocation) => string | null) =>
+  (format: (value: JsonDocument | null, call: CommandInvocation) => string | null) =>
   async (call: CommandInvocation): Promise<void> => {
     const root = call.path();
     if (call.args.isEnabled('-R', 'recursive')) {
@@ -124,20 +104,18 @@ const TYPE_PATTERNS = new Map([
   ['json', /./],
 ]);
 
-/**
- * Converts an argument to a JSON literal of the given type. Without a type, valid JSON is used unchanged and anything
- * else becomes a string.
- */
-function toJsonLiteral(word: string, type: string): string {
+/** Converts an argument to JSON of the given type. Without a type, valid JSON is used unchanged and anything else becomes a string. */
+function toJsonValue(word: string, type: string): JsonDocument {
   const text = type === 'bool' ? word.toLowerCase() : word;
-  const isJson = parseJsonValue(text) !== null;
-  if (type === 'str' || (type === '' && !isJson)) return JSON.stringify(word);
-  if (!isJson || TYPE_PATTERNS.get(type || 'json')?.test(text) !== true)
+  const typed = parseJson(text);
+  const isString = type === 'str' || (type === '' && typed === null);
+  const value = isString ? parseJson(JSON.stringify(word)) : typed;
+  if (value === null || !(isString || TYPE_PATTERNS.get(type || 'json')?.test(text)))
     throw createUsageError('badJsonType', { word, type });
-  return text;
+  return value;
 }
 
-type JsonEdit = (value: ParsedJson) => string;
+type JsonEdit = (value: JsonDocument) => readonly FieldChange[];
 
 /** Reads a value, applies the edits, and writes the result only if the znode still has the version that was read. */
 async function applyEdits(call: CommandInvocation, edits: readonly JsonEdit[]): Promise<void> {
@@ -145,9 +123,9 @@ async function applyEdits(call: CommandInvocation, edits: readonly JsonEdit[]): 
   const { data, stat } = await call.client.getData(path, call.readOptions);
   const { text, encode } = openValueForEditing(data, path);
   const edited = edits.reduce((current, edit) => {
-    const value = parseJsonValue(current);
+    const value = parseJson(current);
     if (value === null) throw createCommandError('notJson', { path });
-    return edit(value).slice(1, -1);
+    return changeJson(value, edit(value), path);
   }, text);
   if (edited === text) return call.note('nothingToDo');
   const encoding = findGuessedEncodingOfEdit(data, text, edited);
@@ -157,12 +135,10 @@ async function applyEdits(call: CommandInvocation, edits: readonly JsonEdit[]): 
 
 function createSetFieldEdit(call: CommandInvocation, [keys = '', word = '', type = '']: readonly string[]): JsonEdit {
   const path = readDefinitePath(keys);
-  return ({ text, root }) => {
-    const edited = path.length === 0 ? null : setJsonField(text, root, path, toJsonLiteral(word, type));
-    if (edited === null) throw createCommandError('noField', { path: call.path(), keys });
-    const dottedKey = findJsonField(root, path) === undefined ? findJsonKeyContainingDots(root, path) : null;
-    if (dottedKey !== null) call.warn('dottedKeyExists', { keys, key: JSON.stringify(dottedKey) });
-    return edited;
+  return (value) => {
+    const change = path.length === 0 ? null : planJsonSet(value, path, toJsonValue(word, type));
+    if (change === null) throw createCommandError('noField', { path: call.path(), keys });
+    return [change];
   };
 }
 
@@ -184,25 +160,23 @@ function setFields(call: CommandInvocation): Promise<void> {
 function editArray(call: CommandInvocation): Promise<void> {
   const { args } = call;
   const path = readDefinitePath(args.text('keys'));
-  const literal = toJsonLiteral(args.text('value'), args.text('type'));
-  const normalize = ({ text, root }: ParsedJson): string | null =>
-    root.type === 'string' ? JSON.stringify(root.value) : formatJson(getJsonNodeSourceText(text, root));
-  return applyEdits(call, [
-    ({ text, root }) => {
-      const list = findJsonField(root, path);
-      if (list?.type !== 'array') throw createCommandError('noList', { path: call.path(), keys: args.text('keys') });
-      if (call.name === 'json_append') return appendJsonMember(text, list, literal);
-      const wanted = normalize(parseJsonValue(literal) as ParsedJson);
-      const matchingItems = (list.children ?? []).filter((item) => normalize({ text, root: item }) === wanted);
-      return matchingItems.length === 0
-        ? text
-        : removeJsonItems(
-            text,
-            list,
-            new Set(args.isEnabled('remove_all') ? matchingItems : matchingItems.slice(0, 1)),
-          );
-    },
-  ]);
+  const item = toJsonValue(args.text('value'), args.text('type'));
+  const normalize = (value: JsonDocument, field: Field): string | null =>
+    field.kind === 'scalar' && field.type === 'string'
+      ? JSON.stringify(field.value)
+      : formatJson(getSourceText(value, field));
+
+  const edit: JsonEdit = (value) => {
+    const [list] = findJsonFields(value, path);
+    if (list?.kind !== 'list') throw createCommandError('noList', { path: call.path(), keys: args.text('keys') });
+    if (call.name === 'json_append')
+      return [{ kind: 'add', parent: list, keys: [], value: { kind: 'copied', source: item, field: item.root } }];
+
+    const wanted = normalize(item, item.root);
+    const matching = list.items.filter((each) => normalize(value, each) === wanted);
+    return (args.isEnabled('remove_all') ? matching : matching.slice(0, 1)).map((field) => ({ kind: 'remove', field }));
+  };
+  return applyEdits(call, [edit]);
 }
 
 /** Groups the children of a znode by the value of a JSON field. */
@@ -254,7 +228,7 @@ export const jsonConsoleCommands: ConsoleCommandGroup = {
   json_cat: {
     usage: '[-R] path',
     older: 'recursive',
-    run: createPrintCommand((value) => value && formatJson(getJsonNodeSourceText(value.text, value.root))),
+    run: createPrintCommand((value) => value && formatJson(getSourceText(value, value.root))),
   },
   json_get: { usage: '[-R] path keys', older: 'recursive', run: printField },
   json_set: {

@@ -7,7 +7,7 @@ import { maskCommandPasswords } from '../../core/mask-command.ts';
 import { createUsageError } from '../console-error.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleOutput } from '../ports.ts';
-import { QUOTING_MODES } from '../quoting.ts';
+import { QUOTING_MODES } from '../../contract.ts';
 
 /** The longest allowed delay in seconds. It stays well below the maximum that a timer supports. */
 const MAX_SECONDS = 1_000_000;

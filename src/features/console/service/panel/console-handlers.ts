@@ -78,7 +78,7 @@ export class ConsoleService {
 
   async #run(
     panel: ConsolePanelState,
-    { text, language, templates = {} }: CommandParams<'console.run'>,
+    { text, context, language, templates = {} }: CommandParams<'console.run'>,
     signal: CancelSignal,
   ): Promise<CommandResult<'console.run'>> {
     const {
@@ -89,6 +89,8 @@ export class ConsoleService {
     if (panel.running !== null) throw new UsageError('DuplicateCall', consoleErrorMessages.busy());
     const running = createCancelSource(signal);
     panel.running = running;
+    // Paths are relative to what the prompt shows. The UI misses the result of a command that it has cancelled.
+    state.directory = context?.directory ?? state.directory;
     state.translation = { language, templates };
     output.translation = state.translation;
     try {
@@ -96,7 +98,7 @@ export class ConsoleService {
       await this.#shareCredentials(panel, running.signal);
       await shell.run(text, running.signal);
       if (state.ended) await state.restart();
-      return { directory: state.directory };
+      return { directory: state.directory, quoting: state.quoting };
     } finally {
       running.release();
       panel.running = null;
@@ -118,7 +120,7 @@ export class ConsoleService {
   }
 
   #getOrCreatePanel(
-    { consoleId, connectionId }: CommandParams<'console.history'>,
+    { consoleId, connectionId, context }: Omit<CommandParams<'console.complete'>, 'text'>,
     caller: CallingRenderer,
   ): ConsolePanelState {
     const { ports, connections, journal, writer, emit } = this.#deps;
@@ -157,6 +159,8 @@ export class ConsoleService {
       },
       output,
     );
+
+    Object.assign(shell.state, context);
 
     const historyRead = shell.state.history.open(machine.histories, connection.profile.id).then((notice) => {
       if (notice !== null) this.#deps.notices.add('warning', 'StoredDocumentNewer', notice);

@@ -9,6 +9,7 @@ import type { ActiveEnsembleConnection } from '#app/connections/service/open-con
 import type { MonitoringCommandSender, PlatformAdapters } from '#app/shared/service/ports.ts';
 import { createServerQueryDeps } from '#app/ensemble/service/queries/server-queries.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '#app/connections/service/job-sessions.ts';
+import { haveSameIdentity } from '#app/connections/service/session-settings.ts';
 import { createCommandError } from '../console-error.ts';
 import { areHostsInEnsemble, createProviderForExistingSession } from '../session-source.ts';
 import type { ConsoleSession } from '../ports.ts';
@@ -39,6 +40,7 @@ export async function openConsolePanelSession(
     throw createCommandError('otherEnsemble', { servers: servers.map(formatAddress).join(',') + chroot });
   }
   const connectString = requested.servers.map(formatAddress).join(',') + chroot;
+  const { settings } = connection.binding;
   const source = await createJobSessionProvider(
     { ...deps, openClient: (options) => openClient({ ...options, connectString }) },
     connection,
@@ -53,6 +55,7 @@ export async function openConsolePanelSession(
       if (!isVerified) await source.verify?.(client);
       isVerified = true;
     },
+    hasOutdatedLogin: () => !haveSameIdentity(settings, connection.binding.settings),
     profileId: connection.profile.id,
     usesSasl: (connection.profile.access.sasl ?? connection.profile.access.kerberos) !== undefined,
     source: createProviderForExistingSession(client, source),

@@ -2,10 +2,20 @@
 
 import { expect, test } from 'vitest';
 import { selectJsonFields, parseJsonTree, parseJsonPath } from '#core/filter/json-path.ts';
-import { setJsonField, removeJsonItems } from '#features/console/service/json-edits.ts';
+import { listChildFields } from '#core/values/fields/model.ts';
+import {
+  changeJson,
+  findJsonFields,
+  getSourceText,
+  parseJson,
+  planJsonSet,
+} from '#features/console/service/json-document.ts';
 
-const setField = (text: string, path: string): string | null =>
-  setJsonField(text, parseJsonTree(text)!, parseJsonPath(path)!, '7');
+function setField(text: string, path: string, value = '7'): string | null {
+  const document = parseJson(text)!;
+  const change = planJsonSet(document, parseJsonPath(path)!, parseJson(value)!);
+  return change && changeJson(document, [change], '/a');
+}
 
 test.each([
   ['$.config["retention.ms"]', ['config', 'retention.ms']],
@@ -51,14 +61,45 @@ test.each([
   ['{"\\u0061":1e3}', 'b.c', '{"\\u0061":1e3,"b":{"c":7}}'],
   ['{"a":[1]}', 'a[1]', null],
   ['{}', 'a[0]', null],
+  ['{"a":1}', 'a.b', null],
+  ['{"c":{"r.ms":"1"}}', 'c.r.ms', '{"c":{"r.ms":7}}'],
+  ['{"c":{"r.ms":"1"}}', 'c.r.bytes', '{"c":{"r.ms":"1","r.bytes":7}}'],
+  ['{"r.ms":1}', 'r', '{"r.ms":1,"r":7}'],
+  ['{"r":{"ms":1},"r.ms":1}', 'r.ms', '{"r":{"ms":7},"r.ms":1}'],
+  ['{"r":{"ms":1},"r.ms":1}', '["r.ms"]', '{"r":{"ms":1},"r.ms":7}'],
+  ['{"a":{"b":{}},"a":{}}', 'a.b.c', '{"a":{"b":{}},"a":{"b":{"c":7}}}'],
+  ['{"a":[1,{"b":2}]}', 'a.1.b', '{"a":[1,{"b":7}]}'],
 ])('setting a field of %s at %s gives %s', (text, path, expected) => expect(setField(text, path)).toBe(expected));
 
 test.each([
   [0, '[ 2,\n  3 ,4 ]'],
-  [1, '[ 1,\n  3 ,4 ]'],
-  [3, '[ 1, 2,\n  3 ]'],
-])('removing item %i keeps the whitespace between the other items', (index, expected) => {
+  [1, '[ 1, 3 ,4 ]'],
+  [3, '[ 1, 2,\n  3  ]'],
+])('removing item %i takes one comma and one gap with it', (index, expected) => {
   const text = '[ 1, 2,\n  3 ,4 ]';
-  const root = parseJsonTree(text)!;
-  expect(removeJsonItems(text, root, new Set([root.children![index]!]))).toBe(expected);
+  const document = parseJson(text)!;
+  const field = listChildFields(document.root)[index]!;
+  expect(changeJson(document, [{ kind: 'remove', field }], '/a')).toBe(expected);
+});
+
+test.each(['"7"', '1.50', '9007199254740993', 'null', '{"b": [1, 2]}', '"\\u00e9"'])(
+  'the value %s is stored as typed',
+  (value) => expect(setField('{"a":"x"}', 'a', value)).toBe(`{"a":${value}}`),
+);
+
+test('a value above the size limit of settings can be edited', () => {
+  const long = 'x'.repeat(1_100_000);
+  expect(setField(`{"a":1,"b":"${long}"}`, 'a') === `{"a":7,"b":"${long}"}`).toBe(true);
+});
+
+test.each([
+  ['c.r.ms', ['1']],
+  ['c.r', []],
+  ['c.*', ['1', '2', '3']],
+  ['c.x', ['3']],
+])('reading %s finds %j', (path, expected) => {
+  const document = parseJson('{"c":{"r.ms":1,"x":2,"x":3}}')!;
+  expect(findJsonFields(document, parseJsonPath(path)!).map((field) => getSourceText(document, field))).toEqual(
+    expected,
+  );
 });

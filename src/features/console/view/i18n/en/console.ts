@@ -9,6 +9,8 @@ export const consoleMessages = {
   running: 'Running…',
   stop: 'Stop',
   failed: 'Cannot run the command',
+  linkLost:
+    'The link to Zooscope was interrupted, so the console’s session has ended, with its ephemeral znodes, watches and “addauth” logins. The next command opens a new session in the same directory.',
   dropped: '{n} earlier {n|line is|lines are} not shown.',
   view: {
     console: { name: 'Console', show: 'Show console' },

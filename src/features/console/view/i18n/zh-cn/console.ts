@@ -14,6 +14,8 @@ export const consoleMessages: TranslationOf<typeof en.consoleMessages> = {
   running: '正在执行…',
   stop: '停止',
   failed: '无法执行该命令',
+  linkLost:
+    '与 Zooscope 的连接曾中断，控制台的会话已结束，其临时节点、监听和“addauth”登录均已失效。下一条命令会在同一目录下打开新会话。',
   dropped: '更早的 {n} 行未显示。',
   view: {
     console: { name: '控制台', show: '显示控制台' },

@@ -213,6 +213,7 @@ export const outputTranslations: TemplateTranslations<'consoleOutput', typeof CO
     fieldShared: '无法单独修改 {field}，因为 {path} 通过 YAML 锚点 &{name} 共用该字段。请改为编辑整个值。',
     fieldUnwritable: '将此值写入 {field} 需要改动其 YAML 标签或 {path} 的其他部分。请改为编辑整个值。',
     fieldTypeChanges: '警告：{field} 的类型将从 {oldType} 变为 {newType}。',
+    jsonUnwritable: '此修改会改变 {path} 的其他部分，因此无法执行。请编辑整个值。',
     noList: '{path} 的 JSON 中，{keys} 不是数组。',
     badJsonType: '“{word}”不是有效的 {type} 类型的值。支持的类型有 str、int、float、bool 和 json。',
     different: '有 {nodes} 个节点存在差异。',

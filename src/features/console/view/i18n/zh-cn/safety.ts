@@ -9,7 +9,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
   area: 'consoleOutput',
   messages: {
     'help.quoting':
-      '查看或设置命令行参数的拆分规则。\n  default  使用 Shell 规则，与 zkCli 不一致时给出警告，并拒绝无转义作用的反斜杠\n  shell    使用 Shell 规则，不做上述检查\n  zkcli    使用与 zkCli 完全相同的规则',
+      '查看或设置命令行参数的拆分规则。\n  default  使用 Shell 规则，与 zkCli 不一致时给出警告，并拒绝多余的反斜杠和引号\n  shell    使用 Shell 规则，不做上述检查\n  zkcli    使用与 zkCli 完全相同的规则',
     zkcliValue: '如果用 zkCli 执行此命令，写入 {path} 的数据会不同（{theirs} 字节，而非 {ours} 字节）。',
     zkcliLines: '引号或行尾的反斜杠将 {lines} 行合并为一条命令，而 zkCli 会逐行执行。',
     zkcliArguments: 'zkCli 会以不同的方式解析“{command}”的参数。',
@@ -18,13 +18,17 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
       '警告：第 {line} 行：{difference}如需使用 zkCli 的规则，请使用 --zkcli 或先执行“quoting zkcli”。“quoting shell”可关闭此警告。',
     lostBackslash:
       '{escape} 中的反斜杠没有转义作用，会被丢弃，因此未执行该命令。如需保留，请给参数加单引号，或通过 --zkcli 或“quoting zkcli”使用 zkCli 的规则。如需像 Shell 那样将其丢弃，请使用“quoting shell”。',
+    lostQuotes:
+      '未执行第 {line} 行，因为其数据中的引号会丢失。要保留引号，请用另一种引号括起整个值，或通过 --zkcli 或“quoting zkcli”使用 zkCli 的规则。要像 shell 那样去掉引号，请使用“quoting shell”。',
+    quoteJoinsLines:
+      '未执行第 {line} 至 {last} 行，因为单词内部的引号把这些行连成了一条命令。请用另一种引号括起整个值，或通过 --zkcli 或“quoting zkcli”使用 zkCli 的规则。要像 shell 那样连接这些行，请使用“quoting shell”。',
+    loginChanged:
+      '连接的登录信息已更改，控制台将使用新的登录信息在新会话中继续。上一个会话的临时节点、监听和“addauth”登录均已失效。',
     zkcliIgnored: '警告：与 zkCli 一样，“{command}”忽略了 {count} 个多余的参数。含空格的值请加引号。',
     badJsonPath:
       '{keys} 不是有效的 JSON 路径。请写成 db.hosts.0；如果键中含有点号，请用单引号写成 \'$.config["retention.ms"]\'。',
     jsonPathNotUnique:
       '{keys} 可能匹配多个字段，而此命令只修改一个。请勿使用通配符 * 或“..”。名为 * 的键请写成 ["*"]。',
-    dottedKeyExists:
-      '警告：{keys} 含有点号，因此命令会创建嵌套对象，而不会修改已有的键 {key}。要修改该键，请在路径中写 [{key}]，并给路径加单引号。',
     encodingGuessed: '警告：{path} 的数据不是 UTF-8，疑似 {encoding} 编码，因此新文本将以 {encoding} 写入。',
     encodingNotExact:
       '{path} 的数据疑似 {encoding} 编码，但按此编码保存会改变未编辑部分的字节。请改用“get -o 文件”和“set 路径 @文件”。',
