@@ -1,6 +1,7 @@
 /** Tests Replace with a pattern that takes long to match, and with a result that is invalid. */
 
 import { expect, test } from 'vitest';
+import { parseFilter } from '#core/filter/parse-filter.ts';
 import { click, fill, isDisabled, waitFor, waitForText } from './support/controls.ts';
 import { openWindow } from './support/window.ts';
 
@@ -44,4 +45,36 @@ test.each([
     await click('Save anyway');
   }
   await waitFor(() => expect(read()).toBe(`{"host":"${replacement}"}`));
+});
+
+test.each([
+  [false, 'pw=Pa$$w0rd$&'],
+  [true, 'pw=Pa$w0rdOld'],
+])('a pattern from a search inserts groups only if the user chooses that: %s', async (insertsGroups, expected) => {
+  const { harness, connectionId, showDialog } = await openWindow();
+  harness.ensemble.put('/a', 'pw=Old');
+  const found = { nodes: [], sought: { text: '(?i)old', expression: true } };
+  await showDialog({ kind: 'changeValues', connectionId, paths: ['/a'], found });
+  if (insertsGroups) await click('$1 inserts the first group');
+  await fill('Replace with', 'Pa$$w0rd$&');
+  await waitForText('1 of 1 znode will change');
+  await click('Change 1 znode');
+  await waitFor(() => expect(Buffer.from(harness.ensemble.node('/a').data!).toString()).toBe(expected));
+});
+
+test.each([
+  [false, 'host=db-8\n#---\nhost=prod-db-1'],
+  [true, 'host=db-8\n#---\nhost=db-8'],
+])('Set field changes more than the search matched only if the user chooses that: %s', async (setsAll, expected) => {
+  const { harness, connectionId, showDialog } = await openWindow();
+  harness.ensemble.put('/a', 'host=db-7\n#---\nhost=prod-db-1');
+  const found = { nodes: [], sought: undefined, fieldFilter: parseFilter('field $.host = db-7').filter! };
+  await showDialog({ kind: 'changeValues', connectionId, paths: ['/a'], found });
+  await click('Set field');
+  if (setsAll) await click('Only where the search matched');
+  await fill('New value', 'db-8');
+  await fill('Field, such as db.host', 'host');
+  await waitForText('1 of 1 znode will change');
+  await click('Change 1 znode');
+  await waitFor(() => expect(Buffer.from(harness.ensemble.node('/a').data!).toString()).toBe(expected));
 });

@@ -143,12 +143,17 @@ function* matchFieldTerm(
 
   let isDoubtful = false;
   for (const field of fields) {
-    const verdict = compareBooleanWords(condition, field.value) ?? (yield* matchesFieldInSteps(condition, field.value));
+    const verdict = yield* testFieldValue(condition, field.value);
     if (verdict === true) return field;
     if (verdict === 'doubtful') isDoubtful = true;
     yield;
   }
   return isDoubtful ? 'unknown' : null;
+}
+
+/** Applies the test of a `field` term to the value of one field. */
+export function* testFieldValue(condition: FieldCondition, value: string): TimeSlicedTask<boolean | 'doubtful'> {
+  return compareBooleanWords(condition, value) ?? (yield* matchesFieldInSteps(condition, value));
 }
 
 /** Whether a `field` term cannot be decided for the value, for example because the value cannot be parsed. */

@@ -6,7 +6,7 @@ import type { TextSplice } from '#core/values/text-splices.ts';
 
 /** Why a field cannot be set. */
 export type FieldEditProblem =
-  'unparsable' | 'tooLargeToParse' | 'severalPairs' | 'notScalar' | 'shared' | 'misread' | 'notSettable';
+  'unparsable' | 'tooLargeToParse' | 'severalPairs' | 'notScalar' | 'shared' | 'misread' | 'notSettable' | 'notMatched';
 
 /** Ordered, non-overlapping splices, or the reason why the edit does not apply. */
 export type ValueEditResult = readonly TextSplice[] | FieldEditProblem | 'notThere';

@@ -49,6 +49,13 @@ const forms = reactive({
   field: { what: '', value: '', option: false },
 });
 const form = computed(() => forms[mode.value]);
+/** A search can turn on regular expressions, but `$` stays literal until the user chooses otherwise. */
+const insertsGroups = ref<boolean>(false);
+watch(
+  () => forms.replace.option,
+  (isExpression) => (insertsGroups.value = isExpression),
+);
+const setsOnlyMatches = ref<boolean>(true);
 /**
  * When the dialog opens with a search text, the replacement field starts empty. Applying that edit would delete every
  * match. The edit therefore waits until the user types a replacement or presses Delete.
@@ -63,8 +70,10 @@ const awaitsReplacement = computed(() => mode.value === 'replace' && !hasReplace
 const edit = computed(() => {
   const { what, value, option } = form.value;
   if (what === '') return null;
-  if (mode.value === 'replace') return (option ? createRegexReplaceEdit : createTextReplaceEdit)(what, value);
-  return createSetFieldEdit(what.trim(), value, option);
+  if (mode.value === 'field')
+    return createSetFieldEdit(what.trim(), value, option, setsOnlyMatches.value ? found?.fieldFilter : undefined);
+  if (!option) return createTextReplaceEdit(what, value);
+  return createRegexReplaceEdit(what, insertsGroups.value ? value : value.replaceAll('$', () => '$$'));
 });
 const problem = computed(() =>
   edit.value === null && form.value.what !== ''
@@ -141,7 +150,19 @@ async function write(previews: readonly ValueChangePreview[]): ReturnType<typeof
         :label="t('bulkEdit.operation')"
         :options="EDIT_MODES.map((value) => ({ value, label: t(`bulkEdit.${value}.name`) }))"
       />
-      <Checkbox v-model="form.option" :label="t(`bulkEdit.${mode}.option`)" />
+      <div class="options">
+        <Checkbox
+          v-if="mode === 'replace' && form.option"
+          v-model="insertsGroups"
+          :label="t('bulkEdit.insertsGroups')"
+        />
+        <Checkbox
+          v-if="mode === 'field' && found?.fieldFilter"
+          v-model="setsOnlyMatches"
+          :label="t('bulkEdit.onlyMatches')"
+        />
+        <Checkbox v-model="form.option" :label="t(`bulkEdit.${mode}.option`)" />
+      </div>
     </div>
     <div class="fields">
       <TextField v-model="form.what" mono :label="t(`bulkEdit.${mode}.what`)" :problem="problem" />
@@ -168,6 +189,13 @@ async function write(previews: readonly ValueChangePreview[]): ReturnType<typeof
   display: flex;
   align-items: center;
   justify-content: space-between;
+}
+
+.options {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: flex-end;
+  gap: var(--s-1) var(--s-4);
 }
 
 .fields {

@@ -1,13 +1,16 @@
-/** The bulk edit that sets a field of JSON, YAML or properties. Unlike `set --field`, it sets every occurrence. */
+/** The bulk edit that sets a field of JSON, YAML or properties. Unlike `set --field`, it sets several occurrences. */
 
+import type { NodeFilter } from '#core/filter/filter.ts';
 import { isSingleFieldJsonPath, parseJsonPath, type JsonPath } from '#core/filter/json-path.ts';
 import type { TimeSlicedTask } from '#core/tasks/time-slicer.ts';
+import { planFieldAddition } from '#core/values/fields/add-field.ts';
 import { changeFields, type FieldChange, type NewValue } from '#core/values/fields/change-fields.ts';
-import { isEmptyDocument, type Field } from '#core/values/fields/model.ts';
+import type { Field } from '#core/values/fields/model.ts';
 import { parseSettings, readSettings, type Settings, type SettingsProblem } from '#core/values/fields/read-settings.ts';
 import { selectFields, type SelectedField } from '#core/values/fields/select-fields.ts';
 import { findJsonSyntaxProblem } from '#core/values/json-text.ts';
 import type { FieldEditProblem, ValueEditFn } from '#app/values/view/value-edits.ts';
+import { findSearchMatches, type SearchMatches } from './search-matches.ts';
 
 const PROBLEMS = {
   tooLarge: 'tooLargeToParse',
@@ -22,9 +25,15 @@ const NESTED_SYNTAX_NAME = /\.(?:json|ya?ml|xml)$/;
 
 /**
  * @param input In JSON and YAML, a text in double quotes is a string. In JSON, it may also be an object or an array.
+ * @param search Limits the edit to the occurrences that this filter's `field` terms match.
  * @returns Null if the path is invalid.
  */
-export function createSetFieldEdit(pathText: string, input: string, addIfMissing: boolean): ValueEditFn | null {
+export function createSetFieldEdit(
+  pathText: string,
+  input: string,
+  addIfMissing: boolean,
+  search?: NodeFilter,
+): ValueEditFn | null {
   const path = parseJsonPath(pathText);
   // The empty path, `$`, names the whole value and not a field.
   if (path === null || path.length === 0) return null;
@@ -33,7 +42,17 @@ export function createSetFieldEdit(pathText: string, input: string, addIfMissing
     const settings = yield* readValue(text, name);
     if (typeof settings === 'string') return PROBLEMS[settings];
 
-    const changes = yield* listChanges(settings, toLiteralPath(settings, pathText) ?? path, input, addIfMissing);
+    const matches = search && (yield* findSearchMatches(settings, search));
+    if (matches?.documents.length === 0) return 'notMatched';
+
+    const matched = { ...settings, documents: matches?.documents ?? settings.documents };
+    const changes = yield* listChanges(
+      matched,
+      toLiteralPath(settings, pathText) ?? path,
+      input,
+      addIfMissing,
+      matches,
+    );
     if (typeof changes === 'string') return changes;
 
     const changed = yield* changeFields(settings, changes);
@@ -59,13 +78,17 @@ function* listChanges(
   path: JsonPath,
   input: string,
   addIfMissing: boolean,
+  matches: SearchMatches | undefined,
 ): TimeSlicedTask<FieldChange[] | FieldEditProblem | 'notThere'> {
   const selected = yield* select(settings.documents, path);
   if (selected === null) return 'tooLargeToParse';
 
   const value = yield* readInput(settings, input);
   const found = new Set(selected.filter(({ isKeyPrefix }) => !isKeyPrefix).map(({ field }) => field));
-  const changes = [...found]
+  const wanted = [...found].filter((field) => matches?.unmatched.has(field) !== true);
+  if (wanted.length === 0 && found.size > 0) return 'notMatched';
+
+  const changes = wanted
     .filter(({ kind }) => kind === 'scalar' || settings.syntax === 'json')
     .map((field): FieldChange => {
       const staysString = value.kind === 'copied' && field.kind === 'scalar' && field.type === 'string';
@@ -75,7 +98,7 @@ function* listChanges(
   if (addIfMissing && !isSingleFieldJsonPath(path)) {
     changes.push(...(yield* addToEachParent(settings, path, value)));
   } else if (addIfMissing && found.size === 0) {
-    const addition = yield* addField(settings, path, value);
+    const addition = yield* planFieldAddition(settings, path, value);
     return addition === null ? 'notSettable' : [addition];
   }
 
@@ -101,40 +124,6 @@ function* readInput({ syntax }: Settings, input: string): TimeSlicedTask<NewValu
   if (field?.kind === 'scalar') return { kind: 'typed', text: field.value, isString: true };
   if (field !== undefined && typeof source !== 'string' && syntax === 'json') return { kind: 'copied', source, field };
   return { kind: 'typed', text: input };
-}
-
-function formatDottedKey(path: JsonPath): string {
-  const steps = path.map(({ key }) => (typeof key === 'number' ? `[${key}]` : `.${key}`));
-  return steps.join('').replace(/^\./, '');
-}
-
-/** Adds the field to the first document, below its deepest parent that exists. Returns null if that is not a map. */
-function* addField(
-  { syntax, documents }: Settings,
-  path: JsonPath,
-  value: NewValue,
-): TimeSlicedTask<FieldChange | null> {
-  const root = documents.find((each) => !isEmptyDocument(each)) ?? documents[0];
-  let isDotted = syntax === 'properties';
-
-  for (let depth = isDotted ? 0 : path.length - 1; depth >= 0 && root !== undefined; depth--) {
-    const selected = (yield* selectFields(root, path.slice(0, depth))) ?? [];
-    const parent = selected.findLast(({ isKeyPrefix }) => !isKeyPrefix)?.field;
-    if (parent === undefined) {
-      // Beside `db.port`, the new key is `db.host`.
-      isDotted = selected.length > 0;
-      continue;
-    }
-
-    const rest = path.slice(depth);
-    const hasIndex = syntax !== 'properties' && rest.some(({ key }) => typeof key === 'number');
-    if (parent.kind !== 'map' || hasIndex) return null;
-
-    const names = isDotted ? [formatDottedKey(rest)] : rest.map(({ key }) => String(key));
-    return { kind: 'add', parent, keys: names.map((name) => ({ name })), value };
-  }
-
-  return null;
 }
 
 /** For a path such as `servers[*].port`, adds the last key to each map that lacks it. */

@@ -57,12 +57,15 @@ export function toBulkEditSelection(filter: NodeFilter | null, hits: readonly Se
   const nodes = hits.flatMap(({ path, stat }) =>
     stat === null ? [] : [{ path, czxid: stat.czxid, version: stat.version, aversion: stat.aversion }],
   );
-  if (pattern === undefined || pattern.how === 'glob' || pattern.how === 'differs') return { nodes, sought: undefined };
+  const hasFieldTerm = filter !== null && listFilterConditions(filter).some(({ on }) => on === 'field');
+  const selection = { nodes, ...(hasFieldTerm && { fieldFilter: filter }) };
+  if (pattern === undefined || pattern.how === 'glob' || pattern.how === 'differs')
+    return { ...selection, sought: undefined };
   const { text, how } = pattern;
   const hasOtherCase =
     how === 'contains' && hits.some(({ excerpt }) => excerpt?.match !== text && excerpt?.match.toLowerCase() === text);
   return {
-    nodes,
+    ...selection,
     sought: hasOtherCase
       ? { text: `(?i)${escapeRegExp(text)}`, expression: true }
       : { text, expression: how === 'expression' },

@@ -1,5 +1,6 @@
 /** Holds the request for the open dialog. Any code can call `open`, which replaces that dialog. */
 
+import type { NodeFilter } from '#core/filter/filter.ts';
 import { defineStore } from 'pinia';
 import { computed, shallowRef, type Component } from 'vue';
 import type { ProfileDraft, SessionCloseImpact } from '#app/connections/contract/connections.ts';
@@ -19,6 +20,8 @@ export interface ZnodeDataSearchTerm {
 /** Describes selected znodes that come from a search. Only these znodes are selected, not their descendants. */
 export interface ZnodesSelectedFromSearch {
   readonly sought: ZnodeDataSearchTerm | undefined;
+  /** The search's filter, if it has a condition on a field. */
+  readonly fieldFilter?: NodeFilter | undefined;
   /** The state of each znode at the time of the search. */
   readonly nodes: readonly ExpectedNodeVersion[];
   readonly filterPreview?: FilterPreview | undefined;

@@ -163,3 +163,24 @@ test('treemap tiles have areas proportional to their sizes, stay in bounds and d
     });
   }
 });
+
+describe('Set field after a search', () => {
+  const PROFILES = 'h=db-7\np=1\n#---\nh=prod-db-1\np=2';
+  const SERVERS = '{"s":[{"h":"a"},{"h":"b"},{"h":"c"}]}';
+
+  test.each([
+    ['field $.h = db-7', PROFILES, 'h', 'h=x\np=1\n#---\nh=prod-db-1\np=2'],
+    ['field $.h = db-7', PROFILES, 'p', 'h=db-7\np=x\n#---\nh=prod-db-1\np=2'],
+    ['field $.h = prod-db-1', PROFILES, 'new', `${PROFILES}\nnew=x`],
+    ['field $.h', PROFILES, 'h', 'h=x\np=1\n#---\nh=x\np=2'],
+    ['field $.h = other or name a', PROFILES, 'h', 'notMatched'],
+    ['not field $.t', 'h=a\n', 't', 'h=a\nt=x\n'],
+    ['field $.s[*].h = b', SERVERS, 's[*].h', '{"s":[{"h":"a"},{"h":"x"},{"h":"c"}]}'],
+    ['field $.s[*].h = b', SERVERS, 's[0].h', 'notMatched'],
+    ['value $.s[*].h = a or value $.s[*].h = c', SERVERS, 's[*].h', '{"s":[{"h":"x"},{"h":"b"},{"h":"x"}]}'],
+    ['field $.h = db-7 and field $.p = 1', PROFILES, 'h', 'h=x\np=1\n#---\nh=prod-db-1\np=2'],
+  ])('%s in %j sets only the matches of %s', (search, value, path, expected) => {
+    const { fieldFilter } = toBulkEditSelection(parseFilter(search).filter, []);
+    expect(applyEdit(value, createSetFieldEdit(path, 'x', true, fieldFilter))).toBe(expected);
+  });
+});

@@ -17,7 +17,7 @@ export const bulkEditMessages = {
     name: 'Replace text',
     what: 'Find',
     value: 'Replace with',
-    option: 'Regular expression ($1 inserts the first group)',
+    option: 'Regular expression',
   },
   field: {
     name: 'Set field',
@@ -25,6 +25,8 @@ export const bulkEditMessages = {
     value: 'New value',
     option: 'Add field if missing',
   },
+  insertsGroups: '$1 inserts the first group',
+  onlyMatches: 'Only where the search matched',
   newText: 'Enter text, or press the Delete key to remove the matches',
   noPath: 'Enter a field path such as db.host, hosts[0] or ["a.b"]',
   noExpression: 'Invalid regular expression. Backreferences and lookaround are not supported.',
@@ -49,6 +51,7 @@ export const bulkEditMessages = {
     shared: 'skipped: a YAML anchor shares the field',
     misread: 'skipped: YAML would misread it. Enter a decimal number, or "text" in quotes',
     notSettable: 'skipped: other settings would change too',
+    notMatched: 'skipped: the search did not match this field',
     notThere: 'skipped: no match',
   },
   syntax: {

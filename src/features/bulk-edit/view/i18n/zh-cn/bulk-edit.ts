@@ -20,7 +20,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
     name: '替换文本',
     what: '查找',
     value: '替换为',
-    option: '正则表达式（$1 表示第一个分组）',
+    option: '正则表达式',
   },
   field: {
     name: '设置字段',
@@ -28,6 +28,8 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
     value: '新值',
     option: '字段不存在时添加',
   },
+  insertsGroups: '$1 表示第一个分组',
+  onlyMatches: '仅限搜索匹配之处',
   newText: '输入替换文本，或按 Delete 键删除匹配内容',
   noPath: '请输入字段路径，例如 db.host、hosts[0] 或 ["a.b"]',
   noExpression: '正则表达式无效。不支持反向引用和零宽断言。',
@@ -52,6 +54,7 @@ export const bulkEditMessages: TranslationOf<typeof en.bulkEditMessages> = {
     shared: '已跳过：该字段通过 YAML 锚点共用',
     misread: '已跳过：YAML 会误读此值。请输入十进制数字，或带引号的 "文本"',
     notSettable: '已跳过：会改动其他配置项',
+    notMatched: '已跳过：搜索未匹配此字段',
     notThere: '已跳过：没有匹配项',
   },
   syntax: {
