@@ -37,6 +37,39 @@ export function* readPropertyLines(text: string): Generator<PropertyLine> {
   }
 }
 
+const DOCUMENT_SEPARATOR = /^[#!]---[ \t\f]*$/;
+
+/**
+ * Returns the numbers of the lines at which Spring Boot's OriginTrackedPropertiesLoader starts another document. It
+ * ignores a separator directly below a comment with the same sign, and one that a comment follows before the next key.
+ */
+export function findDocumentSeparators(text: string): Set<number> {
+  const separators = new Set<number>();
+  if (!text.includes('---')) return separators;
+
+  const sinceLastKey: number[] = [];
+  let comment = null as PropertyLine | null;
+  for (const each of readPropertyLines(text)) {
+    const followsComment: boolean = comment?.line === each.line - 1 && comment.text.trim()[0] === each.text[0];
+    if (!each.isComment) sinceLastKey.length = 0;
+    else if (DOCUMENT_SEPARATOR.test(each.text) && !followsComment) {
+      separators.add(each.line);
+      sinceLastKey.push(each.line);
+    } else {
+      comment = each;
+      for (const line of sinceLastKey.splice(0)) separators.delete(line);
+    }
+  }
+  return separators;
+}
+
+/** Splits a text before each of its document separators. */
+export function splitPropertyDocuments(text: string): string[] {
+  const lines = text.split(/(?<=\n|\r(?!\n))/);
+  const starts = [1, ...findDocumentSeparators(text)].map((line) => line - 1);
+  return starts.map((start, index) => lines.slice(start, starts[index + 1]).join(''));
+}
+
 function trimStart(line: string): string {
   let at = 0;
   while (at < line.length && WHITESPACE.test(line[at] as string)) at++;

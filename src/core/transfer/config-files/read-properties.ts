@@ -2,6 +2,7 @@
 
 import { configFileMessages } from '../../messages/config-file.ts';
 import {
+  findDocumentSeparators,
   readPropertyLines,
   splitPropertyLine,
   unescapeProperty,
@@ -12,7 +13,6 @@ import { InvalidExportTextError } from '../format/invalid-text.ts';
 import { createBadExportError } from '../format/layout.ts';
 import { assertKeyLength, assertZnodeCount, splitPropertyName, type ConfigKey } from './keys.ts';
 
-const DOCUMENT_SEPARATOR = /^[#!]---[ \t\f]*$/;
 const JSON_OR_XML_START = /^\s*(?:<\?xml |\{\s*(?:\n|"[^"\n]*"\s*:))/;
 const YAML_PARENT = /^[^\s=][^=]*:\s*$/;
 const YAML_CHILD = /^(?:[ \t][^=]*:(?:\s|$)| *- )/;
@@ -38,16 +38,10 @@ export function readPropertiesDocuments(file: PropertiesFile): ConfigKey[][] {
   const documents: ConfigKey[][] = [];
   let keyCount = 0;
   let startsDocument = true;
-  let comment = null as PropertyLine | null;
+  const separators = findDocumentSeparators(text);
   for (const each of readPropertyLines(text)) {
-    if (each.isComment) {
-      // Spring ignores a separator directly below a comment with the same sign, or with a comment before the next key.
-      const followsComment: boolean = comment?.line === each.line - 1 && comment.text.trim()[0] === each.text[0];
-      const isSeparator: boolean = DOCUMENT_SEPARATOR.test(each.text) && !followsComment;
-      startsDocument = isSeparator || documents.length === 0;
-      comment = isSeparator ? null : each;
-      continue;
-    }
+    startsDocument ||= separators.has(each.line);
+    if (each.isComment) continue;
     // Java would read an entry in GBK or UTF-8 as Latin-1 too, and its garbled text would end up in a znode.
     if (file.isLatin1 && isMisreadAsLatin1(each.text)) throw new InvalidExportTextError(each.line);
     if (startsDocument) documents.push([]);

@@ -1,15 +1,14 @@
-import { readPropertyLines, splitPropertyLine, unescapeProperty } from '../properties-text.ts';
+import { findDocumentSeparators, readPropertyLines, splitPropertyLine, unescapeProperty } from '../properties-text.ts';
 import { extendPath, ROOT_PATH, type Field, type FieldEntry, type FieldParser } from './model.ts';
 
 /** Matches the line continuations at an offset, with the indentation that follows them. */
 const CONTINUATIONS = /(?:\\(?:\r\n?|\n)[ \t\f]*)*/y;
 const INDENTATION = /[ \t\f]*/y;
-/** Matches the line with which Spring Boot starts another document. */
-const DOCUMENT_SEPARATOR = /^[#!]---[ \t]*$/;
 
 /** Returns one flat map for each document. Its keys are as they are written, and `splitDottedKey` gives their steps. */
 export const parsePropertiesFields: FieldParser = (text) => {
   const lineStarts = [0, ...Array.from(text.matchAll(/\r\n?|\n/g), (match) => match.index + match[0].length)];
+  const separators = findDocumentSeparators(text);
   const documents: Field[] = [];
   let entries: FieldEntry[] = [];
 
@@ -21,7 +20,7 @@ export const parsePropertiesFields: FieldParser = (text) => {
   for (const { text: joined, isComment, line } of readPropertyLines(text)) {
     const lineStart = lineStarts[line - 1] ?? 0;
     if (isComment) {
-      if (DOCUMENT_SEPARATOR.test(joined)) endDocument(lineStart);
+      if (separators.has(line)) endDocument(lineStart);
       continue;
     }
 

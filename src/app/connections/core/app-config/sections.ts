@@ -3,6 +3,7 @@
  * `zookeeper.node[0].host`, and their lines.
  */
 
+import { splitPropertyDocuments } from '#core/values/properties-text.ts';
 import { LocatedText, type ParsedDocuments, type SyntaxProblem } from './documents.ts';
 import { ENSEMBLE_KEYS, MENTIONS_ZOOKEEPER } from './ensemble-keys.ts';
 import { matchEnsembleKeys } from './find-ensembles.ts';
@@ -104,8 +105,7 @@ class SectionReader implements SectionList {
     if (parsed?.problem && label !== '') return null;
     let lineOffset = linesBefore;
     const isXml = /^\s*</.test(text);
-    // Spring separates the documents of a properties file with `#---`.
-    for (const [index, document] of (parsed?.documents ?? text.split(/^[#!]---$/m)).entries()) {
+    for (const [index, document] of (parsed?.documents ?? splitPropertyDocuments(text)).entries()) {
       const out: Setting[] = [];
       const scope = { label: join(label, index > 0 ? String(index + 1) : '', '/'), out, lineOffset, isXml };
       if (typeof document === 'string') {

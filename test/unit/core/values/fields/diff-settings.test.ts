@@ -53,9 +53,18 @@ describe('comparing settings', () => {
     ['db.host: a\non: True\nb: ~', 'db:\n  host: a\non: true\nb:'],
     ['{"a":1,"b":[{"x":1,"y":2}]}', '{ "b": [{"y":2,"x":1}], "a": 1 }'],
     ['a=\\u0078\nb=1', 'b = 1\na = x'],
+    ['a=1\n#---\na=2', 'a=1\n# prod\n\n#---\na=2\n# end'],
   ])('finds that %j and %j differ only in formatting', (left, right) => {
     expect(compare(left, right)).toMatchObject({ differences: [], formattingDiffers: true });
   });
+
+  it.each(['a=1\n# prod\n#---\nb=2', 'a=1\n#---\n# prod\nb=2'])(
+    'finds that the comment in %j cancels a separator',
+    (text) => {
+      expect(run(diffSettings('a=1\n#---\nb=2', text))).not.toMatchObject({ differences: [] });
+      expect(compare('a=1\nb=2', text).differences).toEqual([]);
+    },
+  );
 
   it('says whether the formatting differs besides a setting', () => {
     expect(compare('a: 1\nb: 2\n', 'a: 3\n').formattingDiffers).toBe(false);
