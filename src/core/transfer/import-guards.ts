@@ -3,7 +3,6 @@
  * its subtree in three ways: its paths start at another root, it omits znodes, or its format loses information.
  */
 
-import { areBytesEqual } from '../base/bytes.ts';
 import { configFileMessages } from '../messages/config-file.ts';
 import { jobMessages } from '../messages/jobs.ts';
 import { UsageError } from '../model/errors.ts';
@@ -12,6 +11,7 @@ import { createBadExportError, MOVE_ARCHIVE_SUBTREES } from './format/layout.ts'
 import { isInRelativeSubtree, splitRelativePath, toAbsolutePath } from '../model/relative-path.ts';
 import { findIncompleteParents } from './omitted-znodes.ts';
 import type { WriteOptions } from './options.ts';
+import { isSameWithoutCr } from './record.ts';
 import { asNodeRecord, isSkippedEntry, type ExportFileMetadata, type ValidatedExportFile } from './source.ts';
 import { formatZkuiLine } from './third-party/zkui-line.ts';
 import { createDecision } from './write/decide.ts';
@@ -102,13 +102,6 @@ async function validateThirdPartyRoot(file: ValidatedExportFile, placement: Impo
   const subtree = format === 'zoonavigator' ? (paths[1] ?? '') : common;
   if (subtree !== '') throw createOutsideExportError(subtree, toAbsolutePath(target, subtree));
 }
-
-const removeCrBeforeLf = (data: Uint8Array): Uint8Array =>
-  data.filter((byte, at) => byte !== 13 || data[at + 1] !== 10);
-
-/** Such a change is usually the work of git on another machine, and not of the user. */
-const isSameWithoutCr = (a: Uint8Array | null | undefined, b: Uint8Array | null): boolean =>
-  a != null && b !== null && areBytesEqual(removeCrBeforeLf(a), removeCrBeforeLf(b));
 
 /** Keeps the data of a znode whose folder has no data file. A review lets the user choose to erase it. */
 export function guardUnstatedData(strategy: NodeWriteStrategy, isReviewed: boolean): NodeWriteStrategy {

@@ -61,7 +61,12 @@ export interface FolderStrays {
 
 export interface ExportFolderContent {
   /** The znodes in any order, with relative paths. `data` is null for a folder without a data file. */
-  readonly nodes: readonly { readonly path: string; readonly data: Uint8Array | null; readonly isStray: boolean }[];
+  readonly nodes: readonly {
+    readonly path: string;
+    readonly data: Uint8Array | null;
+    readonly isStray: boolean;
+    readonly hasGitLineEndings?: boolean;
+  }[];
   /** Whether the export that wrote the folder omitted znodes. */
   readonly isPartial: boolean;
   /** Set if it omitted only the znodes that match these patterns. */

@@ -49,6 +49,8 @@ export interface NodeRecord extends ZnodeKindAndTtl {
   readonly lacksData?: true;
   /** Set for a file in a folder if git ignores it, or if an editor or the system created it. */
   readonly isStray?: true;
+  /** Set for a file in a folder if git gives it its line endings, whichever ones were committed. */
+  readonly hasGitLineEndings?: true;
   /** Set for a key that Spring would read differently from its configuration file, such as `010` or `no`. */
   readonly isConvertedBySpring?: true;
   /** Why a key of a configuration file cannot be stored. A job must exclude it. */
@@ -121,7 +123,7 @@ export interface NodeComparison {
 export function compareNodeRecords(a: NodeRecord, b: NodeRecord, rules: NodeComparisonRules): NodeComparison {
   const differences: NodeDifference[] = [];
   if (a.implied === true || b.implied === true) return { differences, hasHiddenAcl: false };
-  if (!isSameNodeData(a.data, b.data) && !(rules.ignoresEmptyParents === true && areBothParentsWithoutData(a, b)))
+  if (!haveSameData(a, b) && !(rules.ignoresEmptyParents === true && areBothParentsWithoutData(a, b)))
     differences.push('data');
   const comparesAcl = rules.acl && a.defaultAcl !== true && b.defaultAcl !== true;
   if (comparesAcl && matchAcls(a.acl, b.acl) === 'different') differences.push('acl');
@@ -132,6 +134,17 @@ export function compareNodeRecords(a: NodeRecord, b: NodeRecord, rules: NodeComp
     return { differences, hasHiddenAcl };
   return { differences, hasHiddenAcl, warnings: [hasHiddenAcl ? 'aclNotCompared' : 'childrenNotCompared'] };
 }
+
+const haveSameData = (a: NodeRecord, b: NodeRecord): boolean =>
+  isSameNodeData(a.data, b.data) ||
+  ((a.hasGitLineEndings ?? b.hasGitLineEndings) === true && isSameWithoutCr(a.data, b.data));
+
+const removeCrBeforeLf = (data: Uint8Array): Uint8Array =>
+  data.filter((byte, at) => byte !== 13 || data[at + 1] !== 10);
+
+/** Whether two values differ at most in having CRLF or LF as their line endings. */
+export const isSameWithoutCr = (a: Uint8Array | null | undefined, b: Uint8Array | null): boolean =>
+  a != null && b !== null && areBytesEqual(removeCrBeforeLf(a), removeCrBeforeLf(b));
 
 /** Whether two values have the same bytes. Null equals only null. */
 export function isSameNodeData(a: Uint8Array | null, b: Uint8Array | null): boolean {

@@ -76,7 +76,7 @@ interface Entry {
 class FolderReader {
   readonly #folder: string;
   readonly #onNodes: (nodes: number) => void;
-  readonly #nodes: { path: string; data: Uint8Array | null; isStray: boolean }[] = [];
+  readonly #nodes: ExportFolderContent['nodes'][number][] = [];
   /** The rules in each folder, by its znode's path. Stray folders are omitted. */
   readonly #rules = new Map<string, GitRules>();
   readonly #strayErrors = new Map<string, UsageError>();
@@ -134,7 +134,7 @@ class FolderReader {
     } else this.#isPartial ||= metadata.partial === true && !isStray;
 
     const data = names.includes(DATA_FILE_NAME) ? await this.#readFile(join(folder, DATA_FILE_NAME), isStray) : null;
-    const node = this.#add(path, data, isStray);
+    const node = this.#add(path, data, rules, DATA_FILE_NAME);
     const start = this.#nodes.length;
     if (rules !== null) this.#rules.set(path, rules);
 
@@ -168,7 +168,7 @@ class FolderReader {
         { ...entry, ancestors: [...ancestors, real] },
         (await rules?.descend(basename(file)).load()) ?? null,
       );
-    else this.#add(path, await this.#readFile(file, isStray), isStray);
+    else this.#add(path, await this.#readFile(file, isStray), rules, basename(file));
   }
 
   /** Lock links, sockets and dependency folders cannot be read as znodes. That matters only if the job needs them. */
@@ -212,8 +212,11 @@ class FolderReader {
     return real;
   }
 
-  #add(path: string, data: Uint8Array | null, isStray: boolean): { isStray: boolean } {
-    const node = { path, data, isStray };
+  /** @param rules The rules of the folder that has the file, or null if the file is stray. */
+  #add(path: string, data: Uint8Array | null, rules: GitRules | null, fileName: string): { isStray: boolean } {
+    const isStray = rules === null;
+    const hasGitLineEndings = data !== null && rules?.explainsLineEndings(fileName, data) === true;
+    const node = { path, data, isStray, ...(hasGitLineEndings && { hasGitLineEndings }) };
     this.#count(ENTRY_BYTES + path.length, isStray);
     this.#onNodes(this.#nodes.push(node));
     return node;

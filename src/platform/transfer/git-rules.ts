@@ -87,6 +87,7 @@ interface Position {
   readonly layers: readonly Layer[];
   /** The index of the first layer that determines which files are stray. */
   readonly firstStrayLayer: number;
+  readonly isInRepository: boolean;
   readonly isIgnored: boolean;
   readonly isStray: boolean;
   /** The settings in the section `core`, with lowercase keys. */
@@ -106,13 +107,15 @@ export class GitRules {
   /** Reads the user's settings, and the rules from the repository's root down to the folder, which need not exist. */
   static async open(entered: string): Promise<GitRules> {
     const folder = await realpath(entered).catch(() => resolve(entered));
-    const root = (await findRepository(folder)) ?? folder;
+    const repository = await findRepository(folder);
+    const root = repository ?? folder;
     const { config, layers } = await readSettings(root);
     let rules = new GitRules({
       folder: root,
       names: [],
       layers,
       firstStrayLayer: 0,
+      isInRepository: repository !== null,
       isIgnored: false,
       isStray: false,
       config,
@@ -153,6 +156,20 @@ export class GitRules {
 
   /** Whether a commit or a checkout would change the file's bytes (git's convert.c). */
   convertsLineEndings(name: string, { hasLf, hasCrlf, isBinary }: LineEndings): boolean {
+    const ending = this.#getCheckoutLineEnding(name, isBinary);
+    return ending !== null && (hasCrlf || (hasLf && ending === 'crlf'));
+  }
+
+  /** Whether a checkout gives a file these line endings, whichever ones were committed. */
+  explainsLineEndings(name: string, data: Uint8Array): boolean {
+    if (!this.#at.isInRepository) return false;
+    const { hasLf, hasCrlf, isBinary } = detectLineEndings(data);
+    if (hasLf === hasCrlf) return false;
+    return this.#getCheckoutLineEnding(name, isBinary) === (hasLf ? 'lf' : 'crlf') && !this.isIgnored(name, false);
+  }
+
+  /** Returns null if git does not convert the file. */
+  #getCheckoutLineEnding(name: string, isBinary: boolean): 'lf' | 'crlf' | null {
     const { names, layers, config } = this.#at;
     const values = layers.flatMap(({ depth, attributes }) =>
       attributes.flatMap(({ pattern, values }) => (pattern.test([...names.slice(depth), name], false) ? values : [])),
@@ -163,9 +180,9 @@ export class GitRules {
     const autoEol = /^(true|yes|on|1)$/.test(setting) ? 'crlf' : setting === 'input' ? 'lf' : undefined;
     const isForced = text === 'text' || (text === '!text' && eol !== undefined);
     const isDetected = text === 'text=auto' || (text === '!text' && autoEol !== undefined);
-    if (!isForced && !(isDetected && !isBinary)) return false;
+    if (!isForced && !(isDetected && !isBinary)) return null;
     const checkout = eol ?? autoEol ?? config.get('eol') ?? 'native';
-    return hasCrlf || (hasLf && (checkout === 'crlf' || (checkout === 'native' && process.platform === 'win32')));
+    return checkout === 'crlf' || (checkout === 'native' && process.platform === 'win32') ? 'crlf' : 'lf';
   }
 
   #match(firstLayer: number, name: string, isFolder: boolean): boolean | undefined {

@@ -8,6 +8,7 @@ import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord, type ExportFileMetadata } from '../source.ts';
 import { createImpliedParentRecord } from '../third-party/node-sorter.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
+import { LEFTOVER_CONFLICT } from '../write/decide.ts';
 import { skipZnode, type NodeWriteStrategy } from '../write/strategy.ts';
 import { isConfigFormat, type ConfigFormat, type KeyLayout } from '../../model/config-formats.ts';
 import type { MatchedKeys } from './match-keys.ts';
@@ -62,6 +63,17 @@ export function markLeftoverItems(strategy: NodeWriteStrategy, leftovers: Readon
       return choice?.decision.action === 'remove' && leftovers.has(path)
         ? { ...choice, decision: { ...choice.decision, warnings: ['leftoverItem'] } }
         : choice;
+    },
+  };
+}
+
+/** Under the policy `stop`, a list that has lost an item conflicts as any other changed value does. */
+export function stopAtLeftoverItems(strategy: NodeWriteStrategy): NodeWriteStrategy {
+  return {
+    ...strategy,
+    choose(path, a, b, isOwnChange) {
+      const choice = strategy.choose(path, a, b, isOwnChange);
+      return choice?.decision.action === 'remove' ? { ...choice, decision: LEFTOVER_CONFLICT } : choice;
     },
   };
 }

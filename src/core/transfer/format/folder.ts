@@ -24,14 +24,19 @@ export async function readExportFolder(
   invariant(folder !== undefined, 'the input is not a folder');
   const { nodes, isPartial, excluded, strays } = await folder.read(onNodes);
   const sorter = new ExportNodeSorter(tools);
-  for (const { path, data, isStray } of nodes) {
+  for (const { path, data, isStray, hasGitLineEndings } of nodes) {
     // Solr stores in the root of a configset whether it is trusted, and its own upload keeps that data.
     const record =
       path === '' && data === null
         ? createImpliedParentRecord(path)
         : createThirdPartyZnodeRecord(path, data ?? EMPTY_BYTES);
     sorter.add({
-      record: { ...record, ...(isStray && { isStray }), ...(data === null && { lacksData: true }) },
+      record: {
+        ...record,
+        ...(isStray && { isStray }),
+        ...(hasGitLineEndings && { hasGitLineEndings }),
+        ...(data === null && { lacksData: true }),
+      },
       line: 0,
     });
   }

@@ -7,7 +7,12 @@ import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef, ReviewSelection, SelectedTransferZnode, SubtreeRef } from '../api.ts';
 import { createRestoreStrategy } from '../archive/strategies.ts';
 import { isConfigFormat } from '../../model/config-formats.ts';
-import { ignoreConfigFileLosses, markLeftoverItems, selectKeysAndLeftovers } from '../config-files/job-rules.ts';
+import {
+  ignoreConfigFileLosses,
+  markLeftoverItems,
+  selectKeysAndLeftovers,
+  stopAtLeftoverItems,
+} from '../config-files/job-rules.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import { guardUnstatedData, ignoreFormatLosses } from '../import-guards.ts';
 import type { JobCheckpoint } from '../job-log.ts';
@@ -184,6 +189,7 @@ async function createStrategy(
       : createRestoreStrategy(rules, run.deps.tools);
   const format = file?.metadata.format;
   if (isConfigFormat(format)) strategy = ignoreConfigFileLosses(strategy, format, isReviewed);
+  if (keys && options.trimLists && policy === 'stop') strategy = stopAtLeftoverItems(strategy);
   if (keys && mode.kind === 'review') strategy = markLeftoverItems(strategy, keys.leftovers);
   if (format === 'dir' && (isReviewed || !removeExtra)) strategy = guardUnstatedData(strategy, isReviewed);
   strategy = options.partialCopies?.adapt(strategy) ?? strategy;

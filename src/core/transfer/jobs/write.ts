@@ -284,9 +284,12 @@ async function chooseStrategyAdapter(
 /** Whether the job makes the writes that the user has selected in a review. */
 const isReviewed = ({ review }: CopySpec): boolean => typeof review === 'object';
 
-/** A list is one value, so overwriting it deletes its leftover items. A review offers those deletions itself. */
+/**
+ * A list is one value, so overwriting it deletes its leftover items, and a policy that refuses changes refuses them.
+ * A review offers those deletions itself.
+ */
 function trimsLists(spec: CopySpec, { keys }: OpenedSubtree, checkpoint: JobCheckpoint | null): boolean {
-  if (keys === undefined || spec.trimLists === false || spec.policy !== 'overwrite') return false;
+  if (keys === undefined || spec.trimLists === false || spec.policy === 'skip') return false;
   if (spec.review !== undefined || spec.only !== null) return false;
   return keys.leftovers.size > 0 || checkpoint?.phase === 'removing';
 }

@@ -149,12 +149,25 @@ function decideToWriteDataOnly(details: DecisionDetails, desired: NodeRecord, cu
 const HIDDEN_ACL_DIFFERS =
   'the ACL differs, but cannot be written, because one side was read without ADMIN permission and lacks its digest hashes';
 
+/** The conflict of a znode that the source lacks, and that therefore has no differences. */
+export const LEFTOVER_CONFLICT: NodeWriteDecision = {
+  ...createDecision('fail'),
+  reason: 'exists',
+  message: "the znode belongs to a list, but the file's list lacks it",
+  stops: true,
+};
+
 /**
  * Creates the error that ends a job when a znode conflicts and the conflict policy is `stop`.
  *
  * @param path The absolute path of the conflicting znode.
  */
 export function createConflictError(path: string, differences: readonly NodeDifference[]): UsageError {
+  if (differences.length === 0) {
+    const reason = { key: 'reason.existsInList', params: { path } } as const;
+    return new UsageError('Exists', `${path} belongs to a list, but the file's list lacks it`, reason);
+  }
+
   const data = differences.includes('data');
   const acl = differences.includes('acl');
   const key = data && acl ? 'reason.existsBoth' : acl ? 'reason.existsAcl' : 'reason.existsData';

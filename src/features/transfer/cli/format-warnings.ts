@@ -45,12 +45,10 @@ const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: 
     `the export cannot restore the ACLs of ${nodes}, because digest hashes are hidden without ADMIN permission: ${paths}.`,
   strayFile: (nodes, paths) =>
     `creating ${nodes} from files that git ignores, or that an editor or the system created: ${paths}. A script must choose --skip-ignored or --no-skip-ignored.`,
-  lineEndings: (nodes, paths) =>
-    `only the line endings of ${nodes} change: ${paths}. If git converted them, add the line "* -text" to .gitattributes and check the files out again.`,
+  lineEndings: (nodes, paths) => `only the line endings of ${nodes} change: ${paths}.`,
   keptAsTyped: (nodes, paths) =>
     `keeping the text of ${nodes} as typed, although Spring would read it differently from the file: ${paths}. Spring converts YAML such as 010, no and 1.10.`,
-  leftoverItem: (nodes, paths) =>
-    `keeping ${nodes} that the file's lists no longer have: ${paths}. By default, --policy overwrite deletes them.`,
+  leftoverItem: (nodes, paths) => `keeping ${nodes} that the file's lists no longer have: ${paths}.`,
   privateField: (nodes, paths) =>
     `keeping ${nodes} that the file lacks, because trimming a list never deletes a field that is more private than its list item: ${paths}. If such a field is obsolete, use "zooscope delete".`,
   secretReplaced: (nodes, paths) => `replaced the secrets of ${nodes} with placeholders: ${paths}.`,

@@ -33,6 +33,18 @@ describe('a list', () => {
     expect(before.filter((path) => !(path in app.read()))).toEqual(leftovers);
   });
 
+  test.each([
+    [{ policy: 'stop' }, 'a: [old]', 'Exists'],
+    [{ policy: 'unchanged' }, 'a: [old]', 'BadOptions'],
+    [{ policy: 'stop' }, 'a: [old, old]', undefined],
+    [{ policy: 'stop', trimLists: false }, 'a: [old]', undefined],
+    [{ policy: 'skip' }, 'a: [old]', undefined],
+  ] as const)('of two items keeps both under %j and %j, and fails with %s', async (spec, text, code) => {
+    const app = createWith('a[0]', 'a[1]', 'other');
+    const { end } = await app.import(toFile('yaml', text), spec);
+    expect([end.failure?.code, listPaths(app)]).toEqual([code, ['a[0]', 'a[1]', 'other']]);
+  });
+
   test.each([false, undefined])('is resumed with the decision of a run that had trimLists %s', async (trimLists) => {
     const app = createWith('a[0]', 'a[1]');
     const keys = Array.from({ length: 1_200 }, (_, index) => `k${index}: 1`);

@@ -322,7 +322,25 @@ describe('an import of a working folder', () => {
     expect(failure?.message).toContain('.gitignore: line 2: the text is not valid');
   });
 
-  test('warns if only the line endings of a file differ', async () => {
+  test.each([
+    ['[core]\nautocrlf = true', '', 'x\n', 'x\r\n', true],
+    ['', '* text=auto eol=lf', 'x\r\n', 'x\n', true],
+    ['[core]\nautocrlf = true', '', 'x\n', 'y\r\n', false],
+    ['[core]\nautocrlf = true', '', 'x\r\n', 'x\n', false],
+    ['[core]\nautocrlf = true', '* -text', 'x\n', 'x\r\n', false],
+    ['[core]\nautocrlf = input', '', 'x\n', 'x\r\n', false],
+  ])('with the git settings %j and %j, takes %j for %j: %s', async (config, attributes, stored, file, isSame) => {
+    putZnodes({ '/conf': '', '/conf/a': stored, '/conf/b': stored, '/conf/b/c': '' });
+    writeFiles({ '.git/config': config, '.gitattributes': attributes, a: file, 'b/zknode.data': file, 'b/c': '' });
+    const { items } = await runTransferJob({ kind: 'compare', a: folderSide(), b: live('/conf') });
+    expect(items.filter(({ action }) => action !== 'same')).toHaveLength(isSame ? 0 : 2);
+    await importFolder('/conf', MIRROR);
+    const data = isSame ? stored : file;
+    expect(readZnodes('/conf')).toEqual({ '': '', '/a': data, '/b': data, '/b/c': '' });
+  });
+
+  test('writes other line endings outside a repository, and warns if nothing else differs', async () => {
+    writeFileSync(join(home, 'GIT_CONFIG_GLOBAL'), '[core]\nautocrlf = true');
     putZnodes({ '/conf': '', '/conf/a': 'x\n', '/conf/b': 'x\n' });
     writeFiles({ a: 'x\r\n', b: 'y\r\n' });
     expect((await importFolder('/conf', MIRROR)).warnings).toEqual([

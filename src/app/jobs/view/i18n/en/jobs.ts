@@ -181,7 +181,7 @@ export const jobsMessages = {
       'The file does not tell dots from slashes for {n} {n|znode|znodes}: {paths}. If such a znode is missing, an import creates its key at another path.',
     tableVersionReset:
       'ALTER will fail on a ClickHouse table, because its metadata znode will not have the version that is stored in {paths}.',
-    lineEndings: 'Only the line endings of {n} {n|znode|znodes} change: {paths}. Git may have converted them.',
+    lineEndings: 'Only the line endings of {n} {n|znode|znodes} change: {paths}.',
     temporaryAcl:
       '{n} {n|znode|znodes} may still have the temporary ACL that the job set in order to create children: {paths}. Resume the job to set the final {n|ACL|ACLs}.',
     notUndoable:

@@ -143,7 +143,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     pathNotKept:
       '文件无法区分 {n} 个节点路径中的点和斜杠：{paths}。如果导入时这些节点不存在，对应的键会创建在其他路径。',
     tableVersionReset: 'ClickHouse 表将无法执行 ALTER：其 metadata 节点的版本号将与 {paths} 中保存的值不一致。',
-    lineEndings: '{n} 个节点仅换行符发生变化：{paths}。可能是 git 转换了换行符。',
+    lineEndings: '{n} 个节点仅换行符发生变化：{paths}。',
     temporaryAcl:
       '任务为创建子节点设置了临时 ACL，{n} 个节点可能仍在使用临时 ACL：{paths}。继续执行任务即可设置最终的 ACL。',
     notUndoable: '当前会话无权读取 {n} 个节点的数据或完整 ACL，因此撤销时无法恢复这些节点：{paths}。',

@@ -281,6 +281,7 @@ export const reasonMessages = {
   },
   noParent: 'The parent znode {path} does not exist (NoNode)',
   existsData: '{path} already exists with different data.',
+  existsInList: '{path} belongs to a list, but the file’s list lacks it.',
   existsAcl: '{path} already exists with a different ACL.',
   existsBoth: '{path} already exists with different data and a different ACL.',
   moveIncomplete:

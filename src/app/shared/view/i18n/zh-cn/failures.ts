@@ -271,6 +271,7 @@ export const reasonMessages: TranslationOf<typeof enReason> = {
   },
   noParent: '父节点 {path} 不存在（NoNode）',
   existsData: '{path} 已存在，且数据不同。',
+  existsInList: '{path} 属于某个列表，但文件中的列表已不含此项。',
   existsAcl: '{path} 已存在，且 ACL 不同。',
   existsBoth: '{path} 已存在，且数据和 ACL 都不同。',
   moveIncomplete:
