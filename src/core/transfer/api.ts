@@ -341,6 +341,8 @@ export interface JobResult {
   readonly consistency?: ExportConsistency;
   /** Set if that was not proved and the subtree changed, so that the file may show a state that never existed. */
   readonly mayMixStates?: true;
+  /** Set if a compared tree was rebuilt from damaged or missing transaction logs. */
+  readonly lacksTransactions?: true;
   /** Present after an export to a folder, or over an existing file. */
   readonly localFiles?: LocalFileChanges | undefined;
   readonly cautions?: readonly TransferJobNotice[];

@@ -59,6 +59,10 @@ export interface JobSessionProvider {
    * ensemble. The value is that point in time.
    */
   readonly asOfMs?: number;
+  /** Set if such a tree lacks transactions, because a log is damaged or missing. */
+  readonly lacksTransactions?: boolean | undefined;
+  /** For a tree from an incomplete backup, how many children it may lack below each absolute path. */
+  readonly omittedChildren?: ReadonlyMap<string, number> | undefined;
 }
 
 /** How long a transfer waits for an unreachable ensemble before it gives up. */

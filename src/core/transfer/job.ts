@@ -87,6 +87,7 @@ class EngineJob extends ControllableJob {
       ...(run.report.ignored > 0 && { ignored: run.report.ignored }),
       ...(run.consistency !== null && { consistency: run.consistency }),
       ...(run.mayMixStates && { mayMixStates: true }),
+      ...(run.lacksTransactions && { lacksTransactions: true }),
       localFiles: this.#spec.kind === 'export' ? this.#spec.to.getLocalChanges?.() : undefined,
       cautions: isRedacting(this.#spec) ? [] : run.cautions.finish(),
       warnings: state === 'done' ? run.warnings : run.report.warnings,

@@ -1,8 +1,10 @@
 /** An export does not name the znodes that it omits. The child counts in its stats show where they can be. */
 
 import { isSameZnode } from '../client/ensemble-fingerprint.ts';
-import { getRelativeParent, isInRelativeSubtree, toRelativePath } from '../model/relative-path.ts';
-import { asNodeRecord, type ValidatedExportFile } from './source.ts';
+import { getRelativeParent, isInRelativeSubtree, toAbsolutePath, toRelativePath } from '../model/relative-path.ts';
+import { isInSubtree } from '../model/znode-path.ts';
+import type { LiveSubtreeRef } from './api.ts';
+import { asNodeRecord, isSkippedEntry, type ValidatedExportFile, type ZnodeRecordOrSkippedEntry } from './source.ts';
 import type { ZnodeEntryPair } from './walk/pairs.ts';
 
 export interface IncompleteParents {
@@ -29,6 +31,29 @@ export async function findIncompleteParents(file: ValidatedExportFile, below: st
     }
   }
   return { paths: new Set(missing.keys()), endZxid: file.metadata.endZxid };
+}
+
+/** Returns the relative paths in a subtree of a backup whose children may be incomplete. */
+export const listIncompleteBackupParents = ({ source, path: root }: LiveSubtreeRef): string[] =>
+  [...(source.omittedChildren?.keys() ?? [])]
+    .filter((path) => isInSubtree(path, root))
+    .map((path) => toRelativePath(root, path));
+
+/** Counts the children that a backup lacks in their parents' stats, so that an export of it shows the gaps too. */
+export async function* countOmittedChildren(
+  batches: AsyncIterable<readonly ZnodeRecordOrSkippedEntry[]>,
+  root: string,
+  omittedChildren: ReadonlyMap<string, number>,
+): AsyncGenerator<readonly ZnodeRecordOrSkippedEntry[]> {
+  const correct = (entry: ZnodeRecordOrSkippedEntry): ZnodeRecordOrSkippedEntry => {
+    const omitted = omittedChildren.get(toAbsolutePath(root, entry.path));
+    if (omitted === undefined || isSkippedEntry(entry) || entry.stat === null) return entry;
+
+    // The sum of the two fields determines the sequence counter, which must not change.
+    const { numChildren, cversion } = entry.stat;
+    return { ...entry, stat: { ...entry.stat, numChildren: numChildren + omitted, cversion: cversion - omitted } };
+  };
+  for await (const batch of batches) yield batch.map(correct);
 }
 
 /**

@@ -16,7 +16,12 @@ import {
   toRelativePath,
 } from '../model/relative-path.ts';
 import { concatenateSubtrees, toSourcePath, toTargetPaths } from './mapped-subtrees.ts';
-import { findIncompleteParents, type IncompleteParents } from './omitted-znodes.ts';
+import {
+  countOmittedChildren,
+  findIncompleteParents,
+  listIncompleteBackupParents,
+  type IncompleteParents,
+} from './omitted-znodes.ts';
 import { throwIfSubtreeRootMissing, type TransferJobRun } from './run.ts';
 import {
   isSkippedEntry,
@@ -36,7 +41,7 @@ export interface OpenedSubtree {
   readonly file?: ValidatedExportFile;
   /** Set for a configuration file. */
   readonly keys?: MatchedKeys | undefined;
-  /** Set for an export that could not read some znodes. See `markOmittedZnodes`. */
+  /** Set for an export or a backup that could not read some znodes. See `markOmittedZnodes`. */
   readonly incompleteParents?: IncompleteParents;
 }
 
@@ -105,18 +110,27 @@ async function openLive(
   const checksAcls = options.includesCreated === true && run.options.openAcl !== true;
   const aclMode: LiveWalkOptions['acl'] = acl === false && checksAcls ? 'ifPermitted' : acl;
   const walkOptions = { acl: aclMode, data, largeValues, ephemerals, isExcluded: run.exclusions.has, kinds, since };
+  const { omittedChildren } = subtree.source;
   const read = createSubtreeReader(options, (relative, after, within) => {
     const root = toAbsolutePath(subtree.path, relative);
-    const entries = new LiveSubtreeWalker(endpoint, root, {
+    const walked = new LiveSubtreeWalker(endpoint, root, {
       ...walkOptions,
       knownZnodes,
       within: within ?? selected,
     }).read(after);
+    const entries = omittedChildren === undefined ? walked : countOmittedChildren(walked, root, omittedChildren);
     if (options.needsRoot === false) return entries;
     // As in a selection, one unreadable subtree among several is reported as skipped.
     return throwIfSubtreeRootMissing(entries, root, options.needsRoot !== 'unread' && relative === '');
   });
-  return { source: { kinds: kinds !== null, acls: acl !== false, read }, nodesTotal, syncedZxid: last };
+
+  const incomplete = toTargetPaths(options.mappings, new Set(listIncompleteBackupParents(subtree)));
+  return {
+    source: { kinds: kinds !== null, acls: acl !== false, read },
+    nodesTotal,
+    syncedZxid: last,
+    ...(incomplete.size > 0 && { incompleteParents: { paths: incomplete, endZxid: undefined } }),
+  };
 }
 
 /** @param readBelow Streams the subtree at a relative path. */

@@ -64,6 +64,7 @@ export class TransferJobRun {
   consistency: ExportConsistency | null = null;
   /** See `JobResult.mayMixStates`. */
   mayMixStates = false;
+  lacksTransactions = false;
   targetNodes: number | undefined;
   /** See `JobResult.largeValueBytes`. */
   largeValueBytes = 0;

@@ -97,6 +97,8 @@ export const ArchiveOverview = v.object({
   hookError: v.nullable(MessageSchema),
   /** The number of znodes that the latest export lacks, because the client may not read them. */
   unreadable: CountSchema,
+  /** The number of znodes in the latest export whose ACL lacks its password hashes. */
+  maskedAcls: v.optional(CountSchema),
   /** The number of damaged or missing files that a run could not copy again. */
   damagedFiles: v.optional(CountSchema),
 });
@@ -124,6 +126,8 @@ export const ArchiveRestorePlan = v.object({
   ephemerals: CountSchema,
   epoch: CountSchema,
   highestEpoch: CountSchema,
+  /** Whether the restore needs `acceptsIncomplete`. The warnings say why. */
+  isIncomplete: v.boolean(),
   warnings: v.array(MessageSchema),
   products: v.array(
     v.object({ name: v.string(), root: v.string(), warning: v.union([v.string(), KeyedMessageSchema]) }),
@@ -146,6 +150,7 @@ const ArchiveRestoreRequest = v.object({
   ...RestorePreviewRequest.entries,
   to: TextSchema,
   keepSessions: v.boolean(),
+  acceptsIncomplete: v.optional(v.boolean()),
   epoch: CountSchema,
 });
 export type ArchiveRestoreRequest = v.InferOutput<typeof ArchiveRestoreRequest>;

@@ -97,7 +97,7 @@ describeWithPrerequisites(['java', 'maven', 'sshd', 'kubectl', 'openssl'], 'remo
     const dataDir = `${archive}-restored`;
     const [verified, restored] = await Promise.all([
       run(['backup', 'verify', archive]),
-      run(['backup', 'restore', archive, '--to', dataDir]),
+      run(['backup', 'restore', archive, '--to', dataDir, ...(verifyCode === 0 ? [] : ['--accept-incomplete'])]),
     ]);
     expect([verified.code, restored.code], verified.text + restored.text).toEqual([verifyCode, 0]);
     if (!isSoakTestRun) return /"text":"(\w*)"/.exec((await run(['export', dataDir, path, '-o', '-'])).text)?.[1] ?? '';
@@ -150,7 +150,7 @@ describeWithPrerequisites(['java', 'maven', 'sshd', 'kubectl', 'openssl'], 'remo
     expect((await run(['backup', 'list', `${archive}-readable`, '--json'])).text).toMatch(/"consistentZxid": ?"0x/);
     const [verified, restored] = await Promise.all([
       run(['backup', 'verify', archive]),
-      run(['backup', 'restore', archive, '--to', `${archive}-warned`]),
+      run(['backup', 'restore', archive, '--to', `${archive}-warned`, '--accept-incomplete']),
     ]);
     expect([verified.code, restored.code]).toEqual([3, 0]);
     expect(verified.text).toContain('NOT verified');

@@ -49,6 +49,22 @@ async function whileJobsMove<T>(work: () => Promise<T>): Promise<T> {
   return whileRepeating(moveJob, work);
 }
 
+/** Replaces one of 20 ephemeral registrations every 50 ms, while `work` runs. */
+async function whileServicesRegister<T>(work: () => Promise<T>): Promise<T> {
+  await create({ services: '', url: 'db-7' });
+  const register = (id: number) =>
+    world.superuser.create(absolute(`services/host-${id}`), null, { mode: CreateMode.EPHEMERAL });
+  let next = 0;
+  while (next < 20) await register(next++);
+
+  const replaceOldest = async (): Promise<void> => {
+    await world.superuser.delete(absolute(`services/host-${next - 20}`), -1);
+    await register(next++);
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  };
+  return whileRepeating(replaceOldest, work);
+}
+
 /** Returns an address of the server with a round trip of 100 ms, in which the subtree certainly changes. */
 async function openDistantLink(): Promise<string> {
   const proxy = await startFaultProxy({ port: Number(world.address.split(':').at(-1)) });
@@ -114,6 +130,18 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
       expect(code).toBe(0);
     });
 
+    test.each([
+      ['standard output', () => ['-']],
+      ['a text format', () => [outputFile(), '--format', 'properties']],
+    ])('to %s succeeds while ephemeral znodes with ordinary names come and go', async (_name, getOutput) => {
+      const address = await openDistantLink();
+      const { code, err } = await whileServicesRegister(() =>
+        run(['export', address, world.root, '-o', ...getOutput()]),
+      );
+
+      expect(code, err).toBe(0);
+    });
+
     test('of a quiet subtree succeeds in a text format, which cannot be proved', async () => {
       await create({ url: 'db-7' });
       expect((await run(['export', ...at(), '-o', outputFile(), '--format', 'properties'])).code).toBe(0);
@@ -152,10 +180,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
     });
   });
 
-  test('an export or a copy from a damaged log is refused, unless it ends before the damage', async () => {
+  test('a damaged log fails a search, and refuses an export or a copy, unless they end before the damage', async () => {
     await using server = await startApacheStandalone({ config: { preAllocSize: '64' } });
     const client = await connect(server.connectString);
     onTestFinished(() => client.close());
+    for (const path of ['kafka', 'kafka/brokers', 'kafka/brokers/ids', 'kafka/brokers/topics', 'kafka/config']) {
+      await client.create(`/${path}`, null);
+      await world.superuser.create(absolute(path), null);
+    }
     await client.create('/keys', null);
     const zxids: bigint[] = [];
     for (let key = 0; key < 10; key++)
@@ -188,5 +220,23 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
 
     expect(await exportKeys(damaged, '--at', lastGood)).toMatchObject({ code: 0, keys: 3 });
     expect(await exportKeys(torn)).toMatchObject({ code: 0, keys: 9 });
+
+    const search = async (folder: string, ...options: string[]) => {
+      const commands = [['find'], ['du'], ['acl'], ['lens', '--list'], ['diff', ...at('/kafka')]];
+      const toArgs = ([verb = '', ...rest]: string[]) => [verb, folder, '/kafka', ...rest, ...options];
+      const codes = [];
+      for (const command of commands) codes.push((await run(toArgs(command))).code);
+      return codes;
+    };
+    expect(await search(damaged)).toEqual([1, 1, 1, 1, 1]);
+    expect(await search(damaged, '--at', lastGood)).toEqual([0, 0, 0, 0, 0]);
+    expect(await search(torn)).toEqual([0, 0, 0, 0, 0]);
+    expect(await run(['find', damaged, '/keys'])).toMatchObject({ code: 1, out: expect.stringContaining('/keys/k2') });
+
+    const log = (folder: string, ...options: string[]) => run(['log', folder, '--path', '/keys', ...options]);
+    expect(await log(damaged)).toMatchObject({ code: 1, out: expect.stringContaining('/keys/k2') });
+    expect((await log(damaged, '--reverse', '--limit', '1')).code).toBe(1);
+    const whole = [await log(damaged, '--until', lastGood), await log(damaged, '--limit', '1'), await log(torn)];
+    expect(whole.map(({ code }) => code)).toEqual([0, 0, 0]);
   });
 });

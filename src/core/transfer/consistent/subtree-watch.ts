@@ -27,10 +27,13 @@ import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import { NodeReader, type NodeMetadataResult, type ZnodeDataReadResult } from '../walk/node-reader.ts';
 import { resolveNodeKind } from '../walk/slot-record.ts';
 import { ChangeTracker, type ZnodePatch } from './change-tracker.ts';
+import { WalkChanges } from './walk-changes.ts';
 
 /** The rounds may take as long as the walk did, and at least this long. */
 export const MIN_SETTLE_MS = 10_000;
 const MAX_ROUNDS = 1_000;
+/** The number of attempts to find every new znode still there, so that its kind can be read. */
+const MAX_CLASSIFY_ROUNDS = 20;
 const MAX_TRACKED_BYTES = 96 * 1024 * 1024;
 const GETDATA = 4;
 
@@ -58,7 +61,7 @@ export class SubtreeWatch {
   syncedZxid: bigint | null = null;
   /** Why consistency can no longer be proved, or null while it still can. */
   problem: InconsistencyReason | null = null;
-  #hasSeenChange = false;
+  readonly changes = new WalkChanges();
 
   private constructor(run: TransferJobRun, from: LiveSubtreeRef, client: ZooKeeper, within: (path: string) => boolean) {
     this.#run = run;
@@ -95,13 +98,9 @@ export class SubtreeWatch {
     return this.problem === null ? this.#descendants + 1 : null;
   }
 
-  /** Whether no exported znode has changed so far, except that locks were acquired and released. */
-  get isQuiet(): boolean {
-    return this.problem === null && !this.#hasSeenChange;
-  }
-
   /** Call this for each entry of the walk. */
   observe(entry: ZnodeRecordOrSkippedEntry): void {
+    if (this.problem === null || !isSkippedEntry(entry)) this.changes.observe(entry);
     if (this.problem !== null) return;
     if (entry.path === '' && !isSkippedEntry(entry)) this.#rootBytes = entry.stat?.dataLength;
     if (isSkippedEntry(entry) && entry.left === 'unreadable') this.#giveUp('unreadable');
@@ -123,6 +122,18 @@ export class SubtreeWatch {
     this.stop();
     if (settled.patches.get('') === null) throw new KeeperError(ErrorCode.NoNode, this.#from.path);
     return settled;
+  }
+
+  /**
+   * Tells whether the walk, without any patch, shows a state that existed. Ephemeral znodes that it leaves out do not
+   * matter. The watch continues.
+   */
+  async judgeWalk(): Promise<'unchanged' | 'changed' | 'unknown'> {
+    if (this.problem === null && this.changes.showsStart) return 'unchanged';
+
+    const isProved = await this.#classifyNewZnodes().catch((error: unknown) => this.#giveUpAfter(error, 'busy'));
+    if (this.changes.changedPath !== null) return 'changed';
+    return isProved === true && this.problem === null ? 'unchanged' : 'unknown';
   }
 
   stop(): void {
@@ -156,7 +167,7 @@ export class SubtreeWatch {
       this.#send(() => client.sync(path)),
       this.#send(() => client.getAllChildrenNumber(path).then((count) => (this.#descendants = count))),
     ]);
-    this.syncedZxid = synced.zxid;
+    this.syncedZxid = this.changes.startZxid = synced.zxid;
   }
 
   #onEvent({ type, path }: WatchedEvent): void {
@@ -165,8 +176,26 @@ export class SubtreeWatch {
     const change = type === EventType.NodeCreated ? 'created' : type === EventType.NodeDeleted ? 'deleted' : 'changed';
     if (relative !== '' && change !== 'changed') this.#descendants += change === 'created' ? 1 : -1;
     this.#tracker.recordChange(relative, change);
-    this.#hasSeenChange ||= this.#tracker.isOutdated(relative) && !this.#isSkippedContender(relative);
+    if (this.#tracker.isOutdated(relative) && !this.#isSkippedContender(relative))
+      this.changes.recordEvent(relative, change);
     this.#checkMemory();
+  }
+
+  /** Returns whether there was a moment at which each new znode was of a known kind. */
+  async #classifyNewZnodes(): Promise<boolean> {
+    const { changes } = this;
+    const classify = async (path: string): Promise<boolean> => {
+      const head = await this.#reader.readMetadata(this.#toAbsolute(path));
+      if (head.absent === null) changes.classify(path, this.#isSkipped(head.stat));
+      return head.absent === null;
+    };
+
+    for (let round = 0; round < MAX_CLASSIFY_ROUNDS && this.problem === null; round++) {
+      if (changes.changedPath !== null) return false;
+      const found = await this.#endpoint.scheduler.map(changes.unclassified, this.#run.control.signal, classify);
+      if (!found.includes(false)) return true;
+    }
+    return false;
   }
 
   async #runRounds(): Promise<SettledSubtree | undefined> {
@@ -302,7 +331,7 @@ export class SubtreeWatch {
   }
 
   #checkMemory(): void {
-    if (this.#tracker.estimatedBytes > MAX_TRACKED_BYTES) this.#giveUp('busy');
+    if (this.#tracker.estimatedBytes + this.changes.estimatedBytes > MAX_TRACKED_BYTES) this.#giveUp('busy');
   }
 
   /** @param otherwise The reason if the server refused a request with another error than NoAuth. */
@@ -317,6 +346,7 @@ export class SubtreeWatch {
   #giveUp(reason: InconsistencyReason): void {
     this.problem ??= reason;
     this.#tracker.clear();
+    this.changes.forgetPaths();
     this.stop();
   }
 

@@ -41,6 +41,7 @@ export async function runCompareJob(
   const [left, right] =
     a.kind === 'live' && b.kind === 'live' ? await waitForBoth(open(a), open(b)) : [await open(a), await open(b)];
   [left, right].forEach(assertComparable);
+  run.lacksTransactions = [a, b].some((side) => side.kind === 'live' && side.source.lacksTransactions === true);
   await checkExclusions(run, [
     { side: a, opened: left },
     { side: b, opened: right },

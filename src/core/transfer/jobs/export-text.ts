@@ -19,8 +19,8 @@ import { createSelectionWalkFilter, openSubtreeForReading } from '../read-subtre
 import type { TransferJobRun } from '../run.ts';
 import { isSkippedEntry } from '../source.ts';
 import { SubtreeWatch } from '../consistent/subtree-watch.ts';
-import { hasReadChanges, triesConsistency } from './export.ts';
-import { reportSkippedNode } from './report-skipped.ts';
+import { mayMixStates, triesConsistency } from './export.ts';
+import { reportBackupGaps, reportSkippedNode } from './report-skipped.ts';
 
 type ExportSpec = Extract<JobSpec, { kind: 'export' }>;
 
@@ -34,9 +34,9 @@ export async function runTextExportJob(run: TransferJobRun, spec: ExportSpec): P
   let watch: SubtreeWatch | null = null;
   try {
     if (!dryRun) await to.begin(0);
-    // The watch only tells a change from the contenders of a lock.
+    // The watch only tells whether an exported znode has changed.
     if (!dryRun && triesConsistency(spec)) watch = await SubtreeWatch.start(run, from, within);
-    const { source, nodesTotal } = await openSubtreeForReading(run, from, {
+    const opened = await openSubtreeForReading(run, from, {
       data: true,
       acl: false,
       ephemerals,
@@ -45,14 +45,16 @@ export async function runTextExportJob(run: TransferJobRun, spec: ExportSpec): P
       nodesTotal: watch?.nodesTotal,
       syncedZxid: watch?.syncedZxid,
     });
-    run.begin('running', only === null ? nodesTotal : null);
+    run.begin('running', only === null ? opened.nodesTotal : null);
+    reportBackupGaps(run, opened, within);
     const writer = createWriter(run, spec);
     await write(writer.header);
     let last: NodeRecord | null = null;
-    for await (const batch of source.read(null)) {
+    for await (const batch of opened.source.read(null)) {
       let text = '';
       for (const entry of batch) {
         await run.step();
+        watch?.observe(entry);
         if (isSkippedEntry(entry)) {
           reportSkippedNode(run, entry);
           continue;
@@ -67,7 +69,7 @@ export async function runTextExportJob(run: TransferJobRun, spec: ExportSpec): P
     const hasUnreadable = (run.report.leftOut['unreadable'] ?? 0) > 0;
     await write(writer.end(only !== null || run.options.exclude !== undefined || hasUnreadable));
     run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
-    run.mayMixStates = watch !== null && !watch.isQuiet && hasReadChanges(run);
+    run.mayMixStates = watch !== null && (await mayMixStates(run, watch));
     if (!dryRun) await finish(run, to);
   } finally {
     watch?.stop();

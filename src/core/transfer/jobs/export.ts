@@ -14,6 +14,7 @@ import type { ExportOutput, Sha256Hasher } from '../ports.ts';
 import { createSelectionWalkFilter, openSubtreeForReading } from '../read-subtree.ts';
 import type { TransferJobRun } from '../run.ts';
 import { ExportWriter, reportExportedEntry } from './export-writer.ts';
+import { reportBackupGaps } from './report-skipped.ts';
 
 type ExportSpec = Extract<JobSpec, { kind: 'export' }>;
 
@@ -45,15 +46,20 @@ export async function runExportJob(
 export const triesConsistency = ({ consistency, from }: ExportSpec): boolean =>
   consistency === 'try' && from.source.asOfMs === undefined;
 
-/** A walk that has met no changed or vanished znode shows the subtree as it was at its start. */
-export const hasReadChanges = ({ report }: TransferJobRun): boolean =>
-  report.changed + (report.leftOut['vanished'] ?? 0) > 0;
+/** Whether a finished walk may show a state that never existed. Without a working watch, any change counts. */
+export async function mayMixStates({ report }: TransferJobRun, watch: SubtreeWatch | null): Promise<boolean> {
+  // A walk that has met no changed or vanished znode shows the subtree as it was at its start.
+  if (report.changed + (report.leftOut['vanished'] ?? 0) === 0) return false;
+  return (await watch?.judgeWalk()) !== 'unchanged';
+}
 
 async function previewExport(run: TransferJobRun, spec: ExportSpec): Promise<void> {
   const { from, only = null } = spec;
-  const { source, nodesTotal } = await openSubtreeForReading(run, from, { ...toReadOptions(run, spec), data: false });
-  run.begin('running', only === null ? nodesTotal : null);
-  for await (const batch of source.read(null)) {
+  const options = toReadOptions(run, spec);
+  const opened = await openSubtreeForReading(run, from, { ...options, data: false });
+  run.begin('running', only === null ? opened.nodesTotal : null);
+  reportBackupGaps(run, opened, options.within);
+  for await (const batch of opened.source.read(null)) {
     for (const entry of batch) {
       await run.step();
       reportExportedEntry(run, from.path, entry);
@@ -100,7 +106,7 @@ export const describeInconsistency = (reason: InconsistencyReason) =>
 /**
  * Walks the subtree and completes the file. If consistency is required and not proved, the file stays unfinished.
  *
- * An output that cannot be rewritten, such as a pipe, has the watch only to learn that nothing has changed.
+ * An output that cannot be rewritten, such as a pipe, has the watch only to learn that no exported znode has changed.
  *
  * @returns Why the watch could not prove consistency. It is null if it could, or if there was no watch.
  */
@@ -116,14 +122,18 @@ async function writeExport(
   const hasFailed = (): boolean => spec.consistency === 'require' && watch?.problem !== null;
   const writer = new ExportWriter(run, spec, watch, partial);
   try {
-    const { source, nodesTotal } = await openSubtreeForReading(run, from, {
+    const opened = await openSubtreeForReading(run, from, {
       ...options,
       since: partial === null ? null : run.zxidBefore,
       nodesTotal: watch?.nodesTotal,
       syncedZxid: watch?.syncedZxid,
     });
+    const { source, nodesTotal } = opened;
     run.begin('running', only === null ? nodesTotal : null, partial?.nodes ?? 0);
-    if (partial === null) await writer.writeHeader(source.kinds);
+    if (partial === null) {
+      reportBackupGaps(run, opened, options.within);
+      await writer.writeHeader(source.kinds);
+    }
     for await (const batch of source.read(partial?.last ?? null)) {
       await writer.writeNodes(batch);
       if (hasFailed()) break;
@@ -136,7 +146,7 @@ async function writeExport(
       run.consistency = { consistent: true, zxid: settled.zxid };
     } else if (!hasFailed()) {
       run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
-      run.mayMixStates = triesConsistency(spec) && watch?.isQuiet !== true && hasReadChanges(run);
+      run.mayMixStates = triesConsistency(spec) && (await mayMixStates(run, watch));
       await writer.finish();
     }
 

@@ -1,5 +1,7 @@
 /** Checks that an opened source fits the target of an import or a copy, before the job plans any write. */
 
+import { jobMessages } from '../../messages/jobs.ts';
+import { UsageError } from '../../model/errors.ts';
 import { toAbsolutePath } from '../../model/relative-path.ts';
 import type { JobSpec, LiveSubtreeRef } from '../api.ts';
 import { assertArchiveTarget } from '../archive/archive-target.ts';
@@ -18,6 +20,7 @@ type WriteSpec = Omit<Extract<JobSpec, { kind: 'write' }>, 'kind'>;
 export async function validateSource(run: TransferJobRun, opened: OpenedSubtree, spec: WriteSpec): Promise<void> {
   const { from, to, only, review } = spec;
   await excludeStrayFiles(run, opened, [from, to], review !== undefined);
+  if (from.kind === 'live') assertBackupIsWhole(opened, spec);
   if (from.kind !== 'file' || opened.file === undefined) return;
   const { targets } = opened.file.metadata;
 
@@ -36,6 +39,12 @@ export async function validateSource(run: TransferJobRun, opened: OpenedSubtree,
   // The other policies never change an existing znode, so they may recreate archived znodes anywhere.
   if (targets !== undefined && policyAllowsRemoval(spec.policy))
     await assertArchiveTarget(run, targets, from.below, to);
+}
+
+/** As for an incomplete export, only a review or a selection can tell which extra znodes the backup did not read. */
+function assertBackupIsWhole({ incompleteParents }: OpenedSubtree, { removeExtra, only, review }: WriteSpec): void {
+  if (incompleteParents !== undefined && removeExtra && only === null && review === undefined)
+    throw new UsageError('BadOptions', jobMessages.copyPartialBackup());
 }
 
 export async function isTargetEmpty(run: TransferJobRun, to: LiveSubtreeRef): Promise<boolean> {

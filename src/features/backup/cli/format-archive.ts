@@ -110,13 +110,13 @@ function formatFiles({ snapshots, exports }: Manifest): string {
         ? 'not consistent'
         : formatHexId(file.consistentZxid),
     formatCount(file.znodes),
-    'unreadable' in file ? formatCount(file.unreadable) : '',
+    ...('unreadable' in file ? [formatCount(file.unreadable), formatCount(file.maskedAcls ?? 0)] : ['', '']),
     formatByteSize(file.bytes),
     file.path,
   ]);
   return rows.length === 0
     ? ''
-    : `\n${formatTextTable(['TIME', 'ZXID', 'ZNODES', 'UNREADABLE', 'SIZE', 'FILE'], rows)}`;
+    : `\n${formatTextTable(['TIME', 'ZXID', 'ZNODES', 'UNREADABLE', 'HIDDEN ACLS', 'SIZE', 'FILE'], rows)}`;
 }
 
 export function formatArchive(state: ArchiveState, overview: RecoveryOverview, nowMs: number): string {

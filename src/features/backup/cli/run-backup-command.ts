@@ -16,6 +16,7 @@ import { runBackup } from '../node/run-backup.ts';
 import { describeShortRetention } from './duration.ts';
 import { openSourceFromArguments } from './open-source.ts';
 import { createJsonEventPrinter, createTextEventPrinter, formatFileCount } from './print-run-events.ts';
+import { isCompleteExport } from '../core/manifest.ts';
 import { EXIT_INCOMPLETE } from './run-archive-work.ts';
 import type { RunTask } from './run-command.ts';
 
@@ -66,7 +67,7 @@ export async function runBackupCommand(task: RunTask, context: CliRunContext): P
       );
     if (state === 'stopped') return options.follow ? 0 : getExitCodeForSignal('SIGINT');
     if (result.mayLackData) return EXIT_INCOMPLETE;
-    return result.newGaps > 0 || result.damagedFiles > 0 || result.hookFailed || result.unreadable > 0
+    return result.newGaps > 0 || result.damagedFiles > 0 || result.hookFailed || !isCompleteExport(result)
       ? EXIT_INCOMPLETE
       : 0;
   } catch (error) {

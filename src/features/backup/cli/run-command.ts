@@ -53,7 +53,8 @@ ${SOURCE_HELP_TEXT}
 This command does not modify the server's files or znodes. An AdminServer saves each snapshot itself.
 Exit codes: 0 complete, or --follow was stopped, 1 failed, the source has no transaction logs,
 or another run is using the archive, 2 usage error, 3 complete, but with a new gap, a failed hook,
-unreadable znodes, damage in the archive or a source that is a stopped ensemble member, 130 interrupted.
+unreadable znodes or password hashes, damage in the archive or a source that is a stopped ensemble member,
+130 interrupted.
 Documentation: docs/backups.md
 `;
 

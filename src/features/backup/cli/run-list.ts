@@ -42,12 +42,13 @@ function toReport({ manifest, status, verification }: ArchiveState, overview: Re
       timeMs,
       znodes,
     })),
-    exports: manifest.exports.map(({ path, bytes, timeMs, znodes, unreadable, consistentZxid }) => ({
+    exports: manifest.exports.map(({ path, bytes, timeMs, znodes, unreadable, maskedAcls = 0, consistentZxid }) => ({
       path,
       bytes,
       timeMs,
       znodes,
       unreadable,
+      maskedAcls,
       consistentZxid,
     })),
     running: isRunActive(status, Date.now()),

@@ -20,7 +20,7 @@ function formatReport(report: VerificationReport): string {
   if (outcome === 'checksumsOnly')
     return `${checksums}The restore was NOT verified, because the archive is encrypted. Specify its age identity file with --identity.\n`;
   if (outcome === 'incomplete')
-    return `${checksums}The restore was NOT verified, because the newest export lacks znodes that the backup may not read. Back up with credentials that can read them. zooscope backup list shows any complete exports.\n`;
+    return `${checksums}The restore was NOT verified, because the newest export lacks znodes or the password hashes of ACLs. Back up with credentials that have READ and ADMIN permission. zooscope backup list shows any complete exports.\n`;
   if (replayed === null)
     return `${checksums}Verified: restored ${formatQuantity(bases, 'export')}. Exports have no digests.\n`;
   const digests =

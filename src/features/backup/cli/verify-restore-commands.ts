@@ -25,6 +25,7 @@ export interface RestoreTask {
   readonly at?: PointInTimeArgument;
   readonly epoch?: number;
   readonly keepSessions?: boolean;
+  readonly acceptIncomplete?: boolean;
   readonly identity?: string;
   readonly json?: boolean;
 }
@@ -65,12 +66,13 @@ export function addRestoreCommand(backup: Command, onParsed: (task: RestoreTask)
       parseEpochArgument,
     )
     .option('--keep-sessions', 'keep the sessions and their ephemeral znodes (two clients may then hold one lock)')
+    .option('--accept-incomplete', 'restore an export that has only a subtree, or lacks znodes or password hashes')
     .addOption(createIdentityOption())
     .option('--json', 'print JSON')
     .allowExcessArguments(false)
     .addHelpText(
       'after',
-      `\nIf the command fails, it writes nothing.\nExit codes: 0 restored, 1 a file is damaged or cannot be read or written,\n2 usage error (such as existing data, no such recovery point or a missing identity), 130 interrupted.\n${DOCUMENTATION}\n`,
+      `\nIf the command fails, it writes nothing.\nExit codes: 0 restored, 1 a file is damaged or cannot be read or written,\n2 usage error (such as existing data, an incomplete export, no such recovery point or a missing identity), 130 interrupted.\n${DOCUMENTATION}\n`,
     )
     .action((archive: string, options: Omit<RestoreTask, 'verb' | 'archive'>, command: Command) => {
       if (options.to === '') command.error('error: --to requires the path of a folder');

@@ -17,10 +17,11 @@ export const restoreMessages = defineMessages('backupRestore', {
   endsInGap: 'the archive ends in a gap. The source had transactions after zxid {zxid} that cannot be restored',
   fromExport: 'this state comes from an export. Container and TTL znodes appear as persistent znodes',
   exportNotConsistent: 'the export is not consistent: it may mix states that never existed together',
+  onlySubtree: 'the export has only the subtree {path}, so a server that is restored from it has no other znodes',
   unreadableZnodes: 'the export lacks {n} {n|subtree|subtrees} that its client was not allowed to read',
   completeExport: 'the archive also has a complete export. To restore it instead, select the time {time}',
   maskedAcls:
-    'the export lacks the password hashes in the ACLs of {n} {n|znode|znodes}. Their users cannot access them until you set the ACLs again',
+    'the export lacks the password hashes in the ACLs of {n} {n|znode|znodes}, so a restore locks their users out',
   inexact: 'the snapshot was written during writes, so this state may include some later changes',
   keptSessions:
     'the sessions are kept. A client can resume its session on the old data, and two clients can believe that they hold the same lock',
@@ -41,6 +42,7 @@ export const restoreMessages = defineMessages('backupRestore', {
     'the tree at zxid {zxid} does not match the digest that the server wrote. Verify the archive to find the first mismatch, and restore an earlier point. If there is none, zooscope inspect ARCHIVE --repair-to FOLDER --epoch N writes the newest tree without this check, including its sessions',
   verificationEnded: 'the verification process ended without a result ({detail}). Verify the archive again',
 
+  incomplete: 'cannot restore a whole ensemble from this archive: {reasons}',
   hasData:
     '{directory} already contains data. Stop the server and move that folder elsewhere, or specify another data directory',
   insideArchive: 'cannot write to {folder}, because it is inside the archive. Specify a folder outside the archive',

@@ -124,5 +124,6 @@ export function describeArchive(
     hookError: toText(status?.hookError),
     damagedFiles: listArchivedFiles(manifest).filter(isDamaged).length,
     unreadable: exports.at(-1)?.unreadable ?? 0,
+    maskedAcls: exports.at(-1)?.maskedAcls,
   };
 }

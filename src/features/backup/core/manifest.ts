@@ -77,10 +77,16 @@ const ArchivedExportSchema = v.object({
   znodes: Count,
   /** The number of znodes that are missing, because the client may not read them. */
   unreadable: Count,
+  /** The number of znodes whose ACL lacks its password hashes. It is absent if there are none. */
+  maskedAcls: v.optional(Count),
   /** Present if the export is proved to show the tree at this zxid. */
   consistentZxid: v.optional(StoredZxid),
 });
 export type ArchivedExport = v.InferOutput<typeof ArchivedExportSchema>;
+
+/** Whether an export has every znode of its subtree, with its whole ACL. */
+export const isCompleteExport = ({ unreadable, maskedAcls = 0 }: Pick<ArchivedExport, 'unreadable' | 'maskedAcls'>) =>
+  unreadable + maskedAcls === 0;
 
 export type ArchivedFile = ArchivedLog | ArchivedSnapshot | ArchivedExport;
 export type StoredFile = Pick<ArchivedFile, 'path' | keyof typeof storedFileEntries>;

@@ -2,6 +2,7 @@
 
 import { recordDamage, type AuditDeps } from './archive-audit.ts';
 import {
+  isCompleteExport,
   isDamaged,
   listArchivedFiles,
   type ArchivedExport,
@@ -43,7 +44,7 @@ function selectBase(manifest: Manifest, cutoffMs: number): ArchivedSnapshot | un
 /** Returns the exports that remain at any age: the last complete one, the largest one after it, and the newest. */
 function selectProtectedExports({ exports }: Manifest): ArchivedExport[] {
   const intact = exports.filter((file) => !isDamaged(file));
-  const complete = intact.findLastIndex(({ unreadable }) => unreadable === 0);
+  const complete = intact.findLastIndex(isCompleteExport);
   const largest = intact
     .slice(complete + 1)
     .sort((a, b) => a.znodes - b.znodes)

@@ -61,6 +61,8 @@ export interface BackupRunResult {
   readonly damagedFiles: number;
   /** The number of znodes that the latest export lacks, because the client may not read them. */
   readonly unreadable: number;
+  /** The number of znodes in the latest export whose ACL lacks its password hashes. */
+  readonly maskedAcls: number;
   readonly hookFailed: boolean;
   readonly sourceState: RunStatus['sourceState'];
   /** Whether the source server is down, while the other servers of its ensemble can accept writes. */

@@ -46,7 +46,7 @@ export interface FileSource {
   close(): Promise<void>;
 }
 
-export type ExportSummary = Pick<ArchivedExport, 'znodes' | 'unreadable' | 'consistentZxid'>;
+export type ExportSummary = Pick<ArchivedExport, 'znodes' | 'unreadable' | 'maskedAcls' | 'consistentZxid'>;
 
 /** Adds one file to the archive, completely or not at all. */
 export interface CaptureTarget {

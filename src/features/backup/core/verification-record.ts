@@ -8,7 +8,7 @@ export const VerificationResultSchema = v.object({
   finishedMs: StoredTime,
   /**
    * Only `verified` proves a restore. `checksumsOnly` is the result for an encrypted archive without a key, and
-   * `incomplete` for an intact archive whose newest export lacks znodes.
+   * `incomplete` for an intact archive whose newest export lacks znodes or password hashes.
    */
   outcome: v.picklist(['verified', 'checksumsOnly', 'incomplete', 'failed']),
   /** The range of recovery points that was restored and replayed. */

@@ -10,12 +10,13 @@ import { nodeGzip } from '#platform/runtime/node-gzip.ts';
 import { formatSnapshotFileName } from '#server/log/file-names.ts';
 import { serializeSnapshotFile } from '#server/log/snapshot-writer.ts';
 import { parseCompressionSuffix } from '../../data-dir/core/data-file-names.ts';
-import type { DataDirFile, DataDirFileSet } from '../../data-dir/core/ports.ts';
+import type { DataDirFile, DataDirFileSet, TreeOmissions } from '../../data-dir/core/ports.ts';
 import { createFileIndexCache } from '../../data-dir/node/cache.ts';
 import { restoreMessages } from '../contract/restore-messages.ts';
 import {
   getContentName,
   getFileSerial,
+  isCompleteExport,
   isEncryptedFile,
   listArchivedFiles,
   omitDamagedFiles,
@@ -85,8 +86,8 @@ async function toExportSnapshot(reader: ArchiveReader, file: ArchivedExport, rea
     // A damaged export must not hide the other ones. Its error appears when it is selected.
     if (!(error instanceof ZooError)) throw error;
   }
-  let maskedAcls = 0;
-  const complete = omitDamagedFiles(reader.manifest).exports.findLast(({ unreadable }) => unreadable === 0);
+  let omissions: TreeOmissions | null = null;
+  const complete = omitDamagedFiles(reader.manifest).exports.findLast(isCompleteExport);
   const point: ExportPoint & DataDirFile = {
     name: formatSnapshotFileName(zxid),
     zxid,
@@ -96,16 +97,11 @@ async function toExportSnapshot(reader: ArchiveReader, file: ArchivedExport, rea
     content: { kind: 'snapshot', compression: null },
     async *chunks() {
       const tree = await loadExportTree(parseArchivedExport(file, read(file)));
-      maskedAcls = tree.maskedAcls;
+      omissions = tree.omissions;
       yield* serializeSnapshotFile(tree.database.snapshot());
     },
-    listDefects: () => [
-      ...(file.unreadable > 0 ? [restoreMessages.unreadableZnodes({ n: file.unreadable })] : []),
-      ...(file.unreadable > 0 && complete !== undefined
-        ? [restoreMessages.completeExport({ time: formatLocalIsoTime(complete.timeMs) })]
-        : []),
-      ...(maskedAcls > 0 ? [restoreMessages.maskedAcls({ n: maskedAcls })] : []),
-    ],
+    completeExportMs: complete === file ? undefined : complete?.timeMs,
+    getOmissions: () => omissions,
     ...WITHOUT_INDEX_CACHE,
   };
   return point;

@@ -22,10 +22,10 @@ import { findRestoreWarnings } from '../../lenses/core/restore-warnings.ts';
 import { createLensSourceForDataDir } from '../../lenses/service/lens-source.ts';
 import { restoreMessages } from '../contract/restore-messages.ts';
 import type { StoredFile } from '../core/manifest.ts';
-import { ArchiveHistory } from '../core/restore/archive-history.ts';
+import { ArchiveHistory, describeOmissions } from '../core/restore/archive-history.ts';
 import { dropSessions, listEphemeralPaths, readMemberLines, resetConfigZnode } from '../core/restore/prepare-tree.ts';
 import { chooseRestoreEpoch } from '../core/restore/restore-epoch.ts';
-import { DamagedArchiveError, listRemainingSteps } from '../core/restore/restore-plan.ts';
+import { DamagedArchiveError, IncompleteArchiveError, listRemainingSteps } from '../core/restore/restore-plan.ts';
 import type { RestorePlan, RestoreResult } from '../core/restore/restore-plan.ts';
 import { inspectManifest } from './archive-documents.ts';
 import { openArchiveFileSet } from './archive-file-set.ts';
@@ -38,6 +38,8 @@ export interface RestoreOptions {
   readonly at?: { readonly zxid: bigint } | { readonly atMs: number } | undefined;
   readonly identityFile?: string | undefined;
   readonly keepSessions?: boolean | undefined;
+  /** Whether to restore an export that has only a subtree, or that lacks znodes or password hashes. */
+  readonly acceptsIncomplete?: boolean | undefined;
   readonly epoch?: number | undefined;
   readonly signal: CancelSignal;
   /** Receives an estimate of the progress, from 0 to 1. */
@@ -115,6 +117,7 @@ async function prepareRestore(archive: string, options: RestoreOptions, target: 
     atMs,
     provisional: history instanceof ArchiveHistory && history.isProvisional(zxid),
     exact,
+    isIncomplete: describeOmissions(replayed.omissions).length > 0,
     znodes: replayed.nodes,
     keepSessions,
     highestEpoch,
@@ -164,6 +167,7 @@ async function* stopWhenCancelled(chunks: ByteChunks, signal: CancelSignal): Asy
  * sufficient: if the process is killed before the epoch files exist, a server derives them from the snapshot's name.
  *
  * @throws DamagedArchiveError if a needed file is damaged.
+ * @throws IncompleteArchiveError if the point has only a part of the tree, and that was not accepted.
  * @throws UsageError BadPointInTime if the point cannot be restored, FileExists if the target has data, BadOptions if
  *   the epoch is too low, or another code if the archive or the target cannot be used.
  * @throws CancelledError if the signal is cancelled.
@@ -175,6 +179,9 @@ export async function restoreArchive(
   const folder = resolve(options.to);
   await checkTarget(archive, folder);
   const { plan, replayed, record } = await prepareRestore(archive, options, `${hostname()}:${folder}`);
+  if (plan.isIncomplete && options.acceptsIncomplete !== true)
+    throw new IncompleteArchiveError(describeOmissions(replayed.omissions), replayed.omissions?.root ?? '/', plan.zxid);
+
   const files = [...createDataDirFilesAtEpoch(replayed, plan.epoch, plan.highestEpoch)];
   // A server may have been started while the tree was rebuilt.
   await checkTarget(archive, folder);

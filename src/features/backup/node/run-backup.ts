@@ -82,7 +82,7 @@ class BackupSession {
   readonly #store: DiskArchiveStore;
   readonly #reporter: StatusReporter;
   readonly #hooks: HookRunner | null;
-  readonly #totals = { newFiles: 0, newBytes: 0, newGaps: 0, damagedFiles: 0, unreadable: 0 };
+  readonly #totals = { newFiles: 0, newBytes: 0, newGaps: 0, damagedFiles: 0, unreadable: 0, maskedAcls: 0 };
   #progress = { bytes: 0, atMs: -Infinity };
   /** The manifest for which `synced` was last reported. */
   #synced: Manifest | null = null;
@@ -128,7 +128,10 @@ class BackupSession {
     for (const file of listArchivedFiles(after).filter(({ path }) => !known.has(path))) {
       this.#totals.newFiles++;
       this.#totals.newBytes += file.bytes;
-      if ('unreadable' in file) this.#totals.unreadable = file.unreadable;
+      if ('unreadable' in file) {
+        this.#totals.unreadable = file.unreadable;
+        this.#totals.maskedAcls = file.maskedAcls ?? 0;
+      }
       const kind = 'first' in file ? 'log' : 'zxid' in file ? 'snapshot' : 'export';
       this.#run.onEvent({ event: 'file', kind, path: file.path, bytes: file.bytes });
     }

@@ -115,8 +115,7 @@ async function checkOpenArchive(reader: ArchiveReader, options: VerifyOptions): 
   if (problem !== null && !mayBeTransferred) problems.push({ file: MANIFEST_FILE, message: problem });
 
   const report = toReport(files, [...problems, ...replay.problems, ...listed], replay);
-  const isIncomplete = report.outcome === 'verified' && (reader.manifest.exports.at(-1)?.unreadable ?? 0) > 0;
-  return isIncomplete ? { ...report, outcome: 'incomplete' } : report;
+  return report.outcome === 'verified' && replay.isIncomplete ? { ...report, outcome: 'incomplete' } : report;
 }
 
 /** Returns the problem if `openArchive` has failed because of damage, and null if it has failed for another reason. */

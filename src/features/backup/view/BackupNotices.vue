@@ -81,6 +81,9 @@ const stop = ({ archive, kind }: BackupTask): Promise<unknown> =>
     <BackupNotice v-if="overview?.unreadable" severity="warning">{{
       count('backup.unreadable', overview.unreadable)
     }}</BackupNotice>
+    <BackupNotice v-if="overview?.maskedAcls" severity="warning">{{
+      count('backup.maskedAcls', overview.maskedAcls)
+    }}</BackupNotice>
     <BackupNotice
       v-if="overview?.sourceState === 'unknown' && overview.ranges.length > 0"
       severity="info"

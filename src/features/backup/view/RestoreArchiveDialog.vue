@@ -33,12 +33,14 @@ const result = shallowRef<CommandResult<'backup.restore'> | null>(null);
 const progress = ref<number | null>(null);
 const folder = ref<string>('');
 const dropsSessions = ref<boolean>(true);
+const acceptsIncomplete = ref<boolean>(false);
 const epoch = ref<string>('');
 
 onBeforeUnmount(store.onRestoreProgress(archive, (fraction) => (progress.value = fraction)));
 
 const isEpochValid = computed(() => /^\d{1,10}$/.test(epoch.value.trim()));
-const canRestore = computed(() => plan.value !== null && folder.value.trim() !== '' && isEpochValid.value);
+const isAccepted = computed(() => plan.value !== null && (!plan.value.isIncomplete || acceptsIncomplete.value));
+const canRestore = computed(() => isAccepted.value && folder.value.trim() !== '' && isEpochValid.value);
 const steps = computed(() => result.value?.steps.map(translateBackend) ?? []);
 
 watch(plan, (loaded) => (epoch.value = String(loaded?.epoch ?? '')));
@@ -53,7 +55,7 @@ async function restore(signal: AbortSignal): Promise<false> {
   // The zxid of the preview is restored, even if the archive has grown since.
   result.value = await store.call(
     'backup.restore',
-    { ...store.withIdentity(archive), at: { zxid }, ...options },
+    { ...store.withIdentity(archive), at: { zxid }, acceptsIncomplete: acceptsIncomplete.value, ...options },
     signal,
   );
   return false;
@@ -101,6 +103,7 @@ async function restore(signal: AbortSignal): Promise<false> {
         :title="t('backup.warning')"
         >{{ translateBackend(warning) }}</BackupNotice
       >
+      <Checkbox v-if="plan?.isIncomplete" v-model="acceptsIncomplete" :label="t('backup.restore.acceptIncomplete')" />
       <LocalPathField
         v-model="folder"
         kind="folder"

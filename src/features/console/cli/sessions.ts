@@ -115,6 +115,7 @@ export function createConsoleSessionOpener(
     const { client, serverQueries, profile, connect } = ensemble;
     const source = createProviderForExistingSession(client, {
       ...toTransferEndpoint(ensemble, signal).source,
+      omittedChildren: ensemble.past?.omissions?.children,
       identities: isInitialEnsemble ? await computeDigestIdentities(at.auth) : [],
     });
     const check = await checkIfEnsembleIsProduction(deps.dataDirectory, ensemble, deps.stderr);

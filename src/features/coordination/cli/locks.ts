@@ -96,7 +96,7 @@ async function listLocks(ensemble: EnsembleOrDataDir, options: ListLocksOptions)
   else if (singleReport?.found[0] !== undefined) stdout(formatLockQueueTable(singleReport.found[0], report.atMs));
   else if (report.found.length > 0) stdout(formatLocksTable(report));
   stderr(formatLockFindingsAndWarnings(report));
-  return report.more || report.unreadableTotal > 0 ? EXIT_INCOMPLETE : 0;
+  return report.more || report.unreadableTotal > 0 || ensemble.past?.lacksTransactions ? EXIT_INCOMPLETE : 0;
 }
 
 async function searchSubtree(

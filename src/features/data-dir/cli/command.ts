@@ -107,7 +107,10 @@ function addLogCommand(program: Command, onParsed: (command: DataDirCommand) => 
     .addOption(createIdentityOption())
     .option('--json', 'print JSON, one object per line')
     .allowExcessArguments(false)
-    .addHelpText('after', formatHelpFooter('0 search completed (with or without results)'))
+    .addHelpText(
+      'after',
+      formatHelpFooter('0 search completed (with or without results), 1 a damaged or missing log left it incomplete'),
+    )
     .action((path: string, options: LogOptions) => {
       const { deletions = false, values = false, reverse = false, limit = Infinity, json = false } = options;
       onParsed({

@@ -104,7 +104,7 @@ export function readTreeFromDataDir(
     for (const { text } of dir.files.history?.listCaveats(tree.zxid, requestedMs) ?? []) deps.stderr(`${text}\n`);
     if (tree.lastGoodZxid !== null)
       deps.stderr(
-        'the transactions after a gap or a corrupt log entry were not applied. Run zooscope inspect for details\n',
+        'the result is incomplete, because the transactions after a gap or a corrupt log entry were not applied. Run zooscope inspect for details\n',
       );
     return tree;
   });

@@ -16,13 +16,14 @@ import { formatHexId } from '#core/model/zxid.ts';
 import { searchTxnLogs, toLoggedTransactionHeader } from '../core/log-search.ts';
 import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
 import { inspectDataDir } from '../core/inspect.ts';
+import type { TxnLogBlock } from '../core/log/index-format.ts';
 import { isEphemeralCreateTxn, type TxnOperation } from '../core/log/txn-operations.ts';
+import { isFollowedByLoss } from '../core/lost-transactions.ts';
 import { rebuildLatestTree } from '../core/point-in-time.ts';
 import { createRepairedDataDirFiles } from '../core/new-data-dir.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { formatClientIdentity } from '../core/client-identity.ts';
 import {
-  countTransactionsAfter,
   findLargestDeletionBursts,
   listContiguousTxnRanges,
   summarizeTxnLogs,
@@ -55,6 +56,7 @@ import { describeIncomplete, reportLimit } from '#core/model/completeness.ts';
 import { MAX_DELETION_BURSTS } from '../core/log/deletion-bursts.ts';
 
 const EXIT_DOES_NOT_START = 1;
+const EXIT_INCOMPLETE = 1;
 const FLUSH_LENGTH = 32 * 1024;
 const DEFAULT_DELETIONS_SHOWN = 20;
 /**
@@ -80,6 +82,12 @@ interface CommandContext extends RunDataDirOptions {
    * @throws CancelledError if the reader has closed the stream.
    */
   readonly print: (text: string) => Promise<void>;
+}
+
+interface LogSearchResult {
+  readonly found: number;
+  /** The part of the logs that the results cover. A search that reaches its limit does not cover its whole range. */
+  readonly searched: TxnSearchFilter;
 }
 
 /** Runs `zooscope log` or `zooscope inspect` and returns the exit code. */
@@ -125,13 +133,12 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
             ? `${path} has no transaction logs. To see what has changed between two backups, use zooscope diff with --at and --at-to`
             : `no transaction log was found in ${path}. If dataLogDir is in another location, specify zoo.cfg or the common parent folder of dataDir and dataLogDir`,
         );
-      const found = await (task.deletions ? listDeletions(task, run) : listChanges(task, run));
+      const { found, searched } = await (task.deletions ? listDeletions(task, run) : listChanges(task, run));
       if (found === 0)
         stderr(
           `no matches found. The logs contain:\n${formatContiguousTxnRanges(await listContiguousTxnRanges(dir, readOptions)) || '0 transactions\n'}`,
         );
-      if (found < task.limit) await reportLogGaps(task.query, run);
-      return 0;
+      return (await reportLogGaps(searched, run)) ? EXIT_INCOMPLETE : 0;
     });
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
@@ -159,20 +166,33 @@ function describeOrigin({ suspectLogs }: DataDir, firstZxid: bigint, lastZxid = 
   return log === undefined ? {} : { suspectLog: log.name };
 }
 
-/** Reports gaps in the transaction logs, because changes that the search did not find may be in those gaps. */
+/** Reports the gaps in the searched range, which may hide matches. Returns whether there are any. */
 async function reportLogGaps(
-  { firstZxid = 0n, lastZxid = MAX_ZXID }: TxnSearchFilter,
+  { firstZxid = 0n, lastZxid = MAX_ZXID, sinceMs = -Infinity, untilMs = Infinity }: TxnSearchFilter,
   { dir, readOptions, stderr }: CommandContext,
-): Promise<void> {
-  let lastSeenZxid: bigint | null = null;
+): Promise<boolean> {
+  const gaps: string[] = [];
+  let previous: TxnLogBlock | undefined = (await dir.blocks(0n, firstZxid, true, readOptions).next()).value?.[0];
   for await (const [block] of dir.blocks(firstZxid, lastZxid, false, readOptions)) {
-    if (lastSeenZxid !== null && !dir.hasNoGapBetween(lastSeenZxid, block.firstZxid))
-      stderr(`transactions are missing between ${formatHexId(lastSeenZxid)} and ${formatHexId(block.firstZxid)}\n`);
-    lastSeenZxid = block.lastZxid;
+    const before = previous?.lastZxid ?? block.firstZxid;
+    const isSearched = block.firstZxid > firstZxid && block.firstMs >= sinceMs && (previous?.lastMs ?? 0) <= untilMs;
+    if (isSearched && (await hasLossBetween(dir, before, block.firstZxid, readOptions)))
+      gaps.push(`transactions are missing between ${formatHexId(before)} and ${formatHexId(block.firstZxid)}`);
+    previous = block;
   }
-  if (lastZxid === MAX_ZXID && (await countTransactionsAfter(dir, lastSeenZxid ?? firstZxid, readOptions)) > 0)
-    stderr('the transactions after a corrupt log entry were not searched. Run zooscope inspect for details\n');
+
+  const end = previous?.lastZxid ?? 0n;
+  const searchesBeyondEnd = end < lastZxid && (previous?.lastMs ?? 0) <= untilMs;
+  if (searchesBeyondEnd && (await isFollowedByLoss(dir, end, readOptions)))
+    gaps.push('the transactions after a corrupt log entry were not searched');
+
+  for (const gap of gaps) stderr(`the result is incomplete: ${gap}. Run zooscope inspect for details\n`);
+  return gaps.length > 0;
 }
+
+/** At the end of an epoch, the zxids do not show a loss, but a damaged entry does. */
+const hasLossBetween = async (dir: DataDir, before: bigint, after: bigint, options: DataDirReadOptions) =>
+  after > before + 1n && (!dir.hasNoGapBetween(before, after) || (await isFollowedByLoss(dir, before, options)));
 
 async function inspect(
   { repairTo, juteMaxBuffer, epoch }: InspectCommandArguments,
@@ -205,7 +225,7 @@ async function inspect(
 async function listDeletions(
   { query, limit }: LogCommandArguments,
   { command, dir, readOptions, sessions, print, stderr }: CommandContext,
-): Promise<number> {
+): Promise<LogSearchResult> {
   const hasFilter = Object.values(query).some((value) => value !== undefined && value !== false);
   const all = hasFilter
     ? await findLargestDeletionBursts(dir, query, readOptions)
@@ -218,7 +238,8 @@ async function listDeletions(
       ...(await sessions.identify(run.session, readOptions)),
       ...describeOrigin(dir, run.firstZxid, run.lastZxid),
     });
-  if (runs[0] === undefined) return 0;
+  const result = { found: runs.length, searched: query };
+  if (runs[0] === undefined) return result;
 
   await print(
     command.json
@@ -237,7 +258,7 @@ async function listDeletions(
       `${describeIncomplete(reportLimit(true, 'results', MAX_DELETION_BURSTS))?.text} Use --path and --since to narrow the search\n`,
     );
 
-  if (command.json) return runs.length;
+  if (command.json) return result;
   const suspect = findSuspectLogInZxidRange(dir.suspectLogs, runs[0].firstZxid, runs[0].lastZxid);
   stderr(
     formatSessionChangeCounts(runs[0].session, await summarizeSessionChanges(dir, runs[0].session, readOptions)) +
@@ -245,14 +266,15 @@ async function listDeletions(
         ? formatRestoreHint(dir.files.path, runs[0], dir.suspectLogs.length === 0)
         : formatForeignTxnLogWarning(suspect, 'restore')),
   );
-  return runs.length;
+  return result;
 }
 
 async function listChanges(
   { query, values, reverse, limit }: LogCommandArguments,
   { command: { json }, dir, readOptions, sessions, print, stderr }: CommandContext,
-): Promise<number> {
+): Promise<LogSearchResult> {
   const seen = new Set<bigint>();
+  let searched = query;
   let text = '';
   let found = 0;
   for await (const { header, parts, multi } of searchTxnLogs(dir, { ...query, back: reverse }, readOptions)) {
@@ -268,7 +290,10 @@ async function listChanges(
         })
       : parts.map((part) => `${head}${formatChange(part, values)}\n`).join('');
     if (seen.size <= MAX_IDENTIFIED_SESSIONS) seen.add(fields.session);
-    if (++found === limit) break;
+    if (++found === limit) {
+      searched = reverse ? { ...query, firstZxid: fields.zxid } : { ...query, lastZxid: fields.zxid };
+      break;
+    }
     if (text.length < FLUSH_LENGTH) continue;
     await print(text);
     text = '';
@@ -278,7 +303,7 @@ async function listChanges(
     const client = formatClientIdentity(await sessions.identify(session, readOptions));
     if (client !== '') stderr(`session ${formatHexId(session)} belonged to ${client}\n`);
   }
-  return found;
+  return { found, searched };
 }
 
 function toChangeJson({ kind, path, body }: TxnOperation, values: boolean): Record<string, unknown> {

@@ -114,6 +114,7 @@ async function rebuildRecordedPoint(
     await replayed?.advance(dir, zxid, readOptions);
     if (replayed?.zxid !== zxid) continue;
     replayed.atMs = point.atMs ?? replayed.atMs;
+    replayed.omissions = point.getOmissions?.() ?? null;
     if (replayed.precision === 'exact') return replayed;
     if (inexact !== null) break;
     inexact = replayed;

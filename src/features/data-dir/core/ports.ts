@@ -33,6 +33,18 @@ export interface DataDirFile {
   saveCachedIndex(index: Uint8Array): Promise<void>;
 }
 
+/** What a state lacks that was stored as an export. */
+export interface TreeOmissions {
+  /** The absolute path of the exported subtree. */
+  readonly root: string;
+  /** The number of subtrees that the export could not read. */
+  readonly unreadable: number;
+  /** The number of znodes whose ACL lacks its password hashes. */
+  readonly maskedAcls: number;
+  /** For each absolute path, the number of its children that may be missing. */
+  readonly children: ReadonlyMap<string, number>;
+}
+
 /** A state that a `RecordedHistory` can reproduce. */
 export interface RecordedPoint {
   readonly zxid: bigint;
@@ -42,6 +54,8 @@ export interface RecordedPoint {
   readonly isExact: boolean;
   /** The time of the state, if no logged transaction shows it. */
   readonly atMs?: number;
+  /** Returns what the state lacks. That is known only after its snapshot has been read. */
+  readonly getOmissions?: () => TreeOmissions | null;
 }
 
 /**

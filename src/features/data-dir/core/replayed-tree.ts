@@ -19,7 +19,7 @@ import type { TxnLogBlock } from './log/index-format.ts';
 import type { IndexedTxnLog } from './log/indexed-log.ts';
 import { listTxnOperations } from './log/txn-operations.ts';
 import { isFollowedByLoss } from './lost-transactions.ts';
-import type { DataDirReadOptions } from './ports.ts';
+import type { DataDirReadOptions, TreeOmissions } from './ports.ts';
 import { parseZxidFromFileName } from './data-file-names.ts';
 import { MAX_UNDO_TXNS, UndoJournal } from './undo-journal.ts';
 
@@ -68,6 +68,8 @@ export class ReplayedTree {
   snapshotHasConfig = false;
   /** Set by a caller that has asked for a state which may lie beyond the last readable transaction. */
   endsEarly = false;
+  /** Set for a state that a backup has stored as an export. */
+  omissions: TreeOmissions | null = null;
   /** The zxid from which the logs are replayed. */
   #baseZxid = 0n;
   #partial = false;
@@ -168,6 +170,11 @@ export class ReplayedTree {
     const isVerified = this.#lastDigest === this.tree.digest;
     if (skippedAfter !== null && skippedAfter < this.zxid && !isVerified) return skippedAfter;
     return this.endsEarly ? this.zxid : null;
+  }
+
+  /** Whether the tree lacks the transactions before its first log, or after a gap or a damaged entry. */
+  get lacksTransactions(): boolean {
+    return this.#partial || this.lastGoodZxid !== null;
   }
 
   get nodes(): number {

@@ -38,7 +38,7 @@ export interface ReplayedTreeSessionDeps {
  */
 export function openReplayedTreeForJobs(
   name: string,
-  { tree, atMs }: ReplayedTree,
+  { tree, atMs, lacksTransactions, omissions }: ReplayedTree,
   path: string,
   { clock, random, yieldToEventLoop }: ReplayedTreeSessionDeps,
 ): LiveSubtreeRef {
@@ -50,6 +50,8 @@ export function openReplayedTreeForJobs(
     source: {
       name,
       asOfMs: atMs,
+      lacksTransactions,
+      omittedChildren: omissions?.children,
       juteMaxBuffer: DEFAULT_JUTE_MAX_BUFFER,
       identities: [],
       open: () =>

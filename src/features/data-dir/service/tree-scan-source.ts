@@ -25,7 +25,7 @@ export function createScanSourceForReplayedTree(
     endpoint: null,
     kinds: true,
     acls: true,
-    lacksTransactions: replayed.precision === 'partial' || replayed.lastGoodZxid !== null,
+    lacksTransactions: replayed.lacksTransactions,
     async *entries(root, { within }) {
       const stack = [root];
       const batch: NodeRecord[] = [];

@@ -132,13 +132,11 @@ async function withSource(
       ),
     );
   }
-  if (isDataDirConnectArgument(at.connect))
-    return work(
-      createLensSourceForDataDir(
-        await readTreeFromDataDir(at.connect, at.moment, { ...run, identityFile: at.identityFile }),
-        signal,
-      ),
-    );
+  if (isDataDirConnectArgument(at.connect)) {
+    const past = await readTreeFromDataDir(at.connect, at.moment, { ...run, identityFile: at.identityFile });
+    const code = await work(createLensSourceForDataDir(past, signal));
+    return code === 0 && past.lacksTransactions ? EXIT_INCOMPLETE : code;
+  }
   const ensemble = await connectEnsembleAndCheckLogin(at, run);
   try {
     if (!ensemble.isSessionEstablished) throw createSessionError(ensemble);

@@ -53,9 +53,9 @@ export interface SearchCommand {
 }
 
 const HELP_FOOTER =
-  '\nThis command is read-only.\nExit codes: 0 scan completed, 1 connection failed or some znodes could not be read, 2 usage error, 130 interrupted.\nDocumentation: docs/search.md\n';
+  '\nThis command is read-only.\nExit codes: 0 scan completed, 1 connection failed, or some znodes or logs could not be read, 2 usage error, 130 interrupted.\nDocumentation: docs/search.md\n';
 const ACL_HELP_FOOTER =
-  '\nThis command is read-only, and reads no data.\nExit codes: 0 report printed, 1 connection or --check failed, 2 usage error, 130 interrupted.\nDocumentation: docs/acls.md\n';
+  '\nThis command is read-only, and reads no data.\nExit codes: 0 report printed, 1 connection or --check failed, or a log is damaged, 2 usage error, 130 interrupted.\nDocumentation: docs/acls.md\n';
 const MAX_TOP = 1_000;
 
 /**

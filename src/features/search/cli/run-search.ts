@@ -81,6 +81,7 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
   }
   const control = new JobController(nodeJsClock, rate, () => undefined);
   onCancel(signal, () => control.cancel());
+  let successCode = 0;
   try {
     if (file !== null)
       return await scanAndPrint(
@@ -96,14 +97,11 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
       );
     const ensemble = await openEnsembleOrDataDir(at, { ...options, scanRoot: getFilterRootPath(filter) });
     try {
-      if (ensemble.past !== undefined)
-        return await scanAndPrint(
-          createScanSourceForReplayedTree(ensemble.past, nodeJsTransferPlatformUtils),
-          null,
-          filter,
-          control,
-          options,
-        );
+      if (ensemble.past !== undefined) {
+        if (ensemble.past.lacksTransactions) successCode = EXIT_INCOMPLETE;
+        const files = createScanSourceForReplayedTree(ensemble.past, nodeJsTransferPlatformUtils);
+        return Math.max(successCode, await scanAndPrint(files, null, filter, control, options));
+      }
       if (!ensemble.isSessionEstablished) throw createSessionError(ensemble);
       const source = await openLiveSource(ensemble, getFilterRootPath(filter), control, options);
       return await scanAndPrint(source, ensemble.serverQueries, filter, control, options);
@@ -116,7 +114,7 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
     if (signal.aborted) return getExitCodeForSignal('SIGINT');
     // This cancellation is not an error. The scan has reached `--limit`, or the program that reads the output has
     // closed the pipe.
-    if (error instanceof CancelledError) return 0;
+    if (error instanceof CancelledError) return successCode;
     reportError(isKeeperError(error, 'NoNode') ? describeMissingZnode(getFilterRootPath(filter)) : error);
     return EXIT_INCOMPLETE;
   }
@@ -201,7 +199,8 @@ async function scanAndPrint(
       mayStopEarly: task.limit !== Infinity,
     });
     stderr(formatSkippedNodeNotes(counts));
-    if (counts.found === 0 && !hasUndecidedNodes(counts) && !quiet) stderr(formatNoMatchesNote(filter, counts));
+    const isWhole = !hasUndecidedNodes(counts) && source.lacksTransactions !== true;
+    if (counts.found === 0 && isWhole && !quiet) stderr(formatNoMatchesNote(filter, counts));
   } else {
     const report = await (task.sample
       ? estimateSpaceUsage(context, path, cryptoRandomGenerator, task.depth, HUGE_LIST_CHILDREN)

@@ -108,6 +108,7 @@ function isUsageFailure(failure: ZooError, readsFile: boolean): boolean {
 /** Whether the job is a diff, and its sides differ or may differ. */
 function hasFoundDifferences({ end, isDiff, isStrict }: TransferExitCodeInput): boolean {
   if (!isDiff) return false;
+  if (end.lacksTransactions) return true;
 
   const { create, change, remove } = end.progress.counts;
   const hasUncompared = (end.warnings ?? []).some(({ kind }) => failsComparison(kind, isStrict));

@@ -3,10 +3,17 @@
 import type { KeyedMessage } from '#core/base/keyed-message.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { formatHexId, getZxidCounter } from '#core/model/zxid.ts';
-import type { RecordedHistory, RecordedPoint } from '#features/data-dir/core/ports.ts';
+import type { RecordedHistory, RecordedPoint, TreeOmissions } from '#features/data-dir/core/ports.ts';
 import { restoreMessages as messages } from '../../contract/restore-messages.ts';
 import { backupRunErrors } from '../../contract/run-errors.ts';
-import { getContentName, isFileSourceKind, lacksLogs, type Manifest, type RecoveryPoint } from '../manifest.ts';
+import {
+  getContentName,
+  isCompleteExport,
+  isFileSourceKind,
+  lacksLogs,
+  type Manifest,
+  type RecoveryPoint,
+} from '../manifest.ts';
 import { computeRecoveryOverview, findProvenZxidBefore, type RecoveryWindow } from '../recovery-windows.ts';
 import { FOLLOWER_LAG_MS } from '../run-status.ts';
 
@@ -150,8 +157,29 @@ export class ArchiveHistory implements RecordedHistory {
 export interface ExportPoint extends RecoveryPoint {
   readonly isConsistent?: boolean;
   readonly name: string;
-  /** Returns what the export lacks. Some of that is known only after it has been read. */
-  listDefects(): KeyedMessage[];
+  /** The time of the newest complete export of the archive, if there is one. */
+  readonly completeExportMs: number | undefined;
+  /** Returns null until the export has been read. */
+  readonly getOmissions: () => TreeOmissions | null;
+}
+
+/** Says why an export cannot replace the data of a whole ensemble. The list is empty if it can. */
+export function describeOmissions(omissions: TreeOmissions | null): KeyedMessage[] {
+  if (omissions === null) return [];
+
+  const { root, unreadable, maskedAcls } = omissions;
+  return [
+    ...(root === '/' ? [] : [messages.onlySubtree({ path: root })]),
+    ...(unreadable === 0 ? [] : [messages.unreadableZnodes({ n: unreadable })]),
+    ...(maskedAcls === 0 ? [] : [messages.maskedAcls({ n: maskedAcls })]),
+  ];
+}
+
+function listDefects({ getOmissions, completeExportMs }: ExportPoint, formatTime: TimeFormatter): KeyedMessage[] {
+  const omissions = getOmissions();
+  const hasBetterExport = omissions !== null && !isCompleteExport(omissions) && completeExportMs !== undefined;
+  const advice = hasBetterExport ? [messages.completeExport({ time: formatTime(completeExportMs) })] : [];
+  return [...describeOmissions(omissions), ...advice];
 }
 
 /** Creates the history of an archive of exports, which are listed oldest first. Each applies until the next one. */
@@ -160,8 +188,10 @@ export function createExportHistory(points: readonly ExportPoint[], formatTime: 
     hasGapBetween: () => true,
     findPoint(zxid) {
       const point = points.findLast((each) => each.zxid === (zxid ?? each.zxid));
-      if (point !== undefined)
-        return { zxid: point.zxid, snapshots: [point.name], isExact: point.isConsistent === true, atMs: point.timeMs };
+      if (point !== undefined) {
+        const { name, isConsistent = false, timeMs, getOmissions } = point;
+        return { zxid: point.zxid, snapshots: [name], isExact: isConsistent, atMs: timeMs, getOmissions };
+      }
       const previous = points.findLast((each) => each.zxid < (zxid ?? 0n));
       const next = points.find((each) => each.zxid > (zxid ?? 0n));
       throw createRefusal(formatHexId(zxid ?? 0n), { previous, next }, formatTime);
@@ -175,7 +205,7 @@ export function createExportHistory(points: readonly ExportPoint[], formatTime: 
     listCaveats(zxid) {
       const point = points.findLast((each) => each.zxid === zxid);
       const mixed = point?.isConsistent === true ? [] : [messages.exportNotConsistent()];
-      return [messages.fromExport(), ...mixed, ...(point?.listDefects() ?? [])];
+      return [messages.fromExport(), ...mixed, ...(point === undefined ? [] : listDefects(point, formatTime))];
     },
   };
 }

@@ -1,6 +1,6 @@
 /** Describes what a restore writes, and what remains to be done afterwards. */
 
-import type { KeyedMessage, MessageText } from '#core/base/keyed-message.ts';
+import { joinMessages, type KeyedMessage, type MessageText } from '#core/base/keyed-message.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { formatHexId } from '#core/model/zxid.ts';
 import type { ProductRestoreWarning } from '#features/lenses/core/restore-warnings.ts';
@@ -14,6 +14,8 @@ export interface RestorePlan {
   readonly provisional: boolean;
   /** Whether the state is known to equal the server's state at `zxid`. */
   readonly exact: boolean;
+  /** Whether the state has only a subtree, or lacks znodes or password hashes. The warnings say which. */
+  readonly isIncomplete: boolean;
   /** The number of znodes that are written. */
   readonly znodes: number;
   /** The number of sessions at the recovery point. They and their ephemeral znodes are written only if kept. */
@@ -40,6 +42,18 @@ export interface RestoreResult extends RestorePlan {
 export class DamagedArchiveError extends UsageError {
   constructor(message: MessageText) {
     super('BadDataDirectory', message);
+  }
+}
+
+/** Thrown if a restore would lose what an export lacks. A copy of the subtree `root` at `zxid` loses nothing. */
+export class IncompleteArchiveError extends UsageError {
+  readonly root: string;
+  readonly zxid: bigint;
+
+  constructor(reasons: readonly KeyedMessage[], root: string, zxid: bigint) {
+    super('BadOptions', restoreMessages.incomplete({ reasons: joinMessages('semicolon', reasons) }));
+    this.root = root;
+    this.zxid = zxid;
   }
 }
 

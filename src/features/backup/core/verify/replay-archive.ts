@@ -18,6 +18,7 @@ import type { Transaction } from '#server/txn/transaction.ts';
 import { TREE_DIGEST_VERSION } from '#server/txn/tree-digest.ts';
 import { restoreMessages as messages } from '../../contract/restore-messages.ts';
 import { getContentName } from '../manifest.ts';
+import { isCompleteExport } from '../manifest.ts';
 import type { ArchivedExport, ArchivedLog, ArchivedSnapshot, Manifest, StoredFile } from '../manifest.ts';
 import { computeRecoveryOverview, type RecoveryWindow } from '../recovery-windows.ts';
 import { loadExportTree } from '../restore/export-tree.ts';
@@ -48,6 +49,8 @@ export interface ReplayReport {
   replayed: { firstZxid: bigint; lastZxid: bigint } | null;
   /** Whether the newest recovery point was reached. */
   reachedLatest: boolean;
+  /** Whether the newest export lacks znodes or password hashes. */
+  isIncomplete: boolean;
 }
 
 const createDamageError = (message: MessageText): UsageError => new UsageError('BadDataDirectory', message);
@@ -60,6 +63,7 @@ class ArchiveReplay {
     digestsCompared: 0,
     replayed: null,
     reachedLatest: false,
+    isIncomplete: false,
   };
   readonly #deps: ReplayDeps;
   /** The files that need no further check of their structure. */
@@ -171,7 +175,8 @@ class ArchiveReplay {
 
   #loadExport(file: ArchivedExport): Promise<boolean> {
     return this.#check(file, async (read) => {
-      await loadExportTree(this.#deps.parseExport(file, read()));
+      const { omissions } = await loadExportTree(this.#deps.parseExport(file, read()));
+      this.report.isIncomplete = !isCompleteExport(file) || !isCompleteExport(omissions);
       this.report.bases++;
     });
   }

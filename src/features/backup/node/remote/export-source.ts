@@ -81,7 +81,6 @@ async function runExport(
   const source = Object.assign(await createSessions(scheduler), { verify });
 
   const unreadablePaths: string[] = [];
-  let maskedAcls = 0;
   const to = wrapOutputWithDraft(createStreamOutput(write), archive);
   const job = createTransferJob(
     { kind: 'export', from: { kind: 'live', source, path: '/' }, to, consistency: 'try' },
@@ -95,14 +94,14 @@ async function runExport(
       onProgress: () => undefined,
       onItems(items) {
         for (const { path, reason } of items) {
-          if (reason === 'aclMasked') maskedAcls++;
           if (reason === 'unreadable' && unreadablePaths.length <= MAX_LISTED_PATHS) unreadablePaths.push(`/${path}`);
         }
       },
     },
   );
 
-  const { state, failure, progress, consistency } = await job.run().finally(onCancel(signal, () => job.cancel()));
+  const result = await job.run().finally(onCancel(signal, () => job.cancel()));
+  const { state, failure, progress, consistency, warnings } = result;
   if (state === 'cancelled') throw new CancelledError();
   if (failure?.category === 'usage') throw failure;
   if (failure !== null) {
@@ -114,13 +113,14 @@ async function runExport(
   }
 
   const unreadable = progress.leftOut['unreadable'] ?? 0;
+  const maskedAcls = warnings?.find(({ kind }) => kind === 'aclNotSaved')?.count ?? 0;
   const paths = unreadablePaths.map((path, index) => (index < MAX_LISTED_PATHS ? path : '…')).join(', ');
   if (unreadable > 0) onWarning(errors.exportUnreadable({ count: unreadable, paths }));
   if (maskedAcls > 0) onWarning(errors.exportMaskedAcls({ count: maskedAcls }));
   if (consistency?.consistent === false)
     onWarning(errors.exportNotConsistent({ cause: describeInconsistency(consistency.reason) }));
 
-  const summary = { znodes: progress.counts.create, unreadable };
+  const summary = { znodes: progress.counts.create, unreadable, ...(maskedAcls > 0 && { maskedAcls }) };
   return consistency?.consistent === true ? { ...summary, consistentZxid: consistency.zxid } : summary;
 }
 

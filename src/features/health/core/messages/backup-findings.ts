@@ -46,8 +46,8 @@ export const BACKUP_FINDING_TEXTS = {
   },
   backupIncomplete: {
     title: 'The latest backup is incomplete',
-    why: 'The latest export in {archive} lacks subtrees that it may not read (unreadable subtrees: {unreadable}, exported znodes: {znodes}).',
-    next: 'Give the backup credentials that can read every znode, or back up the files of a server.',
+    why: 'The latest export in {archive} lacks what it may not read (unreadable subtrees: {unreadable}, ACLs with hidden hashes: {maskedAcls}, exported znodes: {znodes}).',
+    next: 'Give the backup credentials with READ and ADMIN permission on every znode, or back up the files of a server.',
   },
   backupFailed: {
     title: 'The backup has failed',

@@ -143,7 +143,7 @@ function checkContents(backup: ReadableBackup): HealthFinding[] {
   const { manifest, identity } = backup;
   const damaged = listArchivedFiles(manifest).findLast(isDamaged);
   const canRestore = computeRecoveryOverview(manifest).windows.length > 0 || !manifest.exports.every(isDamaged);
-  const { unreadable = 0, znodes = 0 } = manifest.exports.at(-1) ?? {};
+  const { unreadable = 0, maskedAcls = 0, znodes = 0 } = manifest.exports.at(-1) ?? {};
   const hasShrunk = manifest.exports.some((each) => each.unreadable < unreadable && each.znodes > znodes);
   return [
     ...(identity === 'other'
@@ -152,9 +152,9 @@ function checkContents(backup: ReadableBackup): HealthFinding[] {
     ...(damaged === undefined
       ? []
       : [create('backupDamaged', canRestore ? 'warning' : 'error', backup, { file: damaged.path })]),
-    ...(unreadable === 0
+    ...(unreadable + maskedAcls === 0
       ? []
-      : [create('backupIncomplete', hasShrunk ? 'error' : 'warning', backup, { unreadable, znodes })]),
+      : [create('backupIncomplete', hasShrunk ? 'error' : 'warning', backup, { unreadable, maskedAcls, znodes })]),
   ];
 }
 

@@ -70,6 +70,8 @@ export const backupMessages = {
     exports: 'An export that is not consistent may mix states. Changes between exports are not recorded.',
   },
   unreadable: 'The latest export lacks {n} {n|subtree|subtrees}. Use credentials that may read {n|it|them}.',
+  maskedAcls:
+    'The latest export lacks the password hashes in the ACLs of {n} {n|znode|znodes}. Use credentials with ADMIN permission.',
   gap: 'No recovery points from {from} to {to}.',
   allGaps: 'Show{n| {n} gap| all {n} gaps}',
   gapProvisional:
@@ -235,6 +237,7 @@ export const backupMessages = {
     notLatest: 'This is not the latest recovery point, which is {time}. Later changes will not be restored.',
     folder: 'New data directory',
     folderHint: 'Zooscope creates version-2 in this folder, and never overwrites existing data.',
+    acceptIncomplete: 'Restore this incomplete backup, and lose what it lacks',
     dropSessions: 'Drop all sessions and their ephemeral znodes',
     sessionCounts: 'Sessions at this point: {sessions}. Ephemeral znodes: {ephemerals}.',
     keptSessions: 'A client could resume its session on the restored data, and two clients could hold the same lock.',

@@ -17,9 +17,10 @@ export const restoreTranslations: BackendTranslations<typeof restoreMessages> = 
     endsInGap: '归档以缺口结尾。源服务器在 zxid {zxid} 之后还有事务，但这些事务无法恢复',
     fromExport: '此状态来自导出文件。容器节点和 TTL 节点显示为持久节点',
     exportNotConsistent: '该导出不一致：其中可能混有从未同时存在的状态',
+    onlySubtree: '导出文件只包含子树 {path}，因此从中恢复的服务器不会有其他节点',
     unreadableZnodes: '导出文件缺少 {n} 个其客户端无权读取的子树',
     completeExport: '归档中还有一份完整的导出。如需改为恢复该导出，请选择时间 {time}',
-    maskedAcls: '导出文件缺少 {n} 个节点的 ACL 中的密码哈希。重新设置 ACL 之前，相应用户无法访问这些节点',
+    maskedAcls: '导出文件缺少 {n} 个节点的 ACL 中的密码哈希，因此恢复后相应用户将无法访问这些节点',
     inexact: '该快照是在写入期间生成的，因此此状态可能包含部分之后的更改',
     keptSessions: '会话已保留。客户端可能在旧数据上继续其会话，两个客户端可能都认为自己持有同一把锁',
     bypassed: '{problem}。本次恢复不需要该文件',
@@ -36,6 +37,7 @@ export const restoreTranslations: BackendTranslations<typeof restoreMessages> = 
       'zxid {zxid} 时的节点树与服务器写入的摘要不一致。请验证归档，查找第一处不一致，并恢复到更早的恢复点。如果没有这样的恢复点，可用 zooscope inspect ARCHIVE --repair-to FOLDER --epoch N 跳过此检查，写入最新的节点树（包括其中的会话）',
     verificationEnded: '验证进程已结束，但没有结果（{detail}）。请重新验证归档',
 
+    incomplete: '无法从此归档恢复整个集群：{reasons}',
     hasData: '{directory} 中已有数据。请停止服务器并移走该文件夹，或指定其他数据目录',
     insideArchive: '无法写入 {folder}，因为它位于归档内部。请指定归档之外的文件夹',
 

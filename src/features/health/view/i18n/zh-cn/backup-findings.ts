@@ -49,8 +49,8 @@ export const backupFindingTexts: TranslationOf<typeof BACKUP_FINDING_TEXTS> = {
   },
   backupIncomplete: {
     title: '最新的备份不完整',
-    why: '{archive} 中最新的导出缺少无权读取的子树（无法读取的子树：{unreadable}，已导出的节点：{znodes}）。',
-    next: '请为备份提供能读取所有节点的凭据，或改为备份服务器的文件。',
+    why: '{archive} 中最新的导出缺少无权读取的内容（无法读取的子树：{unreadable}，哈希被隐藏的 ACL：{maskedAcls}，已导出的节点：{znodes}）。',
+    next: '请为备份提供对所有节点具有 READ 和 ADMIN 权限的凭据，或改为备份服务器的文件。',
   },
   backupFailed: {
     title: '备份失败',
