@@ -48,7 +48,14 @@ export interface VerificationReport extends VerificationResult {
   readonly problems: readonly NonNullable<VerificationResult['problem']>[];
 }
 
-const NOTHING_REPLAYED = { bases: 0, transactions: 0, digestsCompared: 0, replayed: null, reachedLatest: false };
+const NOTHING_REPLAYED = {
+  bases: 0,
+  transactions: 0,
+  digestsCompared: 0,
+  replayed: null,
+  reachedLatest: false,
+  isIncomplete: false,
+};
 
 function toReport(
   files: readonly StoredFile[],
