@@ -120,12 +120,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     await createAtVersion('a/brokers/seqid', '', 7);
     await createParent('a/block_numbers/202701', 30);
     await createParent('a/idgen', 20);
+    await create({ 'a/counters': '', 'a/max_log_ptr': '9' });
+    for (const parent of ['a/counters/producer-name', 'a/counter']) await createParent(parent, 10);
 
     const { code, err } = await transfer();
 
     expect([code, err]).toEqual([0, expect.not.stringContaining('warning')]);
     expect([await readVersion('b/metadata'), await readVersion('b/brokers/seqid')]).toEqual([2, 7]);
     expect([await readCounter('b/block_numbers/202701'), await readCounter('b/idgen')]).toEqual([30, 20]);
+    expect([await readCounter('b/counters/producer-name'), await readCounter('b/counter')]).toEqual([10, 10]);
     expect(await readValues()).toHaveProperty('b/metadata', `${SCHEMA} 2`);
   });
 
@@ -143,16 +146,27 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     expect([(await run([verb, ...sides(), '--resume'])).code, await readSteps()]).toEqual([0, 300]);
   });
 
-  test.each(Object.entries(COPIES))(
-    '%s leaves the counter of an existing queue, unless all are kept',
-    async (_name, copy) => {
-      await createQueue(40);
-      await copy('--no-keep-counters');
+  test.each(TRANSFERS)('%s into a queue that the application has created lets it continue', async (_name, transfer) => {
+    await createQueue(40);
+    await create({ b: '' });
 
-      expect([(await copy()).code, await readCounter('b')]).toEqual([0, 3]);
-      expect([(await copy('--keep-counters')).code, await readCounter('b')]).toEqual([0, 43]);
-    },
-  );
+    expect(await transfer()).toMatchObject({ code: 0, err: expect.not.stringContaining('lower') });
+    expect((await enqueue('b')).path).toBe(absolute('b/item-0000000043'));
+  });
+
+  test.each(Object.entries(COPIES))('%s advances a queue whose entries an earlier run has copied', async (_name, copy) => {
+    await createQueue(40);
+    expect([(await copy('--no-keep-counters')).code, await readCounter('b')]).toEqual([0, 3]);
+
+    expect([(await copy()).code, await readCounter('b')]).toEqual([0, 43]);
+  });
+
+  test('a copy into an existing queue writes nothing above the limit', async () => {
+    await createQueue(OVER_THE_LIMIT);
+    await create({ b: '' });
+
+    expect([(await run(['copy', ...sides()])).code, await readCounter('b')]).toEqual([1, 0]);
+  });
 
   test.each(Object.entries(MOVES))(
     '%s keeps its source if an existing znode has a lower version',
@@ -244,8 +258,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
   test.each(DELETIONS)('the undo of a deletion by %s restores listed counters and versions', async (_name, remove) => {
     await createTable('a', 2);
     await createParent('a/idgen', 20);
+    await createParent('a/counter', 10);
+    await create({ 'a/max_log_ptr': '9' });
 
     expect((await run(await remove())).code).toBe(0);
+    expect(await readCounter('a/counter')).toBe(10);
     expect([await readCounter('a/idgen'), await readVersion('a/metadata')]).toEqual([20, 2]);
   });
 
@@ -282,5 +299,12 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
 
     const { code, warnings } = await runJson(['copy', ...sides(), ...OVERWRITE]);
     expect([code, warnings, await readVersion('b/metadata')]).toEqual([0, [], 2]);
+  });
+
+  test('a move completes if its own overwrite gives the target the version of the source', async () => {
+    await createTable('a', 2);
+    await createTable('b', 1);
+
+    expect([(await run(['move', ...sides(), ...OVERWRITE])).code, await readVersion('b/metadata')]).toEqual([0, 2]);
   });
 });

@@ -6,12 +6,24 @@
 const COUNTERS = [
   // ClickHouse numbers the inserts into a partition with ephemeral children (EphemeralLockInZooKeeper).
   { usage: 'clickhouse', path: /\/(nonincrement_)?block_numbers(\/[^/]+)?$/ },
-  // Its replicas store their positions in these logs and queues, which can be empty (ReplicatedMergeTreeQueue). A
-  // replicated database numbers its log with `counter` (DatabaseReplicatedDDLWorker).
+  // Its replicas store their positions in these logs and queues, which can be empty (ReplicatedMergeTreeQueue).
   { usage: 'clickhouse', path: /\/clickhouse\/(.+\/)?(log|mutations|queue|counter|ddl)$/ },
   // BookKeeper takes each ledger ID from an ephemeral child (ZkLedgerIdGenerator, LongZkLedgerIdGenerator).
   { usage: 'sequential', path: /\/idgen(-long(\/HOB-\d+)?)?$/ },
+  // Pulsar's brokers name their producers with ephemeral children (DistributedIdGenerator).
+  { usage: 'sequential', path: /\/counters\/producer-name$/ },
 ] as const;
+
+const DATABASE_LOG_POINTER = /(?<=^|\/)max_log_ptr$/;
+
+/**
+ * A replicated ClickHouse database numbers its log with the znode `counter` (DatabaseReplicatedDDLWorker). It can have
+ * any root, so only its sibling `max_log_ptr` identifies it.
+ *
+ * @returns The path of `counter` if `path` is that sibling, and otherwise null.
+ */
+export const findDatabaseCounterPath = (path: string): string | null =>
+  path.endsWith('max_log_ptr') && DATABASE_LOG_POINTER.test(path) ? path.replace(DATABASE_LOG_POINTER, 'counter') : null;
 
 /** Kafka generates broker IDs from the version of this znode (KafkaZkClient.generateBrokerSequenceId). */
 const KAFKA_BROKER_SEQUENCE = /\/brokers\/seqid$/;

@@ -9,9 +9,10 @@
 import { jobMessages } from '../../messages/jobs.ts';
 import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { UsageError } from '../../model/errors.ts';
+import { getParentPath } from '../../model/znode-path.ts';
 import type { LiveSubtreeRef, SubtreeRef } from '../api.ts';
 import { getRelativeParent, toAbsolutePath } from '../../model/relative-path.ts';
-import type { NodeRecord } from '../record.ts';
+import { isSameNodeData, type NodeRecord } from '../record.ts';
 import type { TransferJobRun } from '../run.ts';
 import { asNodeRecord } from '../source.ts';
 import type { ZnodeEntryPair, ZnodeEntryStream } from '../walk/pairs.ts';
@@ -22,12 +23,13 @@ import { ListedVersionFinder, type VersionedZnode } from './application-numbers.
 import { CounterPairTracker, type CounterPair } from './counter-pairs.ts';
 import { CounterTally } from './counter-tally.ts';
 import {
+  endsInTenDigits,
   findCounterUsage,
+  isBehindEntries,
   isCounterRequired,
   isCounterUnused,
   justifiesSteps,
   MAX_DEFAULT_COUNTER_STEPS,
-  parseSequenceNumber,
   type CounterKeepingJob,
   type CounterParent,
 } from './counter-usage.ts';
@@ -50,8 +52,8 @@ export const revealsCounters = (run: TransferJobRun, side: SubtreeRef): boolean 
 /** The server deletes an empty container once its counter is above 0 (ContainerManager), so it must stay at 0. */
 const isEmptyContainer = ({ kind, children }: CounterPair): boolean => kind === 'container' && children === 0;
 
-/** A source znode, and the znode at its target before the job wrote it. */
-type VersionPair = VersionedZnode & { readonly current: NodeRecord | null };
+/** A source znode, the znode at its target before the job wrote it, and the target's version after that write. */
+type VersionPair = VersionedZnode & { readonly current: NodeRecord | null; readonly written: number };
 
 export class SequenceCounterCopier {
   readonly #run: TransferJobRun;
@@ -64,10 +66,14 @@ export class SequenceCounterCopier {
   readonly #required = new Set<string>();
   readonly #notCreated = new Set<string>();
   readonly #skipped = new Set<string>();
+  /** The queues that existed in the target, and whose counters the job must advance if they have a copied entry. */
+  readonly #existingQueues = new Set<string>();
+  /** The parents that have a copy of a numbered child. A review may leave out all entries of a queue. */
+  readonly #filled = new Set<string>();
   #predictedSteps = 0;
   readonly #keeper: CreatedCounterKeeper;
   readonly #versions = new ListedVersionFinder<VersionPair>();
-  /** The steps for the new znodes. `#allSteps` adds the existing ones, so that a second run cannot pass the limit. */
+  /** The steps that the job takes. `#allSteps` adds the other existing znodes, so that a second run cannot pass the limit. */
   readonly #newSteps = new RequiredSteps();
   readonly #allSteps = new RequiredSteps();
   /** The required counters of existing znodes that only the source of a move has. */
@@ -148,6 +154,11 @@ export class SequenceCounterCopier {
     await log.recordStartZxid(zxid);
   }
 
+  /** Notes that a znode was created, or would be in a dry run. */
+  markCreated(path: string): void {
+    if (this.#created !== null && endsInTenDigits(path)) this.#markFilled(getParentPath(path) ?? '/');
+  }
+
   /** Notes that a planned create has failed, or has found that another client was faster. */
   markNotCreated(path: string): void {
     if (this.#created !== null && this.#notCreated.size < MAX_REMEMBERED_PATHS) this.#notCreated.add(path);
@@ -165,7 +176,7 @@ export class SequenceCounterCopier {
    */
   finishPass(): void {
     for (const pair of this.#versions.found) {
-      const counter = toVersionCounter(pair, pair.current?.stat?.version);
+      const counter = toVersionCounter(pair, pair.written);
       if (counter.target >= counter.source) continue;
 
       const isRaised = this.raisesVersion(pair.current);
@@ -184,6 +195,12 @@ export class SequenceCounterCopier {
    * @throws UsageError TooManyCounterSteps
    */
   async advanceCreatedCounters(): Promise<void> {
+    for (const path of this.#existingQueues) {
+      // It does not matter whether the job has written the parent itself.
+      this.#notCreated.delete(path);
+      if (this.#filled.has(path)) this.#skipped.delete(path);
+      else this.#skipped.add(path);
+    }
     this.#keeper.remove(this.#skipped);
     this.#keeper.removeAdvanced(this.#advancedEarly);
     await this.#keeper.advance(this.#notCreated);
@@ -204,7 +221,7 @@ export class SequenceCounterCopier {
     const tracker = new CounterPairTracker(true, this.#created && (this.#run.deps.moveStart?.zxid ?? null));
     for await (const pairs of batches) {
       for (const pair of tracker.push(pairs)) this.#predict(pair);
-      if (!this.needsSecondPass) this.#noteVersions(pairs);
+      if (!this.needsSecondPass) this.#noteVersions(pairs, 'beforeWrites');
       if (this.#run.resumed && this.keepsCreated) this.#noteQueues(pairs);
       if (!this.#run.options.dryRun) this.#assertAffordable(tracker.open);
       yield pairs;
@@ -240,7 +257,7 @@ export class SequenceCounterCopier {
           if (!run.canStepImmediately()) await run.step();
           run.count(path, 0);
         }
-        this.#noteVersions(pairs);
+        this.#noteVersions(pairs, 'afterWrites');
         await settle(tracker.push(pairs));
       }
       await settle(tracker.finish());
@@ -271,8 +288,12 @@ export class SequenceCounterCopier {
     if (this.#created === null || !this.#isKnown) return;
 
     const steps = new RequiredSteps();
-    for (const pair of open.filter((each) => each.isCreated && each.isSourceExact && each.numChildren > 0))
-      steps.add({ ...this.#describeParent(pair), source: pair.source, target: pair.numChildren });
+    for (const pair of open.filter((each) => each.isSourceExact && each.numChildren > 0)) {
+      // The counter that the target has if all remaining children are created.
+      const target = pair.numChildren + (pair.isCreated ? 0 : (pair.target ?? pair.source) - pair.children);
+      if (pair.isCreated || isBehindEntries(target, pair.childNames))
+        steps.add({ ...this.#describeParent(pair), source: pair.source, target });
+    }
     steps.assertWithinLimit();
     this.#newSteps.assertWithinLimit();
   }
@@ -283,7 +304,7 @@ export class SequenceCounterCopier {
       const source = asNodeRecord(a);
       const parent = getRelativeParent(path);
       if (source === null || source.kind === 'ephemeral' || parent === null) continue;
-      if (parseSequenceNumber(path) !== null) this.#markRequired(toAbsolutePath(this.#to.path, parent));
+      if (endsInTenDigits(path)) this.#markRequired(toAbsolutePath(this.#to.path, parent));
     }
   }
 
@@ -291,7 +312,11 @@ export class SequenceCounterCopier {
     if (this.#required.size < MAX_REMEMBERED_PATHS) this.#required.add(path);
   }
 
-  #noteVersions(pairs: readonly ZnodeEntryPair[]): void {
+  #markFilled(path: string): void {
+    if (this.#filled.size < MAX_REMEMBERED_PATHS) this.#filled.add(path);
+  }
+
+  #noteVersions(pairs: readonly ZnodeEntryPair[], time: 'beforeWrites' | 'afterWrites'): void {
     for (const { path: relative, a, b } of pairs) {
       // The name of the root is not part of its relative path.
       if (relative !== '' && !ListedVersionFinder.mayNeed(relative)) continue;
@@ -300,28 +325,35 @@ export class SequenceCounterCopier {
       const current = asNodeRecord(b);
       const isWhole = source !== null && source.implied !== true && (source.write?.action ?? 'delete') === 'delete';
       if (!isWhole || source.stat === null || (b !== null && current === null)) continue;
-      this.#versions.add({ ...this.#locate(relative), version: source.stat.version, current });
+
+      const isOverwritten = time === 'beforeWrites' && current !== null && !isSameNodeData(source.data, current.data);
+      const written = (current?.stat?.version ?? 0) + (isOverwritten ? 1 : 0);
+      this.#versions.add({ ...this.#locate(relative), version: source.stat.version, current, written });
     }
   }
 
-  /** Returns whether the job will try to keep the counter because it has created the znode. */
+  /** Returns whether the job will try to keep the counter, because it has created the znode or filled its queue. */
   #scheduleAdvance(pair: CounterPair): boolean {
     const { source, children, acl, isCreated } = pair;
     if (this.#created === null || !this.#isKnown || !pair.isSourceExact || isEmptyContainer(pair)) return false;
 
     const counter = { ...this.#describeParent(pair), source, target: isCreated ? children : (pair.target ?? source) };
-    this.#countSteps(counter, isCreated);
+    const isKept = isCreated || this.#needsRoomForEntries(counter);
+    this.#countSteps(counter, isKept);
 
     const { job, session } = this.#created;
-    if (!isCreated || source <= children || !justifiesSteps(counter, job)) return false;
+    if (!isKept || source <= counter.target || !justifiesSteps(counter, job)) return false;
     this.hasCountersToKeep = true;
+
+    if (!isCreated && this.#existingQueues.size < MAX_REMEMBERED_PATHS) this.#existingQueues.add(counter.path);
+    if (!isCreated && pair.hasCopiedEntry) this.#markFilled(counter.path);
 
     const isRequired = isCounterRequired(counter);
     if (isRequired) this.#markRequired(counter.path);
 
     const { options } = this.#run;
     // A real run asks the server, which may ignore ACLs.
-    if (options.dryRun && options.acl && acl !== null && mayAdvanceCounter(acl, session) === false) {
+    if (isCreated && options.dryRun && options.acl && acl !== null && mayAdvanceCounter(acl, session) === false) {
       const hasTemporaryAcl = children > 0 && getSessionPermissions(acl, session).create === false;
       if (!isRequired || !hasTemporaryAcl) return false;
     }
@@ -330,8 +362,13 @@ export class SequenceCounterCopier {
     return true;
   }
 
-  #describeParent({ path, childNames }: CounterPair): CounterParent {
-    return { ...this.#locate(path), childNames };
+  /** A copy advances an existing queue only if that could not take new entries. A move must not lose any number. */
+  #needsRoomForEntries({ target, childNames }: CreatedCounter): boolean {
+    return this.copies === undefined ? isBehindEntries(target, childNames) : childNames.lastEntry !== null;
+  }
+
+  #describeParent({ path, childNames, isDatabaseCounter }: CounterPair): CounterParent {
+    return { ...this.#locate(path), childNames, isDatabaseCounter };
   }
 
   #locate(relative: string): Pick<CounterParent, 'path' | 'sourcePath'> {

@@ -9,7 +9,8 @@ import type { NodeKind, NodeRecord } from '../record.ts';
 import { getRelativeParent, isInRelativeSubtree } from '../../model/relative-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '../source.ts';
 import type { ZnodeEntryPair } from '../walk/pairs.ts';
-import { addChildName, NO_CHILDREN, parseSequenceNumber, type ChildNames } from './counter-usage.ts';
+import { findDatabaseCounterPath } from './application-numbers.ts';
+import { addChildName, endsInTenDigits, NO_CHILDREN, parseSequenceNumber, type ChildNames } from './counter-usage.ts';
 
 export interface CounterPair {
   /** The path relative to the job's root. */
@@ -32,6 +33,9 @@ export interface CounterPair {
   /** The number of source children that a copy includes. */
   children: number;
   childNames: ChildNames;
+  /** Whether the target already has one of the source's numbered children. */
+  hasCopiedEntry: boolean;
+  isDatabaseCounter?: true;
 }
 
 /** A copy leaves out ephemeral znodes, and an undo deletes the znodes that the archived job has created. */
@@ -42,6 +46,8 @@ export class CounterPairTracker {
   readonly #predictsCreates: boolean;
   readonly #startZxid: bigint | null;
   readonly #open: CounterPair[] = [];
+  /** The complete znodes named `counter`, until a later sibling identifies them or their parent is complete. */
+  readonly #held: CounterPair[] = [];
 
   /**
    * @param predictsCreates Whether the znodes that are missing in the target are about to be created.
@@ -77,11 +83,14 @@ export class CounterPairTracker {
   #add({ path, a: source, b: target }: ZnodeEntryPair): void {
     if (source === null) return;
 
+    const held = this.#held.at(-1);
+    if (held !== undefined && held.path === findDatabaseCounterPath(path)) held.isDatabaseCounter = true;
+
     const parent = this.#findParent(path);
     if (parent !== null) parent.childNames = addChildName(parent, path, !isCopied(source));
 
     if (!isCopied(source)) return;
-    if (parent !== null) this.#countChild(parent, parseSequenceNumber(path), target === null);
+    if (parent !== null) this.#countChild(parent, path, target === null);
     if (this.#hasCounterToCompare(source, target)) this.#open.push(this.#createPair(path, source, target));
   }
 
@@ -90,10 +99,13 @@ export class CounterPairTracker {
     return last?.path === getRelativeParent(path) ? last : null;
   }
 
-  #countChild(parent: CounterPair, sequence: number | null, isMissingInTarget: boolean): void {
+  #countChild(parent: CounterPair, path: string, isMissingInTarget: boolean): void {
     parent.children++;
+    parent.hasCopiedEntry ||= !isMissingInTarget && endsInTenDigits(path);
     if (isMissingInTarget && this.#predictsCreates && parent.target !== null) parent.target++;
-    if (sequence !== null && !parent.isSourceExact) parent.source = Math.max(parent.source, sequence + 1);
+
+    const sequence = parent.isSourceExact ? null : parseSequenceNumber(path);
+    if (sequence !== null) parent.source = Math.max(parent.source, sequence + 1);
   }
 
   #hasCounterToCompare(source: NodeRecord, target: ZnodeRecordOrSkippedEntry | null): boolean {
@@ -115,6 +127,7 @@ export class CounterPairTracker {
       numChildren: source.stat?.numChildren ?? 0,
       children: 0,
       childNames: NO_CHILDREN,
+      hasCopiedEntry: false,
       ...this.#describeTarget(target),
     };
   }
@@ -131,12 +144,27 @@ export class CounterPairTracker {
 
   #close(path: string | null, completed: CounterPair[]): void {
     for (let last = this.#open.at(-1); last !== undefined; last = this.#open.at(-1)) {
-      if (path !== null && isInRelativeSubtree(path, last.path)) return;
+      if (path !== null && isInRelativeSubtree(path, last.path)) break;
       this.#open.pop();
-      if (mayDiffer(last)) completed.push(last);
+      this.#releaseHeld(path, completed);
+      if (mayDiffer(last)) (isNamedCounter(last) ? this.#held : completed).push(last);
+    }
+    this.#releaseHeld(path, completed);
+  }
+
+  #releaseHeld(path: string | null, completed: CounterPair[]): void {
+    for (let last = this.#held.at(-1); last !== undefined; last = this.#held.at(-1)) {
+      if (path !== null && isBesideOrBelow(path, last)) return;
+      completed.push(last);
+      this.#held.pop();
     }
   }
 }
+
+const isNamedCounter = ({ path }: CounterPair): boolean => path === 'counter' || path.endsWith('/counter');
+
+const isBesideOrBelow = (path: string, pair: CounterPair): boolean =>
+  isInRelativeSubtree(path, getRelativeParent(pair.path) ?? '');
 
 function mayDiffer({ source, target, children, isCreated, isSourceExact }: CounterPair): boolean {
   // A counter that an earlier run has advanced still counts towards the job's limit.

@@ -1,7 +1,6 @@
 /** Infers from a parent's path and the names of its children whether an application uses its sequence counter. */
 
 import type { CounterSummary } from '../../model/sequence-counters.ts';
-import { splitSequenceSuffix } from '../../model/znode-path.ts';
 import { findListedCounterUsage } from './application-numbers.ts';
 
 /** Above this number of steps, the user must decide whether a job keeps the counters in use. */
@@ -14,9 +13,20 @@ const SEQUENCE_NUMBER = /(?<!\d)0\d{9}$/;
 /** Also matches a sequential name whose prefix ends in a digit, such as `node10000000007`. */
 const TEN_DIGITS = /\d{10}$/;
 
-/** Returns the sequence number at the end of a path, or null if the znode does not look sequential. */
-export const parseSequenceNumber = (path: string): number | null =>
-  SEQUENCE_NUMBER.test(path.slice(-11)) ? (splitSequenceSuffix(path)?.sequence ?? null) : null;
+export const endsInTenDigits = (path: string): boolean => TEN_DIGITS.test(path.slice(-10));
+
+/**
+ * Returns the sequence number at the end of a path, or null if the znode does not look sequential.
+ *
+ * @param counter The parent's counter. Any ten final digits below it count, as in the names of Curator's priority
+ *   queue, whose prefix ends in a digit: `queue-1000000050000000007`.
+ */
+export function parseSequenceNumber(path: string, counter = 0): number | null {
+  if (!endsInTenDigits(path)) return null;
+
+  const number = Number(path.slice(-10));
+  return number < counter || SEQUENCE_NUMBER.test(path.slice(-11)) ? number : null;
+}
 
 /** What the names of a parent's children reveal. Ephemeral children count too. */
 export interface ChildNames {
@@ -24,11 +34,11 @@ export interface ChildNames {
   readonly kind: 'none' | 'ordinary' | 'numbered';
   /** The highest sequence number, or null if no child looks sequential. */
   readonly highest: number | null;
-  /** Whether a child that is not ephemeral has a number that the parent may have issued. */
-  readonly isQueue: boolean;
+  /** The highest number that the parent may have issued to a child that is not ephemeral. Only a queue has one. */
+  readonly lastEntry: number | null;
 }
 
-export const NO_CHILDREN: ChildNames = { kind: 'none', highest: null, isQueue: false };
+export const NO_CHILDREN: ChildNames = { kind: 'none', highest: null, lastEntry: null };
 const ORDINARY_CHILDREN: ChildNames = { ...NO_CHILDREN, kind: 'ordinary' };
 
 export function addChildName(
@@ -36,13 +46,14 @@ export function addChildName(
   path: string,
   isEphemeral: boolean,
 ): ChildNames {
-  if (!TEN_DIGITS.test(path.slice(-10))) return names.kind === 'none' ? ORDINARY_CHILDREN : names;
+  if (!endsInTenDigits(path)) return names.kind === 'none' ? ORDINARY_CHILDREN : names;
 
-  const sequence = parseSequenceNumber(path);
+  const sequence = parseSequenceNumber(path, counter);
   if (sequence === null) return { ...names, kind: 'numbered' };
 
   const isEntry = !isEphemeral && sequence < counter;
-  return { kind: 'numbered', highest: Math.max(sequence, names.highest ?? 0), isQueue: names.isQueue || isEntry };
+  const lastEntry = isEntry ? Math.max(sequence, names.lastEntry ?? 0) : names.lastEntry;
+  return { kind: 'numbered', highest: Math.max(sequence, names.highest ?? 0), lastEntry };
 }
 
 export interface CounterParent {
@@ -53,10 +64,12 @@ export interface CounterParent {
   readonly childNames: ChildNames;
   /** Set if the counter is the znode's data version, which an application depends on. */
   readonly isVersion?: true | undefined;
+  /** Set if a sibling shows that it numbers the log of a ClickHouse database. See `findDatabaseCounterPath`. */
+  readonly isDatabaseCounter?: true | undefined;
 }
 
-const findListedUsage = ({ path, sourcePath = path }: CounterParent): CounterSummary['usage'] =>
-  findListedCounterUsage(path) ?? findListedCounterUsage(sourcePath);
+const findListedUsage = ({ path, sourcePath = path, isDatabaseCounter }: CounterParent): CounterSummary['usage'] =>
+  isDatabaseCounter ? 'clickhouse' : (findListedCounterUsage(path) ?? findListedCounterUsage(sourcePath));
 
 export const findCounterUsage = (parent: CounterParent): CounterSummary['usage'] =>
   findListedUsage(parent) ?? (parent.childNames.highest === null ? undefined : 'sequential');
@@ -66,7 +79,7 @@ export const findCounterUsage = (parent: CounterParent): CounterSummary['usage']
  * copied, and new ones may start at 0.
  */
 export const isCounterRequired = (parent: CounterParent): boolean =>
-  parent.isVersion === true || parent.childNames.isQueue || findListedUsage(parent) !== undefined;
+  parent.isVersion === true || parent.childNames.lastEntry !== null || findListedUsage(parent) !== undefined;
 
 /**
  * Any parent that has lost a child has a higher counter than its copy. If its children are all ordinary, nothing
@@ -87,6 +100,10 @@ export function justifiesSteps(parent: CounterParent, job: CounterKeepingJob): b
   if (job === 'copy') return isCounterRequired(parent);
   return job === 'move' ? !isCounterUnused(parent) : findCounterUsage(parent) !== undefined;
 }
+
+/** Whether a queue with this counter would put new entries before its copied ones, and then fail with NodeExists. */
+export const isBehindEntries = (counter: number, { lastEntry }: ChildNames): boolean =>
+  lastEntry !== null && counter <= lastEntry;
 
 /** Whether a counter would issue the number of an existing child again. */
 export const collidesWithChild = (counter: number, { highest }: ChildNames): boolean =>

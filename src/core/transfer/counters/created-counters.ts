@@ -1,7 +1,7 @@
 /**
  * Keeps the sequence counters and versions of the znodes that a job has created. This happens by default, so it has a
- * limit, beyond which the user must decide. No existing znode is touched, because advancing its counter would trigger
- * its watches, and would let the server delete it if it is an empty container.
+ * limit, beyond which the user must decide. The only existing znodes that it touches are queues with copied entries.
+ * Advancing another counter would trigger its watches, and would let the server delete it if it is an empty container.
  */
 
 import { jobMessages } from '../../messages/jobs.ts';

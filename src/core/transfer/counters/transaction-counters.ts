@@ -8,6 +8,7 @@ import { getSequenceCounter } from '../../model/sequence-counters.ts';
 import { getParentPath, joinPath } from '../../model/znode-path.ts';
 import type { ZnodeBeforeImage } from '../api.ts';
 import { HELPER_PREFIX, STEP_OVERHEAD_BYTES } from './advance-counter.ts';
+import { findDatabaseCounterPath } from './application-numbers.ts';
 import { addChildName, findCounterUsage, isCounterUnused, NO_CHILDREN } from './counter-usage.ts';
 import { countSteps, mayAdvanceCounter, selectAffordableCounters, type CreatedCounter } from './created-counters.ts';
 
@@ -30,6 +31,7 @@ const isWorthKeeping = (counter: CounterWithOrigin): boolean => !isCounterUnused
 /** Finds the counters that would be lower if the given znodes were created again. Add parents before their children. */
 export class LowerCounterFinder {
   readonly #parents = new Map<string, CounterWithOrigin>();
+  readonly #databaseCounters = new Set<string>();
 
   constructor(znodes: Iterable<CounterSource> = []) {
     for (const znode of znodes) this.add(znode);
@@ -46,12 +48,17 @@ export class LowerCounterFinder {
       });
     }
 
+    const databaseCounter = findDatabaseCounterPath(path);
+    if (databaseCounter !== null) this.#databaseCounters.add(databaseCounter);
+
     const source = getSequenceCounter(stat);
     if (source > 0) this.#parents.set(path, { path, kind, acl, source, target: 0, childNames: NO_CHILDREN });
   }
 
   get counters(): CounterWithOrigin[] {
-    return [...this.#parents.values()].filter((counter) => countSteps(counter) > 0);
+    return [...this.#parents.values()]
+      .filter((counter) => countSteps(counter) > 0)
+      .map((counter) => (this.#databaseCounters.has(counter.path) ? { ...counter, isDatabaseCounter: true } : counter));
   }
 }
 

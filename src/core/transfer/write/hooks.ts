@@ -44,6 +44,7 @@ export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipe
       run.report.serverHeap.add(report);
       const isUnwritten = report.action === 'leave' || report.action === 'fail';
       if (isUnwritten && report.reason !== null) deps.counters?.markSkipped(toAbsolutePath(root, step.relative));
+      if (report.action === 'create') deps.counters?.markCreated(toAbsolutePath(root, step.relative));
       if (report.reason === 'NoAuth' || report.warnings?.includes('needsAuth')) noteDenial(deps, step, report);
       const isLeftBehind = deps.isMoveSource === true && report.action === 'fail';
       reportZnode(run, root, step, isLeftBehind ? { ...report, message: describeKeptSource(root, step) } : report);
