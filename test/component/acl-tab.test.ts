@@ -192,6 +192,7 @@ test('an x509 subject from OpenSSL changes only when the offer is accepted', asy
   await fill('ID of entry 2', 'CN = orders, O = Shop');
   await waitForText('No certificate will match this ID');
   expect((await findControl('ID of entry 2')).element.value).toBe('CN = orders, O = Shop');
+  expect((await findControl('Save')).element.disabled).toBe(true);
   await click('Use O=Shop,CN=orders');
   expect(document.body.textContent).not.toMatch(/No certificate will match|reverse order/);
   await click('Save');

@@ -69,11 +69,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'safe writes in the console', (
     expect(await main.ok('json_set /k config.retention.ms 1; json_get /k config')).toEqual(['{"retention.ms":1}']);
   });
 
-  test('an x509 ID that can never match gets a note with the right form, and a right one gets none', async () => {
-    const readNotes = async (id: string) => (await main.type(`create /certified "" 'x509:${id}:cdrwa'`, 'y')).notes;
-    expect(await readNotes('O = Shop, CN = orders')).toContain('would write that subject as "CN=orders,O=Shop".');
-    expect(await readNotes('title = Dr, CN = orders')).toContain('run "whoami"');
-    expect(await readNotes('CN=orders,O=Shop')).not.toContain('No certificate');
+  test('an x509 ID that can never match is refused with the right form, and a right one is sent', async () => {
+    const readError = async (id: string) => (await main.type(`create /certified "" 'x509:${id}:cdrwa'`, 'y')).error;
+    expect(await readError('O = Shop, CN = orders')).toContain('would write that subject as "CN=orders,O=Shop".');
+    expect(await readError('title = Dr, CN = orders')).toContain('run "whoami"');
+    expect(await readError('CN=orders,O=Shop')).toContain('InvalidACL');
   });
 
   test('a denied write names the entries that allow it, unless the ACL is unreadable', async () => {

@@ -154,12 +154,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     expect((await enqueue('b')).path).toBe(absolute('b/item-0000000043'));
   });
 
-  test.each(Object.entries(COPIES))('%s advances a queue whose entries an earlier run has copied', async (_name, copy) => {
-    await createQueue(40);
-    expect([(await copy('--no-keep-counters')).code, await readCounter('b')]).toEqual([0, 3]);
+  test.each(Object.entries(COPIES))(
+    '%s advances a queue whose entries an earlier run has copied',
+    async (_name, copy) => {
+      await createQueue(40);
+      expect([(await copy('--no-keep-counters')).code, await readCounter('b')]).toEqual([0, 3]);
 
-    expect([(await copy()).code, await readCounter('b')]).toEqual([0, 43]);
-  });
+      expect([(await copy()).code, await readCounter('b')]).toEqual([0, 43]);
+    },
+  );
 
   test('a copy into an existing queue writes nothing above the limit', async () => {
     await createQueue(OVER_THE_LIMIT);

@@ -184,7 +184,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'results that are not certain',
     await using server = await startApacheStandalone({ config: { preAllocSize: '64' } });
     const client = await connect(server.connectString);
     onTestFinished(() => client.close());
-    for (const path of ['kafka', 'kafka/brokers', 'kafka/brokers/ids', 'kafka/brokers/topics', 'kafka/config', 'kafka/admin']) {
+    for (const path of [
+      'kafka',
+      'kafka/brokers',
+      'kafka/brokers/ids',
+      'kafka/brokers/topics',
+      'kafka/config',
+      'kafka/admin',
+    ]) {
       await client.create(`/${path}`, null);
       await world.superuser.create(absolute(path), null);
     }

@@ -7,13 +7,13 @@
 import { Perms, type Acl } from '#core/model/acl.ts';
 import { reportDenied, type IncompleteReasons, type MissingPart } from '#core/model/completeness.ts';
 import { comparePathsNaturally } from '#core/model/natural-order.ts';
+import { getPublicPerms } from '#core/model/public-access.ts';
 import { getParentPath, getZnodeName } from '#core/model/znode-path.ts';
 import { isSkippedEntry, type ZnodeRecordOrSkippedEntry } from '#core/transfer/source.ts';
 import { isMaskedName } from '#core/values/masks.ts';
 import type { AccessGroup, AccessReport } from '../contract/access-report.ts';
 import type { PathSample } from '../contract/acl-editor.ts';
 import { AccessGroups } from './access-groups.ts';
-import { getPublicPerms } from './access-rights.ts';
 
 export const MAX_PATHS_PER_FINDING = 1_000;
 

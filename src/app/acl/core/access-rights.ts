@@ -1,22 +1,12 @@
 /** Says what the entries of an access report allow, and summarises a report. */
 
 import { getGrantedPerms } from '#core/model/acl-comparison.ts';
-import { formatPerms, parsePerms, Perms, WORLD_ANYONE_ID, type Acl, type Id } from '#core/model/acl.ts';
+import { formatPerms, parsePerms, type Id } from '#core/model/acl.ts';
 import { parseIpNetwork } from '#core/model/ip-address.ts';
+import { expandAdmin, getPublicPerms } from '#core/model/public-access.ts';
 import type { AccessEntry, AccessReport } from '../contract/access-report.ts';
 
 const EVERYONE = 'world:anyone';
-
-/** A client with ADMIN can grant itself the other permissions. */
-const expandAdmin = (perms: number): number => ((perms & Perms.ADMIN) === 0 ? perms : Perms.ALL);
-
-const isEveryAddress = ({ scheme, id }: Id): boolean => scheme === 'ip' && parseIpNetwork(id)?.bits === 0;
-
-/** Returns what a client without credentials may do, or may allow itself. `ip:0.0.0.0/0` counts as everyone. */
-export function getPublicPerms(acl: readonly Acl[]): number {
-  const ids = [WORLD_ANYONE_ID, ...acl.map(({ id }) => id).filter(isEveryAddress)];
-  return expandAdmin(ids.reduce((perms, id) => perms | getGrantedPerms(acl, id), 0));
-}
 
 function toId(user: string): Id {
   const colon = user.indexOf(':');

@@ -91,9 +91,11 @@ const dirty = computed(() => doc.value?.draft != null);
 const readOnly = computed(() => !access.canEdit || base.value?.masked === true);
 const identities = computed(() => base.value?.identities ?? null);
 const session = useSessionIdentities(connectionId, () => (access.capabilities.write ? current.value : null));
+/** The entries to remove from a subtree may be stored anywhere in it. */
+const storedEntries = computed(() => (subtreeMode.value === 'remove' ? entries.value : base.value?.acl));
 const blocked = computed(
   () =>
-    hasBlockingAclProblem(entries.value, identities.value, base.value?.acl) ||
+    hasBlockingAclProblem(entries.value, identities.value, storedEntries.value) ||
     !loginQuestions.areAnswered(entries.value, session.value, isIncremental.value),
 );
 const form = computed(() => ({

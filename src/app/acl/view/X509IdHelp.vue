@@ -47,7 +47,7 @@ async function readFromFile(): Promise<void> {
 <template>
   <div class="x509-help stack gap-1">
     <template v-if="advice">
-      <p class="text-sm" :class="advice.neverMatches ? 'text-warning' : 'muted'" role="status">{{ t(adviceKey) }}</p>
+      <p class="text-sm" :class="advice.neverMatches ? 'text-danger' : 'muted'" role="status">{{ t(adviceKey) }}</p>
       <button
         v-for="candidate in advice.candidates"
         :key="candidate"

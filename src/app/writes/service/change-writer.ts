@@ -14,7 +14,7 @@ import type { SessionIdentities } from '#core/model/acl-rights.ts';
 import { hasMaskedDigest } from '#core/model/acl.ts';
 import { consoleCommandFormatters } from '#core/model/console-equivalent.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '#core/model/errors.ts';
-import { letsEveryoneRead } from '#core/model/inherited-acl.ts';
+import { isProtectedParent } from '#core/model/public-access.ts';
 import type { JobHandle, JobResult } from '#core/transfer/api.ts';
 import type { TransferPlatformUtils } from '#core/transfer/ports.ts';
 import { formatZnodePath } from '#core/values/readable-names.ts';
@@ -187,7 +187,7 @@ export class ChangeWriter {
     };
     const record =
       recording === 'off' ? null : await this.#open(session, { kind: 'create', path }).catch(proceedIfOptional);
-    const hasPublicParent = creation.ancestor.acl !== null && letsEveryoneRead(creation.ancestor.acl);
+    const hasPublicParent = !isProtectedParent(creation.ancestor.acl);
     const createdParents: string[] = [];
     const createAll = (run: ChangeRun): Promise<CreateZnodeResult> =>
       createWithParents({ client: session.client, signal }, creation, async (request, parent, isParent) => {

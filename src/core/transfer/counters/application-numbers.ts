@@ -23,7 +23,9 @@ const DATABASE_LOG_POINTER = /(?<=^|\/)max_log_ptr$/;
  * @returns The path of `counter` if `path` is that sibling, and otherwise null.
  */
 export const findDatabaseCounterPath = (path: string): string | null =>
-  path.endsWith('max_log_ptr') && DATABASE_LOG_POINTER.test(path) ? path.replace(DATABASE_LOG_POINTER, 'counter') : null;
+  path.endsWith('max_log_ptr') && DATABASE_LOG_POINTER.test(path)
+    ? path.replace(DATABASE_LOG_POINTER, 'counter')
+    : null;
 
 /** Kafka generates broker IDs from the version of this znode (KafkaZkClient.generateBrokerSequenceId). */
 const KAFKA_BROKER_SEQUENCE = /\/brokers\/seqid$/;

@@ -21,6 +21,7 @@ import {
   type SessionIdentities,
 } from '../../model/acl-rights.ts';
 import { WORLD_ANYONE_ID, equalIds, hasMaskedDigest, Perms, type Acl, type Id } from '../../model/acl.ts';
+import { getPublicPerms } from '../../model/public-access.ts';
 import { getSequenceCounter } from '../../model/sequence-counters.ts';
 import { MAX_DEFAULT_COUNTER_STEPS } from '../counters/counter-usage.ts';
 import type { NodeRecord } from '../record.ts';
@@ -164,7 +165,7 @@ export function findTemporaryPerms({ acl }: Pick<NodeRecord, 'acl'>): number | n
 
 /** Whether an ACL is known, and does not let everyone read. */
 export const isPrivateAcl = (acl: readonly Acl[] | null): acl is readonly Acl[] =>
-  acl !== null && (getGrantedPerms(acl, WORLD_ANYONE_ID) & Perms.READ) === 0;
+  acl !== null && (getPublicPerms(acl) & Perms.READ) === 0;
 
 /** Whether `current` lets a client read data that `wanted` hides from it. */
 export function aclExposesData(current: readonly Acl[], wanted: readonly Acl[]): boolean {

@@ -3,7 +3,7 @@
  * would inherit the ACL of its parent. Equal content counts only with evidence of a rename: the job deletes the private
  * znode, or that is one of a few siblings that the source lacks. A value that the job deletes or overwrites is also
  * recognised if it is written, unchanged, to any znode that has more readers. A rename can also change the value, so
- * every new sibling of a deleted private znode counts as its successor.
+ * every new sibling of a deleted private znode counts as its successor, and so does a new znode with its name.
  */
 
 import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
@@ -38,12 +38,13 @@ const COMMON_VALUE = /^\s*(.{0,5}|[\d.]+[a-z]{0,3})\s*$/i;
 /** The target is read this far ahead anyway. Beyond it, a preview misses a value that is overwritten after its copy. */
 const LOOK_AHEAD = { pairs: 1_000, bytes: 8 * 1024 * 1024 };
 
-/** The extra private children of one parent that have the same ACL. Null stands for an unreadable one. */
+/** The extra private znodes with one parent or one name that have the same ACL. Null stands for an unreadable one. */
 interface ExtraSiblings {
   readonly acl: readonly Acl[] | null;
   readonly hasFolder: boolean;
 }
 
+const toNameKey = (path: string): string => `/${path.slice(path.lastIndexOf('/') + 1)}`;
 const toRemovedKey = (hash: string): string => `removed ${hash}`;
 const toSiblingKey = (path: string, hash: string): string => `${getRelativeParent(path)}/${hash}`;
 
@@ -56,7 +57,7 @@ export class PrivateValueIndex {
   readonly #distinctAcls = new Map<string, readonly Acl[]>();
   /** The ACLs of the extra private znodes. Null stands for an unreadable one. */
   readonly #extraAcls = new Set<readonly Acl[] | null>();
-  /** The extra private znodes by their parent, and then by the key of their ACL. */
+  /** The extra private znodes by their parent and by `toNameKey`, and then by the key of their ACL. */
   readonly #extraSiblings = new Map<string | null, Map<string, ExtraSiblings>>();
   readonly #checkedParents = new Set<string | null>([null]);
   #sourcePaths: Promise<Map<string | null, Set<string>>> | undefined;
@@ -108,12 +109,14 @@ export class PrivateValueIndex {
   }
 
   /**
-   * Whether a new znode with this ACL has a reader that a deleted private sibling lacks.
+   * Whether a new znode with this ACL has a reader that a deleted private sibling or namesake lacks.
    *
    * @param hasValue A znode without a value can only be the successor of a folder, whose ACL its children inherit.
    */
   isWiderThanExtraSibling(path: string, acl: readonly Acl[], hasValue: boolean): boolean {
-    const siblings = [...(this.#extraSiblings.get(getRelativeParent(path))?.values() ?? [])];
+    const siblings = [getRelativeParent(path), toNameKey(path)].flatMap((group) => [
+      ...(this.#extraSiblings.get(group)?.values() ?? []),
+    ]);
     return siblings.some((each) => (hasValue || each.hasFolder) && (each.acl === null || addsReader(each.acl, acl)));
   }
 
@@ -192,11 +195,12 @@ export class PrivateValueIndex {
     const isPrivate = isSkippedEntry(entry) ? entry.left === 'unreadable' : isPrivateAcl(acl);
     if (!isPrivate || entry.kind === 'ephemeral' || this.#extraSiblings.size >= MAX_KEYS) return;
 
-    const parent = getRelativeParent(entry.path);
-    const siblings = this.#extraSiblings.get(parent) ?? new Map<string, ExtraSiblings>();
     const key = acl === null ? '' : toCanonicalAclKey(acl);
-    const hasFolder = record?.stat?.numChildren !== 0 || siblings.get(key)?.hasFolder === true;
-    if (siblings.size < MAX_EXTRA_ACLS) this.#extraSiblings.set(parent, siblings.set(key, { acl, hasFolder }));
+    for (const group of [getRelativeParent(entry.path), toNameKey(entry.path)]) {
+      const siblings = this.#extraSiblings.get(group) ?? new Map<string, ExtraSiblings>();
+      const hasFolder = record?.stat?.numChildren !== 0 || siblings.get(key)?.hasFolder === true;
+      if (siblings.size < MAX_EXTRA_ACLS) this.#extraSiblings.set(group, siblings.set(key, { acl, hasFolder }));
+    }
   }
 
   async #loadSiblings(parents: readonly string[]): Promise<void> {

@@ -15,7 +15,7 @@ import { skipZnode, type NodeWriteStrategy } from './strategy.ts';
 
 const EXPOSED = "the znode has the value of a private znode, but would inherit its parent's more permissive ACL";
 const REPLACES_PRIVATE =
-  "the znode may replace a private sibling that the source lacks, but would inherit its parent's more permissive ACL";
+  "the znode may replace a private sibling or namesake that the source lacks, but would inherit its parent's more permissive ACL";
 const EXPOSED_BY_UPDATE = 'the value is that of a private znode, but this znode has a more permissive ACL';
 const EXPOSED_BY_UNDO = 'the old value was private, and the znode has more readers now';
 const EXPOSED_BY_OLD_ACL = 'the znode has a newer value, and the old ACL would give it more readers';

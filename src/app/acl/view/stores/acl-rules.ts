@@ -2,6 +2,7 @@
 
 import { equalIds, type Acl, type Id } from '#core/model/acl.ts';
 import { isHashedDigestId } from '#core/model/digest-id.ts';
+import { adviseOnX509Id } from '#core/model/x509-id.ts';
 
 export const ACL_SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 
@@ -32,11 +33,15 @@ const BLOCKING_PROBLEMS: ReadonlySet<AclEntryProblem> = new Set([
   'authUnknown',
 ]);
 
+/** `X509IdHelp.vue` explains this problem, and offers the right form. */
+const matchesNoCertificate = ({ scheme, id }: Id, identities: readonly string[] | null): boolean =>
+  scheme === 'x509' && identities?.includes(`x509:${id}`) !== true && adviseOnX509Id(id)?.neverMatches === true;
+
 /**
  * Returns whether an ACL is empty or has a problem that prevents saving.
  *
- * @param currentAcl The znode's current ACL. A plaintext password that is already stored there does not block changes
- *   to other entries.
+ * @param currentAcl The znode's current ACL. A plaintext password or an unmatchable `x509` ID that is already stored
+ *   there does not block changes to other entries.
  */
 export function hasBlockingAclProblem(
   acl: readonly Acl[],
@@ -47,7 +52,9 @@ export function hasBlockingAclProblem(
     acl.length === 0 ||
     acl.some(({ id }, index) => {
       const problem = findAclEntryProblem(acl, index, identities);
-      if (problem === 'digestPassword' && currentAcl.some((other) => equalIds(other.id, id))) return false;
+      const isStored = currentAcl.some((other) => equalIds(other.id, id));
+      if (problem === 'digestPassword' && isStored) return false;
+      if (!isStored && matchesNoCertificate(id, identities)) return true;
       return problem !== null && BLOCKING_PROBLEMS.has(problem);
     })
   );

@@ -39,10 +39,10 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The stored data is encoded as {layers}. It was decoded for editing and will be encoded again when you save.',
   lineEndingsChanged: 'The editor changed the line endings of {path}.',
   openUnderProtected:
-    'Warning: {path} gets the default ACL world:anyone:cdrwa, although {parent} is protected. Only an ACL that restricts reading is inherited. Use --acl to restrict access to the new znode.',
+    'Warning: {path} gets the default ACL world:anyone:cdrwa, which allows more than that of {parent}. Everyone can read and change that parent, so its ACL is not inherited. Use --acl to restrict access to the new znode.',
   inheritsAcl: '{path} inherits the ACL of {parent}.',
   aclHidden:
-    '{path} was not created, because {parent} is private and this session cannot read the full ACL to inherit. Authenticate as a user with ADMIN permission on that znode, or state an ACL with "create --acl", such as auth::cdrwa for your own login.',
+    '{path} was not created, because {parent} is protected and this session cannot read the full ACL to inherit. Authenticate as a user with ADMIN permission on that znode, or state an ACL with "create --acl", such as auth::cdrwa for your own login.',
   parentsAcl: 'The new parent znodes get the ACL {acl}.',
   parentsStayOpen:
     'Warning: the ACL of the new parent znodes allows other clients to delete {path}, even though that znode has a more restrictive ACL.',

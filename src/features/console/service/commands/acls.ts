@@ -48,6 +48,19 @@ async function confirmLogins(
   else await confirmWrite(call, { riskLevel: 'risky', what: call.text(key, params) });
 }
 
+/** Such an entry would lock its user out. A custom provider may use any form, so the session's own ID is accepted. */
+async function rejectUnmatchableX509Id(call: CommandInvocation, id: Id): Promise<void> {
+  const advice = id.scheme === 'x509' ? adviseOnX509Id(id.id) : null;
+  if (advice?.neverMatches !== true) return;
+
+  const { client } = call;
+  const own = client.capabilities.features.whoAmI === 'yes' ? await client.whoAmI(call.readOptions) : [];
+  if (own.some(({ authScheme, user }) => authScheme === 'x509' && user === id.id)) return;
+
+  const ids = advice.candidates.map((each) => `"${escapeForDisplay(each)}"`).join(' / ');
+  throw createUsageError(ids === '' ? 'x509NeedsFile' : 'x509NeverMatches', { ids });
+}
+
 /**
  * Parses ACL entries separated by commas (zkCli) or spaces (zk_shell). An id may itself contain both, as the
  * distinguished name of a certificate does.
@@ -67,12 +80,7 @@ export async function parseAclArgument(call: CommandInvocation, text: string): P
   if (hasMaskedDigest(acl)) throw createUsageError('maskedAcl');
   if (acl.some(({ id }) => id.scheme === 'digest' && !isHashedDigestId(id.id)))
     throw createUsageError('digestIsNoHash');
-  for (const { id } of acl) {
-    const advice = id.scheme === 'x509' ? adviseOnX509Id(id.id) : null;
-    if (advice?.neverMatches !== true) continue;
-    const ids = advice.candidates.map((each) => `"${escapeForDisplay(each)}"`).join(' / ');
-    call.note(ids === '' ? 'x509NeedsFile' : 'x509NeverMatches', { ids });
-  }
+  for (const { id } of acl) await rejectUnmatchableX509Id(call, id);
   await confirmLogins(call, acl, nonAsciiIds);
   return acl.map(dropAuthId);
 }

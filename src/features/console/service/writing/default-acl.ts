@@ -2,11 +2,13 @@
 
 import { znodeExists } from '#core/client/znode-existence.ts';
 import { widensAccess } from '#core/model/acl-comparison.ts';
+import { getEffectivePermissions } from '#core/model/acl-rights.ts';
 import { OPEN_ACL, type Acl } from '#core/model/acl.ts';
 import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { ErrorCode } from '#core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '#core/model/errors.ts';
-import { inheritAcl, letsEveryoneRead } from '#core/model/inherited-acl.ts';
+import { inheritAcl } from '#core/model/inherited-acl.ts';
+import { isProtectedParent } from '#core/model/public-access.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import { readNearestAncestor, type NearestAncestor } from '#app/shared/service/znodes/ancestors.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
@@ -43,7 +45,7 @@ export async function throwIfRefusedZnodeExists(call: CommandInvocation, path: s
 }
 
 /**
- * Returns zkCli's open ACL if everyone can read the ancestor. Otherwise the znode inherits, as it does in the window.
+ * Returns zkCli's open ACL unless the ancestor is protected. The znode then inherits, as it does in the window.
  *
  * @throws ConsoleError if the ACL to inherit is unreadable or has masked digests.
  */
@@ -53,13 +55,20 @@ export function chooseDefaultAcl(
   ancestor: Pick<NearestAncestor, 'path' | 'acl'>,
 ): readonly Acl[] {
   const params = { path, parent: escapeForDisplay(ancestor.path) };
-  if (ancestor.acl !== null && letsEveryoneRead(ancestor.acl)) {
+  if (ancestor.acl !== null && !isProtectedParent(ancestor.acl)) {
     if (widensAccess(ancestor.acl, OPEN_ACL)) call.warn('openUnderProtected', params);
     return OPEN_ACL;
   }
 
-  const inherited = inheritAcl(ancestor.acl, getConsoleIdentities(call).own);
-  if (inherited.kind !== 'known') throw createCommandError('aclHidden', params);
+  const identities = getConsoleIdentities(call);
+  const inherited = inheritAcl(ancestor.acl, identities.own);
+  if (inherited.kind !== 'known') {
+    // No stated ACL would help a session that may not create the znode. The server's NoAuth says who may.
+    const isDenied = ancestor.acl !== null && getEffectivePermissions(ancestor.acl, identities).create === false;
+    if (isDenied && inherited.fallback !== null) return inherited.fallback;
+    throw createCommandError('aclHidden', params);
+  }
+
   if (call.output.canAsk || call.scope.flags.dryRun) call.note('inheritsAcl', params);
   return inherited.acl;
 }

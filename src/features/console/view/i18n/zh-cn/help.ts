@@ -32,7 +32,7 @@ export const helpTranslations: TemplateTranslations<'consoleOutput', typeof CONS
     'help.getAllChildrenNumber': '通过一次请求统计所有后代节点的数量。',
     'help.getEphemerals': '列出当前会话的临时节点，可按路径前缀筛选。',
     'help.create':
-      '创建节点。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -s  创建顺序节点\n  -e  创建临时节点\n  -c  创建容器节点\n  -t  设置 TTL（毫秒数，或带单位，如 30s、1h）\n  -p  自动创建父节点（其 ACL 不会比最近一级现有祖先节点的 ACL 更宽松）\n  -b  数据为 Base64 编码\n  --acl  设置此 ACL，例如 world:anyone:r,auth::cdrwa（默认继承私有父节点的 ACL，否则为 world:anyone:cdrwa）',
+      '创建节点。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -s  创建顺序节点\n  -e  创建临时节点\n  -c  创建容器节点\n  -t  设置 TTL（毫秒数，或带单位，如 30s、1h）\n  -p  自动创建父节点（其 ACL 不会比最近一级现有祖先节点的 ACL 更宽松）\n  -b  数据为 Base64 编码\n  --acl  设置此 ACL，例如 world:anyone:r,auth::cdrwa（默认继承受保护父节点的 ACL，否则为 world:anyone:cdrwa）',
     'help.set':
       '设置节点数据。使用“@文件”可从文件读取数据，使用“@-”可从标准输入读取。\n  -v        仅当版本匹配时写入\n  -s        输出 Stat\n  -b        数据为 Base64 编码\n  -p        节点或父节点不存在时自动创建\n  --encode  沿用现有数据的压缩和编码方式\n  --field   仅替换 JSON、YAML 或 properties 中的此字段，例如 db.host\n  --string  与 --field 一起使用，即使数据看起来像数字或布尔值，也存为字符串\n  --format  用此自定义格式编码数据\n  --strict  与 --format 一起使用，无法解码现有数据时不写入，即使指定了 --yes',
     'help.zero': '将节点数据设为 null。',

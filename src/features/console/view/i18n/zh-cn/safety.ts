@@ -37,10 +37,10 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     editingLayers: '原始数据的编码为 {layers}，已解码以便编辑，保存时将按相同方式重新编码。',
     lineEndingsChanged: '编辑器修改了 {path} 的换行符。',
     openUnderProtected:
-      '警告：{parent} 受 ACL 保护，但 {path} 使用默认 ACL world:anyone:cdrwa。只有限制读取的 ACL 才会被继承；如需限制访问，请使用 --acl。',
+      '警告：{path} 使用默认 ACL world:anyone:cdrwa，比 {parent} 的 ACL 更宽松。任何人都能读取并更改该父节点，因此其 ACL 不会被继承；如需限制访问，请使用 --acl。',
     inheritsAcl: '{path} 将继承 {parent} 的 ACL。',
     aclHidden:
-      '未创建 {path}：{parent} 是私有节点，而当前会话无法读取要继承的完整 ACL。请以对该节点具有 ADMIN 权限的身份进行认证，或使用“create --acl”指定 ACL，例如用 auth::cdrwa 授权给当前登录的身份。',
+      '未创建 {path}：{parent} 受保护，而当前会话无法读取要继承的完整 ACL。请以对该节点具有 ADMIN 权限的身份进行认证，或使用“create --acl”指定 ACL，例如用 auth::cdrwa 授权给当前登录的身份。',
     parentsAcl: '新建的父节点将使用 ACL {acl}。',
     parentsStayOpen: '警告：新建父节点的 ACL 较宽松，即使 {path} 自身的 ACL 限制了访问，其他客户端仍可将它删除。',
     parentsDropUsers: '警告：以下用户可以访问 {parent}，但对新建的父节点没有相应权限：{users}',
