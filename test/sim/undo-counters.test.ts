@@ -43,15 +43,19 @@ test.each([
 });
 
 test.each([
-  ['item-0000000001', 1],
-  ['item-0000000000', undefined],
-])('an undo into a recreated queue reports whether creates will reach %s', async (child, colliding) => {
+  ['item-0000000001', 6, 0],
+  ['item-0000000000', 1, 1],
+])('an undo of %s into a recreated queue leaves the counter %i', async (child, counter, behind) => {
   const { world, create, readCounter, undoNewest } = await setUpParent(child);
   await world.runConsole('deleteall /t/q');
   await create('/t/q');
 
   const { counters } = await undoNewest();
-  expect([await readCounter(), counters?.behind.count, counters?.colliding?.count]).toEqual([1, 1, colliding]);
+  expect([await readCounter(), counters?.behind.count, counters?.colliding?.count]).toEqual([
+    counter,
+    behind,
+    undefined,
+  ]);
 });
 
 test('an undo leaves the counter of an empty container at 0, because the server would delete it', async () => {

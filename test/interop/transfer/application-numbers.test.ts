@@ -280,6 +280,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'counters and versions that app
     expect([(await run([...undo, '--keep-counters'])).code, await readCounter('a/idgen')]).toEqual([0, OVER_THE_LIMIT]);
   });
 
+  test('the undo of a deletion into a recreated queue waits for a decision above the limit', async () => {
+    await createQueue(OVER_THE_LIMIT);
+    const { undo } = await run(['delete', ...at('/a'), '--recursive', '--yes']);
+    await create({ a: '' });
+
+    expect([(await run(undo)).code, await readCounter('a')]).toEqual([1, 0]);
+    expect([(await run([...undo, '--keep-counters'])).code, await readCounter('a')]).toEqual([0, OVER_THE_LIMIT + 3]);
+  });
+
   test.each([
     ['copy', () => ['copy', ...sides(), ...OVERWRITE]],
     ['move', () => ['move', ...sides(), ...OVERWRITE]],

@@ -190,19 +190,14 @@ describeWithPrerequisites(['java', 'zookeeper'], 'sequence counters', () => {
   });
 
   test.each(Object.entries(DELETIONS))(
-    'the undo of a deletion by %s warns if the application has recreated the queue',
+    'the undo of a deletion by %s lets a queue continue that the application has recreated',
     async (_name, remove) => {
       await createQueue(5);
       const undo = await remove();
       await createParent('q', 0);
 
       const { out, err } = await undo();
-      expect([await readCounter('q'), out + err]).toEqual([3, expect.stringContaining('will fail with NodeExists')]);
-
-      // This is the repair that needs no archive.
-      const folder = join(world.home, 'queue');
-      await run(['export', ...at('/q'), '--format', 'dir', '-o', folder]);
-      await run(['import', folder, ...at('/q'), '--keep-counters']);
+      expect(out + err).not.toContain('NodeExists');
       expect((await enqueue()).path).toBe(absolute('q/item-0000000008'));
     },
   );

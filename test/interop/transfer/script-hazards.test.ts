@@ -219,6 +219,19 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a script', () => {
       expect([accepted.code, await readValues()]).toEqual([0, { ...KEPT, 'db-password': 'rotated' }]);
     });
 
+    test('skips a new znode with its name and another value in another folder', async () => {
+      await create({ ...KEPT, old: '', pub: '' });
+      await create({ 'old/db-password': 'hunter2' }, PRIVATE);
+      const before = await read();
+
+      const { code, out, err } = await run([
+        ...importFiles({ ...KEPT, 'pub/db-password': 'rotated' }),
+        ...MIRROR,
+        '--yes',
+      ]);
+      expect([code === 0, out + err, await read()]).toEqual([false, expect.stringContaining('--accept-acl'), before]);
+    });
+
     test('skips the successor of a private folder, also in a second run', async () => {
       await create(KEPT);
       await create({ secrets: '', 'secrets/db': 'hunter2' }, PRIVATE);

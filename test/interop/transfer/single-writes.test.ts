@@ -82,12 +82,28 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a write in a script', () => {
       expect(await readAcl('/drop/a')).toBe(OPEN_ACL_TEXT);
     });
 
-    test('a znode is open if everyone can read its parent', async () => {
-      await create({ readable: '' }, READABLE);
+    test.each(ROUTES)('%s inherits from a parent that everyone can only read', async (name, write) => {
+      await create({ vault: '' }, READABLE);
+
+      expect((await write()).code).toBe(0);
+      expect(await readAcl(name === 'create -p' ? '/vault/a/b' : '/vault/a')).toBe(READABLE);
+    });
+
+    test('such a parent with hidden hashes needs a stated ACL, and a stranger gets NoAuth', async () => {
+      await create({ kafka: '' }, `${FOREIGN},${PRIVATE.replace(/a$/, '')},world:anyone:r`);
+      const command = ['create', ...at('/kafka/a')];
+
+      expect(await run(command)).toMatchObject({ code: 1, err: expect.stringContaining('"create --acl"') });
+      expect((await run(command, { ZOOSCOPE_AUTH: '' })).err).toContain('grants CREATE only to');
+      expect(await run([...command, '--acl', OPEN_ACL_TEXT])).toMatchObject(SILENT_SUCCESS);
+    });
+
+    test('a znode is open if everyone can read and change its parent', async () => {
+      await create({ shared: '' }, `${PRIVATE},world:anyone:cr`);
 
       expect(await run(['create', ...at('/a')])).toMatchObject(SILENT_SUCCESS);
-      expect((await run(['create', ...at('/readable/a')])).err).toContain('is protected');
-      expect([await readAcl('/a'), await readAcl('/readable/a')]).toEqual([OPEN_ACL_TEXT, OPEN_ACL_TEXT]);
+      expect((await run(['create', ...at('/shared/a')])).err).toContain('is not inherited');
+      expect([await readAcl('/a'), await readAcl('/shared/a')]).toEqual([OPEN_ACL_TEXT, OPEN_ACL_TEXT]);
     });
 
     test('the client library keeps the open default below a private parent', async () => {

@@ -2,9 +2,14 @@
 
 import type { CancelSignal } from '#core/base/signal.ts';
 import type { ZooKeeper } from '#core/client/api.ts';
-import { znodeExists } from '#core/client/znode-existence.ts';
+import { getStatIfReadable } from '#core/client/znode-existence.ts';
+import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { ListedVersionFinder } from '#core/transfer/counters/application-numbers.ts';
-import { isCounterRequired, MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/counter-usage.ts';
+import {
+  isBehindEntries,
+  isCounterRequired,
+  MAX_DEFAULT_COUNTER_STEPS,
+} from '#core/transfer/counters/counter-usage.ts';
 import { RequiredSteps, toVersionCounter, type CreatedCounter } from '#core/transfer/counters/created-counters.ts';
 import { isEmptyContainer, LowerCounterFinder } from '#core/transfer/counters/transaction-counters.ts';
 import type { UndoPlan } from './undo-plan.ts';
@@ -24,10 +29,13 @@ export async function measureRequiredSteps(
   const required = new RequiredSteps();
   if (plan.summary.maxCounterSteps <= MAX_DEFAULT_COUNTER_STEPS) return required;
 
-  // A znode that has survived the operation needs no steps. After an earlier undo, one that exists may still lack them.
+  // Of the existing znodes, only a recreated queue needs steps. After an earlier undo, any of them may still lack some.
   const counters = await listRequiredCounters(plan);
-  const isSpared = async (bulk: ZooKeeper, { path }: CreatedCounter): Promise<boolean> =>
-    operation.state !== 'partly' && (await znodeExists(bulk, path, { signal }));
+  const isSpared = async (bulk: ZooKeeper, { path, target, childNames }: CreatedCounter): Promise<boolean> => {
+    const stat = operation.state === 'partly' ? null : await getStatIfReadable(bulk, path, { signal });
+    if (stat === null) return false;
+    return stat === undefined || !isBehindEntries(getSequenceCounter(stat) + target, childNames);
+  };
   const spared = await read((bulk) => bulk.scheduler.map(counters, signal, (counter) => isSpared(bulk, counter)));
   for (const [at, counter] of counters.entries()) if (spared[at] !== true) required.add(counter);
   return required;

@@ -5,7 +5,7 @@ import { getSequenceCounter } from '#core/model/sequence-counters.ts';
 import { getParentPath } from '#core/model/znode-path.ts';
 import type { LiveSubtreeRef } from '#core/transfer/api.ts';
 import { ListedVersionFinder } from '#core/transfer/counters/application-numbers.ts';
-import { justifiesSteps } from '#core/transfer/counters/counter-usage.ts';
+import { isBehindEntries, justifiesSteps } from '#core/transfer/counters/counter-usage.ts';
 import {
   CreatedCounterKeeper,
   toVersionCounter,
@@ -63,7 +63,7 @@ export class UndoCounterRestorer {
 
     const counters = this.#finder.counters.filter(({ path }) => !this.#incomplete.has(path));
     await endpoint.scheduler.map(counters, endpoint.signal, async (counter) => {
-      if (!(await mayAdvance(counter.path))) return reportExistingParent(run, context, counter);
+      if (!(await mayAdvance(counter.path))) return checkExistingParent(run, context, keeper, counter);
 
       const isWanted = keepCounters ?? justifiesSteps(counter, context.isMove ? 'move' : 'undo');
       if (!endpoint.capabilities.cversionCountsChildren) {
@@ -88,15 +88,19 @@ export class UndoCounterRestorer {
   }
 }
 
-/** An existing parent is not advanced by default, but its counter may now be too low for the restored children. */
-async function reportExistingParent(
+/** An existing parent is advanced only if it is a queue that could not take new entries after the restored ones. */
+async function checkExistingParent(
   run: TransferJobRun,
-  { endpoint }: UndoContext,
+  { endpoint, keepCounters }: UndoContext,
+  keeper: CreatedCounterKeeper,
   counter: CreatedCounter,
 ): Promise<void> {
   if (counter.childNames.highest === null || !endpoint.capabilities.cversionCountsChildren) return;
 
   const stat = await endpoint.read((client) => getStatIfReadable(client, counter.path));
   const target = stat == null ? null : getSequenceCounter(stat);
-  if (target !== null && target < counter.source) run.counters.addNotKept({ ...counter, target });
+  if (target === null || target >= counter.source) return;
+
+  if (keepCounters !== false && isBehindEntries(target, counter.childNames)) keeper.add({ ...counter, target });
+  else run.counters.addNotKept({ ...counter, target });
 }

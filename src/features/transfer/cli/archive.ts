@@ -112,21 +112,6 @@ export async function summarizeArchive(command: TransferCommand, result: JobResu
   return { file, restore, ...warning, needsAuth, ...(command.hasPartialArchive && { isPartial: true }) };
 }
 
-/** Returns the import that gives the restored znodes all their counters, or null unless the command is an import. */
-export function formatCounterRepairCommand({ task, settings }: TransferCommand): string | null {
-  if (task.verb !== 'import') return null;
-
-  const { file, part, edited } = task.from;
-  const options = [
-    ...(part === '' ? [] : ['--subpath', `/${part}`]),
-    ...['--policy', 'skip', '--keep-counters'],
-    ...(edited === true ? ['--allow-edited'] : []),
-    ...formatAccessOptions(settings.accessTo),
-  ];
-  const connect = formatConnectArgument(task.to.connect, settings.accessTo);
-  return formatImportCommand(file, { connect, path: task.to.path, options });
-}
-
 const formatImportCommand = (file: string, { connect, path, options }: Omit<RestoreStep, 'side'>): string =>
   [
     'zooscope import',

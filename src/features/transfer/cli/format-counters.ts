@@ -6,7 +6,6 @@ import { escapeForDisplay } from '#core/model/display-escape.ts';
 import { formatWarningPaths } from '#core/model/job-warnings.ts';
 import { splitLowerCounters, type CounterDifferenceGroup, type CounterSummary } from '#core/model/sequence-counters.ts';
 import { MAX_DEFAULT_COUNTER_STEPS } from '#core/transfer/counters/counter-usage.ts';
-import { formatCounterRepairCommand } from './archive.ts';
 import type { TransferCommand, TransferOperationAndOperands } from './parsed-command.ts';
 
 function formatExamples({ count, examples }: CounterDifferenceGroup, [first, second]: readonly string[]): string {
@@ -84,30 +83,19 @@ function adviseOnLowerCounters({ task }: TransferCommand): string {
     : 'Use --keep-counters to copy the counters.';
 }
 
-function describeCollisions(repair: string | null, { count, examples }: CounterDifferenceGroup): string {
+function describeCollisions({ count, examples }: CounterDifferenceGroup): string {
   const paths = formatWarningPaths({ count, paths: examples.map(({ path }) => path) });
-  const problem = `the next numbers below ${paths} belong to existing children, so sequential creates will fail with NodeExists.`;
-
-  return repair === null
-    ? problem
-    : `${problem} To advance the counters, run this before those children are consumed: ${repair}`;
+  return `the next numbers below ${paths} belong to existing children, so sequential creates will fail with NodeExists.`;
 }
 
 /** Returns the warnings about the counters that a copy, a move or an import leaves different. */
 export function listCounterWarnings(command: TransferCommand, counters: CounterSummary | undefined): string[] {
   if (!('policy' in command.task)) return [];
-  return describeCounterProblems(counters, adviseOnLowerCounters(command), formatCounterRepairCommand(command));
+  return describeCounterProblems(counters, adviseOnLowerCounters(command));
 }
 
-/**
- * @param advice It follows the warning about lower counters.
- * @param repair The command that advances colliding counters, if there is one.
- */
-export function describeCounterProblems(
-  counters: CounterSummary | undefined,
-  advice: string,
-  repair: string | null,
-): string[] {
+/** @param advice It follows the warning about lower counters. */
+export function describeCounterProblems(counters: CounterSummary | undefined, advice: string): string[] {
   if (counters === undefined) return [];
   const { ahead, unknown, colliding } = counters;
   const { lost } = splitLowerCounters(counters);
@@ -117,7 +105,7 @@ export function describeCounterProblems(
   return [
     lost.count > 0 &&
       `${describe(lost, 'lower')} This matters only if an application creates sequential znodes there. Their numbers would repeat${risk}. ${advice}`,
-    colliding !== undefined && describeCollisions(repair, colliding),
+    colliding !== undefined && describeCollisions(colliding),
     ahead.count > 0 &&
       `${describe(ahead, 'higher')} A counter cannot be lowered, so new sequential znodes will skip numbers.`,
     unknown > 0 &&

@@ -22,7 +22,7 @@ export function listPartialArchiveNotices({ archive, job }: HistoryOperation, na
 export function listAdvice({ counters, progress }: JobResult, reasons: ReadonlySet<string | null>): string[] {
   const { exposesValue, aclMasked } = progress.leftOut;
   return [
-    ...describeCounterProblems(counters, COUNTER_ADVICE, null).map((text) => `warning: ${text}`),
+    ...describeCounterProblems(counters, COUNTER_ADVICE).map((text) => `warning: ${text}`),
     exposesValue !== undefined &&
       `skipped ${formatNodeCount(exposesValue)} whose private value would get more readers. Check the ACL and the value first, or use --accept-acl`,
     aclMasked !== undefined &&

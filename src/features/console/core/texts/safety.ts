@@ -120,7 +120,7 @@ export const CONSOLE_SAFETY_TEXTS_EN = {
     'The passwords in some ACLs may differ, because their digest hashes are hidden. Add credentials with ADMIN permission, or accept hidden hashes with --no-strict.',
   countersSkipped: 'The sequence counters of {paths} are not advanced, because no child is sequential.',
   countersCollide:
-    'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers. To repair this, run "zooscope export --format dir" on the parent, and then "zooscope import --keep-counters".',
+    'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers.',
   countersUnknown:
     'The sequence {nodes|counter of {nodes} znode|counters of {nodes} znodes} may be reset. Counters cannot be read on ClickHouse Keeper, or without permission to read the znode.',
   moveLosesMode: 'Container and TTL znodes become persistent, because the server does not reveal their create mode.',

@@ -46,7 +46,9 @@ function createGenerator(seed: number) {
   };
   const entry = (): Acl => {
     const scheme = ['x509', 'sasl', 'my-scheme', 'ip'][randomIntBelow(random, 4)]!;
-    return { perms: randomIntBelow(random, 32), id: { scheme, id: text() } };
+    // The parser refuses a malformed subject.
+    const id = scheme === 'x509' ? text().replaceAll('=', ':') : text();
+    return { perms: randomIntBelow(random, 32), id: { scheme, id } };
   };
   return {
     name,

@@ -88,7 +88,7 @@ export const jobsMessages = {
     skipped:
       'The sequence {n|counter of {n} znode is|counters of {n} znodes are} not advanced, because no child is sequential: {paths}.',
     colliding:
-      'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers. To repair this, export the parent as a folder, and import that folder with “Require all counters, without a limit”.',
+      'Creating sequential znodes below {paths} will fail with NodeExists, because existing children have the next numbers.',
     notAdvanced:
       'The sequence {n|counter of {n} znode stays|counters of {n} znodes stay} lower in the target: {paths}. The counters of empty containers and of failed znodes are not advanced.',
     ahead:

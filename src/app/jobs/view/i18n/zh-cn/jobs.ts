@@ -71,8 +71,7 @@ export const jobsMessages: TranslationOf<typeof enTransfer> = {
     notRestored:
       '{n} 个节点的顺序计数器未能恢复：{paths}。在其下新建的顺序节点会重复使用之前的序号。撤销只恢复其重新创建的节点的计数器，总共最多推进 10,000 步，且需要 ACL 和配额允许。撤销删除时，会跳过没有顺序子节点的节点。',
     skipped: '{n} 个节点没有顺序子节点，因此不推进其顺序计数器：{paths}。',
-    colliding:
-      '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。如需修复，请将父节点导出为文件夹，再勾选“必须保留全部计数器，不限步数”导入该文件夹。',
+    colliding: '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。',
     notAdvanced: '目标中 {n} 个节点的顺序计数器仍低于源节点：{paths}。空容器节点和失败节点的计数器不会被推进。',
     ahead: '目标中 {n} 个节点的顺序计数器高于源节点，且无法调低：{paths}。',
     differ: '{n} 个节点的顺序计数器不同：{paths}。如需将其列为差异，请勾选“顺序计数器”。',

@@ -99,8 +99,7 @@ export const safetyTranslations: TemplateTranslations<'consoleOutput', typeof CO
     hashesHidden:
       '部分 ACL 的摘要哈希被隐藏，其中的密码可能不同。请添加具有 ADMIN 权限的凭据，或添加 --no-strict 接受隐藏的哈希。',
     countersSkipped: '{paths} 没有顺序子节点，因此不推进其顺序计数器。',
-    countersCollide:
-      '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。如需修复，请对父节点运行“zooscope export --format dir”，再运行“zooscope import --keep-counters”。',
+    countersCollide: '在 {paths} 下创建顺序节点会因 NodeExists 而失败，因为现有子节点已占用后续序号。',
     countersUnknown:
       '{nodes} 个节点的顺序计数器可能被重置。在 ClickHouse Keeper 上，或没有节点的读取权限时，无法读取计数器。',
     moveLosesMode: '服务器不提供节点类型，因此容器节点和 TTL 节点会变为持久节点。',
