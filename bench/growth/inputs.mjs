@@ -120,17 +120,20 @@ export const CONFIGS = {
     ),
 };
 
-/** @type {Input} */
-export const LARGE_YAML = {
-  name: 'yaml',
+/** @param {string} name @param {number} kilobytes @returns {Input} */
+const describeYamlValues = (name, kilobytes) => ({
+  name,
   size: 200,
-  unit: 'YAML values of 20 kB',
+  unit: `YAML values of ${kilobytes} kB`,
   build: (root, size, stage) =>
     buildValues(
       root,
-      times(size, (n) => toYaml(listServices(100, n, stage))),
+      times(size, (n) => toYaml(listServices(5 * kilobytes, n, stage))),
     ),
-};
+});
+
+export const LARGE_YAML = describeYamlValues('yaml', 20);
+export const SMALL_YAML = describeYamlValues('small-yaml', 2);
 
 /** It has one YAML value, in which every service differs. @type {Input} */
 export const MANY_SETTINGS = {
