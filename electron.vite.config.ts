@@ -15,7 +15,7 @@ import { defineConfig } from 'electron-vite';
 import type { Plugin } from 'vite';
 import { patchJsYaml } from './scripts/lib/patch-js-yaml.mjs';
 
-patchJsYaml();
+patchJsYaml(import.meta.dirname);
 
 const at = (path: string): string => join(import.meta.dirname, path);
 

@@ -11,7 +11,7 @@ import { createElectronPool } from './test/support/electron-pool.ts';
 import { findElectron } from './test/support/electron.ts';
 
 addToolsToPath();
-patchJsYaml();
+patchJsYaml(import.meta.dirname);
 
 const seconds = (count: number): number => count * 1000;
 

@@ -46,7 +46,8 @@ function listContenders({ zooscope, yq, zkCli }) {
   const contenders = apps.map((app) => ({ name: app.name, run: () => zooscope(bench, app) }));
   const [app] = apps;
   const program = options.yq;
-  if (yq && app && program !== undefined) contenders.push({ name: 'export and yq', run: () => yq(bench, app, program) });
+  if (yq && app && program !== undefined)
+    contenders.push({ name: 'export and yq', run: () => yq(bench, app, program) });
   // zkCli would need a round trip for each znode.
   if (zkCli && roundTripMs === 0 && !options['no-zkcli']) contenders.push({ name: 'zkCli', run: () => zkCli(bench) });
   return contenders;

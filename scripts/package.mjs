@@ -79,7 +79,7 @@ function removeUnreachableTypes(directory) {
 // run has this variable.
 const isPackingClone = basename(root).startsWith('git-clone') && env['_PACOTE_NO_PREPARE_'] === undefined;
 if (isPackingClone) repairGlobalInstall();
-patchJsYaml();
+if (existsSync(join(root, 'node_modules', 'js-yaml'))) patchJsYaml(root);
 if (isPackingClone || env['npm_lifecycle_event'] === 'prepack') {
   await buildAppIfStale();
   writeClientTypes();

@@ -59,7 +59,13 @@ function describeSettingJobs(suffix, input, size) {
         checkCount('hits', (await app.runCommand(['find', address, root, FIELD_FILTER, '-q'])).length, size),
       async yq(bench, app, program) {
         const query = 'select(.services.service-1.enabled == true) | filename';
-        const lines = await bench.runProgram([program, '-N', '-p=yaml', query, ...(await exportAsFiles(bench, app, root))]);
+        const lines = await bench.runProgram([
+          program,
+          '-N',
+          '-p=yaml',
+          query,
+          ...(await exportAsFiles(bench, app, root)),
+        ]);
         checkCount('hits', lines.length, size);
       },
     },

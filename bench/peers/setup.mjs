@@ -62,7 +62,10 @@ function addUsage(meter, { ms, micros, peak }) {
 async function runProgram(meter, [command = '', ...args], exitCode = 0) {
   const file = createFileName();
   const stdout = openSync(file, 'w');
-  addUsage(meter, await runProgramAndMeasureUsage(command, args, { stdout, exitCode }).finally(() => closeSync(stdout)));
+  addUsage(
+    meter,
+    await runProgramAndMeasureUsage(command, args, { stdout, exitCode }).finally(() => closeSync(stdout)),
+  );
   return readFileSync(file, 'utf8').split('\n').slice(0, -1);
 }
 

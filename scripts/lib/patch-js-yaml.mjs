@@ -1,7 +1,7 @@
 /**
- * Patches the installed js-yaml, so that it accepts what SnakeYAML does. `npm ci` applies the patch. So do the build and
- * Vitest as they start, because an installation may have skipped its scripts. test/unit/core/values/fields/parse-yaml.test.ts
- * fails without any of these changes, except the one that only saves time.
+ * Patches the installed js-yaml, so that it accepts what SnakeYAML does, and runs three times as fast. `npm ci` applies
+ * the patch. So do the build and Vitest as they start, because an installation may have skipped its scripts.
+ * parse-yaml.test.ts has a case for each change of behaviour.
  */
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -39,9 +39,28 @@ const CHANGES = [
     to: 'if (state.position === state.lineStart && state.input.charCodeAt(state.position) === 45',
   },
   {
-    reason: 'The parser never gets such characters, and the search for them takes a fifth of its time.',
+    reason: 'The parser never gets such characters, so the search for them only costs time.',
     from: 'function checkPrintable(state, start, end) {',
     to: 'function checkPrintable(state, start, end) { return;',
+  },
+  {
+    reason: 'In Node 20, each spread gives the state a new shape, which halves the speed.',
+    from: '\t\t...DEFAULT_PARSER_OPTIONS,\n\t\t...options,\n\t\tinput:',
+    to: '\t\tmaxDepth: options.maxDepth,\n\t\tinput:',
+  },
+  {
+    reason: 'For the start of each map, `splice` takes as long as the rest of the parser.',
+    from: 'state.events.splice(beforeKey.eventsLength, 0, {',
+    to: 'insertEvent(state.events, beforeKey.eventsLength, {',
+  },
+  {
+    reason: 'This replaces it.',
+    from: 'function addAliasEvent(',
+    to: `function insertEvent(events, index, event) {
+      for (let at = events.length; at > index; at--) events[at] = events[at - 1];
+      events[index] = event;
+    }
+    function addAliasEvent(`,
   },
   {
     reason: 'The events before an error show which quote or bracket is still open.',
@@ -56,11 +75,12 @@ function replaceFile(/** @type {string} */ file, /** @type {string} */ text) {
   renameSync(`${file}.${process.pid}`, file);
 }
 
-/** Does nothing if the patch is up to date, or if the development dependencies are not installed. */
-export function patchJsYaml(root = join(import.meta.dirname, '..', '..')) {
+/**
+ * Does nothing if the patch is up to date.
+ * @param {string} root The checkout. This file cannot find it, because electron-vite bundles it into its configuration.
+ */
+export function patchJsYaml(root) {
   const file = join(root, 'node_modules', 'js-yaml', 'dist', 'js-yaml.mjs');
-  if (!existsSync(file)) return;
-
   const installed = readFileSync(file, 'utf8');
   const originalFile = `${file}.original`;
   if (!existsSync(originalFile)) replaceFile(originalFile, installed);

@@ -31,6 +31,26 @@ export function getFingerprint(field: Field | undefined): string {
   return fingerprint;
 }
 
+/** Compares the fingerprints, but builds them only for maps whose keys differ. Most of two texts is usually the same. */
+export function haveSameMeaning(a: Field, b: Field): boolean {
+  if (a.tag !== b.tag || a.anchor !== b.anchor) return false;
+
+  if (a.kind === 'scalar' && b.kind === 'scalar')
+    return (a.value === b.value && a.type === b.type && a.style === b.style) || describeScalar(a) === describeScalar(b);
+  if (a.kind === 'list' && b.kind === 'list')
+    return (
+      a.items.length === b.items.length && a.items.every((item, at) => haveSameMeaning(item, b.items[at] as Field))
+    );
+  if (a.kind === 'map' && b.kind === 'map' && haveSameSimpleKeys(a, b))
+    return a.entries.every(({ value }, at) => haveSameMeaning(value, (b.entries[at] as FieldEntry).value));
+
+  return a.kind === b.kind && getFingerprint(a) === getFingerprint(b);
+}
+
+const haveSameSimpleKeys = (a: MapField, b: MapField): boolean =>
+  a.entries.length === b.entries.length &&
+  a.entries.every(({ key }, at) => key === b.entries[at]?.key && !key.includes('['));
+
 function describeContent(field: Field): string {
   switch (field.kind) {
     case 'scalar':

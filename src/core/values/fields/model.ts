@@ -138,12 +138,16 @@ export function listAllFields(roots: readonly Field[]): Field[] {
   const fields: Field[] = [];
   const add = (field: Field): void => {
     fields.push(field);
-    listChildFields(field).forEach(add);
+    if (field.kind === 'map') for (const { value } of field.entries) add(value);
+    if (field.kind === 'list') for (const item of field.items) add(item);
   };
 
   roots.forEach(add);
   return fields;
 }
+
+/** Whether a key may stand for several steps, as `db.host` and `hosts[0]` do. */
+export const isCompoundKey = (key: string): boolean => key.includes('.') || key.includes('[');
 
 /** Splits `hosts[0].name` into `hosts`, 0 and `name`. As in Spring, the dots in `levels[com.shop]` do not split. */
 export function splitDottedKey(key: string): FieldPath {

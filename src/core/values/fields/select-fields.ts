@@ -6,6 +6,7 @@
 
 import type { TimeSlicedTask } from '../../tasks/time-slicer.ts';
 import {
+  isCompoundKey,
   listAllFields,
   splitDottedKey,
   type Field,
@@ -77,7 +78,7 @@ export function* selectFields(
   path: readonly FieldPathStep[],
   { omitsOverridden = false, joinsDottedKeys = false }: SelectionOptions = {},
 ): TimeSlicedTask<SelectedField[] | null> {
-  const navigator = new Navigator(resolveAliases(root), omitsOverridden);
+  const navigator = new Navigator(root, omitsOverridden);
 
   let positions: readonly Position[] = [toPosition(root)];
   for (const step of path) positions = yield* navigator.follow(positions, step);
@@ -157,17 +158,18 @@ class PositionSet {
   }
 }
 
-const keepLastEntries = ({ entries }: MapField): FieldEntry[] => [
+const keepLastEntries = (entries: readonly FieldEntry[]): FieldEntry[] => [
   ...new Map(entries.map((entry) => [entry.key, entry])).values(),
 ];
 
 class Navigator {
-  readonly #aliasTargets: ReadonlyMap<Field, Field>;
+  readonly #root: Field;
   readonly #omitsOverridden: boolean;
+  #aliasTargets: ReadonlyMap<Field, Field> | undefined;
   #mergedCount = 0;
 
-  constructor(aliasTargets: ReadonlyMap<Field, Field>, omitsOverridden: boolean) {
-    this.#aliasTargets = aliasTargets;
+  constructor(root: Field, omitsOverridden: boolean) {
+    this.#root = root;
     this.#omitsOverridden = omitsOverridden;
   }
 
@@ -176,6 +178,9 @@ class Navigator {
   }
 
   resolve(field: Field): Field {
+    if (field.kind !== 'alias') return field;
+
+    this.#aliasTargets ??= resolveAliases(this.#root);
     return this.#aliasTargets.get(field) ?? field;
   }
 
@@ -187,7 +192,7 @@ class Navigator {
     // A deep step appends to the parents while it iterates over them.
     for (const parent of parents.positions) {
       if (this.isExhausted) return [];
-      for (const [name, child] of this.#listChildren(parent)) {
+      for (const [name, child] of this.#listChildren(parent, deep ? null : key)) {
         if (key === null || String(key) === String(name)) found.add(child);
         if (deep) parents.add(child);
         yield;
@@ -197,23 +202,31 @@ class Navigator {
     return found.positions;
   }
 
-  *#listChildren(position: Position): Generator<Child> {
+  /** @param wanted If it is not null, entries that cannot have this name are left out. */
+  *#listChildren(position: Position, wanted: FieldPathStep['key']): Generator<Child> {
     const [next, ...remaining] = position.remaining;
-    if (next !== undefined) return yield [next, { ...position, remaining }];
+    if (next !== undefined) return yield [next, { field: position.field, keyStart: position.keyStart, remaining }];
 
     const field = this.resolve(position.field);
     if (field.kind === 'list') for (const [index, item] of field.items.entries()) yield [index, toPosition(item)];
     if (field.kind !== 'map') return;
 
-    for (const { key, keyRange, value } of this.#listEntries(field)) {
+    for (const { key, keyRange, value } of this.#listEntries(field, String(wanted ?? ''))) {
       yield [key, { field: value, keyStart: keyRange.start, remaining: [] }];
-      const [first = key, ...rest] = DOTTED_KEY.test(key) ? splitDottedKey(key) : [];
+      const [first = key, ...rest] = isCompoundKey(key) && DOTTED_KEY.test(key) ? splitDottedKey(key) : [];
       if (first !== key) yield [first, { field: value, keyStart: keyRange.start, remaining: rest }];
     }
   }
 
+  #listEntries(map: MapField, wanted: string): Iterable<FieldEntry> {
+    if (map.entries.some(({ key }) => key === MERGE_KEY)) return this.#mergeEntries(map);
+
+    const entries = map.entries.filter(({ key }) => key.includes(wanted));
+    return this.#omitsOverridden && entries.length > 1 ? keepLastEntries(entries) : entries;
+  }
+
   /** Applies the merge keys. A map's own key wins over a merged one, and an earlier merged map over a later one. */
-  *#listEntries(map: MapField): Generator<FieldEntry> {
+  *#mergeEntries(map: MapField): Generator<FieldEntry> {
     const visited = new Set<MapField>();
     const overridden = new Set<string>();
     const pending = [map];
@@ -226,7 +239,7 @@ class Navigator {
       this.#mergedCount += merged.length + (current === map ? 0 : current.entries.length);
       if (this.isExhausted) return;
 
-      const entries = this.#omitsOverridden ? keepLastEntries(current) : current.entries;
+      const entries = this.#omitsOverridden ? keepLastEntries(current.entries) : current.entries;
       yield* entries.filter((entry) => !overridden.has(entry.key) && this.#listMergedMaps(entry).length === 0);
       for (const { key } of current.entries) overridden.add(key);
       for (const each of merged.reverse()) pending.push(each);

@@ -138,9 +138,21 @@ function* visitZnode(search: RunningSearch, path: string, entry: ZnodeRecordOrSk
   let verdict = yield* evaluateFilterInSteps(filter, node, filterContext);
   if (verdict === null && search.needsData && !isSkippedEntry(entry)) {
     counts.values++;
-    const { unopened, ...texts } = extractFilterTexts(entry.data);
+    const { unopened, text, storedText, unescapedText, binary } = extractFilterTexts(entry.data);
     if (unopened) counts.unopened = countSkipped(counts.unopened, path);
-    node = { ...node, ...texts, unescapedText: unescape ? texts.unescapedText : undefined };
+    // Spreading these objects would take a tenth of a search of small values.
+    const { kind, stat, acl, bytes } = node;
+    node = {
+      path,
+      kind,
+      stat,
+      acl,
+      bytes,
+      text,
+      storedText,
+      unescapedText: unescape ? unescapedText : undefined,
+      binary,
+    };
     verdict = yield* evaluateFilterInSteps(filter, node, filterContext);
   }
 

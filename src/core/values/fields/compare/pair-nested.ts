@@ -1,10 +1,18 @@
 /** Pairs the settings of two documents of JSON or YAML. */
 
 import type { FieldChange, NewKey, NewValue } from '../change/field-change.ts';
-import { getFingerprint } from '../meaning.ts';
+import { haveSameMeaning } from '../meaning.ts';
 import type { Field, ListField, MapField } from '../model.ts';
 import type { Settings } from '../read-settings.ts';
-import { flattenMap, joinKeys, listDots, type FlatMap, type NamedEntry, type SettingName } from './flat-map.ts';
+import {
+  findCommonValues,
+  flattenMap,
+  joinKeys,
+  listDots,
+  type FlatMap,
+  type NamedEntry,
+  type SettingName,
+} from './flat-map.ts';
 import { joinIndexedKeys } from './indexed-keys.ts';
 import { findPredecessors, nameListItem, type SettingPair } from './setting-pair.ts';
 
@@ -45,7 +53,7 @@ class NestedPairing {
   }
 
   compare(source: Field, target: Field, name: SettingName): void {
-    if (getFingerprint(source) === getFingerprint(target)) return;
+    if (haveSameMeaning(source, target)) return;
 
     if (source.tag === target.tag && source.kind === 'map' && target.kind === 'map') {
       // An empty map is a setting, so it cannot be emptied or filled key by key.
@@ -91,12 +99,15 @@ class NestedPairing {
 
   /** If one side has a map where the other has a single value, that map is one setting. */
   #flattenBoth(sourceMap: MapField, targetMap: MapField, name: SettingName): [FlatMap, FlatMap] {
-    const source = flattenMap(sourceMap, name, this.#joinsDots);
-    const target = flattenMap(targetMap, name, this.#joinsDots);
+    const omitted = findCommonValues(sourceMap, targetMap);
+    const source = flattenMap(sourceMap, name, this.#joinsDots, { omitted });
+    const target = flattenMap(targetMap, name, this.#joinsDots, { omitted });
 
     const join = (map: MapField, own: FlatMap, other: FlatMap): FlatMap => {
       const isOneSetting = (id: string) => other.settings.has(id) && !other.parentIds.has(id) && !own.settings.has(id);
-      return [...own.maps.keys()].some(isOneSetting) ? flattenMap(map, name, this.#joinsDots, isOneSetting) : own;
+      return [...own.maps.keys()].some(isOneSetting)
+        ? flattenMap(map, name, this.#joinsDots, { omitted, isOneSetting })
+        : own;
     };
     return [join(sourceMap, source, target), join(targetMap, target, source)];
   }

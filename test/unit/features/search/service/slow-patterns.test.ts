@@ -79,19 +79,19 @@ test('a search for plain text never pauses', async () => {
   expect([hits.length, state.pauses]).toEqual([3, 0]);
 });
 
-/** The error at its end means that only the parser takes time. */
-const LONG_YAML = { yaml: `${'host: a\n'.repeat(2_000)}port: [` };
+/** The error at the end of each value means that only the parser takes time. A value is parsed in one step. */
+const YAML_VALUES = Object.fromEntries(Array.from({ length: 10 }, (_, n) => [`yaml-${n}`, 'host: a\nport: [']));
 
-test('a search can be cancelled while it parses one YAML value', async () => {
-  const { ended, counts } = startSearch('field $.host', (control) => control.cancel(), LONG_YAML);
+test('a search can be cancelled between the YAML values that it parses', async () => {
+  const { ended, counts } = startSearch('field $.host', (control) => control.cancel(), YAML_VALUES);
   await expect(ended).rejects.toThrow(CancelledError);
-  expect(counts.unparsed).toBeUndefined();
+  expect(counts.nodes).toBeLessThan(10);
 });
 
 test("parsing counts towards a viewer's time, and needs none for a value without the name", async () => {
   const searchAsViewer = (filter: string): Promise<void> => {
-    const { ended, control } = startSearch(filter, undefined, LONG_YAML);
-    control.slicer.limit = { ...VIEWER_MATCHING_LIMIT, ms: 100 };
+    const { ended, control } = startSearch(filter, undefined, YAML_VALUES);
+    control.slicer.limit = { ...VIEWER_MATCHING_LIMIT, ms: 75 };
     return ended;
   };
   await expect(searchAsViewer('field $.host')).rejects.toMatchObject({ code: 'ViewOnly' });
