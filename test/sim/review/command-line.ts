@@ -74,9 +74,15 @@ export async function runCommand(home: string, argv: readonly string[], { answer
 /** Returns the import that restores the job's archive. */
 async function findRestoreCommand(home: string, id: string | undefined): Promise<string[]> {
   const job = id === undefined ? undefined : (await listArchivedJobs(home)).find((each) => each.id === id);
-  return (
-    job?.record.steps.flatMap(({ connect, path, options }) => ['import', job.file!, ...connect, path, ...options]) ?? []
-  );
+  if (job === undefined) return [];
+
+  const { kind, steps } = job.record;
+  return steps.flatMap(({ side, path, connectOptions, mayLackTrailer }) => [
+    ...['import', job.file!, String(connectOptions['connect']), path, '--policy', 'unchanged'],
+    ...(kind === 'move' ? ['--subpath', `/${side.toLowerCase()}`] : []),
+    ...(kind === 'delete' || side === 'FROM' ? [] : ['--remove-extra']),
+    ...(mayLackTrailer ? ['--allow-edited'] : []),
+  ]);
 }
 
 /** Creates a new folder with these files, and returns its path. */

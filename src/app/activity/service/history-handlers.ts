@@ -119,11 +119,11 @@ function createMoveLookup(
     async findClient(end) {
       if (laterSides.length > 0) return source.connection.client.bulk;
 
-      const { profileId, target, connectArguments } = end;
+      const { profileId, target, connectOptions } = end;
       const matching = connections.list().filter((each) => isOnConnection(end, each));
       const open = matching.find((each) => each.profileId === profileId) ?? matching[0];
       // Without a target, the saved connection of a command may lead to the copies by now.
-      if (open === undefined || (target === undefined && connectArguments !== undefined)) return null;
+      if (open === undefined || (target === undefined && connectOptions !== undefined)) return null;
 
       const connection = connections.get(open.connectionId);
       const mismatch = await findTargetMismatchInTime(ports.clock, target, connection);

@@ -4,7 +4,12 @@ import { Download } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import { listPendingSides } from '../../history/core/changes.ts';
-import { getEntryOrigin, isEntryRunning, type ActivityEntry } from '../../jobs/view/activity-entries.ts';
+import {
+  findRestToUndo,
+  getEntryOrigin,
+  isEntryRunning,
+  type ActivityEntry,
+} from '../../jobs/view/activity-entries.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
 import { useActivityStore } from '../../jobs/view/stores/activity.ts';
@@ -16,6 +21,8 @@ import { useExportDownload } from '../../jobs/view/use-export-download.ts';
 import DetailPane from '../../shared/view/components/patterns/DetailPane.vue';
 import DetailSection from '../../shared/view/components/patterns/DetailSection.vue';
 import type { ActivityEntryText } from '../../jobs/view/activity-text.ts';
+import { getUndoVerb, useUndoPreview } from './activity-actions.ts';
+import { useActivityListStore } from './stores/activity-list.ts';
 import ActivityOperationSection from './ActivityOperationSection.vue';
 import ActivityUndoSection from './ActivityUndoSection.vue';
 
@@ -24,9 +31,12 @@ const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
 const { dateTime, duration } = useFormat();
 const activity = useActivityStore();
+const list = useActivityListStore();
+const previewUndo = useUndoPreview();
 const download = useExportDownload();
 
 const command = computed(() => (entry.job === null ? null : jobToConsoleCommand(entry.job.work)));
+const rest = computed(() => findRestToUndo(entry, list.entries));
 const pending = computed(() => listPendingSides(entry.operations));
 const pendingNodes = computed(() => pending.value.reduce((sum, { nodes }) => sum + nodes, 0));
 const fields = computed(() => {
@@ -39,6 +49,7 @@ const fields = computed(() => {
     { label: t('activity.origin'), text: t(`activity.origins.${getEntryOrigin(entry)}`) },
     { label: t('jobs.job.started'), text: dateTime(entry.atMs) },
     { label: t('activity.duration'), text: job?.endedAtMs ? duration(Math.round(job.elapsedMs)) : '' },
+    { label: t('activity.exitCode'), text: `${entry.operations[0]?.outcome?.exitCode ?? ''}` },
     { label: t('activity.file'), text: work?.kind === 'export' ? work.file : source, mono: true },
     { label: t('activity.archive'), text: entry.operations[0]?.archive?.file ?? '', mono: true },
   ].filter((fact) => fact.text !== '');
@@ -54,6 +65,11 @@ const fields = computed(() => {
   >
     <DetailSection :fields="fields" />
     <ErrorNote v-if="entry.job?.failure" :failure="entry.job.failure" />
+    <div v-if="rest" class="hstack">
+      <Button size="small" variant="primary" @click="previewUndo(rest)">{{
+        t(`history.${getUndoVerb(rest)}Resume`)
+      }}</Button>
+    </div>
     <div v-if="entry.job" class="hstack wrap">
       <Button size="small" @click="activity.showJob(entry.key)">{{
         t(entry.job.work.kind === 'compare' ? 'activity.openComparison' : 'activity.openJob')

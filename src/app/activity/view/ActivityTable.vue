@@ -5,6 +5,7 @@ import { computed } from 'vue';
 import { formatPathsInText } from '#core/values/readable-names.ts';
 import {
   findOperationToUndo,
+  findRestToUndo,
   getEntryOrigin,
   isEntryRunning,
   type ActivityEntry,
@@ -22,6 +23,7 @@ import ActivityKindIcon from './ActivityKindIcon.vue';
 import ActivityStatusIcon from '../../jobs/view/ActivityStatusIcon.vue';
 import type { ActivityEntryText } from '../../jobs/view/activity-text.ts';
 import { getUndoVerb, useUndoPreview } from './activity-actions.ts';
+import { useActivityListStore } from './stores/activity-list.ts';
 
 export interface ActivityTableRow extends ActivityEntryText {
   readonly entry: ActivityEntry;
@@ -33,6 +35,7 @@ const { t } = useText();
 const { date, dateTime, shortTime } = useFormat();
 const app = useAppStore();
 const activity = useActivityStore();
+const list = useActivityListStore();
 const previewUndo = useUndoPreview();
 
 const columns = computed<TableColumn<ActivityTableRow>[]>(() => [
@@ -62,8 +65,10 @@ function getGroup({ entry }: ActivityTableRow): string {
 const getUndoable = (entry: ActivityEntry): ReturnType<typeof findOperationToUndo> =>
   entry.job !== null && canResumeJob(entry.job) ? undefined : findOperationToUndo(entry);
 
+const getRest = (entry: ActivityEntry): ReturnType<typeof findRestToUndo> => findRestToUndo(entry, list.entries);
+
 function undo(entry: ActivityEntry): void {
-  const operation = getUndoable(entry);
+  const operation = getRest(entry) ?? getUndoable(entry);
   if (operation !== undefined) previewUndo(operation);
 }
 </script>
@@ -113,8 +118,11 @@ function undo(entry: ActivityEntry): void {
       </span>
     </template>
     <template #buttons="{ row }">
+      <Button v-if="getRest(row.entry)" class="row-button" size="small" @click.stop="undo(row.entry)">{{
+        t('activity.retry')
+      }}</Button>
       <Button
-        v-if="getUndoable(row.entry)"
+        v-else-if="getUndoable(row.entry)"
         class="row-button"
         size="small"
         :icon="getUndoVerb(getUndoable(row.entry)) === 'redo' ? undefined : Undo2"

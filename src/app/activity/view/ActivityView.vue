@@ -2,7 +2,7 @@
 /** Lists the jobs and writes made from this computer, for one connection or for all, including closed ones. */
 import { MS_PER_DAY } from '#core/base/units.ts';
 import { Download, History } from '@lucide/vue';
-import { computed, ref, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { escapeForDisplay, unescapeDisplayText } from '#core/model/display-escape.ts';
 import { formatPathsInText, maskZnodeNames } from '#core/values/readable-names.ts';
 import {
@@ -10,9 +10,11 @@ import {
   affectsSubtree,
   getEntryOrigin,
   involvesProfile,
+  isEntryClearable,
   isEntryRunning,
   isInCategory,
   type ActivityCategory,
+  type ActivityEntry,
 } from '../../jobs/view/activity-entries.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
@@ -53,8 +55,8 @@ const category = ref<ActivityCategory>('all');
 const period = ref<(typeof PERIODS)[number]>('all');
 const allConnections = ref<boolean>(false);
 const selectedKey = ref<string | null>(null);
-/** The text of the open confirmation for "Clear history", or null. */
-const clearText = ref<string | null>(null);
+/** The open confirmation for "Clear history", with the entries that it has counted, or null. */
+const clearing = shallowRef<{ readonly text: string; readonly entries: readonly ActivityEntry[] } | null>(null);
 
 /** The saved connection of this view. An opened file has none, so its view lists all connections. */
 const profileId = computed(() => {
@@ -119,15 +121,24 @@ function exportRows(): void {
 
 async function confirmClear(): Promise<void> {
   const size = await list.readBytesOnDisk().catch(() => null);
-  clearText.value = [
-    t(showsAll.value ? 'activity.clearAllText' : 'activity.clearText', { name: connectionName.value }),
+  const clearable = entries.value.filter(isEntryClearable);
+  const hidden = clearable.length - rows.value.filter(({ entry }) => isEntryClearable(entry)).length;
+  const text = [
+    t(showsAll.value ? 'activity.clearAllText' : 'activity.clearText', {
+      n: clearable.length,
+      name: connectionName.value,
+    }),
+    ...(hidden > 0 ? [count('activity.clearHidden', hidden)] : []),
+    t('activity.clearEffects'),
     ...(size === null ? [] : [t('activity.diskUsage', { size: bytes(size) })]),
   ].join(' ');
+  clearing.value = { text, entries: clearable };
 }
 
 function clear(): void {
-  clearText.value = null;
-  list.clear(entries.value).catch((thrown: unknown) => toasts.showError(t('activity.clearFailed'), thrown));
+  const confirmed = clearing.value?.entries ?? [];
+  clearing.value = null;
+  list.clear(confirmed).catch((thrown: unknown) => toasts.showError(t('activity.clearFailed'), thrown));
 }
 </script>
 
@@ -180,12 +191,12 @@ function clear(): void {
       <Button v-if="list.entries.length > 0" @click="allConnections = true">{{ t('activity.showAll') }}</Button>
     </EmptyState>
     <ConfirmDialog
-      v-if="clearText !== null"
+      v-if="clearing !== null"
       open
       :title="t('activity.clearTitle')"
-      :text="clearText"
+      :text="clearing.text"
       :confirm="t('activity.clearConfirm')"
-      @update:open="clearText = null"
+      @update:open="clearing = null"
       @confirm="clear"
     />
     <template #detail>

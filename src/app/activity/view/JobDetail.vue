@@ -4,7 +4,7 @@ import { Copy, Download, FolderOpen, Pause, Play, Square, Trash2, Undo2 } from '
 import { computed, ref, watch } from 'vue';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import { findOperationToUndo } from '../../jobs/view/activity-entries.ts';
+import { findOperationToUndo, findRestToUndo } from '../../jobs/view/activity-entries.ts';
 import { useActivityListStore } from './stores/activity-list.ts';
 import { useActivityStore } from '../../jobs/view/stores/activity.ts';
 import { useConnectionsStore } from '../../connections/view/stores/connections.ts';
@@ -76,10 +76,7 @@ const entry = computed(() => list.entries.find(({ key }) => key === job.jobId));
 const undoable = computed(() => entry.value && findOperationToUndo(entry.value));
 const running = computed(() => isJobActive(job));
 /** The operation that this undo has only partly reverted. */
-const unfinished = computed(() => {
-  const operation = job.work.kind === 'undo' ? list.operations.get(job.work.operationId) : undefined;
-  return running.value || job.state === 'done' || operation?.state === 'undone' ? undefined : operation;
-});
+const unfinished = computed(() => entry.value && findRestToUndo(entry.value, list.entries));
 const hasReport = computed(() => job.counts.leave + job.counts.fail > 0);
 /**
  * Selects the labels for the result counts. An export needs different labels from other jobs, because it writes znodes

@@ -43,7 +43,7 @@ export function findOpenConnectionId(operation: HistoryOperation): string | unde
 /** The window never connects to what a command has recorded, which may be a tunnel. */
 export function needsUndoCommand(operation: HistoryOperation): boolean {
   if (findOpenConnectionId(operation) !== undefined) return false;
-  const isOfCommand = (operation.origin ?? operation.connectArguments) !== undefined;
+  const isOfCommand = (operation.origin ?? operation.connectOptions) !== undefined;
   return isOfCommand && !useProfilesStore().profiles.some(({ id }) => id === operation.profileId);
 }
 

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { isInSubtree } from '#core/model/znode-path.ts';
 import { defineCommand } from '../../shared/contract/define.ts';
 import { CountSchema, FailureSchema, KeyedMessageSchema, NodePathSchema } from '../../shared/contract/shapes.ts';
-import { TransferAction, TransferJob, TransferZnodeDetails } from '../../jobs/contract/jobs.ts';
+import { TransferAction, TransferCountsSchema, TransferJob, TransferZnodeDetails } from '../../jobs/contract/jobs.ts';
 import { EnsembleTarget } from '../../connections/contract/target.ts';
 
 const MovedPaths = v.array(v.object({ from: NodePathSchema, to: NodePathSchema }));
@@ -21,10 +21,17 @@ const JobSide = v.object({
   juteMaxBuffer: v.optional(v.number()),
 });
 
+/**
+ * How a command has reached its ensemble: the connection string as `connect`, unless an option supplies the servers, and
+ * the route and the login by the names of `RawConnectionCliOptions`. It has no credentials.
+ */
+export const ConnectOptions = v.record(v.string(), v.union([v.string(), v.literal(true)]));
+export type ConnectOptions = v.InferOutput<typeof ConnectOptions>;
+
 const MoveEnd = v.object({
   profileId: v.string(),
   target: v.optional(EnsembleTarget),
-  connectArguments: v.optional(v.array(v.string())),
+  connectOptions: v.optional(ConnectOptions),
   jobSide: v.optional(JobSide),
 });
 export type MoveEnd = v.InferOutput<typeof MoveEnd>;
@@ -40,6 +47,15 @@ const MoveRoute = v.object({
 });
 export type MoveRoute = v.InferOutput<typeof MoveRoute>;
 
+/** How the job of an operation has ended. */
+export const OperationOutcome = v.object({
+  counts: TransferCountsSchema,
+  isIncomplete: v.boolean(),
+  /** Set for the job of a command. */
+  exitCode: v.optional(v.number()),
+});
+export type OperationOutcome = v.InferOutput<typeof OperationOutcome>;
+
 /** One user action in the undo journal, such as a save, an ACL change, a deletion or a transfer job. */
 export const HistoryOperation = v.object({
   operationId: v.string(),
@@ -49,8 +65,8 @@ export const HistoryOperation = v.object({
   profileId: v.string(),
   /** Where the operation wrote. Without it, an undo cannot check the ensemble. */
   target: v.optional(EnsembleTarget),
-  /** The arguments with which a command reached the target, for `zooscope undo`. They contain no credentials. */
-  connectArguments: v.optional(v.array(v.string())),
+  /** Set if a command made the change, for `zooscope undo`. */
+  connectOptions: v.optional(ConnectOptions),
   /** Who made the change: `zooscope sh`, or another command. It is absent for the window and its console. */
   origin: v.optional(v.picklist(['sh', 'command'])),
   /** Set for a command's job, and for its undos. */
@@ -78,6 +94,8 @@ export const HistoryOperation = v.object({
   jobId: v.optional(v.string()),
   /** The ID of the operation that this undo reverts. */
   undoes: v.optional(v.string()),
+  /** A command's job has it unless it was killed, or is from 1.0.0-rc.9. Other changes have it only if incomplete. */
+  outcome: v.optional(OperationOutcome),
   nodes: CountSchema,
   bytes: CountSchema,
   /**
@@ -102,7 +120,7 @@ export const isArchiveId = (operationId: string): boolean => /^[\da-f]{8}(?:-\d)
 export const isAtomicOperation = ({ atomic, renamedTo, moved }: HistoryOperation): boolean =>
   (atomic ?? renamedTo ?? moved) !== undefined;
 
-export type OperationOrigin = Pick<HistoryOperation, 'ensemble' | 'profileId' | 'target' | 'connectArguments'>;
+export type OperationOrigin = Pick<HistoryOperation, 'ensemble' | 'profileId' | 'target' | 'connectOptions'>;
 
 export const HistoryEntry = v.object({
   /** The zero-based position of the entry in its operation. */

@@ -2,7 +2,7 @@
 
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import { isSameTarget, type EnsembleTarget } from '../../connections/contract/target.ts';
-import { getUndoId, type HistoryOperation, type MoveEnd } from '../contract/history.ts';
+import { getUndoId, type ConnectOptions, type HistoryOperation, type MoveEnd } from '../contract/history.ts';
 
 /**
  * The operations of one change, in the order in which they are undone. A move between two ensembles, and every move of a
@@ -51,11 +51,27 @@ export function getChangeState(sides: readonly HistoryOperation[]): 'done' | 'un
   return states.has('kept') ? 'unfinished' : 'done';
 }
 
-/** An open connection of the window, or the session of a command, which has `connectArguments`. */
+/** Whether the change has reached its end, but has failed for some znodes or skipped them unexpectedly. */
+export const isIncompleteChange = (sides: readonly HistoryOperation[]): boolean =>
+  sides.some(({ outcome }) => outcome?.isIncomplete === true);
+
+/** Returns the state for a list that people read. */
+export function formatChangeState(sides: readonly HistoryOperation[]): string {
+  const state = getChangeState(sides);
+  return state === 'done' && isIncompleteChange(sides) ? 'incomplete' : state;
+}
+
+/** Returns the fields that say in a JSON list how the change has ended, if that is known. */
+export function describeOutcome(sides: readonly HistoryOperation[]) {
+  const outcome = sides.findLast((side) => side.outcome !== undefined)?.outcome;
+  return outcome && { exitCode: outcome.exitCode, counts: outcome.counts, isIncomplete: outcome.isIncomplete };
+}
+
+/** An open connection of the window, or the session of a command, which has `connectOptions`. */
 export interface HistoryConnection {
   readonly profileId: string;
   readonly target?: EnsembleTarget | undefined;
-  readonly connectArguments?: readonly string[] | undefined;
+  readonly connectOptions?: ConnectOptions | undefined;
 }
 
 /**
@@ -67,11 +83,11 @@ export function isOnConnection(
   operation: MoveEnd & Pick<HistoryOperation, 'origin'>,
   connection: HistoryConnection,
 ): boolean {
-  const { profileId, target, origin, connectArguments } = operation;
+  const { profileId, target, origin, connectOptions } = operation;
   // The job of a command has an empty ID unless it used a saved connection.
   if (profileId !== '' && profileId === connection.profileId) return true;
 
-  const involvesCommand = (origin ?? connectArguments ?? connection.connectArguments) !== undefined;
+  const involvesCommand = (origin ?? connectOptions ?? connection.connectOptions) !== undefined;
   if (!involvesCommand || target === undefined || connection.target === undefined) return false;
   return isSameTarget(target, connection.target);
 }

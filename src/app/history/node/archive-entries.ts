@@ -22,7 +22,7 @@ const ANY_CREATION = { firstZxid: 0n, lastZxid: null, firstTime: 0n };
 
 /** After a crash, the file has no trailer. */
 function toInput({ record }: RecordedJob, file: string): ExportInput {
-  const edited = record.steps.some(({ options }) => options.includes('--allow-edited'));
+  const edited = record.steps.some(({ mayLackTrailer }) => mayLackTrailer);
   return { ...createFileExportInput(file), ...(edited && { edited }) };
 }
 

@@ -11,16 +11,6 @@ import type { HistoryOperation, MoveEnd, MoveRoute } from '../contract/history.t
 import { findMoveHalf } from './move-halves.ts';
 import type { RecordedJob, RecordedStep } from './recorded-job.ts';
 
-/** The options of a step that belong to its import, and whether each has a value. The others are for connecting. */
-const IMPORT_OPTIONS = new Map([
-  ['--subpath', true],
-  ['--policy', true],
-  ['--jute-maxbuffer', true],
-  ['--remove-extra', false],
-  ['--parents', false],
-  ['--allow-edited', false],
-]);
-
 export interface JobContext {
   readonly profiles: readonly ConnectionProfile[];
   /** See `findMoveHalf`. */
@@ -40,7 +30,7 @@ export function getArchiveSubtree({ record }: RecordedJob, { side }: RecordedSte
 
 export function toOperations(job: RecordedJob, context: JobContext): HistoryOperation[] {
   const { id, record, file } = job;
-  const { atMs, kind, isPartial, undoes } = record;
+  const { atMs, kind, isPartial, undoes, outcome } = record;
   const jobId = kind === 'move' ? id : record.together?.[0];
 
   return record.steps.map((step, at) => {
@@ -52,7 +42,8 @@ export function toOperations(job: RecordedJob, context: JobContext): HistoryOper
       ...own,
       operationId: toOperationId(id, at),
       atMs,
-      ensemble: step.side === 'TO' ? record.ensemble : (step.connect[0] ?? readOption(step, '--connection') ?? ''),
+      ensemble:
+        step.side === 'TO' ? record.ensemble : (readOption(step, 'connect') ?? readOption(step, 'connection') ?? ''),
       origin: 'command',
       archive: {
         file: file ?? record.archive,
@@ -64,6 +55,7 @@ export function toOperations(job: RecordedJob, context: JobContext): HistoryOper
       ...(route && { route }),
       ...(jobId !== undefined && { jobId }),
       ...(undoes && { undoes: toOperationId(undoes.id, undoes.step) }),
+      ...(outcome && { outcome }),
       nodes: 0,
       bytes: 0,
       state: state === 'unfinished' ? 'kept' : state,
@@ -88,26 +80,23 @@ function toRoute(
 }
 
 function toEnd(job: RecordedJob, step: RecordedStep, context: JobContext): MoveEnd {
-  const { side: name, connect, options, network } = step;
-  const isForImport = (option: string, at: number): boolean =>
-    IMPORT_OPTIONS.has(option) || IMPORT_OPTIONS.get(options[at - 1] ?? '') === true;
-  const juteMaxBuffer = Number(readOption(step, '--jute-maxbuffer'));
+  const { side: name, connectOptions, juteMaxBuffer, network } = step;
   const target = findTarget(job, step, context);
   return {
     profileId: findProfile(step, context.profiles)?.id ?? '',
     ...(target && { target }),
-    connectArguments: [...connect, ...options.filter((option, at) => !isForImport(option, at))],
-    jobSide: { name, ...(network !== undefined && { network }), ...(juteMaxBuffer > 0 && { juteMaxBuffer }) },
+    connectOptions,
+    jobSide: { name, ...(network !== undefined && { network }), ...(juteMaxBuffer !== undefined && { juteMaxBuffer }) },
   };
 }
 
-function readOption({ options }: RecordedStep, name: string): string | undefined {
-  const at = options.indexOf(name);
-  return at < 0 ? undefined : options[at + 1];
+function readOption({ connectOptions }: RecordedStep, name: 'connect' | 'connection'): string | undefined {
+  const value = connectOptions[name];
+  return value === true ? undefined : value;
 }
 
 function findProfile(step: RecordedStep, profiles: readonly ConnectionProfile[]): ConnectionProfile | undefined {
-  const name = readOption(step, '--connection')?.toLowerCase();
+  const name = readOption(step, 'connection')?.toLowerCase();
   return profiles.find((each) => [each.name, getQualifiedProfileName(each)].some((own) => own.toLowerCase() === name));
 }
 
@@ -117,7 +106,8 @@ function findTarget(job: RecordedJob, step: RecordedStep, context: JobContext): 
   const archived = header?.options.targets?.find((each) => each.subtree === subtree);
   const fingerprint = archived?.fingerprint ?? context.fingerprint;
 
-  const target = step.target ?? inferTarget(step, archived ?? parseAddress(step.connect[0] ?? header?.source));
+  const target =
+    step.target ?? inferTarget(step, archived ?? parseAddress(readOption(step, 'connect') ?? header?.source));
   return target && { ...target, ...(fingerprint && { fingerprint }) };
 }
 

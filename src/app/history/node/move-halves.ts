@@ -31,7 +31,8 @@ export function findMoveHalf(job: RecordedJob, step: number, jobs: readonly Reco
  * @param jobs Newest first.
  */
 function inferUndoneStep(jobs: readonly RecordedJob[], undoId: string): UndoRecord['undoes'] {
-  const toPlace = ({ connect, path, network }: RecordedStep): string => JSON.stringify([connect, path, network]);
+  const toPlace = ({ connectOptions, path, network }: RecordedStep): string =>
+    JSON.stringify([connectOptions['connect'], path, network]);
   const stepsByPlace = new Map<string, NonNullable<UndoRecord['undoes']>[]>();
 
   for (const { id, record } of jobs.toReversed()) {
@@ -57,13 +58,12 @@ function describeMoveStep(record: UndoRecord, step: number): MoveHalf | undefine
 
 /** A move with a partial archive has no step for its target. Without `moveTarget`, its options are unknown. */
 function guessTarget({ ensemble, path }: UndoRecord, source: RecordedStep): RecordedStep {
-  const isSameEnsemble = source.connect[0] === ensemble;
+  const isSameEnsemble = source.connectOptions['connect'] === ensemble;
   return {
     ...source,
     side: 'TO',
-    connect: [ensemble],
+    connectOptions: isSameEnsemble ? source.connectOptions : { connect: ensemble },
     path,
-    options: isSameEnsemble ? source.options : [],
     target: undefined,
   };
 }

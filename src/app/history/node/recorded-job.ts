@@ -2,22 +2,47 @@
 
 import * as v from 'valibot';
 import { EnsembleFingerprint, EnsembleTarget } from '../../connections/contract/target.ts';
+import { ConnectOptions, OperationOutcome } from '../contract/history.ts';
+import { readRecordedArguments } from '../core/recorded-arguments.ts';
 
-export const RECORD_VERSION = 1;
+export const RECORD_VERSION = 2;
 
 const Side = v.picklist(['FROM', 'TO']);
 const State = v.picklist(['unfinished', 'done', 'partly', 'undone']);
 export type RecordedState = v.InferOutput<typeof State>;
 
-/** Where the job has written. `connect`, `path` and `options` are the arguments of an import that would revert it. */
-const RecordedStep = v.object({
+const placeFields = {
   side: v.optional(Side, 'TO'),
-  connect: v.array(v.string()),
   path: v.string(),
-  options: v.array(v.string()),
   network: v.optional(v.string()),
   target: v.optional(EnsembleTarget),
+};
+
+/** Where the job has written, and how it has connected. */
+const CurrentStep = v.object({
+  ...placeFields,
+  connectOptions: ConnectOptions,
+  juteMaxBuffer: v.optional(v.number()),
+  /** Set if the archive may have no trailer, for example after a crash. */
+  mayLackTrailer: v.optional(v.boolean()),
 });
+
+/** In version 1, a step has the arguments of an import that would revert it. */
+const ImportStep = v.pipe(
+  v.object({ ...placeFields, connect: v.array(v.string()), options: v.array(v.string()) }),
+  v.transform(({ connect, options, ...place }): v.InferOutput<typeof CurrentStep> => {
+    const { juteMaxbuffer, allowEdited, ...named } = readRecordedArguments([...connect, ...options]);
+    return {
+      ...place,
+      connectOptions: Object.fromEntries(Object.entries(named).filter(([name]) => !IMPORT_OPTIONS.includes(name))),
+      ...(juteMaxbuffer !== undefined && { juteMaxBuffer: Number(juteMaxbuffer) }),
+      ...(allowEdited === true && { mayLackTrailer: true }),
+    };
+  }),
+);
+const IMPORT_OPTIONS = ['subpath', 'policy', 'removeExtra', 'parents'];
+
+const RecordedStep = v.union([CurrentStep, ImportStep]);
 export type RecordedStep = v.InferOutput<typeof RecordedStep>;
 
 const MoveHalf = v.object({
@@ -30,12 +55,17 @@ const MoveHalf = v.object({
 export type MoveHalf = v.InferOutput<typeof MoveHalf>;
 
 export const UndoRecord = v.object({
-  version: v.literal(RECORD_VERSION),
+  version: v.pipe(
+    v.picklist([1, RECORD_VERSION]),
+    v.transform(() => RECORD_VERSION),
+  ),
   atMs: v.number(),
   kind: v.string(),
   ensemble: v.string(),
   path: v.string(),
   state: State,
+  /** How the last run has ended, unless it was killed. */
+  outcome: v.optional(OperationOutcome),
   /** The state of each step, once an undo has begun. */
   stepStates: v.optional(v.array(State)),
   /** The final name of the archive, and its size once it has that name. */

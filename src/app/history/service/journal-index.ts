@@ -5,14 +5,34 @@ import { storedFileMessages } from '#core/messages/stored-files.ts';
 import { UsageError } from '#core/model/errors.ts';
 import { readJsonVersion } from '#core/base/json-version.ts';
 import { describeNewerFile } from '#core/model/stored-version.ts';
-import { HistoryOperation } from '../contract/history.ts';
+import { HistoryOperation, OperationOutcome } from '../contract/history.ts';
+import { readRecordedArguments } from '../core/recorded-arguments.ts';
 
 export const HISTORY_INDEX_FILE = 'index.log';
 /** An index gets this version before the first operation with compressed entries. */
 export const INDEX_VERSION = 2;
 
+/** Replaces the recorded command line of an operation and of its move's ends, which 1.0.0-rc.9 has stored. */
+function convertArguments(stored: unknown): unknown {
+  if (typeof stored !== 'object' || stored === null) return stored;
+  const { connectArguments, route } = stored as {
+    connectArguments?: string[];
+    route?: { ends?: Record<string, unknown> };
+  };
+  if (connectArguments === undefined && route?.ends === undefined) return stored;
+
+  const ends = route?.ends && { from: convertArguments(route.ends['from']), to: convertArguments(route.ends['to']) };
+  return {
+    ...stored,
+    ...(connectArguments && { connectOptions: readRecordedArguments(connectArguments) }),
+    ...(ends && { route: { ...route, ends } }),
+  };
+}
+
 /** A create may be stored as a transfer whose `job` is `create`. */
 const StoredOperationSchema = v.pipe(
+  v.unknown(),
+  v.transform(convertArguments),
   HistoryOperation,
   v.transform((stored): HistoryOperation => {
     const { job, ...operation } = stored;
@@ -26,7 +46,13 @@ const INDEX_LINE_SCHEMAS = {
   op: v.object({ op: StoredOperationSchema, clean: v.optional(v.boolean()) }),
   cleaned: v.object({ cleaned: v.array(v.string()) }),
   end: v.object({
-    end: v.object({ operationId: v.string(), nodes: v.number(), bytes: v.number(), fileBytes: v.number() }),
+    end: v.object({
+      operationId: v.string(),
+      nodes: v.number(),
+      bytes: v.number(),
+      fileBytes: v.number(),
+      outcome: v.optional(OperationOutcome),
+    }),
   }),
   undone: v.object({ undone: v.object({ operationId: v.string(), indexes: v.array(v.number()), whole: v.boolean() }) }),
   version: v.object({ version: v.literal(INDEX_VERSION) }),

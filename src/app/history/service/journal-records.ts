@@ -1,19 +1,28 @@
 /** Reads a znode's part of the undo journal: the user's writes, and the states that they replaced. */
 
 import type { CancelSignal } from '#core/base/signal.ts';
+import { UsageError } from '#core/model/errors.ts';
 import { throwIfCancelled } from '#core/tasks/cancel.ts';
 import { isOtherTarget } from '../../connections/contract/target.ts';
 import type { ZnodeBeforeImage } from '#core/transfer/api.ts';
 import type { ActiveEnsembleConnection } from '../../connections/service/open-connection.ts';
 import { asArrayBufferBytesOrNull } from '../../shared/service/util/plain-bytes.ts';
 import { operationAffectsPath, type HistoryOperation } from '../contract/history.ts';
-import { MAX_TIMELINE_PAGE_BYTES, type TimelinePage, type TimelineRecord } from '../contract/timeline.ts';
+import {
+  MAX_TIMELINE_PAGE_BYTES,
+  type TimelineNote,
+  type TimelinePage,
+  type TimelineRecord,
+} from '../contract/timeline.ts';
+import { isOnConnection } from '../core/changes.ts';
 import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 import { isPlaceholderBeforeImage } from './read-before-image.ts';
 import { isFromSameEnsemble, type TimelineQuery } from './timeline-source.ts';
 
 const MAX_RECORDS = 1_000;
+/** Each archive is read whole, and a frequent script leaves thousands for one subtree. */
+const MAX_SEARCHED_ARCHIVES = 50;
 /** The most journal entries that are searched while the user waits for a paste. */
 const MAX_SEARCHED_ENTRIES = 2_000;
 const origin = { kind: 'journal' } as const;
@@ -42,28 +51,61 @@ function toRecords({ operationId, atMs }: HistoryOperation, entry: JournalEntry)
 }
 
 export async function readJournalRecords(journal: UndoJournal, query: TimelineQuery): Promise<TimelinePage> {
-  const { connection, path, signal } = query;
+  const { connection, path } = query;
   const { profile, target } = connection;
   const page: TimelinePage = { records: [], notes: [] };
-  const quotedPath = JSON.stringify(path);
   let bytes = 0;
-  for (const operation of await journal.operations()) {
-    if (operation.profileId !== profile.id || operation.nodes === 0) continue;
-    if (!operationAffectsPath(operation, path, false) || isOtherTarget(operation.target, target)) continue;
-    if (page.records.length >= MAX_RECORDS || bytes >= MAX_TIMELINE_PAGE_BYTES) {
-      page.notes.push({ kind: 'truncated', origin });
-      break;
-    }
-    for await (const line of journal.lines(operation.operationId)) {
-      throwIfCancelled(signal);
-      const entry = line.includes(quotedPath) ? journal.parse(line, operation.operationId) : null;
-      if (entry?.path !== path) continue;
-      if (isFromSameEnsemble(query, operation.target, entry.stat)) page.records.push(...toRecords(operation, entry));
-      else if (page.notes.length === 0) page.notes.push({ kind: 'unproven', origin });
-      bytes += entry.data?.length ?? 0;
+  let archives = 0;
+
+  for (const listed of await journal.listAll()) {
+    if (!isOnConnection(listed, { profileId: profile.id, target }) || isOtherTarget(listed.target, target)) continue;
+    if (!operationAffectsPath(listed, path, false) || (listed.nodes === 0 && listed.archive === undefined)) continue;
+    if (listed.archive !== undefined) archives++;
+    if (page.records.length >= MAX_RECORDS || bytes >= MAX_TIMELINE_PAGE_BYTES) return withNote(page, 'truncated');
+    if (archives > MAX_SEARCHED_ARCHIVES && listed.archive !== undefined) continue;
+
+    try {
+      // Only the archive of a command's job has the fingerprint of its ensemble.
+      const operation = (listed.archive && (await journal.find(listed.operationId))) ?? listed;
+      for await (const entry of findEntries(journal, operation, query)) {
+        if (isFromSameEnsemble(query, operation.target, entry.stat)) page.records.push(...toRecords(operation, entry));
+        else withNote(page, 'unproven');
+        bytes += entry.data?.length ?? 0;
+      }
+    } catch (error) {
+      // One damaged archive must not hide the other changes.
+      if (!(error instanceof UsageError) || listed.archive === undefined) throw error;
+      withNote(page, 'failed', error.message);
     }
   }
+  return archives > MAX_SEARCHED_ARCHIVES ? withNote(page, 'truncated') : page;
+}
+
+function withNote(page: TimelinePage, kind: TimelineNote['kind'], detail?: string): TimelinePage {
+  if (!page.notes.some((note) => note.kind === kind)) page.notes.push({ kind, origin, ...(detail && { detail }) });
   return page;
+}
+
+async function* findEntries(
+  journal: UndoJournal,
+  { operationId, archive }: HistoryOperation,
+  { path, signal }: TimelineQuery,
+): AsyncGenerator<JournalEntry> {
+  if (archive !== undefined) {
+    for await (const batch of journal.readEntries(operationId)) {
+      throwIfCancelled(signal);
+      for (const { image } of batch) if (image?.path === path && !image.isAncestor) yield image;
+    }
+    return;
+  }
+
+  // Parsing costs much more than this search.
+  const quotedPath = JSON.stringify(path);
+  for await (const line of journal.lines(operationId)) {
+    throwIfCancelled(signal);
+    const entry = line.includes(quotedPath) ? journal.parse(line, operationId) : null;
+    if (entry?.path === path) yield entry;
+  }
 }
 
 /** Whether the user has recently created one of the znodes as a container or with a TTL, which no server reveals. */

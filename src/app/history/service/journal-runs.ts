@@ -39,8 +39,9 @@ export const listRunIds = (runs: Runs): string[] => runs.map(({ operation }) => 
 
 export function joinRuns([first, ...later]: Runs): HistoryOperation {
   return later.reduce(
-    (joined, { operation }) => ({
+    ({ outcome: _earlier, ...joined }, { operation }) => ({
       ...joined,
+      ...(operation.outcome && { outcome: operation.outcome }),
       ...(operation.target && { target: operation.target }),
       nodes: joined.nodes + operation.nodes,
       bytes: joined.bytes + operation.bytes,

@@ -156,12 +156,12 @@ export class JournalStore {
 
   /** Ends an operation in memory, so that it can be undone even if the disk fails. The result ends it on disk. */
   close(operation: HistoryOperation, fileBytes: number): Promise<void> {
-    const { operationId, nodes, bytes } = operation;
+    const { operationId, nodes, bytes, outcome } = operation;
     const hasNewPath = this.#operations.get(operationId)?.operation.path !== operation.path;
     this.#openIds.delete(operationId);
     this.#operations.set(operationId, { operation: this.#withOrigin(operation), fileBytes, undone: new Set() });
     return this.#write(...(hasNewPath ? [{ op: operation, clean: true }] : []), {
-      end: { operationId, nodes, bytes, fileBytes },
+      end: { operationId, nodes, bytes, fileBytes, outcome },
     });
   }
 
@@ -174,10 +174,10 @@ export class JournalStore {
 
   /** Lets all entries of an operation be undone again. */
   reopen({ operation, fileBytes }: StoredOperation, isPartlyUndone: boolean): Promise<void> {
-    const { operationId, nodes, bytes } = operation;
+    const { operationId, nodes, bytes, outcome } = operation;
     return this.#write(
       { op: operation, clean: !this.#uncleanedIds.has(operationId) },
-      { end: { operationId, nodes, bytes, fileBytes } },
+      { end: { operationId, nodes, bytes, fileBytes, outcome } },
       ...(isPartlyUndone ? [{ undone: { operationId, indexes: [], whole: false } }] : []),
     );
   }
@@ -305,8 +305,8 @@ export class JournalStore {
     } else if ('end' in line) {
       const stored = this.#operations.get(line.end.operationId);
       if (stored === undefined) return;
-      const { nodes, bytes, fileBytes } = line.end;
-      stored.operation = { ...stored.operation, nodes, bytes, state: 'done' };
+      const { nodes, bytes, fileBytes, outcome } = line.end;
+      stored.operation = { ...stored.operation, nodes, bytes, state: 'done', ...(outcome && { outcome }) };
       stored.fileBytes = fileBytes;
     } else if ('undone' in line) {
       const stored = this.#operations.get(line.undone.operationId);
@@ -347,9 +347,9 @@ export class JournalStore {
   }
 
   #toIndexLines({ operation, fileBytes, undone }: StoredOperation): IndexLine[] {
-    const { operationId, nodes, bytes, state } = operation;
+    const { operationId, nodes, bytes, state, outcome } = operation;
     const lines: IndexLine[] = [{ op: operation, clean: !this.#uncleanedIds.has(operationId) }];
-    if (state !== 'kept') lines.push({ end: { operationId, nodes, bytes, fileBytes } });
+    if (state !== 'kept') lines.push({ end: { operationId, nodes, bytes, fileBytes, outcome } });
     if (state === 'undone' || state === 'partly')
       lines.push({ undone: { operationId, indexes: [...undone], whole: state === 'undone' } });
     return lines;

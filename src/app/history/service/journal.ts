@@ -137,9 +137,9 @@ export class UndoJournal {
   async #inheritConnection(own: NewHistoryOperationFields, undoes: string): Promise<Partial<Operation>> {
     const original = await this.find(undoes);
     if (original === undefined) return {};
-    const connectArguments = own.connectArguments ?? original.connectArguments;
+    const connectOptions = own.connectOptions ?? original.connectOptions;
     const { profileId, jobSide } = original;
-    return { profileId, ...(connectArguments && { connectArguments }), ...(jobSide && { jobSide }) };
+    return { profileId, ...(connectOptions && { connectOptions }), ...(jobSide && { jobSide }) };
   }
 
   /** Takes in what other processes have written. Returns a number that increases whenever there was something. */

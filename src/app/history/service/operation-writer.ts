@@ -1,6 +1,6 @@
 /** Writes the entries of one operation to that operation's file in the undo journal. */
 
-import type { HistoryOperation } from '../contract/history.ts';
+import type { HistoryOperation, OperationOutcome } from '../contract/history.ts';
 import { ZooError } from '#core/model/errors.ts';
 import type { ZnodeBeforeImage, UndoBeforeImageStore } from '#core/transfer/api.ts';
 import type { AppendOnlyLog, Base64Codec } from '#core/transfer/ports.ts';
@@ -28,8 +28,10 @@ export interface InProgressJournalOperation extends UndoBeforeImageStore {
   /**
    * Ends the operation. An operation without entries is not retained. Repeated calls do nothing, and the promise never
    * rejects.
+   *
+   * @param incomplete The counts of a change that has not done all that it should.
    */
-  end(): Promise<void>;
+  end(incomplete?: OperationOutcome['counts']): Promise<void>;
 }
 
 /** The undo journal's methods that are needed to write one operation. */
@@ -103,11 +105,15 @@ export class JournalOperationWriter implements InProgressJournalOperation {
     if (this.#textBytes <= MAX_REWRITE_BYTES) this.#discarded.add(`${action} ${path}`);
   }
 
-  async end(): Promise<void> {
+  async end(incomplete?: OperationOutcome['counts']): Promise<void> {
     const log = this.#log;
     if (log === null) return;
     this.#log = null;
-    this.#operation = { ...this.#operation, state: 'done' };
+    this.#operation = {
+      ...this.#operation,
+      state: 'done',
+      ...(incomplete && { outcome: { counts: incomplete, isIncomplete: true } }),
+    };
     if (this.#discarded.size > 0 && this.#textBytes <= MAX_REWRITE_BYTES) await this.#removeDiscarded(await log);
     await this.#journal.finish(await log, this.#operation, this.#fileBytes);
   }

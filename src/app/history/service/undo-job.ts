@@ -60,6 +60,8 @@ class UndoJob extends UndoRun<UndoJobRequest> {
   readonly #parents = new Map<string | null, Promise<boolean>>();
   readonly #missingOriginals = new Set<number>();
   #hasFailedWrites = false;
+  #hasSkipped = false;
+  #hasReachedEnd = false;
   /**
    * The undo first restores data and children, and then reverts these ACL changes. Finally, it retries the failed
    * entries in `#retries`.
@@ -104,6 +106,7 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     const isEmptySource = plan.length === 0 && operation.route !== undefined && undo.copies === null;
     const { leave, fail } = this.jobRun.report.counts;
     this.#mayHaveWritten = this.#hasWritten() || this.request.own.nodes > 0 || (leave + fail === 0 && !isEmptySource);
+    this.#hasReachedEnd = true;
   }
 
   #hasWritten(): boolean {
@@ -265,6 +268,7 @@ class UndoJob extends UndoRun<UndoJobRequest> {
       this.#undone[index] = 1;
     if (isIgnored) return;
 
+    this.#hasSkipped ||= outcome.action === 'leave' && outcome.reason !== 'ephemeral';
     this.#hasFailedWrites ||= keepsCreatedZnodes(image, outcome);
     if (image.action === 'delete') this.#noteCounter(context.undo, index, image, outcome);
     this.reportEntry(image, context.temporaryAcls.noteRepair(image, outcome));
@@ -282,7 +286,9 @@ class UndoJob extends UndoRun<UndoJobRequest> {
     try {
       if (this.#undo !== null) await this.#markUndone(this.#undo);
     } finally {
-      await this.#recorder.flush().finally(() => this.request.own.end());
+      const { counts } = this.jobRun.report;
+      const isComplete = this.#hasReachedEnd && !this.#hasSkipped && counts.fail === 0;
+      await this.#recorder.flush().finally(() => this.request.own.end(isComplete ? undefined : { ...counts }));
     }
   }
 

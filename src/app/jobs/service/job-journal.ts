@@ -1,6 +1,6 @@
 /** Describes the operations in the undo journal that record a job. */
 
-import { getTransferJobKind, type TransferJobSpec } from '../contract/jobs.ts';
+import { getTransferJobKind, type TransferJob, type TransferJobSpec } from '../contract/jobs.ts';
 import { toAbsolutePath } from '#core/model/relative-path.ts';
 import { findCommonAncestor } from '#core/model/znode-path.ts';
 import type { ConnectionsService } from '../../connections/service/connections-service.ts';
@@ -47,8 +47,15 @@ export function listJournalOperations(
   ];
 }
 
-/** Returns the IDs of the jobs whose undo any process has begun. A killed undo has not marked its original. */
-export async function listUndoneJobIds(journal: UndoJournal): Promise<Set<string>> {
+/** Whether the job waits to be resumed, or is a killed undo that waits to be repeated. */
+export const mayEndByUndo = ({ work, state, resumable }: TransferJob): boolean =>
+  work.kind === 'undo' ? state === 'interrupted' : resumable && work.kind !== 'export';
+
+/**
+ * Returns the IDs of the jobs whose undo any process has begun, and of the killed undos among `jobs` that have nothing
+ * left to do. A killed undo has not marked its original.
+ */
+export async function listUndoneJobIds(journal: UndoJournal, jobs: readonly TransferJob[]): Promise<Set<string>> {
   await journal.refresh();
   const operations = await journal.operations();
   const originalIds = new Set(operations.map(({ undoes }) => undoes));
@@ -56,7 +63,12 @@ export async function listUndoneJobIds(journal: UndoJournal): Promise<Set<string
   const undone = operations.filter(
     ({ operationId, state }) => state === 'undone' || state === 'partly' || originalIds.has(operationId),
   );
-  return new Set(undone.flatMap(({ jobId }) => jobId ?? []));
+  const jobIds = new Set(undone.flatMap(({ jobId }) => jobId ?? []));
+
+  for (const { jobId, work } of jobs)
+    if (work.kind === 'undo' && ((await journal.find(work.operationId))?.state ?? 'undone') === 'undone')
+      jobIds.add(jobId);
+  return jobIds;
 }
 
 export function describeMoveRoute(

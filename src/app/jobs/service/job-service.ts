@@ -33,7 +33,7 @@ import {
 } from './job-connections.ts';
 import { createEventFeedEntriesForJob, describeJob } from './job-feed.ts';
 import { TransferJobItemList } from './job-items.ts';
-import { listJournalOperations, listUndoneJobIds } from './job-journal.ts';
+import { listJournalOperations, listUndoneJobIds, mayEndByUndo } from './job-journal.ts';
 import { createJobRecord, withJobResult, withJobProgress, withoutResume, type InitialJobFields } from './job-record.ts';
 import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
 import type { JobSessionDeps } from '../../connections/service/job-sessions.ts';
@@ -295,14 +295,15 @@ export class JobService {
   /** A job resumes after its checkpoint, so it would not repeat the writes that an undo has reverted. */
   async #endUndoneJobs(): Promise<void> {
     const { journal, ports, emit } = this.#deps;
-    const stopped = [...this.#entries.values()].filter(
-      ({ record }) => record.resumable && record.work.kind !== 'export',
-    );
+    const stopped = [...this.#entries.values()].filter(({ record }) => mayEndByUndo(record));
     if (stopped.length === 0) return;
 
     try {
-      const undoneIds = await listUndoneJobIds(journal);
-      for (const entry of stopped.filter(({ record }) => record.resumable && undoneIds.has(record.jobId))) {
+      const undoneIds = await listUndoneJobIds(
+        journal,
+        stopped.map(({ record }) => record),
+      );
+      for (const entry of stopped.filter(({ record }) => mayEndByUndo(record) && undoneIds.has(record.jobId))) {
         entry.record = withoutResume(entry.record, ports.clock.wallMs());
         emit('jobs.changed', entry.record);
         await this.#persist(entry);

@@ -2,7 +2,7 @@
 
 import type { EnsembleTarget } from '../../connections/contract/target.ts';
 import { getUndoId, operationAffectsPath, type HistoryOperation } from '../../history/contract/history.ts';
-import { groupChanges, isOnConnection } from '../../history/core/changes.ts';
+import { groupChanges, isIncompleteChange, isOnConnection } from '../../history/core/changes.ts';
 import type { TransferJob } from '../contract/jobs.ts';
 import { isInSubtree } from '#core/model/znode-path.ts';
 
@@ -70,6 +70,23 @@ function sortForUndo(
 /** Returns the operation that the entry's Undo button reverts next, or undefined if there is nothing to undo. */
 export const findOperationToUndo = (entry: ActivityEntry): HistoryOperation | undefined =>
   isEntryRunning(entry) ? undefined : entry.operations.find(({ state }) => state !== 'undone');
+
+/** Returns the operation with which an incomplete undo would continue, or undefined if the entry is no such undo. */
+export function findRestToUndo(entry: ActivityEntry, entries: readonly ActivityEntry[]): HistoryOperation | undefined {
+  const { job, operations } = entry;
+  const originalId = job?.work.kind === 'undo' ? job.work.operationId : operations[0]?.undoes;
+  if (originalId === undefined || isEntryRunning(entry)) return undefined;
+
+  const isIncomplete = job?.state === 'cancelled' || isInCategory(entry, 'failed');
+  if (!isIncomplete || operations.some(({ state }) => state === 'undone')) return undefined;
+
+  const original = entries.find((each) => each.operations.some(({ operationId }) => operationId === originalId));
+  return original && findOperationToUndo(original);
+}
+
+/** Running and interrupted jobs stay when the history is cleared. */
+export const isEntryClearable = (entry: ActivityEntry): boolean =>
+  !isEntryRunning(entry) && entry.job?.state !== 'interrupted';
 
 export const getEntryOrigin = ({ operations }: ActivityEntry): 'window' | 'sh' | 'command' =>
   operations[0]?.origin ?? 'window';
@@ -145,7 +162,7 @@ export function isInCategory(entry: ActivityEntry, category: ActivityCategory): 
       return job === null || (job.work.kind !== 'export' && job.work.kind !== 'compare');
     case 'failed':
       return job === null
-        ? !isEntryRunning(entry) && operations.some(({ state }) => state === 'kept')
+        ? !isEntryRunning(entry) && (operations.some(({ state }) => state === 'kept') || isIncompleteChange(operations))
         : job.state === 'stopped' ||
             job.state === 'interrupted' ||
             job.counts.fail > 0 ||

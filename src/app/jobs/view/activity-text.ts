@@ -5,8 +5,9 @@ import { findOriginalWrite, isEntryRunning, revertsOriginal, type ActivityEntry 
 import { translateDefaultLocalName } from '../../shared/view/i18n/default-local-names.ts';
 import { useFormat } from '../../shared/view/i18n/use-format.ts';
 import { useText } from '../../shared/view/i18n/use-text.ts';
-import type { HistoryOperation } from '../../history/view/stores/history.ts';
-import { countWrittenNodes, type TransferJob } from './stores/jobs.ts';
+import type { HistoryOperation, OperationOutcome } from '../../history/contract/history.ts';
+import { describeOutcome } from '../../history/core/changes.ts';
+import { countWrittenNodes, type TransferAction, type TransferJob } from './stores/jobs.ts';
 import { formatOperationName, formatOperationPath } from '../../history/view/operation-text.ts';
 import { formatJobPaths, getJobKind, isJobIncomplete } from './job-display.ts';
 
@@ -81,11 +82,31 @@ function describeWriteResult(
   if (operations.some(({ state }) => state === 'kept'))
     return { result: t(archive === undefined ? 'history.states.kept' : 'activity.unfinished'), status: 'warning' };
   if (archive?.isPartial === true) return { result: t('activity.partialArchive'), status: 'warning' };
+  const outcome = describeOutcome(operations);
+  if (outcome !== undefined) return describeCounts(outcome, operations[0]?.job === 'move');
   if (kind === 'rename' || archive !== undefined) return { result: t('jobs.job.states.done'), status: 'success' };
 
   const nodes = operations.reduce((sum, each) => sum + each.nodes, 0);
   return { result: count(`activity.results.${kind}`, nodes), status: 'success' };
 }
+
+function describeCounts(
+  { counts, isIncomplete }: OperationOutcome,
+  isMove: boolean,
+): Pick<ActivityEntryText, 'result' | 'status'> {
+  const keepsSource = isMove && counts.leave + counts.fail > 0;
+  const listed =
+    listCounts(counts, ['create', 'change', 'remove', 'leave', 'fail']).join(t('activity.separator')) ||
+    t('activity.noChanges');
+  if (isIncomplete) return { result: t('activity.incomplete', { counts: listed }), status: 'warning' };
+  if (keepsSource) return { result: t('activity.sourceKept', { counts: listed }), status: 'warning' };
+  return { result: listed, status: 'success' };
+}
+
+const listCounts = (counts: TransferJob['counts'], actions: readonly TransferAction[]): string[] =>
+  actions
+    .filter((action) => counts[action] > 0)
+    .map((action) => t('jobs.doneCount', { total: number(counts[action]), result: t(`jobs.done.${action}`) }));
 
 export function getJobStatus(job: TransferJob): ActivityStatus {
   if (job.state === 'running' || job.state === 'waiting') return 'running';
@@ -167,10 +188,6 @@ function formatProgress({ state, nodes, nodesTotal }: TransferJob): string {
 function formatJobResult(job: TransferJob): string {
   const { work, state, counts } = job;
   if (state !== 'done') return t(`jobs.job.states.${state}`);
-  const listCounts = (actions: readonly (keyof typeof counts)[]): string[] =>
-    actions
-      .filter((action) => counts[action] > 0)
-      .map((action) => t('jobs.doneCount', { total: number(counts[action]), result: t(`jobs.done.${action}`) }));
   const written = countWrittenNodes(job);
   const results =
     work.kind === 'compare'
@@ -179,6 +196,8 @@ function formatJobResult(job: TransferJob): string {
         ? [count('jobs.job.progressUnknown', written), bytes(job.bytes)]
         : work.kind === 'move'
           ? [count('activity.results.move', written)]
-          : listCounts(['create', 'change', 'remove']);
-  return [...results, ...listCounts(['leave', 'fail'])].join(t('activity.separator')) || t('activity.noChanges');
+          : listCounts(counts, ['create', 'change', 'remove']);
+  return (
+    [...results, ...listCounts(counts, ['leave', 'fail'])].join(t('activity.separator')) || t('activity.noChanges')
+  );
 }

@@ -225,7 +225,11 @@ export class ChangeWriter {
       };
       const client = session.client.bulk;
       const run = new DeleteRun({ client, clock, record, signal, onProgress, onDeleted }, deletion);
-      const outcome = await run.run().finally(() => record.end());
+      const outcome = await run.run().catch(async (error: unknown) => {
+        await record.end();
+        throw error;
+      });
+      await record.end(countIncompleteDeletion(outcome));
       if (outcome.deleted > 0) addFeedEntry(session, describeDeletion(deletion, outcome), null);
       return { outcome, operationId: record.nodes > 0 ? record.operationId : null };
     });
@@ -326,6 +330,12 @@ export class ChangeWriter {
     const title = prefixMessage(jobMessages[kind](), formatZnodePath(path));
     return this.#deps.tasks.run({ title, signal, ...(connection && { connectionId: connection.id }) }, work);
   }
+}
+
+/** Returns undefined if every znode is deleted. */
+function countIncompleteDeletion({ deleted, left, leftCount = left.length, untouched = 0 }: DeleteOutcome) {
+  const leave = leftCount + untouched;
+  return leave === 0 ? undefined : { create: 0, change: 0, remove: deleted, same: 0, leave, fail: 0 };
 }
 
 /** A masked digest matches no user, so writing one would lock that user out. */

@@ -1,6 +1,6 @@
 /** Ties a job to the operations in the undo journal that record what it overwrites or deletes. */
 
-import type { JobHandle, JobResult } from '#core/transfer/api.ts';
+import type { JobHandle, JobProgress, JobResult } from '#core/transfer/api.ts';
 import type { InProgressJournalOperation } from '../../history/service/journal.ts';
 
 export interface JournaledJob {
@@ -13,7 +13,18 @@ export interface JournaledJob {
 
 export const toJournaledJob = (handle: JobHandle, record: InProgressJournalOperation | null): JournaledJob => ({
   handle,
-  run: () => handle.run().finally(() => record?.end()),
+  async run() {
+    let incomplete: JobProgress['counts'] | undefined;
+    try {
+      const result = await handle.run();
+      const { state, resumable, progress } = result;
+      // A job that can be resumed has not ended yet.
+      if (state === 'done' ? progress.counts.fail > 0 : !resumable) incomplete = progress.counts;
+      return result;
+    } finally {
+      await record?.end(incomplete);
+    }
+  },
   get operationId() {
     return record !== null && record.nodes > 0 ? record.operationId : null;
   },
@@ -42,9 +53,9 @@ export function combineUndoRecordsOfMove(
       await target.save(images.filter(({ action }) => action !== 'delete'));
     },
     discard: (path, action) => (action === 'delete' ? source : target).discard(path, action),
-    async end() {
-      await source.end();
-      await target.end();
+    async end(incomplete) {
+      await source.end(incomplete);
+      await target.end(incomplete);
     },
   };
 }

@@ -5,6 +5,7 @@ import { toAbsolutePath } from '../../model/relative-path.ts';
 import { getKindFromStat } from '../../model/stat.ts';
 import { getStatIfReadable } from '../../client/znode-existence.ts';
 import type { LiveSubtreeRef, ReviewSelection } from '../api.ts';
+import type { UndoBeforeImageStore } from '../before-image-store.ts';
 import type { SequenceCounterCopier } from '../counters/counter-copier.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { JobResultCollector } from '../job-report.ts';
@@ -59,42 +60,11 @@ export async function executeWritePlan(
   pairs: AsyncIterable<readonly ZnodeEntryPair[]>,
   options: ExecuteWritePlanOptions,
 ): Promise<UncopiedNodeSummary> {
-  const { target, acls, from, counters, selection } = options;
+  const { target, strategy, from, counters, selection } = options;
   const isArchived = run.deps.before?.isArchive === true;
-  const strategy = run.options.isUndoable ? keepUnsavableZnodes(options.strategy) : options.strategy;
-
   const endpoint = run.endpoint(target);
-  // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
-  // process children first.
-  const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
   const unmade = run.deps.before && new UnmadeWriteTracker(run.deps.before, target.path, from);
-  const planner = new TransferWritePlanner(
-    {
-      root: target.path,
-      client: await endpoint.client(),
-      strategy,
-      acls,
-      session,
-      keepsCounters: counters?.keeps === true,
-      keepsCreatedCounters: counters?.keepsCreated === true,
-      openAcl: !run.options.acl && run.options.openAcl === true,
-      ancestors: new AncestorAclTracker(
-        new NodeReader(endpoint, true),
-        target.path,
-        listAuthenticatedIdentities(session),
-      ),
-      widening: options.widening,
-      juteMaxBuffer: endpoint.juteMaxBuffer,
-      dryRun: run.options.dryRun,
-      before: unmade?.store ?? null,
-      tools: run.deps.tools,
-      log: run.log,
-      look: createNodeRereader(run, target, strategy),
-    },
-    from?.postponed ?? [],
-    from?.at ?? null,
-  );
-
+  const planner = await createPlanner(run, options, unmade?.store ?? null);
   const created = run.deps.before === null || isArchived ? null : new CreatedZnodeJournalWriter(run.deps.before);
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
@@ -140,6 +110,46 @@ export async function executeWritePlan(
   await run.log.flush();
   if (planner.stopped !== null) throw planner.stopped;
   return planner.missing;
+}
+
+async function createPlanner(
+  run: TransferJobRun,
+  options: ExecuteWritePlanOptions,
+  before: UndoBeforeImageStore | null,
+): Promise<TransferWritePlanner> {
+  const { target, acls, from, counters } = options;
+  const strategy = run.options.isUndoable ? keepUnsavableZnodes(options.strategy) : options.strategy;
+
+  const endpoint = run.endpoint(target);
+  // Only jobs that create znodes or copy ACLs need the session's ACL identities. The other jobs are the ones that
+  // process children first.
+  const session = strategy.childrenFirst ? { own: [], reported: null } : await endpoint.readIdentities();
+  return new TransferWritePlanner(
+    {
+      root: target.path,
+      client: await endpoint.client(),
+      strategy,
+      acls,
+      session,
+      keepsCounters: counters?.keeps === true,
+      keepsCreatedCounters: counters?.keepsCreated === true,
+      openAcl: !run.options.acl && run.options.openAcl === true,
+      ancestors: new AncestorAclTracker(
+        new NodeReader(endpoint, true),
+        target.path,
+        listAuthenticatedIdentities(session),
+      ),
+      widening: options.widening,
+      juteMaxBuffer: endpoint.juteMaxBuffer,
+      dryRun: run.options.dryRun,
+      before,
+      tools: run.deps.tools,
+      log: run.log,
+      look: createNodeRereader(run, target, strategy),
+    },
+    from?.postponed ?? [],
+    from?.at ?? null,
+  );
 }
 
 /**

@@ -20,11 +20,7 @@ import type { EnsembleConnectionArguments } from '#app/connections/cli/one-ensem
 import { connectEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { ParsedConsoleCommand } from './command.ts';
 import { disconnectOnSuspend } from './suspend.ts';
-import {
-  formatAccessOptions,
-  formatConnectArgument,
-  parseConnectionCliOptions,
-} from '#app/connections/cli/access/access-options.ts';
+import { parseConnectionCliOptions, toConnectOptions } from '#app/connections/cli/access/access-options.ts';
 import { formatProxyUrl, type ProxyAddress } from '#core/model/proxy-url.ts';
 import { createTarget } from '#app/connections/service/target.ts';
 import { createPlainTcpAccessSettings } from '#app/connections/contract/access.ts';
@@ -46,11 +42,6 @@ const keepOnlyProxy = (proxy: ProxyAddress | undefined): Pick<EnsembleConnection
   access: parseConnectionCliOptions(proxy === undefined ? {} : { proxy: formatProxyUrl(proxy) }, ''),
   auth: [],
 });
-
-const formatConnection = ({ connect, access }: EnsembleConnectionArguments): string[] => [
-  ...formatConnectArgument(connect, access),
-  ...formatAccessOptions(access),
-];
 
 function describeConnectError(ensemble: CliEnsembleConnection): string | null {
   const { sessionId, state } = ensemble.client;
@@ -123,6 +114,7 @@ export function createConsoleSessionOpener(
     const servers = [...serverQueries.servers, ...knownServers];
     let target = createTarget({ servers, chroot: client.chroot }, ensemble.access ?? createPlainTcpAccessSettings());
     const original = isInitialEnsemble && first?.client.chroot === client.chroot ? first : null;
+    const recorded = original === null ? connection : at;
     const restoreSuspend = disconnectOnSuspend(client);
 
     return {
@@ -136,7 +128,7 @@ export function createConsoleSessionOpener(
       name: profile?.name ?? connect,
       usesSasl: (ensemble.access?.sasl ?? ensemble.access?.kerberos) !== undefined,
       profileId: profile?.id ?? computeEnsembleId(original ?? ensemble),
-      connectArguments: formatConnection(original === null ? connection : at),
+      connectOptions: toConnectOptions(recorded.connect, recorded.access),
       readOnly: readOnly || ensemble.past !== undefined || first?.profile?.readOnly === true,
       production: isTreatedAsProduction(ensemble) || (isInteractive && check.isProduction),
       requireComplete: ensemble.requireComplete,

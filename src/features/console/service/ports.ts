@@ -26,8 +26,8 @@ export interface ConsoleSession {
   /** The id under which History records the operations on this ensemble. */
   readonly profileId: string;
   readonly target: EnsembleTarget;
-  /** See `HistoryOperation.connectArguments`. */
-  readonly connectArguments?: string[] | undefined;
+  /** See `HistoryOperation.connectOptions`. */
+  readonly connectOptions?: HistoryOperation['connectOptions'];
   readonly name: string;
   readonly production: boolean;
   readonly readOnly: boolean;

@@ -64,10 +64,12 @@ export interface RestoreStep {
   readonly options: string[];
 }
 
-export function listRestoreSteps(
-  { task, settings, hasPartialArchive: isPartial }: TransferCommand,
-  result?: JobResult,
-): RestoreStep[] {
+/** After a crash or a failed write, for example to a full disk, the file has no trailer. */
+export const mayLackTrailer = ({ hasPartialArchive }: TransferCommand, result: JobResult | undefined): boolean =>
+  result === undefined || hasPartialArchive === true || result.failure?.code === 'FileFailed';
+
+export function listRestoreSteps(command: TransferCommand, result?: JobResult): RestoreStep[] {
+  const { task, settings, hasPartialArchive: isPartial } = command;
   const { accessFrom, accessTo, juteMaxBuffer } = settings;
   const toStep = (
     { connect, path }: EnsembleSubtreeArgument,
@@ -77,8 +79,7 @@ export function listRestoreSteps(
     const access = side === 'FROM' ? accessFrom : accessTo;
     const options = [
       ...flags.split(' '),
-      // After a crash or a failed write, for example to a full disk, the file has no trailer.
-      ...(result === undefined || isPartial || result.failure?.code === 'FileFailed' ? ['--allow-edited'] : []),
+      ...(mayLackTrailer(command, result) ? ['--allow-edited'] : []),
       ...(juteMaxBuffer === null ? [] : ['--jute-maxbuffer', `${juteMaxBuffer}`]),
       ...formatAccessOptions(access),
     ];

@@ -405,12 +405,13 @@ async function settleArchive(
   { command }: RunOptions,
   folder: TransferJobFolder | null,
   result: JobResult,
+  exitCode: number,
 ): Promise<ArchiveSummary | null> {
   if (folder === null) return null;
   const archived = await settleAutomaticArchive(command, result);
   const archive = archived && (await summarizeArchive(archived, result));
   if (archived === null || archive === null) return removeUndoRecord(folder.home, folder.folder).then(() => null);
-  const undoId = await saveUndoRecord(folder.home, folder.folder, archived, result);
+  const undoId = await saveUndoRecord(folder.home, folder.folder, archived, { result, exitCode });
   return { ...archive, ...(undoId !== undefined && { undoId }) };
 }
 
@@ -423,14 +424,14 @@ async function reportJobEnd(
   const { command } = options;
   const { settings } = command;
 
-  const archive = await settleArchive(options, folder, ended);
+  const exitCode = chooseExitCode(command, ended, interrupted, count);
+  const archive = await settleArchive(options, folder, ended, isRefusal(ended.failure) ? EXIT_USAGE : exitCode);
   if (isRefusal(ended.failure)) throw ended.failure;
   const jobResult = await addFailureHints(ended, sides, command);
 
   // Keep the job's folder for --resume only if the job has recorded some progress. Otherwise there is nothing to
   // resume, and the user can simply run the command again.
   const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());
-  const exitCode = chooseExitCode(command, jobResult, interrupted, count);
 
   // If a usage error prevented the job from starting, print only the error and no summary.
   const hasStarted = !settings.dryRun && Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);

@@ -1,5 +1,5 @@
 /**
- * Gives each archive an ID for `zooscope undo`. A record names the archive and the imports that revert it, and has
+ * Gives each archive an ID for `zooscope undo`. A record names the archive and how the job has connected, and has
  * neither values nor credentials. It is written before the job starts, so that a killed job is listed too. The records
  * expire like the entries of the trash.
  */
@@ -13,10 +13,11 @@ import {
   toRecordId,
 } from '#app/history/node/archive-records.ts';
 import { RECORD_VERSION, type RecordedStep, type UndoRecord } from '#app/history/node/recorded-job.ts';
+import { toConnectOptions } from '#app/connections/cli/access/access-options.ts';
 import type { JobResult } from '#core/transfer/api.ts';
 import { replaceFileAtomically } from '#platform/files/replace-file.ts';
 import { createEntryName, pruneTrash } from '#platform/files/trash.ts';
-import { getArchiveFile, listRestoreSteps } from './archive.ts';
+import { getArchiveFile, listRestoreSteps, mayLackTrailer } from './archive.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
 const ID_BYTES = 4;
@@ -31,16 +32,17 @@ export const detachUndoRecord = (jobFolder: string): Promise<void> =>
 /**
  * Writes or updates the record of a job. It never rejects, because the archive alone is enough to revert the job.
  *
- * @param result Undefined before the job starts.
+ * @param end Undefined before the job starts.
  * @returns The ID, or undefined if there is no record.
  */
 export async function saveUndoRecord(
   home: string,
   jobFolder: string,
   command: TransferCommand,
-  result?: JobResult,
+  end?: { readonly result: JobResult; readonly exitCode: number },
 ): Promise<string | undefined> {
   const { task } = command;
+  const result = end?.result;
   const archive = getArchiveFile(task);
   if (archive === null || task.verb === 'export' || task.verb === 'diff') return undefined;
 
@@ -54,6 +56,7 @@ export async function saveUndoRecord(
     ensemble: connect,
     path,
     state: isDone ? 'done' : 'unfinished',
+    outcome: end && { counts: end.result.progress.counts, exitCode: end.exitCode, isIncomplete: end.exitCode !== 0 },
     archive,
     bytes: stats?.size,
     modifiedMs: stats?.mtimeMs,
@@ -77,12 +80,18 @@ export async function saveUndoRecord(
   return toRecordId(file);
 }
 
-const listRecordedSteps = (command: TransferCommand, result?: JobResult): RecordedStep[] =>
-  listRestoreSteps(command, result).map((step) => ({
-    ...step,
-    network: command.networks?.[step.side === 'FROM' ? 0 : 1],
-    target: command.targets?.[step.side === 'FROM' ? 0 : 1],
+function listRecordedSteps(command: TransferCommand, result?: JobResult): RecordedStep[] {
+  const { settings, networks, targets } = command;
+  return listRestoreSteps(command, result).map(({ side, connect: [connect = ''], path }) => ({
+    side,
+    path,
+    connectOptions: toConnectOptions(connect, side === 'FROM' ? settings.accessFrom : settings.accessTo),
+    juteMaxBuffer: settings.juteMaxBuffer ?? undefined,
+    ...(mayLackTrailer(command, result) && { mayLackTrailer: true }),
+    network: networks?.[side === 'FROM' ? 0 : 1],
+    target: targets?.[side === 'FROM' ? 0 : 1],
   }));
+}
 
 function findPartialMoveTarget({ hasPartialArchive, ...command }: TransferCommand): RecordedStep | undefined {
   if (command.task.verb !== 'move' || !hasPartialArchive) return undefined;

@@ -1,7 +1,13 @@
 /** Prints the history for `zooscope undo` without an ID. */
 
 import { getUndoId, type HistoryOperation } from '#app/history/contract/history.ts';
-import { getChangeState, groupChanges, type HistoryChange } from '#app/history/core/changes.ts';
+import {
+  describeOutcome,
+  formatChangeState,
+  getChangeState,
+  groupChanges,
+  type HistoryChange,
+} from '#app/history/core/changes.ts';
 import { toJsonOutputLine } from '#app/shared/cli/json.ts';
 import type { CliRunContext } from '#app/shared/cli/run-context.ts';
 import { formatTextTable } from '#app/shared/cli/table.ts';
@@ -29,10 +35,12 @@ function describeChange(sides: HistoryChange) {
     origin,
     archive: archive?.file,
     isPartial: archive?.isPartial,
+    ...describeOutcome(sides),
   };
 }
 
-function getCommandName({ kind, job, origin, archive }: HistoryOperation): string {
+function getCommandName({ kind, job, origin, archive, renamedTo }: HistoryOperation): string {
+  if (renamedTo !== undefined) return 'rename';
   if (kind === 'setData') return 'set';
   // Scripts know the other jobs of `zooscope sh` as `transfer`.
   const isNamedByJob = job === 'move' || origin === undefined || archive !== undefined;
@@ -47,7 +55,7 @@ export function printChanges(operations: readonly HistoryOperation[], { deps }: 
   const changes = [...groupChanges(operations).values()];
   const rows = changes
     .slice(0, MAX_LISTED)
-    .map(describeChange)
+    .map((sides) => ({ ...describeChange(sides), state: formatChangeState(sides) }))
     .map(({ id, atMs, kind, state, origin, ensemble, path, isPartial }) => [
       id,
       formatLocalDateTime(atMs),

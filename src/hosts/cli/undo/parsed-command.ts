@@ -1,5 +1,6 @@
 /** The parsed arguments of `zooscope undo`. */
 
+import type { ConnectOptions } from '#app/history/contract/history.ts';
 import type { AuthArgument } from '#app/shared/cli/arguments.ts';
 
 export type UndoFlags = Readonly<
@@ -15,8 +16,8 @@ export interface ParsedUndoCommand extends UndoFlags {
   readonly kind: 'undo';
   readonly id: string | undefined;
   readonly auth: readonly AuthArgument[];
-  /** The options for logging in, as arguments. They replace the recorded ones. */
-  readonly login?: readonly string[];
+  /** The options for logging in. They replace the recorded ones. */
+  readonly login?: ConnectOptions;
   /** In milliseconds. */
   readonly timeout?: number;
   /** In bytes. It replaces the limit of the original command. */

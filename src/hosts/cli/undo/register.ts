@@ -7,7 +7,7 @@ import { parseAuthArguments, parseByteLimitArgument } from '#app/shared/cli/argu
 import { addHelpExamples } from '#app/shared/cli/help-examples.ts';
 import type { CliCommandRegistration } from '#app/shared/cli/registration.ts';
 import { createYesOption } from '#app/shared/cli/yes-option.ts';
-import { formatLoginOptions, LOGIN_OPTIONS } from './login-options.ts';
+import { LOGIN_OPTIONS, parseLoginOptions } from './login-options.ts';
 import type { ParsedUndoCommand, UndoFlags } from './parsed-command.ts';
 
 const HELP_FOOTER = `
@@ -46,7 +46,7 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
       )
       .addHelpText('after', HELP_FOOTER);
     for (const option of createEnsembleConnectionOptions())
-      if (['auth', 'timeout', 'json', ...LOGIN_OPTIONS].includes(option.name())) command.addOption(option);
+      if (['auth', 'timeout', 'json', ...LOGIN_OPTIONS].includes(option.attributeName())) command.addOption(option);
     addHelpExamples(command, [
       ['List the recent changes', 'zooscope undo'],
       ['Preview the undo of one', 'zooscope undo 1a2b3c4d --dry-run'],
@@ -57,7 +57,7 @@ export const undoCli: CliCommandRegistration<ParsedUndoCommand> = {
 
       const auth =
         options.auth === undefined ? readAuthFromEnv(env, 'ZOOSCOPE_AUTH') : parseAuthArguments(options.auth);
-      onParsed({ ...options, kind: 'undo', id, auth, login: formatLoginOptions(options) });
+      onParsed({ ...options, kind: 'undo', id, auth, login: parseLoginOptions(options) });
     });
   },
   run: async (command, context) => (await import('./run-undo.ts')).runUndo(command, context),

@@ -1,12 +1,9 @@
 /** Connects to the sides of a command's job as that command did, and refuses a side that leads elsewhere by now. */
 
-import { Command, CommanderError } from 'commander';
-import { createConnectionCliOptions, parseConnectionCliOptions } from '#app/connections/cli/access/access-options.ts';
 import { readAuthFromEnv } from '#app/connections/cli/one-ensemble-options.ts';
 import { isSameTarget, type EnsembleTarget } from '#app/connections/contract/target.ts';
 import { findTargetMismatch } from '#app/connections/service/target.ts';
 import type { MoveEnd, MoveRoute } from '#app/history/contract/history.ts';
-import { SAVED_CONNECTION_PLACEHOLDER } from '#app/shared/cli/arguments.ts';
 import type { EnvironmentVariables } from '#app/shared/cli/run-context.ts';
 import { invariant } from '#core/base/invariant.ts';
 import type { CancelSignal } from '#core/base/signal.ts';
@@ -21,7 +18,7 @@ import {
   type TransferSourceAndTarget,
 } from '#features/transfer/cli/transfer-sides.ts';
 import { nodeJsClock } from '#platform/runtime/node-clock.ts';
-import { replaceLogin } from './login-options.ts';
+import { resolveRecordedConnection } from './login-options.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
 
 const SESSION_TIMEOUT_MS = 30_000;
@@ -109,8 +106,8 @@ export class SideConnections {
   }
 
   #describe(end: MoveEnd, path: string, isOnlyRead: boolean, env: EnvironmentVariables): TransferCommand {
-    const { auth, login = [], timeout, juteMaxbuffer, json = false } = this.#command;
-    const { connect, access } = parseConnectArguments(replaceLogin(end.connectArguments ?? [], login));
+    const { auth, login, timeout, juteMaxbuffer, json = false } = this.#command;
+    const { connect, access } = resolveRecordedConnection(end.connectOptions ?? {}, login);
     return {
       kind: 'transfer',
       task: { verb: 'delete', at: { kind: 'live', connect, path }, yes: true },
@@ -148,19 +145,6 @@ export class SideConnections {
     if (recorded.fingerprint === undefined || this.#warnings.has(mismatch.message)) return;
     this.#warnings.add(mismatch.message);
     this.#deps.stderr(`zooscope: warning: ${mismatch.message}\n`);
-  }
-}
-
-/** @throws UsageError BadOptions */
-function parseConnectArguments(recorded: readonly string[]) {
-  const parser = new Command().exitOverride().configureOutput({ writeErr: () => undefined });
-  for (const option of createConnectionCliOptions(false)) parser.addOption(option);
-  try {
-    const [connect = SAVED_CONNECTION_PLACEHOLDER] = parser.parseOptions([...recorded]).operands;
-    return { connect, access: parseConnectionCliOptions(parser.opts(), '') };
-  } catch (error) {
-    if (!(error instanceof CommanderError)) throw error;
-    throw new UsageError('BadOptions', `cannot use the recorded options: ${error.message}`);
   }
 }
 

@@ -1,12 +1,13 @@
 /** Undoes a change of the window, the console, `create` or `set` with the console's `undo`, on the ensemble of each of its sides. */
 
 import { join } from 'node:path';
+import { DEFAULT_CONNECT_TIMEOUT_MS } from '#app/connections/cli/one-ensemble-options.ts';
 import type { ConnectionProfile } from '#app/connections/contract/connections.ts';
 import { formatTarget, isSameTarget, type EnsembleTarget } from '#app/connections/contract/target.ts';
 import { getUnambiguousProfileName } from '#app/connections/service/profiles/find-profile.ts';
 import { readProfiles } from '#app/connections/service/profiles/profiles-service.ts';
 import { createTarget } from '#app/connections/service/target.ts';
-import { getUndoId, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
+import { getUndoId, type ConnectOptions, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
 import { listPendingSides, type HistoryChange } from '#app/history/core/changes.ts';
 import { assertSidesDiffer } from '#app/history/service/move-route.ts';
 import { createClientCommandDeps, type CliRunContext } from '#app/shared/cli/run-context.ts';
@@ -14,11 +15,10 @@ import { createRandomId } from '#app/shared/service/util/ids.ts';
 import { tryParseConnectString } from '#core/model/connect-string.ts';
 import { UsageError } from '#core/model/errors.ts';
 import type { ParsedConsoleCommand } from '#features/console/cli/command.ts';
-import { consoleCli } from '#features/console/cli/register.ts';
 import { createJsonFileStore } from '#platform/files/json-file-store.ts';
 import { cryptoRandomGenerator } from '#platform/runtime/node-random.ts';
+import { resolveRecordedConnection } from './login-options.ts';
 import type { ParsedUndoCommand } from './parsed-command.ts';
-import { parseRecorded, toCounterFlags, toFlags } from './recorded-command.ts';
 
 export async function undoJournalChange(
   sides: HistoryChange,
@@ -27,10 +27,10 @@ export async function undoJournalChange(
 ): Promise<number> {
   // The console reports a change that is already undone.
   const pending = listPendingSides(sides).length > 0 ? listPendingSides(sides) : [sides[0]];
-  const needsProfiles = pending.some(({ connectArguments, route }) => connectArguments === undefined || route?.ends);
+  const needsProfiles = pending.some(({ connectOptions, route }) => connectOptions === undefined || route?.ends);
   const store = createJsonFileStore(join(context.deps.dataDirectory, 'profiles.json'));
   const profiles = needsProfiles ? await readProfiles(store) : [];
-  const steps = pending.map((side) => ({ side, connect: requireConnectArguments(side, profiles) }));
+  const steps = pending.map((side) => ({ side, connect: requireConnectOptions(side, profiles) }));
   if (command.dryRun !== true) for (const side of pending) throwIfReadOnly(side, profiles);
 
   const targets = pending.map((side) => findCurrentTarget(side, profiles));
@@ -40,14 +40,14 @@ export async function undoJournalChange(
   const jobId = sides.length > 1 ? createRandomId(cryptoRandomGenerator) : undefined;
   for (const [at, { side, connect }] of steps.entries()) {
     const source = side.route?.ends?.from;
-    const sourceConnect = source && source.profileId !== side.profileId ? findConnectArguments(source, profiles) : null;
+    const sourceConnect = source && source.profileId !== side.profileId ? findConnectOptions(source, profiles) : null;
     const exitCode = await runShCommand({
       ...createClientCommandDeps(context),
       version: context.files.version,
-      command: toConsoleCommand(side, connect, command, context),
+      command: toConsoleCommand(side, connect, command),
       undoSide: {
         jobId,
-        source: sourceConnect === null ? undefined : toConsoleCommand(side, sourceConnect, command, context),
+        source: sourceConnect === null ? undefined : toConsoleCommand(side, sourceConnect, command),
         earlierSide: steps[at - 1]?.side,
       },
     });
@@ -58,10 +58,13 @@ export async function undoJournalChange(
 }
 
 /** Returns the saved connection, or else the recorded address. An address behind a tunnel leads elsewhere from here. */
-function findConnectArguments({ profileId, target }: MoveEnd, profiles: readonly ConnectionProfile[]): string[] | null {
+function findConnectOptions(
+  { profileId, target }: MoveEnd,
+  profiles: readonly ConnectionProfile[],
+): ConnectOptions | null {
   const profile = profiles.find(({ id }) => id === profileId);
-  if (profile !== undefined) return ['--connection', getUnambiguousProfileName(profiles, profile)];
-  return target?.route === '' ? [formatTarget(target)] : null;
+  if (profile !== undefined) return { connection: getUnambiguousProfileName(profiles, profile) };
+  return target?.route === '' ? { connect: formatTarget(target) } : null;
 }
 
 function toTarget({ connectString, access }: ConnectionProfile): EnsembleTarget | undefined {
@@ -74,9 +77,9 @@ function findCurrentTarget({ profileId, target }: MoveEnd, profiles: readonly Co
   return profile === undefined ? target : toTarget(profile);
 }
 
-function requireConnectArguments(side: HistoryOperation, profiles: readonly ConnectionProfile[]): readonly string[] {
-  const { connectArguments, origin, ensemble } = side;
-  const found = connectArguments ?? (origin === undefined ? findConnectArguments(side, profiles) : null);
+function requireConnectOptions(side: HistoryOperation, profiles: readonly ConnectionProfile[]): ConnectOptions {
+  const { connectOptions, origin, ensemble } = side;
+  const found = connectOptions ?? (origin === undefined ? findConnectOptions(side, profiles) : null);
   if (found !== null) return found;
 
   const id = getUndoId(side);
@@ -90,10 +93,10 @@ function requireConnectArguments(side: HistoryOperation, profiles: readonly Conn
 
 /** Refuses before the first side is undone. An address counts as read-only if a saved connection to it is. */
 function throwIfReadOnly(
-  { profileId, target, connectArguments }: HistoryOperation,
+  { profileId, target, connectOptions }: HistoryOperation,
   profiles: readonly ConnectionProfile[],
 ): void {
-  if (connectArguments !== undefined) return;
+  if (connectOptions !== undefined) return;
 
   const hasTarget = (each: ConnectionProfile): boolean => {
     const saved = toTarget(each);
@@ -110,23 +113,35 @@ function throwIfReadOnly(
 
 function toConsoleCommand(
   side: HistoryOperation,
-  connectArguments: readonly string[],
+  recorded: ConnectOptions,
   command: ParsedUndoCommand,
-  { env }: CliRunContext,
 ): ParsedConsoleCommand {
-  const { overwrite, partial, confirmTarget, acceptAcl, auth } = command;
-  const sh = parseRecorded(consoleCli, ['sh', ...connectArguments], command, env);
-  const flags = toFlags({
-    '--overwrite': overwrite,
-    '--partial': partial,
-    '--confirm-target': confirmTarget,
-    '--accept-acl': acceptAcl,
-    ...toCounterFlags(command),
-  });
+  const { auth, login, timeout = DEFAULT_CONNECT_TIMEOUT_MS, json = false, yes = false, dryRun = false } = command;
+  const flags = Object.entries({
+    '--overwrite': command.overwrite,
+    '--partial': command.partial,
+    '--confirm-target': command.confirmTarget,
+    '--accept-acl': command.acceptAcl,
+    '--keep-counters': command.keepCounters === true,
+    '--no-keep-counters': command.keepCounters === false,
+  }).flatMap(([flag, isSet]) => (isSet === true ? flag : []));
+
   return {
-    ...sh,
     kind: 'basic',
-    at: { ...sh.at, auth, juteMaxBuffer: command.juteMaxbuffer },
+    at: {
+      ...resolveRecordedConnection(recorded, login),
+      auth,
+      timeoutMs: timeout,
+      json,
+      juteMaxBuffer: command.juteMaxbuffer,
+    },
     words: ['undo', ...flags, getUndoId(side)],
+    texts: [],
+    file: null,
+    readOnly: false,
+    keepGoing: false,
+    zkcli: false,
+    yes,
+    dryRun,
   };
 }

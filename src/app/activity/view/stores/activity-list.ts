@@ -2,7 +2,7 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { buildActivityEntries, isEntryRunning, type ActivityEntry } from '#app/jobs/view/activity-entries.ts';
+import { buildActivityEntries, isEntryClearable, type ActivityEntry } from '#app/jobs/view/activity-entries.ts';
 import { getBackend, onHostReconnect } from '#app/shared/view/stores/backend.ts';
 import { useHistoryStore, type HistoryOperation, type HistoryStatus } from '#app/history/view/stores/history.ts';
 import { useJobsStore } from '#app/jobs/view/stores/jobs.ts';
@@ -85,7 +85,7 @@ export const useActivityListStore = defineStore('activityList', () => {
    * @throws ApiError if a call fails.
    */
   async function clear(selected: readonly ActivityEntry[]): Promise<void> {
-    const ended = selected.filter((entry) => !isEntryRunning(entry) && entry.job?.state !== 'interrupted');
+    const ended = selected.filter(isEntryClearable);
     await history.forget(ended.flatMap((entry) => entry.operations.map(({ operationId }) => operationId)));
     for (const { job } of ended) if (job !== null) await jobs.control(job.jobId, 'forget');
     await refresh();

@@ -178,9 +178,11 @@ export function parseConnectionCliOptions(
 }
 
 /** Reverses `parseConnectionCliOptions`. Without these options, a connection string could lead to another ensemble. */
-export function formatAccessOptions(access: ConnectionAccessArguments | null | undefined): string[] {
-  if (access == null) return [];
-  if (access.connection !== null) return ['--connection', access.connection];
+export function toNamedAccessOptions(
+  access: ConnectionAccessArguments | null | undefined,
+): Record<string, string | true> {
+  if (access == null) return {};
+  if (access.connection !== null) return { connection: access.connection };
   const { kerberos, kubernetes, proxy, appConfig, appConfigKey, clientConfig, ...direct } = access;
   const options = {
     ...direct,
@@ -188,20 +190,34 @@ export function formatAccessOptions(access: ConnectionAccessArguments | null | u
     kerberos: kerberos != null,
     principal: kerberos?.principal,
     keytab: kerberos?.keytab,
-    'server-principal': kerberos?.serverPrincipal,
-    'krb5-conf': kerberos?.configFile,
+    serverPrincipal: kerberos?.serverPrincipal,
+    krb5Conf: kerberos?.configFile,
     kubernetes: kubernetes != null,
-    'kube-context': kubernetes?.context,
-    'kube-namespace': kubernetes?.namespace,
+    kubeContext: kubernetes?.context,
+    kubeNamespace: kubernetes?.namespace,
     kubeconfig: kubernetes?.kubeconfig,
-    'app-config': appConfig,
-    'app-config-key': appConfigKey,
-    'client-config': clientConfig,
+    appConfig,
+    appConfigKey,
+    clientConfig,
   };
-  return Object.entries(options).flatMap(([name, value]) =>
-    typeof value === 'string' ? [`--${name}`, value] : value === true ? [`--${name}`] : [],
+  return Object.fromEntries(
+    Object.entries(options).flatMap(([name, value]) =>
+      typeof value === 'string' || value === true ? [[name, value]] : [],
+    ),
   );
 }
+
+/** Returns what the history keeps of a command's connection. See `ConnectOptions`. */
+export const toConnectOptions = (connect: string, access: ConnectionAccessArguments | null | undefined) => ({
+  ...(getServersOption(access) === null && { connect }),
+  ...toNamedAccessOptions(access),
+});
+
+export const formatAccessOptions = (access: ConnectionAccessArguments | null | undefined): string[] =>
+  Object.entries(toNamedAccessOptions(access)).flatMap(([name, value]) => {
+    const flag = `--${name.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
+    return value === true ? [flag] : [flag, value];
+  });
 
 /** Returns the connection string as an argument, unless an option supplies the servers. */
 export const formatConnectArgument = (

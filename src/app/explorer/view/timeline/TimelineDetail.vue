@@ -96,7 +96,7 @@ const about = computed(() => {
           t('timeline.showOperation')
         }}</Button>
         <Button size="small" :disabled="operation.state === 'undone'" @click="previewUndo(operation)">{{
-          t(`history.${getUndoVerb(operation)}${operation.nodes > 1 ? 'All' : 'Asks'}`)
+          t(`history.${getUndoVerb(operation)}${operation.nodes > 1 || operation.archive ? 'All' : 'Asks'}`)
         }}</Button>
       </template>
       <Button v-if="change && change.data !== undefined && !isCurrent" size="small" @click="emit('restore')">{{

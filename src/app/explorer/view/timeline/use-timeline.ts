@@ -2,6 +2,8 @@
 
 import { useIntervalFn, watchThrottled } from '@vueuse/core';
 import { computed, watch } from 'vue';
+import { useActivityListStore } from '#app/activity/view/stores/activity-list.ts';
+import { useOtherProcesses } from '#app/activity/view/use-other-processes.ts';
 import { useConnectionsStore } from '#app/connections/view/stores/connections.ts';
 import { useHistoryStore } from '#app/history/view/stores/history.ts';
 import { useTimelineSources } from '#app/history/view/stores/timeline.ts';
@@ -46,6 +48,8 @@ export function useTimeline(tab: ZnodeTab) {
   const connections = useConnectionsStore();
   const history = useHistoryStore();
   const jobs = useJobsStore();
+  const list = useActivityListStore();
+  useOtherProcesses();
   const isOnScreen = useIsOnScreen();
   const reload: typeof sources.reload = (names) => (isOnScreen.value ? sources.reload(names) : Promise.resolve());
   const followBackup = useLoadingOnScreen(sources);
@@ -65,11 +69,7 @@ export function useTimeline(tab: ZnodeTab) {
       tab.doc.base !== null && !tab.doc.isProvisional && sources.notes.value.some(({ kind }) => kind === 'unproven'),
     (mayBeProven) => mayBeProven && reload(),
   );
-  watchThrottled(
-    () => history.version,
-    () => reload(['observed', 'journal']),
-    throttle,
-  );
+  watchThrottled([() => history.version, () => list.operations], () => reload(['observed', 'journal']), throttle);
   // A snapshot is an export job.
   watchThrottled(
     () => jobs.list.filter(({ work, state }) => work.kind === 'export' && state === 'done').length,

@@ -3,6 +3,8 @@
 import { isOtherTarget } from '#app/connections/contract/target.ts';
 import { getUndoId, operationAffectsPath, type HistoryOperation, type MoveEnd } from '#app/history/contract/history.ts';
 import {
+  describeOutcome,
+  formatChangeState,
   getChangeState,
   groupChanges,
   isOnConnection,
@@ -42,8 +44,17 @@ export async function listChanges(call: CommandInvocation): Promise<void> {
     const nodes = listed.archive === undefined ? listed.nodes : null;
     const state = getChangeState(sides);
     const id = getUndoId(sides[0]);
-    const summary = `${id}  ${call.host.machine.timeText(atMs)}  ${origin.padEnd(7)}  ${kind.padEnd(8)} ${String(nodes ?? '-').padStart(6)}  ${state.padEnd(6)}  `;
-    call.printResult([summary, toZnodeLinkSegment(path)], { id, atMs, kind, path, nodes, state, origin });
+    const summary = `${id}  ${call.host.machine.timeText(atMs)}  ${origin.padEnd(7)}  ${kind.padEnd(8)} ${String(nodes ?? '-').padStart(6)}  ${formatChangeState(sides).padEnd(6)}  `;
+    call.printResult([summary, toZnodeLinkSegment(path)], {
+      id,
+      atMs,
+      kind,
+      path,
+      nodes,
+      state,
+      origin,
+      ...describeOutcome(sides),
+    });
   }
   if (shown.length < all.length) call.note('moreOperations', { count: all.length - shown.length });
 }

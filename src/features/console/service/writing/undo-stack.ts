@@ -16,11 +16,11 @@ export const toConsoleWriteSession = ({
   name,
   profileId,
   target,
-  connectArguments,
+  connectOptions,
 }: ConsoleSession): WriteSession => ({
   client,
   connection,
-  origin: { ensemble: name, profileId, target, ...(connectArguments && { connectArguments }) },
+  origin: { ensemble: name, profileId, target, ...(connectOptions && { connectOptions }) },
 });
 
 /**

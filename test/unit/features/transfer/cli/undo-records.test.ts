@@ -11,10 +11,10 @@ cpSync(join(import.meta.dirname, '../../../../vectors/stored/4edffeb7'), home, {
 afterAll(() => removeTemporaryDirectory(home));
 
 test('the records of 4edffeb7 open with their connection options', async () => {
-  const steps = [{ connect: ['zk1:2181'], path: '/app/flag', options: ['--policy', 'unchanged'] }];
+  const steps = [{ connectOptions: { connect: 'zk1:2181' }, path: '/app/flag' }];
   expect(await listArchivedJobs(home)).toMatchObject([{ file: null, record: { kind: 'delete', steps } }]);
   const journal = openCommandLineJournal(home, { logger: { log: () => undefined } });
-  expect(await journal.operations()).toMatchObject([{ kind: 'create', connectArguments: ['zk1:2181'] }]);
+  expect(await journal.operations()).toMatchObject([{ kind: 'create', connectOptions: { connect: 'zk1:2181' } }]);
 });
 
 test('the compressed record of 312b5aa5 opens with all its entries', async () => {
@@ -29,7 +29,7 @@ test('the compressed record of 312b5aa5 opens with all its entries', async () =>
 });
 
 test("a newer release's record is refused, and neither it nor a damaged one hides the others", async () => {
-  writeFileSync(join(home, 'undo/2030-01-01T000000Z-aaaaaaaa.json'), '{"version":2}');
+  writeFileSync(join(home, 'undo/2030-01-01T000000Z-aaaaaaaa.json'), '{"version":3}');
   writeFileSync(join(home, 'undo/2030-01-01T000000Z-bbbbbbbb.json'), '{"ver');
   expect(await listArchivedJobs(home)).toHaveLength(1);
   await expect(findArchivedJob(home, 'aaaaaaaa')).rejects.toMatchObject({ code: 'StoreFailed' });

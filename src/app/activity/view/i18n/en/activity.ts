@@ -42,6 +42,8 @@ export const activityMessages = {
   separator: ', ',
   noChanges: 'No changes',
   undoneAt: 'Undone at {time}',
+  retry: 'Retry…',
+  exitCode: 'Exit code',
   open: 'Open',
   openJob: 'Open job',
   openComparison: 'Open comparison',
@@ -55,6 +57,8 @@ export const activityMessages = {
   origins: { window: 'Window', sh: 'zooscope sh', command: 'Command' },
   archive: 'Archive',
   unfinished: 'Running or unfinished',
+  incomplete: 'Incomplete: {counts}',
+  sourceKept: 'Source remains: {counts}',
   partialArchive: 'Completed, with a partial archive',
   onEnsembles: 'This writes to both ensembles, in this order: {names}.',
   commandOfClosed: 'No open connection leads to this ensemble. Connect to it, or run this in a terminal:',
@@ -63,10 +67,11 @@ export const activityMessages = {
   commandsMissing: 'Could not load the changes of commands',
   clear: 'Clear history…',
   clearTitle: 'Clear history?',
-  clearText:
-    'This removes the finished jobs and recorded changes of {name}. That includes the changes of commands. You will no longer be able to undo these changes. Running and interrupted jobs are kept, and so are files named with --archive.',
-  clearAllText:
-    'This removes the finished jobs and recorded changes of all connections. That includes the changes of commands. You will no longer be able to undo these changes. Running and interrupted jobs are kept, and so are files named with --archive.',
+  clearText: 'This deletes {n} {n|entry|entries} of {name}.',
+  clearAllText: 'This deletes {n} {n|entry|entries} of all connections.',
+  clearHidden: 'That includes {n} {n|row|rows} that the filters hide.',
+  clearEffects:
+    'You will no longer be able to undo these changes, including those of commands. Running and interrupted jobs are kept, and so are files named with --archive.',
   diskUsage: 'The history of all connections uses {size} on disk.',
   clearConfirm: 'Clear history',
   clearFailed: 'Could not clear the history',
